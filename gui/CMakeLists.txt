@@ -8,7 +8,7 @@ add_library(orrery_gui STATIC
   session/session_lab.cc session/session_open.cc session/session_record.cc session/session_time.cc
   session/world_server.cc
   qt/panels/accessible_picture.cc qt/panels/checks_model.cc qt/panels/checks_panel.cc
-  qt/panels/choice_menu.cc qt/panels/console_panel.cc qt/panels/refresh_coalescer.cc
+  qt/panels/choice_menu.cc qt/panels/console_panel.cc qt/panels/debugger_panels.cc qt/panels/refresh_coalescer.cc
   qt/panels/inspector_model.cc qt/panels/inspector_panel.cc
   qt/panels/next_steps_model.cc qt/panels/next_steps_panel.cc
   qt/panels/picture_panel.cc qt/panels/row_style.cc qt/panels/source_panel.cc
@@ -28,7 +28,7 @@ add_library(orrery_gui STATIC
   qt/pages/command_dialog.cc qt/pages/inside_bar.cc qt/pages/landmarks_panel.cc qt/pages/lecture_page.cc
   qt/pages/ui_tour.cc qt/pages/violation_banner.cc qt/pages/violation_script.cc qt/pages/result_page.cc
   qt/pages/result_text.cc qt/pages/search_box.cc qt/pages/story_line.cc qt/pages/story_page.cc
-  qt/pages/tool_bar.cc qt/pages/why_panel.cc
+  qt/pages/form_dialog.cc qt/pages/sentence_line.cc qt/pages/tool_bar.cc qt/pages/why_panel.cc
   qt/dock/dock_area.cc qt/dock/workspace_layouts.cc qt/dock/debugger_view.cc qt/dock/dock_layout.cc
   qt/dock/dock_geometry.cc qt/dock/dock_layout_json.cc qt/dock/panel_stack.cc
   qt/commands.cc qt/files.cc qt/key_help.cc qt/keys.cc qt/progress.cc qt/main_window.cc

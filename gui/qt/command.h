@@ -1,5 +1,4 @@
-// WindowCommand: something that the window can be told, with its words, its place in the menus and its keys.
-//   used by: MainWindow    uses: Qt
+// A WindowCommand is one menu item: its label, its place in the menus, its shortcuts and its action.
 #pragma once
 
 #include <cstdint>
@@ -16,16 +15,16 @@ class QMenu;
 namespace orrery::gui {
 
 struct WindowCommand {
-  enum class Menu : std::uint8_t { File, Run, Faults, View, Help };
+  enum class Menu : std::uint8_t { File, Run, Client, Faults, View, Help };
   Menu menu = Menu::File;
-  QString group = {};     // a menu within the menu; empty = none
-  QString words = {};     // empty = a line between two others
-  QStringList keys = {};  // "N", "Ctrl+O"; the first stands in the menu, the others do the same
+  QString group = {};     // the submenu; empty for none
+  QString words = {};     // empty for a separator
+  QStringList keys = {};  // such as "N" or "Ctrl+O"; the menu shows the first
   std::function<void()> act = {};
-  QMenu* more = nullptr;  // stands there as a menu of its own, which `act` opens
+  QMenu* more = nullptr;  // if set, the item is this submenu, which `act` opens
 };
 
-// A menu, or a group within it, that commands are added to.
+// Adds commands to one menu or submenu.
 struct MenuPart {
   std::vector<WindowCommand>& all;
   WindowCommand::Menu menu;

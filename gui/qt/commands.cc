@@ -1,4 +1,4 @@
-// What the window can be told: the menus View and Help, and how menus are made of commands.
+// Defines the View and Help menus, and builds all menus from the list of commands.
 #include <algorithm>
 
 #include <QApplication>
@@ -27,9 +27,9 @@ struct MenuRow {
   const char* words;
 };
 
-constexpr std::array kMenus{MenuRow{Menu::File, "&File"}, MenuRow{Menu::Run, "&Run"},
-                            MenuRow{Menu::Faults, "Fa&ults"}, MenuRow{Menu::View, "&View"},
-                            MenuRow{Menu::Help, "&Help"}};
+constexpr std::array kMenus{MenuRow{Menu::File, "&File"},     MenuRow{Menu::Run, "&Run"},
+                            MenuRow{Menu::Client, "&Client"}, MenuRow{Menu::Faults, "Fa&ults"},
+                            MenuRow{Menu::View, "&View"},     MenuRow{Menu::Help, "&Help"}};
 
 struct LayoutWords {
   Layout layout;
@@ -37,25 +37,42 @@ struct LayoutWords {
   const char* key;
 };
 
-constexpr std::array kLayouts{LayoutWords{Layout::Start, "Layout Start", "Ctrl+1"},
-                              LayoutWords{Layout::Raft, "Layout Raft", "Ctrl+2"},
-                              LayoutWords{Layout::Watch, "Layout Watch", "Ctrl+3"},
-                              LayoutWords{Layout::Storage, "Layout Storage", "Ctrl+4"},
-                              LayoutWords{Layout::Services, "Layout Auth and leases", "Ctrl+5"},
-                              LayoutWords{Layout::Fuzz, "Layout Bug hunt", "Ctrl+6"}};
+constexpr std::array kLayouts{LayoutWords{Layout::Start, "Default", "Ctrl+1"},
+                              LayoutWords{Layout::Raft, "Raft", "Ctrl+2"},
+                              LayoutWords{Layout::Watch, "Watch", "Ctrl+3"},
+                              LayoutWords{Layout::Storage, "Disk and pages", "Ctrl+4"},
+                              LayoutWords{Layout::Services, "Auth and leases", "Ctrl+5"},
+                              LayoutWords{Layout::Fuzz, "Diagnosis", "Ctrl+6"}};
 
 struct PanelWords {
   const char* name;
   const char* words;
 };
 
-// Those that are no pictures.
-constexpr std::array kOtherPanels{
-    PanelWords{"cluster", "Cluster"},     PanelWords{"landmarks", "Landmarks"},
-    PanelWords{"timeline", "Timeline"},   PanelWords{"next-steps", "Next steps"},
-    PanelWords{"console", "Console"},     PanelWords{"lab", "Lab"},
-    PanelWords{"inspector", "Inspector"}, PanelWords{"source", "Source"},
-    PanelWords{"checks", "Claims"}};
+// The panels that are not in the view registry.
+constexpr std::array kOtherPanels{PanelWords{"cluster", "Messages in flight"},
+                                  PanelWords{"landmarks", "Timeline"},
+                                  PanelWords{"timeline", "Steps by lane"},
+                                  PanelWords{"next-steps", "Next steps"},
+                                  PanelWords{"console", "Console"},
+                                  PanelWords{"lab", "Lab"},
+                                  PanelWords{"inspector", "Inspector"},
+                                  PanelWords{"source", "Source"},
+                                  PanelWords{"checks", "Invariants"},
+                                  PanelWords{"breakpoints", "Breakpoints"},
+                                  PanelWords{"pinned", "Pinned values"},
+                                  PanelWords{"server-log", "Server log"}};
+
+struct GranularityWords {
+  const char* name;
+  const char* description;
+};
+
+// In the order of Detail.
+constexpr std::array kGranularities{
+    GranularityWords{"by event", "Event: a message, a commit, a reply or a fault"},
+    GranularityWords{"by write", "Disk write: also every WAL write, fsync and backend commit"},
+    GranularityWords{"by phase", "Phase: every step of every goroutine"}};
 
 }  // namespace
 
@@ -63,13 +80,14 @@ void MainWindow::make_commands() {
   make_goals();
   add_file_commands();
   add_run_commands();
+  add_client_commands();
   add_fault_commands();
   add_view_commands();
   add_panel_commands();
   add_help_commands();
 }
 
-// The key is told, not bound: letters act through keys.cc, never inside a text field.
+// Shortcuts are only displayed here. keys.cc routes them, so that letters do not fire inside a text field.
 void MainWindow::fill_menu(QMenu* menu, Menu which) {
   std::map<QString, QMenu*> groups;
   for (const WindowCommand& command : commands_) {
@@ -94,9 +112,9 @@ void MainWindow::fill_menu(QMenu* menu, Menu which) {
   }
 }
 
-// What happens to the cluster shall be seen.
+// A command that acts on the cluster first switches to a page that shows it.
 void MainWindow::leave_start_for(Menu which) {
-  const bool acts = which == Menu::Run || which == Menu::Faults;
+  const bool acts = which == Menu::Run || which == Menu::Client || which == Menu::Faults;
   if (acts && (!has_cluster() || view_ == WindowView::Result)) show_view(WindowView::Story);
 }
 
@@ -111,7 +129,7 @@ void MainWindow::make_menus() {
   }
 }
 
-// What can be done to whom depends on the moment.
+// The available faults depend on the current state, so the menu is rebuilt when it opens.
 void MainWindow::fill_faults(QMenu* menu) {
   menu->clear();
   for (QMenu* old : menu->findChildren<QMenu*>(Qt::FindDirectChildrenOnly)) old->deleteLater();
@@ -127,29 +145,29 @@ void MainWindow::add_view_commands() {
   const MenuPart view{commands_, Menu::View};
   view.add("Story", {u"F5"_s}, [this] { show_view(WindowView::Story); });
   view.add("Storage", {u"F6"_s}, [this] { show_view(WindowView::Storage); });
-  view.add("Engine", {u"F7"_s}, [this] { show_view(WindowView::Debugger); });
+  view.add("Debugger", {u"F7"_s}, [this] { show_view(WindowView::Debugger); });
   view.add("Lecture", {u"F11"_s}, [this] {
     show_view(view_ == WindowView::Lecture ? before_lecture_ : WindowView::Lecture);
   });
   view.add_line();
-  view.add("Find\u2026", {u"Ctrl+F"_s, u"/"_s}, [this] {
+  view.add("Search\u2026", {u"Ctrl+F"_s, u"/"_s}, [this] {
     if (!tools_->isVisibleTo(this)) show_view(WindowView::Story);
     tools_->search()->begin();
   });
   const auto look_again = [this](int by) {
-    if (!session_->look_again(by)) notices_->tell({.words = phrase("Nothing else was looked at.")});
+    if (!session_->look_again(by))
+      notices_->tell({.words = phrase("There is no other selection to return to.")});
   };
-  view.add("What was looked at before", {u"Alt+Left"_s}, [look_again] { look_again(-1); });
-  view.add("What was looked at after that", {u"Alt+Right"_s}, [look_again] { look_again(1); });
+  view.add("Previous selection", {u"Alt+Left"_s}, [look_again] { look_again(-1); });
+  view.add("Next selection", {u"Alt+Right"_s}, [look_again] { look_again(1); });
   view.add("Why?", {u"Y"_s}, [this] {
     if (view_ != WindowView::Debugger) {
       if (view_ != WindowView::Story) show_view(WindowView::Story);
       return story().show_why();
     }
-    look_at(u"inspector"_s);
-    debugger().inspector()->show_why();
+    debugger().show_why();
   });
-  view.add("Two branches side by side", {u"Shift+F"_s}, [this] { show_branches(); });
+  view.add("Compare two branches", {u"Shift+F"_s}, [this] { show_branches(); });
   view.add_line();
   view.add("Light", {}, [this] { set_theme(Theme(Theme::Mode::Light, theme_.scale())); });
   view.add("Dark", {}, [this] { set_theme(Theme(Theme::Mode::Dark, theme_.scale())); });
@@ -157,13 +175,13 @@ void MainWindow::add_view_commands() {
            [this] { set_theme(Theme(theme_.mode(), theme_.scale() + 10)); });
   view.add("Smaller text", {u"Ctrl+-"_s},
            [this] { set_theme(Theme(theme_.mode(), theme_.scale() - 10)); });
-  view.add("Nothing moves: changes are ringed", {}, [this] { set_motion(Motion::Rings); });
-  view.add("Messages travel", {}, [this] { set_motion(Motion::Moves); });
+  view.add("Reduce motion", {}, [this] { set_motion(Motion::Rings); });
+  view.add("Animate messages", {}, [this] { set_motion(Motion::Moves); });
   view.add_line();
 }
 
 void MainWindow::add_panel_commands() {
-  const MenuPart layouts{commands_, Menu::View, phrase("Layouts of Engine")};
+  const MenuPart layouts{commands_, Menu::View, phrase("Layouts")};
   for (const LayoutWords& row : kLayouts) {
     layouts.add(row.words, {q(row.key)}, [this, layout = row.layout] {
       if (view_ != WindowView::Debugger) show_view(WindowView::Debugger);
@@ -180,7 +198,7 @@ void MainWindow::add_panel_commands() {
   };
   for (const PictureRow& row : picture_rows()) panel(q(row.name), row.title);
   for (const auto& [name, title] : kOtherPanels) panel(q(name), title);
-  panels.add("The next panel gets the keyboard", {u"Ctrl+F6"_s}, [this] {
+  panels.add("Focus the next panel", {u"Ctrl+F6"_s}, [this] {
     if (view_ == WindowView::Debugger) debugger().focus_next_panel();
   });
 }
@@ -188,32 +206,32 @@ void MainWindow::add_panel_commands() {
 void MainWindow::add_help_commands() {
   const MenuPart help{commands_, Menu::Help};
   help.add("First lab", {}, [this] { open_lab(u"1"_s, 0); });
-  help.add("Keys", {u"?"_s}, [this] { show_keys(); });
-  help.add("What has the keyboard", {u"F1"_s}, [this] { explain_focus(); });
-  help.add("What am I looking at", {u"Shift+F1"_s}, [this] { tour_->begin(parts_on_screen()); });
+  help.add("Keyboard shortcuts", {u"?"_s}, [this] { show_keys(); });
+  help.add("Explain the focused panel", {u"F1"_s}, [this] { explain_focus(); });
+  help.add("Tour of the window", {u"Shift+F1"_s}, [this] { tour_->begin(parts_on_screen()); });
   help.add("Type a command", {u"Ctrl+G"_s}, [this] {
     show_view(WindowView::Debugger);
     debugger().type_in_console({});
   });
-  help.add("Commands of the console", {}, [this] {
+  help.add("Console commands", {}, [this] {
     show_view(WindowView::Debugger);
     debugger().raise_panel(u"console"_s);
+    Q_EMIT debugger().console()->transcript_wanted(true);
     session_->execute(u"help"_s);
   });
   help.add("About Orrery", {}, [this] {
-    notices_->tell(
-        {.words = phrase("Orrery is a working model of an etcd cluster that you crank by "
-                         "hand. Apache License 2.0.")});
+    notices_->tell({.words = phrase("Orrery is an educational implementation of etcd v3 with a "
+                                    "time-travel debugger. Apache License 2.0.")});
   });
 }
 
-// The one at hand beside the newest other.
+// Compares the current branch with the newest other one.
 void MainWindow::show_branches() {
   const sim::Timeline& timeline = session_->timeline();
   const std::size_t count = timeline.branches().size();
   if (count < 2) {
-    notices_->tell({.words = phrase("There is one branch. Go back, do something else there, and "
-                                    "there are two.")});
+    notices_->tell({.words = phrase("There is only one branch. Step back and do something "
+                                    "different to start a second one.")});
     return;
   }
   const std::size_t other = timeline.branch() + 1 == count ? count - 2 : count - 1;
@@ -267,13 +285,32 @@ void MainWindow::explain_focus() {
   tour_->begin(parts.empty() ? all : parts);
 }
 
-// Of Engine alone; in the others a step is what the view is about.
+// Applies only to the Debugger; Story and Storage each have a fixed granularity.
+void MainWindow::set_granularity(Detail detail) {
+  debugger_detail_ = detail;
+  tools_->show_granularity(phrase(kGranularities[static_cast<std::size_t>(detail)].name));
+  if (view_ == WindowView::Debugger) session_->set_detail(detail);
+}
+
 void MainWindow::change_detail(int by) {
   if (view_ != WindowView::Debugger) return;
-  const int detail =
-      std::clamp(static_cast<int>(debugger_detail_) + by, 0, static_cast<int>(Detail::Engineer));
-  debugger_detail_ = static_cast<Detail>(detail);
-  session_->set_detail(debugger_detail_);
+  set_granularity(static_cast<Detail>(
+      std::clamp(static_cast<int>(debugger_detail_) + by, 0, static_cast<int>(Detail::Engineer))));
+}
+
+void MainWindow::show_granularity_menu() {
+  auto* menu = new_popup(this);
+  for (const Detail detail : {Detail::Student, Detail::Storage, Detail::Engineer}) {
+    QAction* action =
+        menu->addAction(phrase(kGranularities[static_cast<std::size_t>(detail)].description), this,
+                        [this, detail] { set_granularity(detail); });
+    action->setCheckable(true);
+    action->setChecked(detail == debugger_detail_);
+  }
+  menu->addSeparator();
+  menu->addMenu(goals_);
+  const Button* button = tools_->granularity();
+  menu->popup(button->mapToGlobal(QPoint(0, button->height() + 2)));
 }
 
 }  // namespace orrery::gui

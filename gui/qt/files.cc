@@ -1,4 +1,4 @@
-// The menu File: what is opened and saved, and what somebody finds again next time.
+// Defines the File menu: opening, saving, exporting and the list of recent files.
 #include "platform/files.h"
 
 #include <algorithm>
@@ -36,7 +36,7 @@ namespace {
 
 constexpr qsizetype kRecentFiles = 8;
 
-// A picture as pixels and as a drawing.
+// Holds a screenshot both as pixels and as SVG.
 struct Print {
   QImage pixels;
   QByteArray drawing;
@@ -66,7 +66,10 @@ Print print_of(const Picture& picture, const Theme& theme) {
 void MainWindow::add_file_commands() {
   const MenuPart file{commands_, WindowCommand::Menu::File};
   file.add("Start page", {u"Ctrl+Home"_s}, [this] { show_view(WindowView::Start); });
-  file.add("New cluster", {u"Ctrl+N"_s}, [this] { new_cluster(); });
+  file.add("New cluster", {u"Ctrl+N"_s},
+           [this] { new_cluster(view_ == WindowView::Debugger ? view_ : WindowView::Story); });
+  file.add("New cluster with options\u2026", {u"Ctrl+Shift+N"_s},
+           [this] { when_saved([this] { show_form(u"cluster"_s); }); });
   file.add("Open a run, a script, a snapshot, a history\u2026", {u"Ctrl+O"_s},
            [this] { ask_what_to_open(); });
   file.add("Open a lab or members' data directories\u2026", {u"Ctrl+Shift+O"_s},
@@ -83,15 +86,15 @@ void MainWindow::add_file_commands() {
   add_export_commands();
   file.add("Share: copy the run", {}, [this] { copy_run(); });
   file.add_line();
-  const MenuPart api_server{commands_, WindowCommand::Menu::File, phrase("Real clients")};
-  api_server.add("Open front door", {}, [this] { session_->execute(u"door open"_s); });
-  api_server.add("Move it here", {}, [this] { session_->execute(u"door here"_s); });
-  api_server.add("Close it", {}, [this] { session_->execute(u"door close"_s); });
+  const MenuPart api_server{commands_, WindowCommand::Menu::File, phrase("External clients")};
+  api_server.add("Start the API server", {}, [this] { session_->execute(u"listen"_s); });
+  api_server.add("Serve from this step", {}, [this] { session_->execute(u"listen here"_s); });
+  api_server.add("Stop the API server", {}, [this] { session_->execute(u"listen close"_s); });
   file.add_line();
   file.add("Quit", {u"Ctrl+Q"_s}, [this] { close(); });
 }
 
-// Above the first line of the menu.
+// Inserts the Recent submenu above the menu's first separator.
 void MainWindow::fill_recent(QMenu* menu) {
   auto* recent = new QMenu(phrase("Recent"), menu);
   menu->insertMenu(menu->actions().value(4), recent);
@@ -106,10 +109,10 @@ void MainWindow::fill_recent(QMenu* menu) {
   });
 }
 
-void MainWindow::new_cluster() {
-  when_saved([this] {
+void MainWindow::new_cluster(WindowView view) {
+  when_saved([this, view] {
     session_->begin_again();
-    show_view(WindowView::Story);
+    show_view(view);
   });
 }
 
@@ -147,7 +150,7 @@ bool MainWindow::open(const QStringList& paths) {
   const auto opened = session_->open(paths, Stepping::Reader);
   const QString named = paths.join(u'\n');
   if (!opened) {
-    // What is gone is offered no longer.
+    // A file that no longer exists is dropped from the recent files.
     const bool is_there =
         std::ranges::all_of(paths, [](const QString& path) { return QFileInfo::exists(path); });
     if (!is_there && recent_.removeAll(named) > 0) show_record();
@@ -169,7 +172,7 @@ void MainWindow::tell_findings() {
     diverged().show_account(*found);
     show_view(WindowView::Diverged);
     return notices_->tell({.words = session_->findings(),
-                           .act = phrase("How they parted"),
+                           .act = phrase("Show the divergence"),
                            .on_act = [this] { show_view(WindowView::Diverged); }});
   }
   const bool is_one = session_->world().member_count() == 1;
@@ -190,14 +193,14 @@ void MainWindow::ask_what_to_open(const QString& folder) {
   auto* dialog = new OpenDialog(this);
   dialog->setAttribute(Qt::WA_DeleteOnClose);
   if (!folder.isEmpty()) dialog->setDirectory(folder);
-  // Queued: what takes long lets events through, and with them the dialog's end, while it still answers.
+  // Queued, because a long open processes events and would delete the dialog while it is still signaling.
   connect(
       dialog, &OpenDialog::chosen, this,
       [this](const QStringList& paths) { open_when_saved(paths); }, Qt::QueuedConnection);
   dialog->open();
 }
 
-// -- to keep and to send
+// -- saving and exporting
 
 void MainWindow::save_run(const std::function<void()>& then) {
   ask_where_to_save(this, {phrase("Save run"), u"my.orrery"_s, phrase("Runs (*.orrery)")},
@@ -211,10 +214,9 @@ void MainWindow::save_script() {
   const auto save = [this](const QString& file) {
     if (session_->is_busy()) return;
     Result<void> done;
-    session_->work(
-        phrase("The script is written."), [&](const ProgressCallback& progress_callback) {
-          done = lab::write_script(session_->timeline(), file.toStdString(), progress_callback);
-        });
+    session_->work(phrase("Writing the script."), [&](const ProgressCallback& progress_callback) {
+      done = lab::write_script(session_->timeline(), file.toStdString(), progress_callback);
+    });
     if (done || done.error().code == Errc::Budget) return;
     notices_->complain(done.error());
   };
@@ -222,7 +224,7 @@ void MainWindow::save_script() {
                     save);
 }
 
-// As the window is when its menu has gone; a history by itself, with what is out of sight.
+// Captures the window after its menu has closed. A history is captured whole, including what is scrolled away.
 void MainWindow::save_picture() {
   const Print print =
       view_ == WindowView::History ? print_of(history().whole(), theme_) : print_of(*this);
@@ -231,7 +233,7 @@ void MainWindow::save_picture() {
       write_out(file, print.drawing.toStdString());
       return;
     }
-    do_elsewhere(phrase("The picture is written."), [&]() -> Result<void> {
+    do_elsewhere(phrase("Writing the picture."), [&]() -> Result<void> {
       if (print.pixels.save(file)) return {};
       return fail(Errc::Io, text("The picture could not be written to {}", file.toStdString()));
     });
@@ -243,7 +245,7 @@ void MainWindow::save_picture() {
 void MainWindow::export_to(const QString& file, const narration::Format& format) {
   if (session_->is_busy()) return;
   std::optional<std::string> bytes;
-  session_->work(phrase("The run is exported."), [&](const ProgressCallback& progress_callback) {
+  session_->work(phrase("Exporting the run."), [&](const ProgressCallback& progress_callback) {
     bytes = format.write(session_->timeline(), progress_callback);
   });
   if (bytes) write_out(file, *bytes);
@@ -267,19 +269,19 @@ void MainWindow::add_export_commands() {
 void MainWindow::copy_run() {
   if (session_->is_busy()) return;
   std::string text;
-  session_->work(phrase("The run is copied."), [&](const ProgressCallback& progress_callback) {
+  session_->work(phrase("Copying the run."), [&](const ProgressCallback& progress_callback) {
     const lang::SavedRun run = lang::record(session_->timeline(), progress_callback);
     if (progress_callback.lasts(0, 0)) text = lang::to_text(run);
   });
   if (text.empty()) return;
   QApplication::clipboard()->setText(q(text));
   notices_->tell(
-      {.words = phrase("The run is on the clipboard, %1 lines. Who saves it as a file that "
+      {.words = phrase("The run is on the clipboard, %1 lines. Anyone who saves it as a file that "
                        "ends in .orrery can open it.")
                     .arg(std::ranges::count(text, '\n'))});
 }
 
-// -- what is dropped on the window
+// -- drag and drop
 
 void MainWindow::dragEnterEvent(QDragEnterEvent* event) {
   if (event->mimeData()->hasUrls()) event->acceptProposedAction();
@@ -294,7 +296,7 @@ void MainWindow::dropEvent(QDropEvent* event) {
   open_when_saved(paths);
 }
 
-// -- what a crash of the program leaves
+// -- crash recovery
 
 void MainWindow::keep_run(const QString& folder) {
   kept_ = new Autosave(session_, folder, this);
@@ -302,30 +304,30 @@ void MainWindow::keep_run(const QString& folder) {
   if (!left.isEmpty()) offer_left_run(left.front());
 }
 
-// It is written anew as this program's before the old one goes.
+// The recovered run is autosaved under this process's name before the old file is deleted.
 void MainWindow::offer_left_run(const QString& file) {
-  notices_->tell(
-      {.words = phrase("Orrery ended before it was closed. The run it had open is kept."),
-       .act = phrase("Open it"),
-       .on_act = [this, file] {
-         const auto opened = session_->open(file);
-         if (!opened) return notices_->complain(opened.error(), phrase("This can't be opened. "));
-         kept_->write_now();
-         Autosave::discard(file);
-         if (!has_cluster()) show_view(WindowView::Story);
-       }});
+  notices_->tell({.words = phrase("Orrery exited unexpectedly. Its last run was saved."),
+                  .act = phrase("Open it"),
+                  .on_act = [this, file] {
+                    const auto opened = session_->open(file);
+                    if (!opened)
+                      return notices_->complain(opened.error(), phrase("This can't be opened. "));
+                    kept_->write_now();
+                    Autosave::discard(file);
+                    if (!has_cluster()) show_view(WindowView::Story);
+                  }});
 }
 
 // -- the start page
 
-// To its end: what breaks is then said over the page, with the way to the moment.
+// Plays the script to its end, so that the banner shows any violation.
 void MainWindow::play_script(const QString& path) {
   if (!open(path)) return;
   while (session_->continue_lab()) {
   }
 }
 
-// Up to there both functions say the same, so that the stage shows what the student's has made.
+// Both functions agree up to that step, so the stage shows what the student's function did.
 void MainWindow::watch_function(const QString& run, const QString& why) {
   const auto bytes = platform::read_file(run.toStdString());
   if (!bytes) return notices_->complain(bytes.error());

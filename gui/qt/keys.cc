@@ -1,4 +1,4 @@
-// Keys: letters act while a view has the keyboard, never in a text field, and never while a question has it.
+// Routes key presses. Letters are shortcuts, except in a text field and while a lab's question has the focus.
 #include <QApplication>
 #include <QComboBox>
 #include <QKeyEvent>
@@ -27,7 +27,7 @@ bool is_enter(int key) {
   return key == Qt::Key_Return || key == Qt::Key_Enter;
 }
 
-// "?" needs Shift on one keyboard and not on another; letters and places mean something else with it.
+// Ignores Shift for punctuation, because keyboard layouts differ in which characters need it.
 QKeyCombination pressed_key(const QKeyEvent& event) {
   Qt::KeyboardModifiers modifiers = event.modifiers() & ~Qt::KeypadModifier;
   const int key = event.key();
@@ -58,7 +58,7 @@ bool MainWindow::eventFilter(QObject* watched, QEvent* event) {
                        type == QEvent::ContextMenu;
   if ((type != QEvent::KeyPress && !is_hand) || !watched->isWidgetType()) return false;
   if (static_cast<QWidget*>(watched)->window() != this) return false;
-  // While a long command goes on there is one thing to do: to stop it.
+  // During a long command, the only accepted input is to stop it.
   const bool stops = notices_->isAncestorOf(static_cast<QWidget*>(watched));
   if (is_hand) return session_->is_busy() && !stops;
   const auto* key = static_cast<QKeyEvent*>(event);
@@ -70,11 +70,11 @@ bool MainWindow::eventFilter(QObject* watched, QEvent* event) {
       QApplication::activePopupWidget() != nullptr) {
     return false;
   }
-  if (tour_->isVisible()) return false;  // it hears its own keys
+  if (tour_->isVisible()) return false;  // the tour handles its own keys
   return on_key(pressed_key(*key));
 }
 
-// What edits text stays the text's; the search leaves itself.
+// Editing keys belong to the text field. The search box handles Escape itself.
 std::optional<bool> MainWindow::on_key_while_typing(int key, bool is_text) {
   if (key == Qt::Key_Escape) return !tools_->search()->line()->hasFocus() && on_escape();
   const bool is_place = key >= Qt::Key_F1 && key <= Qt::Key_F35;
@@ -92,10 +92,15 @@ std::optional<bool> MainWindow::on_plain_key(int key) {
   if (key >= Qt::Key_1 && key <= Qt::Key_9) return on_digit(key - Qt::Key_0);
   if (is_letter(key) && on_choice_key(QString(QChar(key)))) return true;
   const bool is_arrow = key == Qt::Key_Left || key == Qt::Key_Right;
-  const auto* panel = qobject_cast<PicturePanel*>(QApplication::focusWidget());
+  auto* panel = qobject_cast<PicturePanel*>(QApplication::focusWidget());
   const bool moves_there =
       view_ == WindowView::Debugger || (panel != nullptr && !panel->is_stage());
   if (is_arrow && moves_there) return false;
+  // A view that scrolls or filters itself takes these keys before the window's commands do.
+  const bool is_view_key = key == Qt::Key_Home || key == Qt::Key_End || key == Qt::Key_Slash;
+  if (is_view_key && view_ == WindowView::Debugger && panel != nullptr &&
+      !panel->picture().fields.empty())
+    return false;
   return std::nullopt;
 }
 
@@ -115,16 +120,18 @@ bool MainWindow::on_key(const QKeyCombination& pressed) {
   const auto found = std::ranges::find_if(
       commands_, [&](const WindowCommand& command) { return has_key(command, pressed); });
   if (found == commands_.end()) return false;
-  // The command may make other ones.
+  // Copied, because the command may change commands_.
   const auto act = found->act;
   act();
   return true;
 }
 
-// One step out of wherever the reader is.
+// Escape leaves the innermost mode or page.
 bool MainWindow::on_escape() {
   if (player_->is_playing()) {
     player_->stop();
+  } else if (view_ == WindowView::Debugger && !is_typing()) {
+    debugger().leave_overlay();
   } else if (view_ == WindowView::Lecture) {
     show_view(before_lecture_);
   } else if (view_ == WindowView::Symptoms) {
@@ -142,7 +149,7 @@ bool MainWindow::on_escape() {
   return true;
 }
 
-// A to E answer; other letters wait until it is answered or the reader looks elsewhere.
+// A to E answer the question. Other letters are swallowed until it is answered or loses the focus.
 bool MainWindow::on_question_key(int key) {
   const OpenLab& lab = session_->lab();
   if (!lab.waits_for_answer()) return false;
@@ -153,7 +160,7 @@ bool MainWindow::on_question_key(int key) {
   return true;
 }
 
-// Does what is chosen, and nothing else.
+// Enter runs the selected item and never falls back to a step.
 bool MainWindow::on_enter() {
   QWidget* focus = QApplication::focusWidget();
   if (qobject_cast<QAbstractButton*>(focus) != nullptr) return false;
@@ -170,13 +177,11 @@ bool MainWindow::on_enter() {
   if (on_choice_key(u"Enter"_s)) return true;
   auto* panel = qobject_cast<PicturePanel*>(focus);
   if (panel != nullptr && panel->act_on(panel->focused_item())) return true;
-  notices_->tell(
-      {.words = phrase("Nothing is chosen that could happen now. Click a message, or press "
-                       "1 to 9.")});
+  notices_->tell({.words = phrase("No step is selected. Click a message, or press 1 to 9.")});
   return true;
 }
 
-// On the stage the messages, as they are due; in Engine the rows of the list.
+// A digit selects a message on the stage, or a row of Next steps in the Debugger.
 bool MainWindow::on_digit(int number) {
   if (view_ == WindowView::Debugger) {
     debugger().next_steps()->view()->setFocus();
@@ -192,7 +197,7 @@ bool MainWindow::on_digit(int number) {
   return false;
 }
 
-// The chosen thing's own menu has the key; else whoever could be meant is asked for.
+// Applies the key to the selected item. If that has no such action, a menu asks for the member.
 bool MainWindow::on_choice_key(const QString& key) {
   if (!has_cluster()) return false;
   const sim::World& world = session_->world();
@@ -226,7 +231,7 @@ bool MainWindow::on_choice_key(const QString& key) {
   return false;
 }
 
-// A clicker has two keys; B is for who speaks.
+// Presentation clickers send Page Up and Page Down; B blanks the screen.
 bool MainWindow::on_lecture_key(int key) {
   if (key == Qt::Key_PageDown) return session_->step(), true;
   if (key == Qt::Key_PageUp) return session_->back(), true;
@@ -235,7 +240,7 @@ bool MainWindow::on_lecture_key(int key) {
   return true;
 }
 
-// The member that would take the chosen step, or get the chosen message, goes down instead.
+// Crashes the member that would take the selected step or receive the selected message.
 void MainWindow::crash_before_selected() {
   std::uint32_t member = session_->selected().member;
   if (view_ == WindowView::Debugger) {

@@ -2,11 +2,12 @@
 //   orrery-gui [PATH...]    a lab, a run, a script, a snapshot, a history, or members' data directories; without
 //              anything: the start page; --scenario PATH says the same
 //   orrery-gui --render OUT.png [PATH...] [--at STEP] [--part N]
-//              [--view start|story|storage|engine|lecture|result|symptoms] [--panel NAME] [--size WxH]
+//              [--view start|story|storage|debugger|lecture|result|symptoms] [--panel NAME] [--size WxH]
 //              [--theme light|dark] [--text PERCENT] [--select n2]
-//              [--layout start|raft|watch|storage|services|hunt]    of Engine
+//              [--layout start|raft|watch|storage|services|diagnosis]    of the Debugger
 //   orrery-gui --pictures FOLDER LAB    a picture after each part of the lab, and the same options
 //   orrery-gui --seat FOLDER [--room MB]    one window of `orrery classroom`
+//   `--view engine` and `--layout hunt` are aliases of `debugger` and `diagnosis`.
 //   exit status: 0 done, 2 wrong use, unreadable input or no display
 #include <algorithm>
 #include <array>
@@ -52,26 +53,27 @@ void add_options(QCommandLineParser& parser) {
              "clients' operations, or the data directories of one cluster's members"),
       u"[PATH...]"_s);
   parser.addOptions({
-      {u"render"_s, phrase("write a picture (*.png, *.svg) and end"), u"OUT.png"_s},
-      {u"pictures"_s, phrase("write a picture after each part of the lab, and end"), u"FOLDER"_s},
+      {u"render"_s, phrase("write a picture (*.png, *.svg) and exit"), u"OUT.png"_s},
+      {u"pictures"_s, phrase("write a picture after each part of the lab, and exit"), u"FOLDER"_s},
       {u"scenario"_s, phrase("the lab (name, number or folder) or script to play"), u"FILE"_s},
-      {u"at"_s, phrase("the step to stand at"), u"STEP"_s},
+      {u"at"_s, phrase("the step to show"), u"STEP"_s},
       {u"part"_s, phrase("the part of the lab to begin with, or to draw at its end"), u"N"_s},
       {u"panel"_s, phrase("one panel instead of the window"), u"NAME"_s},
-      {u"view"_s, phrase("start, story, storage, engine, lecture, result or symptoms"), u"VIEW"_s},
+      {u"view"_s, phrase("start, story, storage, debugger, lecture, result or symptoms"),
+       u"VIEW"_s},
       {u"size"_s, phrase("in pixels"), u"WxH"_s, u"1280x800"_s},
       {u"theme"_s, phrase("light or dark"), u"THEME"_s, u"light"_s},
       {{u"text"_s, u"scale"_s}, phrase("size of the text, 80 to 200"), u"PERCENT"_s, u"100"_s},
-      {u"layout"_s, phrase("of Engine: start, raft, watch, storage, services or hunt"),
+      {u"layout"_s, phrase("of the Debugger: start, raft, watch, storage, services or diagnosis"),
        u"LAYOUT"_s},
-      {u"select"_s, phrase("a member"), u"MEMBER"_s},
+      {u"select"_s, phrase("the member to select"), u"MEMBER"_s},
       {u"seat"_s, phrase("one window of `orrery classroom`, whose user has only this folder"),
        u"FOLDER"_s},
       {u"room"_s, phrase("how much that folder may hold"), u"MB"_s, u"100"_s},
   });
 }
 
-// The place of a word in a list; nothing = it isn't there.
+// Returns the index of a word in a list, if it is there.
 template <std::size_t kCount>
 std::optional<std::size_t> place_in(const std::array<const char*, kCount>& names,
                                     const QString& word) {
@@ -80,7 +82,7 @@ std::optional<std::size_t> place_in(const std::array<const char*, kCount>& names
   return static_cast<std::size_t>(at - names.begin());
 }
 
-// Empty = it can be read.
+// Returns an error message, or an empty string on success.
 QString read_look(const QCommandLineParser& parser, RenderOrder& order) {
   const QString theme = parser.value(u"theme"_s);
   if (theme != u"light"_s && theme != u"dark"_s) return phrase("--theme: expected light or dark");
@@ -97,14 +99,18 @@ QString read_look(const QCommandLineParser& parser, RenderOrder& order) {
     return phrase("--size: expected WIDTHxHEIGHT, as 1280x800");
   }
   if (parser.isSet(u"view"_s)) {
-    const auto view = place_in(kViewNames, parser.value(u"view"_s));
+    const QString view_name = parser.value(u"view"_s);
+    const auto view = place_in(kViewNames, view_name == u"engine"_s ? u"debugger"_s : view_name);
     if (!view)
-      return phrase("--view: expected start, story, storage, engine, lecture, result or symptoms");
+      return phrase(
+          "--view: expected start, story, storage, debugger, lecture, result or symptoms");
     order.view = static_cast<WindowView>(*view);
   }
   if (!parser.isSet(u"layout"_s)) return {};
-  const auto layout = place_in(kLayoutNames, parser.value(u"layout"_s));
-  if (!layout) return phrase("--layout: expected start, raft, watch, storage, services or hunt");
+  const QString name = parser.value(u"layout"_s);
+  const auto layout = place_in(kLayoutNames, name == u"hunt"_s ? u"diagnosis"_s : name);
+  if (!layout)
+    return phrase("--layout: expected start, raft, watch, storage, services or diagnosis");
   order.layout = static_cast<Layout>(*layout);
   return {};
 }
@@ -153,7 +159,7 @@ QSize fitting_size() {
   return QSize(1440, 900).boundedTo(room);
 }
 
-// From here on nobody is talked to and nothing started; what the folder holds is limited.
+// Sandboxes the process (no sockets, no child processes) and puts a quota on its folder.
 int open_classroom_client(const QCommandLineParser& parser) {
   bool fine = true;
   const std::uint64_t room = parser.value(u"room"_s).toULongLong(&fine);
@@ -180,7 +186,7 @@ int open_window(const QCommandLineParser& parser, const RenderOrder& order) {
   MainWindow window(&session, theme);
   window.resize(fitting_size());
   window.remember_settings();
-  // What is asked for now goes before what was kept.
+  // Command-line options override saved settings.
   if (parser.isSet(u"size"_s)) window.resize(order.size);
   if (parser.isSet(u"theme"_s) || parser.isSet(u"text"_s)) {
     window.set_theme(Theme(parser.isSet(u"theme"_s) ? order.mode : window.theme().mode(),
@@ -189,7 +195,7 @@ int open_window(const QCommandLineParser& parser, const RenderOrder& order) {
   window.set_motion(Motion::Moves);
   QStringList given = parser.positionalArguments();
   if (given.isEmpty() && !order.scenario.isEmpty()) given << order.scenario;
-  // From a command line a wrong name ends the program, as everywhere.
+  // A path on the command line that cannot be opened is a fatal error.
   if (!given.isEmpty() && !window.open(given)) return complain(window.notices().words());
   const QString home = q(platform::data_home());
   if (!home.isEmpty()) window.keep_run(home + u"/orrery/open"_s);
@@ -200,7 +206,7 @@ int open_window(const QCommandLineParser& parser, const RenderOrder& order) {
   return QApplication::exec();
 }
 
-// Whoever wants a picture wants no words of Qt's.
+// Silences Qt's warnings while rendering.
 void say_nothing(QtMsgType, const QMessageLogContext&, const QString&) {}
 
 int complain_of_no_display(const QString& why) {
@@ -210,7 +216,7 @@ int complain_of_no_display(const QString& why) {
           .arg(why));
 }
 
-// Qt gives up where nobody answers at the display, with many words and an abort.
+// Replaces Qt's long message and abort with one line when the display does not answer.
 void say_what_matters(QtMsgType type, const QMessageLogContext&, const QString& words) {
   if (type == QtFatalMsg) {
     std::_Exit(complain_of_no_display(phrase("nobody answers at ") +

@@ -18,9 +18,9 @@ using namespace Qt::Literals::StringLiterals;
 namespace {
 
 constexpr int kGuideWidth = 328;
-constexpr int kBesideFrom = 900;  // where the window is narrower the guide stands below
+constexpr int kBesideFrom = 900;  // in a narrower window the guide goes below the views
 
-// What isn't seen asks for no room.
+// Hidden pages must not contribute to the window's minimum size.
 void give_room_to_current(const QStackedWidget& pages) {
   for (int i = 0; i < pages.count(); ++i) {
     const bool is_seen = i == pages.currentIndex();
@@ -52,6 +52,7 @@ MainWindow::MainWindow(Session* session, const Theme& theme)
   connect_session();
   make_commands();
   make_menus();
+  set_granularity(debugger_detail_);
   qApp->installEventFilter(this);
   show_view(WindowView::Start);
 }
@@ -60,7 +61,7 @@ MainWindow::~MainWindow() {
   session_->set_look_up({});
 }
 
-// Colours and size by their values: a style sheet doesn't follow a palette that changes.
+// Uses literal colors, because a style sheet does not follow palette changes.
 void MainWindow::dress_menu() {
   const auto color = [this](Color color) { return theme_.color(color).name(); };
   menuBar()->setFont(theme_.font(Face::Normal));
@@ -73,7 +74,7 @@ void MainWindow::dress_menu() {
 
 void MainWindow::lay_out() {
   auto* whole_window = new QWidget(this);
-  // Pages scroll or shrink: none of them makes the window larger than its screen.
+  // Pages scroll or shrink, so that none makes the window larger than the screen.
   whole_window->setMinimumSize(480, 320);
   auto* column = new_column(whole_window);
   column->addWidget(pages_, 1);
@@ -91,6 +92,15 @@ void MainWindow::lay_out() {
 void MainWindow::connect_tools() {
   connect(tools_->back(), &QAbstractButton::clicked, this, [this] { session_->back(); });
   connect(tools_->step(), &QAbstractButton::clicked, this, [this] { session_->step(); });
+  connect(tools_->reverse(), &QAbstractButton::clicked, this, [this] {
+    player_->stop();
+    session_->execute(u"reverse-continue"_s);
+  });
+  connect(tools_->continue_button(), &QAbstractButton::clicked, this,
+          &MainWindow::continue_or_pause);
+  connect(tools_->granularity(), &QAbstractButton::clicked, this,
+          &MainWindow::show_granularity_menu);
+  connect(tools_, &ToolBar::form_wanted, this, &MainWindow::show_form);
   connect(tools_->play(), &QAbstractButton::clicked, player_, &Player::toggle);
   connect(tools_->run_to(), &QAbstractButton::clicked, this, &MainWindow::show_goals);
   connect(tools_->views(), &Switch::changed, this, [this](int part) {
@@ -108,7 +118,7 @@ void MainWindow::connect_session() {
   connect(session_, &Session::rested, this, &MainWindow::rest);
   connect(session_, &Session::idled, this, [this] {
     if (player_->is_playing()) return;
-    notices_->tell({.words = phrase("Only heartbeats pass now. What happens next is up to you.")});
+    notices_->tell({.words = phrase("The cluster is idle: only heartbeats are being sent.")});
   });
   connect(session_, &Session::look_wanted, this, &MainWindow::look_at);
   draft_->open_over(views_);
@@ -150,7 +160,7 @@ StartPage& MainWindow::start() {
   if (start_ != nullptr) return *start_;
   start_ = new StartPage(&theme_, this);
   pages_->addWidget(start_);
-  connect(start_, &StartPage::cluster_chosen, this, &MainWindow::new_cluster);
+  connect(start_, &StartPage::cluster_chosen, this, [this] { new_cluster(WindowView::Debugger); });
   connect(start_, &StartPage::opening_chosen, this, [this] { ask_what_to_open(); });
   connect(start_, &StartPage::file_chosen, this,
           [this](const QString& file) { open_when_saved(file.split(u'\n')); });
@@ -173,7 +183,7 @@ StoryPage& MainWindow::story() {
   story_ = new StoryPage(session_, &theme_, views_);
   story_->set_motion(motion_);
   views_->addWidget(story_);
-  // Whoever asks why reads the answer where the guide was, and nothing else moves.
+  // The answer to "Why?" takes the guide's place, so that nothing else moves.
   beside_->addWidget(story_->why());
   connect(story_->why(), &WhyPanel::shown, this, &MainWindow::place_guide);
   connect(story_, &StoryPage::cluster_wanted, this, [this] { show_view(WindowView::Story); });
@@ -183,12 +193,8 @@ StoryPage& MainWindow::story() {
 
 DebuggerView& MainWindow::debugger() {
   if (debugger_ != nullptr) return *debugger_;
-  debugger_page_ = new QWidget(views_);
-  auto* column = new_column(debugger_page_);
-  debugger_ = new DebuggerView(session_, &theme_, debugger_page_);
-  column->addWidget(new StoryLine(session_, &theme_, StoryLine::Form::Slim, debugger_page_));
-  column->addWidget(debugger_, 1);
-  views_->addWidget(debugger_page_);
+  debugger_ = new DebuggerView(session_, &theme_, views_);
+  views_->addWidget(debugger_);
   debugger_->restore(saved_layout_);
   connect_guide(debugger_->lab()->guide());
   return *debugger_;
@@ -264,10 +270,8 @@ void MainWindow::show_view(WindowView view) {
   if (view == WindowView::Story) story().show_cluster();
   if (view == WindowView::Storage) story().show_storage();
   if (tells_story()) views_->setCurrentWidget(&story());
-  if (view == WindowView::Debugger) {
-    debugger();
-    views_->setCurrentWidget(debugger_page_);
-  }
+  if (view == WindowView::Debugger) views_->setCurrentWidget(&debugger());
+  tools_->show_debugger_controls(view == WindowView::Debugger);
   if (view == WindowView::Result) views_->setCurrentWidget(&result());
   give_room_to_current(*views_);
   if (!tells_story() && story_ != nullptr) story_->why()->hide();
@@ -282,7 +286,7 @@ void MainWindow::show_view(WindowView view) {
   if (view == WindowView::Result) result().look();
 }
 
-// Beside the views where there is room, else below them.
+// Places the guide beside the views if there is room, otherwise below them.
 void MainWindow::place_guide() {
   const bool fits = width() >= scaled(theme_, kBesideFrom);
   beside_->setDirection(fits ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom);
@@ -292,7 +296,7 @@ void MainWindow::place_guide() {
     one->setMinimumSize(fits ? QSize(wide, 0) : QSize(0, height() / 4));
     one->setMaximumSize(fits ? QSize(wide, QWIDGETSIZE_MAX) : QSize(QWIDGETSIZE_MAX, high));
   };
-  // Below the stage who explores needs it least.
+  // Outside a lab, the guide gets less height.
   const bool speaks = session_->lab().has_guide();
   give_room(guide_, speaks ? height() * 2 / 5 : height() / 4);
   if (story_ != nullptr) give_room(story_->why(), height() * 2 / 5);
@@ -311,7 +315,7 @@ void MainWindow::set_theme(const Theme& theme) {
   apply_theme(theme_);
   dress_menu();
   place_guide();
-  // Who chose fonts and colours chooses anew, also where Qt sees no change in the application's own.
+  // Widgets that set their own fonts and colors must be told even if Qt's palette did not change.
   for (QWidget* widget : findChildren<QWidget*>()) {
     QEvent changed(QEvent::PaletteChange);
     QCoreApplication::sendEvent(widget, &changed);
@@ -319,11 +323,11 @@ void MainWindow::set_theme(const Theme& theme) {
     widget->update();
   }
   show_record();
-  // Style sheets take their colours once.
+  // A style sheet resolves palette colors only when it is set.
   for (QScrollBar* bar : findChildren<QScrollBar*>()) {
     if (!bar->styleSheet().isEmpty()) bar->setStyleSheet(QString(bar->styleSheet()) + u' ');
   }
-  // When the menus have their new size.
+  // Queued, so that the menu bar has its new size.
   QMetaObject::invokeMethod(this, &MainWindow::place_notices, Qt::QueuedConnection);
 }
 
@@ -333,7 +337,7 @@ void MainWindow::set_motion(Motion motion) {
   if (lecture_ != nullptr) lecture_->stage()->set_motion(motion);
 }
 
-// -- what the session tells
+// -- signals from the session
 
 void MainWindow::look_at(const QString& panel) {
   if (panel == u"origin"_s) {
@@ -350,7 +354,7 @@ void MainWindow::look_at(const QString& panel) {
   story().show_inside(name);
 }
 
-// What is asked has the keyboard until it is answered or the reader goes elsewhere.
+// A lab's question keeps the focus until it is answered or the user moves it.
 void MainWindow::follow_question() {
   if (is_typing()) return;
   if (session_->lab().waits_for_answer()) {

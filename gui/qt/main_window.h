@@ -1,10 +1,8 @@
-// MainWindow: the one window: its pages, its menus, its keys, its files.
-//   used by: main.cc, --render, tests    uses: every page, Session, Player
-//   ideas:   every command of the window stands once, with its words and keys, in commands(): menus, keys and the list
-//            of keys are made from it. Pages do not know each other. What is not seen is not made.
-//   files:   main_window.cc (pages), commands.cc and run_commands.cc (what can be told), keys.cc (who hears a key),
-//            key_help.cc (the list of keys), files.cc (open, save, what is dropped), progress.cc (what takes long),
-//            notices.cc (what is said beside the menus), saved_settings.cc (settings, and what would be lost)
+// MainWindow is the application's only top-level window: its pages, menus, keys and files.
+// Every command is listed once in commands(), from which the menus, the shortcuts and the key reference are built.
+// Pages do not know each other and are created when they are first shown.
+//   files: main_window.cc (pages), commands.cc and run_commands.cc (menus), keys.cc (key routing), key_help.cc,
+//          files.cc (open, save, drop), progress.cc (long operations), notices.cc, saved_settings.cc
 #pragma once
 
 #include <optional>
@@ -32,7 +30,7 @@
 
 namespace orrery::gui {
 
-// Result: a lab's points. Symptoms: which defect it could be. History: somebody else's, which has no cluster.
+// Result shows a lab's score, Symptoms suggests matching bugs, and History shows an imported client history.
 enum class WindowView : std::uint8_t {
   Start,
   Story,
@@ -42,11 +40,11 @@ enum class WindowView : std::uint8_t {
   Result,
   Symptoms,
   History,
-  Diverged  // opened members that don't hold the same
+  Diverged  // imported members whose data differs
 };
 
-// As the command line calls them, in the order of WindowView; to a history leads its file alone.
-inline constexpr std::array kViewNames{"start",   "story",  "storage", "engine",
+// The names for --view, in the order of WindowView. The last two views are reached only by opening files.
+inline constexpr std::array kViewNames{"start",   "story",  "storage", "debugger",
                                        "lecture", "result", "symptoms"};
 
 class MainWindow : public QMainWindow {
@@ -56,19 +54,21 @@ class MainWindow : public QMainWindow {
 
   void show_view(WindowView view);
   WindowView view() const { return view_; }
-  // Light and dark, and the size of the text.
+  // Sets the colors and the text size.
   void set_theme(const Theme& theme);
   const Theme& theme() const { return theme_; }
   void set_motion(Motion motion);
 
-  // Whatever the path names. What can't be opened is said over the page.
+  // Opens any supported file or folder. Errors appear in the notice bar.
   bool open(const QString& path);
-  // Several: the data directories of one cluster's members.
+  // Several paths are the data directories of one cluster's members.
   bool open(const QStringList& paths);
-  // In what the members differ whose directories are open.
+  // Reports how the imported members differ.
   void tell_findings();
+  // Opens the form with this id; see gui/scene/actions/forms.h.
+  void show_form(const QString& id);
 
-  // Made when first asked for.
+  // Each page is created on first use.
   StoryPage& story();
   DebuggerView& debugger();
   LecturePage& lecture();
@@ -77,7 +77,7 @@ class MainWindow : public QMainWindow {
   SymptomsPage& symptoms();
   HistoryPage& history();
   DivergencePage& diverged();
-  // The one beside the stage; in Engine that of its panel.
+  // Returns the guide beside the stage or, in the Debugger, that of the Lab panel.
   Guide& guide();
   ToolBar& tools() { return *tools_; }
   NoticeBar& notices() { return *notices_; }
@@ -86,11 +86,11 @@ class MainWindow : public QMainWindow {
   Player& player() { return *player_; }
   const std::vector<WindowCommand>& commands() const { return commands_; }
 
-  // Off for tests and pictures: nothing is read from or written to the reader's settings.
+  // Loads the user's settings and saves them on exit. Tests and --render do not call it.
   void remember_settings();
-  // Whoever opens something else, or quits, is asked what is to become of a run that isn't saved.
+  // Asks before an unsaved run is replaced or the window closes.
   void ask_before_losing() { asks_ = true; }
-  // From here on the run is kept in this folder while the window is open; what a crash has left there is offered.
+  // Autosaves the run in this folder, and offers to recover one that a crash left there.
   void keep_run(const QString& folder);
 
  protected:
@@ -114,7 +114,7 @@ class MainWindow : public QMainWindow {
   QWidget* page_in_view();
   QWidget* main_part();
   bool tells_story() const { return view_ == WindowView::Story || view_ == WindowView::Storage; }
-  // A page on which no cluster is seen.
+  // Whether the current page shows a cluster.
   bool has_cluster() const {
     return view_ != WindowView::Start && view_ != WindowView::Symptoms &&
            view_ != WindowView::History && view_ != WindowView::Diverged;
@@ -134,13 +134,18 @@ class MainWindow : public QMainWindow {
   void add_view_commands();
   void add_panel_commands();
   void add_help_commands();
+  void set_granularity(Detail detail);
   void change_detail(int by);
+  void show_granularity_menu();
   void show_branches();
   std::vector<ScreenPart> parts_on_screen();
   void explain_focus();
 
   // -- run_commands.cc
   void add_run_commands();
+  void add_client_commands();
+  void add_breakpoint_commands();
+  void continue_or_pause();
   void add_lab_commands();
   void add_past_commands();
   void add_fault_commands();
@@ -155,7 +160,7 @@ class MainWindow : public QMainWindow {
   // -- keys.cc
   bool is_typing() const;
   bool on_key(const QKeyCombination& pressed);
-  // Whether they took it; none = a command may.
+  // These return whether the key was handled, or nothing if a menu command may take it.
   std::optional<bool> on_key_while_typing(int key, bool is_text);
   std::optional<bool> on_plain_key(int key);
   bool on_escape();
@@ -180,11 +185,11 @@ class MainWindow : public QMainWindow {
 
   // -- files.cc
   void add_file_commands();
-  void new_cluster();
+  void new_cluster(WindowView view);
   void open_when_saved(const QStringList& paths);
   bool open_history(const QString& file);
   void note_opened(const QStringList& paths);
-  // In that folder; empty = where something was opened last.
+  // An empty folder means the one that was used last.
   void ask_what_to_open(const QString& folder = {});
   void save_run(const std::function<void()>& then = {});
   void save_script();
@@ -197,7 +202,7 @@ class MainWindow : public QMainWindow {
   void open_lab(const QString& folder, std::size_t part);
   void take_way(const QString& way);
   void play_script(const QString& path);
-  // Plays the run of a student's function up to where it decides otherwise than it should.
+  // Plays a run up to the first step at which the student's function is wrong.
   void watch_function(const QString& run, const QString& why);
   void fill_recent(QMenu* menu);
 
@@ -211,11 +216,11 @@ class MainWindow : public QMainWindow {
   std::vector<WindowCommand> commands_;
   Player* player_;
   NoticeBar* notices_;
-  QStackedWidget* pages_;  // start, symptoms, desk, lecture
+  QStackedWidget* pages_;  // start page, symptoms, workspaces, lecture
   QWidget* dock_area_;     // tools, the views, the guide
   QBoxLayout* beside_;     // the views and the guide
   ToolBar* tools_;
-  QStackedWidget* views_;  // story, engine
+  QStackedWidget* views_;  // Story, Debugger, results
   Guide* guide_;
   DraftDialog* draft_;
   PartsTour* tour_;
@@ -224,7 +229,7 @@ class MainWindow : public QMainWindow {
   SymptomsPage* symptoms_ = nullptr;
   StoryPage* story_ = nullptr;
   DebuggerView* debugger_ = nullptr;
-  QWidget* debugger_page_ = nullptr;  // it, with the story line on top
+  QPointer<QDialog> form_;
   LecturePage* lecture_ = nullptr;
   ResultPage* result_ = nullptr;
   HistoryPage* history_ = nullptr;
@@ -232,10 +237,10 @@ class MainWindow : public QMainWindow {
   QElapsedTimer busy_since_;
   QByteArray saved_layout_;
   QStringList recent_;
-  QVariantMap played_;  // labs by their folder's name: parts that are done
+  QVariantMap played_;  // completed parts, by lab
   QString last_lab_;
   std::size_t last_part_ = 0;      // where it was left
-  std::uint64_t watched_run_ = 0;  // the session's, with a student's function in it
+  std::uint64_t watched_run_ = 0;  // the run that contains a student's function
   bool remembers_ = false;
   bool asks_ = false;
   Autosave* kept_ = nullptr;

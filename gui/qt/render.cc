@@ -12,7 +12,7 @@
 namespace orrery::gui {
 namespace {
 
-// How long the start page's election has lasted in a picture. units: milliseconds
+// How far the start page's election has run in a screenshot. units: milliseconds
 constexpr int kIntoTheShow = 1'600;
 
 bool go_on(Session& session) {
@@ -20,7 +20,7 @@ bool go_on(Session& session) {
   return session.continue_lab();
 }
 
-// To the last words of this part, counted from 0. How many it has is known when it has gone on to the next.
+// Plays to the end of a part, counted from 0. Its length is known only after playing past it once.
 void play_part(Session& session, std::size_t part) {
   const auto is_there = [&] { return session.lab().part() == part && !session.lab().is_over(); };
   session.begin_part(part);
@@ -52,7 +52,7 @@ void settle_events() {
   for (int i = 0; i < 6; ++i) QCoreApplication::processEvents();
 }
 
-// Members that have parted open on a page of their own.
+// Diverged members open on their own page.
 WindowView view_of(const RenderOrder& order, const MainWindow& window) {
   if (order.view) return *order.view;
   if (order.layout) return WindowView::Debugger;
@@ -76,7 +76,7 @@ void show(MainWindow& window, const RenderOrder& order) {
   settle_events();
 }
 
-// What has been opened, as the order wants it seen; `take` makes the picture.
+// Opens and shows what the order asks for, then lets `take` capture it.
 Result<void> show_to(const RenderOrder& order, const std::function<void(QWidget&)>& take) {
   Session session;
   const bool is_history = holds_history(order.scenario);
@@ -118,7 +118,7 @@ Result<void> show_to(const RenderOrder& order, const std::function<void(QWidget&
   QWidget* panel = debugger.panel(order.panel);
   debugger.raise_panel(order.panel);
   panel->setParent(nullptr);
-  // One that is of a fixed height in the window has all the room here.
+  // A panel with a fixed height in the window gets the whole image here.
   panel->setMinimumHeight(0);
   panel->setMaximumHeight(QWIDGETSIZE_MAX);
   panel->resize(order.size);

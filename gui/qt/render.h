@@ -1,5 +1,4 @@
-// Render: the picture of the window, or of one panel, at a step of a scenario, without a screen; or one a part.
-//   used by: main.cc, tests    uses: MainWindow
+// Renders the window, or one panel, at a step of a scenario, without a display. This implements --render and --pictures.
 #pragma once
 
 #include <optional>
@@ -26,7 +25,7 @@ struct RenderOrder {
   int scale = 100;
   // Unset = Story, or the start page where nothing is opened.
   std::optional<WindowView> view = {};
-  std::optional<Layout> layout = {};  // of Engine; set = Engine is meant
+  std::optional<Layout> layout = {};  // of the Debugger; setting it selects that view
   QString select;                     // "n2": what is selected; empty = nothing
 };
 

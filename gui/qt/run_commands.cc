@@ -1,15 +1,15 @@
-// The menus Run and Faults: every act is a line for the session.
+// Defines the Run, Client and Faults menus. Every item runs a console command.
 #include <algorithm>
 
 #include <QMenu>
 
 #include "gui/qt/dock/debugger_view.h"
 #include "gui/qt/main_window.h"
+#include "gui/qt/pages/form_dialog.h"
 #include "gui/qt/paint/qt_strings.h"
 #include "gui/qt/panels/next_steps_panel.h"
 #include "gui/scene/actions/run_targets.h"
 #include "script/language/command_table.h"
-#include "sim/look_up.h"
 
 namespace orrery::gui {
 
@@ -19,15 +19,10 @@ namespace {
 
 using Menu = WindowCommand::Menu;
 
-std::int64_t newest_revision(const sim::World& world) {
-  std::int64_t newest = 0;
-  for (const server::VolatileState* run : sim::all_running(world)) {
-    newest = std::max(newest, run->store.current_revision());
-  }
-  return newest;
-}
+// In a lab, a bare `continue` means "next part".
+const QString kContinue = u"continue within 10s"_s;
 
-// No menu becomes wider than a page: whole words, and dots for the rest.
+// Shortens a menu label at a word boundary.
 QString cut_short(const QString& words) {
   constexpr qsizetype kLongest = 60;
   if (words.size() <= kLongest) return words;
@@ -43,7 +38,7 @@ void MainWindow::show_goals() {
   goals_->popup(button->isVisible() ? button->mapToGlobal(place) : mapToGlobal(rect().center()));
 }
 
-// In Engine the console is open; elsewhere the line stands in a window of its own.
+// The Debugger has a console; the other workspaces edit the command in a dialog.
 void MainWindow::draft_or_console(const QString& words, const QString& line) {
   if (view_ == WindowView::Debugger) {
     debugger().type_in_console(line);
@@ -62,14 +57,14 @@ void MainWindow::make_goals() {
     });
     if (goal.ends_group) goals_->addSeparator();
   }
-  goals_->addAction(phrase("a condition of your own\u2026"), this, [this] {
+  goals_->addAction(phrase("a custom condition\u2026"), this, [this] {
     draft_or_console(phrase("Run until"), QString::fromLatin1(scene::kOwnGoal));
   });
 }
 
-// From the table of the language: what takes nothing is done at once, of any other the example may be changed first.
+// Lists the language's commands. One without arguments runs at once; the others open their example for editing.
 void MainWindow::add_every_command(QMenu* menu) {
-  auto* all = menu->addMenu(phrase("Every command"));
+  auto* all = menu->addMenu(phrase("All commands"));
   QMenu* group = nullptr;
   lang::Group shown = lang::Group::Client;
   for (const lang::CommandRow& row : lang::command_table()) {
@@ -101,6 +96,8 @@ void MainWindow::add_run_commands() {
   };
   run.add("Step", {u"N"_s, u"Right"_s}, [this] { session_->step(); });
   run.add("Back", {u"P"_s, u"Left"_s}, [this] { session_->back(); });
+  run.add("Continue", {u"F8"_s}, [this] { continue_or_pause(); });
+  run.add("Reverse continue", {u"Shift+F8"_s}, [this] { tools_->reverse()->click(); });
   run.add("Play and pause", {u"Space"_s}, [this] { player_->toggle(); });
   run.add("Run to", {u"G"_s}, [this] {
     show_goals();
@@ -110,23 +107,61 @@ void MainWindow::add_run_commands() {
   run.add("Slower", {u"Ctrl+["_s}, [this] { player_->set_pace(player_->pace() - 1); });
   run.add("Faster", {u"Ctrl+]"_s}, [this] { player_->set_pace(player_->pace() + 1); });
   run.add_line();
-  line("Until everything is answered and applied", {u"S"_s}, u"settle"_s);
-  line("One phase", {}, u"step phase"_s);
-  line("All that one cause makes a member do", {}, u"step event"_s);
-  line("All that needs no time", {}, u"step round"_s);
+  line("Settle: run until all requests are answered and applied", {u"S"_s}, u"settle"_s);
+  line("Step one phase", {}, u"step phase"_s);
+  line("Step one event and its effects on that member", {}, u"step event"_s);
+  line("Step one round: everything due now", {}, u"step round"_s);
   run.add_line();
-  run.add("A client asks\u2026", {u"C"_s},
-          [this] { draft_or_console(phrase("A client asks"), u"put hello world1 &"_s); });
-  run.add("A new watch\u2026", {u"W"_s, u"Shift+W"_s},
-          [this] { draft_or_console(phrase("A client watches"), u"watch hello --rev=1 &"_s); });
-  run.add("A compaction\u2026", {u"Shift+C"_s}, [this] {
-    draft_or_console(phrase("Forget old versions before"),
-                     u"compact "_s + q(newest_revision(session_->world())));
-  });
-  run.add("A breakpoint\u2026", {u"B"_s},
-          [this] { draft_or_console(phrase("Stop when"), u"break leader != none"_s); });
+  add_breakpoint_commands();
   add_lab_commands();
   add_past_commands();
+}
+
+void MainWindow::continue_or_pause() {
+  if (player_->is_playing()) return player_->stop();
+  session_->execute(kContinue);
+}
+
+void MainWindow::add_breakpoint_commands() {
+  const MenuPart run{commands_, Menu::Run};
+  run.add("Add a breakpoint\u2026", {u"B"_s},
+          [this] { draft_or_console(phrase("Break when"), u"break leader != none"_s); });
+  run.add("Delete all breakpoints", {}, [this] { session_->execute(u"delete"_s); });
+  run.add_line();
+}
+
+void MainWindow::show_form(const QString& id) {
+  if (session_->is_busy()) return;
+  player_->stop();
+  auto form = make_form(id.toStdString(), session_->world(), session_->selected());
+  if (!form) return notices_->complain(form.error());
+  if (form_ != nullptr) form_->close();
+  if (!has_cluster()) show_view(WindowView::Debugger);
+  form_ = new FormDialog(*std::move(form), session_, &theme_, this);
+  form_->move(
+      mapToGlobal(QPoint((width() - form_->width()) / 2, views_->mapTo(this, QPoint()).y() + 8)));
+  form_->show();
+  form_->activateWindow();
+}
+
+void MainWindow::add_client_commands() {
+  const MenuPart client{commands_, Menu::Client};
+  const auto form = [&](const char* label, const QStringList& keys, const QString& id) {
+    client.add(label, keys, [this, id] { show_form(id); });
+  };
+  form("Put\u2026", {}, u"put"_s);
+  form("Get\u2026", {}, u"get"_s);
+  form("Delete\u2026", {}, u"delete"_s);
+  form("Watch\u2026", {u"Shift+W"_s}, u"watch"_s);
+  form("Compact\u2026", {u"Shift+C"_s}, u"compact"_s);
+  form("Users and roles\u2026", {}, u"auth"_s);
+  client.add_line();
+  form("Sample workload\u2026", {}, u"workload"_s);
+  client.add_line();
+  client.add("Type a request\u2026", {u"C"_s},
+             [this] { draft_or_console(phrase("Send a request"), u"put hello world1 &"_s); });
+  client.add("Type a watch\u2026", {u"W"_s},
+             [this] { draft_or_console(phrase("Start a watch"), u"watch hello --rev=1 &"_s); });
 }
 
 void MainWindow::add_lab_commands() {
@@ -138,44 +173,49 @@ void MainWindow::add_lab_commands() {
     });
   };
   act("Continue the lab", "L", [this] {
-    if (story_ != nullptr) story_->why()->hide();  // it stands in the lab's place
+    if (story_ != nullptr) story_->why()->hide();  // it covers the lab
     guide().go_on();
   });
-  act("Start the lab's part again", "Ctrl+L", [this] { session_->begin_task_again(); });
-  act("Show me: one way, for the part's points", "Ctrl+Shift+L", [this] { session_->show_way(); });
-  act("Your points in the lab", "Ctrl+R", [this] { show_view(WindowView::Result); });
+  act("Restart this part of the lab", "Ctrl+L", [this] { session_->begin_task_again(); });
+  act("Show a solution (forfeits this part's points)", "Ctrl+Shift+L",
+      [this] { session_->show_way(); });
+  act("Your score in the lab", "Ctrl+R", [this] { show_view(WindowView::Result); });
 }
 
 void MainWindow::add_past_commands() {
   const MenuPart past{commands_, Menu::Run, phrase("Time and branches")};
-  past.add("Undo the last act", {u"Ctrl+Z"_s}, [this] { session_->undo(); });
-  past.add("To the beginning", {u"Home"_s}, [this] { session_->jump(0); });
-  past.add("To the end", {u"End"_s}, [this] { session_->jump(session_->steps().marks().size()); });
+  past.add("Undo", {u"Ctrl+Z"_s}, [this] { session_->undo(); });
+  past.add("Go to the first step", {u"Home"_s}, [this] { session_->jump(0); });
+  past.add("Go to the last step", {u"End"_s},
+           [this] { session_->jump(session_->steps().marks().size()); });
   past.add("Branch here", {u"F"_s}, [this] { session_->execute(u"branch"_s); });
   past.add("Compare with this step from now on", {}, [this] { session_->pin_base(); });
-  past.add("Compare with the step before again", {}, [this] { session_->unpin_base(); });
-  past.add("Coarser steps in Engine", {u"["_s}, [this] { change_detail(-1); });
-  past.add("Finer steps in Engine", {u"]"_s}, [this] { change_detail(1); });
+  past.add("Compare with the previous step", {}, [this] { session_->unpin_base(); });
+  past.add("Coarser steps in the Debugger", {u"["_s}, [this] { change_detail(-1); });
+  past.add("Finer steps in the Debugger", {u"]"_s}, [this] { change_detail(1); });
 }
 
-// Crash, restart, cut and clock come from the table of choices, when the menu opens.
+// fill_faults() adds the items for individual members when the menu opens.
 void MainWindow::add_fault_commands() {
   const MenuPart faults{commands_, Menu::Faults};
-  faults.add("Cut the shown member off from the others", {u"I"_s},
+  faults.add("Crash a member\u2026", {}, [this] { show_form(u"crash"_s); });
+  faults.add("Restart a member\u2026", {}, [this] { show_form(u"restart"_s); });
+  faults.add("Partition\u2026", {}, [this] { show_form(u"partition"_s); });
+  faults.add("Isolate the shown member", {u"I"_s},
              [this] { session_->execute(u"partition n"_s + q(session_->shown_member())); });
-  faults.add("Mend every link", {u"M"_s}, [this] { session_->execute(u"heal"_s); });
-  faults.add("Who can reach whom\u2026", {u"Shift+I"_s}, [this] {
+  faults.add("Heal all links", {u"M"_s}, [this] { session_->execute(u"heal"_s); });
+  faults.add("Connectivity matrix\u2026", {u"Shift+I"_s}, [this] {
     look_at(u"partition"_s);
     if (view_ == WindowView::Debugger) debugger().panel(u"partition"_s)->setFocus();
   });
-  faults.add("Crash just before the chosen step", {u"Shift+X"_s},
+  faults.add("Crash just before the selected step", {u"Shift+X"_s},
              [this] { crash_before_selected(); });
-  faults.add("Make a message take longer\u2026", {}, [this] {
-    draft_or_console(phrase("Make a message take longer"), u"delay n1->n2 MsgApp 200ms"_s);
+  faults.add("Delay a message\u2026", {}, [this] {
+    draft_or_console(phrase("Delay a message"), u"delay n1->n2 MsgApp 200ms"_s);
   });
-  // How much a store may hold is settled when its cluster begins.
-  faults.add("A full disk, in a new cluster\u2026", {}, [this] {
-    draft_or_console(phrase("Begin a cluster whose disks are soon full"),
+  // The backend quota can only be set when a cluster is created.
+  faults.add("New cluster with a small backend quota\u2026", {}, [this] {
+    draft_or_console(phrase("Start a cluster with a small backend quota"),
                      u"cluster 3 --quota-backend-bytes=200000"_s);
   });
 }

@@ -1,4 +1,4 @@
-// What the window keeps from one day to the next, and what it asks before something is lost.
+// Saves and restores the window's settings, and asks before an unsaved run is lost.
 #include <algorithm>
 
 #include <QCloseEvent>
@@ -19,8 +19,8 @@ void MainWindow::remember_settings() {
   const bool dark = settings.value(u"dark"_s, theme_.mode() == Theme::Mode::Dark).toBool();
   set_theme(Theme(dark ? Theme::Mode::Dark : Theme::Mode::Light,
                   settings.value(u"scale"_s, theme_.scale()).toInt()));
-  debugger_detail_ = static_cast<Detail>(
-      std::clamp(settings.value(u"detail"_s, 2).toInt(), 0, static_cast<int>(Detail::Engineer)));
+  set_granularity(static_cast<Detail>(
+      std::clamp(settings.value(u"detail"_s, 2).toInt(), 0, static_cast<int>(Detail::Engineer))));
   restoreGeometry(settings.value(u"window"_s).toByteArray());
   saved_layout_ = settings.value(u"panels"_s).toByteArray();
   recent_ = settings.value(u"recent"_s).toStringList();
@@ -34,7 +34,7 @@ void MainWindow::remember_settings() {
 void MainWindow::closeEvent(QCloseEvent* event) {
   player_->stop();
   if (session_->is_busy()) {
-    // The command ends first; then the window does.
+    // Stop the running command first, then close.
     session_->stop();
     QMetaObject::invokeMethod(this, [this] { close(); }, Qt::QueuedConnection);
     return event->ignore();
@@ -60,14 +60,14 @@ void MainWindow::closeEvent(QCloseEvent* event) {
   QMainWindow::closeEvent(event);
 }
 
-// What another run would take the place of can be saved first.
+// Offers to save the current run before `then` replaces it.
 void MainWindow::when_saved(const std::function<void()>& then) {
   if (!asks_ || !session_->has_unsaved()) return then();
   auto* box = new QMessageBox(QMessageBox::NoIcon, phrase("Orrery"),
                               phrase("This run has not been saved."), QMessageBox::Cancel, this);
   box->setAttribute(Qt::WA_DeleteOnClose);
   auto* save = box->addButton(phrase("Save\u2026"), QMessageBox::AcceptRole);
-  auto* go_on = box->addButton(phrase("Go on without"), QMessageBox::DestructiveRole);
+  auto* go_on = box->addButton(phrase("Don't save"), QMessageBox::DestructiveRole);
   box->setDefaultButton(save);
   connect(save, &QAbstractButton::clicked, this, [this, then] { save_run(then); });
   connect(go_on, &QAbstractButton::clicked, this, [then] { then(); }, Qt::QueuedConnection);
@@ -81,7 +81,7 @@ void MainWindow::note_lab() {
   last_part_ = lab.is_over() ? lab.done.size() : lab.part();
   const auto done = static_cast<qulonglong>(std::ranges::count(lab.done, true));
   played_[lab.title] = std::max(played_.value(lab.title).toULongLong(), done);
-  // At once: what was done is still marked when the window doesn't come to its end.
+  // Saved at once, so that progress survives a crash.
   if (remembers_) keep_labs();
 }
 

@@ -6,7 +6,8 @@ add_library(orrery_scene STATIC
   queries/inspect.cc queries/inspect_disk.cc queries/look_up.cc queries/origin.cc queries/page_rows.cc queries/metric_samples.cc
   queries/step_index.cc queries/acknowledged_writes.cc
   actions/delivery_preview.cc actions/message_label.cc actions/context_actions.cc actions/selected_item.cc actions/client_lookup.cc actions/run_targets.cc
-  actions/log_tail.cc actions/forms.cc
+  actions/log_tail.cc
+  actions/value_actions.cc actions/forms.cc
   stage/scene_model.cc stage/cause_markers.cc stage/draw_client.cc stage/client_card.cc stage/column_layout.cc stage/draw_member_detail.cc
   stage/selection.cc stage/draw_link.cc stage/draw_log.cc stage/draw_member.cc stage/draw_message.cc stage/cluster_summary.cc
   stage/message_positions.cc stage/stage_layout.cc stage/start_page_demo.cc stage/stage.cc stage/votes.cc
@@ -21,7 +22,8 @@ add_library(orrery_scene STATIC
   member_detail/after_crash.cc member_detail/flow_labels.cc member_detail/member_contents.cc member_detail/revision_origins.cc member_detail/storage_picture.cc
   member_detail/storage_layout.cc
   timeline/branch_comparison.cc timeline/history_picture.cc timeline/history_layout.cc timeline/landmarks.cc timeline/imported_members.cc timeline/overview_picture.cc
-  timeline/divergence_picture.cc timeline/traffic.cc timeline/traffic_picture.cc)
+  timeline/divergence_picture.cc timeline/traffic.cc timeline/traffic_picture.cc
+  views/debugger_lists.cc)
 orrery_unity_by_folder(orrery_scene)
 target_include_directories(orrery_scene PUBLIC ${PROJECT_SOURCE_DIR})
 target_link_libraries(orrery_scene

@@ -13,11 +13,13 @@ orrery_test(gui
 orrery_test(guide SOURCES guide_test.cc result_test.cc story_test.cc USES gui LINKS Qt6::Test)
 # The real window, as people use it.
 orrery_test(window
-  SOURCES qt/window_test.cc qt/shell_test.cc qt/menu_entries_test.cc qt/start_page_test.cc qt/symptoms_page_test.cc qt/session_test.cc qt/model_test.cc
+  SOURCES qt/window_test.cc qt/shell_test.cc qt/start_page_test.cc qt/symptoms_page_test.cc qt/session_test.cc qt/model_test.cc
           qt/lab_test.cc qt/lab_hands_test.cc qt/classroom_client_test.cc qt/museum_pictures_test.cc qt/screens_test.cc qt/api_server_test.cc qt/files_test.cc
           qt/history_test.cc qt/articles_test.cc qt/long_work_test.cc qt/under_hand_test.cc qt/why_panel_test.cc
           qt/newcomer_test.cc
   USES gui LINKS Qt6::Test)
+# The Debugger workspace, its forms and every menu item, by mouse.
+orrery_test(debugger_window SOURCES qt/debugger_test.cc qt/menu_entries_test.cc USES gui LINKS Qt6::Test)
 # Anything anywhere; by itself, since it lets no socket out of the program.
 orrery_test(any_events SOURCES qt/any_events_test.cc USES gui LINKS Qt6::Test)
 target_compile_definitions(window_test PRIVATE ORRERY_STOCK_FOLDER="${PROJECT_BINARY_DIR}/stock")
@@ -37,6 +39,8 @@ set_tests_properties(gui_with_a_display_that_is_none PROPERTIES
 # A picture is made without a word.
 add_test(NAME gui_render_is_silent
   COMMAND sh -c "! $<TARGET_FILE:orrery-gui> --render silent.png --scenario first-watch 2>&1 | grep .")
+add_test(NAME gui_renders_the_debugger_by_both_names
+  COMMAND sh -c "for view in debugger engine; do $<TARGET_FILE:orrery-gui> --render $view.svg --scenario first-watch --view $view || exit 1; done; grep -q 'Interval tree' debugger.svg && cmp debugger.svg engine.svg")
 # What --scenario names is opened, with a picture or without: what isn't there ends the program.
 add_test(NAME gui_opens_the_scenario COMMAND orrery-gui --scenario no-such-lab)
 set_tests_properties(gui_opens_the_scenario PROPERTIES TIMEOUT 30 ENVIRONMENT QT_QPA_PLATFORM=offscreen

@@ -1,4 +1,4 @@
-// The Engine view by mouse and keyboard: its panels are moved, stacked, floated, closed, and found again.
+// Tests moving, stacking, floating and closing the Debugger's panels, and restoring the layout.
 #include <QSettings>
 #include <QTemporaryDir>
 #include <gtest/gtest.h>
@@ -61,6 +61,15 @@ QPoint place_in(MainWindow& window, const QString& panel, double across, double 
                                      static_cast<int>(card->height() * down)));
 }
 
+void choose_in_panel_menu(DockArea& dock_area, const QString& panel, const QString& entry) {
+  QTest::mouseClick(dock_area.card_of(panel)->menu_button(), Qt::LeftButton);
+  auto* menu = qobject_cast<QMenu*>(QApplication::activePopupWidget());
+  ASSERT_NE(menu, nullptr);
+  const QList<QAction*> actions = menu->actions();
+  QAction* action = *std::ranges::find(actions, entry, &QAction::text);
+  QTest::mouseClick(menu, Qt::LeftButton, {}, menu->actionGeometry(action).center());
+}
+
 class SavedLayout : public ::testing::Test {
  protected:
   void SetUp() override {
@@ -89,21 +98,22 @@ TEST_F(SavedLayout, WhatWasMovedStackedFloatedAndClosedIsFoundAgain) {
   {
     auto window = start();
     const std::string untouched = look_of(*window);
-    // Out of its stack, to the right of the claims.
-    drag(*window, u"disk"_s, place_in(*window, u"checks"_s, 0.95, 0.6));
-    EXPECT_TRUE(window->debugger().panel(u"disk"_s)->isVisible());
+    // Out of its stack, to the right of the interval tree.
+    drag(*window, u"server-log"_s, place_in(*window, u"interval-tree"_s, 0.95, 0.6));
+    EXPECT_TRUE(window->debugger().panel(u"server-log"_s)->isVisible());
     // Onto another card.
-    drag(*window, u"inspector"_s, place_in(*window, u"next-steps"_s, 0.5, 0.5));
+    drag(*window, u"pinned"_s, place_in(*window, u"next-steps"_s, 0.5, 0.5));
     DockArea* dock_area = window->debugger().dock_area();
-    EXPECT_EQ(dock_area->card_of(u"inspector"_s), dock_area->card_of(u"next-steps"_s));
+    EXPECT_EQ(dock_area->card_of(u"pinned"_s), dock_area->card_of(u"next-steps"_s));
     // Into a window of its own, and one closed.
     window->debugger().raise_panel(u"pages"_s);
-    QTest::mouseClick(dock_area->card_of(u"pages"_s)->pin(), Qt::LeftButton);
+    choose_in_panel_menu(*dock_area, u"pages"_s, u"Float"_s);
     ProgramApi::settle();
     ASSERT_TRUE(dock_area->card_of(u"pages"_s)->isWindow());
     dock_area->card_of(u"pages"_s)->setGeometry(300, 200, 500, 400);
-    QTest::mouseClick(dock_area->card_of(u"console"_s)->cross(), Qt::LeftButton);
-    EXPECT_EQ(dock_area->card_of(u"console"_s), nullptr);
+    window->debugger().raise_panel(u"disk"_s);
+    choose_in_panel_menu(*dock_area, u"disk"_s, u"Close"_s);
+    EXPECT_EQ(dock_area->card_of(u"disk"_s), nullptr);
     left = look_of(*window);
     EXPECT_NE(left, untouched);
     window->close();
@@ -112,10 +122,10 @@ TEST_F(SavedLayout, WhatWasMovedStackedFloatedAndClosedIsFoundAgain) {
   EXPECT_EQ(look_of(*again), left);
   // And each goes back to where it had been.
   DockArea* dock_area = again->debugger().dock_area();
-  QTest::mouseClick(dock_area->card_of(u"pages"_s)->pin(), Qt::LeftButton);
+  QTest::mouseClick(dock_area->card_of(u"pages"_s)->maximize_button(), Qt::LeftButton);
   EXPECT_EQ(dock_area->card_of(u"pages"_s), dock_area->card_of(u"revisions"_s));
-  again->debugger().raise_panel(u"console"_s);
-  EXPECT_EQ(dock_area->card_of(u"console"_s), dock_area->card_of(u"source"_s));
+  again->debugger().raise_panel(u"disk"_s);
+  EXPECT_EQ(dock_area->card_of(u"disk"_s), dock_area->card_of(u"revisions"_s));
   again->close();
 }
 
@@ -142,7 +152,7 @@ TEST_F(SavedLayout, ASeamThatWasDraggedStaysThere) {
   DockArea* dock_area = window->debugger().dock_area();
   const int before = dock_area->card_of(u"next-steps"_s)->width();
   const QRect card = dock_area->card_of(u"next-steps"_s)->geometry();
-  const QPoint seam(card.right() + 6, card.center().y());
+  const QPoint seam(card.right() + 4, card.center().y());
   QTest::mousePress(dock_area, Qt::LeftButton, Qt::NoModifier, seam);
   QTest::mouseMove(dock_area, seam + QPoint(80, 0));
   QMouseEvent moves(QEvent::MouseMove, QPointF(seam + QPoint(80, 0)),
@@ -188,7 +198,10 @@ TEST(Debugger, EveryPanelOpensFromTheMenuInEveryLayoutWithRoomToReadIt) {
       const QWidget* panel = debugger.panel(name);
       EXPECT_TRUE(panel->isVisible()) << name.toStdString() << " in " << static_cast<int>(layout);
       EXPECT_GE(panel->width(), 200) << name.toStdString() << " in " << static_cast<int>(layout);
-      EXPECT_GE(panel->height(), 80) << name.toStdString() << " in " << static_cast<int>(layout);
+      // The console is one line high in the default layout.
+      const bool is_strip = name == u"console"_s && layout == Layout::Start;
+      EXPECT_GE(panel->height(), is_strip ? 28 : 80)
+          << name.toStdString() << " in " << static_cast<int>(layout);
     }
   }
 }
@@ -229,14 +242,14 @@ TEST(Debugger, PanelsOfOneMemberShowTheChosenOneAndSayWhose) {
       const QString name = QString::fromLatin1(row.name);
       debugger.raise_panel(name);
       ProgramApi::settle();
-      EXPECT_EQ(debugger.dock_area()->faces().at(name).note, u"n"_s + q(no));
+      EXPECT_EQ(debugger.dock_area()->faces().at(name).link.text, u"n"_s + q(no));
       auto* panel = qobject_cast<PicturePanel*>(debugger.panel(name));
       const QSizeF room = panel->viewport()->size();
       Scene scene =
           scene_of(hands.session(), hands.window().theme(), room, QRectF(QPointF(), room));
       scene.member = no;
       told[name].insert(q(panel->picture().text_twin()));
-      if (row.follow != PicturePanel::Follow::Nothing) continue;
+      if (!row.fits && row.follow != PicturePanel::Follow::Nothing) continue;
       EXPECT_EQ(panel->picture().text_twin(), row.draw(hands.session(), scene).text_twin())
           << row.name << " of n" << no;
     }

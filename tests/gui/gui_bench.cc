@@ -72,9 +72,16 @@ class Person {
     press(Qt::Key_Return);
   }
 
-  void prepare(const char* lines) {
-    for (const QString& line : q(lines).split(u';', Qt::SkipEmptyParts)) session_.execute(line);
-    wait(200);
+  bool prepare(const char* lines) {
+    bool succeeded = true;
+    for (const QString& line : q(lines).split(u';', Qt::SkipEmptyParts)) {
+      succeeded = session_.execute(line) && succeeded;
+    }
+    // The timeline's summary of a long run is built in slices, which must not be charged to a step.
+    do {
+      wait(200);
+    } while (session_.branch_summary().ranks().size() < session_.branch().length());
+    return succeeded;
   }
 
  private:
@@ -117,7 +124,19 @@ constexpr const char* kManyRevisions =
 constexpr const char* kManyWatchers =
     "until leader != none within 5s;quietly repeat 10000 watch hello &;settle;put hello last &";
 
+// The Debugger's speed targets: 16 ms for the first, 50 ms for the second, at the 95th percentile.
+constexpr const char* kOrdinaryCluster =
+    "cluster 5;until leader != none within 5s;workload --keys 200 --watchers 50;"
+    "break key /none;break victims > 0;pin n1.rev;pin leader;repeat 10 put "
+    "/registry/pods/default/web-% Running &";
+constexpr const char* kLargeCluster =
+    "cluster 5;until leader != none within 5s;workload --keys 10000 --watchers 10000;step 100000;"
+    "break key /none;break victims > 0;pin n1.rev;pin leader;repeat 10 put "
+    "/registry/pods/default/web-% Running &";
+
 constexpr std::array kScenes{
+    Scene{"debugger/keys_200_watchers_50", WindowView::Debugger, kOrdinaryCluster},
+    Scene{"debugger/keys_10000_watchers_10000", WindowView::Debugger, kLargeCluster},
     Scene{"story/class", WindowView::Story, kClass},
     Scene{"storage/class", WindowView::Storage, kClass},
     Scene{"debugger/class", WindowView::Debugger, kClass},
@@ -131,7 +150,8 @@ constexpr std::array kScenes{
 
 void click_to_paint(benchmark::State& state, const Scene& scene) {
   Person person(scene.view);
-  person.prepare(scene.lines);
+  if (scene.view == WindowView::Debugger) person.window().resize(1440, 900);
+  if (!person.prepare(scene.lines)) return state.SkipWithError("a command of the scene failed");
   std::vector<double> times;
   Painted painted(person.window());
   for (auto _ : state) {
@@ -147,9 +167,38 @@ void click_to_paint(benchmark::State& state, const Scene& scene) {
   state.counters["p95_ms"] = quantile(times, 0.95);
 }
 
+// Reverse continue over 100,000 steps with a breakpoint that never triggers. The target is 2 s.
+void reverse_continue(benchmark::State& state, const char* breakpoint) {
+  Person person(WindowView::Debugger);
+  if (!person.prepare("cluster 5;until leader != none within 5s;workload;step 100000") ||
+      !person.prepare(breakpoint)) {
+    return state.SkipWithError("a command of the scene failed");
+  }
+  state.counters["steps"] = static_cast<double>(person.session().position());
+  for (auto _ : state) {
+    const double before = work_done();
+    person.click(person.window().tools().reverse());
+    for (int round = 0; round < 3; ++round) QCoreApplication::processEvents();
+    state.counters["reverse_ms"] = work_done() - before;
+  }
+  if (person.session().position() != 0) state.SkipWithError("it stopped before the first step");
+}
+BENCHMARK_CAPTURE(reverse_continue, key, "break key /none")
+    ->Name("ReverseContinue/key")
+    ->Iterations(1)
+    ->Unit(benchmark::kMillisecond);
+BENCHMARK_CAPTURE(reverse_continue, condition, "break n1.term > 99")
+    ->Name("ReverseContinue/condition")
+    ->Iterations(1)
+    ->Unit(benchmark::kMillisecond);
+BENCHMARK_CAPTURE(reverse_continue, violation, "break violation")
+    ->Name("ReverseContinue/violation")
+    ->Iterations(1)
+    ->Unit(benchmark::kMillisecond);
+
 // -- from nothing to a page
 
-// What each panel of Engine costs when it is opened, and at a step, where there is much of everything.
+// What each panel of the Debugger costs when it is opened, and at a step, where there is much of everything.
 void panels_of_much(benchmark::State& state) {
   testing::application();
   Session session;

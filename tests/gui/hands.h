@@ -18,6 +18,14 @@
 
 namespace orrery::gui::testing {
 
+inline double share_of_white(const QImage& image) {
+  int white = 0;
+  for (int y = 0; y < image.height(); ++y) {
+    for (int x = 0; x < image.width(); ++x) white += qGray(image.pixel(x, y)) > 245 ? 1 : 0;
+  }
+  return static_cast<double>(white) / (image.width() * image.height());
+}
+
 class ProgramApi {
  public:
   explicit ProgramApi(QSize size = QSize(1280, 800)) {

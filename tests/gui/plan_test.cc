@@ -1,4 +1,4 @@
-// Where the panels of Engine stand, as plain values: moved, closed, brought back, kept, read back, laid out.
+// Where the Debugger's panels stand, as plain values: moved, closed, brought back, kept, read back, laid out.
 #include <random>
 
 #include <gtest/gtest.h>

@@ -143,7 +143,7 @@ TEST(Tales, AWatchFromThePastIsBehindAndCatchesUp) {
 
 // -- what went wrong before
 
-TEST(Healed, EnterActsOnTheChosenMessageAndOnNoOtherAfterIt) {
+TEST(Regression, EnterActsOnTheChosenMessageAndOnNoOtherAfterIt) {
   ProgramApi hands;
   begin_with_leader(hands);
   hands.press(Qt::Key_C);
@@ -156,10 +156,10 @@ TEST(Healed, EnterActsOnTheChosenMessageAndOnNoOtherAfterIt) {
   EXPECT_EQ(hands.session().selected().kind, Ref::Kind::Nothing) << "it has arrived";
   hands.press(Qt::Key_Return);
   EXPECT_EQ(hands.session().position(), before + 1) << "Enter took another one";
-  EXPECT_TRUE(hands.window().notices().words().startsWith(u"Nothing is chosen"_s));
+  EXPECT_TRUE(hands.window().notices().words().startsWith(u"No step is selected"_s));
 }
 
-TEST(Healed, ALongRunLeavesTheWindowAliveAndEscapeStopsIt) {
+TEST(Regression, ALongRunLeavesTheWindowAliveAndEscapeStopsIt) {
   ProgramApi hands;
   begin_with_leader(hands);
   int seen = 0;
@@ -177,7 +177,7 @@ TEST(Healed, ALongRunLeavesTheWindowAliveAndEscapeStopsIt) {
   EXPECT_TRUE(hands.session().execute(u"step 3"_s)) << "the cluster goes on";
 }
 
-TEST(Healed, LettersDoNothingWhileAQuestionHasTheKeyboard) {
+TEST(Regression, LettersDoNothingWhileAQuestionHasTheKeyboard) {
   ProgramApi hands;
   hands.click(hands.window().start().invitations()[0]);
   while (!hands.session().lab().waits_for_answer()) hands.press(Qt::Key_L);
@@ -194,7 +194,7 @@ TEST(Healed, LettersDoNothingWhileAQuestionHasTheKeyboard) {
   EXPECT_GT(hands.session().position(), before);
 }
 
-TEST(Healed, WhatIsChosenIsForgottenWhenItIsNotThereAnyMore) {
+TEST(Regression, WhatIsChosenIsForgottenWhenItIsNotThereAnyMore) {
   Session session;
   session.execute(u"until leader != none within 5s"_s);
   session.select({.kind = Ref::Kind::Step, .number = session.position()});
@@ -205,7 +205,7 @@ TEST(Healed, WhatIsChosenIsForgottenWhenItIsNotThereAnyMore) {
   EXPECT_EQ(session.selected(), member_ref(2));
 }
 
-TEST(Healed, PanelsOfOneMemberShowTheOneThatWasChosenLast) {
+TEST(Regression, PanelsOfOneMemberShowTheOneThatWasChosenLast) {
   Session session;
   session.execute(u"until leader != none within 5s"_s);
   session.execute(u"put hello world1 &"_s);
@@ -216,7 +216,7 @@ TEST(Healed, PanelsOfOneMemberShowTheOneThatWasChosenLast) {
   }
 }
 
-TEST(Healed, TheEngineStandsAsItWasLeft) {
+TEST(Regression, TheDebuggerStandsAsItWasLeft) {
   testing::application();
   Session session;
   const auto look = [](MainWindow& window) {
@@ -253,7 +253,7 @@ TEST(Healed, TheEngineStandsAsItWasLeft) {
   }
 }
 
-TEST(Healed, ACutIsMendedAloneByADoubleClickOnIt) {
+TEST(Regression, ACutIsMendedAloneByADoubleClickOnIt) {
   ProgramApi hands;
   hands.window().show_view(WindowView::Debugger);
   hands.session().execute(u"cut n1<->n2"_s);

@@ -1,6 +1,7 @@
 #include "gui/qt/controls/button.h"
 
 #include <algorithm>
+#include <utility>
 
 #include <QButtonGroup>
 #include <QFontMetricsF>
@@ -26,11 +27,6 @@ double height_of(Button::Kind kind) {
     case Button::Kind::Dim: return 36;
   }
   return 36;
-}
-
-double margin_of(Button::Kind kind) {
-  if (kind == Button::Kind::Link) return 4;
-  return kind == Button::Kind::Chip ? 10 : 14;
 }
 
 }  // namespace
@@ -117,7 +113,7 @@ void Button::set_opens(bool opens) {
 void Button::set_bare(bool bare) {
   if (bare_ == bare) return;
   bare_ = bare;
-  setToolTip(bare ? text() : QString());
+  if (toolTip().isEmpty() || toolTip() == text()) setToolTip(bare ? text() : QString());
   updateGeometry();
 }
 
@@ -126,10 +122,27 @@ void Button::set_room(int room) {
   updateGeometry();
 }
 
+void Button::set_compact(bool compact) {
+  compact_ = compact;
+  updateGeometry();
+}
+
+void Button::set_color(Color color) {
+  if (std::exchange(color_, color) != color) update();
+}
+
+double Button::margin() const {
+  if (kind_ == Kind::Link) return scaled(*theme_, 4);
+  return scaled(*theme_, kind_ == Kind::Chip || compact_ ? 10 : 14);
+}
+
 QFont Button::words_font() const {
+  if (kind_ == Kind::Link && compact_) return theme_->font(Face::Dense);
   if (kind_ == Kind::Chip) return theme_->font(Face::Label);
   const bool strong = kind_ == Kind::Primary || (kind_ == Kind::Part && isChecked());
-  return theme_->font(strong ? Face::BodyStrong : Face::BodyMedium);
+  QFont font = theme_->font(strong ? Face::BodyStrong : Face::BodyMedium);
+  if (compact_) font.setPixelSize(whole(*theme_, 14));
+  return font;
 }
 
 double Button::words_width() const {
@@ -147,11 +160,11 @@ double Button::cap_width() const {
 }
 
 bool Button::wraps() const {
-  return room_ > 0 && words_width() + 2 * scaled(*theme_, margin_of(kind_)) > room_;
+  return room_ > 0 && words_width() + 2 * margin() > room_;
 }
 
 QSize Button::sizeHint() const {
-  const double around = cap_width() + 2 * scaled(*theme_, margin_of(kind_));
+  const double around = cap_width() + 2 * margin();
   const int height = whole(*theme_, height_of(kind_));
   if (!wraps()) return {static_cast<int>(words_width() + around + 0.999), height};
   const QFontMetricsF metrics(words_font());
@@ -171,6 +184,8 @@ Button::Colors Button::colors() const {
   if (kind_ == Kind::Chip && isChecked()) {
     out = {color(Color::SelectedTint), color(Color::Accent), color(Color::Accent)};
   }
+  if (color_ != Color::None) out.color = color(color_);
+  if (color_ != Color::None && out.edge.isValid()) out.edge = color(color_);
   if (hovered && kind_ == Kind::Primary) out.fill = out.fill.lighter(112);
   if (hovered && out.fill == color(Color::Card)) out.fill = color(Color::Page);
   if (isDown() && kind_ != Kind::Link) out.fill = color(Color::SelectedTint);
@@ -187,12 +202,11 @@ void Button::paintEvent(QPaintEvent*) {
   const double corner = kind_ == Kind::Part ? kCorner - 2 : kCorner;
   paint_box(painter, all, corner, shown.fill.isValid() ? QBrush(shown.fill) : QBrush(Qt::NoBrush),
             shown.edge.isValid() ? QPen(shown.edge, 1) : QPen(Qt::NoPen));
-  const double margin = scaled(*theme_, margin_of(kind_));
   const bool at_left = !key_.isEmpty() || wraps();
-  const double left = at_left ? margin : (width() - words_width()) / 2;
+  const double left = at_left ? margin() : (width() - words_width()) / 2;
   paint_words(painter, shown, left);
   if (!key_.isEmpty()) {
-    paint_key(painter, *theme_, {width() - margin + 4, height() / 2.0}, key_, shown.color);
+    paint_key(painter, *theme_, {width() - margin() + 4, height() / 2.0}, key_, shown.color);
   }
   if (!hasFocus()) return;
   paint_box(painter, all.adjusted(0.5, 0.5, -0.5, -0.5), corner, Qt::NoBrush,

@@ -46,6 +46,11 @@ class Button : public Pressable {
   // Words that need more than this go on in a second line. units: pixels; 0 = they have the room they need
   void set_room(int room);
 
+  // Uses smaller text and margins, for toolbars and panel headers.
+  void set_compact(bool compact);
+  // Overrides the color of the label and the border, as for buttons that inject faults.
+  void set_color(Color color);
+
   QSize sizeHint() const override;
   QSize minimumSizeHint() const override { return sizeHint(); }
 
@@ -60,6 +65,7 @@ class Button : public Pressable {
   };
   Colors colors() const;
   QFont words_font() const;
+  double margin() const;
   double words_width() const;  // with the icon and the arrow
   double cap_width() const;
   bool wraps() const;
@@ -70,6 +76,8 @@ class Button : public Pressable {
   QString key_;
   bool opens_ = false;
   bool bare_ = false;
+  bool compact_ = false;
+  Color color_ = Color::None;
   int room_ = 0;
 };
 

@@ -4,6 +4,7 @@
 
 #include <QEvent>
 #include <QLabel>
+#include <QPainter>
 
 #include "gui/qt/paint/theme.h"
 
@@ -19,6 +20,7 @@ class Label : public QLabel {
   }
 
   void set_color(Color color) {
+    if (color_ == color) return;
     color_ = color;
     restyle();
   }
@@ -51,7 +53,22 @@ class Label : public QLabel {
   bool restyling_ = false;
 };
 
-// It goes on in the next line where the room ends.
+// A one-line label that ends in an ellipsis when it is too narrow, and so never widens its window.
+class ElidedLabel : public Label {
+ public:
+  using Label::Label;
+
+  QSize minimumSizeHint() const override { return {0, Label::minimumSizeHint().height()}; }
+
+ protected:
+  void paintEvent(QPaintEvent*) override {
+    QPainter painter(this);
+    painter.drawText(rect(), static_cast<int>(alignment()) | Qt::TextSingleLine,
+                     fontMetrics().elidedText(text(), Qt::ElideRight, width() + 1));
+  }
+};
+
+// A label that wraps at word boundaries.
 class WrappedLabel : public Label {
  public:
   WrappedLabel(const Theme* theme, Face face, Color color, QWidget* parent,

@@ -73,9 +73,15 @@ void make_bars_thin(QWidget& widget) {
   for (QScrollBar* bar : widget.findChildren<QScrollBar*>()) bar->setStyleSheet(look);
 }
 
+// Deleting a menu when it closes is not safe: its action may be a long command, which processes events while the
+// menu's mouse handler is still on the stack.
 QMenu* new_popup(QWidget* parent) {
+  const QString name = QStringLiteral("popup");
+  for (QMenu* old : parent->findChildren<QMenu*>(name, Qt::FindDirectChildrenOnly)) {
+    if (old->isHidden()) old->deleteLater();
+  }
   auto* menu = new QMenu(parent);
-  menu->setAttribute(Qt::WA_DeleteOnClose);
+  menu->setObjectName(name);
   return menu;
 }
 

@@ -38,7 +38,7 @@ void let_scroll_on_ground(QScrollArea& area, QWidget* page);
 // Thin bars without arrows, for all that scrolls in the widget.
 void make_bars_thin(QWidget& widget);
 
-// It is deleted when it closes.
+// Creates a menu for one use. It is deleted when the parent's next popup is created.
 QMenu* new_popup(QWidget* parent);
 // For who listens: its words are read now.
 void announce(QWidget* widget);

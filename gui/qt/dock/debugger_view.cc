@@ -3,20 +3,26 @@
 #include <algorithm>
 
 #include <QApplication>
+#include <QLocale>
 #include <QTreeView>
 #include <QVBoxLayout>
 
 #include "gui/qt/controls/layout_helpers.h"
 #include "gui/qt/lab_guide/lab_panel.h"
 #include "gui/qt/pages/landmarks_panel.h"
+#include "gui/qt/pages/sentence_line.h"
+#include "gui/qt/pages/violation_banner.h"
+#include "gui/qt/pages/why_panel.h"
 #include "gui/qt/paint/qt_strings.h"
 #include "gui/qt/panels/checks_panel.h"
+#include "gui/qt/panels/choice_menu.h"
 #include "gui/qt/panels/console_panel.h"
+#include "gui/qt/panels/debugger_panels.h"
 #include "gui/qt/panels/inspector_panel.h"
 #include "gui/qt/panels/next_steps_panel.h"
 #include "gui/qt/panels/refresh_coalescer.h"
 #include "gui/qt/panels/source_panel.h"
-#include "gui/scene/queries/describe.h"
+#include "gui/scene/actions/value_actions.h"
 #include "gui/scene/views/view_registry.h"
 
 namespace orrery::gui {
@@ -25,96 +31,212 @@ using namespace Qt::Literals::StringLiterals;
 
 namespace {
 
-// "23 hold"; what doesn't goes first.
-QString invariants_note(const std::vector<CheckLight>& lights) {
+// units: pixels at 100 %
+constexpr double kTimelineStrip = 64;
+constexpr double kConsoleStrip = 32;
+constexpr double kOpenConsole = 220;
+
+// Never says "all hold" unless every invariant was checked and none was ever violated.
+HeaderLink invariants_link(const std::vector<CheckLight>& lights) {
   const auto count = [&](CheckLight::State state) {
     return std::ranges::count(lights, state, &CheckLight::state);
   };
-  const auto broken = count(CheckLight::State::Broken);
-  if (broken > 0) return phrase("%1 broken").arg(broken);
-  return phrase("%1 hold").arg(count(CheckLight::State::Holds) + count(CheckLight::State::Healed));
+  const auto violated = count(CheckLight::State::Broken) + count(CheckLight::State::Healed);
+  const auto holding = count(CheckLight::State::Holds);
+  const QString text = violated > 0 ? phrase("%1 violated").arg(violated)
+                       : holding == std::ssize(lights)
+                           ? phrase("all %1 hold").arg(holding)
+                           : phrase("%1 of %2 checked").arg(holding).arg(lights.size());
+  return {.text = phrase("Invariants: ") + text,
+          .short_text = text,
+          .color = violated > 0 ? Color::Bad : Color::Accent};
 }
 
-// Where in all that has happened the panels stand, and what they mark as changed.
-QString time_note(const Session& session) {
-  const QString since =
-      session.has_pinned_base() ? phrase("changes since %1, pinned") : phrase("changes since %1");
-  return QStringList{q(time_words(session.world().now())),
-                     phrase("step %1, %2").arg(q(session.position()), q(session.branch().name)),
-                     since.arg(session.base().steps())}
-      .join(u'\n');
+QString cursor_text(const Session& session) {
+  const QLocale english(QLocale::English);
+  QString text = phrase("step %1   t = %2 s")
+                     .arg(english.toString(static_cast<qulonglong>(session.position())))
+                     .arg(static_cast<double>(session.world().now().value()) / 1e9, 0, 'f', 3);
+  if (session.timeline().branches().size() > 1) {
+    text += phrase("\nbranch %1").arg(q(session.branch().name));
+  }
+  if (session.has_pinned_base()) {
+    text += phrase("\ncompared with step %1").arg(session.base().steps());
+  }
+  return text;
+}
+
+bool shows_one_member(const QString& panel) {
+  return panel == u"server-log"_s ||
+         std::ranges::any_of(picture_rows(), [&](const PictureRow& row) {
+           return row.of_one && panel == QLatin1String(row.name);
+         });
+}
+
+// Watchers exist on one member only. Until the user picks a member, showing the leader would often leave two of the
+// four views empty.
+void prefer_member_with_watchers(Session& session) {
+  const sim::World& world = session.world();
+  const auto has_watchers = [&world](std::uint32_t no) {
+    return world.member(no).up() && world.member(no).running().watches.watchers().size() > 0;
+  };
+  if (session.chosen_member() != 0 || session.selected().kind != Ref::Kind::Nothing) return;
+  if (has_watchers(session.shown_member())) return;
+  for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
+    if (has_watchers(no)) return session.select({.kind = Ref::Kind::Nothing, .member = no});
+  }
+}
+
+QString member_label(const sim::World& world, std::uint32_t no) {
+  const server::Member& member = world.member(no);
+  const QString state = !member.up()                        ? phrase(" (down)")
+                        : member.running().raft.is_leader() ? phrase(" (leader)")
+                                                            : QString();
+  return u"n"_s + q(no) + state;
 }
 
 }  // namespace
 
 DebuggerView::DebuggerView(Session* session, const Theme* theme, QWidget* parent)
-    : QWidget(parent), session_(session), theme_(theme), dock_area_(new DockArea(theme, this)) {
-  new_column(this)->addWidget(dock_area_);
+    : QWidget(parent),
+      session_(session),
+      theme_(theme),
+      dock_area_(new DockArea(theme, this)),
+      sentence_(new SentenceLine(session, theme, this)),
+      banner_(new ViolationBanner(session, theme, this)),
+      why_(new WhyPanel(session, theme, this)) {
+  banner_->make_compact();
+  auto* column = new_column(this);
+  add_all(column, {sentence_, banner_});
+  auto* row = new_row(nullptr);
+  row->addWidget(dock_area_, 1);
+  row->addWidget(why_);
+  column->addLayout(row, 1);
   make_panels();
+  make_list_panels();
   connect_all();
   set_layout(Layout::Start);
-  write_notes();
 }
 
-void DebuggerView::add_panel(const QString& name, const char* title, QWidget* widget,
-                             bool has_no_head) {
-  widget->setObjectName(name + u"-panel"_s);
-  if (widget->accessibleName().isEmpty()) widget->setAccessibleName(phrase(title));
-  dock_area_->add(name, {.title = phrase(title), .widget = widget, .has_no_head = has_no_head});
+void DebuggerView::add_panel(const QString& name, const char* title, PanelFace face) {
+  face.title = phrase(title);
+  face.widget->setObjectName(name + u"-panel"_s);
+  if (face.widget->accessibleName().isEmpty()) face.widget->setAccessibleName(face.title);
+  dock_area_->add(name, face);
+  if (const auto* picture = qobject_cast<PicturePanel*>(face.widget)) {
+    connect(picture, &PicturePanel::subtitle_changed, this,
+            [this, name](const QString& subtitle) { dock_area_->set_subtitle(name, subtitle); });
+  }
 }
 
 void DebuggerView::make_panels() {
   const auto cluster = [](const Session&, const Scene& scene) { return draw_cluster(scene); };
-  add_panel(u"cluster"_s, "Cluster",
-            new PicturePanel(session_, theme_, cluster, Follow::Nothing, this));
+  add_panel(u"cluster"_s, "Messages in flight",
+            {.widget = new PicturePanel(session_, theme_, cluster, Follow::Nothing, this)});
   for (const PictureRow& row : picture_rows()) {
-    add_panel(q(row.name), row.title,
-              new PicturePanel(session_, theme_, row.draw, row.follow, this));
+    add_panel(q(row.name), row.title, {.widget = new PicturePanel(session_, theme_, row, this)});
   }
-  add_panel(u"timeline"_s, "Timeline", new TimelinePanel(session_, theme_, this));
+  add_panel(u"timeline"_s, "Steps by lane", {.widget = new TimelinePanel(session_, theme_, this)});
   auto* landmarks = new LandmarksPanel(session_, theme_, this);
   landmarks->set_ground(Color::Card);
-  add_panel(u"landmarks"_s, "Landmarks", landmarks, true);
+  landmarks->set_height(kTimelineStrip - 2);
+  add_panel(u"landmarks"_s, "Timeline", {.widget = landmarks, .strip_height = kTimelineStrip});
   connect(landmarks, &LandmarksPanel::drawn_up, this, [this] { raise_panel(u"timeline"_s); });
   connect(landmarks, &LandmarksPanel::branch_chosen, this,
           [this](const QString& branch) { session_->execute(u"switch "_s + branch); });
   next_steps_ = new NextStepsPanel(session_, theme_, this);
-  add_panel(u"next-steps"_s, "Next steps", next_steps_);
+  add_panel(u"next-steps"_s, "Next steps", {.widget = next_steps_});
   console_ = new ConsolePanel(session_, theme_, this);
-  add_panel(u"console"_s, "Console", console_);
+  add_panel(u"console"_s, "Console", {.widget = console_, .strip_height = kConsoleStrip});
   lab_ = new LabPanel(session_, theme_, this);
-  add_panel(u"lab"_s, "Lab", lab_);
+  add_panel(u"lab"_s, "Lab", {.widget = lab_, .is_sidebar = true});
   inspector_ = new InspectorPanel(session_, theme_, this);
-  add_panel(u"inspector"_s, "Inspector", inspector_);
-  add_panel(u"source"_s, "Source", new SourcePanel(session_, theme_, this));
-  add_panel(u"checks"_s, "Claims", new ChecksPanel(session_, theme_, this));
+  add_panel(u"inspector"_s, "Inspector", {.widget = inspector_, .is_sidebar = true});
+  add_panel(u"source"_s, "Source", {.widget = new SourcePanel(session_, theme_, this)});
+  add_panel(u"checks"_s, "Invariants",
+            {.widget = new ChecksPanel(session_, theme_, this), .is_sidebar = true});
+}
+
+void DebuggerView::make_list_panels() {
+  const HeaderLink add{.text = phrase("Add"), .opens_menu = true};
+  add_panel(u"breakpoints"_s, "Breakpoints",
+            {.widget = make_breakpoints_panel(session_, theme_, this), .link = add});
+  add_panel(u"pinned"_s, "Pinned values",
+            {.widget = make_pinned_values_panel(session_, theme_, this), .link = add});
+  add_panel(u"server-log"_s, "Server log",
+            {.widget = make_server_log_panel(session_, theme_, this)});
 }
 
 void DebuggerView::connect_all() {
   new RefreshCoalescer(this, session_,
                        {&Session::cursor_moved, &Session::history_changed,
                         &Session::selection_changed, &Session::console_changed},
-                       [this] { write_notes(); });
+                       [this] { write_headers(); });
   connect(session_, &Session::lab_changed, this, &DebuggerView::follow_lab);
   connect(inspector_, &InspectorPanel::shows, this,
-          [this](const QString& thing) { dock_area_->set_note(u"inspector"_s, thing); });
+          [this](const QString& item) { dock_area_->set_subtitle(u"inspector"_s, item); });
+  connect(dock_area_, &DockArea::link_clicked, this, &DebuggerView::follow_link);
+  connect(console_, &ConsolePanel::transcript_wanted, this, [this](bool wanted) {
+    dock_area_->set_strip_height(u"console"_s, wanted ? kOpenConsole : kConsoleStrip);
+  });
+  connect(sentence_, &SentenceLine::source_wanted, this, [this] { raise_panel(u"source"_s); });
+  connect(sentence_, &SentenceLine::why_wanted, this,
+          [this] { why_->isHidden() ? show_why() : why_->hide(); });
+  connect(why_, &WhyPanel::conditions_wanted, this, [this] {
+    why_->hide();
+    raise_panel(u"inspector"_s);
+    inspector_->show_why();
+  });
 }
 
-// Whoever is asked shall see the question.
+void DebuggerView::show_why() {
+  why_->setFixedWidth(why_->minimumWidth());
+  why_->ask();
+}
+
+void DebuggerView::leave_overlay() {
+  if (!why_->isHidden()) return why_->hide();
+  if (!dock_area_->maximized().isEmpty())
+    dock_area_->toggle_maximized(QString(dock_area_->maximized()));
+}
+
+// A lab's question must be visible while it waits for an answer.
 void DebuggerView::follow_lab() {
   if (!session_->lab().waits_for_answer() || !isVisible()) return;
   const PanelStack* card = dock_area_->card_of(u"lab"_s);
   if (card == nullptr || card->front() != u"lab"_s) raise_panel(u"lab"_s);
 }
 
-// A panel of one member says of which.
-void DebuggerView::write_notes() {
-  const QString whose = u"n"_s + q(session_->shown_member());
-  for (const PictureRow& row : picture_rows()) {
-    if (row.of_one) dock_area_->set_note(QString::fromLatin1(row.name), whose);
+void DebuggerView::follow_link(const QString& panel, QPoint place) {
+  if (panel == u"next-steps"_s) return raise_panel(u"checks"_s);
+  auto* menu = new_popup(this);
+  const std::uint32_t shown = session_->shown_member();
+  if (shows_one_member(panel)) {
+    for (std::uint32_t no = 1; no <= session_->world().member_count(); ++no) {
+      QAction* action = menu->addAction(member_label(session_->world(), no), this, [this, no] {
+        session_->select({.kind = Ref::Kind::Member, .member = no});
+      });
+      action->setCheckable(true);
+      action->setChecked(no == shown);
+    }
+  } else {
+    add_choices(*menu, panel == u"pinned"_s ? pin_choices(shown) : breakpoint_choices(shown),
+                *theme_, [this](const scene::Choice& choice) { session_->take(choice); });
   }
-  dock_area_->set_note(u"checks"_s, invariants_note(session_->checks()));
-  dock_area_->set_note(u"landmarks"_s, time_note(*session_));
+  menu->popup(place);
+}
+
+void DebuggerView::write_headers() {
+  if (session_->is_busy()) return;
+  prefer_member_with_watchers(*session_);
+  const HeaderLink chooser{.text = u"n"_s + q(session_->shown_member()), .opens_menu = true};
+  for (const auto& [name, face] : dock_area_->faces()) {
+    if (shows_one_member(name)) dock_area_->set_link(name, chooser);
+  }
+  const HeaderLink invariants = invariants_link(session_->checks());
+  dock_area_->set_link(u"next-steps"_s, invariants);
+  dock_area_->set_subtitle(u"checks"_s, invariants.short_text);
+  dock_area_->set_subtitle(u"landmarks"_s, cursor_text(*session_));
 }
 
 void DebuggerView::set_layout(Layout layout) {
@@ -123,7 +245,7 @@ void DebuggerView::set_layout(Layout layout) {
   Arrangement next = arrangement_for(layout, lab.is_open() && !lab.is_over());
   dock_area_->set_host(next.host);
   dock_area_->set_plan({.root = std::move(next.root)});
-  // Who had not been typing shall not find the cursor in a text field now.
+  // Qt may have moved the focus into a text field, where letter keys would stop working.
   if (focus != nullptr && QApplication::focusWidget() != focus) next_steps_->view()->setFocus();
 }
 
@@ -179,9 +301,8 @@ QByteArray DebuggerView::arrangement() const {
 }
 
 void DebuggerView::restore(const QByteArray& arrangement) {
-  if (std::optional<DockLayout> plan = read_plan(arrangement, panel_names())) {
-    dock_area_->set_plan(*std::move(plan));
-  }
+  std::optional<DockLayout> plan = read_plan(arrangement, panel_names());
+  if (plan && !is_retired_default(*plan)) dock_area_->set_plan(*std::move(plan));
 }
 
 }  // namespace orrery::gui

@@ -1,7 +1,5 @@
-// DebuggerView: every panel as a card on a desk, in layouts for a purpose: nothing is hidden here.
-//   used by: MainWindow, tests    uses: every panel, Session, Desk
-//   ideas:   panels do not know each other; this view knows them all and gives them nothing but the session.
-//   files:   debugger_view.cc (panels), workspace_layouts.cc
+// The DebuggerView is the Debugger workspace: the sentence line above a dock area that holds every panel.
+// Panels do not know each other. This class creates them all and gives them nothing but the session.
 #pragma once
 
 #include <array>
@@ -13,21 +11,28 @@
 namespace orrery::gui {
 
 class ConsolePanel;
+class SentenceLine;
+class ViolationBanner;
+class WhyPanel;
 class InspectorPanel;
 class LabPanel;
 class NextStepsPanel;
 
 enum class Layout : std::uint8_t { Start, Raft, Watch, Storage, Services, Fuzz };
 
-// As the command line calls them, in the order of Layout.
-inline constexpr std::array kLayoutNames{"start", "raft", "watch", "storage", "services", "hunt"};
+// The names for --layout, in the order of Layout.
+inline constexpr std::array kLayoutNames{"start",   "raft",     "watch",
+                                         "storage", "services", "diagnosis"};
 
 struct Arrangement {
   Area root;
-  QString host;  // beside which a panel opens that has no place here
+  QString host;  // a panel without a place in this layout opens next to this one
 };
 
-// Where the panels stand for a purpose. `reads`: the lab's words come first.
+// Whether a saved layout is the default of earlier releases, which the user never rearranged.
+bool is_retired_default(const DockLayout& layout);
+
+// Returns a predefined layout. If `reads` is set, a lab is open and its panel is in front.
 Arrangement arrangement_for(Layout layout, bool reads);
 
 class DebuggerView : public QWidget {
@@ -47,26 +52,39 @@ class DebuggerView : public QWidget {
   ConsolePanel* console() { return console_; }
   LabPanel* lab() { return lab_; }
   InspectorPanel* inspector() { return inspector_; }
+  SentenceLine* sentence_line() { return sentence_; }
+  ViolationBanner* banner() { return banner_; }
+  WhyPanel* why() { return why_; }
 
-  // Around the panels that are seen, in the order in which they stand.
+  // Explains the last step beside the panels.
+  void show_why();
+  // Closes "Why?", or else restores a maximized panel.
+  void leave_overlay();
+
+  // Cycles through the visible panels in reading order.
   void focus_next_panel();
-  // Opens the console with a line begun; what can be changed in it is selected.
+  // Puts a command into the console and selects its arguments.
   void type_in_console(const QString& text);
 
-  // Where the reader left the panels, and back there. What is no arrangement changes nothing.
+  // Saves and restores the layout. Invalid data changes nothing.
   QByteArray arrangement() const;
   void restore(const QByteArray& arrangement);
 
  private:
   void make_panels();
-  void add_panel(const QString& name, const char* title, QWidget* widget, bool has_no_head = false);
+  void add_panel(const QString& name, const char* title, PanelFace face);
+  void make_list_panels();
+  void follow_link(const QString& panel, QPoint place);
   void connect_all();
   void follow_lab();
-  void write_notes();
+  void write_headers();
 
   Session* session_;
   const Theme* theme_;
   DockArea* dock_area_;
+  SentenceLine* sentence_;
+  ViolationBanner* banner_;
+  WhyPanel* why_;
   NextStepsPanel* next_steps_ = nullptr;
   ConsolePanel* console_ = nullptr;
   LabPanel* lab_ = nullptr;

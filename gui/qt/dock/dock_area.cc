@@ -1,6 +1,7 @@
 #include "gui/qt/dock/dock_area.h"
 
 #include <algorithm>
+#include <utility>
 
 #include <QApplication>
 #include <QMenu>
@@ -16,14 +17,14 @@
 namespace orrery::gui {
 namespace {
 
-constexpr double kGap = 12;
+constexpr double kGap = 8;
 constexpr double kLeastWidth = 150;
-constexpr double kLeastHeight = 110;
-constexpr double kGlanceHeight = 92;  // of a panel without a head
-constexpr double kEdge = 0.25;        // of a card: let go there, a panel stands beside it
+constexpr double kLeastHeight = 84;
+constexpr double kSidebarRatio = 0.36;  // of its width to that of the views beside it
+constexpr double kEdge = 0.25;          // share of a card's size in which a drop splits it
 constexpr QSize kWindowSize(560, 420);
 
-// Over the cards, never in the way of the mouse.
+// Shows where a dragged panel would go.
 class DropMark : public QWidget {
  public:
   DropMark(const Theme* theme, QWidget* parent) : QWidget(parent), theme_(theme) {
@@ -43,7 +44,7 @@ class DropMark : public QWidget {
   const Theme* theme_;
 };
 
-// A window that was left on a screen that is gone comes to one that is there.
+// Moves a window whose screen has been disconnected to the primary screen.
 QRect on_a_screen(QRect place) {
   const QScreen* screen = QGuiApplication::screenAt(place.center());
   if (screen != nullptr) return place;
@@ -68,14 +69,26 @@ void DockArea::add(const QString& name, const PanelFace& face) {
   make_bars_thin(*face.widget);
 }
 
-void DockArea::set_note(const QString& name, const QString& note) {
-  PanelFace& face = faces_.at(name);
-  if (face.note == note) return;
-  face.note = note;
+void DockArea::set_subtitle(const QString& name, const QString& subtitle) {
+  if (std::exchange(faces_.at(name).subtitle, subtitle) != subtitle) show_header(name);
+}
+
+void DockArea::set_link(const QString& name, const HeaderLink& link) {
+  if (std::exchange(faces_.at(name).link, link) != link) show_header(name);
+}
+
+void DockArea::show_header(const QString& name) {
   PanelStack* card = card_of(name);
-  if (card == nullptr || card->front() != name) return;
-  const Area* stack = find_stack(plan_.root, name);
-  card->show_stack(stack != nullptr ? *stack : stack_of({name}), faces_);
+  if (card != nullptr && card->front() == name) card->show_header(faces_.at(name));
+}
+
+void DockArea::set_strip_height(const QString& name, double height) {
+  faces_.at(name).strip_height = height;
+  // Dragging a splitter turns shares into pixels, which would keep the strip from shrinking.
+  for (Area& part : plan_.root.parts) {
+    if (plan_.root.kind == Area::Kind::Column && part.panels == QStringList{name}) part.share = 1;
+  }
+  show_cards();
 }
 
 QRect DockArea::room() const {
@@ -88,9 +101,8 @@ int DockArea::gap() const {
 
 Least DockArea::least() const {
   return [this](const Area& stack) {
-    const bool is_glance = stack.panels.size() == 1 && faces_.at(stack.front).has_no_head;
-    return QSize(whole(*theme_, kLeastWidth),
-                 whole(*theme_, is_glance ? kGlanceHeight : kLeastHeight));
+    const double strip = stack.panels.size() == 1 ? faces_.at(stack.front).strip_height : 0;
+    return QSize(whole(*theme_, kLeastWidth), whole(*theme_, strip > 0 ? strip : kLeastHeight));
   };
 }
 
@@ -105,6 +117,7 @@ PanelStack* DockArea::card_of(const QString& name) const {
 
 void DockArea::set_plan(DockLayout plan) {
   plan_ = std::move(plan);
+  maximized_.clear();
   follow_plan();
 }
 
@@ -117,24 +130,36 @@ DockLayout DockArea::plan() const {
   return out;
 }
 
-// -- the cards follow the plan
+// -- showing the layout
 
 void DockArea::follow_plan() {
   const QPointer<QWidget> focus = QApplication::focusWidget();
   setUpdatesEnabled(false);
   put_away();
   show_cards();
-  show_windows();
   setUpdatesEnabled(true);
+  // A window created while updates are off inherits that, and turning them on again skips child windows.
+  show_windows();
   update();
-  // To be moved costs a panel the keyboard.
+  // Reparenting a widget takes the focus from it.
   if (focus != nullptr && focus->isVisible() && !focus->hasFocus()) focus->setFocus();
 }
 
+Area DockArea::shown_root() const {
+  if (find_stack(plan_.root, maximized_) == nullptr) return plan_.root;
+  std::vector<Area> parts{stack_of({maximized_}, 1'000)};
+  for (const Area* stack : stacks_in(plan_.root)) {
+    const bool is_strip = stack->panels.size() == 1 && faces_.at(stack->front).strip_height > 0;
+    if (is_strip && stack->front != maximized_) parts.push_back(stack_of(stack->panels));
+  }
+  return parts.size() == 1 ? parts.front() : column_of(std::move(parts));
+}
+
 void DockArea::put_away() {
+  const Area shown = shown_root();
   for (const auto& [name, face] : faces_) {
     if (face.widget == nullptr || plan_.windows.contains(name)) continue;
-    if (find_stack(plan_.root, name) != nullptr) continue;
+    if (find_stack(shown, name) != nullptr) continue;
     face.widget->hide();
     face.widget->setParent(this);
   }
@@ -144,14 +169,16 @@ void DockArea::put_away() {
 }
 
 void DockArea::show_cards() {
-  const DockGeometry geometry = lay_out_plan(plan_.root, room(), gap(), least());
-  seams_ = geometry.seams;
+  const Area shown = shown_root();
+  const DockGeometry geometry = lay_out_plan(shown, room(), gap(), least());
+  seams_ = maximized_.isEmpty() ? geometry.seams : std::vector<Seam>();
   used_ = geometry.stacks.front().stack->panels.isEmpty() ? 0 : geometry.stacks.size();
   while (cards_.size() < used_) cards_.push_back(make_card(this));
   for (std::size_t i = 0; i < cards_.size(); ++i) {
     if (i < used_) {
       cards_[i]->setGeometry(geometry.stacks[i].at);
-      cards_[i]->show_stack(*geometry.stacks[i].stack, faces_);
+      cards_[i]->show_stack(*geometry.stacks[i].stack, faces_,
+                            geometry.stacks[i].stack->front == maximized_);
     }
     cards_[i]->setVisible(i < used_);
   }
@@ -165,7 +192,7 @@ void DockArea::show_windows() {
       window->setWindowFlags(Qt::Tool);
     }
     if (window->isHidden()) window->setGeometry(on_a_screen(place));
-    window->show_stack(stack_of({name}), faces_);
+    window->show_stack(stack_of({name}), faces_, false);
     window->setVisible(isVisible());
   }
 }
@@ -174,31 +201,57 @@ PanelStack* DockArea::make_card(QWidget* parent) {
   auto* card = new PanelStack(theme_, parent);
   connect(card, &PanelStack::chosen, this, &DockArea::raise_panel);
   connect(card, &PanelStack::closed, this, &DockArea::close_panel);
-  connect(card, &PanelStack::pinned, this, &DockArea::turn_pin);
+  connect(card, &PanelStack::maximize_toggled, this, &DockArea::toggle_maximized);
+  connect(card, &PanelStack::link_clicked, this, &DockArea::link_clicked);
   connect(card, &PanelStack::menu_wanted, this, &DockArea::show_menu);
   connect(card, &PanelStack::dragged, this, &DockArea::drag_over);
   connect(card, &PanelStack::dropped, this, &DockArea::drop);
   return card;
 }
 
-// -- acts
+// -- actions
 
 void DockArea::raise_panel(const QString& name) {
   if (plan_.windows.contains(name)) {
     if (windows_.contains(name)) windows_.at(name)->raise();
     return;
   }
+  if (find_stack(shown_root(), name) == nullptr) maximized_.clear();
+  if (faces_.at(name).is_sidebar && find_stack(plan_.root, name) == nullptr) {
+    find_sidebar_place(name);
+  }
   bring(plan_, name, host_);
   follow_plan();
 }
 
+// Sidebar panels share one stack. The first one opens it to the right of the group that holds the host.
+void DockArea::find_sidebar_place(const QString& name) {
+  const auto home = plan_.homes.find(name);
+  const bool was_tab = home != plan_.homes.end() && is_in_stack(home->second.side);
+  if (was_tab && find_stack(plan_.root, home->second.panel) != nullptr) return;
+  plan_.homes[name] = {.panel = host_, .side = Side::Right, .up = 2, .ratio = kSidebarRatio};
+  for (const Area* stack : stacks_in(plan_.root)) {
+    if (!stack->panels.isEmpty() && faces_.at(stack->panels.front()).is_sidebar) {
+      plan_.homes[name] = {.panel = stack->panels.back()};
+    }
+  }
+}
+
+void DockArea::toggle_maximized(const QString& name) {
+  if (plan_.windows.contains(name)) return toggle_floating(name);
+  maximized_ = maximized_ == name ? QString() : name;
+  follow_plan();
+}
+
 void DockArea::close_panel(const QString& name) {
+  maximized_.clear();
   if (plan_.windows.contains(name)) plan_ = plan();
   take_out(plan_, name);
   follow_plan();
 }
 
-void DockArea::turn_pin(const QString& name) {
+void DockArea::toggle_floating(const QString& name) {
+  maximized_.clear();
   if (plan_.windows.erase(name) > 0) {
     bring(plan_, name, host_);
   } else {
@@ -211,17 +264,18 @@ void DockArea::turn_pin(const QString& name) {
 }
 
 void DockArea::move_panel(const QString& name, const Spot& spot) {
+  maximized_.clear();
   put(plan_, name, spot);
   follow_plan();
 }
 
-// All that the mouse can do, for who has none.
+// Offers everything that dragging can do, for keyboard users.
 void DockArea::show_menu(const QString& panel, QPoint place) {
   auto* menu = new_popup(this);
   menu->addSection(faces_.at(panel).title);
   const bool floats = plan_.windows.contains(panel);
-  menu->addAction(floats ? phrase("Back into the window") : phrase("Into a window of its own"),
-                  this, [this, panel] { turn_pin(panel); });
+  menu->addAction(floats ? phrase("Dock") : phrase("Float"), this,
+                  [this, panel] { toggle_floating(panel); });
   menu->addAction(phrase("Close"), this, [this, panel] { close_panel(panel); });
   const Area* stack = find_stack(plan_.root, panel);
   if (stack != nullptr && stack->panels.size() > 1) {
@@ -230,13 +284,13 @@ void DockArea::show_menu(const QString& panel, QPoint place) {
                       [this, panel, side] { move_panel(panel, {.panel = panel, .side = side}); });
     };
     menu->addSeparator();
-    beside(phrase("Out of the stack, to the left"), Side::Left);
-    beside(phrase("Out of the stack, to the right"), Side::Right);
-    beside(phrase("Out of the stack, above"), Side::Above);
-    beside(phrase("Out of the stack, below"), Side::Below);
+    beside(phrase("Split left"), Side::Left);
+    beside(phrase("Split right"), Side::Right);
+    beside(phrase("Split up"), Side::Above);
+    beside(phrase("Split down"), Side::Below);
   }
   menu->addSeparator();
-  QMenu* others = menu->addMenu(phrase("Another panel here"));
+  QMenu* others = menu->addMenu(phrase("Add a panel here"));
   for (const auto& [name, face] : faces_) {
     if (stack == nullptr || stack->panels.contains(name)) continue;
     others->addAction(face.title, this,
@@ -246,7 +300,7 @@ void DockArea::show_menu(const QString& panel, QPoint place) {
   menu->popup(place);
 }
 
-// -- to drag a panel
+// -- dragging a panel
 
 std::optional<Spot> DockArea::spot_at(QPoint place) const {
   for (std::size_t i = 0; i < used_; ++i) {
@@ -298,15 +352,16 @@ void DockArea::drop(const QString& panel, QPoint place) {
   mark_->hide();
   const QPoint here = mapFromGlobal(place);
   if (const std::optional<Spot> spot = spot_at(here)) return move_panel(panel, *spot);
-  // Between two cards nothing was meant.
+  // A drop on the gap between two cards does nothing.
   if (rect().contains(here)) return;
   const QRect window(place - QPoint(60, gap()), kWindowSize);
   if (plan_.windows.contains(panel)) return windows_.at(panel)->move(window.topLeft());
+  maximized_.clear();
   float_away(plan_, panel, window);
   follow_plan();
 }
 
-// -- to drag a seam
+// -- dragging a splitter
 
 const Seam* DockArea::seam_at(QPoint place) const {
   const auto found =
@@ -347,8 +402,7 @@ void DockArea::paintEvent(QPaintEvent*) {
   if (used_ > 0) return;
   paint_text(painter, *theme_, Face::Body, Color::Muted, room(),
              static_cast<int>(Qt::AlignCenter) | Qt::TextWordWrap,
-             phrase("All panels are closed. The menu View opens them: Panels, or Layouts of "
-                    "Engine for all at once."));
+             phrase("All panels are closed. Open them with View > Panels or View > Layouts."));
 }
 
 void DockArea::showEvent(QShowEvent* event) {
@@ -356,7 +410,7 @@ void DockArea::showEvent(QShowEvent* event) {
   QWidget::showEvent(event);
 }
 
-// Nobody looks at the windows of a view that is left.
+// Floating panels are hidden together with their workspace.
 void DockArea::hideEvent(QHideEvent* event) {
   plan_ = plan();
   for (const auto& [name, window] : windows_) window->hide();

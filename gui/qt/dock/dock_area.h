@@ -1,7 +1,6 @@
-// DockArea: panels as cards that are moved, stacked, floated, closed and brought back, by mouse and by menu.
-//   used by: DebuggerView    uses: dock_layout.h, dock_geometry.h, panel_stack.h
-//   ideas:   what is seen is the plan, and nothing else: each act changes the plan, then the cards follow it. Panels
-//            that are not seen are hidden widgets, which draw nothing.
+// The DockArea shows panels as cards that the user can move, stack, maximize, float and close.
+// Every action changes the DockLayout first and the cards then follow it, so a saved layout restores exactly what was
+// on screen. Panels that are not visible are hidden widgets and draw nothing.
 #pragma once
 
 #include "gui/qt/dock/dock_geometry.h"
@@ -11,29 +10,39 @@
 namespace orrery::gui {
 
 class DockArea : public QWidget {
+  Q_OBJECT
+
  public:
   DockArea(const Theme* theme, QWidget* parent);
 
   void add(const QString& name, const PanelFace& face);
-  // "n1", "23 hold": at the right of the panel's head.
-  void set_note(const QString& name, const QString& note);
+  void set_subtitle(const QString& name, const QString& subtitle);
+  void set_link(const QString& name, const HeaderLink& link);
+  // units: pixels at 100 %
+  void set_strip_height(const QString& name, double height);
   const std::map<QString, PanelFace>& faces() const { return faces_; }
 
   void set_plan(DockLayout plan);
-  // With the windows where they are now.
+  // Includes the current positions of the floating windows.
   DockLayout plan() const;
-  // Beside which a panel opens that has no place of its own.
+  // A panel without a place in the layout opens in this panel's stack, or in a sidebar next to it.
   void set_host(const QString& panel) { host_ = panel; }
 
   void raise_panel(const QString& name);
   void close_panel(const QString& name);
-  // Into a window of its own, and back.
-  void turn_pin(const QString& name);
+  // A maximized panel covers all others except the strips.
+  void toggle_maximized(const QString& name);
+  // Empty if no panel is maximized.
+  const QString& maximized() const { return maximized_; }
+  void toggle_floating(const QString& name);
   void move_panel(const QString& name, const Spot& spot);
-  // Where it would go if it were let go there; nothing = into a window of its own.
+  // Returns where a panel dropped at this point would go; nothing means that it would float.
   std::optional<Spot> spot_at(QPoint place) const;
-  // The card or window that holds the panel; null = it is closed.
+  // Returns the card or window that holds the panel, or null if it is closed.
   PanelStack* card_of(const QString& name) const;
+
+ Q_SIGNALS:
+  void link_clicked(const QString& panel, QPoint place);
 
  protected:
   void paintEvent(QPaintEvent* event) override;
@@ -46,6 +55,9 @@ class DockArea : public QWidget {
 
  private:
   void follow_plan();
+  Area shown_root() const;
+  void find_sidebar_place(const QString& name);
+  void show_header(const QString& name);
   void show_cards();
   void show_windows();
   void put_away();
@@ -63,10 +75,11 @@ class DockArea : public QWidget {
   std::map<QString, PanelFace> faces_;
   DockLayout plan_;
   QString host_;
-  std::vector<PanelStack*> cards_;  // as the plan's stacks, and spare ones
-  std::size_t used_ = 0;            // of them
+  QString maximized_;
+  std::vector<PanelStack*> cards_;  // one for each stack, then spare ones
+  std::size_t used_ = 0;            // cards
   std::vector<Seam> seams_;
-  std::map<QString, PanelStack*> windows_;  // of those that ever had one
+  std::map<QString, PanelStack*> windows_;  // of panels that have floated
   QWidget* mark_;                           // where a dragged panel would go
   std::optional<Seam> dragged_;
   Area before_drag_;

@@ -1,4 +1,4 @@
-// DockLayout: where the panels of Engine stand, as plain values: rows and columns of stacks, and windows of their own.
+// DockLayout: where the Debugger's panels stand, as plain values: rows and columns of stacks, and windows of their own.
 //   used by: Desk, the layouts, tests    uses: Qt Core
 //   ideas:   the same description is shown, changed, kept and read back, so that what was left is what is found. A
 //            panel that is taken out remembers its home: beside whom, on which side, how large.

@@ -17,11 +17,12 @@
 namespace orrery::gui {
 namespace {
 
-constexpr double kHeadHeight = 36;
-constexpr double kCardCorner = 10;
-constexpr double kBesideWord = 11;  // so that words stand 22 apart
+constexpr double kHeadHeight = 31;
+constexpr double kCardCorner = 8;
+constexpr double kBesideWord = 11;
 constexpr double kSignSide = 24;
-constexpr double kSideWidth = 150;  // of the signs and words beside a panel without a head
+constexpr double kStripTextWidth = 190;  // of the subtitle at the right of a strip
+constexpr double kMenuButtonFrom = 320;  // narrower cards offer their menu by right click only
 
 }  // namespace
 
@@ -114,13 +115,25 @@ PanelStack::PanelStack(const Theme* theme, QWidget* parent)
     : QWidget(parent),
       theme_(theme),
       more_(new CardSign(theme, Icon::Down, this)),
-      pin_(new CardSign(theme, Icon::Pin, this)),
-      cross_(new CardSign(theme, Icon::Cross, this)) {
-  cross_->setAccessibleName(phrase("Close"));
-  cross_->setToolTip(phrase("Close: the menu View, Panels opens it again"));
+      link_(new Button(theme, Button::Kind::Link, Icon::None, {}, this)),
+      maximize_(new CardSign(theme, Icon::Window, this)),
+      menu_(new CardSign(theme, Icon::Menu, this)),
+      close_(new CardSign(theme, Icon::Cross, this)) {
+  link_->set_compact(true);
+  close_->setAccessibleName(phrase("Close"));
+  close_->setToolTip(phrase("Close. View > Panels opens it again."));
+  menu_->setAccessibleName(phrase("Panel menu"));
+  menu_->setToolTip(phrase("Float, close or add a panel"));
+  const auto below = [](const QWidget* button) {
+    return button->mapToGlobal(QPoint(0, button->height()));
+  };
   connect(more_, &QAbstractButton::clicked, this, &PanelStack::show_hidden_tabs);
-  connect(pin_, &QAbstractButton::clicked, this, [this] { Q_EMIT pinned(front_); });
-  connect(cross_, &QAbstractButton::clicked, this, [this] { Q_EMIT closed(front_); });
+  connect(link_, &QAbstractButton::clicked, this,
+          [this, below] { Q_EMIT link_clicked(front_, below(link_)); });
+  connect(maximize_, &QAbstractButton::clicked, this, [this] { Q_EMIT maximize_toggled(front_); });
+  connect(menu_, &QAbstractButton::clicked, this,
+          [this, below] { Q_EMIT menu_wanted(front_, below(menu_)); });
+  connect(close_, &QAbstractButton::clicked, this, [this] { Q_EMIT closed(front_); });
   on_events(this, {QEvent::Resize}, [this] { lay_out(); });
 }
 
@@ -130,7 +143,7 @@ CardSign* PanelStack::make_tab() {
     return names_.value(place);
   };
   connect(tab, &QAbstractButton::clicked, this, [this, panel] { Q_EMIT chosen(panel()); });
-  connect(tab, &CardSign::pressed_twice, this, [this, panel] { Q_EMIT pinned(panel()); });
+  connect(tab, &CardSign::pressed_twice, this, [this, panel] { Q_EMIT maximize_toggled(panel()); });
   connect(tab, &CardSign::dragged, this,
           [this, panel](QPoint place) { Q_EMIT dragged(panel(), place); });
   connect(tab, &CardSign::dropped, this,
@@ -138,7 +151,8 @@ CardSign* PanelStack::make_tab() {
   return tab;
 }
 
-void PanelStack::show_stack(const Area& stack, const std::map<QString, PanelFace>& panels) {
+void PanelStack::show_stack(const Area& stack, const std::map<QString, PanelFace>& panels,
+                            bool is_maximized) {
   names_ = stack.panels;
   front_ = stack.front;
   while (tabs_.size() < static_cast<std::size_t>(names_.size())) tabs_.push_back(make_tab());
@@ -157,15 +171,27 @@ void PanelStack::show_stack(const Area& stack, const std::map<QString, PanelFace
   }
   const PanelFace& front = panels.at(front_);
   content_ = front.widget;
-  note_ = front.note;
-  has_no_head_ = is_alone && front.has_no_head;
+  subtitle_ = front.subtitle;
+  header_link_ = front.link;
+  is_strip_ = is_alone && front.strip_height > 0 && !isWindow() && !is_maximized;
+  is_sidebar_ = front.is_sidebar;
   setWindowTitle(front.title);
-  const QString pin =
-      isWindow() ? phrase("Back into the window") : phrase("Into a window of its own");
-  pin_->setAccessibleName(pin);
-  pin_->setToolTip(pin);
+  const QString action = isWindow()     ? phrase("Dock")
+                         : is_maximized ? phrase("Restore")
+                                        : phrase("Maximize");
+  maximize_->setAccessibleName(action);
+  maximize_->setToolTip(action);
   lay_out();
   if (content_ != nullptr) content_->show();
+}
+
+// Subtitles change at every step, so a new subtitle alone repaints nothing but itself.
+void PanelStack::show_header(const PanelFace& front) {
+  const bool is_same_layout =
+      header_link_ == front.link && subtitle_.isEmpty() == front.subtitle.isEmpty();
+  subtitle_ = front.subtitle;
+  header_link_ = front.link;
+  is_same_layout ? update(subtitle_at_) : lay_out();
 }
 
 int PanelStack::head_height() const {
@@ -186,50 +212,69 @@ QString PanelStack::tab_at(QPoint place) const {
   return {};
 }
 
-// From the right: cross, pin, whose; then the names, as many as there is room for.
+// Places the icon buttons and the link from the right, then the tabs; the subtitle gets the rest.
 void PanelStack::lay_out() {
   if (names_.isEmpty()) return;
-  // Another card may have taken it already.
+  // Another card may have taken the panel already.
   if (content_ != nullptr && content_->parentWidget() != this) content_ = nullptr;
-  if (has_no_head_) return lay_out_side();
+  if (is_strip_) return lay_out_strip();
   const int high = head_height();
-  const int side = pin_->sizeHint().width();
-  int right = width() - whole(*theme_, 6);
-  for (CardSign* sign : {cross_, pin_}) {
+  const int side = maximize_->sizeHint().width();
+  int right = width() - whole(*theme_, 5);
+  close_->setVisible(is_sidebar_);
+  maximize_->show();
+  menu_->setVisible(!is_sidebar_ && width() >= scaled(*theme_, kMenuButtonFrom));
+  for (CardSign* sign : {close_, maximize_, menu_}) {
+    if (sign->isHidden()) continue;
     right -= side;
     sign->setGeometry(right, (high - side) / 2, side, side);
   }
   const int left = whole(*theme_, 12 - kBesideWord);
   const int front = tabs_[static_cast<std::size_t>(names_.indexOf(front_))]->sizeHint().width();
-  const QFontMetricsF metrics(theme_->font(Face::Label));
-  const int note = note_.isEmpty() ? 0 : static_cast<int>(metrics.horizontalAdvance(note_)) + 2;
-  const bool fits = note > 0 && left + front + note + whole(*theme_, 8) <= right;
-  note_at_ = fits ? QRect(right - note - whole(*theme_, 4), 0, note, high) : QRect();
-  place_tabs(left, fits ? note_at_.left() : right);
+  right = place_link(left + front - whole(*theme_, 6), right);
+  const int tabs_end = place_tabs(left, std::max(right, link_->isHidden() ? 0 : left + front));
+  link_->raise();
+  subtitle_at_ = QRect(tabs_end, 0, std::max(0, right - tabs_end - 4), high);
   if (content_ != nullptr) {
-    content_->setGeometry(1, high, width() - 2, height() - high - whole(*theme_, 6));
+    content_->setGeometry(1, high, width() - 2, height() - high - whole(*theme_, 4));
   }
   update();
 }
 
-void PanelStack::lay_out_side() {
-  const int wide = std::min(width() / 3, whole(*theme_, kSideWidth));
-  const int side = pin_->sizeHint().width();
-  const int edge = whole(*theme_, 6);
-  cross_->setGeometry(width() - edge - side, edge, side, side);
-  pin_->setGeometry(width() - edge - 2 * side, edge, side, side);
-  note_at_ = QRect(width() - wide - edge, edge + side, wide - edge, height() - side - 2 * edge);
+// Shows the longest text that fits between `left` and `right`, and returns the link's left edge.
+int PanelStack::place_link(int left, int right) {
+  link_->set_opens(header_link_.opens_menu);
+  link_->set_color(header_link_.color);
+  link_->setToolTip(header_link_.text);
+  for (const QString& text : {header_link_.text, header_link_.short_text}) {
+    link_->set_words(Icon::None, text);
+    const QSize size = link_->sizeHint();
+    if (text.isEmpty() || left + size.width() > right) continue;
+    link_->setGeometry({QPoint(right - size.width(), (head_height() - size.height()) / 2), size});
+    link_->show();
+    return link_->x();
+  }
+  link_->hide();
+  return right;
+}
+
+void PanelStack::lay_out_strip() {
+  const int text = subtitle_.isEmpty() ? 0 : std::min(width() / 3, whole(*theme_, kStripTextWidth));
+  const int edge = whole(*theme_, 4);
+  subtitle_at_ = QRect(width() - text - edge, 0, std::max(0, text - 2 * edge), height());
   for (CardSign* tab : tabs_) tab->hide();
-  more_->hide();
+  for (QWidget* button : std::initializer_list<QWidget*>{more_, link_, maximize_, menu_, close_}) {
+    button->hide();
+  }
   if (content_ != nullptr) {
     const int high = std::min(height() - 2, content_->maximumHeight());
-    content_->setGeometry(1, (height() - high) / 2, width() - wide - 2, high);
+    content_->setGeometry(edge, (height() - high) / 2, width() - text - 2 * edge, high);
   }
   update();
 }
 
-// The one that is seen always has a place.
-void PanelStack::place_tabs(int from, int to) {
+// The front tab always gets a place. Returns the right edge of the tabs.
+int PanelStack::place_tabs(int from, int to) {
   const auto front = static_cast<std::size_t>(names_.indexOf(front_));
   const auto count = static_cast<std::size_t>(names_.size());
   const auto wide = [this](std::size_t i) { return tabs_[i]->sizeHint().width(); };
@@ -237,7 +282,7 @@ void PanelStack::place_tabs(int from, int to) {
   for (std::size_t i = 0; i < count; ++i) all += wide(i);
   const bool fits_all = from + all <= to;
   more_->setText(phrase("%1 more").arg(count));
-  // In little room it is an arrow alone, so that the front tab keeps its name.
+  // In a tight header the overflow button is only an arrow, so that the front tab keeps its title.
   const bool is_tight = !fits_all && from + wide(front) + more_->sizeHint().width() > to;
   if (is_tight) more_->setText({});
   const int end = fits_all ? to : to - more_->sizeHint().width();
@@ -254,11 +299,12 @@ void PanelStack::place_tabs(int from, int to) {
     left += width;
   }
   more_->setVisible(hidden > 0);
-  if (hidden == 0) return;
+  if (hidden == 0) return left;
   const QString words = phrase("%1 more").arg(hidden);
   more_->setAccessibleName(words);
   if (!is_tight) more_->setText(words);
   more_->setGeometry(left, 0, std::min(more_->sizeHint().width(), to - left), head_height());
+  return more_->geometry().right();
 }
 
 void PanelStack::show_hidden_tabs() {
@@ -276,22 +322,26 @@ void PanelStack::paintEvent(QPaintEvent*) {
   const double corner = isWindow() ? 0 : kCardCorner;
   paint_box(painter, inside_of(this, 0.5), corner, theme_->color(Color::Card),
             QPen(theme_->color(Color::Line), 1));
-  if (!has_no_head_) {
-    painter.fillRect(QRect(1, head_height() - 1, width() - 2, 1), theme_->color(Color::Line));
+  if (is_strip_) {
+    paint_text(painter, *theme_, Face::Dense, Color::Muted, subtitle_at_,
+               static_cast<int>(Qt::AlignRight | Qt::AlignVCenter), subtitle_);
+    return;
   }
-  if (note_at_.isEmpty()) return;
-  const Qt::Alignment align = has_no_head_ ? Qt::AlignRight | Qt::AlignTop : Qt::AlignVCenter;
-  paint_text(painter, *theme_, Face::Label, Color::Muted, note_at_, static_cast<int>(align), note_);
+  painter.fillRect(QRect(1, head_height() - 1, width() - 2, 1), theme_->color(Color::Line));
+  const QFontMetricsF metrics(theme_->font(Face::Dense));
+  paint_text(painter, *theme_, Face::Dense, Color::Muted, subtitle_at_,
+             static_cast<int>(Qt::AlignVCenter) | Qt::TextSingleLine,
+             metrics.elidedText(subtitle_, Qt::ElideRight, subtitle_at_.width()));
 }
 
 void PanelStack::contextMenuEvent(QContextMenuEvent* event) {
-  const bool is_head = has_no_head_ || event->pos().y() < head_height();
+  const bool is_head = is_strip_ || event->pos().y() < head_height();
   if (!is_head) return QWidget::contextMenuEvent(event);
   const QString panel = tab_at(event->pos());
   Q_EMIT menu_wanted(panel.isEmpty() ? front_ : panel, event->globalPos());
 }
 
-// Of a window of its own.
+// Closing a floating window closes its panel.
 void PanelStack::closeEvent(QCloseEvent* event) {
   if (isWindow()) Q_EMIT closed(front_);
   QWidget::closeEvent(event);

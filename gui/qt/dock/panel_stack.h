@@ -1,7 +1,5 @@
-// PanelStack: a stack of panels: their names as flat words, the one that is seen below them, a pin and a cross.
-//   used by: Desk    uses: theme.h, icons.h
-//   ideas:   it only tells what a hand wants; the desk changes the plan and shows it anew. One that stands alone and is
-//            read at a glance (the landmarks) has no head: its signs stand at its right.
+// A PanelStack is one card of the dock area: a header with the panels' titles as tabs, and the front panel below it.
+// It only reports what the user asks for; the DockArea changes the layout and shows it again.
 #pragma once
 
 #include <map>
@@ -17,21 +15,36 @@
 
 namespace orrery::gui {
 
-struct PanelFace {
-  QString title;
-  QPointer<QWidget> widget;
-  QString note = {};         // at the head's right: whose, how many
-  bool has_no_head = false;  // where it stands alone
+// A link at the right of a panel's header, such as the member chooser.
+struct HeaderLink {
+  QString text = {};
+  QString short_text = {};  // used when `text` does not fit
+  bool opens_menu = false;
+  Color color = Color::Accent;
+
+  friend bool operator==(const HeaderLink&, const HeaderLink&) = default;
 };
 
-// A panel's name, or one of the signs. It can be dragged.
+struct PanelFace {
+  QString title = {};
+  QPointer<QWidget> widget = {};
+  QString subtitle = {};
+  HeaderLink link = {};
+  // If positive, the panel is a strip: alone in its stack it has no header and needs only this height.
+  // units: pixels at 100 %
+  double strip_height = 0;
+  // Without a place in the layout, the panel opens in a sidebar, so that it covers none of the views.
+  bool is_sidebar = false;
+};
+
+// A tab or an icon button in a header. Tabs can be dragged.
 class CardSign : public Pressable {
   Q_OBJECT
 
  public:
   CardSign(const Theme* theme, Icon icon, QWidget* parent);
 
-  // Alone: a title, not one of several tabs.
+  // A tab that is alone is drawn as a title.
   void set_alone(bool is_alone) { is_alone_ = is_alone; }
   QSize sizeHint() const override;
 
@@ -60,21 +73,26 @@ class PanelStack : public QWidget {
  public:
   PanelStack(const Theme* theme, QWidget* parent);
 
-  void show_stack(const Area& stack, const std::map<QString, PanelFace>& panels);
+  void show_stack(const Area& stack, const std::map<QString, PanelFace>& panels, bool is_maximized);
+  // Updates the subtitle and the link of the front panel.
+  void show_header(const PanelFace& front);
   const QStringList& panels() const { return names_; }
   const QString& front() const { return front_; }
   int head_height() const;
-  // The tab under a place of this widget; empty = none.
+  // Returns the panel whose tab is at this point, or an empty string.
   QString tab_at(QPoint place) const;
-  // The panel's name, where there is room for it, else null.
+  // Returns null if the tab is hidden for lack of space.
   CardSign* tab(const QString& panel) const;
-  CardSign* pin() { return pin_; }
-  CardSign* cross() { return cross_; }
+  Button* link() { return link_; }
+  CardSign* maximize_button() { return maximize_; }
+  CardSign* menu_button() { return menu_; }
+  CardSign* close_button() { return close_; }
 
  Q_SIGNALS:
   void chosen(const QString& panel);
   void closed(const QString& panel);
-  void pinned(const QString& panel);
+  void maximize_toggled(const QString& panel);
+  void link_clicked(const QString& panel, QPoint place);
   void menu_wanted(const QString& panel, QPoint place);
   void dragged(const QString& panel, QPoint place);
   void dropped(const QString& panel, QPoint place);
@@ -87,21 +105,26 @@ class PanelStack : public QWidget {
  private:
   CardSign* make_tab();
   void lay_out();
-  void lay_out_side();
-  void place_tabs(int from, int to);
+  void lay_out_strip();
+  int place_link(int left, int right);
+  int place_tabs(int from, int to);
   void show_hidden_tabs();
 
   const Theme* theme_;
   QStringList names_;
   QString front_;
   QPointer<QWidget> content_;
-  QString note_;
-  QRect note_at_;
-  bool has_no_head_ = false;
-  std::vector<CardSign*> tabs_;  // as many as names_, or more
-  CardSign* more_;               // those for which there is no room
-  CardSign* pin_;
-  CardSign* cross_;
+  QString subtitle_;
+  QRect subtitle_at_;
+  HeaderLink header_link_;
+  bool is_strip_ = false;
+  bool is_sidebar_ = false;
+  std::vector<CardSign*> tabs_;  // at least as many as names_
+  CardSign* more_;               // lists the tabs that do not fit
+  Button* link_;
+  CardSign* maximize_;
+  CardSign* menu_;
+  CardSign* close_;
 };
 
 }  // namespace orrery::gui

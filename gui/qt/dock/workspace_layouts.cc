@@ -1,4 +1,6 @@
-// Layouts: where the panels stand for a purpose. Shares are pixels of a window of 1920 by 1080.
+// The predefined layouts of the Debugger workspace. Shares are relative sizes, roughly in pixels.
+#include <algorithm>
+
 #include "gui/qt/dock/debugger_view.h"
 
 namespace orrery::gui {
@@ -7,29 +9,24 @@ using namespace Qt::Literals::StringLiterals;
 
 namespace {
 
-// The words and questions of a lab that is open stand on top, else what is chosen.
+// While a lab is open, its panel is in front.
 QStringList beside_lab(bool reads, const QStringList& others) {
   return reads ? QStringList{u"lab"_s} + others : others + QStringList{u"lab"_s};
 }
 
-// Everything of one moment: what may happen, who has which entry, what each keeps, what was promised.
+// The four main views at once, with the debugger's lists at the left and two strips below.
 Arrangement start_layout(bool reads) {
-  return {
-      .root = row_of(
-          {column_of({stack_of({u"next-steps"_s}, 365), stack_of({u"inspector"_s}, 529)}, 400),
-           column_of({row_of({stack_of({u"raft-logs"_s, u"members"_s, u"partition"_s, u"cluster"_s},
-                                       1072),
-                              stack_of(beside_lab(reads, {u"checks"_s}), 399)},
-                             365),
-                      row_of({stack_of({u"revisions"_s, u"disk"_s, u"pages"_s, u"watchers"_s,
-                                        u"interval-tree"_s, u"leases"_s, u"auth"_s, u"clients"_s,
-                                        u"frames"_s},
-                                       1072),
-                              stack_of({u"console"_s, u"source"_s}, 399)},
-                             420),
-                      stack_of({u"landmarks"_s}, 97)},
-                     1483)}),
-      .host = u"revisions"_s};
+  std::vector<Area> columns{
+      column_of({stack_of({u"cluster-overview"_s}, 250), stack_of({u"breakpoints"_s}, 118),
+                 stack_of({u"pinned"_s}, 118), stack_of({u"next-steps"_s}, 164)},
+                252),
+      column_of({row_of({stack_of({u"raft-logs"_s, u"server-log"_s}), stack_of({u"revisions"_s})}),
+                 row_of({stack_of({u"watchers"_s}), stack_of({u"interval-tree"_s})})},
+                1164)};
+  if (reads) columns.push_back(stack_of({u"lab"_s}, 420));
+  return {.root = column_of({row_of(std::move(columns), 1'000), stack_of({u"landmarks"_s}),
+                             stack_of({u"console"_s})}),
+          .host = u"revisions"_s};
 }
 
 Arrangement raft_layout(bool reads) {
@@ -65,7 +62,7 @@ Arrangement watch_layout(bool reads) {
           .host = u"watchers"_s};
 }
 
-// Two panels fill the right; below the cluster stand the console and what else one looks at.
+// Two stacks fill the right side; the console and a third stack are below the cluster.
 struct Pair {
   QStringList upper;
   QStringList lower;
@@ -83,7 +80,7 @@ Arrangement dock_area_of(const Pair& pair, bool reads) {
           .host = pair.upper.front()};
 }
 
-// What a member keeps: the log's files above, the store's pages below.
+// A member's WAL files above, its bbolt pages below.
 Arrangement storage_layout(bool reads) {
   return dock_area_of({.upper = {u"disk"_s},
                        .lower = {u"pages"_s},
@@ -91,7 +88,7 @@ Arrangement storage_layout(bool reads) {
                       reads);
 }
 
-// Who may do what, and for how long: users and leases, the callers below.
+// Users and roles above, leases and clients below.
 Arrangement services_layout(bool reads) {
   return dock_area_of({.upper = {u"auth"_s},
                        .lower = {u"leases"_s, u"clients"_s},
@@ -99,7 +96,7 @@ Arrangement services_layout(bool reads) {
                       reads);
 }
 
-// The members side by side, and what their answers and artefacts say: for an investigation.
+// The members side by side with the evidence, for diagnosing a violation.
 Arrangement fuzz_layout() {
   return dock_area_of(
       {.upper = {u"evidence"_s, u"auth"_s, u"clients"_s},
@@ -109,6 +106,15 @@ Arrangement fuzz_layout() {
 }
 
 }  // namespace
+
+bool is_retired_default(const DockLayout& layout) {
+  const QStringList first_tabs{u"next-steps"_s, u"inspector"_s, u"raft-logs"_s, u"checks"_s,
+                               u"revisions"_s,  u"console"_s,   u"landmarks"_s};
+  return layout.windows.empty() && std::ranges::equal(stacks_in(layout.root), first_tabs,
+                                                      [](const Area* stack, const QString& name) {
+                                                        return stack->panels.contains(name);
+                                                      });
+}
 
 Arrangement arrangement_for(Layout layout, bool reads) {
   switch (layout) {

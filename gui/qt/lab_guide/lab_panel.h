@@ -1,4 +1,4 @@
-// LabPanel: the lab among Engine's panels: its guide, or its whole text; while no lab speaks, the list of labs.
+// LabPanel: the lab among the Debugger's panels: its guide, or its whole text; while no lab speaks, the list of labs.
 //   used by: DebuggerView, MainWindow    uses: Guide, LabList
 #pragma once
 

@@ -31,8 +31,8 @@ struct ListRow {
 // Those that are no pictures.
 constexpr std::array kLists{
     ListRow{{"next-steps", "Next steps"}, make<NextStepsPanel>},
-    ListRow{{"inspector", "What is chosen"}, make<InspectorPanel>},
-    ListRow{{"checks", "Claims"}, make<ChecksPanel>},
+    ListRow{{"inspector", "Inspector"}, make<InspectorPanel>},
+    ListRow{{"checks", "Invariants"}, make<ChecksPanel>},
     ListRow{{"source", "Source"}, make<SourcePanel>},
     ListRow{{kAllPanels, "All panels"}, make<PanelList>},
 };
@@ -73,8 +73,8 @@ QWidget* make_inside_panel(const QString& name, Session* session, const Theme* t
                            QWidget* parent) {
   if (const ListRow* list = find_list(name)) return list->make(session, theme, parent);
   const PictureRow& row = picture_row(name.toStdString());
-  return new PicturePanel(session, theme, row.inside != nullptr ? row.inside : row.draw, row.follow,
-                          parent);
+  if (row.inside == nullptr) return new PicturePanel(session, theme, row, parent);
+  return new PicturePanel(session, theme, row.inside, row.follow, parent);
 }
 
 }  // namespace orrery::gui

@@ -23,7 +23,8 @@ LandmarksPanel::LandmarksPanel(Session* session, const Theme* theme, QWidget* pa
           [](const Session& told, const Scene& scene) {
             return draw_landmarks(told.timeline(), told.branch_summary(), scene);
           },
-          Follow::Nothing, parent) {
+          Follow::Nothing, parent),
+      height_(kLandmarksHeight) {
   setAccessibleName(phrase("landmarks"));
   set_ground(Color::Page);
   hide_bars();
@@ -32,11 +33,15 @@ LandmarksPanel::LandmarksPanel(Session* session, const Theme* theme, QWidget* pa
 }
 
 void LandmarksPanel::fit() {
-  setFixedHeight(whole(theme(), is_slim_ ? kSlimHeight : kLandmarksHeight));
+  setFixedHeight(whole(theme(), height_));
 }
 
 void LandmarksPanel::set_slim(bool is_slim) {
-  is_slim_ = is_slim;
+  set_height(is_slim ? kSlimHeight : kLandmarksHeight);
+}
+
+void LandmarksPanel::set_height(double height) {
+  height_ = height;
   fit();
 }
 

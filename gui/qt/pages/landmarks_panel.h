@@ -16,6 +16,8 @@ class LandmarksPanel : public PicturePanel {
 
   // Marks without words, where there is little room.
   void set_slim(bool is_slim);
+  // units: pixels at 100 %
+  void set_height(double height);
 
  Q_SIGNALS:
   void drawn_up();
@@ -32,7 +34,7 @@ class LandmarksPanel : public PicturePanel {
   void fit();
 
   bool dragging_ = false;
-  bool is_slim_ = false;
+  double height_;
 };
 
 }  // namespace orrery::gui

@@ -5,7 +5,7 @@
 #include <QKeyEvent>
 #include <QPainter>
 
-#include "gui/qt/controls/button.h"
+#include "base/text.h"
 #include "gui/qt/controls/surface.h"
 #include "gui/qt/controls/text_size.h"
 #include "gui/qt/paint/icons.h"
@@ -15,8 +15,13 @@ namespace orrery::gui {
 namespace {
 
 constexpr std::size_t kShownAtOnce = 10;
+constexpr std::size_t kMostMatches = 200;
+constexpr std::size_t kStepsSearchedAtOnce = 2'000;
+constexpr int kMostRows = 16;
 
-const QString kKey = QStringLiteral("Ctrl+F");
+// units: pixels
+constexpr double kSearchWidth = 260;
+constexpr double kResultsWidth = 620;
 
 }  // namespace
 
@@ -27,12 +32,14 @@ SearchBox::SearchBox(Session* session, const Theme* theme, QWidget* parent)
       line_(new QLineEdit(this)),
       list_(new QListWidget(this)) {
   line_->setFrame(false);
-  line_->setPlaceholderText(phrase("Find a key, an entry, a step"));
-  line_->setAccessibleName(phrase("find"));
+  line_->setPlaceholderText(phrase("Search"));
+  line_->setAccessibleName(phrase("search"));
   line_->installEventFilter(this);
-  list_->setAccessibleName(phrase("what was found"));
+  list_->setAccessibleName(phrase("search results"));
   list_->setFocusPolicy(Qt::NoFocus);
   list_->hide();
+  list_->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+  setToolTip(phrase("Search keys, entries, steps, faults, messages and errors (Ctrl+F)"));
   setCursor(Qt::IBeamCursor);
   setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
   connect(line_, &QLineEdit::textEdited, this, &SearchBox::look);
@@ -55,45 +62,56 @@ QSize SearchBox::sizeHint() const {
 }
 
 int SearchBox::least_width() const {
-  return whole(*theme_, bare_ ? 44 : 240);
+  return whole(*theme_, bare_ ? 40 : 120);
 }
 
 void SearchBox::set_bare(bool bare) {
   bare_ = bare;
   line_->setVisible(!bare);
-  setMaximumWidth(bare ? least_width() : QWIDGETSIZE_MAX);
+  setMaximumWidth(bare ? least_width() : whole(*theme_, kSearchWidth));
   updateGeometry();
 }
 
 void SearchBox::begin() {
   if (bare_) Q_EMIT wants_room(true);
   line_->show();
-  setMaximumWidth(QWIDGETSIZE_MAX);
+  setMaximumWidth(whole(*theme_, kSearchWidth));
   line_->setFocus(Qt::ShortcutFocusReason);
   line_->selectAll();
   look();
 }
 
 void SearchBox::look() {
-  list_->clear();
   found_.clear();
+  unlisted_ = 0;
   const QString wanted = line_->text().trimmed();
   if (!wanted.isEmpty()) {
     found_ = find_things(session_->world(), session_->shown_member(), wanted.toStdString(),
                          kShownAtOnce);
   }
   offer_step(wanted);
+  offer_history(wanted);
+  show_results();
+}
+
+void SearchBox::show_results() {
+  const QString wanted = line_->text().trimmed();
+  list_->clear();
   for (const Found& one : found_) list_->addItem(q(one.words));
-  if (found_.empty() && !wanted.isEmpty()) {
-    list_->addItem(phrase("Nothing here is called so"));
-    list_->item(0)->setFlags(Qt::NoItemFlags);
+  if (found_.empty() || unlisted_ > 0) {
+    list_->addItem(
+        found_.empty()
+            ? phrase("No matches")
+            : phrase("%1 more steps match; type more to narrow the search").arg(unlisted_));
+    list_->item(list_->count() - 1)->setFlags(Qt::NoItemFlags);
   }
   list_->setCurrentRow(found_.empty() ? -1 : 0);
-  // It hangs over whatever lies below.
+  // The list is a child of the window so that it can overlap the panels.
   if (list_->parentWidget() != window()) list_->setParent(window());
-  const int rows = std::max(1, list_->count());
-  const QPoint below = mapTo(window(), QPoint(0, height() + 2));
-  list_->setGeometry(below.x(), below.y(), width(), rows * list_->sizeHintForRow(0) + 6);
+  const int rows = std::clamp(list_->count(), 1, kMostRows);
+  const QPoint corner = mapTo(window(), QPoint(width(), height() + 2));
+  const int wide = std::min(whole(*theme_, kResultsWidth), corner.x());
+  list_->setGeometry(corner.x() - wide, corner.y(), wide, rows * list_->sizeHintForRow(0) + 6);
   list_->setVisible(!wanted.isEmpty());
   list_->raise();
 }
@@ -110,8 +128,46 @@ void SearchBox::offer_step(const QString& wanted) {
   found_.push_back({"go to " + name.toStdString(), {.kind = Ref::Kind::Step, .number = step}});
 }
 
+// Searching the history replays the run, so a long one is searched on request and not at every keystroke.
+void SearchBox::offer_history(const QString& wanted) {
+  history_row_ = -1;
+  if (wanted.isEmpty()) return;
+  if (session_->branch().length() <= kStepsSearchedAtOnce) {
+    return add_matches(
+        lang::search_steps(session_->timeline(), wanted.toStdString(), kShownAtOnce));
+  }
+  history_row_ = static_cast<int>(found_.size());
+  found_.push_back({phrase("Search all %1 steps for faults, messages and errors")
+                        .arg(session_->branch().length())
+                        .toStdString(),
+                    {}});
+}
+
+void SearchBox::add_matches(const lang::SearchResult& result) {
+  for (const lang::SearchMatch& match : result.matches) {
+    found_.push_back(
+        {text("step {}, {}: {}", match.position, lang::to_text(match.kind), match.text),
+         {.kind = Ref::Kind::Step, .number = match.position}});
+  }
+  unlisted_ = result.total - result.matches.size();
+}
+
+void SearchBox::search_history() {
+  if (session_->is_busy()) return;
+  const std::string wanted = line_->text().trimmed().toStdString();
+  lang::SearchResult result;
+  session_->work(phrase("Searching the run."), [&](const ProgressCallback& progress) {
+    result = lang::search_steps(session_->timeline(), wanted, kMostMatches, progress);
+  });
+  history_row_ = -1;
+  found_.clear();
+  add_matches(result);
+  show_results();
+}
+
 void SearchBox::take(int row) {
   if (row < 0 || row >= static_cast<int>(found_.size())) return;
+  if (row == history_row_) return search_history();
   const Ref ref = found_[static_cast<std::size_t>(row)].ref;
   fold();
   if (ref.kind == Ref::Kind::Step) {
@@ -160,15 +216,13 @@ void SearchBox::paintEvent(QPaintEvent*) {
             QPen(theme_->color(typing ? Color::Accent : Color::Line), typing ? 2 : 1));
   const QColor muted = theme_->color(Color::Muted);
   const double middle = height() / 2.0;
-  const QPointF sign(scaled(*theme_, bare_ ? 22 : 20), middle);
+  const QPointF sign(scaled(*theme_, 20), middle);
   paint_icon(painter, Icon::Search, square_at(sign, scaled(*theme_, 15)), muted);
-  if (line_->isVisible()) paint_key(painter, *theme_, {width() - 10.0, middle}, kKey, muted);
 }
 
 void SearchBox::resizeEvent(QResizeEvent*) {
   const int left = whole(*theme_, 34);
-  const int cap = static_cast<int>(key_width(*theme_, kKey)) + 16;
-  line_->setGeometry(left, 3, std::max(0, width() - left - cap), height() - 6);
+  line_->setGeometry(left, 3, std::max(0, width() - left - 8), height() - 6);
 }
 
 }  // namespace orrery::gui

@@ -1,6 +1,5 @@
-// SearchBox: finds a key, an entry, a message, a member, and chooses it.
-//   used by: ToolBar    uses: find.h, Session
-//   ideas:   what is found hangs below the box: arrows and Enter, or a click; Escape leaves it.
+// The search box finds members, keys, entries and messages in the current world, and steps, faults, messages and
+// error texts in the run's history. Taking a result selects the item or jumps to the step.
 #pragma once
 
 #include <vector>
@@ -11,6 +10,7 @@
 
 #include "gui/scene/queries/find.h"
 #include "gui/session/session.h"
+#include "script/console/debugger/step_search.h"
 
 namespace orrery::gui {
 
@@ -46,6 +46,10 @@ class SearchBox : public QWidget {
   void restyle();
   void look();
   void offer_step(const QString& wanted);
+  void offer_history(const QString& wanted);
+  void add_matches(const lang::SearchResult& result);
+  void search_history();
+  void show_results();
   void take(int row);
   void fold();
 
@@ -54,6 +58,8 @@ class SearchBox : public QWidget {
   QLineEdit* line_;
   QListWidget* list_;  // over the window, below the box
   std::vector<Found> found_;
+  int history_row_ = -1;      // the row that starts a search of a long run, if any
+  std::size_t unlisted_ = 0;  // matching steps beyond those in found_
   bool bare_ = false;
 };
 

@@ -32,15 +32,6 @@ ToneSign sign_of(narration::Tone tone) {
   return {Icon::Flag, Color::Muted, Color::Faint};
 }
 
-// "MsgAppResp from n1, maybe_commit, raft.cc"
-QString source_words(const Why& why) {
-  if (why.deciding < 0) return why.exact;
-  const GuardRecord& guard = why.guards[static_cast<std::size_t>(why.deciding)];
-  return QStringList{why.exact, q(function_name(guard.function)),
-                     q(guard.file).section(QLatin1Char('/'), -1)}
-      .join(u", "_s);
-}
-
 }  // namespace
 
 StoryLine::StoryLine(Session* session, const Theme* theme, Form form, QWidget* parent)
@@ -48,24 +39,14 @@ StoryLine::StoryLine(Session* session, const Theme* theme, Form form, QWidget* p
       session_(session),
       theme_(theme),
       form_(form),
-      sentence_(
-          new Label(theme, form == Form::Slim ? Face::Name : Face::Sentence, Color::Text, this)),
-      reason_(new WrappedLabel(theme, form == Form::Slim ? Face::Label : Face::Body, Color::Muted,
-                               this)),
+      sentence_(new WrappedLabel(theme, Face::Sentence, Color::Text, this)),
+      reason_(new WrappedLabel(theme, Face::Body, Color::Muted, this)),
       smaller_(new Button(theme, Button::Kind::Link, Icon::None, {}, this)),
       why_(new Button(theme, Button::Kind::Plain, Icon::None, phrase("Why?"), this)) {
-  sentence_->setWordWrap(form != Form::Slim);
   sentence_->setAccessibleName(phrase("what has just happened"));
   lay_out();
   connect(smaller_, &QAbstractButton::clicked, this, &StoryLine::show_smaller);
-  connect(why_, &QAbstractButton::clicked, this, [this] {
-    // Over the panels of Engine there is one for it.
-    if (form_ == Form::Slim) {
-      session_->take({.words = {}, .look = "inspector"});
-    } else {
-      Q_EMIT why_wanted();
-    }
-  });
+  connect(why_, &QAbstractButton::clicked, this, &StoryLine::why_wanted);
   new RefreshCoalescer(this, session_, {&Session::cursor_moved}, [this] { refresh(); });
   refresh();
   on_events(this, {QEvent::PaletteChange}, [this] { fit(); });
@@ -74,20 +55,16 @@ StoryLine::StoryLine(Session* session, const Theme* theme, Form form, QWidget* p
 void StoryLine::lay_out() {
   auto* row = new QHBoxLayout(this);
   row->setSpacing(16);
-  const auto direction = form_ == Form::Slim ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom;
-  auto* words = new QBoxLayout(direction);
-  words->setSpacing(form_ == Form::Slim ? 24 : 4);
-  if (form_ != Form::Slim) words->addStretch();
-  words->addWidget(sentence_);
-  words->addWidget(reason_, form_ == Form::Slim ? 1 : 0);
-  if (form_ != Form::Slim) words->addStretch();
+  auto* words = new_column(nullptr, 4);
+  words->addStretch();
+  add_all(words, {sentence_, reason_});
+  words->addStretch();
   row->addLayout(words, 1);
-  auto* more = new QBoxLayout(direction);
-  more->setSpacing(4);
-  if (form_ != Form::Slim) more->addStretch();
+  auto* more = new_column(nullptr, 4);
+  more->addStretch();
   more->addWidget(why_, 0, Qt::AlignRight);
   more->addWidget(smaller_, 0, Qt::AlignRight);
-  if (form_ != Form::Slim) more->addStretch();
+  more->addStretch();
   row->addLayout(more);
   smaller_->setVisible(form_ != Form::Large);
   why_->setVisible(form_ != Form::Large);
@@ -95,12 +72,10 @@ void StoryLine::lay_out() {
 }
 
 void StoryLine::fit() {
-  const int before = form_ == Form::Full    ? kSide + whole(*theme_, kSign) + 16
-                     : form_ == Form::Large ? kLectureSide
-                                            : kSide;
-  const int high = form_ == Form::Slim ? 10 : is_low_ ? 6 : 16;
+  const int before = form_ == Form::Full ? kSide + whole(*theme_, kSign) + 16 : kLectureSide;
+  const int high = is_low_ ? 6 : 16;
   layout()->setContentsMargins(before, high, kSide, high);
-  const double least = form_ == Form::Slim ? 56 : is_low_ ? 64 : 100;
+  const double least = is_low_ ? 64 : 100;
   setMinimumHeight(whole(*theme_, least));
 }
 
@@ -118,9 +93,7 @@ void StoryLine::refresh() {
   sentence_->setText(words);
   const QString why = q(told.telling.said.why);
   const bool is_new_reason = has_new_reason(told);
-  reason_->setText(form_ == Form::Slim ? source_words(session_->why())
-                   : is_new_reason     ? why
-                                       : QString());
+  reason_->setText(is_new_reason ? why : QString());
   reason_->setVisible(!reason_->text().isEmpty());
   sentence_->setToolTip(why);
   smaller_->setVisible(form_ == Form::Full && told.smaller > 0);
@@ -151,7 +124,8 @@ void StoryLine::show_smaller() {
     menu->addAction(q(smaller[i].words), this, [this, at] { session_->jump(at); });
   }
   if (smaller.size() > kMostSmaller) {
-    menu->addAction(phrase("and %1 more: Engine shows each").arg(smaller.size() - kMostSmaller))
+    menu->addAction(
+            phrase("and %1 more: the Debugger shows each").arg(smaller.size() - kMostSmaller))
         ->setEnabled(false);
   }
   menu->popup(smaller_->mapToGlobal(QPoint(0, smaller_->height())));
@@ -168,11 +142,9 @@ void StoryLine::paint_sign(QPainter& painter) const {
 void StoryLine::paintEvent(QPaintEvent*) {
   QPainter painter(this);
   painter.fillRect(rect(), theme_->color(Color::Card));
-  painter.fillRect(QRect(0, form_ == Form::Slim ? height() - 1 : 0, width(), 1),
-                   theme_->color(Color::Line));
+  painter.fillRect(QRect(0, 0, width(), 1), theme_->color(Color::Line));
   if (form_ == Form::Full) return paint_sign(painter);
-  const int bar = form_ == Form::Slim ? 8 : 16;
-  painter.fillRect(QRect(0, 0, bar, height()), theme_->color(sign_of(tone_).color));
+  painter.fillRect(QRect(0, 0, 16, height()), theme_->color(sign_of(tone_).color));
 }
 
 }  // namespace orrery::gui

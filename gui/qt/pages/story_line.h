@@ -17,8 +17,8 @@ class StoryLine : public QWidget {
   Q_OBJECT
 
  public:
-  // Slim: over the panels of Engine, with the step's exact name. Large: to be read from the last row.
-  enum class Form : std::uint8_t { Full, Slim, Large };
+  // Large is for the lecture view, to be read from the back of a room.
+  enum class Form : std::uint8_t { Full, Large };
 
   StoryLine(Session* session, const Theme* theme, Form form, QWidget* parent);
 

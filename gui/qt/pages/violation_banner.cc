@@ -27,24 +27,37 @@ ViolationBanner::ViolationBanner(Session* session, const Theme* theme, QWidget* 
       theme_(theme),
       promise_(new WrappedLabel(theme, Face::Sentence, Color::Text, this)),
       witness_(new WrappedLabel(theme, Face::Body, Color::Text, this)),
-      to_moment_(new Button(theme, Button::Kind::Plain, Icon::None, phrase("To the moment"), this)),
-      shorter_(new Button(theme, Button::Kind::Plain, Icon::None, phrase("Make it shorter\u2026"),
-                          this)),
+      to_moment_(
+          new Button(theme, Button::Kind::Plain, Icon::None, phrase("Go to the violation"), this)),
+      shorter_(new Button(theme, Button::Kind::Plain, Icon::None, phrase("Shrink\u2026"), this)),
       save_(new Button(theme, Button::Kind::Plain, Icon::None, phrase("Save as script\u2026"),
                        this)) {
   auto* column = new_column(this, 4, {kBannerSide, 12, 32, 12});
-  add_all(column, {promise_, witness_});
+  auto* texts = new_column(nullptr, 2);
+  add_all(texts, {promise_, witness_});
+  column->addLayout(texts, 1);
   auto* acts = new_row(nullptr, 8, {0, 6, 0, 0});
   add_all(acts, {to_moment_, shorter_, save_});
   acts->addStretch();
   column->addLayout(acts);
-  connect(to_moment_, &QAbstractButton::clicked, this, [this] { session_->jump(since_); });
+  connect(to_moment_, &QAbstractButton::clicked, this,
+          [this] { session_->go_to_violation(since_); });
   connect(shorter_, &QAbstractButton::clicked, this, [this] { ask_for_file(true); });
   connect(save_, &QAbstractButton::clicked, this, [this] { ask_for_file(false); });
   connect(session_, &Session::cursor_moved, this, &ViolationBanner::mark);
   connect(session_, &Session::lab_changed, this, &ViolationBanner::mark);
   hide();
   mark();
+}
+
+void ViolationBanner::make_compact() {
+  is_compact_ = true;
+  auto* box = static_cast<QBoxLayout*>(layout());
+  box->setDirection(QBoxLayout::LeftToRight);
+  box->setContentsMargins(18, 4, 12, 4);
+  promise_->set_face(Face::LabelStrong);
+  witness_->set_face(Face::Label);
+  for (Button* button : {to_moment_, shorter_, save_}) button->set_kind(Button::Kind::Chip);
 }
 
 // Once for all signals of an act, and after what they changed has been painted.
@@ -79,15 +92,15 @@ void ViolationBanner::show_light(const CheckLight& light) {
 }
 
 void ViolationBanner::ask_for_file(bool shorter) {
-  ask_where_to_save(
-      this, {phrase("Save as script"), u"broken-promise.crank"_s, phrase("Scripts (*.crank)")},
-      [this, shorter](const QString& file) { save(file, shorter); });
+  ask_where_to_save(this,
+                    {phrase("Save as script"), u"violation.crank"_s, phrase("Scripts (*.crank)")},
+                    [this, shorter](const QString& file) { save(file, shorter); });
 }
 
 bool ViolationBanner::save(const QString& file, bool shorter) {
   if (session_->is_busy()) return false;
   Result<ViolationScript> script = fail(Errc::Budget, "it was stopped");
-  session_->work(phrase("The steps that break the promise are written down."),
+  session_->work(phrase("Writing the steps that violate the invariant."),
                  [&](const ProgressCallback& progress_callback) {
                    script =
                        violation_script(session_->timeline(), since_, shorter, progress_callback);
@@ -95,7 +108,7 @@ bool ViolationBanner::save(const QString& file, bool shorter) {
   const Result<void> written =
       script ? platform::write_file(file.toStdString(), script->text) : fail(script.error());
   witness_->setText(written
-                        ? phrase("%1 steps break it; they are in %2.").arg(q(script->steps), file)
+                        ? phrase("%1 steps violate it; they are in %2.").arg(q(script->steps), file)
                         : q(written.error().detail));
   return written.has_value();
 }
@@ -103,8 +116,9 @@ bool ViolationBanner::save(const QString& file, bool shorter) {
 void ViolationBanner::paintEvent(QPaintEvent*) {
   QPainter painter(this);
   painter.fillRect(rect(), theme_->color(Color::RemovedTint));
-  painter.fillRect(QRect(0, 0, 8, height()), theme_->color(Color::Bad));
+  painter.fillRect(QRect(0, 0, is_compact_ ? 5 : 8, height()), theme_->color(Color::Bad));
   painter.fillRect(QRect(0, height() - 1, width(), 1), theme_->color(Color::Line));
+  if (is_compact_) return;
   paint_icon(painter, Icon::Warn, square_at({52, height() / 2.0}, scaled(*theme_, 26)),
              theme_->color(Color::Bad), 2.2);
 }

@@ -194,12 +194,12 @@ class SvgEngine : public QPaintEngine {
   int clips_ = 0;
 };
 
-SvgDevice::SvgDevice(QSize size) : size_(size), debugger_(std::make_unique<SvgEngine>()) {}
+SvgDevice::SvgDevice(QSize size) : size_(size), engine_(std::make_unique<SvgEngine>()) {}
 
 SvgDevice::~SvgDevice() = default;
 
 QPaintEngine* SvgDevice::paintEngine() const {
-  return debugger_.get();
+  return engine_.get();
 }
 
 QByteArray SvgDevice::svg() const {
@@ -208,7 +208,7 @@ QByteArray SvgDevice::svg() const {
       u"xmlns:xlink=\"http://www.w3.org/1999/xlink\" width=\"%1\" height=\"%2\" "
       u"viewBox=\"0 0 %1 %2\">\n"_s.arg(size_.width())
           .arg(size_.height());
-  return (head + debugger_->body() + u"</svg>\n"_s).toUtf8();
+  return (head + engine_->body() + u"</svg>\n"_s).toUtf8();
 }
 
 int SvgDevice::metric(PaintDeviceMetric metric) const {

@@ -30,7 +30,7 @@ class SvgDevice : public QPaintDevice {
 
  private:
   QSize size_;
-  std::unique_ptr<SvgEngine> debugger_;
+  std::unique_ptr<SvgEngine> engine_;
 };
 
 }  // namespace orrery::gui

@@ -10,7 +10,7 @@ namespace {
 
 using namespace Qt::Literals::StringLiterals;
 
-// Told by a sign and a word too, never by colour alone.
+// A state always has a symbol, never only a color.
 struct LightSign {
   const char* sign;
   Color color;
@@ -26,7 +26,7 @@ LightSign sign_of(CheckLight::State state) {
   return {"?", Color::Muted};
 }
 
-// What is broken stands first, then what was.
+// Violated invariants come first, then those that were violated earlier.
 std::vector<CheckLight> worst_first(std::vector<CheckLight> lights) {
   const auto rank = [](const CheckLight& light) {
     if (light.state == CheckLight::State::Broken) return 0;
@@ -42,8 +42,11 @@ QString words_of(const CheckLight& light) {
     return q(light.name) + u": "_s + q(light.sentence) + since;
   }
   if (light.state == CheckLight::State::Healed) {
-    return q(light.name) + phrase(": holds again; it was broken") + since + u": "_s +
+    return q(light.name) + phrase(": holds again, but was violated") + since + u": "_s +
            q(light.sentence);
+  }
+  if (light.state == CheckLight::State::Unknown && !light.sentence.empty()) {
+    return q(light.name) + u": "_s + q(light.sentence);
   }
   return q(light.name);
 }
@@ -63,6 +66,11 @@ bool ChecksModel::rebuild() {
   lights_ = std::move(lights);
   endResetModel();
   return true;
+}
+
+const CheckLight* ChecksModel::light_at(const QModelIndex& index) const {
+  const auto row = static_cast<std::size_t>(index.row());
+  return row < lights_.size() ? &lights_[row] : nullptr;
 }
 
 int ChecksModel::rowCount(const QModelIndex& parent) const {
@@ -97,10 +105,9 @@ QVariant ChecksModel::data(const QModelIndex& index, int role) const {
 
 QVariant ChecksModel::own_data(int column, int role) const {
   if (role == Qt::ForegroundRole) return theme_->color(Color::Muted);
-  if (role == Qt::DisplayRole && column == Invariant)
-    return phrase("Your own: always together: \u2026");
+  if (role == Qt::DisplayRole && column == Invariant) return phrase("Add an invariant\u2026");
   if (role == Qt::ToolTipRole) {
-    return phrase("A condition that shall always hold; its light stands here then.");
+    return phrase("A condition that must hold after every step.");
   }
   return {};
 }

@@ -23,6 +23,9 @@ class ChecksModel : public QAbstractTableModel {
   // False = nothing has changed.
   bool rebuild();
 
+  // Returns null for the last row, which adds an invariant.
+  const CheckLight* light_at(const QModelIndex& index) const;
+
  private:
   QVariant own_data(int column, int role) const;
 

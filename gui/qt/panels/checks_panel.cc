@@ -26,7 +26,7 @@ LightLook look_of(CheckLight::State state) {
   switch (state) {
     case CheckLight::State::Holds: return {Icon::Check, Color::Good};
     case CheckLight::State::Broken: return {Icon::Cross, Color::Bad};
-    case CheckLight::State::Healed: return {Icon::Check, Color::Warn};
+    case CheckLight::State::Healed: return {Icon::Warn, Color::Warn};
     case CheckLight::State::Unknown: return {Icon::Dots, Color::Frame};
   }
   return {Icon::Dots, Color::Frame};
@@ -67,10 +67,10 @@ ChecksPanel::ChecksPanel(Session* session, const Theme* theme, QWidget* parent)
   setModel(model_);
   setItemDelegate(new RowDelegate(theme, kInvariantHeight, this));
   setItemDelegateForColumn(ChecksModel::Light, new LightDelegate(theme, kInvariantHeight, this));
-  make_calm(*this);
+  make_calm(*this, theme);
   setShowGrid(false);
   setWordWrap(true);
-  setAccessibleName(phrase("checks"));
+  setAccessibleName(phrase("invariants"));
   setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
   horizontalHeader()->hide();
   horizontalHeader()->setMinimumSectionSize(8);
@@ -95,10 +95,17 @@ void ChecksPanel::resizeEvent(QResizeEvent* event) {
   resizeRowsToContents();
 }
 
-// The last row begins a claim of the reader's own.
+// A violated invariant leads to its step, an unchecked one is checked, and the last row adds a user's own.
 void ChecksPanel::open_row(const QModelIndex& index) {
-  if (index.row() != model_->rowCount({}) - 1) return;
-  session_->take({.words = "A claim of your own: it is looked at after each step",
+  if (const CheckLight* light = model_->light_at(index)) {
+    if (light->since) {
+      session_->go_to_violation(*light->since);
+    } else if (!light->check_command.empty()) {
+      session_->execute(q(light->check_command));
+    }
+    return;
+  }
+  session_->take({.words = "Add an invariant, which is checked after every step",
                   .command = "always together: not any m: m.applied > leader.commit",
                   .is_draft = true});
 }

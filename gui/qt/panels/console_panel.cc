@@ -1,11 +1,13 @@
 #include "gui/qt/panels/console_panel.h"
 
 #include <algorithm>
+#include <ranges>
 
 #include <QKeyEvent>
 #include <QScrollBar>
 
 #include "gui/qt/controls/layout_helpers.h"
+#include "gui/qt/controls/text_size.h"
 #include "gui/qt/paint/qt_strings.h"
 
 namespace orrery::gui {
@@ -13,7 +15,11 @@ namespace {
 
 using namespace Qt::Literals::StringLiterals;
 
-// What all candidates begin with.
+// units: pixels at 100 %
+constexpr double kTranscriptFrom = 70;
+constexpr double kToggleFrom = 700;  // a narrower console is a panel among others, not the strip
+
+// Returns the prefix that all candidates share.
 QString common_start(const std::vector<std::string>& words) {
   std::string common = words.front();
   for (const std::string& word : words) {
@@ -24,12 +30,12 @@ QString common_start(const std::vector<std::string>& words) {
 }
 
 struct LineLook {
-  const char* sign;  // before the words, in its own colour
+  const char* sign;  // a prefix in its own color
   Color sign_color;
   Color color;
 };
 
-// What was typed stands out; its answers stand below it, set off.
+// Commands stand out from their output.
 LineLook look_of(ConsoleLine::Kind kind) {
   switch (kind) {
     case ConsoleLine::Kind::Command: return {"> ", Color::Accent, Color::Text};
@@ -123,13 +129,26 @@ ConsolePanel::ConsolePanel(Session* session, const Theme* theme, QWidget* parent
       theme_(theme),
       log_(new ConsoleLog(this)),
       prompt_(new Label(theme, Face::Mono, Color::Accent, this, u">"_s)),
-      line_(new CommandLine(session, this)) {
+      line_(new CommandLine(session, this)),
+      summary_(new ElidedLabel(theme, Face::MonoDense, Color::Muted, this)),
+      toggle_(new Button(theme, Button::Kind::Link, Icon::None, {}, this)) {
   auto* column = new_column(this);
-  column->addWidget(log_);
-  auto* row = new_row(nullptr, 2, {12, 2, 4, 4});
+  column->setSizeConstraint(QLayout::SetNoConstraint);
+  column->addWidget(log_, 1);
+  auto* row = new_row(nullptr, 4, {8, 2, 4, 2});
   row->addWidget(prompt_);
-  row->addWidget(line_, 1);
+  row->addWidget(line_, 2);
+  row->addWidget(summary_, 3);
+  row->addWidget(toggle_);
   column->addLayout(row);
+  summary_->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
+  toggle_->set_compact(true);
+  connect(toggle_, &QAbstractButton::clicked, this,
+          [this] { Q_EMIT transcript_wanted(log_->isHidden()); });
+  // The line's own handler runs the command first.
+  connect(line_, &QLineEdit::returnPressed, this, [this] {
+    if (log_->isHidden() && last_output_is_long()) Q_EMIT transcript_wanted(true);
+  });
   line_->setFrame(false);
   log_->setReadOnly(true);
   log_->setUndoRedoEnabled(false);
@@ -137,13 +156,49 @@ ConsolePanel::ConsolePanel(Session* session, const Theme* theme, QWidget* parent
   log_->setFrameShape(QFrame::NoFrame);
   log_->setAccessibleName(phrase("console"));
   connect(session_, &Session::console_changed, this, &ConsolePanel::append_new);
-  connect(line_, &CommandLine::candidates, this,
-          [this](const QString& words) { log_->appendPlainText(words); });
+  connect(line_, &CommandLine::candidates, this, [this](const QString& words) {
+    log_->appendPlainText(words);
+    summary_->setText(words);
+  });
   restyle();
   on_events(this, {QEvent::PaletteChange}, [this] { restyle(); });
+  on_events(this, {QEvent::Resize}, [this] { fit(); });
 }
 
-// Lines carry their colours, so another theme writes them anew.
+void ConsolePanel::fit() {
+  const bool is_strip = height() < scaled(*theme_, kTranscriptFrom);
+  log_->setVisible(!is_strip);
+  summary_->setVisible(is_strip);
+  toggle_->setVisible(is_strip || width() >= scaled(*theme_, kToggleFrom));
+  toggle_->set_words(Icon::None, is_strip ? phrase("Show console") : phrase("Hide console"));
+}
+
+bool ConsolePanel::last_output_is_long() const {
+  qsizetype count = 0;
+  for (const ConsoleLine& line : session_->console() | std::views::reverse) {
+    if (line.kind == ConsoleLine::Kind::Command) break;
+    count += line.text.count(u'\n') + 1;
+  }
+  return count > 2;
+}
+
+void ConsolePanel::show_summary() {
+  const std::vector<ConsoleLine>& lines = session_->console();
+  const auto command = std::ranges::find(lines.rbegin(), lines.rend(), ConsoleLine::Kind::Command,
+                                         &ConsoleLine::kind);
+  if (command == lines.rend())
+    return summary_->setText(phrase("Every click appears here as a command"));
+  const ConsoleLine& last = lines.back();
+  const bool failed = last.kind == ConsoleLine::Kind::Error;
+  const QString result = last.text.section(u'\n', failed ? 0 : -1, failed ? 0 : -1).simplified();
+  summary_->set_color(failed ? Color::Bad : Color::Muted);
+  summary_->setText(command == lines.rbegin() ? command->text
+                    : failed                  ? result
+                                              : QString(command->text + u"  \u2192  "_s + result));
+  summary_->setToolTip(u"<pre>"_s + last.text.left(2'000).toHtmlEscaped() + u"</pre>"_s);
+}
+
+// Each line carries its color, so a new theme rewrites the transcript.
 void ConsolePanel::restyle() {
   log_->setFont(theme_->font(Face::Mono));
   log_->document()->setDocumentMargin(10);
@@ -172,6 +227,7 @@ void ConsolePanel::append_new() {
     end.insertText(line.text, format);
   }
   log_->to_end();
+  show_summary();
 }
 
 }  // namespace orrery::gui

@@ -1,11 +1,12 @@
-// ConsolePanel: the command language, typed; every act of every button stands here too.
-//   used by: main window    uses: Session, lang (completion)
+// The console panel is where commands are typed, and where every click appears as a command.
+// As a one-line strip it shows the last command and its result beside the prompt instead of the transcript.
 #pragma once
 
 #include <QLineEdit>
 #include <QPlainTextEdit>
 #include <QWidget>
 
+#include "gui/qt/controls/button.h"
 #include "gui/qt/controls/label.h"
 #include "gui/session/session.h"
 
@@ -33,7 +34,7 @@ class CommandLine : public QLineEdit {
   qsizetype recalled_ = -1;  // in session().typed(); -1 = the line being written
 };
 
-// Shows the last line whole, whatever the panel's size becomes; who has scrolled back stays there.
+// Keeps the last line in view when it is resized, unless the user has scrolled back.
 class ConsoleLog : public QPlainTextEdit {
  public:
   using QPlainTextEdit::QPlainTextEdit;
@@ -45,13 +46,25 @@ class ConsoleLog : public QPlainTextEdit {
 };
 
 class ConsolePanel : public QWidget {
+  Q_OBJECT
+
  public:
   ConsolePanel(Session* session, const Theme* theme, QWidget* parent);
 
   CommandLine* line() { return line_; }
   QPlainTextEdit* log() { return log_; }
+  Button* toggle() { return toggle_; }
+  // The last command and the last line that it printed.
+  QString summary() const { return summary_->text(); }
+
+ Q_SIGNALS:
+  // Asks for enough height to show the transcript, or gives it back.
+  void transcript_wanted(bool wanted);
 
  private:
+  void fit();
+  void show_summary();
+  bool last_output_is_long() const;
   void append_new();
   void restyle();
 
@@ -60,6 +73,8 @@ class ConsolePanel : public QWidget {
   ConsoleLog* log_;
   Label* prompt_;
   CommandLine* line_;
+  ElidedLabel* summary_;
+  Button* toggle_;
   std::size_t shown_ = 0;  // lines of the session's console
 };
 

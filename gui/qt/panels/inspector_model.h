@@ -19,6 +19,7 @@ class InspectorModel : public QAbstractItemModel {
 
   void show(InspectorNode root);
   const InspectorNode& root() const { return root_; }
+  const InspectorNode& node_at(const QModelIndex& index) const { return *spot(index).node; }
 
   QModelIndex index(int row, int column, const QModelIndex& parent) const override;
   QModelIndex parent(const QModelIndex& child) const override;

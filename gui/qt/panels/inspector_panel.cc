@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include <QApplication>
+#include <QClipboard>
 #include <QFontMetricsF>
 #include <QHeaderView>
 #include <QTabBar>
@@ -9,7 +11,9 @@
 #include "gui/qt/controls/layout_helpers.h"
 #include "gui/qt/controls/text_size.h"
 #include "gui/qt/paint/qt_strings.h"
+#include "gui/qt/panels/choice_menu.h"
 #include "gui/qt/panels/refresh_coalescer.h"
+#include "gui/scene/actions/value_actions.h"
 
 namespace orrery::gui {
 namespace {
@@ -38,7 +42,7 @@ InspectorPanel::InspectorPanel(Session* session, const Theme* theme, QWidget* pa
       tree_(new RowTree(theme, this)),
       why_(new QLabel(this)),
       guards_(new QListWidget(this)),
-      bytes_title_(new Label(theme, Face::LabelStrong, Color::Muted, this, phrase("Its bytes"))),
+      bytes_title_(new Label(theme, Face::LabelStrong, Color::Muted, this, phrase("Bytes"))),
       bytes_(new QPlainTextEdit(this)),
       refresher_(new RefreshCoalescer(this, session,
                                       {&Session::cursor_moved, &Session::selection_changed},
@@ -46,8 +50,8 @@ InspectorPanel::InspectorPanel(Session* session, const Theme* theme, QWidget* pa
   setDocumentMode(true);
   tabBar()->setDrawBase(false);
   tabBar()->setFocusPolicy(Qt::TabFocus);
-  addTab(make_thing_page(), phrase("What it is"));
-  addTab(make_why_page(), phrase("Why?"));
+  addTab(make_thing_page(), phrase("State"));
+  addTab(make_why_page(), phrase("Conditions"));
   restyle();
   connect(this, &QTabWidget::currentChanged, this, [this] { refresher_->mark(); });
   on_events(this, {QEvent::PaletteChange}, [this] { restyle(); });
@@ -57,6 +61,8 @@ QWidget* InspectorPanel::make_thing_page() {
   tree_->setModel(model_);
   tree_->setItemDelegate(new RowDelegate(theme_, kFieldHeight, tree_));
   tree_->setIndentation(14);
+  tree_->setContextMenuPolicy(Qt::CustomContextMenu);
+  connect(tree_, &QWidget::customContextMenuRequested, this, &InspectorPanel::show_value_menu);
   tree_->header()->setMinimumSectionSize(20);
   tree_->setAccessibleName(phrase("selected thing"));
   bytes_->setReadOnly(true);
@@ -72,9 +78,10 @@ QWidget* InspectorPanel::make_thing_page() {
 }
 
 QWidget* InspectorPanel::make_why_page() {
+  why_->setTextFormat(Qt::PlainText);
   why_->setWordWrap(true);
   why_->setTextInteractionFlags(Qt::TextSelectableByMouse);
-  make_calm(*guards_);
+  make_calm(*guards_, theme_);
   guards_->setWordWrap(true);
   guards_->setAccessibleName(phrase("conditions of the last step"));
   auto* page = new QWidget(this);
@@ -106,6 +113,26 @@ void InspectorPanel::resizeEvent(QResizeEvent* event) {
   if (bytes_->isVisible()) show_bytes();
 }
 
+// A field without a term of its own offers the actions of the item that it belongs to.
+void InspectorPanel::show_value_menu(QPoint place) {
+  const QModelIndex index = tree_->indexAt(place);
+  if (!index.isValid()) return;
+  const InspectorNode& node = model_->node_at(index);
+  auto* menu = new_popup(this);
+  add_choices(*menu,
+              node.expression.empty() ? value_choices(session_->world(), inspected())
+                                      : value_choices(node.expression),
+              *theme_, [this](const scene::Choice& choice) { session_->take(choice); });
+  menu->addAction(phrase("Copy value"), this,
+                  [value = q(node.value)] { QApplication::clipboard()->setText(value); });
+  menu->popup(tree_->viewport()->mapToGlobal(place));
+}
+
+Ref InspectorPanel::inspected() const {
+  if (session_->selected().kind != Ref::Kind::Nothing) return session_->selected();
+  return {.kind = Ref::Kind::Member, .member = session_->shown_member()};
+}
+
 void InspectorPanel::refresh() {
   if (currentIndex() == 1) {
     refresh_why();
@@ -115,10 +142,7 @@ void InspectorPanel::refresh() {
 }
 
 void InspectorPanel::refresh_thing() {
-  Ref ref = session_->selected();
-  if (ref.kind == Ref::Kind::Nothing) {
-    ref = {.kind = Ref::Kind::Member, .member = session_->shown_member()};
-  }
+  const Ref ref = inspected();
   InspectorNode now = inspect(session_->world(), ref);
   mark_changes(now, inspect(session_->base(), ref));
   const QString name = q(now.name);

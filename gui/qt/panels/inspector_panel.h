@@ -23,6 +23,7 @@ class InspectorPanel : public QTabWidget {
   InspectorPanel(Session* session, const Theme* theme, QWidget* parent);
 
   InspectorModel* model() { return model_; }
+  QTreeView* tree() { return tree_; }
   QListWidget* guards() { return guards_; }
   QLabel* why_label() { return why_; }
   QPlainTextEdit* bytes() { return bytes_; }
@@ -39,6 +40,8 @@ class InspectorPanel : public QTabWidget {
   QWidget* make_thing_page();
   QWidget* make_why_page();
   void restyle();
+  Ref inspected() const;
+  void show_value_menu(QPoint place);
   void refresh();
   void refresh_thing();
   void refresh_why();

@@ -18,9 +18,11 @@ using namespace Qt::Literals::StringLiterals;
 
 namespace {
 
-constexpr double kRowHeight = 30;
-constexpr int kMeasured = 40;      // rows whose words decide how wide the columns are
-constexpr int kFilteredFrom = 12;  // a shorter list is seen whole
+constexpr double kRowHeight = 24;
+constexpr double kNarrowList = 300;    // a narrower list leaves out the due times
+constexpr double kFilterHeight = 180;  // a lower panel needs all its height for rows
+constexpr int kMeasured = 40;          // rows whose words decide how wide the columns are
+constexpr int kFilteredFrom = 12;      // a shorter list is seen whole
 
 }  // namespace
 
@@ -31,11 +33,11 @@ NextStepsPanel::NextStepsPanel(Session* session, const Theme* theme, QWidget* pa
       view_(new RowTree(theme, this)),
       filter_(new QLineEdit(this)),
       model_(new NextStepsModel(session, theme, this)) {
-  auto* column = new_column(this, 2, {4, 4, 4, 0});
+  auto* column = new_column(this, 2, {2, 2, 2, 0});
   column->addWidget(view_);
   column->addWidget(filter_);
-  filter_->setPlaceholderText(phrase("Show only: n2, MsgApp, commit \u2026"));
-  filter_->setAccessibleName(phrase("show only"));
+  filter_->setPlaceholderText(phrase("Filter: n2, MsgApp, commit \u2026"));
+  filter_->setAccessibleName(phrase("filter"));
   filter_->setClearButtonEnabled(true);
   filter_->setFrame(false);
   filter_->setTextMargins(10, 2, 10, 2);
@@ -92,7 +94,6 @@ void NextStepsPanel::refresh() {
       view_->setExpanded(index, open.contains(group->title));
     }
   }
-  filter_->setVisible(model_->rowCount({}) > kFilteredFrom || !filter_->text().isEmpty());
   fit_columns();
   apply_filter();
   view_->verticalScrollBar()->setValue(scrolled);
@@ -100,6 +101,12 @@ void NextStepsPanel::refresh() {
 
 // What it does gets what the others leave.
 void NextStepsPanel::fit_columns() {
+  const bool is_long =
+      model_->rowCount({}) > kFilteredFrom && height() >= scaled(*theme_, kFilterHeight);
+  filter_->setVisible(is_long || !filter_->text().isEmpty());
+  const bool is_narrow = width() < scaled(*theme_, kNarrowList);
+  view_->setColumnHidden(NextStepsModel::Due, is_narrow);
+  view_->setIndentation(whole(*theme_, is_narrow ? 6 : 14));
   const QFontMetrics strong(theme_->font(Face::LabelStrong));
   const QFontMetrics plain(theme_->font(Face::Label));
   int who = 0;

@@ -2,12 +2,14 @@
 
 #include <algorithm>
 #include <limits>
+#include <utility>
 
 #include <QAccessible>
 #include <QApplication>
 #include <QClipboard>
 #include <QContextMenuEvent>
 #include <QHelpEvent>
+#include <QLineEdit>
 #include <QMenu>
 #include <QPainter>
 #include <QScrollBar>
@@ -19,11 +21,36 @@
 #include "gui/qt/paint/qt_strings.h"
 #include "gui/qt/panels/accessible_picture.h"
 #include "gui/qt/panels/choice_menu.h"
+#include "gui/scene/actions/value_actions.h"
 #include "gui/scene/base/animation.h"
 
 namespace orrery::gui {
 
 using namespace Qt::Literals::StringLiterals;
+
+namespace {
+
+constexpr int kWheelNotch = 120;  // units: eighths of a degree
+
+std::string_view gesture_of_key(int key) {
+  switch (key) {
+    case Qt::Key_Plus:
+    case Qt::Key_Equal: return "zoom-in";
+    case Qt::Key_Minus: return "zoom-out";
+    case Qt::Key_0: return "zoom-reset";
+    case Qt::Key_PageUp: return "page-up";
+    case Qt::Key_PageDown: return "page-down";
+    case Qt::Key_Home: return "home";
+    case Qt::Key_End: return "end";
+    default: return {};
+  }
+}
+
+bool acts_on_click(const Item& item) {
+  return item.is_button || !item.view_action.empty();
+}
+
+}  // namespace
 
 Scene scene_of(const Session& session, const Theme& theme, QSizeF room, const QRectF& visible) {
   Scene scene{.now = session.world(),
@@ -58,6 +85,7 @@ PicturePanel::PicturePanel(Session* session, const Theme* theme, Draw draw, Foll
   connect(&way_, &QVariantAnimation::finished, viewport(), qOverload<>(&QWidget::update));
   connect(session_, &Session::cursor_moved, this, [this] {
     cursor_moved_ = true;
+    apply_view_action(view_, "follow");
     stale();
   });
   connect(session_, &Session::history_changed, this, &PicturePanel::stale);
@@ -68,6 +96,56 @@ PicturePanel::PicturePanel(Session* session, const Theme* theme, Draw draw, Foll
     viewport()->update();
   });
   on_events(this, {QEvent::PaletteChange, QEvent::FontChange}, [this] { stale(); });
+}
+
+PicturePanel::PicturePanel(Session* session, const Theme* theme, const PictureRow& row,
+                           QWidget* parent)
+    : PicturePanel(session, theme, row.draw, row.fits ? Follow::Nothing : row.follow, parent) {
+  fits_ = row.fits;
+  if (fits_) hide_bars();
+}
+
+void PicturePanel::change_view(std::string_view action) {
+  if (!apply_view_action(view_, action)) return;
+  fresh_ = false;
+  viewport()->update();
+}
+
+bool PicturePanel::make_gesture(std::string_view gesture) {
+  const auto found = picture().gestures.find(std::string(gesture));
+  if (found == picture_.gestures.end()) return false;
+  change_view(found->second);
+  return true;
+}
+
+// A filter or a scroll position means nothing in another run or on another member.
+void PicturePanel::follow_session() {
+  if (std::exchange(run_, session_->runs()) != session_->runs()) apply_view_action(view_, "reset");
+  const std::uint32_t member = session_->shown_member();
+  const bool is_own_click = hasFocus() && focused_ >= 0;
+  if (std::exchange(member_, member) != member && !is_own_click) apply_view_action(view_, "follow");
+}
+
+void PicturePanel::edit_field(const TextField& field) {
+  if (editor_ == nullptr) {
+    editor_ = new QLineEdit(viewport());
+    connect(editor_, &QLineEdit::textEdited, this,
+            [this](const QString& text) { change_view(edited_verb_ + " " + text.toStdString()); });
+    connect(editor_, &QLineEdit::returnPressed, this, [this] { setFocus(); });
+    on_events(editor_, {QEvent::FocusOut}, [this] {
+      // The editor's own context menu takes the focus, too.
+      if (QApplication::activePopupWidget() == nullptr) editor_->hide();
+    });
+  }
+  edited_verb_ = field.verb;
+  editor_->setFont(theme_->font(Face::MonoDense));
+  editor_->setGeometry(q(field.area).translated(-origin()).toAlignedRect());
+  editor_->setText(q(field.text));
+  editor_->setPlaceholderText(q(field.placeholder));
+  editor_->setAccessibleName(q(field.placeholder));
+  editor_->show();
+  editor_->setFocus(Qt::MouseFocusReason);
+  editor_->selectAll();
 }
 
 void PicturePanel::stale() {
@@ -98,9 +176,13 @@ void PicturePanel::hide_bars() {
 void PicturePanel::refresh() {
   if (fresh_) return;
   if (cursor_moved_ && motion_ != Motion::None && !picture_.parts.empty()) before_ = picture_;
+  follow_session();
+  const std::string subtitle = picture_.subtitle;
   for (int pass = 0; pass < 2 && !fresh_; ++pass) {
     const QSizeF room = viewport()->size();
-    picture_ = draw_(*session_, scene_of(*session_, *theme_, room, QRectF(origin(), room)));
+    Scene scene = scene_of(*session_, *theme_, room, QRectF(origin(), room));
+    scene.view = view_;
+    picture_ = draw_(*session_, scene);
     const QPointF before = origin();
     update_bars();
     fresh_ = origin() == before;
@@ -109,6 +191,7 @@ void PicturePanel::refresh() {
   find_focus();
   if (cursor_moved_) begin_motion();
   cursor_moved_ = false;
+  if (picture_.subtitle != subtitle) Q_EMIT subtitle_changed(q(picture_.subtitle));
 }
 
 // Where the thing that has the focus stands now.
@@ -199,6 +282,7 @@ bool PicturePanel::is_marked_as_chosen() const {
 }
 
 void PicturePanel::resizeEvent(QResizeEvent*) {
+  if (editor_ != nullptr && editor_->hasFocus()) setFocus();
   stale();
 }
 
@@ -211,6 +295,10 @@ void PicturePanel::focus(int item) {
   refresh();
   focused_ = item;
   if (item < 0 && is_stage_) session_->select({});
+  // A click on nothing clears the highlight but leaves the shown member as it is.
+  if (item < 0 && fits_ && session_->selected().kind != Ref::Kind::Nothing) {
+    session_->select({.kind = Ref::Kind::Nothing, .member = session_->chosen_member()});
+  }
   if (item >= 0) {
     place_ = item;
     focus_ = picture_.items[static_cast<std::size_t>(item)];
@@ -235,8 +323,10 @@ QRect PicturePanel::area_on_screen(int item) {
 bool PicturePanel::act_on(int item) {
   refresh();
   if (item < 0 || item >= static_cast<int>(picture_.items.size())) return false;
-  const QString command = q(picture_.items[static_cast<std::size_t>(item)].command);
-  return !command.isEmpty() && session_->execute(command);
+  const Item one = picture_.items[static_cast<std::size_t>(item)];
+  if (one.view_action.empty()) return !one.command.empty() && session_->execute(q(one.command));
+  change_view(one.view_action);
+  return true;
 }
 
 // Painting: each item that the pointer comes to acts once.
@@ -253,17 +343,45 @@ void PicturePanel::press(int item, Qt::KeyboardModifiers modifiers) {
 void PicturePanel::mousePressEvent(QMouseEvent* event) {
   if (event->button() != Qt::LeftButton) return;
   end_motion();
-  const int item = item_under(event->position());
   pressed_ = -1;
+  for (const TextField& field : picture().fields) {
+    if (q(field.area).contains(on_picture(event->position()))) return edit_field(TextField(field));
+  }
+  const int item = item_under(event->position());
+  const Item clicked = item < 0 ? Item() : picture_.items[static_cast<std::size_t>(item)];
   came_by_key_ = false;
   focus(item);
-  press(item, event->modifiers());
+  if (!acts_on_click(clicked)) return press(item, event->modifiers());
+  // Selecting may redraw the picture, so the item's index is no longer valid.
+  if (clicked.ref.kind == Ref::Kind::Nothing) focused_ = -1;
+  change_view(clicked.view_action);
+  if (clicked.is_button) session_->execute(q(clicked.command));
 }
 
 void PicturePanel::mouseMoveEvent(QMouseEvent* event) {
   if ((event->buttons() & Qt::LeftButton) != 0 && pressed_ >= 0) {
     press(item_under(event->position()), event->modifiers());
   }
+  if (session_->is_busy()) return;
+  const int item = item_under(event->position());
+  const bool is_link = item >= 0 && acts_on_click(picture_.items[static_cast<std::size_t>(item)]);
+  viewport()->setCursor(is_link ? Qt::PointingHandCursor : Qt::ArrowCursor);
+}
+
+void PicturePanel::wheelEvent(QWheelEvent* event) {
+  if (!fits_) return QAbstractScrollArea::wheelEvent(event);
+  event->accept();
+  if (session_->is_busy()) return;
+  const bool zooms = (event->modifiers() & Qt::ControlModifier) != 0;
+  const bool is_shifted = (event->modifiers() & Qt::ShiftModifier) != 0;
+  wheel_ += is_shifted ? QPoint(event->angleDelta().x() + event->angleDelta().y(), 0)
+                       : event->angleDelta();
+  const auto turn = [this](int& rotation, std::string_view forward, std::string_view backward) {
+    for (; rotation >= kWheelNotch; rotation -= kWheelNotch) make_gesture(forward);
+    for (; rotation <= -kWheelNotch; rotation += kWheelNotch) make_gesture(backward);
+  };
+  turn(wheel_.rx(), "left", "right");
+  turn(wheel_.ry(), zooms ? "zoom-in" : "up", zooms ? "zoom-out" : "down");
 }
 
 void PicturePanel::mouseReleaseEvent(QMouseEvent*) {
@@ -272,8 +390,11 @@ void PicturePanel::mouseReleaseEvent(QMouseEvent*) {
 
 void PicturePanel::mouseDoubleClickEvent(QMouseEvent* event) {
   const int item = item_under(event->position());
-  if (item < 0 || picture_.items[static_cast<std::size_t>(item)].on_press) return;
-  act_on(item);
+  if (item < 0) return;
+  const Item& one = picture_.items[static_cast<std::size_t>(item)];
+  // Qt reports the second of two quick clicks on a paging arrow as a double click.
+  if (!one.view_action.empty()) return change_view(std::string(one.view_action));
+  if (!one.on_press && !one.is_button) act_on(item);
 }
 
 bool PicturePanel::choose_by_key(int key) {
@@ -293,31 +414,45 @@ void PicturePanel::keyPressEvent(QKeyEvent* event) {
     QApplication::clipboard()->setText(q(picture().text_twin()));
   } else if (event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter) {
     act_on(focused_);
-  } else if (!choose_by_key(event->key())) {
+  } else if (event->key() == Qt::Key_Slash && !picture().fields.empty()) {
+    edit_field(TextField(picture_.fields.front()));
+  } else if (!make_gesture(gesture_of_key(event->key())) && !choose_by_key(event->key())) {
     QAbstractScrollArea::keyPressEvent(event);
   }
+}
+
+void PicturePanel::add_item_actions(QMenu& menu, const Item& item) {
+  const auto take = [this](const scene::Choice& choice) { session_->take(choice); };
+  const Choices choices = choices_for(session_->world(), item.ref);
+  if (!choices.rows.empty()) {
+    menu.addSection(q(choices.title));
+    add_choices(menu, choices.rows, *theme_, take);
+  } else if (!item.command.empty()) {
+    menu.addAction(q(item.command), this, [this, item] { session_->execute(q(item.command)); });
+  }
+  menu.addSeparator();
+  add_choices(menu, value_choices(session_->world(), item.ref), *theme_, take);
+  menu.addSeparator();
 }
 
 void PicturePanel::contextMenuEvent(QContextMenuEvent* event) {
   const bool by_key = event->reason() == QContextMenuEvent::Keyboard;
   const int item = by_key ? focused_ : item_under(event->pos());
+  const QPoint place = by_key && item >= 0 ? area_on_screen(item).center() : event->globalPos();
   auto* menu = new_popup(this);
   if (item >= 0) {
-    focus(item);
     const Item one = picture().items[static_cast<std::size_t>(item)];
-    const Choices choices = choices_for(session_->world(), one.ref);
-    if (!choices.rows.empty()) {
-      menu->addSection(q(choices.title));
-      add_choices(*menu, choices.rows, *theme_,
-                  [this](const scene::Choice& choice) { session_->take(choice); });
-    } else if (!one.command.empty()) {
-      menu->addAction(q(one.command), this, [this, one] { session_->execute(q(one.command)); });
-    }
-    menu->addSeparator();
+    focus(item);
+    add_item_actions(*menu, one);
+  }
+  for (const auto& [gesture, label] :
+       {std::pair("zoom-in", "Zoom in\t+"), std::pair("zoom-out", "Zoom out\t-")}) {
+    if (!picture().gestures.contains(gesture)) continue;
+    menu->addAction(phrase(label), this, [this, name = gesture] { make_gesture(name); });
   }
   menu->addAction(phrase("Copy as text"), this,
                   [this] { QApplication::clipboard()->setText(q(picture().text_twin())); });
-  menu->popup(by_key && item >= 0 ? area_on_screen(item).center() : event->globalPos());
+  menu->popup(place);
 }
 
 bool PicturePanel::viewportEvent(QEvent* event) {

@@ -1,10 +1,7 @@
-// PicturePanel: a widget that shows one view's picture of the session, and lets its items be pointed at.
-//   used by: main window    uses: picture.h, Session
-//   ideas:   all custom views are this one class with another draw function. Signals of the session only mark it
-//            stale; it draws when it is seen and once per frame, so hidden panels cost nothing. Click or arrow keys
-//            choose an item, Enter or a double click acts, Ctrl-C copies the text twin. What has the focus is a
-//            thing, not a place in a list: it stays when others come and go, and when it is gone nothing takes its
-//            place.
+// A PicturePanel shows the picture of one toolkit-free view and lets the user point at its items.
+// Signals from the session only mark it stale; it draws once per frame and only while visible. A click or the arrow
+// keys select an item, Enter or a double click runs its command, and Ctrl+C copies the picture as text. The focus
+// follows an item's Ref, not its index, so it stays in place when other items come and go.
 #pragma once
 
 #include <functional>
@@ -16,11 +13,13 @@
 #include "gui/scene/views/view_registry.h"
 #include "gui/session/session.h"
 
+class QLineEdit;
+
 namespace orrery::gui {
 
 using Draw = std::function<Picture(const Session& session, const Scene& scene)>;
 
-// What a draw function gets to see of the session.
+// Returns the part of the session that a draw function sees.
 Scene scene_of(const Session& session, const Theme& theme, QSizeF room, const QRectF& visible);
 
 // How a panel comes from one picture to the next, where its view names parts (animation.h).
@@ -37,6 +36,8 @@ class PicturePanel : public QAbstractScrollArea {
   using Follow = scene::Follow;
 
   PicturePanel(Session* session, const Theme* theme, Draw draw, Follow follow, QWidget* parent);
+  // Shows a view of the registry.
+  PicturePanel(Session* session, const Theme* theme, const PictureRow& row, QWidget* parent);
 
   // What lies behind the picture.
   void set_ground(Color ground) { ground_ = ground; }
@@ -45,7 +46,7 @@ class PicturePanel : public QAbstractScrollArea {
   void set_stage(bool is_stage) { is_stage_ = is_stage; }
   bool is_stage() const { return is_stage_; }
 
-  // What it shows is no longer so, for a reason that the session doesn't know.
+  // Forces a redraw for a reason that the session does not signal.
   void stale();
   const Picture& picture();
   int focused_item() const { return focused_; }
@@ -56,9 +57,16 @@ class PicturePanel : public QAbstractScrollArea {
   void set_motion(Motion motion) { motion_ = motion; }
   QRect area_on_screen(int item);
 
+  const ViewState& view_state() const { return view_; }
+  // Applies a filter, zoom, fold or scroll action of gui/scene/base/view_state.h.
+  void change_view(std::string_view action);
+  // The editor over one of the picture's text fields; null or hidden while none is being edited.
+  QLineEdit* field_editor() { return editor_; }
+
  Q_SIGNALS:
   // -1 = nothing is any more.
   void chosen(int item);
+  void subtitle_changed(const QString& subtitle);
 
  protected:
   void paintEvent(QPaintEvent* event) override;
@@ -68,6 +76,7 @@ class PicturePanel : public QAbstractScrollArea {
   void mouseMoveEvent(QMouseEvent* event) override;
   void mouseReleaseEvent(QMouseEvent* event) override;
   void mouseDoubleClickEvent(QMouseEvent* event) override;
+  void wheelEvent(QWheelEvent* event) override;
   void keyPressEvent(QKeyEvent* event) override;
   void contextMenuEvent(QContextMenuEvent* event) override;
   bool viewportEvent(QEvent* event) override;
@@ -92,12 +101,24 @@ class PicturePanel : public QAbstractScrollArea {
   void press(int item, Qt::KeyboardModifiers modifiers);
   // False: the key is not for choosing.
   bool choose_by_key(int key);
+  void follow_session();
+  // Returns false if the picture has no action for this gesture.
+  bool make_gesture(std::string_view gesture);
+  void edit_field(const TextField& field);
+  void add_item_actions(QMenu& menu, const Item& item);
 
   Session* session_;
   const Theme* theme_;
   Draw draw_;
   Follow follow_;
   Picture picture_;
+  ViewState view_;
+  bool fits_ = false;  // the view scrolls through view_, not through the scroll bars
+  std::uint64_t run_ = 0;
+  std::uint32_t member_ = 0;
+  QLineEdit* editor_ = nullptr;
+  std::string edited_verb_;
+  QPoint wheel_;  // rotation that has not added up to a notch yet
   bool fresh_ = false;
   bool follow_due_ = true;
   int focused_ = -1;
@@ -114,7 +135,7 @@ class PicturePanel : public QAbstractScrollArea {
   QVariantAnimation way_;
 };
 
-// The timeline is dragged: everything between the lanes is a handle.
+// Dragging anywhere in the timeline moves the cursor.
 class TimelinePanel : public PicturePanel {
  public:
   TimelinePanel(Session* session, const Theme* theme, QWidget* parent);

@@ -42,7 +42,7 @@ void RowDelegate::initStyleOption(QStyleOptionViewItem* option, const QModelInde
 }
 
 RowTree::RowTree(const Theme* theme, QWidget* parent) : QTreeView(parent), theme_(theme) {
-  make_calm(*this);
+  make_calm(*this, theme);
   setHeaderHidden(true);
   setUniformRowHeights(true);
 }
@@ -61,14 +61,19 @@ void RowTree::drawRow(QPainter* painter, const QStyleOptionViewItem& option,
   QTreeView::drawRow(painter, option, index);
 }
 
-void make_calm(QAbstractItemView& view) {
+void make_calm(QAbstractItemView& view, const Theme* theme) {
   view.setFrameShape(QFrame::NoFrame);
   view.setSelectionBehavior(QAbstractItemView::SelectRows);
   view.setVerticalScrollMode(QAbstractItemView::ScrollPerPixel);
   view.setEditTriggers(QAbstractItemView::NoEditTriggers);
-  QPalette ground;
-  ground.setColor(QPalette::Highlight, Qt::transparent);
-  view.setPalette(ground);
+  // A view with its own palette does not reliably follow the application's, so it sets all colors itself.
+  const auto restyle = [&view, theme] {
+    QPalette colors = theme->palette();
+    colors.setColor(QPalette::Highlight, Qt::transparent);
+    if (view.palette() != colors) view.setPalette(colors);
+  };
+  restyle();
+  on_events(&view, {QEvent::PaletteChange}, restyle);
 }
 
 }  // namespace orrery::gui

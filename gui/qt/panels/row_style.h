@@ -43,6 +43,6 @@ class RowTree : public QTreeView {
 };
 
 // Neither frame nor grid; the row paints its own ground.
-void make_calm(QAbstractItemView& view);
+void make_calm(QAbstractItemView& view, const Theme* theme);
 
 }  // namespace orrery::gui

@@ -94,6 +94,8 @@ constexpr std::array kRows{
     // -- a watch
     Row{Kind::Watcher, reads, Icon::Hold, "{c} stops reading", "Its queue fills up.", "H",
         "pause {w}"},
+    Row{Kind::Watcher, is_watching, Icon::Warn, "Make it a victim",
+        "Pauses its reader and puts keys until its channel is full.", "", "stall {w}"},
     Row{Kind::Watcher, reads_not, Icon::Play, "{c} reads again", "", "H", "resume {w}"},
     Row{Kind::Watcher, is_watching, Icon::Question, "Ask how far it is", "", "", "progress {w}"},
     Row{Kind::Watcher, is_watching, Icon::Cross, "End the watch", "", "D", "cancel {w}"},

@@ -77,6 +77,13 @@ constexpr std::array kParts{
     PartRow{"lab", "The lab's words, questions and text."},
     PartRow{"inspector", "The chosen thing as a tree and as bytes, and why the last step went so."},
     PartRow{"source", "The lines of the program that decided the last step."},
+    PartRow{"breakpoints",
+            "Continue, Reverse continue and Play stop at these. The number counts hits."},
+    PartRow{
+        "pinned",
+        "Expressions that are evaluated at every step. Double-click one to go to its last change."},
+    PartRow{"server-log",
+            "What etcd would have logged on this member. Double-click a line to go to its step."},
     PartRow{"checks", "A light for each promise that etcd makes."},
 };
 

@@ -1,6 +1,7 @@
 #include "gui/scene/queries/inspect.h"
 
 #include <algorithm>
+#include <array>
 
 #include "base/text.h"
 #include "datadir/entry_payload.h"
@@ -16,11 +17,43 @@ std::string member_words(const sim::World& world, NodeId id) {
   return no == 0 ? text("{:x}", id.value()) : "n" + std::to_string(no);
 }
 
+struct FieldTerm {
+  std::string_view group;
+  std::string_view field;  // empty for the group's own value
+  const char* term;
+};
+
+// The member's fields that the command language can name, and so break on or pin.
+constexpr std::array kFieldTerms{FieldTerm{"raft", "", "role"},
+                                 FieldTerm{"raft", "term", "term"},
+                                 FieldTerm{"raft", "vote", "vote"},
+                                 FieldTerm{"raft", "leader", "lead"},
+                                 FieldTerm{"raft", "first index", "first"},
+                                 FieldTerm{"raft", "last index", "last"},
+                                 FieldTerm{"raft", "committed", "commit"},
+                                 FieldTerm{"store", "revision", "rev"},
+                                 FieldTerm{"store", "compacted", "compacted"},
+                                 FieldTerm{"store", "watchers", "watchers"},
+                                 FieldTerm{"indexes", "applied", "applied"},
+                                 FieldTerm{"indexes", "consistent in memory", "consistent_index"},
+                                 FieldTerm{"indexes", "consistent on disk", "consistent_on_disk"}};
+
+void add_expressions(InspectorNode& member) {
+  for (const FieldTerm& row : kFieldTerms) {
+    InspectorNode& group = *std::ranges::find(member.children, row.group, &InspectorNode::name);
+    InspectorNode& node = row.field.empty()
+                              ? group
+                              : *std::ranges::find(group.children, row.field, &InspectorNode::name);
+    node.expression = member.name + "." + row.term;
+  }
+}
+
 InspectorNode inspect_member(const sim::World& world, const Ref& ref) {
   InspectorNode out{.name = "n" + std::to_string(ref.member)};
   if (ref.member < 1 || ref.member > world.member_count()) return out;
   const server::Member& member = world.member(ref.member);
   out.value = std::string(server::to_text(member.status()));
+  out.expression = out.name + ".status";
   out.children.push_back({"id", text("{:x}", member.id().value())});
   // The counter includes the first start, and is part of the digest.
   const std::uint64_t restarts = member.restarts() == 0 ? 0 : member.restarts() - 1;
@@ -56,6 +89,7 @@ InspectorNode inspect_member(const sim::World& world, const Ref& ref) {
   out.children.push_back(std::move(index));
   out.children.push_back(reflect("batch tx lock", run->batch_tx));
   out.children.push_back(reflect("watch store lock", run->watch_mutex));
+  add_expressions(out);
   return out;
 }
 

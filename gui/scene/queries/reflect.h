@@ -24,6 +24,7 @@ struct InspectorNode {
   std::string value = {};
   std::vector<InspectorNode> children = {};
   Change change = Change::Same;
+  std::string expression = {};  // the same value in the command language; empty if it has no term
 };
 
 constexpr std::size_t kReflectedItems = 64;

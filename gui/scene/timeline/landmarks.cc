@@ -15,7 +15,7 @@ constexpr double kEdge = 32;             // units: pixels, as on every page
 constexpr std::size_t kMostPoints = 24;  // around the cursor; what lies farther away is one stretch
 constexpr std::size_t kMostLabels = 12;
 constexpr std::size_t kMostBranches = 2;
-constexpr double kWordsFrom = 80;  // a lower strip has marks alone
+constexpr double kWordsFrom = 60;  // a lower strip has marks alone
 
 std::size_t length_of_branch(const sim::Timeline& timeline) {
   return timeline.branches()[timeline.branch()].length();

@@ -98,8 +98,8 @@ class ApiServerTest : public ::testing::Test {
 
 TEST_F(ApiServerTest, ARealPutHangsUntilItIsCrankedAndThePastStaysOpen) {
   ASSERT_TRUE(session_->execute(u"settle"_s));
-  ASSERT_NE(menu_entry(u"Open front door"_s), nullptr);
-  menu_entry(u"Open front door"_s)->trigger();
+  ASSERT_NE(menu_entry(u"Start the API server"_s), nullptr);
+  menu_entry(u"Start the API server"_s)->trigger();
   ASSERT_EQ(session_->api_endpoints().size(), 3);
   take_picture("1-open");
 
@@ -151,7 +151,7 @@ TEST_F(ApiServerTest, ARealPutHangsUntilItIsCrankedAndThePastStaysOpen) {
 
 TEST_F(ApiServerTest, EachConnectionHasItsNameAndEveryStepCanBeLookedAtWhenItHasLeft) {
   ASSERT_TRUE(session_->execute(u"settle"_s));
-  menu_entry(u"Open front door"_s)->trigger();
+  menu_entry(u"Start the API server"_s)->trigger();
   const std::size_t first = session_->position();
   for (int i = 1; i <= 3; ++i) {
     const auto put = ctl({u"put"_s, u"k"_s, u"v%1"_s.arg(i)});

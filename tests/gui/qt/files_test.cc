@@ -232,7 +232,7 @@ TEST(Files, ACrashOfTheProgramLeavesTheRun) {
   ProgramApi next;
   next.window().keep_run(folder.path());
   ProgramApi::settle();
-  ASSERT_TRUE(next.window().notices().words().contains(u"ended before it was closed"_s));
+  ASSERT_TRUE(next.window().notices().words().contains(u"exited unexpectedly"_s));
   next.click(next.window().notices().act_button());
 
   EXPECT_EQ(next.world().digest(), digest);
@@ -301,7 +301,7 @@ TEST(Files, ThePictureIsADrawingWithItsWords) {
     if (reader.isStartElement() && reader.name() == u"path"_s) ++shapes;
   }
   EXPECT_FALSE(reader.hasError()) << reader.errorString().toStdString();
-  EXPECT_TRUE(words.contains(u"n1"_s) && words.contains(u"Engine"_s));
+  EXPECT_TRUE(words.contains(u"n1"_s) && words.contains(u"Debugger"_s));
   EXPECT_GT(shapes, 50);
 }
 

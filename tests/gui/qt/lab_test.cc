@@ -106,7 +106,7 @@ TEST_P(AnyLabTest, TheChoicesOfTheQuestionAtHandAreShownAndNoOthers) {
   EXPECT_GE(asked, 1);
 }
 
-TEST(LabInEngine, ItsWholeTextAndTheListAreOneClickAwayAndSoIsTheWayBack) {
+TEST(LabInDebugger, ItsWholeTextAndTheListAreOneClickAwayAndSoIsTheWayBack) {
   testing::ProgramApi hands;
   ASSERT_TRUE(hands.window().open(testing::lab_path("01-first-watch")));
   hands.window().show_view(WindowView::Debugger);

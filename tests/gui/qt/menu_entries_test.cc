@@ -1,10 +1,13 @@
-// Every entry of every menu, once, by clicks from the bar down to it: each does something, or says why it can't.
+// Clicks every menu item and every button of the real window, in both themes, on a fresh and on a large cluster.
 #include <QClipboard>
 #include <QMenuBar>
 #include <QTemporaryDir>
 #include <QtTest>
 #include <gtest/gtest.h>
 
+#include "gui/qt/pages/form_dialog.h"
+#include "gui/qt/pages/why_panel.h"
+#include "script/language/parser.h"
 #include "tests/gui/hands.h"
 
 namespace orrery::gui {
@@ -47,14 +50,19 @@ class MenuEntries : public ::testing::Test {
     apply_theme(Theme());
   }
 
-  // What stood open goes; the entry finds a view and a theme that it can change.
-  void begin_again(WindowView view, Theme::Mode mode) {
+  void close_everything() {
     while (QWidget* popup = QApplication::activePopupWidget()) popup->close();
-    for (QDialog* dialog : hands_->window().findChildren<QDialog*>()) dialog->close();
     MainWindow& window = hands_->window();
+    for (QDialog* dialog : window.findChildren<QDialog*>()) dialog->close();
     if (window.tour().isVisible()) window.tour().end();
     window.player().stop();
     window.player().set_pace(1);
+  }
+
+  // Starts from a view and a theme that the entry can change.
+  void begin_again(WindowView view, Theme::Mode mode) {
+    close_everything();
+    MainWindow& window = hands_->window();
     hands_->session().begin_again();
     hands_->session().execute(u"until leader != none within 5s"_s);
     hands_->session().execute(u"put hello world1 &"_s);
@@ -92,6 +100,8 @@ class MenuEntries : public ::testing::Test {
         if (!window.debugger().panel(name)->visibleRegion().isEmpty()) out << name;
       }
     }
+    if (window.view() == WindowView::Debugger && window.debugger().why()->isVisible())
+      out << u"why"_s;
     return out.join(u'|');
   }
 
@@ -162,12 +172,125 @@ TEST_F(MenuEntries, EachDoesWhatItSaysWhenItIsClicked) {
   gather_entries(hands_->window().menuBar()->actions(), {}, all);
   EXPECT_GT(all.size(), 100U);
   // Motion is seen when something moves.
-  const QStringList unseen{u"Nothing moves: changes are ringed"_s, u"Messages travel"_s};
+  const QStringList unseen{u"Reduce motion"_s, u"Animate messages"_s};
   for (const EntryPath& path : all) {
     if (unseen.contains(path.back())) continue;
     EXPECT_TRUE(does_something(path)) << path.join(u" > "_s).toStdString();
   }
 }
+
+struct Setting {
+  Theme::Mode mode;
+  bool is_large;
+};
+
+class EveryControl : public MenuEntries, public ::testing::WithParamInterface<Setting> {
+ protected:
+  // Returns to the same step of the same run, in the default layout.
+  void reset() {
+    close_everything();
+    MainWindow& window = hands_->window();
+    Session& session = hands_->session();
+    if (run_ != session.runs()) {
+      session.begin_again();
+      if (GetParam().is_large) {
+        for (const char* line :
+             {"cluster 5", "until leader != none", "workload", "break key none", "pin leader"}) {
+          ASSERT_TRUE(session.execute(q(line))) << line;
+        }
+      }
+      run_ = session.runs();
+      start_ = session.position();
+    }
+    session.execute(u"switch main"_s);
+    session.jump(start_);
+    window.show();
+    window.activateWindow();
+    if (window.theme().mode() != GetParam().mode || window.theme().scale() != 100) {
+      window.set_theme(Theme(GetParam().mode));
+    }
+    window.show_view(WindowView::Debugger);
+    window.debugger().why()->hide();
+    window.debugger().set_layout(Layout::Start);
+    ProgramApi::settle();
+  }
+
+  // Submits a form that the control has opened, and checks the command that it ran.
+  void expect_no_trouble(const QString& control) {
+    for (QDialog* dialog : hands_->window().findChildren<QDialog*>()) {
+      auto* form = dynamic_cast<FormDialog*>(dialog);
+      if (form == nullptr || !form->isVisible()) continue;
+      QTest::mouseClick(form->submit_button(), Qt::LeftButton);
+    }
+    ProgramApi::settle();
+    const Session& session = hands_->session();
+    const auto command = lang::parse_command_text("", session.typed().back().toStdString());
+    EXPECT_TRUE(command) << control.toStdString() << ": " << command.error().detail;
+    // A control may fail because of the cluster's state, but never because its command is malformed.
+    EXPECT_FALSE(
+        session.complaint().contains(QRegularExpression(u"overflow|too large|^expected|unknown"_s)))
+        << control.toStdString() << ": " << session.complaint().toStdString();
+    const bool is_dark = hands_->window().theme().mode() == Theme::Mode::Dark;
+    if (!is_dark || !hands_->window().isVisible()) return;
+    EXPECT_LT(testing::share_of_white(hands_->window().grab().toImage()), 0.02)
+        << control.toStdString();
+  }
+
+  std::vector<QAbstractButton*> visible_buttons() {
+    std::vector<QAbstractButton*> out;
+    for (QAbstractButton* button : hands_->window().findChildren<QAbstractButton*>()) {
+      if (!button->visibleRegion().isEmpty()) out.push_back(button);
+    }
+    return out;
+  }
+
+  std::optional<std::uint64_t> run_;
+  std::size_t start_ = 0;
+};
+
+TEST_P(EveryControl, MenuItemsRunWellFormedCommands) {
+  reset();
+  std::vector<EntryPath> all;
+  gather_entries(hands_->window().menuBar()->actions(), {}, all);
+  for (const EntryPath& path : all) {
+    // The language's own commands are covered by the test above; they do not depend on the cluster.
+    if (path.contains(u"All commands"_s)) continue;
+    reset();
+    ASSERT_TRUE(click_through(path)) << path.join(u" > "_s).toStdString();
+    expect_no_trouble(path.join(u" > "_s));
+  }
+}
+
+TEST_P(EveryControl, ButtonsAndTheirMenusRunWellFormedCommands) {
+  reset();
+  const std::size_t count = visible_buttons().size();
+  EXPECT_GE(count, 35U);
+  for (std::size_t i = 0; i < count; ++i) {
+    qsizetype entries = 1;
+    for (qsizetype entry = 0; entry < entries; ++entry) {
+      reset();
+      const std::vector<QAbstractButton*> buttons = visible_buttons();
+      if (i >= buttons.size()) break;
+      const QString name = buttons[i]->accessibleName();
+      hands_->click(buttons[i]);
+      if (auto* menu = qobject_cast<QMenu*>(QApplication::activePopupWidget())) {
+        entries = menu->actions().size();
+        QTest::mouseClick(menu, Qt::LeftButton, {},
+                          menu->actionGeometry(menu->actions()[entry]).center());
+      }
+      expect_no_trouble(name + u" "_s + q(entry));
+    }
+  }
+}
+
+INSTANTIATE_TEST_SUITE_P(
+    Window, EveryControl,
+    ::testing::Values(Setting{Theme::Mode::Light, false}, Setting{Theme::Mode::Dark, false},
+                      Setting{Theme::Mode::Light, true}, Setting{Theme::Mode::Dark, true}),
+    [](const auto& setting) {
+      return std::string(setting.param.mode == Theme::Mode::Dark ? "Dark" : "Light") +
+             (setting.param.is_large ? "Large" : "Fresh");
+    });
 
 }  // namespace
 }  // namespace orrery::gui

@@ -67,7 +67,7 @@ TEST_F(JoiningMember, StartsALabsPartAgainWithoutAWarning) {
 TEST_F(JoiningMember, HearsThatNothingMoreWillHappenByItself) {
   type({"until leader != none within 5s", "settle"});
   for (int i = 0; i < 30 && notice().isEmpty(); ++i) hands_.press(Qt::Key_N);
-  EXPECT_TRUE(notice().startsWith(u"Only heartbeats"_s)) << notice().toStdString();
+  EXPECT_TRUE(notice().startsWith(u"The cluster is idle"_s)) << notice().toStdString();
 }
 
 TEST_F(JoiningMember, KeepsTheChosenMemberInHandWhateverIsDrawnOfIt) {

@@ -69,6 +69,7 @@ TEST_F(WindowTest, TheConsolesLastLineStaysWholeInEveryLayout) {
     for (const Layout layout : {Layout::Start, Layout::Raft, Layout::Watch, Layout::Storage,
                                 Layout::Services, Layout::Fuzz}) {
       window_->debugger().set_layout(layout);
+      Q_EMIT window_->debugger().console()->transcript_wanted(true);
       for (int i = 0; i < 4; ++i) QCoreApplication::processEvents();
       EXPECT_TRUE(shows_its_end(*window_->debugger().console()->log())) << static_cast<int>(layout);
     }

@@ -1,0 +1,218 @@
+#include "gui/qt/pages/form_dialog.h"
+
+#include <utility>
+
+#include <QCheckBox>
+#include <QComboBox>
+#include <QGridLayout>
+#include <QKeyEvent>
+#include <QLineEdit>
+#include <QListWidget>
+#include <QPointer>
+
+#include "gui/qt/controls/layout_helpers.h"
+#include "gui/qt/controls/surface.h"
+#include "gui/qt/controls/text_size.h"
+#include "gui/qt/paint/qt_strings.h"
+
+namespace orrery::gui {
+namespace {
+
+using namespace Qt::Literals::StringLiterals;
+
+constexpr double kFormWidth = 520;        // units: pixels at 100 %
+constexpr double kCheckListHeight = 150;  // units: pixels at 100 %
+constexpr std::size_t kMostCheckBoxes = 9;
+
+bool is_default_option(const FormField& field, const FormOption& option) {
+  return q(field.value).split(u',').contains(q(option.value));
+}
+
+}  // namespace
+
+FormDialog::FormDialog(Form form, Session* session, const Theme* theme, QWidget* parent)
+    : QDialog(parent),
+      form_(std::move(form)),
+      session_(session),
+      theme_(theme),
+      preview_(new WrappedLabel(theme, Face::Mono, Color::Text, this)),
+      error_(new WrappedLabel(theme, Face::Label, Color::Bad, this)),
+      cancel_(new Button(theme, Button::Kind::Plain, Icon::None, phrase("Cancel"), this)),
+      submit_(new Button(theme, Button::Kind::Primary, Icon::None, q(form_.submit), this)) {
+  setAttribute(Qt::WA_DeleteOnClose);
+  setWindowTitle(q(form_.title));
+  auto* column = new_column(this, 10, {20, 16, 20, 16});
+  column->addWidget(new Label(theme, Face::Name, Color::Text, this, q(form_.title)));
+  column->addWidget(new WrappedLabel(theme, Face::Label, Color::Muted, this, q(form_.summary)));
+  auto* grid = new QGridLayout;
+  grid->setColumnStretch(1, 1);
+  for (const FormField& field : form_.fields) {
+    auto* label = new Label(theme, Face::Label, Color::Text, this, q(field.label));
+    QWidget* editor = make_editor(field);
+    editor->setObjectName(q(field.name));
+    editor->setAccessibleName(q(field.label));
+    editor->setToolTip(q(field.hint));
+    // A check box carries its own label, which makes the whole text clickable.
+    if (field.kind == FormField::Kind::Toggle) label->clear();
+    grid->addWidget(label, static_cast<int>(rows_.size()), 0);
+    grid->addWidget(editor, static_cast<int>(rows_.size()), 1);
+    rows_.push_back({label, editor});
+  }
+  column->addLayout(grid);
+  auto* box = new Surface(theme, kBoard, this);
+  new_column(box, 0, {12, 8, 12, 8})->addWidget(preview_);
+  preview_->setAccessibleName(phrase("commands"));
+  preview_->setTextInteractionFlags(Qt::TextSelectableByMouse);
+  add_all(column, {box, error_});
+  auto* buttons = new_row(nullptr, 8);
+  buttons->addStretch();
+  add_all(buttons, {cancel_, submit_});
+  column->addLayout(buttons);
+  connect(cancel_, &QAbstractButton::clicked, this, &QDialog::reject);
+  connect(submit_, &QAbstractButton::clicked, this, &FormDialog::submit);
+  // Without a window manager, nothing else gives the focus back to the main window.
+  connect(this, &QDialog::finished, parent, [parent] { parent->window()->activateWindow(); });
+  refresh();
+  if (!rows_.empty()) rows_.front().editor->setFocus(Qt::TabFocusReason);
+}
+
+void FormDialog::keyPressEvent(QKeyEvent* event) {
+  if (event->key() != Qt::Key_Return && event->key() != Qt::Key_Enter) {
+    return QDialog::keyPressEvent(event);
+  }
+  submit_->click();
+}
+
+QWidget* FormDialog::make_editor(const FormField& field) {
+  switch (field.kind) {
+    case FormField::Kind::Text:
+    case FormField::Kind::Number: return make_line_edit(field);
+    case FormField::Kind::One: return make_combo_box(field);
+    case FormField::Kind::Many:
+      return field.options.size() <= kMostCheckBoxes ? make_check_boxes(field)
+                                                     : make_check_list(field);
+    case FormField::Kind::Toggle: break;
+  }
+  auto* box = new QCheckBox(q(field.label), this);
+  box->setChecked(!field.value.empty());
+  connect(box, &QCheckBox::toggled, this,
+          [this, &field](bool on) { set_value(field.name, on ? u"1"_s : QString()); });
+  return box;
+}
+
+QWidget* FormDialog::make_line_edit(const FormField& field) {
+  auto* line = new QLineEdit(q(field.value), this);
+  line->setPlaceholderText(q(field.placeholder));
+  line->setTextMargins(2, 2, 2, 2);
+  connect(line, &QLineEdit::textChanged, this,
+          [this, &field](const QString& text) { set_value(field.name, text); });
+  return line;
+}
+
+QWidget* FormDialog::make_combo_box(const FormField& field) {
+  auto* box = new QComboBox(this);
+  box->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
+  for (const FormOption& option : field.options) {
+    box->addItem(q(option.label), q(option.value));
+    box->setItemData(box->count() - 1, q(option.hint), Qt::ToolTipRole);
+  }
+  box->setCurrentIndex(box->findData(q(field.value)));
+  connect(box, &QComboBox::currentIndexChanged, this,
+          [this, &field, box] { set_value(field.name, box->currentData().toString()); });
+  return box;
+}
+
+QWidget* FormDialog::make_check_boxes(const FormField& field) {
+  auto* group = new QWidget(this);
+  auto* grid = new QGridLayout(group);
+  grid->setContentsMargins({});
+  const auto collect = [this, &field, group] {
+    QStringList chosen;
+    for (const QCheckBox* box : group->findChildren<QCheckBox*>()) {
+      if (box->isChecked()) chosen << box->objectName();
+    }
+    set_value(field.name, chosen.join(u','));
+  };
+  constexpr int kBoxesPerRow = 3;
+  for (const FormOption& option : field.options) {
+    auto* box = new QCheckBox(q(option.label), group);
+    box->setObjectName(q(option.value));
+    box->setToolTip(q(option.hint));
+    box->setChecked(is_default_option(field, option));
+    connect(box, &QCheckBox::toggled, this, collect);
+    const int index = grid->count();
+    grid->addWidget(box, index / kBoxesPerRow, index % kBoxesPerRow);
+  }
+  return group;
+}
+
+// Multi-selection toggles a row with one click anywhere on it; the check mark shows the state without color.
+QWidget* FormDialog::make_check_list(const FormField& field) {
+  auto* list = new QListWidget(this);
+  list->setSelectionMode(QAbstractItemView::MultiSelection);
+  list->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+  list->setFixedHeight(whole(*theme_, kCheckListHeight));
+  for (const FormOption& option : field.options) {
+    auto* item = new QListWidgetItem(q(option.label), list);
+    item->setData(Qt::UserRole, q(option.value));
+    item->setToolTip(q(option.hint));
+    item->setFlags(Qt::ItemIsEnabled | Qt::ItemIsSelectable);
+    item->setSelected(is_default_option(field, option));
+    item->setCheckState(item->isSelected() ? Qt::Checked : Qt::Unchecked);
+  }
+  connect(list, &QListWidget::itemSelectionChanged, this, [this, &field, list] {
+    QStringList chosen;
+    for (int i = 0; i < list->count(); ++i) {
+      QListWidgetItem* item = list->item(i);
+      item->setCheckState(item->isSelected() ? Qt::Checked : Qt::Unchecked);
+      if (item->isSelected()) chosen << item->data(Qt::UserRole).toString();
+    }
+    set_value(field.name, chosen.join(u','));
+  });
+  return list;
+}
+
+void FormDialog::set_value(const std::string& name, const QString& value) {
+  values_[name] = value.toStdString();
+  error_->clear();
+  refresh();
+}
+
+void FormDialog::refresh() {
+  for (std::size_t i = 0; i < rows_.size(); ++i) {
+    const bool applies = field_applies(form_, form_.fields[i], values_);
+    rows_[i].label->setVisible(applies);
+    rows_[i].editor->setVisible(applies);
+  }
+  const auto commands = form_commands(form_, values_);
+  QStringList lines;
+  if (commands) {
+    for (const std::string& command : *commands) lines << u"> "_s + q(command);
+  }
+  preview_->setText(commands ? lines.join(u'\n') : q(commands.error().detail));
+  preview_->set_color(commands ? Color::Text : Color::Bad);
+  submit_->setEnabled(commands.has_value());
+  error_->setVisible(!error_->text().isEmpty());
+  const int wide = whole(*theme_, kFormWidth);
+  layout()->activate();
+  setFixedSize(wide, layout()->totalHeightForWidth(wide));
+}
+
+// The dialog is hidden while the commands run, since a long one handles events and shows its progress.
+void FormDialog::submit() {
+  const auto commands = form_commands(form_, values_);
+  if (!commands || session_->is_busy()) return;
+  hide();
+  const QPointer<FormDialog> alive(this);
+  for (const std::string& command : *commands) {
+    const bool succeeded = session_->execute(q(command));
+    if (alive == nullptr) return;
+    if (succeeded) continue;
+    error_->setText(session_->complaint());
+    refresh();
+    return show();
+  }
+  accept();
+}
+
+}  // namespace orrery::gui

@@ -1,0 +1,41 @@
+#include "gui/qt/panels/debugger_panels.h"
+
+#include <utility>
+
+#include "gui/qt/paint/qt_strings.h"
+#include "gui/scene/views/debugger_lists.h"
+
+namespace orrery::gui {
+namespace {
+
+// Adding a breakpoint or a pin changes no world, so only the console signals it.
+PicturePanel* make_interpreter_panel(Session* session, const Theme* theme, QWidget* parent,
+                                     Picture (*draw)(const lang::Interpreter&, const Scene&)) {
+  auto* panel = new PicturePanel(
+      session, theme,
+      [draw](const Session& shown, const Scene& scene) { return draw(shown.interpreter(), scene); },
+      Follow::Nothing, parent);
+  QObject::connect(session, &Session::console_changed, panel, &PicturePanel::stale);
+  return panel;
+}
+
+}  // namespace
+
+PicturePanel* make_breakpoints_panel(Session* session, const Theme* theme, QWidget* parent) {
+  return make_interpreter_panel(session, theme, parent, draw_breakpoints);
+}
+
+PicturePanel* make_pinned_values_panel(Session* session, const Theme* theme, QWidget* parent) {
+  return make_interpreter_panel(session, theme, parent, draw_pinned_values);
+}
+
+PicturePanel* make_server_log_panel(Session* session, const Theme* theme, QWidget* parent) {
+  const auto draw = [log = lang::ServerLog(), run = std::uint64_t{0}](const Session& shown,
+                                                                      const Scene& scene) mutable {
+    if (std::exchange(run, shown.runs()) != shown.runs()) log = {};
+    return draw_server_log(log.lines(shown.timeline(), scene.member), scene);
+  };
+  return new PicturePanel(session, theme, draw, Follow::Bottom, parent);
+}
+
+}  // namespace orrery::gui

@@ -1,0 +1,91 @@
+#include "gui/scene/actions/value_actions.h"
+
+#include <array>
+
+#include "base/text.h"
+#include "gui/scene/actions/client_lookup.h"
+#include "gui/scene/queries/look_up.h"
+#include "script/language/text/scanner.h"
+
+namespace orrery::scene {
+namespace {
+
+constexpr std::array kMemberTerms{"role", "term",      "commit",           "applied",
+                                  "rev",  "compacted", "consistent_index", "auth_revision"};
+constexpr std::array kWatchTerms{"pool", "events", "revision"};
+
+template <std::size_t kCount>
+std::vector<Choice> choices_for_terms(const std::string& subject,
+                                      const std::array<const char*, kCount>& terms) {
+  std::vector<Choice> rows = value_choices(subject);
+  for (Choice& row : rows) row.command.clear();
+  for (const char* term : terms) {
+    const std::string expression = subject + "." + term;
+    const std::vector<Choice> actions = value_choices(expression);
+    for (std::size_t i = 0; i < rows.size(); ++i) {
+      rows[i].more.push_back({.words = expression, .command = actions[i].command});
+    }
+  }
+  return rows;
+}
+
+// A put of the same value is a change of the key too, which comparing the value would miss.
+std::vector<Choice> choices_for_key(const Ref& ref) {
+  std::vector<Choice> rows = value_choices(text("n{}.value({})", ref.member, quoted(ref.text)));
+  const std::string key = text("key {} on n{}", lang::word_text(ref.text), ref.member);
+  rows[0].command = "break " + key;
+  rows[1].command = "last-change " + key;
+  return rows;
+}
+
+Choice draft_choice(const char* label, const std::string& command) {
+  return {.words = label, .command = command, .is_draft = true};
+}
+
+}  // namespace
+
+std::vector<Choice> value_choices(const std::string& expression) {
+  return {
+      {.icon = Icon::Flag,
+       .words = "Break when this changes",
+       .command = "break change " + expression},
+      {.icon = Icon::Clock, .words = "Go to last change", .command = "last-change " + expression},
+      {.icon = Icon::Pin, .words = "Pin", .command = "pin " + expression}};
+}
+
+std::vector<Choice> value_choices(const sim::World& world, const Ref& ref) {
+  if (ref.member < 1 || ref.member > world.member_count()) return {};
+  if (ref.kind == Ref::Kind::Member)
+    return choices_for_terms(text("n{}", ref.member), kMemberTerms);
+  if (ref.kind == Ref::Kind::Entry)
+    return value_choices(text("n{}.log_term({})", ref.member, ref.number));
+  if (ref.kind == Ref::Kind::Revision && !ref.text.empty()) return choices_for_key(ref);
+  if (ref.kind != Ref::Kind::Watcher) return {};
+  const lang::FoundWatch found = find_watch(world, ref);
+  if (found.watch == nullptr || found.watch->name.empty()) return {};
+  return choices_for_terms(found.watch->name, kWatchTerms);
+}
+
+std::vector<Choice> breakpoint_choices(std::uint32_t member) {
+  return {{.words = "An invariant is violated", .command = "break violation"},
+          {.words = "A watcher becomes a victim", .command = "break victims > 0"},
+          {.words = "The leader changes", .command = "break change leader"},
+          {.words = text("n{}'s revision changes", member),
+           .command = text("break change n{}.rev", member)},
+          draft_choice("A key changes\u2026", "break key hello"),
+          draft_choice("A message is delivered\u2026", "break message MsgVote"),
+          draft_choice("A condition becomes true\u2026", "break leader != none")};
+}
+
+std::vector<Choice> pin_choices(std::uint32_t member) {
+  std::vector<Choice> rows{{.words = "leader", .command = "pin leader"},
+                           {.words = "victims", .command = "pin victims"}};
+  for (const char* term : {"term", "commit", "rev", "consistent_index", "auth_revision"}) {
+    const std::string expression = text("n{}.{}", member, term);
+    rows.push_back({.words = expression, .command = "pin " + expression});
+  }
+  rows.push_back(draft_choice("An expression\u2026", text("pin n{}.applied", member)));
+  return rows;
+}
+
+}  // namespace orrery::scene

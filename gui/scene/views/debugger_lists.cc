@@ -1,0 +1,163 @@
+#include "gui/scene/views/debugger_lists.h"
+
+#include <algorithm>
+#include <initializer_list>
+
+#include "base/text.h"
+
+namespace orrery::scene {
+namespace {
+
+struct DebuggerListRow {
+  std::string label;
+  std::string value;
+  std::string description;
+  std::string remove_command;
+  std::string command = {};
+  bool has_dot = false;
+  bool is_highlighted = false;
+  bool has_changed = false;
+};
+
+double list_scale(const Scene& scene) {
+  return scene.metrics.percent / 100.0;
+}
+
+Picture draw_empty_list(const Scene& scene, std::initializer_list<const char*> lines) {
+  Picture picture{.size = scene.room};
+  const double margin = 11 * list_scale(scene);
+  double top = margin / 2;
+  std::string whole_text;
+  for (const char* line : lines) {
+    picture.words(Rect(margin, top, scene.room.width() - 2 * margin, scene.metrics.line), line,
+                  Color::Muted, Face::Dense);
+    top += scene.metrics.line;
+    whole_text += (whole_text.empty() ? "" : " ") + std::string(line);
+  }
+  picture.item({.area = Rect(0, 0, scene.room.width(), top), .name = whole_text});
+  return picture;
+}
+
+void draw_list_row(Picture& picture, const Scene& scene, const DebuggerListRow& row,
+                   const Rect& at) {
+  const double scale = list_scale(scene);
+  if (row.is_highlighted) picture.round(at.adjusted(4, 1, -4, -1), Color::ChangedTint);
+  double left = 11 * scale;
+  if (row.has_dot) {
+    picture.circle({left + 5 * scale, at.centre().y()}, 5 * scale, Color::Bad);
+    left += 17 * scale;
+  }
+  const Rect remove(at.right() - 26 * scale, at.top(), 22 * scale, at.height());
+  const Face face = row.has_changed ? Face::DenseStrong : Face::Dense;
+  const TextMeasurer& measurer = *scene.metrics.measurer;
+  // The value may take whatever the label leaves, and half of the row in any case.
+  const double space = remove.left() - left - 6 * scale;
+  const double value_width =
+      std::min(measurer.width(row.value, face) + 2,
+               std::max(space / 2, space - measurer.width(row.label, Face::Dense) - 2));
+  picture.add({.kind = Shape::Kind::Words,
+               .at = Rect(left, at.top(), space - value_width, at.height()),
+               .pen = Color::Text,
+               .words = row.label,
+               .face = Face::Dense,
+               .cut = Elision::Middle});
+  picture.words(Rect(remove.left() - value_width, at.top(), value_width, at.height()), row.value,
+                row.has_changed ? Color::Accent : Color::Muted, face, Align::Right);
+  picture.icon(Icon::Cross, remove.centre(), 10 * scale, Color::Muted);
+  picture.item({.area = Rect(0, at.top(), remove.left(), at.height()),
+                .name = row.description,
+                .command = row.command});
+  picture.item({.area = remove,
+                .name = "Remove " + row.label,
+                .command = row.remove_command,
+                .is_button = true});
+}
+
+Picture draw_debugger_list(const Scene& scene, const std::vector<DebuggerListRow>& rows) {
+  const double height = 24 * list_scale(scene);
+  Picture picture{.size = Size(scene.room.width(), 2 + height * static_cast<double>(rows.size()))};
+  double top = 2;
+  for (const DebuggerListRow& row : rows) {
+    draw_list_row(picture, scene, row, Rect(0, top, scene.room.width(), height));
+    top += height;
+  }
+  return picture;
+}
+
+std::string server_log_time(Nanos when) {
+  const std::int64_t millis = when.value() / 1'000'000;
+  return text("{}.{:03}s", millis / 1'000, millis % 1'000);
+}
+
+}  // namespace
+
+Picture draw_breakpoints(const lang::Interpreter& interpreter, const Scene& scene) {
+  std::vector<DebuggerListRow> rows;
+  for (const lang::Breakpoint& breakpoint : interpreter.breakpoints()) {
+    const std::string trigger = lang::to_text(breakpoint.trigger);
+    const bool stopped = std::ranges::count(interpreter.stopped_by(), breakpoint.number) > 0;
+    rows.push_back({.label = trigger,
+                    .value = text("{}{}", stopped ? "stopped, " : "", breakpoint.hits),
+                    .description = text("Breakpoint {}: {}; hits: {}{}", breakpoint.number, trigger,
+                                        breakpoint.hits, stopped ? "; stopped here" : ""),
+                    .remove_command = text("delete {}", breakpoint.number),
+                    .has_dot = true,
+                    .is_highlighted = stopped});
+  }
+  if (rows.empty())
+    return draw_empty_list(scene, {"None. Use Add, or right-click", "a value to break on it."});
+  return draw_debugger_list(scene, rows);
+}
+
+Picture draw_pinned_values(const lang::Interpreter& interpreter, const Scene& scene) {
+  std::vector<DebuggerListRow> rows;
+  for (const lang::PinnedValue& pin : interpreter.pinned_values(scene.before)) {
+    const std::string value = pin.changed() ? pin.before + " \u2192 " + pin.after : pin.after;
+    rows.push_back({.label = pin.expression,
+                    .value = value,
+                    .description = pin.expression + " = " + value,
+                    .remove_command = text("unpin {}", pin.number),
+                    .command = "last-change " + pin.expression,
+                    .has_changed = pin.changed()});
+  }
+  if (rows.empty())
+    return draw_empty_list(scene, {"None. Use Add, or right-click", "a value to pin it."});
+  return draw_debugger_list(scene, rows);
+}
+
+Picture draw_server_log(const std::vector<lang::ServerLogLine>& lines, const Scene& scene) {
+  if (lines.empty())
+    return draw_empty_list(scene, {"This member has logged nothing up to this step."});
+  const double height = scene.metrics.line + 1;
+  const double letter = scene.metrics.measurer->width("0", Face::MonoDense);
+  const double text_left = 17 * letter;
+  const auto longest = std::ranges::max_element(
+      lines, {}, [](const lang::ServerLogLine& line) { return line.text.size(); });
+  const double width = std::max(scene.room.width(),
+                                text_left + letter * static_cast<double>(longest->text.size() + 1));
+  Picture picture{.size = Size(width, height * static_cast<double>(lines.size()) + 4)};
+  picture.subtitle =
+      text("{} {} up to this step", lines.size(), lines.size() == 1 ? "line" : "lines");
+  const auto first = static_cast<std::size_t>(std::max(0.0, scene.visible.top()) / height);
+  const auto end = static_cast<std::size_t>(std::max(0.0, scene.visible.bottom()) / height) + 1;
+  for (std::size_t i = first; i < std::min(end, lines.size()); ++i) {
+    const lang::ServerLogLine& line = lines[i];
+    const Rect row(0, height * static_cast<double>(i), width, height);
+    if (line.position > scene.before.steps()) picture.box(row, Color::SelectedTint);
+    const bool is_info = line.level == lang::ServerLogLine::Level::Info;
+    const std::string time = server_log_time(line.when);
+    const std::string level(lang::to_text(line.level));
+    picture.words(Rect(0, row.top(), 10 * letter, height), time, Color::Muted, Face::MonoDense,
+                  Align::Right);
+    picture.words(Rect(11 * letter, row.top(), 6 * letter, height), level,
+                  is_info ? Color::Muted : Color::Bad, Face::MonoDense);
+    picture.words(Rect(text_left, row.top(), width - text_left, height), line.text, Color::Text,
+                  Face::MonoDense);
+    picture.item({.area = row,
+                  .name = text("{} {} {}", time, level, line.text),
+                  .command = text("jump {}", line.position)});
+  }
+  return picture;
+}
+
+}  // namespace orrery::scene

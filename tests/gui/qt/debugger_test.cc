@@ -1,0 +1,502 @@
+// Tests the Debugger workspace as a user meets it: by mouse clicks and form fields in the real window.
+#include <QCheckBox>
+#include <QComboBox>
+#include <QListWidget>
+#include <QMenuBar>
+
+#include "gui/qt/pages/form_dialog.h"
+#include "gui/qt/pages/sentence_line.h"
+#include "gui/qt/pages/violation_banner.h"
+#include "gui/qt/panels/checks_panel.h"
+#include "gui/qt/panels/console_panel.h"
+#include "gui/qt/panels/inspector_panel.h"
+#include "tests/gui/hands.h"
+
+namespace orrery::gui {
+namespace {
+
+using namespace Qt::Literals::StringLiterals;
+
+const QStringList kFourViews{u"raft-logs"_s, u"revisions"_s, u"watchers"_s, u"interval-tree"_s};
+
+// Starts at "Explore a cluster". An action is one click on a button or item, one menu choice, or one form field set.
+class Workspace : public ::testing::Test {
+ protected:
+  void SetUp() override { user_.click(window().start().invitations()[1]); }
+  void TearDown() override { apply_theme(Theme()); }
+
+  MainWindow& window() { return user_.window(); }
+  Session& session() { return user_.session(); }
+  DebuggerView& debugger() { return window().debugger(); }
+  PanelStack& card(const QString& name) { return *debugger().dock_area()->card_of(name); }
+  PicturePanel& view(const QString& name) {
+    return *qobject_cast<PicturePanel*>(debugger().panel(name));
+  }
+  QString text_of(const QString& name) { return q(view(name).picture().text_twin()); }
+  const server::VolatileState& member(std::uint32_t no) {
+    return user_.world().member(no).running();
+  }
+
+  void run(std::initializer_list<const char*> commands) {
+    for (const char* command : commands) {
+      ASSERT_TRUE(session().execute(q(command)))
+          << command << ": " << session().complaint().toStdString();
+    }
+    user_.settle();
+  }
+
+  void click(const QWidget* widget) {
+    ++actions_;
+    user_.click(widget);
+  }
+
+  void choose(const QString& menu, const QString& entry) {
+    ++actions_;
+    const QMenuBar* bar = window().menuBar();
+    for (QAction* action : bar->actions()) {
+      if (action->text().remove(u'&') != menu) continue;
+      user_.click_at(bar->mapTo(&window(), bar->actionGeometry(action).center()));
+    }
+    user_.choose(entry);
+  }
+
+  void choose_from_link(const QString& panel, const QString& entry) {
+    click(card(panel).link());
+    user_.choose(entry);
+  }
+
+  QPoint in_window(const QString& panel, const Rect& area) {
+    return view(panel).viewport()->mapTo(&window(), q(area.centre()).toPoint());
+  }
+
+  // Clicks the item of a view that runs a command beginning with these words.
+  void click_command(const QString& panel, std::string_view command) {
+    ++actions_;
+    for (const Item& item : view(panel).picture().items) {
+      if (item.is_button && item.command.starts_with(command))
+        return user_.click_at(in_window(panel, item.area));
+    }
+    FAIL() << panel.toStdString() << " has no button for " << command;
+  }
+
+  void open_context_menu(QWidget* widget, QPoint place) {
+    ++actions_;
+    QContextMenuEvent event(QContextMenuEvent::Mouse, place, widget->mapToGlobal(place));
+    QCoreApplication::sendEvent(widget, &event);
+    user_.settle();
+  }
+
+  void open_context_menu(const QString& panel, Ref::Kind kind, std::string_view key = {}) {
+    for (const Item& item : view(panel).picture().items) {
+      if (item.ref.kind != kind || (!key.empty() && item.ref.text != key)) continue;
+      return open_context_menu(view(panel).viewport(), q(item.area.centre()).toPoint());
+    }
+    FAIL() << panel.toStdString() << " does not show the item";
+  }
+
+  FormDialog* form() {
+    for (QDialog* dialog : window().findChildren<QDialog*>()) {
+      auto* found = dynamic_cast<FormDialog*>(dialog);
+      if (found != nullptr && found->isVisible()) return found;
+    }
+    return nullptr;
+  }
+
+  // Types into a text field, or clicks the option that contains `value`.
+  void set(const QString& name, const QString& value) {
+    ++actions_;
+    ASSERT_NE(form(), nullptr);
+    QWidget* editor = form()->findChild<QWidget*>(name, Qt::FindDirectChildrenOnly);
+    ASSERT_TRUE(editor != nullptr && editor->isVisible()) << name.toStdString();
+    if (auto* line = qobject_cast<QLineEdit*>(editor)) {
+      line->selectAll();
+      QTest::keyClicks(line, value);
+    } else if (auto* combo = qobject_cast<QComboBox*>(editor)) {
+      QTest::mouseClick(combo, Qt::LeftButton);
+      // A combo box ignores a release that follows its opening within the double-click interval.
+      QTest::qWait(QApplication::doubleClickInterval() + 50);
+      click_row(*combo->view(), value);
+    } else if (auto* list = qobject_cast<QListWidget*>(editor)) {
+      click_row(*list, value);
+    } else {
+      QWidget* box = value.isEmpty() ? editor : editor->findChild<QCheckBox*>(value);
+      QTest::mouseClick(box, Qt::LeftButton, {}, QPoint(8, box->height() / 2));
+    }
+    user_.settle();
+  }
+
+  static void click_row(QAbstractItemView& list, const QString& text, int column = 0) {
+    const QModelIndexList rows = list.model()->match(list.model()->index(0, column),
+                                                     Qt::DisplayRole, text, 1, Qt::MatchContains);
+    ASSERT_FALSE(rows.isEmpty()) << text.toStdString();
+    list.scrollTo(rows.front());
+    const QRect row = list.visualRect(rows.front());
+    const QPoint place(row.left() + 40, row.center().y());
+    QTest::mouseMove(list.viewport(), place);
+    QTest::mouseClick(list.viewport(), Qt::LeftButton, {}, place);
+  }
+
+  // Also checks that the form ran the command that it showed.
+  void submit() {
+    ++actions_;
+    ASSERT_NE(form(), nullptr);
+    const QString shown = form()->preview().section(u'\n', -1);
+    QTest::mouseClick(form()->submit_button(), Qt::LeftButton);
+    user_.settle();
+    ASSERT_EQ(form(), nullptr) << shown.toStdString() << ": " << form()->error().toStdString();
+    EXPECT_EQ(shown.mid(2).toStdString(), session().typed().back().toStdString());
+    keep_picture();
+  }
+
+  void keep_picture() {
+    const QString folder = qEnvironmentVariable("ORRERY_PICTURES");
+    if (folder.isEmpty()) return;
+    const char* test = ::testing::UnitTest::GetInstance()->current_test_info()->name();
+    window().grab().save(u"%1/%2-action-%3.png"_s.arg(folder, q(test), q(actions_)));
+  }
+
+  void open_form(const QString& id) { click(window().tools().form_button(id)); }
+
+  const CheckLight& invariant(std::string_view name) {
+    return *std::ranges::find(session().checks(), name, &CheckLight::invariant);
+  }
+
+  testing::ProgramApi user_{QSize(1440, 900)};
+  int actions_ = 0;
+};
+
+// -- the layout
+
+TEST_F(Workspace, ShowsTheFourViewsAndEveryControlAtEachSize) {
+  ASSERT_EQ(window().view(), WindowView::Debugger);
+  for (const QSize size : {QSize(1280, 800), QSize(1440, 900), QSize(1920, 1080)}) {
+    window().resize(size);
+    user_.settle();
+    ASSERT_EQ(window().size(), size);
+    for (const QString& name : kFourViews) {
+      EXPECT_TRUE(view(name).isVisible());
+      EXPECT_GE(view(name).width(), 480) << name.toStdString();
+      EXPECT_GE(view(name).height(), 230) << name.toStdString();
+    }
+    for (const QWidget* widget : window().findChildren<QAbstractButton*>()) {
+      if (!widget->isVisible()) continue;
+      EXPECT_EQ(widget->visibleRegion().boundingRect().width(), widget->width())
+          << widget->accessibleName().toStdString();
+      EXPECT_GE(widget->width(), widget->sizeHint().width())
+          << widget->accessibleName().toStdString();
+    }
+    for (const QString& id : {u"crash"_s, u"partition"_s, u"compact"_s}) {
+      EXPECT_GT(window().tools().form_button(id)->width(), 70) << "it has lost its label";
+    }
+    EXPECT_TRUE(card(u"next-steps"_s).link()->isVisible());
+  }
+}
+
+TEST_F(Workspace, APanelIsMaximizedAndRestored) {
+  const QSize before = view(u"watchers"_s).size();
+  click(card(u"watchers"_s).maximize_button());
+  EXPECT_GT(view(u"watchers"_s).width(), 1400);
+  EXPECT_FALSE(view(u"revisions"_s).isVisible());
+  EXPECT_TRUE(debugger().console()->line()->isVisible());
+  click(card(u"watchers"_s).maximize_button());
+  EXPECT_EQ(view(u"watchers"_s).size(), before);
+  EXPECT_TRUE(view(u"revisions"_s).isVisible());
+}
+
+TEST_F(Workspace, TheDefaultLayoutOfEarlierReleasesIsReplacedAndACustomOneIsKept) {
+  const QByteArray current = debugger().arrangement();
+  const auto stacks = [](const QStringList& names) {
+    std::vector<Area> parts;
+    for (const QString& name : names) parts.push_back(stack_of(name.split(u' ')));
+    return to_bytes({.root = column_of(parts)});
+  };
+  debugger().restore(stacks(
+      {u"next-steps"_s, u"inspector"_s, u"raft-logs members partition cluster"_s, u"checks lab"_s,
+       u"revisions disk pages watchers interval-tree"_s, u"console source"_s, u"landmarks"_s}));
+  EXPECT_EQ(debugger().arrangement(), current);
+  debugger().restore(stacks({u"disk"_s, u"console"_s}));
+  EXPECT_TRUE(debugger().panel(u"disk"_s)->isVisible());
+}
+
+TEST_F(Workspace, TheMemberChooserSwitchesThePanelsOfOneMember) {
+  run({"until leader != none"});
+  choose_from_link(u"revisions"_s, u"n3"_s);
+  EXPECT_EQ(session().shown_member(), 3U);
+  EXPECT_EQ(card(u"interval-tree"_s).link()->text(), u"n3"_s);
+}
+
+TEST_F(Workspace, TheConsoleShowsTheLastCommandAndOpensForALongAnswer) {
+  click(window().tools().step());
+  EXPECT_TRUE(debugger().console()->summary().startsWith(u"step"_s));
+  EXPECT_FALSE(debugger().console()->log()->isVisible());
+  click(debugger().console()->line());
+  user_.type(u"show members"_s);
+  EXPECT_TRUE(debugger().console()->log()->isVisible());
+  click(debugger().console()->toggle());
+  EXPECT_FALSE(debugger().console()->log()->isVisible());
+}
+
+// -- forms
+
+TEST_F(Workspace, AFormExplainsABadValueAndRunsNothing) {
+  open_form(u"compact"_s);
+  set(u"revision"_s, u"soon"_s);
+  EXPECT_TRUE(form()->preview().contains(u"whole number"_s)) << form()->preview().toStdString();
+  QTest::mouseClick(form()->submit_button(), Qt::LeftButton);
+  EXPECT_TRUE(session().typed().isEmpty());
+}
+
+TEST_F(Workspace, AFormStaysOpenWithTheErrorOfItsCommand) {
+  run({"until leader != none"});
+  choose(u"Client"_s, u"Get"_s);
+  set(u"revision"_s, u"999"_s);
+  QTest::mouseClick(form()->submit_button(), Qt::LeftButton);
+  user_.settle();
+  const QString said = form() != nullptr ? form()->error() : debugger().console()->summary();
+  EXPECT_TRUE(said.contains(u"future revision"_s)) << said.toStdString();
+}
+
+// -- the debugger loop
+
+TEST_F(Workspace, AKeyOffersBreakLastChangeAndPin) {
+  run({"until leader != none", "put a 1", "settle", "put b 1", "settle"});
+  const std::uint32_t shown = session().shown_member();
+  for (const QString& entry : {u"Pin"_s, u"Break when this changes"_s, u"Go to last change"_s}) {
+    open_context_menu(u"revisions"_s, Ref::Kind::Revision, "a");
+    user_.choose(entry);
+  }
+  EXPECT_EQ(member(shown).store.current_revision(), 2);
+  EXPECT_TRUE(text_of(u"pinned"_s).contains(u"value(\"a\")"_s))
+      << text_of(u"pinned"_s).toStdString();
+  const std::size_t change = session().position();
+
+  click(window().tools().reverse());
+  EXPECT_EQ(session().position(), 0U);
+  click(window().tools().continue_button());
+  EXPECT_EQ(session().position(), change);
+  EXPECT_TRUE(text_of(u"breakpoints"_s).contains(u"stopped here"_s));
+  session().jump(session().branch().length());
+  click(window().tools().reverse());
+  EXPECT_EQ(session().position(), change);
+
+  click_command(u"breakpoints"_s, "delete");
+  EXPECT_TRUE(session().interpreter().breakpoints().empty());
+}
+
+TEST_F(Workspace, EveryInspectorValueWithAnExpressionPinsTheSameValue) {
+  run({"until leader != none", "put a 1", "settle"});
+  debugger().raise_panel(u"inspector"_s);
+  user_.settle();
+  QTreeView* tree = debugger().inspector()->tree();
+  int pinned = 0;
+  for (QModelIndex row = tree->model()->index(0, 0); row.isValid(); row = tree->indexBelow(row)) {
+    const InspectorNode node = debugger().inspector()->model()->node_at(row);
+    if (node.expression.empty()) continue;
+    tree->scrollTo(row);
+    open_context_menu(tree->viewport(), tree->visualRect(row).center());
+    user_.choose(u"Pin"_s);
+    const auto pins = session().interpreter().pinned_values(user_.world());
+    ASSERT_EQ(std::ssize(pins), ++pinned) << node.expression;
+    if (node.value.find_first_not_of("-0123456789n") != std::string::npos) continue;
+    EXPECT_EQ(pins.back().after, node.value) << node.expression;
+  }
+  EXPECT_GE(pinned, 10);
+}
+
+TEST_F(Workspace, TheGranularityMenuChangesHowFarStepGoes) {
+  run({"until leader != none", "settle", "put a 1 &"});
+  const std::size_t start = session().position();
+  click(window().tools().step());
+  EXPECT_EQ(session().position(), start + 1);
+  click(window().tools().granularity());
+  user_.choose(u"Event"_s);
+  EXPECT_EQ(window().tools().granularity()->text(), u"by event"_s);
+  for (int i = 0; i < 3; ++i) click(window().tools().step());
+  EXPECT_GT(session().position(), start + 4);
+}
+
+TEST_F(Workspace, SearchFindsAFaultInAShortRunAndInALongOne) {
+  run({"until leader != none", "crash n2"});
+  const std::size_t crash = session().position();
+  for (const char* more : {"step 20", "step 3000"}) {
+    session().jump(session().branch().length());
+    run({more});
+    click(window().tools().search());
+    user_.type(u"crash n2"_s);
+    if (session().position() != crash) user_.press(Qt::Key_Return);
+    EXPECT_EQ(session().position(), crash) << more;
+  }
+}
+
+TEST_F(Workspace, TheServerLogIsOneClickAway) {
+  run({"until leader != none"});
+  click(card(u"server-log"_s).tab(u"server-log"_s));
+  EXPECT_TRUE(text_of(u"server-log"_s).contains(u"became leader at term"_s))
+      << text_of(u"server-log"_s).toStdString();
+}
+
+// -- regressions
+
+TEST_F(Workspace, WhyExplainsTheLastStepAndTheLocationOpensItsSource) {
+  run({"until leader != none"});
+  click(debugger().sentence_line()->why());
+  EXPECT_TRUE(debugger().why()->isVisible());
+  EXPECT_FALSE(debugger().why()->causes().empty());
+  click(debugger().sentence_line()->source());
+  EXPECT_TRUE(debugger().panel(u"source"_s)->isVisible());
+}
+
+TEST_F(Workspace, EveryPanelPaintsWhileItFloats) {
+  for (const QString& name : debugger().panel_names()) {
+    debugger().dock_area()->toggle_floating(name);
+    user_.settle();
+    EXPECT_TRUE(card(name).isWindow() && card(name).updatesEnabled()) << name.toStdString();
+    for (const QWidget* part : card(name).findChildren<QWidget*>()) {
+      EXPECT_TRUE(!part->isVisible() || part->updatesEnabled()) << name.toStdString();
+    }
+    debugger().dock_area()->close_panel(name);
+  }
+}
+
+TEST_F(Workspace, NoPanelStaysWhiteInTheDarkTheme) {
+  run({"until leader != none", "put a 1"});
+  for (const QString& name : debugger().panel_names()) {
+    debugger().raise_panel(name);
+    user_.settle();
+  }
+  choose(u"View"_s, u"Dark"_s);
+  for (const QString& name : debugger().panel_names()) {
+    debugger().raise_panel(name);
+    user_.settle();
+    EXPECT_LT(testing::share_of_white(card(name).grab().toImage()), 0.05) << name.toStdString();
+  }
+}
+
+TEST_F(Workspace, AnUncheckedInvariantSaysWhyAndIsCheckedByAClick) {
+  run({"until leader != none", "step 4000"});
+  click(card(u"next-steps"_s).link());
+  ASSERT_EQ(invariant("CiCoupled").state, CheckLight::State::Unknown);
+  click_row(*qobject_cast<QAbstractItemView*>(debugger().panel(u"checks"_s)),
+            u"not checked for the last"_s, ChecksModel::Invariant);
+  EXPECT_EQ(invariant("CiCoupled").state, CheckLight::State::Holds);
+}
+
+TEST_F(Workspace, GoingToAViolationExplainsThatStepAndSelectsItsMember) {
+  run({"cluster 3 --bug mvcc_restore_ignores_lone_tombstone", "until leader != none", "put a 1",
+       "del a", "settle", "compact 3 --batch-limit 1 --crash n3", "restart n3", "run 2s"});
+  ASSERT_TRUE(invariant("WatchResumable").since.has_value());
+  const std::size_t step = *invariant("WatchResumable").since;
+  click(window().tools().views()->part(0));
+  click(window().story().banner()->to_moment());
+  EXPECT_EQ(session().position(), step);
+  EXPECT_EQ(session().told().position, step);
+  EXPECT_EQ(session().shown_member(), 3U);
+}
+
+// -- whole sessions, by mouse and forms alone
+
+TEST_F(Workspace, TheTourFromWorkloadToCrashedCompactionAndBack) {
+  choose(u"File"_s, u"New cluster with options"_s);
+  set(u"size"_s, u"5"_s);
+  submit();
+  choose(u"Client"_s, u"Sample workload"_s);
+  submit();
+  const std::uint32_t leader = session().shown_member();
+  EXPECT_EQ(member(leader).watches.watchers().size(), 50U);
+
+  open_context_menu(u"watchers"_s, Ref::Kind::Watcher);
+  user_.choose(u"victim"_s);
+  run({"expect victims == 1"});
+  EXPECT_TRUE(text_of(u"watchers"_s).contains(u"victim"_s));
+
+  ++actions_;
+  ASSERT_FALSE(view(u"interval-tree"_s).picture().fields.empty());
+  user_.click_at(
+      in_window(u"interval-tree"_s, view(u"interval-tree"_s).picture().fields.front().area));
+  const std::size_t before_lookup = session().position();
+  QTest::keyClicks(view(u"interval-tree"_s).field_editor(), u"/registry/pods/zebra"_s);
+  EXPECT_TRUE(q(view(u"interval-tree"_s).picture().subtitle).contains(u"zebra"_s));
+  EXPECT_EQ(session().position(), before_lookup);
+
+  const QString follower = leader == 5 ? u"n4"_s : u"n5"_s;
+  open_form(u"partition"_s);
+  set(u"first"_s, u"n"_s + q(leader));
+  set(u"first"_s, follower);
+  submit();
+  EXPECT_TRUE(text_of(u"cluster-overview"_s).contains(u"partitioned"_s));
+
+  open_form(u"compact"_s);
+  set(u"batch"_s, u"10"_s);
+  set(u"point"_s, u"compactAfterCommitBatch"_s);
+  submit();
+  ASSERT_FALSE(user_.world().member(leader).up());
+  click_command(u"cluster-overview"_s, "restart");
+  EXPECT_TRUE(user_.world().member(leader).up());
+
+  click(window().tools().back());
+  EXPECT_FALSE(user_.world().member(leader).up());
+  click(window().tools().reverse());
+  EXPECT_EQ(session().position(), 0U);
+  RecordProperty("actions", actions_);
+}
+
+// etcd #19179: a compaction that resumes after a crash drops a tombstone that a watcher still needs.
+TEST_F(Workspace, TheLostDeleteTakesAtMostTwentyActions) {
+  choose(u"File"_s, u"New cluster with options"_s);
+  set(u"size"_s, u"1"_s);
+  set(u"bugs"_s, u"mvcc_restore_ignores_lone_tombstone"_s);
+  submit();
+  open_form(u"put"_s);
+  submit();
+  choose(u"Client"_s, u"Delete"_s);
+  submit();
+  open_form(u"compact"_s);
+  set(u"batch"_s, u"1"_s);
+  set(u"point"_s, u"compactBeforeSetFinishedCompact"_s);
+  submit();
+  click_command(u"cluster-overview"_s, "restart");
+  click(window().tools().continue_button());
+  open_form(u"watch"_s);
+  set(u"revision"_s, u"3"_s);
+  submit();
+
+  EXPECT_LE(actions_, 20);
+  RecordProperty("actions", actions_);
+  EXPECT_TRUE(debugger().banner()->isVisible());
+  EXPECT_EQ(invariant("WatchResumable").state, CheckLight::State::Broken);
+  run({"run 1s", "expect not w1.canceled and w1.events == 0"});
+}
+
+// etcd #11651: auth changes do not advance the consistent index, so a restarted member applies them twice.
+TEST_F(Workspace, TheAuthRevisionBugTakesAtMostTwentyActions) {
+  choose(u"File"_s, u"New cluster with options"_s);
+  set(u"bugs"_s, u"auth_ops_skip_ci_save"_s);
+  submit();
+  choose(u"Client"_s, u"Users and roles"_s);
+  submit();
+  choose(u"Client"_s, u"Users and roles"_s);
+  set(u"operation"_s, u"Grant a permission"_s);
+  set(u"role"_s, u"root"_s);
+  submit();
+  click(window().tools().continue_button());
+  const std::uint32_t restarted = session().shown_member();
+  const std::uint32_t healthy = restarted % 3 + 1;
+  open_form(u"crash"_s);
+  submit();
+  click_command(u"cluster-overview"_s, "restart");
+  click(window().tools().continue_button());
+  open_form(u"put"_s);
+  set(u"member"_s, u"n"_s + q(healthy));
+  submit();
+  click(window().tools().continue_button());
+
+  EXPECT_LE(actions_, 20);
+  RecordProperty("actions", actions_);
+  EXPECT_EQ(member(restarted).applied, member(healthy).applied);
+  EXPECT_EQ(member(restarted).store.current_revision(), 1);
+  EXPECT_EQ(member(healthy).store.current_revision(), 2);
+  keep_picture();
+}
+
+}  // namespace
+}  // namespace orrery::gui

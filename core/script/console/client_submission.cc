@@ -40,7 +40,7 @@ std::string plain_address(std::string_view endpoint) {
          std::string(endpoint.substr(colon));
 }
 
-// "n2" or its address; 0 = nobody's.
+// Accepts "n2" or its address. Returns 0 if no member matches.
 std::uint32_t endpoint_number(const sim::World& world, std::string_view word) {
   const std::string address = plain_address(word);
   for (std::uint32_t no = 1; no <= world.member_count(); ++no) {

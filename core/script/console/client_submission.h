@@ -1,7 +1,6 @@
-// Submission: between a client's command as text and as an action of the world.
-//   used by: interpreter (performs it), run_file.h (reads it back from a saved run)    uses: command_table.h, sim
-//   ideas:   a row's function says what is begun (command_table.h: begin); here it learns whom it asks. The line that travels
-//            with it is the command without its client: "put hello world1" of "c1 put hello world1".
+// Converts a client command from text into a simulator action. The command's table row builds the request (`begin` in
+// command_table.h), and this file chooses the endpoint. The action carries the command line without the client's
+// name: "put hello world1" for "c1 put hello world1".
 #pragma once
 
 #include <cstdint>

@@ -1,7 +1,7 @@
-// Outcome: what a command gave: words for several kinds of reader, and what it wants of whoever gave it.
-//   used by: interpreter (makes it), lab, cli, gui (show it)    uses: command.h    in: interpreter.cc
-//   ideas:   Output is what golden tests compare and what a pipe gets; Error is what etcdctl writes beside it; Note is
-//            for people alone. Files and readers are outside: a command that needs them says so as a demand.
+// Outcome is the result of one console command: its text, and any request that the caller must carry out. Output is
+// what golden tests compare and what goes to a pipe, Error is what etcdctl writes to stderr, and Note is only for
+// people. The interpreter has no access to files or to the user, so a command that needs them returns a demand.
+//   in: interpreter.cc
 #pragma once
 
 #include <cstdint>
@@ -88,7 +88,7 @@ struct Listen {
 // What the student of a lab's part wants: its first moment again, to see one way to do it, or the next part.
 enum class Guidance : std::uint8_t { Again, ShowMe, Continue };
 
-// Whoever reads the lines is to end.
+// Asks the caller to stop reading commands.
 struct Quit {};
 
 using Demand = OneOf<std::monostate, Save, Load, Eject, LoadMember, Ask, Quit, WriteFile,

@@ -1,9 +1,8 @@
-// Conditions: faults that wait until something is true: when value("/lock") == "A" hold n1->n3 for 3s
-//   used by: interpreter.h, door (a world that runs), cli (hunting with a program from outside)
-//   uses:    fault_actions.h, lang, world_terms.h
-//   ideas:   looked at after each step, so that a fault comes at the very moment and not when somebody types it. Each
-//            comes once; what lasts is undone by the world's clock. What is done are the fault's own actions, so a run
-//            replays without its conditions.
+// Implements faults that are injected when a condition becomes true, for example:
+//   when value("/lock") == "A" hold n1->n3 for 3s
+// Conditions are evaluated after every step, so the fault lands on the exact step. Each fires once, and a fault with
+// a duration is undone by the simulated clock. Only the fault's actions are recorded, so a run replays without its
+// conditions.
 #pragma once
 
 #include <optional>

@@ -1,7 +1,5 @@
-// Actions: what a command of the group `Fault` does to a world.
-//   used by: core/script/console/commands, interpreter.cc, cli (a running world's console)    uses: sim
-//   ideas:   nothing is performed here: whoever owns the world does so, on a timeline or live. All actions of a command
-//            are found before the first of them happens.
+// Translates a command of the `Fault` group into simulator actions. The world's owner performs them, on a timeline or
+// in a live server. All actions of a command are computed before the first is performed.
 #pragma once
 
 #include <string>

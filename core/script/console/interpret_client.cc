@@ -1,4 +1,4 @@
-// Commands of clients: they become a submission, and by default the crank turns until its answer is there.
+// Executes client commands: submits the request and, by default, steps the simulation until the response arrives.
 #include "base/overloaded.h"
 #include "base/text.h"
 #include "script/console/client_submission.h"
@@ -84,7 +84,7 @@ const client::Call* Interpreter::last_call() const {
   return client == nullptr ? nullptr : client->calls().find(last->call);
 }
 
-// What the world's clients have been told, printed anew: right at any place of the timeline.
+// Prints the clients' responses again from the world, so the result is correct at any timeline position.
 std::string Interpreter::last_output(std::string_view watch) const {
   const auto of_watch = [&](std::string_view name) {
     std::string out;

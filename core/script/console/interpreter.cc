@@ -348,7 +348,7 @@ Result<Arguments> Interpreter::as_begun(const Arguments& arguments) const {
   return Arguments(arguments.place(), std::move(captures), arguments.block());
 }
 
-// A line that stands in another one.
+// Executes a command line that is nested in another.
 Result<void> Interpreter::perform_line(const Capture& at, std::string line) {
   const auto command = parse_command(line_at(at.place, line));
   if (!command) return fail(command.error());

@@ -1,12 +1,10 @@
-// Interpreter: carries out commands on a timeline: the one way in which people, scripts and tests drive a world.
-//   used by: lab (scripts, labs), cli (console), gui's session    uses: parser.h's ClientCommand, sim, client_submission.h
-//   ideas:   a command becomes actions, performed one by one through one function, perform(), which marks the line in
-//            the timeline, prints what reaches clients, and looks at the claims. A call runs the default schedule until
-//            its answer is there, unless it ends in "&"; answers and watch responses print when they arrive, whatever
-//            command made them.
-//   files:   interpreter.cc (dispatch, perform, advance), interpret_client.cc (etcdctl's commands), timeline_positions.cc,
-//            user_invariants.cc, live_timeline.cc, lab_questions.cc. Other commands' functions stand beside their rows in
-//            commands/.
+// Interpreter executes commands on a timeline. Users, scripts and tests all drive the simulator through it.
+//
+// A command becomes actions, and each goes through perform(), which records the command line in the timeline, prints
+// what clients receive and checks the invariants. A client call runs the default schedule until its response arrives,
+// unless the line ends in "&". Responses and watch events are printed on arrival, whichever command caused them.
+//   in: interpreter.cc (dispatch, perform, advance), interpret_client.cc (etcdctl's commands), timeline_positions.cc,
+//            user_invariants.cc, live_timeline.cc, lab_questions.cc. The other commands are in commands/.
 //   invariant: the timeline's commands are exactly the lines that became actions.
 #pragma once
 
@@ -45,7 +43,7 @@ struct WatchedInvariant {
   std::uint64_t after_breakpoint = 0;           // the number of the last breakpoint set before it
 };
 
-// A question as its reader sees it, and what he answered.
+// A question as it was shown to the student, and the answer given.
 struct Asked {
   Ask ask;
   std::optional<std::string> answer;
@@ -68,7 +66,7 @@ class Interpreter {
   Interpreter& operator=(Interpreter&& other) noexcept;
   ~Interpreter();
 
-  // A ContractViolation is Orrery's own defect: the timeline has rebuilt the world before the step.
+  // A ContractViolation is a bug in Orrery. The timeline has then restored the world to before the step.
   Outcome execute(const Command& command);
   // The same; `line` is what to remember it by.
   Outcome execute(const Command& command, std::string line);
@@ -77,7 +75,7 @@ class Interpreter {
 
   const sim::World& world() const { return timeline_.world(); }
 
-  // What `load` does with a run that was read and replayed: marks and claims of the old one go.
+  // Switches to a loaded and replayed run, as `load` does, dropping the old run's marks and invariants.
   void adopt(sim::Timeline timeline);
   // Another number after each adopt(): what was learnt of the timeline before is of no use then.
   std::uint64_t timelines() const { return timelines_; }
@@ -87,7 +85,7 @@ class Interpreter {
   Result<void> begin_live_line();
   void end_live_line();
 
-  // None = nobody is let in, or the timeline is another one now.
+  // Empty if external clients are not accepted, or if the timeline has been replaced.
   std::optional<sim::BranchNo> live_line() const { return live_line_; }
 
   // The world at the tip of the live line. requires: there is one
@@ -114,24 +112,24 @@ class Interpreter {
   void enter_lab() { in_lab_ = true; }
   bool in_lab() const { return in_lab_; }
 
-  // What the built-in claims say at the cursor; and how many steps must be looked at for it.
+  // The result of the built-in invariants at the cursor, and the number of steps to check for it.
   Report report(bool at_rest) { return ledger_.report(timeline_, at_rest); }
 
   std::size_t steps_to_look_at() const { return ledger_.steps_to_look_at(timeline_); }
 
-  // Of always claims.
+  // Counts violations of `always` invariants.
   std::uint64_t violations() const { return violations_; }
 
   // For Tab.
   CompletionNames names() const;
 
-  // Whoever waits for a command may look up every few actions of it. False = it ends here, with an error (Budget).
+  // Called every few actions of a command. Returning false cancels the command with a Budget error.
   using LookUp = bool (*)(void* whose);
   void set_look_up(LookUp look_up, void* whose) {
     look_up_ = look_up;
     whose_ = whose;
   }
-  // Whoever starts the programs that play members (cluster --program).
+  // Sets the launcher of the external programs that act as members (cluster --program).
   void set_programs(sim::Programs programs) { programs_ = programs; }
   const sim::Programs& programs() const { return programs_; }
   // The same for searches, which perform no action of the run.
@@ -197,8 +195,8 @@ class Interpreter {
     idle_at_ = timeline_.position();
   }
   tl::unexpected<Error> out_of_budget(std::string_view what) const;
-  tl::unexpected<Error> stopped() const;  // by whoever looked up
-  // By the step just made: whoever makes more of them stops.
+  tl::unexpected<Error> stopped() const;  // canceled by the LookUp callback
+  // Whether the last step hit a breakpoint, in which case the caller must stop stepping.
   bool break_met() const { return break_met_; }
   // Each turn is a line of its own in the timeline; % in it is the number of the turn.
   Result<void> repeat(std::uint64_t count, const Capture& line);
@@ -210,7 +208,8 @@ class Interpreter {
   Result<void> run_command(const PlainCommand& command, std::string line);
 
   // -- interpret_client.cc
-  // A client's command: by default the crank turns until its answer is there. requires: its row says what it begins
+  // Executes a client command and, by default, steps until the response arrives.
+  // requires: the command's row has a `begin` function
   Result<void> begin(const PlainCommand& command);
   // The last that was begun here; null = it was none.
   const client::Call* last_call() const;
@@ -246,7 +245,8 @@ class Interpreter {
   Result<void> unpin(std::optional<std::uint64_t> number);
 
   // -- user_invariants.cc
-  // What an expression is about: the world at the cursor, and, if it asks for them, the claims that broke.
+  // The context for evaluating an expression: the world at the cursor and, if it asks for them, the violated
+  // invariants.
   WorldTerms terms(const Expression& asking) {
     return WorldTerms(world(), violated_invariants(asking));
   }
@@ -271,7 +271,7 @@ class Interpreter {
   Result<void> reveal();
   // {EXPR} in a text is what it comes to now; braces around anything else stay.
   Result<std::string> filled(std::string_view words);
-  // Here a task begins: what stands in braces in an expression is of this moment from now on.
+  // Starts a task. From here on, the parts of an expression in braces refer to this moment.
   void begin_task(std::string words) {
     task_ = world();
     task_words_ = std::move(words);
@@ -320,8 +320,8 @@ class Interpreter {
 
   // -- user_invariants.cc
   Result<void> watch_invariants();
-  // What the term `violations` counts, if the expression asks for it: always claims that broke (as "always"), and the
-  // names of the built-in checks that found something.
+  // What the term `violations` counts, if the expression uses it: violated `always` invariants (as "always") and the
+  // names of the violated built-in invariants.
   std::vector<std::string> violated_invariants(const Expression& asking);
   // The lights at a new place, without stopping for them.
   void relight();
@@ -349,7 +349,7 @@ class Interpreter {
   std::uint64_t next_pin_ = 1;
   bool in_lab_ = false;
   std::vector<WatchedInvariant> invariants_;
-  std::uint64_t violations_ = 0;  // always claims that broke
+  std::uint64_t violations_ = 0;  // violated `always` invariants
   std::uint64_t timelines_ = 0;
   mutable ViolationLog ledger_;  // a cache: what it answers depends on the timeline alone
   Conditions conditions_;

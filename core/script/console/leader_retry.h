@@ -1,8 +1,6 @@
-// Once more: what a person at the prompt would do again because members were electing a leader.
-//   used by: cli (console)    uses: interpreter.h, settled.h
-//   ideas:   a real etcdctl asks again meanwhile, and whoever says `settle` wants to see the election through.
-//            Scripts do what they say and no more, so this is a line of its own: a run that is saved as a script plays
-//            the same.
+// Decides which command the interactive console should run again because a leader election was in progress. The real
+// etcdctl retries in that case, and a user who types `settle` wants the election to finish. Scripts never retry
+// implicitly, so the retry is a separate command line and a run saved as a script replays identically.
 #pragma once
 
 #include <optional>

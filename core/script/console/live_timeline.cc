@@ -1,4 +1,4 @@
-// The live line: callers from outside act at its tip, wherever the cursor looks.
+// Implements the live branch. External clients always act at its tip, wherever the cursor is.
 #include <utility>
 
 #include "base/assert.h"

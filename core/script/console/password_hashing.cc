@@ -40,8 +40,7 @@ Result<std::string> hidden(const sim::World& world, const std::string& user,
   return hidden_word(world, user, password);
 }
 
-// What is to be said in the request's place. Whoever logs in may say more than bcrypt hears, unlike who chooses a
-// password.
+// Returns the request to use instead. Unlike a new password, a login password may be longer than bcrypt's limit.
 Result<rpc::Request> without(rpc::AuthenticateRequest login, const sim::World& world) {
   const auto hash =
       hidden_word(world, login.name, login.password.substr(0, auth::kLongestPassword));
@@ -50,7 +49,7 @@ Result<rpc::Request> without(rpc::AuthenticateRequest login, const sim::World& w
   return rpc::Request(rpc::AuthRequest(std::move(login)));
 }
 
-// A hash that a caller brings with it counts for nothing, as with etcd: it would be a password that nobody ever chose.
+// As in etcd, a hash supplied by the caller is ignored, because it would set a password that no user chose.
 template <class M>
   requires requires(M& message) { message.hashed_password; }
 Result<rpc::Request> without(M message, const sim::World& world) {
@@ -70,8 +69,8 @@ Result<rpc::Request> without_passwords(const rpc::Request& request, const sim::W
   const auto* auth = get_if<rpc::AuthRequest>(&request);
   if (auth == nullptr) return request;
   if (world.config().version == server::Version::V3_4) {
-    // In a world a stored hash stands for its password. From outside it is a word like any other, and never the right
-    // one: whoever has read it in a file must not be let in by it.
+    // Inside a world, a stored hash represents its password. From an external client it is ordinary text and must
+    // never match, or anyone who read the hash in a file could log in.
     const auto* login = get_if<rpc::AuthenticateRequest>(auth);
     const bool shows_hash = login != nullptr && auth::is_hash(login->password);
     return shows_hash ? without(*login, world) : Result<rpc::Request>(request);

@@ -1,7 +1,6 @@
-// PasswordPrompt: what etcdctl asks its user for because the line does not say it.
-//   used by: cli (console on a terminal)    uses: scanner.h
-//   ideas:   the answer becomes part of the line, as if it had been typed there; a script has nobody to ask, so there
-//            the line is an error or names nobody's password.
+// Determines when etcdctl would prompt for a password that the command line omits. The answer is inserted into the
+// line as if it had been typed there. A script cannot prompt, so there such a line is an error or carries no
+// password.
 //   from: etcdctl/ctlv3/command user_command.go (readPasswordInteractive), global.go (authCfgFromCmd)
 #pragma once
 

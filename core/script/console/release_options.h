@@ -1,8 +1,7 @@
-// ReleaseOptions: what --as, --preset and --quirk say together: which release each member is, and with which defects.
-//   used by: commands/session.cc (cluster), commands/faults.cc (restart), cli (hunt)    uses: server/quirks.h
-//   ideas:   --as names a release as it should have been; --preset one as it was; --quirk adds a defect to either.
-//            Where nothing names a release, the newest one that can have the defects is taken. Of a patch release only
-//            the line counts, unless it is to be exact: scripts of before play on as they did.
+// Resolves --as, --preset and --bug into each member's etcd release and bug switches. --as selects a release without
+// its bugs, --preset selects it as shipped, and --bug adds a bug to either. If no release is named, the newest one
+// that can have the bugs is used. The patch number is ignored unless an exact release is requested, so that older
+// scripts replay unchanged.
 #pragma once
 
 #include <cstdint>
@@ -16,16 +15,16 @@ namespace orrery::lang {
 
 struct ReleaseOptions {
   server::Release release;
-  std::vector<server::BugSet> bugs;  // n1 first; empty = nobody has any
+  std::vector<server::BugSet> bugs;  // n1 first; empty = no member has bugs
   std::string told;  // which release stands for the one that was asked for; empty = that one
 };
 
-// Each word may be empty. Errors: an unknown name, defects that bar each other, a release that never had one.
+// Each argument may be empty. Errors: an unknown name, mutually exclusive bugs, or a release that never had the bug.
 Result<ReleaseOptions> binaries_of(const std::string& release, const std::string& preset,
                                    const std::string& bugs, std::uint32_t members,
                                    bool exact = false);
 
-// ", n1: auth_ops_skip_ci_save, n2 and n3: none"; empty = nobody has any.
+// For example ", n1: auth_ops_skip_ci_save, n2 and n3: none". Empty if no member has bugs.
 std::string bugs_text(const std::vector<server::BugSet>& bugs);
 
 }  // namespace orrery::lang

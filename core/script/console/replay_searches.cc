@@ -36,7 +36,7 @@ std::optional<sim::Action> next_in(const sim::World& world, std::uint64_t future
   return world.next();
 }
 
-// Whether it is so once all is mended and nothing is left to do.
+// Whether the condition holds after all faults are healed and the world has settled.
 bool ends_so(sim::World world, const Expression& wanted, std::uint64_t future = 0) {
   set_free(world);
   restart_all(world);

@@ -1,9 +1,8 @@
-// Searches: questions that a run answers only when it is played on from many of its steps.
-//   used by: commands (blame, sweep, futures), course/crash_sweep.cc    uses: show (settled, describe), lang/expression
-//   ideas:   from a step on all is mended, and the default schedule goes on: nobody does anything more to the cluster.
-//            What it ends with then could still be had at that step.
+// Implements the searches behind `blame`, `sweep` and `futures`, which continue a run from many of its steps. From
+// each step, all faults are healed and the default schedule runs with no further input. The final state shows which
+// outcome was still reachable at that step.
 //   invariant: the run itself is not changed.
-//   errors:  Budget, when nobody waits for the answer any more
+//   errors: Budget, if the caller cancels
 #pragma once
 
 #include <cstddef>
@@ -18,7 +17,7 @@
 
 namespace orrery::lang {
 
-// Mends all links, and lets go whatever is held.
+// Heals all links and releases everything that is held.
 void set_free(sim::World& world);
 
 // The step that decided: from the one before, it would still have ended without `bad`. Errors: Expectation, when it
@@ -45,8 +44,8 @@ struct FaultOutcome {
   std::uint64_t ends_so = 0;  // of so many as were asked for
 };
 
-// From so many places of the run, from its first step to the cursor: with all mended, `count` times, each in another
-// order of what is due at about the same time.
+// From a number of positions between the first step and the cursor, heals all faults and continues `count` times,
+// each time with a different order of the events that are due at about the same time.
 Result<std::vector<FaultOutcome>> fates_of(sim::Timeline timeline, const Expression& bad,
                                            std::size_t places, std::uint64_t count,
                                            const ProgressCallback& progress_callback = {});

@@ -27,7 +27,7 @@ struct Frontier {
   sim::World world;
   sim::WorldContent content;
   checks::WorldChecks checks;       // only where the condition asks for violations
-  std::vector<std::string> broken;  // claims, on the way here
+  std::vector<std::string> broken;  // invariants violated on the path to this state
   std::uint32_t crashes = 0;
 };
 

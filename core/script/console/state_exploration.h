@@ -1,9 +1,9 @@
-// Explore: every order of the steps that may come next, breadth first, until a condition holds.
-//   used by: commands/search.cc (find)    uses: sim/world_content.h, check, lang/expression
-//   ideas:   what is due within a moment may happen in any order; ticks and other timers wait until that is done, or
-//            there would be no end of them. Two orders that end alike are gone on from once. So the first moment found
-//            is one of the nearest, and where nothing is left to try there is none.
-//   from:    SPIN, TLC: explicit-state search
+// Implements the `find` command: a breadth-first search over the possible orders of steps until a condition holds.
+//
+// Events due at about the same time may happen in any order. Ticks and other timers wait until those are done, which
+// keeps the search finite. Equal states are expanded once. The first state found is therefore one of the nearest, and
+// an exhausted search means that there is none.
+//   from: SPIN, TLC: explicit-state search
 #pragma once
 
 #include <cstdint>
@@ -29,7 +29,7 @@ struct Explored {
   std::vector<sim::Action> actions;  // from the beginning to the moment. requires: is_found
 };
 
-// The term `violations` is answered by the claims that each order breaks. Errors: Budget, when nobody waits any more.
+// The term `violations` refers to the invariants violated on each path. Errors: Budget, if the caller cancels.
 Result<Explored> explore(const sim::World& from, const Expression& wanted, const Reach& reach,
                          const ProgressCallback& progress_callback = {});
 

@@ -1,4 +1,4 @@
-// The interpreter's places: positions, branches and marks of its timeline, and the names that Tab offers.
+// Resolves positions, branches and marks of the interpreter's timeline, and supplies names for tab completion.
 #include "base/text.h"
 #include "script/console/interpreter.h"
 #include "script/console/show/describe.h"

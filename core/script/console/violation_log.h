@@ -1,10 +1,10 @@
-// ViolationLog: what the built-in claims have found wrong, up to a place on a timeline.
-//   used by: interpreter (the term `violations`), gui (Checks, Evidence)    uses: core/sim/invariants, sim::Timeline
-//   ideas:   nobody pays who does not ask. Asked, it walks a world of its own from where it stands to the cursor
-//            and lets the checks look at every step; states on the way are kept, so that going back is not a walk
-//            from the beginning. Once all is settled, the claims about whole runs are asked as well.
-//   requires: one Ledger for one timeline
-//   invariant: the count depends on the actions up to the cursor alone, not on when it was asked.
+// ViolationLog reports the violations of the built-in invariants up to a timeline position.
+//
+// It is lazy. When queried, it replays a private world up to the cursor and checks every step, keeping checkpoints so
+// that moving backward does not start from the beginning. In a settled world it also checks the properties of whole
+// runs.
+//   requires: one ViolationLog for one timeline
+//   invariant: the count depends only on the actions up to the cursor, not on when it was requested.
 #pragma once
 
 #include <cstddef>
@@ -16,28 +16,28 @@
 
 namespace orrery::lang {
 
-// A claim was found broken by the step that led to this position.
+// An invariant violated by the step that led to this position.
 struct Finding {
   std::size_t position = 0;
   Violation what;
 };
 
-// What the claims say at the cursor.
+// The state of the invariants at the cursor.
 struct Report {
   Sequence<Finding> steps;  // of every step so far
-  Violations standing;      // of those of steps, what is still so and could be mended
-  bool settled = false;     // the claims about a world at rest were looked at too:
+  Violations standing;      // per-step violations that persist and could still be repaired
+  bool settled = false;     // whether the invariants of a settled world were checked too
   Violations at_rest;
 };
 
 class ViolationLog {
  public:
-  // With the claims about a world at rest, which read whole stores, or without.
+  // `at_rest` includes the invariants of a settled world, which read whole stores.
   Report report(const sim::Timeline& timeline, bool at_rest);
   // How many steps report() would have to look at now.
   std::size_t steps_to_look_at(const sim::Timeline& timeline) const;
 
-  // Broken claims at the cursor: of every step so far, and, in a settled world, of the run as a whole.
+  // The violations at the cursor: those of every step so far and, in a settled world, those of the whole run.
   Violations violations(const sim::Timeline& timeline);
 
   // What the per-step checks have found up to a position of the current branch.

@@ -1,11 +1,9 @@
-// etcdctl's printers: the very bytes that etcdctl 3.4.23 writes for an answer.
-//   used by: interpreter, cli, gui's console      uses: client
-//   ideas:   what is printed depends on what was asked, and on how etcdctl was told to print it: a call of the world's
-//            knows both. One function per format; JSON fields stand in the order of etcd's Go structs, zero ones are
-//            left out as encoding/json does with omitempty; keys and values are base64. `compaction` prints the same
-//            words in every format.    also in: print_endpoints.cc
+// Prints responses byte for byte as etcdctl 3.4.23 does. The output depends on the request and on the output format,
+// both of which a simulated call records. JSON fields follow the order of etcd's Go structs, zero values are omitted
+// as with omitempty, and keys and values are base64. `compaction` prints the same text in every format.
+//   in: etcdctl.cc, print_endpoints.cc
 //   from: etcd etcdctl/ctlv3/command (printer.go, printer_simple.go, printer_json.go, printer_fields.go,
-//         watch_command.go); the bytes recorded from etcdctl 3.4.23
+//            watch_command.go); output recorded from etcdctl 3.4.23
 #pragma once
 
 #include <string>

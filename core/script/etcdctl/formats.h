@@ -1,6 +1,5 @@
-// Formats: an answer in each of the formats that etcdctl has.
-//   used by: etcdctl.cc, print_endpoints.cc
-//   in:      print_*.cc, service_rows.cc
+// Declares a response printer for each of etcdctl's output formats.
+//   in: print_*.cc, service_rows.cc
 //   from: etcd etcdctl/ctlv3/command (printer.go)
 #pragma once
 

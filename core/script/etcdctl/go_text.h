@@ -1,5 +1,4 @@
-// Go's ways with text, as far as etcdctl's output depends on them.
-//   used by: print_fields.cc, print_simple.cc      uses: nothing
+// Reproduces the Go string formatting that etcdctl's output depends on.
 //   from: Go strconv.Quote; etcd etcdctl/ctlv3/command/util.go (addHexPrefix)
 #pragma once
 

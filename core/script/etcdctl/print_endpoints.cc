@@ -1,5 +1,6 @@
-// What etcdctl prints where it asks several endpoints: endpoint status, health, hashkv, defrag; and of snapshot files.
-// from: etcd etcdctl/ctlv3/command (ep_command.go, defrag_command.go, printer.go: endpointHealth)
+// Prints the output of the etcdctl commands that query several endpoints (endpoint status, health, hashkv, defrag),
+// and of the snapshot commands.
+//   from: etcd etcdctl/ctlv3/command (ep_command.go, defrag_command.go, printer.go: endpointHealth)
 #include <algorithm>
 #include <iterator>
 #include <utility>

@@ -1,6 +1,6 @@
-// etcdctl -w fields: one line per field, names without blanks, bytes in Go's quotes. Some answers it refuses to
-// print so.
-// from: etcd etcdctl/ctlv3/command/printer_fields.go
+// Implements `etcdctl -w fields`: one line per field, with bytes quoted as in Go. As in etcdctl, some responses do
+// not support this format.
+//   from: etcd etcdctl/ctlv3/command/printer_fields.go
 #include <array>
 
 #include "base/overloaded.h"

@@ -1,6 +1,6 @@
-// etcdctl -w json: Go's encoding/json over etcd's structs. The messages' own lists of fields do for it: they have
-// etcd's names and Go's order.
-// from: etcd etcdctl/ctlv3/command/printer_json.go, clientv3/lease.go (its own structs)
+// Implements `etcdctl -w json`, which is Go's encoding/json applied to etcd's structs. The messages' field lists
+// already have etcd's names in Go's order, so they drive the output.
+//   from: etcd etcdctl/ctlv3/command/printer_json.go, clientv3/lease.go (its own structs)
 #include <array>
 
 #include "base/digest.h"

@@ -1,5 +1,5 @@
-// etcdctl -w simple for the services beside KV.
-// from: etcd etcdctl/ctlv3/command/printer_simple.go (3.4)
+// Implements `etcdctl -w simple` for the services other than KV.
+//   from: etcd etcdctl/ctlv3/command/printer_simple.go (3.4)
 
 #include "base/overloaded.h"
 #include "base/text.h"

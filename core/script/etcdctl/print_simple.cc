@@ -1,4 +1,4 @@
-// etcdctl -w simple for keys and watches.
+// Implements `etcdctl -w simple` for key-value and watch responses.
 
 #include "base/text.h"
 #include "script/etcdctl/formats.h"

@@ -1,4 +1,4 @@
-// What etcdctl lists in columns: -w table shows them as cells, -w simple with commas between.
+// Builds the rows of etcdctl's tabular output, which `-w table` draws as cells and `-w simple` separates with commas.
 #include "base/overloaded.h"
 #include "base/text.h"
 #include "script/etcdctl/formats.h"

@@ -1,6 +1,6 @@
-// Tables as etcdctl draws them (-w table).
-//   used by: etcdctl.cc, print_endpoints.cc, cli, lab    in: print_tables.cc
-//   from: olekukonko/tablewriter with etcdctl's settings: headings in capitals in the middle, cells to the right
+// Draws ASCII tables as `etcdctl -w table` does.
+//   in: print_tables.cc
+//   from: olekukonko/tablewriter with etcdctl's settings: centered uppercase headings, right-aligned cells
 #pragma once
 
 #include <cstdint>

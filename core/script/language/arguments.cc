@@ -1,4 +1,4 @@
-// Arguments: how a builder asks for what the matcher found.
+// Implements the accessors through which a command's handler reads its parsed arguments.
 #include "script/language/arguments.h"
 
 #include <algorithm>

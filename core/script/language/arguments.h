@@ -1,7 +1,6 @@
-// Arguments: what the matcher found on a line, for the function that carries the command out.
-//   used by: the functions of commands (core/script/console/commands)      uses: expression.h, source_location.h
-//   ideas:   each capture is the usage line's own word or placeholder with what stood there; values have
-//            been tested by the placeholder, so taking a number cannot fail.
+// Arguments holds the parsed arguments of a command line for the command's handler. Each capture pairs a keyword or
+// placeholder of the usage line with the text that matched it. Values are validated during matching, so reading a
+// number cannot fail.
 #pragma once
 
 #include <cstdint>

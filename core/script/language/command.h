@@ -1,10 +1,8 @@
-// Command: one line of the command language, parsed.
-//   used by: whoever turns the crank (cli, lab, gui), saved runs      uses: arguments.h
-//   ideas:   what a person types, a button does, a script says are all this. A command is a row of the table
-//            and its arguments, and the row's function carries it out. Only what others than that function read has a
-//            struct of its own: Cluster, Say and Ask.
-//   invariant: to_text(command) is a line that parses back to an equal command, so every act can be echoed.
-//   grammar: docs/language.md      next: command_table.h, parser.h    in: command_text.cc
+// Command is one parsed line of the command language (docs/language.md). Typed input, buttons and scripts all produce
+// commands. A command is a row of the command table plus arguments, and the row's handler executes it. Only Cluster,
+// Say and Ask have their own structs, because other code reads them too. See command_table.h and parser.h next.
+//   invariant: to_text(command) parses back to an equal command, so every user action can be echoed.
+//   in: command_text.cc
 #pragma once
 
 #include <cstdint>
@@ -35,7 +33,7 @@ struct Cluster {
   std::uint32_t members = 3;
   std::uint64_t seed = 1;
   std::string version;  // "v3.6.0"; empty = the default
-  std::string preset;   // "v3.4.23", "mixed-3.2-3.3": a release with its defects; empty = none
+  std::string preset;   // "v3.4.23", "mixed-3.2-3.3": a release with its bugs; empty = none
   std::string bugs;     // names with commas between; empty = none
   bool exact = false;   // that very patch release, not its line alone
 
@@ -47,7 +45,7 @@ struct Cluster {
   Nanos election_timeout;
   Nanos compact_hash_check;  // pause between comparisons
   bool lease_checkpoints = false;
-  std::string program = {};  // the words that start whoever plays the members; empty = etcd
+  std::string program = {};  // command that starts an external node; empty = the built-in etcd
   bool says_quirk = false;   // --bug was typed in its old spelling
 
   friend bool operator==(const Cluster&, const Cluster&) = default;

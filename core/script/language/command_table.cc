@@ -1,4 +1,4 @@
-// What is common to all rows.
+// Implements the operations common to all rows of the command table.
 #include "script/language/command_table.h"
 
 #include <array>

@@ -1,11 +1,10 @@
-// The table of commands: one row feeds parser, help, completion, the manual and the window's menu.
-//   used by: parser.cc, help.cc, completion.cc, core/script/console/commands (most rows), the window's menu
-//   uses:    grammar.h, arguments.h, command.h
-//   to add a command: write a function and its row in the file of console/commands that has its group, for example
-//                CommandRow{.name = "back", .usage = "[N]", .help = "takes N steps back", .example = "back 3",
-//                           .usual = "1", .act = back},
-//            and let the test write the manual's tables: docs/contributing.md. Nothing else knows the list of commands.
-//   invariant: every example parses, and its text parses back to the same.
+// Defines the command table. One row per command drives the parser, help, completion, the manual and the debugger's
+// menu, and nothing else lists the commands. To add a command, write a handler and a row in its group's file in
+// console/commands:
+//   CommandRow{.name = "back", .usage = "[N]", .help = "takes N steps back", .example = "back 3",
+//              .usual = "1", .act = back}
+// Then let the test regenerate the manual's tables (docs/contributing.md).
+//   invariant: every example parses, and its text parses back to the same command.
 #pragma once
 
 #include <cstdint>
@@ -66,7 +65,7 @@ enum class Block : std::uint8_t {
 struct CommandRow {
   std::string_view name;
   std::string_view alias = {};  // empty = none
-  Group group = Group::Client;  // of the file that the row stands in: command_table() says it
+  Group group = Group::Client;  // set by command_table() from the file that defines the row
   std::string_view usage = {};  // its arguments, without the name: see grammar.h
   std::span<const FlagRow> flags = {};
   Block block = Block::None;
@@ -76,7 +75,7 @@ struct CommandRow {
 
   // One of these four carries it out.
   Result<void> (*act)(Interpreter& on, const Arguments& arguments) = nullptr;
-  // What is to happen in a world, whoever owns it: also in one that runs by itself (orrery serve).
+  // Computes the command's actions for any world, including a live one (orrery serve).
   Result<Actions> (*actions)(const sim::World& world, const Arguments& arguments) = nullptr;
   // What a client of the world is to begin: etcdctl's commands, and those like them. Who asks whom, and the line that
   // it is remembered by, are added to it (script/console/client_submission.h). Its errors are found when the line is read.

@@ -1,4 +1,4 @@
-// Commands back to the lines that parse to them.
+// Formats commands as lines that parse back to the same commands.
 #include <algorithm>
 
 #include "base/assert.h"

@@ -1,5 +1,4 @@
-// Completion: what may stand at the cursor, from the same table and matcher that parse the line.
-//   used by: cli's console, the debugger's console      uses: command_table.h, matcher.h
+// Implements tab completion, using the same command table and matcher as the parser.
 #pragma once
 
 #include <string>

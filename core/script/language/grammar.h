@@ -1,11 +1,9 @@
-// Grammar: a command's usage line, as the table holds it, taken apart.
-//   used by: matcher.h, help.cc      uses: nothing
-//   ideas:   the usage that `help` prints is the grammar itself:
-//                step [phase | event | round] [N]      words as they are, blanks for choices
-//                deliver LINK [TYPE] [#K]              UPPER CASE: a placeholder (placeholders.h)
-//                crash PARTY [keep (all | none | torn N)] [at POINT]     [several]: in any order
-//                heal PARTY...                         one or more of the element before
-//   invariant: every usage of the table parses (a test goes through it).
+// Parses a command's usage line into a grammar. The usage that `help` prints is the grammar itself:
+//   step [phase | event | round] [N]                      lowercase words are literal; | separates choices
+//   deliver LINK [TYPE] [#K]                              uppercase words are placeholders (placeholders.h)
+//   crash PARTY [keep (all | none | torn N)] [at POINT]   adjacent optional parts may come in any order
+//   heal PARTY...                                         one or more of the preceding element
+//   invariant: every usage line in the command table parses (a test checks this).
 #pragma once
 
 #include <cstdint>

@@ -1,5 +1,4 @@
-// Help: the table as text, for one command or all.
-//   used by: cli, gui, tests of docs/language.md      uses: command_table.h
+// Generates help text from the command table, for one command or for all.
 #pragma once
 
 #include <string>

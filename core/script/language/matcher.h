@@ -1,9 +1,9 @@
-// Matcher: a line against the usage and the flags of its command.
-//   used by: parser.cc, completion.cc      uses: grammar.h, placeholders.h, scanner.h
-//   ideas:   a part in [brackets] is taken when the next word can begin it: no backtracking, so an error has one
-//            place. Several of them in a row may be said in any order, and mean the same. What could have stood at the
-//            place of an error is remembered: it is its "expected ..." and, with the line cut at the cursor, the list
-//            of completions. Flags may stand between any two arguments, until "--".
+// Matches a command line against its command's usage and flags.
+//
+// An [optional] part is taken if the next word can start it. There is no backtracking, so an error has a single
+// position. Adjacent optional parts may come in any order. The matcher remembers what it would have accepted at the
+// point of failure, which gives both the "expected ..." message and the completions. Flags may appear between any two
+// arguments, up to "--".
 #pragma once
 
 #include <span>
@@ -64,7 +64,7 @@ class Matcher {
   std::size_t expected_at_ = 0;  // the offset that expected_ is about
 };
 
-// Of a placeholder: EXPR, CONDITION or CLAIM.
+// Whether the placeholder takes an expression.
 bool is_expression(std::string_view name);
 // "a, b or c"; placeholders by their explanation.
 std::string to_text(const Expected& expected);

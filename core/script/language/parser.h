@@ -1,7 +1,6 @@
-// Parser: lines of the command language to commands.
-//   used by: script.cc, cli's console, the debugger, labs      uses: command_table.h, matcher.h
-//   ideas:   command = ["as" CLIENT ":"] NAME arguments; the row of the table says the rest. Some commands own
-//            the lines after them (command_table.h, Block); whoever reads lines one at a time asks block_of().
+// Parses lines of the command language into commands. A line has the form ["as" CLIENT ":"] NAME ARGUMENTS, and the
+// command table defines the arguments. Some commands continue on the following lines (Block in command_table.h), so a
+// caller that reads line by line must consult block_of().
 #pragma once
 
 #include <cstddef>

@@ -18,7 +18,7 @@ bool is_comment(const SourceLine& line) {
   return !line.is_blank() && is_empty_line(line);
 }
 
-// Blanks behind it are nobody's intention, and text processors join its dashes.
+// Tolerates trailing spaces, and dashes that a word processor has merged.
 bool is_divider(std::string_view line) {
   const std::string_view seen = line.substr(0, line.find_last_not_of(" \t") + 1);
   return seen == kDivider || has_joined_dashes(seen);

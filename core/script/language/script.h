@@ -1,11 +1,10 @@
-// Script: a *.crank file, read into blocks; and how a block's output is compared with what it expects.
-//   used by: cli (play), lab, tests/golden, gui      uses: parser.h
-//   ideas:   command lines, then, if the output matters, "----" and the expected lines up to an empty line; an
-//            output that has empty lines itself stands between two pairs of "----" lines. Comments and empty
-//            lines separate. A script without "----" is simply commands. Every command knows its
-//            place, so that whoever performs it can say file, line and column.
-//   invariant: read_script(to_text(s)) is s, places apart.
-//   from: the golden form of etcd's datadriven tests
+// Parses a *.crank script into blocks, and compares a block's output with the expected output.
+//
+// A block is command lines, optionally followed by "----" and the expected output up to a blank line. Output that
+// contains blank lines goes between two pairs of "----" lines. Comments and blank lines separate blocks. Each command
+// keeps its source location for error messages.
+//   invariant: read_script(to_text(s)) is s, except for source locations.
+//   from: the golden file format of etcd's datadriven tests
 #pragma once
 
 #include <cstdint>

@@ -1,13 +1,13 @@
-// Transactions as text: etcdctl's three sections, and the same on one line.
-//   used by: command_text.cc, script/console/commands/client_keys.cc      uses: command.h
-//   ideas:   txn               txn if mod("k") > "0" and ver("k") = "1" then put k v; get k else get k
-//            mod("k") > "0"
-//            ver("k") = "1"
+// Parses and formats transactions, in etcdctl's three-section form (left) and in a one-line form (right):
 //
-//            put k v
-//            get k
+//   txn               txn if mod("k") > "0" and ver("k") = "1" then put k v; get k else get k
+//   mod("k") > "0"
+//   ver("k") = "1"
 //
-//            get k
+//   put k v
+//   get k
+//
+//   get k
 //
 //   from: etcd etcdctl/ctlv3/command/txn_command.go (ParseCompare)
 #pragma once

@@ -77,7 +77,7 @@ Letter letter_at(std::string_view line, std::size_t at) {
   return {.look = look_of(rune.code), .size = rune.length};
 }
 
-// With the keyboard's hyphens, and without what nobody sees.
+// Replaces Unicode dashes with ASCII hyphens and removes invisible characters.
 std::string plain_letters(std::string_view word) {
   std::string out;
   for (std::size_t at = 0; at < word.size(); at += letter_at(word, at).size) {
@@ -271,7 +271,7 @@ class Reader {
   std::size_t at_ = 0;
   Looks out_;
   std::size_t begin_ = 0;            // of the word at hand, in the text written
-  bool is_quoted_ = false;           // a part of it stands in quotes
+  bool is_quoted_ = false;           // part of the word is quoted
   std::pair<bool, bool> no_typed_;   // no more " or ' closes anything
   std::pair<bool, bool> no_shown_;   // the same of those that look so
   const CommandRow* row_ = nullptr;  // of the line's command, once it was there

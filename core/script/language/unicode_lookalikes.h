@@ -1,7 +1,6 @@
-// Lookalikes: a command line as a web page, a word processor or a PDF shows it, as a keyboard has it.
-//   used by: shell.cc, script.cc      uses: command_table.h
-//   ideas:   what looks like a blank, a quote or a flag's dashes is one: “x” is "x", —prefix is --prefix. Inside
-//            quotes, and inside a word that is a value, nothing changes.
+// Normalizes a command line pasted from a web page, word processor or PDF. Characters that look like spaces, quotes
+// or a flag's dashes become their ASCII forms: “x” becomes "x", and —prefix becomes --prefix. Quoted text and values
+// are left unchanged.
 #pragma once
 
 #include <string>
@@ -11,7 +10,7 @@ namespace orrery::lang {
 
 struct Looks {
   std::string text;
-  std::string hidden;  // a word that still has characters which nobody sees; empty = none
+  std::string hidden;  // a word that still contains invisible characters; empty = none
 };
 
 Looks as_it_looks(std::string_view line);

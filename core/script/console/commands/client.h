@@ -1,7 +1,6 @@
-// Client: what the commands of clients share.
-//   used by: client_*.cc    uses: command_groups.h, client
-//   to add one: a function that says what it begins, and its row, in one of those files. The line that it is remembered
-//               by is made from the row, and its answer is printed by what was asked (script/etcdctl/etcdctl.h).
+// Declares the helpers shared by the etcdctl-style client commands in client_*.cc. To add such a command, write a
+// function that builds its request and add a table row in the same file. The recorded command line is generated from
+// the row, and the response is printed according to the request type (script/etcdctl/etcdctl.h).
 #pragma once
 
 #include <string>

@@ -1,5 +1,5 @@
-// What clients ask of keys: put, get, del, txn.
-// from: etcd clientv3/op.go (WithPrefix, WithFromKey, WithSort), etcdctl/ctlv3/command
+// Implements the key-value commands: put, get, del and txn.
+//   from: etcd clientv3/op.go (WithPrefix, WithFromKey, WithSort), etcdctl/ctlv3/command
 #include <array>
 #include <utility>
 

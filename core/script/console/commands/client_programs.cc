@@ -1,5 +1,6 @@
-// The programs that clients run, which go on by themselves: lock, elect, agent, ...; and snapshot, which keeps a file.
-// from: etcd etcdctl/ctlv3/command (lock_command.go, elect_command.go, snapshot_command.go)
+// Implements the commands that start long-running client programs (lock, elect, agent, ...), and `snapshot`, which
+// saves a file.
+//   from: etcd etcdctl/ctlv3/command (lock_command.go, elect_command.go, snapshot_command.go)
 #include <array>
 
 #include "script/console/client_submission.h"
@@ -22,7 +23,7 @@ Result<client::ClientCommand> begin_snapshot(const Arguments& arguments) {
   return fail_at(arguments.place(), "no client is asked for what is in a file");
 }
 
-// What the answer holds goes into the file; whoever keeps files does that.
+// The response is destined for a file, which the interpreter's caller writes.
 Result<void> snapshot(Interpreter& on, const Arguments& arguments) {
   const std::string file = arguments.text("FILE");
   if (arguments.has("status")) {

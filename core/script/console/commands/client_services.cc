@@ -1,5 +1,5 @@
-// What clients ask of the services beside KV: leases, users, roles, members, endpoints.
-// from: etcd etcdctl/ctlv3/command (lease_command.go, user_command.go, role_command.go, member_command.go, ...)
+// Implements the client commands for the services other than KV: leases, users, roles, members and endpoints.
+//   from: etcd etcdctl/ctlv3/command (lease_command.go, user_command.go, role_command.go, member_command.go, ...)
 #include <array>
 
 #include "auth/bcrypt.h"

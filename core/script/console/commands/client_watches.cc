@@ -1,4 +1,4 @@
-// What clients do with watches, and with polls, which etcd v2 had in their place.
+// Implements the client commands for watches, and for the long polls that etcd v2 used instead.
 #include <array>
 
 #include "script/console/client_submission.h"

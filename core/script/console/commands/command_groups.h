@@ -1,6 +1,6 @@
-// Rows: the commands of each file of this folder.
-//   used by: table.cc (puts them together, in their groups)    uses: script/language/command_table.h    in: the file of each group
-//   to add a command: a function and a row in the file that has its group.
+// Declares the functions that return each file's rows of the command table, which table.cc assembles. To add a
+// command, add a function and a row to the file of its group.
+//   in: the file of each group
 #pragma once
 
 #include <array>

@@ -1,4 +1,4 @@
-// The command for faults that wait for their moment.
+// Implements the `when` command, which injects a fault once a condition holds.
 #include "script/console/conditional_faults.h"
 
 #include <array>

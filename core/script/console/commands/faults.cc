@@ -1,4 +1,5 @@
-// Commands about members and the network: crashes, restarts, clocks, cuts.
+// Implements the fault injection commands for members and the network: crashes, restarts, clock changes and
+// partitions.
 #include <algorithm>
 #include <array>
 #include <set>

@@ -1,4 +1,4 @@
-// Commands that look.
+// Implements the commands that inspect the world without changing it.
 #include <algorithm>
 #include <array>
 

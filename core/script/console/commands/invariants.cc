@@ -1,4 +1,4 @@
-// Commands that state what must hold, and look whether it does.
+// Implements the commands that state and check expectations and invariants.
 #include <algorithm>
 #include <array>
 

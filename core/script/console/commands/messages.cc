@@ -1,4 +1,4 @@
-// Commands about messages on their way, and about what is held where it is.
+// Implements the commands that act on messages in flight, and those that hold and release.
 #include <algorithm>
 #include <array>
 #include <utility>

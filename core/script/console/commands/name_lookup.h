@@ -1,5 +1,4 @@
-// Parties: members, clients and links by their names, for the commands that do something to them.
-//   used by: messages.cc, faults.cc    uses: sim
+// Resolves the names of members, clients and links in command arguments.
 #pragma once
 
 #include <string>
@@ -25,7 +24,7 @@ struct Ends {
   server::Address to;
 };
 
-// Errors: WrongUse, when there is nobody of that name.
+// Errors: WrongUse, if no member or client has that name.
 Result<server::Address> address_of(const sim::World& world, std::string_view name);
 Result<std::uint32_t> member_of(const sim::World& world, std::string_view name);
 Result<Ends> ends_of(const sim::World& world, const Link& link);

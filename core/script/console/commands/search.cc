@@ -1,4 +1,5 @@
-// Commands that try what else could happen: they look for a moment, or for the one from which there is no way back.
+// Implements the commands that explore alternative schedules, to find a state in which a condition holds or the step
+// after which an outcome is unavoidable.
 #include <algorithm>
 #include <array>
 

@@ -1,4 +1,4 @@
-// Commands of the session.
+// Implements the commands that manage the console session, such as creating a cluster and saving or loading a run.
 #include <array>
 #include <limits>
 #include <utility>

@@ -1,4 +1,4 @@
-// Commands that turn the crank.
+// Implements the commands that advance the simulation.
 #include <algorithm>
 #include <array>
 
@@ -153,7 +153,7 @@ Result<void> run(Interpreter& on, const Arguments& arguments) {
   return {};
 }
 
-// `repeat 3 repeat 3 quietly ...`: how many more lines stand in this one, each in the one before.
+// Counts the command lines nested in this one, as in `repeat 3 repeat 3 quietly ...`.
 int lines_within(const std::string& line) {
   const SourceLine source{.file = {}, .number = 1, .text = line};
   Scanner scanner(source);
@@ -186,7 +186,7 @@ Result<void> quietly(Interpreter& on, const Arguments& arguments) {
   return on.quietly(*arguments.find("TEXT"));
 }
 
-// Settled, and where an election is to be seen through, settled again after each tick in which somebody asks for votes.
+// Settles. With `elects`, also settles again after each tick that starts a campaign, so that the election completes.
 Result<Interpreter::Stop> settled(Interpreter& on, bool elects) {
   using Stop = Interpreter::Stop;
   const Nanos until = on.world().now() + kSettleTime.value();

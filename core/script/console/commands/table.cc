@@ -1,4 +1,4 @@
-// The whole table of commands, in the order of help and manual.
+// Assembles the command table, in the order that help and the manual use.
 #include <vector>
 
 #include "script/console/commands/command_groups.h"

@@ -1,4 +1,5 @@
-// Commands about time and branches. They only look: acting in the past begins a branch.
+// Implements the commands that move along the timeline and between branches. Moving changes nothing, and acting in
+// the past starts a new branch.
 #include <array>
 
 #include "base/text.h"

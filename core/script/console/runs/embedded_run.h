@@ -1,7 +1,6 @@
-// EmbeddedRun: a saved run inside a page that a browser shows.
-//   used by: saved_run_reader.cc, lab (the page)    uses: nothing
-//   ideas:   the run stands in an element that browsers keep and do not show, as text in which no tag can begin; so the
-//            page of any run is a page, and whoever reads runs finds it there.
+// Embeds a saved run in an HTML page and extracts it again. The run is stored in an element that browsers do not
+// display, escaped so that it cannot open a tag. The page is therefore valid for any run, and can be loaded like a
+// saved run.
 #pragma once
 
 #include <string>

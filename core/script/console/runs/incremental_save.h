@@ -1,7 +1,5 @@
-// RunFollower: a saved run that grows with its timeline, a few steps at a time.
-//   used by: run_file.cc (record)    uses: saved_run.h, sim
-//   ideas:   each step is performed once, on a world of its own, whenever there is time for it. Another branch is
-//            followed from its beginning.
+// RunFollower builds a saved run incrementally as its timeline grows. It performs each step once, on a private world,
+// whenever the caller has time. Switching to another branch makes it start over.
 //   requires: one RunFollower for one timeline
 #pragma once
 

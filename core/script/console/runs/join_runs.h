@@ -1,9 +1,8 @@
-// join_runs: the records of a cluster's members, each written by its own process, as one run.
-//   used by: cli (orrery join)    uses: member_record.h, sim (merged_cluster.h)
-//   ideas:   the members' clocks give the order, and what was sent comes before it arrives, whatever the clocks say.
-//            Where two clocks differ by that, one is moved. Between members whose messages were lost, the link is cut.
-//            A member that was started again has a record for each start.
-//   invariant: each member goes through the states of its own record; where it does not, `differences` says so.
+// Merges the recordings of a cluster's members, each written by a separate process, into one run (`orrery join`).
+//
+// Events are ordered by the members' clocks, except that a send always precedes its delivery. If two clocks
+// contradict that, one is shifted. Lost messages become a cut link. A restarted member has one recording per start.
+//   invariant: each member goes through the states of its own recording; any mismatch is listed in `differences`.
 #pragma once
 
 #include <string>

@@ -1,9 +1,7 @@
-// RecordedMember: the saved run of one member whose others lived in other processes, performed step by step.
-//   used by: join_runs.h    uses: saved_run.h, sim
-//   ideas:   beside its actions it says when each happened by the member's own clock, what the member sent and what
-//            reached it, so that records of several members can be brought into one order.
-//            A record that was broken off, or departs from what it says, counts as far as it is good.
-//   units:   times are those of the member's own world.
+// RecordedMember replays the saved run of one member whose peers ran in other processes. It reports the local time of
+// each action and the messages sent and received, so that several recordings can be merged. A truncated or diverging
+// recording is used up to its last valid step.
+//   units: times are those of the member's own world.
 #pragma once
 
 #include <cstddef>

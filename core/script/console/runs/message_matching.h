@@ -1,7 +1,6 @@
-// Passages: which of the messages that members have sent is the one that arrived.
-//   used by: join_runs.h    uses: member_record.h
-//   ideas:   messages have no numbers of their own, and heartbeats are all alike. So the last to arrive is looked for
-//            first, and is the last of its kind that was sent by then; what nobody's arrival was found for is lost.
+// Matches each message that a member received with the message that its peer sent. Messages have no IDs and
+// heartbeats are identical, so matching goes backward: each arrival is paired with the latest equal message sent
+// before it. A message with no matching arrival was lost.
 #pragma once
 
 #include <cstddef>

@@ -1,7 +1,6 @@
-// RunFile: a timeline as a saved run, and back by performing it.
-//   used by: cli (play --save, replay), lab, gui    uses: saved_run.h, sim, submission.h
-//   ideas:   the digests are computed anew by performing, so a file is a claim about this build, not about a memory of
-//            it. What is saved is the branch the cursor stands on, with what it shares with its parents.
+// Converts a timeline to a saved run, and replays a saved run into a timeline. Digests are recomputed by performing
+// the actions, so a file describes what this build does. The cursor's branch is saved, including the prefix that it
+// shares with its parents.
 //   invariant: replay(record(t)) has t's configuration, actions and command lines.
 #pragma once
 
@@ -22,10 +21,10 @@ inline constexpr std::uint32_t kScheduleVersion = 1;
 Result<sim::Action> recorded_action(const RecordedAction& line, const sim::World& world);
 // A run of this configuration, without its commands.
 SavedRun run_head(const sim::WorldConfig& config);
-// Who waits is asked now and then; where nobody does any more, the run ends there.
+// Calls the progress callback periodically. If it cancels, the saved run ends at that point.
 SavedRun record(const sim::Timeline& timeline, const ProgressCallback& progress_callback = {});
-// Performs all of it. The first line that cannot be performed, or after which the world is another, is the error,
-// with its place and (Expectation) both digests; Budget: nobody waited for the end.
+// Performs the whole run. Errors: the first line that cannot be performed or whose digest differs, with its location
+// and (Expectation) both digests; Budget, if the caller cancels.
 Result<sim::Timeline> replay(std::string_view file, const SavedRun& run,
                              const ProgressCallback& progress_callback = {});
 

@@ -177,7 +177,7 @@ Result<void> take_world(sim::WorldConfig& config, const std::string& value) {
   const bool is_read = value.starts_with('n') &&
                        read_number(value.substr(1, blank - 1), world.joins_as) &&
                        blank < value.size() && read_number(value.substr(blank + 1), world.ahead);
-  // The first of each stand in their order, and later starts of a member behind them.
+  // Each member's first start is listed in member order, followed by the restarts.
   const auto known = static_cast<std::uint32_t>(config.worlds.size());
   const bool is_next = world.joins_as == known + 1 || known >= config.members;
   if (!is_read || !is_next || world.joins_as < 1 || world.joins_as > config.members) {

@@ -1,5 +1,4 @@
-// RunSettings: how a world begins, as the lines "set NAME VALUE" at the head of a saved run, and back.
-//   used by: runs/run_file.h, cli, gui    uses: saved_run.h, sim
+// Converts a world's initial configuration to and from the "set NAME VALUE" lines at the top of a saved run.
 #pragma once
 
 #include <string_view>

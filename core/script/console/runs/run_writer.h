@@ -1,9 +1,6 @@
-// RunWriter: the text of a saved run, piece by piece while the run goes on.
-//   used by: net/server/live_world.h    uses: saved_run.h, sim
-//   ideas:   what is said once stays as it is, so the pieces can be put at the end of a file; whoever stops the
-//            program in the middle keeps what was written until then. Steps of the default schedule are counted, and
-//            said at the next occasion.
-//   invariant: read_run of all pieces is the run that LiveWorld::saved() gives, but for the lengths of its stretches.
+// RunWriter produces the text of a saved run while the run is in progress. The output is append-only, so a killed
+// process leaves a usable file. Steps of the default schedule are counted and written in batches.
+//   invariant: read_run of all pieces equals LiveWorld::saved(), except for the lengths of the batches.
 #pragma once
 
 #include <cstdint>

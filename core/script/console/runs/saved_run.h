@@ -1,17 +1,19 @@
-// SavedRun: a run as readable text (*.orrery), read and written as plain data.
-//   used by: sim's timeline (through cli, gui), lab      uses: source_location.h    also in: saved_run_reader.cc
-//   ideas:   orrery 1                                  the format
-//            release 0.1.0                             that recorded it
-//            schedule 1                                the version of the default schedule's order
-//            growing                                   written while the run went on: it may lack its end
-//            set seed 7                                the configuration, one line each, in order
+// SavedRun is a recorded run as plain data, with a reader and a writer for its text format (*.orrery):
 //
-//            > put hello world1                        a command; "| " continues one of several lines
-//              deliver c1->n1 #1  1f3a9c02             an action it became; the low half of the world's digest after it
-//              next x256  77aa0011                     so many actions of the default schedule
-//            end 257                                   actions in all: a file cut short is noticed
-//            Actions are opaque here: whoever replays gives them meaning and names the line that departs.
-//   invariant: read_run(to_text(r)) is r, line numbers apart; equal runs give equal bytes.
+//   orrery 1                    format version
+//   release 0.1.0               the Orrery release that recorded it
+//   schedule 1                  version of the default schedule's order
+//   growing                     written while the run was in progress, so the end may be missing
+//   set seed 7                  the configuration, one setting per line, in order
+//
+//   > put hello world1          a command; "| " continues a multi-line command
+//   deliver c1->n1 #1 1f3a9c02  one of its actions, and the low half of the world's digest after it
+//   next x256 77aa0011          that many actions of the default schedule
+//   end 257                     total number of actions, to detect a truncated file
+//
+// Actions are opaque text here. The replayer interprets them and reports the line at which a run diverges.
+//   in: saved_run.cc, saved_run_reader.cc
+//   invariant: read_run(to_text(r)) is r, except for line numbers; equal runs give equal bytes.
 #pragma once
 
 #include <cstdint>

@@ -1,4 +1,4 @@
-// The reader of saved runs: strict, so that a changed line is named rather than guessed at.
+// Parses saved runs. The parser is strict, so that an altered line is reported instead of misread.
 #include <algorithm>
 #include <optional>
 
@@ -106,7 +106,7 @@ class RunReader {
     return {};
   }
 
-  // Whoever wrote it may have been stopped in the middle of a line.
+  // The writer may have been killed in the middle of a line.
   Result<void> read_growing() {
     run_.growing = here() == "growing";
     if (!run_.growing) return {};

@@ -1,7 +1,6 @@
-// Describe: actions and worlds in words, for step, enabled, history, show and diff.
-//   used by: interpreter, lab    uses: sim
-//   ideas:   an action's line begins with its text form, which `perform` reads back; what it is about follows in
-//            parentheses. The state of a world is a list of named lines, so that two worlds can be compared by them.
+// Formats actions and worlds as text for `step`, `enabled`, `history`, `show` and `diff`. An action's line starts
+// with the form that `perform` parses, followed by a description in parentheses. A world is described as a list of
+// named lines, so that two worlds can be compared line by line.
 #pragma once
 
 #include <string>
@@ -15,7 +14,7 @@ namespace orrery::lang {
 
 // "deliver n1->n2 append#3 (MsgApp term 2 ...)", "run n1 raft (wal-sync)". The world is the one before.
 std::string describe(const sim::World& world, const sim::Action& action);
-// The party in which an action takes place; nobody for a fault.
+// The member or client at which an action happens. A fault has none.
 server::Address place_of_action(const sim::Action& action);
 // The line without its parentheses.
 std::string action_text(std::string_view described);

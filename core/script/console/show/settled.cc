@@ -36,8 +36,8 @@ bool awaits_snapshot(const Member& leader, const Member& follower) {
   return known != nullptr && known->state == raft::ProgressState::Snapshot;
 }
 
-// Can the member get entries from the leader? It takes appends one way, and all other messages both ways; snapshots
-// only where one is needed. What else is held on the link, such as what a former leader has sent, is in nobody's way.
+// Whether the leader can replicate to the follower. That needs appends in one direction, all other messages in both,
+// and snapshots only if one is required. Other held messages, such as a former leader's, do not matter.
 bool reaches(const sim::World& world, std::uint32_t leader, std::uint32_t follower) {
   if (leader == follower) return true;
   const auto from = server::member_address(leader);
@@ -110,8 +110,8 @@ bool has_majority(const sim::World& world, std::uint32_t leader) {
   return voters > members.voters() / 2;
 }
 
-// Removed while it was cut off, and before it had a vote: it never asks for any, so that nobody tells it. Who knows
-// that it was removed ends itself soon.
+// A learner that was removed while partitioned never campaigns, so it is never told of its removal. A member that
+// does know shuts down soon.
 bool is_forgotten(const Member& leader, const Member& member) {
   return leader.running().membership.removed().contains(member.id()) &&
          !member.running().raft.state().is_promotable() && !member.running().node.stop_at;
@@ -173,7 +173,7 @@ HeldParts all_held(const sim::World& world) {
   return out;
 }
 
-// Who leads with a majority has all that was ever committed. Where nobody does, nobody lags but behind the others.
+// A leader with a quorum has every committed entry. Without one, a member can lag only relative to the others.
 Index judged_from(const sim::World& world) {
   const std::uint32_t leader = leader_number(world);
   if (leader != 0 && has_majority(world, leader)) {

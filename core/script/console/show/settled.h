@@ -1,8 +1,6 @@
-// Settled: is there nothing left to do but heartbeats?
-//   used by: the command settle, the term `settled`, leader_retry.cc, whoever lets go what is held    uses: sim
-//   ideas:   every call answered; every member that the leader reaches has applied what the leader has committed;
-//            no message on its way but heartbeats; no watcher behind; no compaction running. What is cut off or held
-//            is left out: it waits for somebody's hand, not for time.
+// Decides whether a world has settled, meaning that only heartbeats remain. Every call has been answered, every
+// member that the leader can reach has applied all committed entries, no other message is in flight, no watcher is
+// behind and no compaction is running. Anything partitioned or held is ignored, because waiting would not change it.
 #pragma once
 
 #include <optional>
@@ -20,13 +18,14 @@ HeldParts all_held(const sim::World& world);
 // What the world still has to do, as a sentence; none = it is settled.
 std::optional<std::string> why_unsettled(const sim::World& world);
 
-// Who asks for votes and may get them; none = nobody. A settled world may have one whose question has not gone out yet.
+// Names a candidate that may still win votes, if any. Even a settled world can have one that has not sent its
+// requests.
 std::optional<std::string> why_electing(const sim::World& world);
 
 // Is there a member that reaches a majority, so that there is a leader or soon will be?
 bool may_elect(const sim::World& world);
 
-// Who has applied less than this is behind, and may still get what he lacks: nothing can be said to be lost there yet.
+// A member that has applied less than this index may still catch up, so data missing there does not count as lost.
 Index judged_from(const sim::World& world);
 
 }  // namespace orrery::lang

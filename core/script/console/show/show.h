@@ -1,5 +1,4 @@
-// Show: what the command `show` prints of a world.
-//   used by: commands/look.cc, cli (a running world's console)    uses: describe.h
+// Produces the output of the `show` command.
 #pragma once
 
 #include <string>

@@ -1,7 +1,6 @@
-// ShowLog: a member's log, and all members' logs beside each other.
-//   used by: describe.cc (show n1 log, show logs)    uses: server, raft, datadir (what an entry asks for), story
-//   ideas:   a log's entry is the same on two members when index and term are (Log Matching), so beside each other a
-//            cell needs the term alone; where terms differ, the row says whose entry is which.
+// Prints one member's Raft log (`show n1 log`) or all logs side by side (`show logs`). By the Log Matching property,
+// index and term identify an entry, so a cell needs only the term. Where terms differ, the row says which member has
+// which entry.
 #pragma once
 
 #include <string>

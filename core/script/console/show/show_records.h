@@ -1,8 +1,9 @@
-// ShowRows: a member's key bucket beside its index, its users and roles, as the museum's cards write them; its leases.
-//   used by: describe.cc (show n1 bucket, show n1 auth, show n1 leases)    uses: server, mvcc, backend, disk
-//   ideas:   "key={2,3,7t} sched=7 fin=-": the revisions of the rows, t = a tombstone; how far compaction was ordered,
-//            and how far it came. Once as the member sees its batch, once as a restart would find the file if the
-//            machine died now: what lies between the two is what a crash can take.
+// Prints a member's key bucket and key index, its users and roles, and its leases (`show n1 bucket`, `auth`,
+// `leases`).
+//
+// "key={2,3,7t} sched=7 fin=-" lists the stored revisions (t marks a tombstone) and the scheduled and finished
+// compaction revisions. The bucket is printed with the uncommitted batch and again as a restart would find it. The
+// difference is what a crash can lose.
 #pragma once
 
 #include <string>

@@ -1,5 +1,4 @@
-// ShowStory: what has happened in plain sentences, a line each, as `show story` and `step story` print it.
-//   used by: commands/look.cc, commands/crank.cc    uses: story
+// Prints the narration of a run, one sentence per line, for `show story` and `step story`.
 #pragma once
 
 #include <cstddef>

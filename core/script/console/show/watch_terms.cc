@@ -15,7 +15,7 @@ namespace orrery::lang {
 
 namespace {
 
-// An event as whoever follows a key has heard it.
+// An event as a watching client received it.
 struct Heard {
   std::int64_t revision = 0;  // v2: its index
   std::string value;
@@ -39,7 +39,7 @@ std::vector<Heard> heard_by(const client::Poll& poll) {
   return out;
 }
 
-// A program watches anew when a connection breaks or history is gone.
+// A program creates a new watch when its connection breaks or its revision is compacted.
 std::vector<Heard> heard_by(const client::Client& client, std::uint64_t program) {
   std::vector<Heard> out;
   for (const auto& [number, watch] : client.watches()) {

@@ -1,6 +1,5 @@
-// WatchTerms: the expression language's terms about clients, and about what they follow keys with.
-//   used by: world_terms.cc    uses: sim, value.h
-//   ideas:   a watch, a v2 poll, and a program that watches (an agent, an informer) are asked alike: what has it heard?
+// Evaluates the expression language's terms about clients and their watches. A watch, a v2 long poll and a watching
+// program (an agent or an informer) are all queried the same way, by the events that they have received.
 #pragma once
 
 #include <string_view>

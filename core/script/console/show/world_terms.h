@@ -1,8 +1,6 @@
-// WorldTerms: the terms of the expression language, answered by a world.
-//   used by: interpreter (expect, always, until, break, print), search goals, grading    uses: sim, evaluate.h
-//   ideas:   evaluate(expression, WorldTerms(world)) asks it for each term by the name in expression_terms.h. What
-//            cannot be said now (no leader, a member that is down, a watch nobody began) is an error of WrongUse:
-//            the caller decides what that means for its claim.
+// WorldTerms evaluates the expression language's terms against a world. evaluate() looks up each term by its name in
+// expression_terms.h. A term with no current value (no leader, a member that is down, an unknown watch) gives a
+// WrongUse error, and the caller decides what that means for its condition.
 #pragma once
 
 #include <cstdint>
@@ -19,7 +17,8 @@ namespace orrery::lang {
 
 class WorldTerms {
  public:
-  // requires: the world outlives this object. `broken`: the names of claims that broke, from whoever watches them
+  // `broken` holds the names of the violated invariants.
+  // requires: the world outlives this object
   explicit WorldTerms(const sim::World& world, std::vector<std::string> broken = {})
       : world_(world), broken_(std::move(broken)) {}
 
@@ -46,7 +45,7 @@ bool has_type(const server::Payload& payload, std::string_view type);
 // Counts a member's victims, including those that syncVictimsLoop is retrying at the moment.
 std::size_t victim_count(const server::VolatileState& run);
 
-// A watch and the client that has it; `watch` is null when nobody does.
+// A watch and the client that owns it. `watch` is null if there is none.
 struct FoundWatch {
   std::uint32_t client = 0;
   const client::Watch* watch = nullptr;
@@ -59,7 +58,7 @@ struct FoundProgram {
 };
 
 FoundProgram find_program(const sim::World& world, std::string_view name);
-// The client that has a watch, a poll or a program of this name; 0 = nobody.
+// The client that owns the watch, poll or program with this name, or 0 if there is none.
 std::uint32_t client_of_watch(const sim::World& world, std::string_view name);
 
 // Where the server keeps a watch: "synced", "unsynced", "victim", ...; empty = it knows no such watch.

@@ -1,8 +1,6 @@
-// evaluate(): an expression against a world that the caller answers for.
-//   used by: whoever binds lang to the World (checks, breakpoints, until, labs)      uses: expression.h
-//   ideas:   lookup(name, arguments) -> Result<Value> is asked for each state term as the table of
-//            expression_terms.h names it, with the subject first: n2.applied asks ("applied", {"n2"}). Lists
-//            of members come from the term "members". and, or, all, any stop as soon as they know.
+// Evaluates an expression, with a callback that supplies the state of the world. lookup(name, arguments) is called
+// for each state term under its name in expression_terms.h, with the subject first: n2.applied becomes ("applied",
+// {"n2"}). Member lists come from the term "members". `and`, `or`, `all` and `any` short-circuit.
 #pragma once
 
 #include <algorithm>

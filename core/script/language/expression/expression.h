@@ -1,10 +1,10 @@
-// Expression: the one language of expect, always, until, breakpoints, goals and grading.
-//   used by: command.h, lab, gui     uses: value.h
-//   ideas:   the tree is a vector of nodes that name each other by index, children first, the root
-//            last, so an expression is a plain value. parse_expression() returns only what the checker
-//            has passed: every name is resolved, every type fits (expression_terms.h lists the terms).
-//            "n2.applied", "applied(n2)" are the same node, and so are "hashkv(n1)@7", "hashkv(n1, 7)".
-//   grammar: docs/language.md    in: expression_parser.cc, expression_text.cc
+// Defines the syntax tree of the expression language used by `expect`, `always`, `until`, breakpoints, lab goals and
+// grading (docs/language.md).
+//
+// The tree is a vector of nodes that refer to each other by index, children first and the root last, so an expression
+// is a plain value. parse_expression() returns only expressions whose names resolve and whose types check (see
+// expression_terms.h). "n2.applied" and "applied(n2)" give the same node, as do "hashkv(n1)@7" and "hashkv(n1, 7)".
+//   in: expression_parser.cc, expression_text.cc
 #pragma once
 
 #include <cstdint>
@@ -97,7 +97,7 @@ struct Quantified {
   friend bool operator==(const Quantified&, const Quantified&) = default;
 };
 
-// Only as the root, and only under expect: whoever turns the crank runs until the body holds.
+// Allowed only as the root of an `expect`. The interpreter steps until the body holds.
 struct Eventually {
   Nanos within;
   NodeIndex body = 0;

@@ -1,7 +1,6 @@
-// The checker: gives every name of an expression its meaning, and refuses what cannot be.
-//   used by: expression_parser.cc      uses: expression_terms.h
-//   ideas:   top-down: what is wanted of a node decides what a bare word in it means, so "leader" is a
-//            role beside n1.role and the leading member elsewhere. An enclosing all/any hides both.
+// Resolves the names in an expression and checks its types. Checking is top-down, because the expected type decides
+// what a bare word means: "leader" is a role when compared with n1.role, and the leading member elsewhere. A variable
+// of an enclosing all/any shadows both.
 #pragma once
 
 #include <optional>

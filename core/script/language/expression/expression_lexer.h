@@ -1,5 +1,4 @@
-// Lexer: the tokens of an expression.
-//   used by: expression_parser.cc      uses: scanner.h
+// Splits an expression into tokens.
 #pragma once
 
 #include <cstddef>

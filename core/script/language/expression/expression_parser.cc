@@ -1,5 +1,5 @@
-// The expression grammar by recursive descent, one function per rule of docs/language.md; a name without
-// arguments stays a StateTerm until the checker says what it is.
+// Parses expressions by recursive descent, with one function per rule in docs/language.md. A name without arguments
+// stays a StateTerm until the type checker resolves it.
 #include <algorithm>
 #include <utility>
 

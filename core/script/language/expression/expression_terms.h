@@ -1,9 +1,7 @@
-// Terms: the facts of the world that an expression may ask for, in one table.
-//   used by: expression_check.cc, completion.cc, help.cc, the binding that answers them
-//   ideas:   a term has parameters of fixed kinds and one kind of result. The first parameter may stand
-//            before a dot (n2.applied) and the last after an @ (hashkv(n1)@7). Names of members, clients,
-//            watches and roles are words: they stand without quotes.
-//   invariant: a term's name is unique, and no reserved word is one.
+// Lists the terms that an expression can use to query the world. Each term has fixed parameter types and one result
+// type. The first argument may be written before a dot (n2.applied) and the last after an @ (hashkv(n1)@7). Names of
+// members, clients, watches and roles need no quotes.
+//   invariant: term names are unique, and none is a reserved word.
 #pragma once
 
 #include <array>

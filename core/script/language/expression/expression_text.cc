@@ -1,4 +1,4 @@
-// Expressions and values back to text.
+// Formats expressions and values as text.
 #include <cstdint>
 
 #include "base/text.h"

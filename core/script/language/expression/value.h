@@ -1,7 +1,7 @@
-// Value: what an expression comes to.
-//   used by: expression evaluation, whoever answers terms (the binding to the World)    in: expression_text.cc
-//   ideas:   four kinds. A duration or an instant is an integer of nanoseconds; the name of a member,
-//            client, watch, role is a string ("" = none). The checker, not the value, tells them apart.
+// Value is the result of evaluating an expression: a boolean, an integer, a string or a list. Durations and instants
+// are integers in nanoseconds. Names of members, clients, watches and roles are strings, with "" for none. Only the
+// type checker distinguishes these.
+//   in: expression_text.cc
 #pragma once
 
 #include <cstdint>
@@ -30,7 +30,7 @@ struct Value {
   friend bool operator==(const Value&, const Value&) = default;
 };
 
-// As it would stand in an expression: 5, true, "text", [1, 2].
+// Formats the value as an expression literal: 5, true, "text", [1, 2].
 std::string to_text(const Value& value);
 
 }  // namespace orrery::lang

@@ -1,8 +1,6 @@
-// LinePattern: what grep looks for, as far as etcd's pages need it: characters, ".", [a-z], [^,], and * + ? behind
-//              them; ^ and $.
-//   used by: pipe_filters.cc      uses: nothing
-//   ideas:   the longest match of the first place that has one. What each part takes is found part by part, so time
-//            grows with the line's length times the pattern's, whatever they say.
+// LinePattern implements the subset of grep's regular expressions that etcd's documentation uses: literals, ".",
+// [a-z], [^,], the repetitions * + ?, and the anchors ^ and $. It finds the leftmost longest match, in time
+// proportional to the line length times the pattern length for any input.
 #pragma once
 
 #include <cstddef>

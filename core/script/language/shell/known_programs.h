@@ -1,8 +1,6 @@
-// Programs: what the programs of etcd's pages are at the prompt: etcdctl's lines are the language's own, and members
-//           run already.
-//   used by: shell.cc, submission.cc      uses: parser.h, scanner.h
-//   ideas:   what etcdctl is told of connections is left out, as the cluster is in this program. What it takes from its
-//            environment (ETCDCTL_USER) becomes a flag.
+// Translates the programs invoked in etcd's documentation into console commands. An etcdctl invocation becomes the
+// equivalent command, and starting etcd is unnecessary because the members are already running. Connection flags are
+// dropped, since the cluster is in this process. Environment variables such as ETCDCTL_USER become flags.
 #pragma once
 
 #include <cstdint>
@@ -21,7 +19,7 @@ using Variables = std::map<std::string, std::string, std::less<>>;
 
 struct Understood {
   std::vector<SourceLine> lines;  // of the command language, in order; none = nothing is to be done
-  std::vector<std::string> notes;  // what the reader should know of how he was understood
+  std::vector<std::string> notes;  // tell the user how the line was interpreted
 };
 
 // The members that the machines of a page stand for.
@@ -29,7 +27,7 @@ class Machines {
  public:
   explicit Machines(std::uint32_t members) : members_(members) {}
 
-  // The endpoints with a member for each machine that nobody here has: the next one that the list doesn't name.
+  // Replaces each unknown host in `endpoints` with the next member that the list does not already name.
   std::string here(const std::string& endpoints, std::vector<std::string>& notes);
   // A proxy that listens there passes everything on: n1 might as well.
   void add_proxy(const std::string& address);

@@ -1,5 +1,5 @@
-// Filters: what etcd's pages do with a command's answer: `$(etcdctl ... | grep -o '"revision":[0-9]*')`.
-//   used by: cli (console)      uses: grep_pattern.h, scanner.h
+// Implements the pipelines and command substitutions that etcd's documentation applies to etcdctl's output, such as
+// `$(etcdctl ... | grep -o '"revision":[0-9]*')`.
 #pragma once
 
 #include <cstddef>
@@ -12,7 +12,7 @@
 
 namespace orrery::lang {
 
-// A command within a line, whose answer stands in its place.
+// A command substitution: a nested command that is replaced by its output.
 struct Inner {
   std::size_t begin = 0;
   std::size_t length = 0;  // with its $( ) or ` `

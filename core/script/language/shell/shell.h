@@ -1,9 +1,6 @@
-// Shell: what people type and paste at the prompt, as lines of the command language.
-//   used by: cli (console)      uses: unicode_lookalikes.h, shell_text.h, known_programs.h, parser.h
-//   ideas:   etcd's pages are written for a shell: prompts, variables, comments, lines that go on behind "\", addresses
-//            of machines that nobody here has. All of it is taken as it stands there, and what a page shows as printed
-//            is no command. Other lines are the language's own.
-//   note:    scripts are not for a shell: there a "$" is a "$".
+// Translates shell input into the command language, so that examples from etcd's documentation can be pasted at the
+// prompt. It handles prompts, variables, comments, "\" continuations and example host names, and skips pasted sample
+// output. Other lines pass through unchanged. Scripts are not translated, so "$" is literal in them.
 #pragma once
 
 #include <cstdint>

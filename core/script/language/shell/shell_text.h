@@ -1,5 +1,4 @@
-// Shell text: where quotes, comments and commands end in a line that was written for a shell.
-//   used by: shell.cc      uses: scanner.h
+// Finds the boundaries of quotes, comments and commands in a line of shell syntax.
 #pragma once
 
 #include <cstddef>
@@ -19,7 +18,7 @@ std::string joined_lines(std::string_view lines);
 std::vector<SourceLine> commands_of(const SourceLine& line);
 // The length of NAME in "NAME=value"; 0 = the word gives no variable a value.
 std::size_t assigned_name(std::string_view word);
-// Its characters as they stand in a word of the command language, between "..." or without quotes.
+// Escapes the value for use in a word of the command language, inside "..." or unquoted.
 std::string in_quotes(std::string_view value);
 std::string without_quotes(std::string_view value);
 // The same in a line that is still to be read as a shell does.

@@ -1,5 +1,4 @@
-// Signs: the letters and digits of ASCII, whatever the locale is.
-//   used by: whoever reads words      uses: nothing
+// Classifies ASCII letters and digits independently of the locale.
 #pragma once
 
 #include <cstddef>

@@ -1,6 +1,5 @@
-// Duration: "2s", "150ms", "1m30s" to virtual nanoseconds and back.
-//   used by: matcher.cc, expression_parser.cc, command_text.cc, whoever prints the clock      uses: base/strong_types.h
-//   ideas:   Go's units (h m s ms us ns), whole numbers only, largest first when printed.
+// Parses and formats durations such as "2s", "150ms" and "1m30s" as simulated nanoseconds. It uses Go's units (h m s
+// ms us ns) with whole numbers only, and prints the largest unit first.
 #pragma once
 
 #include <optional>

@@ -1,8 +1,6 @@
-// Encoding: the bytes of a text file that a person wrote, as UTF-8.
-//   used by: script.cc, saved runs, cli (scripts of others)      uses: nothing
-//   ideas:   editors on Windows say in a file's first bytes how they wrote it: a byte-order mark, of UTF-8 or of
-//            UTF-16. Without a mark a text is UTF-8, or UTF-16 when every other byte of its beginning is zero. Bytes
-//            that fit neither are left as they are: whoever needs letters looks for them with foreign_byte().
+// Converts a user's text file to UTF-8. Windows editors write a UTF-8 or UTF-16 byte-order mark. Without one, the
+// text is taken as UTF-8, or as UTF-16 if every other byte at its start is zero. Invalid bytes are left unchanged,
+// and callers can find them with foreign_byte().
 #pragma once
 
 #include <cstddef>

@@ -1,7 +1,5 @@
-// Placeholders: the kinds of argument that a usage line may name.
-//   used by: matcher.cc, completion.cc, help.cc, docs/language.md      uses: scanner.h
-//   ideas:   each has the words that follow "expected", and a test whether a raw word can be one, by which
-//            an optional part is taken or left.
+// Defines the argument types that a usage line can name. Each has a description for "expected ..." messages, and a
+// predicate on a raw word that decides whether an optional part is taken.
 #pragma once
 
 #include <span>
@@ -11,10 +9,10 @@
 namespace orrery::lang {
 
 struct Placeholder {
-  std::string_view name;      // as it stands in usage lines
+  std::string_view name;      // as written in usage lines
   std::string_view expected;  // "a member (n1, n2, ...)"
   bool (*fits)(std::string_view raw);
-  // As it stands in the line that a command is remembered by: "007" is 7. Null = as it was typed.
+  // Normalizes the argument for the recorded command line ("007" becomes 7). Null keeps it as typed.
   std::string (*written)(std::string_view raw) = nullptr;
 };
 

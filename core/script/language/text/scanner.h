@@ -1,8 +1,7 @@
-// Scanner: reads one line word by word and remembers the columns; and how a word is written for it.
-//   used by: whoever reads or writes commands, transactions, expressions or a shell's lines     uses: source_location.h
-//   ideas:   words are separated by blanks; '...' and "..." keep blanks together, a backslash inside
-//            "..." stands for \n \t \r \\ \" or \xNN. A '#' at the start of the line, or alone
-//            between blanks, begins a comment ("#2" is a word).
+// Scanner splits a command line into words and tracks their columns. This file also quotes words for it.
+//
+// Words are separated by spaces. '...' and "..." may contain spaces, and "..." supports the escapes \n \t \r \\ \"
+// and \xNN. A '#' starts a comment at the beginning of a line or between spaces, so "#2" is a word.
 #pragma once
 
 #include <cstddef>

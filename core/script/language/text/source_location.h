@@ -1,7 +1,5 @@
-// Source: a line of text and where it stands, so that every error can say file, line and column.
-//   used by: the whole of lang, lab, cli     uses: base/result.h
-//   ideas:   an error's text begins with "file:line:column: "; place_of() takes it apart again for a
-//            window that wants to underline the spot.
+// Pairs a line of text with its location, so that every error can start with "file:line:column: ". place_of() parses
+// that prefix again, for a front end that underlines the error.
 #pragma once
 
 #include <cstdint>
@@ -52,8 +50,8 @@ tl::unexpected<Error> fail_at(const TextPlace& place, std::string_view message,
 // Where the error says it happened; none when its text names no place.
 std::optional<TextPlace> place_of(const Error& error);
 
-// The exit status of a program that stops for this error: 1 a claim did not hold, 2 wrong use or
-// unreadable input, 3 the budget ran out.
+// The exit status for this error: 1 if an expectation or invariant failed, 2 for wrong usage or unreadable input, 3
+// if the budget ran out.
 int exit_status(const Error& error);
 
 }  // namespace orrery::lang

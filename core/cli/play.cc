@@ -51,10 +51,10 @@ void tell_broken(const std::vector<lab::ViolatedInvariant>& broken, const std::s
     err(text("A promise of etcd's was broken: {}, at step {}: {}\n", one.what.invariant, one.step,
              one.what.sentence));
     err(one.ended_by == 0
-            ? text("  To see it: orrery console {}, then `jump {}` and `why`. docs/claims.md "
+            ? text("  To see it: orrery console {}, then `jump {}` and `why`. docs/invariants.md "
                    "explains {}.\n",
                    lang::word_text(file), one.step, one.what.invariant)
-            : text("  To see more, write `show violations` above line {} of {}. docs/claims.md "
+            : text("  To see more, write `show violations` above line {} of {}. docs/invariants.md "
                    "explains {}.\n",
                    one.ended_by, file, one.what.invariant));
   }

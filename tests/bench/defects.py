@@ -22,7 +22,7 @@ from typing import Any, NamedTuple
 
 STARTS = (1, 10_001, 20_001)
 HEAD = """\
-| card | quirk | found after | claim that breaks | steps | after shrinking |
+| Card | Bug | Found after | Violated invariant | Steps | After shrinking |
 | --- | --- | --- | --- | --- | --- |
 """
 SEEDS = 5_000  # more than fit into the time

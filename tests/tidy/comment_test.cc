@@ -1,4 +1,4 @@
-// Rules of the comments: the map at the top of each header, and tags that other pages are made from.
+// Checks the opening comment of each header, and the comment tags from which docs/differences.md is generated.
 #include <algorithm>
 #include <array>
 #include <cstdlib>
@@ -48,7 +48,7 @@ TEST(Comments, AHeaderWithoutASourceSaysWhereItsFunctionsAre) {
   }
 }
 
-// The words that pages and tests look for, and how they come to be misspelt.
+// Generators and tests search for these tags, so a misspelled one would be ignored silently.
 TEST(Comments, TagsAreSpeltAsAgreed) {
   static const std::regex wrong(
       R"(//\s*(From|FROM|source|sources|Differs|differ|difference|differences|Invariant|invariants|)"
@@ -65,7 +65,7 @@ TEST(Comments, TagsAreSpeltAsAgreed) {
   }
 }
 
-// Lines move; a symbol can be looked for.
+// Line numbers go stale, whereas a symbol can be searched for.
 TEST(Comments, SourcesAreNamedBySymbol) {
   static const std::regex by_line(R"(//.*from:.*(\.(go|proto|cc|h):\d|\blines? \d|#L\d))");
   for (const File& file : files()) {
@@ -78,7 +78,7 @@ TEST(Comments, SourcesAreNamedBySymbol) {
   }
 }
 
-// What nobody can open explains nothing: the reason itself stands in its place, or a public source.
+// A comment must give its reason in place or cite a public source.
 TEST(Comments, NoPageIsCitedThatReadersLack) {
   static const std::regex cited(
       R"(\b(facts|design|style|brief|course)(\.md)? (section )?([A-Z]\.)?\d|\betcd\.md\b)"
@@ -115,7 +115,7 @@ TEST(Comments, NothingIsLeftForLater) {
   }
 }
 
-// The text behind a tag, with the lines that go on with it: deeper, and no tag of their own.
+// Returns the text after a tag, including continuation lines: those that are indented further and have no tag.
 std::string tagged_text(const std::vector<std::string>& comment, std::size_t& i, std::size_t at) {
   static const std::regex new_tag(R"(^\s*[a-z][a-z ]*( \d+)?:( |$))");
   const std::size_t indent = comment[i].find_first_not_of(' ');
@@ -141,11 +141,12 @@ std::vector<std::string> comments_of(const File& file) {
 
 std::string differences_page() {
   std::string out =
-      "# Where Orrery differs from etcd\n\n"
-      "Made from the `differs:` lines of the code; a test compares. To make it anew:\n"
-      "`ORRERY_REWRITE=1 build/bin/tidy_test --gtest_filter='*DifferencesPage*'`. What each flag "
-      "of the\n"
-      "program `etcd` does here stands [below](#flags-of-etcd).\n";
+      "# Differences from etcd\n\n"
+      "This page lists the deliberate differences by source file, then the [behavior of each "
+      "patch\n"
+      "release](#behavior-by-patch-release) and the [effect of each etcd flag](#flags-of-etcd).\n\n"
+      "The list is generated from the `differs:` comments in the source by\n"
+      "`ORRERY_REWRITE=1 build/bin/tidy_test --gtest_filter='*DifferencesPage*'`.\n";
   static const std::string tag = "differs:";
   for (const File& file : files()) {
     if (!file.is_code() || !is_ours(file)) continue;
@@ -168,8 +169,8 @@ TEST(Comments, DifferencesPageIsWhatTheCodeSays) {
   if (page != nullptr) {
     for (const std::string& line : page->lines) found += line + "\n";
   }
-  // The rest is made from tables: tests/cluster/server/rules_test.cc, tests/net/etcd/flags_page_test.cc.
-  const std::size_t rules = found.find("\n## What hangs on the patch release\n");
+  // Other tests generate the rest: tests/cluster/server/rules_test.cc, tests/net/etcd/flags_page_test.cc.
+  const std::size_t rules = found.find("\n## Behavior by patch release\n");
   const std::size_t tables = std::min({rules, found.find("\n## Flags of `etcd`\n"), found.size()});
   const std::string wanted = differences_page();
   if (std::getenv("ORRERY_REWRITE") != nullptr) {

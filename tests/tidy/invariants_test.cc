@@ -1,4 +1,5 @@
-// InvariantFilter: docs/claims.md is what base/invariant_catalog.h says, each has been seen broken, and no check makes up one of its own.
+// Checks that docs/invariants.md matches the catalog, that some test violates each invariant, and that no check reports
+// a name that the catalog lacks.
 #include <array>
 #include <cstdlib>
 #include <fstream>
@@ -24,24 +25,24 @@ std::string without_blanks(std::string words) {
   return words;
 }
 
-// A file of ours, or what etcd and the papers call it.
+// Formats a path in this repository as code, and leaves references to etcd or a paper as text.
 std::string pointer(std::string_view where) {
   return exists(where) ? "`" + std::string(where) + "`" : std::string(where);
 }
 
 std::string invariants_page() {
   std::string out =
-      "# Claims\n\n"
-      "What must hold while a cluster runs. `show violations` lists the claims that are broken, "
-      "and\n`break violations(\"CiCoupled\") > 0` stops at the step that breaks one; `orrery hunt` "
-      "searches for such steps.\nThe [museum](museum.md) has defects of etcd's that break some of "
-      "them.\n\n"
-      "This page is made from `core/base/invariant_catalog.h`; a test compares them. To make it "
-      "anew:\n"
-      "`ORRERY_REWRITE=1 build/bin/tidy_test --gtest_filter='*ClaimsPage*'`.\n";
+      "# Invariants\n\n"
+      "Orrery checks these safety properties, and one liveness property, while a cluster runs.\n"
+      "`show violations` lists the violated ones, `break violation` stops at the step that "
+      "violates one, and\n"
+      "`orrery fuzz` searches for such steps. The [museum](museum.md) has historical etcd bugs "
+      "that violate them.\n\n"
+      "Generated from `core/base/invariant_catalog.h` by\n"
+      "`ORRERY_REWRITE=1 build/bin/tidy_test --gtest_filter='Invariants.Page*'`.\n";
   for (const InvariantGroup& group : kInvariantGroups) {
     out += "\n## " + std::string(group.title) + "\n\nChecked " + std::string(group.when) +
-           ".\n\n| claim | what it says | source | broken in |\n| --- | --- | --- | --- |\n";
+           ".\n\n| Invariant | Meaning | Source | Violated in |\n| --- | --- | --- | --- |\n";
     for (const Invariant& invariant : group.invariants) {
       out += "| `" + std::string(invariant.name) + "` | " + std::string(invariant.says) + " | " +
              pointer(invariant.from) + " | " + pointer(invariant.broken_in) + " |\n";
@@ -50,17 +51,17 @@ std::string invariants_page() {
   return out;
 }
 
-TEST(InvariantFilter, InvariantsPageIsWhatTheTableSays) {
+TEST(Invariants, PageMatchesTheCatalog) {
   const std::string wanted = invariants_page();
   if (std::getenv("ORRERY_REWRITE") != nullptr) {
-    std::ofstream(root() + "/docs/claims.md") << wanted;
+    std::ofstream(root() + "/docs/invariants.md") << wanted;
     return;
   }
-  const File* page = find_file("docs/claims.md");
+  const File* page = find_file("docs/invariants.md");
   EXPECT_EQ(page == nullptr ? "" : joined(*page), wanted) << "rewrite with ORRERY_REWRITE=1";
 }
 
-TEST(InvariantFilter, EachHasANameOfItsOwn) {
+TEST(Invariants, NamesAreUnique) {
   std::set<std::string_view> names;
   for (const InvariantGroup& group : kInvariantGroups) {
     for (const Invariant& invariant : group.invariants) {
@@ -69,8 +70,8 @@ TEST(InvariantFilter, EachHasANameOfItsOwn) {
   }
 }
 
-// A script expects the claim to be broken; a test names it, and fails when it is not.
-TEST(InvariantFilter, EachHasBeenSeenBroken) {
+// A check that never fails proves nothing. A script must expect the violation, and a test must name the invariant.
+TEST(Invariants, EachIsViolatedBySomeTest) {
   for (const InvariantGroup& group : kInvariantGroups) {
     for (const Invariant& invariant : group.invariants) {
       const File* file = find_file(invariant.broken_in);
@@ -81,19 +82,19 @@ TEST(InvariantFilter, EachHasBeenSeenBroken) {
                              ? words.find("violations(" + name + ") > 0") != std::string::npos ||
                                    words.find("violations(" + name + ") == 1") != std::string::npos
                              : words.find(name) != std::string::npos;
-      EXPECT_TRUE(named) << invariant.name << " is not broken in " << invariant.broken_in;
+      EXPECT_TRUE(named) << invariant.name << " is not violated in " << invariant.broken_in;
     }
   }
 }
 
-// The first literal behind `at`.
+// Returns the first string literal after `at`.
 std::string literal_after(const std::string& words, std::size_t at) {
   const std::size_t begin = words.find('"', at) + 1;
   return words.substr(begin, words.find('"', begin) - begin);
 }
 
-// Where a check says which claim is broken. Blanks are left out, for clang-format breaks lines as it likes.
-TEST(InvariantFilter, AViolationIsOfAInvariantInTheTable) {
+// Finds the places where a check reports a violation. Whitespace is ignored because clang-format may break any line.
+TEST(Invariants, EveryReportedNameIsInTheCatalog) {
   static const std::array<std::string, 8> beginnings{
       "push_back({\"", "judge({{\"", "return{{\"",           ".what={\"",
       "broken(\"",     "holds(",     "expect_not_fallen(\"", "report_missing(\""};
@@ -112,12 +113,12 @@ TEST(InvariantFilter, AViolationIsOfAInvariantInTheTable) {
            at = words.find(beginning, at + 1)) {
         if (beginning == "holds(" && words.compare(at - 7, 7, "claims.") != 0) continue;
         const std::string name = literal_after(words, at);
-        EXPECT_TRUE(known.contains(name)) << file.path << ": no claim is called " << name;
+        EXPECT_TRUE(known.contains(name)) << file.path << ": no invariant is called " << name;
         found.insert(name);
       }
     }
   }
-  EXPECT_GT(found.size(), known.size() / 2) << "the checks are written in another way now";
+  EXPECT_GT(found.size(), known.size() / 2) << "the patterns above no longer match the checks";
 }
 
 }  // namespace

@@ -231,7 +231,7 @@ Result<void> read_words(FuzzCommand& command) {
   const std::string& alone = command.options.invariants.alone;
   if (!alone.empty() && find_invariant(alone) == nullptr) {
     return fail(Errc::WrongUse,
-                text("--breaks {}: expected a claim of docs/claims.md, as StateEq", alone));
+                text("--breaks {}: expected a claim of docs/invariants.md, as StateEq", alone));
   }
   const auto config = fuzz::config_of(command.options, 1);
   return config ? Result<void>() : fail(config.error());

@@ -47,7 +47,7 @@ Result<std::vector<Exhibit>> exhibits(const std::string& folder) {
   return out;
 }
 
-// "#19188", "PR #22377": etcd's issues and changes share their numbers.
+// "#19188", "PR #22377": issues and pull requests share one number space, so one URL form serves both.
 std::string linked(std::string_view words) {
   const std::size_t mark = words.find('#');
   return text("[{}](https://github.com/etcd-io/etcd/issues/{})", words, words.substr(mark + 1));
@@ -77,56 +77,48 @@ std::string preset_row(std::string_view name) {
   return out + " |\n";
 }
 
-constexpr std::string_view kHead = R"(# The museum of defects
+constexpr std::string_view kHead = R"(# Museum of etcd bugs
 
-Defects that etcd has had. Each is a switch of a single member: `cluster 3 --quirk NAME`, `restart n2 --quirk NAME`.
-[Claims](claims.md) explains the claims that they break.
+Orrery reproduces these historical etcd bugs. Each is a switch on one member: `cluster 3 --bug NAME` or
+`restart n2 --bug NAME`. See also the [invariants](invariants.md) that they violate and
+[how fast the fuzzer finds them](benchmarks.md#time-to-find-each-bug).
 
-`orrery quirks --page tests/golden/museum > docs/museum.md` makes this page from the scripts
-and `core/cluster/compat/bug_table.cc`; a test compares them.
+Generated from the scripts and `core/cluster/compat/bug_table.cc` by
+`orrery bugs --page tests/golden/museum > docs/museum.md`.
 
-## Defects
+## Bugs
 
-| card | quirk | issue | fix | severity | releases | claim that breaks | what it does |
+| Card | Bug | Issue | Fix | Severity | Releases | Violated invariant | Effect |
 | --- | --- | --- | --- | --- | --- | --- | --- |
 )";
 
 constexpr std::string_view kScripts = R"(
 ## Scripts
 
-Each script in `tests/golden/museum` has a twin, `NAME-fixed.crank`: the same story without the defect.
-`orrery play FILE` plays one; `show violations` names the claims that broke.
+Each script in `tests/golden/museum` reproduces a bug, and `NAME-fixed.crank` runs the same scenario without it.
+Run one with `orrery play FILE`; `show violations` lists the violated invariants.
 
-| script | what happens | look at |
+| Script | Scenario | Look at |
 | --- | --- | --- |
 )";
 
 constexpr std::string_view kReports = R"(
 ## Reports
 
-What users have reported of etcd or the hunter has found, and what has no switch: rules that surprise, and mistakes.
-Each script in `tests/golden/museum/reports` plays one; most follow the test that etcd has for the report.
+These surprising behaviors and bugs have no switch. etcd's users reported them or the fuzzer found them.
+Each script in `tests/golden/museum/reports` reproduces one, usually by following etcd's regression test.
 
-| script | what happens | look at |
+| Script | Scenario | Look at |
 | --- | --- | --- |
-)";
-
-constexpr std::string_view kFound = R"(
-## Found by chance
-
-How soon `orrery hunt` meets each defect by random schedules: processor time on one core, for one hunt from seed 1 on.
-Then the steps of the run that breaks the claim, before and after `--shrink`, and the lines of the script that it
-writes. `tests/bench/defects.py build/bin/orrery --hunts 1 --into tests/golden/museum/found.md` measures it.
-
 )";
 
 constexpr std::string_view kReleases = R"(
 ## Releases
 
-`cluster 3 --preset NAME` is a release with those of the defects above that it had. Any release of 3.4, 3.5 and
-3.6 will do.
+`cluster 3 --preset NAME` starts a release with its known bugs. Besides these presets, it accepts any release of
+3.4, 3.5 or 3.6.
 
-| preset | line | defects |
+| Preset | Minor version | Bugs |
 | --- | --- | --- |
 )";
 
@@ -145,17 +137,12 @@ Result<std::string> museum_page(const std::string& folder) {
   if (!scripts) return fail(scripts.error());
   const auto reports = exhibits(folder + "/reports");
   if (!reports) return fail(reports.error());
-  const auto found = platform::read_file(folder + "/found.md");
   std::string out(kHead);
   for (const BugRow* row : server::bugs_by_card()) out += known_bug_row(*row);
   out += kScripts;
   out += exhibit_rows(*scripts);
   out += kReports;
   out += exhibit_rows(*reports);
-  if (found) {
-    out += kFound;
-    out += *found;
-  }
   out += kReleases;
   for (const std::string_view name : server::preset_names()) out += preset_row(name);
   return out;

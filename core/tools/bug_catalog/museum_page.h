@@ -1,7 +1,6 @@
 // Generates the museum page, which lists etcd's historical bugs and the scripts that reproduce them. The facts come
 // from the bug table, and each script's first lines give a title and a "Look at: ..." hint. NAME-fixed.crank is the
-// same scenario without the bug. Reported issues without a bug switch come from `reports`, and the fuzzer's measured
-// time to find each bug comes from found.md.
+// same scenario without the bug. Reported issues without a bug switch come from `reports`.
 #pragma once
 
 #include <string>
@@ -10,7 +9,7 @@
 
 namespace orrery::lab {
 
-// `folder`: with the museum's scripts. Errors: a script without a title or without "Look at:".
+// `folder` holds the museum's scripts. Fails if a script has no title or no "Look at:" line.
 Result<std::string> museum_page(const std::string& folder);
 
 }  // namespace orrery::lab

@@ -1,4 +1,4 @@
-// What hangs on the patch release: the table, the releases' names, and docs/differences.md, whose tables are made here.
+// Tests release names and the behavior of each patch release, and generates those tables of docs/differences.md.
 #include <algorithm>
 #include <cstdlib>
 #include <fstream>
@@ -96,22 +96,22 @@ std::string had(const BugRow& row, Version line) {
 
 std::string section() {
   std::string out =
-      "\n## What hangs on the patch release\n\n"
-      "`--as v3.5.26` is that patch release: it says so, and has its rules and its defects. Made "
-      "from\n"
-      "`core/cluster/compat`: `ORRERY_REWRITE=1 build/bin/server_test "
+      "\n## Behavior by patch release\n\n"
+      "With `--as v3.5.26`, a member reports that version and has its rules and known bugs.\n"
+      "The first two tables give the release that introduced each rule or flag. Generated from\n"
+      "`core/cluster/compat` by `ORRERY_REWRITE=1 build/bin/server_test "
       "--gtest_filter='RulesPage*'`.\n\n"
-      "| rule | since | | | | source |\n| --- | --- | --- | --- | --- | --- |\n";
+      "| Rule | 3.4 | 3.5 | 3.6 | 3.7 | Source |\n| --- | --- | --- | --- | --- | --- |\n";
   for (const RuleRow& row : rule_table()) {
     out += text("| {} |{} {} |\n", row.sentence, since_cells(row.since), row.source);
   }
-  out += "\n| flag | since | | | |\n| --- | --- | --- | --- | --- |\n";
+  out += "\n| Flag | 3.4 | 3.5 | 3.6 | 3.7 |\n| --- | --- | --- | --- | --- |\n";
   for (const ReleasedFlag& row : late_flags()) {
     out += text("| `--{}` |{}\n", row.name, since_cells(row.since));
   }
   out +=
-      "\nThe defects are explained in [the museum](museum.md).\n\n"
-      "| defect | 3.4 | 3.5 | 3.6 | 3.7 | mended by |\n| --- | --- | --- | --- | --- | --- |\n";
+      "\nThe [museum](museum.md) explains the bugs. These releases have them:\n\n"
+      "| Bug | 3.4 | 3.5 | 3.6 | 3.7 | Fixed by |\n| --- | --- | --- | --- | --- | --- |\n";
   for (const BugRow* row : bugs_by_card()) {
     std::string cells;
     bool is_any = false;
@@ -130,7 +130,7 @@ TEST(RulesPage, IsWhatTheTablesSay) {
   page << std::ifstream(path).rdbuf();
   const std::string found = page.str();
   const std::size_t end = std::min(found.find("\n## Flags of `etcd`\n"), found.size());
-  const std::size_t begin = std::min(found.find("\n## What hangs on the patch release\n"), end);
+  const std::size_t begin = std::min(found.find("\n## Behavior by patch release\n"), end);
   if (std::getenv("ORRERY_REWRITE") != nullptr) {
     std::ofstream(path) << found.substr(0, begin) << section() << found.substr(end);
     return;

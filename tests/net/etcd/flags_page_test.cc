@@ -1,4 +1,4 @@
-// The table of etcd's flags in docs/differences.md is what the table in the code says. ORRERY_REWRITE=1 writes it anew.
+// Checks that the flag table in docs/differences.md matches the code. ORRERY_REWRITE=1 regenerates it.
 #include <algorithm>
 #include <cstdlib>
 #include <fstream>
@@ -25,7 +25,7 @@ std::string effect_of(const EtcdFlag& row) {
     case FlagEffect::Works: return "works";
     case FlagEffect::Idle: return text("no effect: it would have {}", row.would);
     case FlagEffect::Refused: return text("refused: it would have {}", row.would);
-    case FlagEffect::Ignored: return "ignored, by etcd too";
+    case FlagEffect::Ignored: return "ignored, as in etcd";
   }
   return "";
 }
@@ -33,15 +33,12 @@ std::string effect_of(const EtcdFlag& row) {
 std::string section() {
   std::string out =
       "\n## Flags of `etcd`\n\n"
-      "`orrery etcd` reads them, the variables `ETCD_...` and the file of `--config-file` as the "
-      "release\n"
-      "that `--as` names, and refuses what that release does not know. Without `--as` flags of "
-      "all\n"
-      "releases are taken, and the log names those that 3.6 lacks. A flag without an effect is\n"
-      "named once in the log if it asks for something. Made from "
-      "`core/net/etcd/options/flag_rows.cc`:\n"
+      "`orrery etcd` reads flags, `ETCD_...` variables and `--config-file` like the release named\n"
+      "by `--as`, and rejects flags that this release lacks. Without `--as` it accepts the flags\n"
+      "of every version and logs those that 3.6 lacks. A flag that has no effect is logged once\n"
+      "if it is set. Generated from `core/net/etcd/options/flag_rows.cc` by\n"
       "`ORRERY_REWRITE=1 build/bin/etcd_test --gtest_filter='*FlagsPage*'`.\n\n"
-      "| flag | releases | here |\n| --- | --- | --- |\n";
+      "| Flag | Versions | In Orrery |\n| --- | --- | --- |\n";
   for (const EtcdFlag& row : flag_rows()) {
     out += text("| `--{}` | {} | {} |\n", row.name, releases_of(row), effect_of(row));
   }

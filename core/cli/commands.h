@@ -1,7 +1,7 @@
-// Commands of the program `orrery`: each takes what the command line said and gives the exit status.
-//   used by: program/ (arguments only)    uses: lab, lang, host    in: a file of each name, course/, museum/
-//   exit status: 0 it holds; 1 it does not (an expectation, a divergence); 2 wrong use or unreadable input; 3 the
-//            budget ran out. Data go to stdout, words to stderr; colour only on a terminal.
+// Declares the subcommands of `orrery`. Each takes its parsed options and returns the exit status: 0 for success, 1
+// for a failed expectation or a divergence, 2 for wrong usage or unreadable input, and 3 if the budget ran out. Data
+// goes to stdout and messages to stderr, with color only on a terminal.
+//   in: a file named after each subcommand, here or in course/ and bugs/
 #pragma once
 
 #include <cstddef>
@@ -36,7 +36,7 @@ struct LabOptions {
   std::size_t attempt = 0;  // that is looked at, from 1; 0 = the latest
 };
 
-// A part of a lab, with the crank in the reader's hands.
+// Runs a part of a lab interactively.
 int lab(const LabOptions& options);
 
 struct CheckLabOptions {
@@ -93,7 +93,7 @@ int console(const std::string& what);
 struct ReplayOptions {
   std::vector<std::string> files;
   bool json = false;
-  bool checks = false;  // every claim is looked at after every step
+  bool checks = false;  // check every invariant after every step
 };
 
 int replay(const ReplayOptions& options);
@@ -116,15 +116,15 @@ struct SweepCommand {
 int sweep(const SweepCommand& options);
 
 struct BugsOptions {
-  std::string name;  // a quirk or a preset; empty = all
+  std::string name;  // a bug or a preset; empty = all
   std::string page;  // the folder with the museum's scripts: prints its page instead
   bool json = false;
 };
 
-// etcd's defects, as a list for people or for programs.
+// Lists the etcd bugs, as text or JSON.
 int bugs(const BugsOptions& options);
 
-// What is empty is asked for, if somebody is there to answer.
+// Empty fields are asked for if the session is interactive.
 struct SymptomsOptions {
   std::string seen;
   std::string release;
@@ -135,7 +135,7 @@ struct SymptomsOptions {
   bool json = false;
 };
 
-// At most six questions, the defects that fit, and each of them played.
+// Asks up to six questions, lists the matching bugs and plays each of them.
 int symptoms(const SymptomsOptions& options);
 
 }  // namespace orrery::cli

@@ -1,4 +1,4 @@
-// orrery console: the command language, line by line.
+// Implements `orrery console`, the interactive prompt for the command language.
 #include <array>
 #include <utility>
 

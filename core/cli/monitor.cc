@@ -23,10 +23,10 @@ namespace {
 
 constexpr Nanos kTimeout = seconds(5);
 
-// One endpoint, asked as somebody.
+// One endpoint and the credentials used for it.
 struct Asking {
   net::GrpcClient caller;
-  std::string token;  // empty = nobody
+  std::string token;  // empty = unauthenticated
   bool is_connected = true;
 };
 
@@ -40,7 +40,7 @@ Result<Response> ask(Asking& asking, std::string_view method, BytesView request 
   return rpc::decode<Response>(reply.bytes);
 }
 
-// Each round anew: tokens end. Empty = it is let in, or nobody is asked for a name.
+// Called every round, because tokens expire. Returns an empty string on success or if no login is needed.
 std::string log_in(Asking& asking, const std::string& user) {
   asking.token.clear();
   if (user.empty()) return {};
@@ -93,7 +93,7 @@ Result<rpc::HashKVResponse> hash_at(Asking& asking, std::int64_t revision) {
 
 void ask_hash(Asking& asking, MemberSample& sample, std::int64_t revision) {
   auto hash = hash_at(asking, revision);
-  // Up to 3.5.5 there is none at the very revision of a compaction, unless it is the newest and nobody writes.
+  // Up to 3.5.5 there is no hash at exactly the compaction revision, unless it is the latest and there are no writes.
   if (!hash && hash.error().detail == wire_text(Errc::Compacted) && revision == sample.revision) {
     hash = hash_at(asking, 0);
     if (hash && hash->header.revision != revision) return;
@@ -107,8 +107,8 @@ void ask_hash(Asking& asking, MemberSample& sample, std::int64_t revision) {
   sample.hash_revision = revision;
 }
 
-// Whoever has applied as many entries is at the same revision, or has made something else of them. A hash at the lower
-// revision doesn't show that. Between two questions a member may have gone on, so both are asked twice.
+// Members with the same applied index must have the same revision, or they applied the entries differently. A hash at
+// the lower revision would miss that. A member may advance between two requests, so both are queried twice.
 void judge_applied(std::vector<Asking>& callers, Round& round) {
   const auto again = [&](std::size_t i) {
     const auto status = ask<rpc::StatusResponse>(callers[i], "/etcdserverpb.Maintenance/Status");
@@ -132,8 +132,8 @@ void judge_applied(std::vector<Asking>& callers, Round& round) {
   }
 }
 
-// Each such question has its place in the log, so who is asked later tells no lower number, whoever it is. The first is
-// asked once more where the numbers are not one.
+// These requests go through the log, so a later one never returns a lower auth revision, on any member. If the
+// revisions differ, the first member is queried again.
 void judge_auth_revisions(std::vector<Asking>& callers, Round& round) {
   std::vector<std::size_t> told;
   for (std::size_t i = 0; i < callers.size(); ++i) {

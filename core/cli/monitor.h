@@ -1,12 +1,14 @@
-// orrery monitor: do the members of a cluster, ours or stock, have the same data?
-//   used by: serve_arguments.cc    uses: door (GrpcClient, HttpServer)
-//   ideas:   each round asks every endpoint for its status, its number of keys and its auth revision, and then for the
-//            hash of the history at the lowest revision among them: equal compaction revision and another hash is
-//            divergence, and so is another revision after as many applied entries, and an auth revision lower than
-//            another member's before. A member that is behind is told apart from one that differs; it is late when it
-//            has applied fewer entries than the foremost by more than the tolerance, several rounds in a row.
-//   exit status: with --once: 0 all agree; 1 some differ; 2 nobody answers; 3 not all could be compared.
-//   from: etcd pull request 11652: members differed for years, and nothing showed it; etcdctl endpoint hashkv
+// Implements `orrery monitor`, which checks that the members of a running cluster (Orrery or upstream etcd) hold the
+// same data.
+//
+// Each round asks every endpoint for its status, key count and auth revision, and then for its hash at the lowest
+// revision among them. Members have diverged if their hashes differ at the same compaction revision, if their
+// revisions differ at the same applied index, or if an auth revision is lower than one that another member reported
+// earlier. Lag is reported separately, when a member trails the highest applied index by more than the tolerance for
+// several rounds.
+//
+// Exit status with --once: 0 if all agree, 1 if some differ, 2 if none answers, 3 if not all could be compared.
+//   from: etcd pull request 11652, a divergence that went unnoticed for years; etcdctl endpoint hashkv
 #pragma once
 
 #include <cstdint>
@@ -18,7 +20,7 @@ namespace orrery::cli {
 
 struct MonitorOptions {
   std::vector<std::string> endpoints;
-  std::string user;    // NAME:PASSWORD; empty = nobody
+  std::string user;    // NAME:PASSWORD; empty = unauthenticated
   std::string cacert;  // files in PEM, as etcdctl takes them; any of them means TLS
   std::string cert;
   std::string key;

@@ -1,5 +1,4 @@
-// MonitorRound: what the endpoints have answered in one round, and what it means.
-//   used by: monitor.cc    uses: etcdctl (tables)
+// Holds the endpoints' responses from one round of `orrery monitor`, and the conclusions drawn from them.
 #pragma once
 
 #include <cstdint>

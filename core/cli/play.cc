@@ -1,4 +1,4 @@
-// orrery play: a script or a lab, told on a terminal, printed into a pipe, or as JSON lines.
+// Implements `orrery play`, which runs a script or a lab and prints narration, plain output or JSON lines.
 #include "base/json_string.h"
 #include "base/text.h"
 #include "cli/commands.h"
@@ -19,7 +19,7 @@ using lab::LabScene;
 using lab::Play;
 using lab::Style;
 
-// What somebody reads: told in full to a person, bare or as JSON to a program. False = he wants to end.
+// Prints a scene in full for a person, or as plain output or JSON for a program. Returns false if the user quits.
 bool show(const LabScene& scene, Play& play, const PlayOptions& options, const Style& style,
           narration::Reasons& reasons) {
   if (options.json) {
@@ -45,7 +45,7 @@ void tell_who_controls(const PlayOptions& options) {
            lang::word_text(options.what)));
 }
 
-// A promise may break while all that the script expects holds: then that is the news.
+// An invariant can be violated even though all of the script's expectations hold, so report it.
 void tell_broken(const std::vector<lab::ViolatedInvariant>& broken, const std::string& file) {
   for (const lab::ViolatedInvariant& one : broken) {
     err(text("A promise of etcd's was broken: {}, at step {}: {}\n", one.what.invariant, one.step,
@@ -79,7 +79,7 @@ int finish(Play& play, const std::optional<Error>& error, const PlayOptions& opt
     const auto saved = play.session().save(options.save);
     if (!saved) return stopped(saved.error());
   }
-  // Whoever ends it before its end has not seen whether it holds.
+  // A script that the user quit early has not been shown to pass.
   if (options.quiet || !play.done()) return status;
   const std::vector<lab::ViolatedInvariant> broken = play.violated_invariants();
   if (options.json) {

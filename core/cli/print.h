@@ -1,5 +1,4 @@
-// Printing, in the words that the commands use: platform/print.h has the functions.
-//   used by: the commands    uses: host (print.h)
+// Makes the printing functions of platform/print.h available to the subcommands.
 #pragma once
 
 #include "platform/print.h"

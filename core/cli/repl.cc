@@ -72,8 +72,8 @@ platform::Candidates candidates(const lab::FileSession& session, const std::stri
   return {.begin = found.begin, .words = std::move(found.words), .hint = std::move(found.hint)};
 }
 
-// etcd's pages let etcdctl ask for a new user's password. A pipe has nobody to ask: it is the one that these pages
-// go on to use.
+// etcd's documentation lets etcdctl prompt for a new user's password. A pipe cannot be prompted, so use the password
+// that the documentation goes on to use.
 void choose_password(lang::SourceLine& source) {
   constexpr std::string_view kPassword = "123";
   if (lang::Scanner(source).peek() != "etcdctl") return;
@@ -165,7 +165,7 @@ Result<lang::Understood> Conversation::read(const lang::SourceLine& line) {
   return shell_.read(line, session_.interpreter().world().member_count());
 }
 
-// With the answers of the commands that stand in it: rev=$(etcdctl ...).
+// Expands command substitutions such as rev=$(etcdctl ...).
 Result<lang::SourceLine> Conversation::answered(lang::SourceLine line) {
   if (!lang::Shell::is_for_shell(line)) return line;
   for (auto inner = lang::inner_command(line); inner; inner = lang::inner_command(line)) {
@@ -214,7 +214,7 @@ bool Conversation::take_line(lang::SourceLine source) {
   return stays;
 }
 
-// Sees an election through, as whoever types the line would: what was answered too early is not shown.
+// Retries across a leader election, as a user would, and hides the premature response.
 lang::Outcome Conversation::execute(const lang::Command& command) {
   lang::Outcome outcome = session_.execute(command, lang::to_text(command.body));
   for (int turn = 0; turn < kTurns && !outcome.error; ++turn) {
@@ -272,12 +272,12 @@ void Conversation::run_listen_command(const lang::Listen& command) {
 }
 
 int Conversation::converse(const std::string& greeting) {
-  // Also between a command's end and the next prompt, where nobody asks whether a Ctrl-C came.
+  // Also covers the time between a command's end and the next prompt, when nothing polls for Ctrl-C.
   std::optional<platform::Interrupt> interrupt;
   if (reader_.is_interactive()) interrupt.emplace();
   if (reader_.is_interactive()) out(greeting);
   while (!is_left_) {
-    // The last command may have opened or closed the door.
+    // The last command may have started or stopped the API server.
     if (api_server_ == nullptr) {
       reader_.watch(std::nullopt);
     } else {

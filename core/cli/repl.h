@@ -1,7 +1,5 @@
-// Conversation: a person at the prompt of the command language, or a pipe.
-//   used by: console.cc, lab.cc    uses: lab (FileSession), door, host (Console, Interrupt)
-//   ideas:   a pipe is a script and ends at its first error. A person goes on: what is wrong is said, and Ctrl-C stops
-//            what runs; the run and the prompt stay.
+// Conversation is the read-eval-print loop of the command language. Piped input is treated as a script and ends at
+// the first error. An interactive session continues after errors, and Ctrl-C stops only the running command.
 #pragma once
 
 #include <cstdint>
@@ -58,7 +56,7 @@ class Conversation {
   lang::Outcome execute(const lang::Command& command);
   bool show(const lang::Command& command, const lang::Outcome& outcome);
   void run_listen_command(const lang::Listen& command);
-  // What has happened at the door, in whole lines.
+  // Returns the API server's recent activity, in complete lines.
   std::string poll_server();
 
   lab::FileSession& session_;

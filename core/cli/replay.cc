@@ -1,4 +1,5 @@
-// orrery replay: saved runs performed anew; and orrery raft-script: etcd-io/raft's scripts.
+// Implements `orrery replay`, which replays saved runs, and `orrery raft-script`, which runs etcd-io/raft's test
+// scripts.
 #include "base/json_string.h"
 #include "base/text.h"
 #include "cli/commands.h"
@@ -13,7 +14,7 @@ namespace orrery::cli {
 
 namespace {
 
-// The first claim that breaks on the way; empty = none.
+// The first invariant that the run violates, or an empty string.
 std::string violation_found(const sim::Timeline& timeline) {
   lang::ViolationLog ledger;
   const Violations broken = ledger.violations(timeline);

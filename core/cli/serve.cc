@@ -73,7 +73,7 @@ int save(const net::LiveWorld& live, const std::string& file) {
   return kHolds;
 }
 
-// Links and disks take their time here: there is something to crank.
+// Links and disks have latency here, so that there are steps to take.
 int serve_paused(const ServeOptions& options, const net::LiveServerOptions& wanted) {
   if (!options.tls.empty()) {
     return stopped(Error{.code = Errc::WrongUse, .detail = "--cert-file: not with --paused"});
@@ -112,7 +112,7 @@ int serve_paused(const ServeOptions& options, const net::LiveServerOptions& want
   return saved ? status : stopped(saved.error());
 }
 
-// Whoever sits before it may hurt the cluster.
+// The user at the console may inject faults.
 Result<int> serve_and_listen(net::LiveServer& api_server, const ServeOptions& options) {
   if (!options.console && !platform::is_terminal(platform::StandardStream::In))
     return etcd::run_until_signal(api_server);

@@ -1,5 +1,4 @@
-// orrery serve: a cluster for real clients.
-//   used by: serve_arguments.cc    uses: etcd (serving), door
+// Implements `orrery serve`, which runs a cluster that real etcd clients can connect to.
 #pragma once
 
 #include <cstdint>
@@ -14,7 +13,7 @@ namespace orrery::cli {
 struct ServeOptions {
   std::string as;  // as etcd::set_release has it; empty = the newest
   std::uint32_t members = 1;
-  std::uint64_t seed = 0;  // 0 = one that nobody can guess: tokens are made of it
+  std::uint64_t seed = 0;  // 0 = unpredictable, because auth tokens derive from it
   std::string host = "127.0.0.1";
   std::vector<std::uint16_t> ports;          // one a member; empty = 2379, 22379, 32379, ...
   std::vector<std::uint16_t> metrics_ports;  // likewise, for HTTP alone; empty = none
@@ -24,7 +23,7 @@ struct ServeOptions {
   etcd::GrpcFlags grpc;
   net::TlsOptions tls;
   std::string auth_token = "simple";
-  bool paused = false;  // a console beside the door: nothing moves but what is cranked there
+  bool paused = false;  // open a console; the cluster advances only when stepped there
   // Lines on standard input are carried out, terminal or not (etcd::LiveConsole)
   bool console = false;
   std::string record;  // a file for the session; empty = none

@@ -1,6 +1,5 @@
-// Commands over data directories and database files, ours and a stock etcd's; none of them starts a world.
-//   used by: main.cc (arguments only)    uses: datadir, host
-//   exit status: as commands.h; a damaged file, two files that differ: 1
+// Declares the subcommands that work on the data directories and database files of Orrery or upstream etcd, without
+// starting a simulation. Exit statuses are as in commands.h, with 1 for a damaged file or for two files that differ.
 #pragma once
 
 #include <cstdint>

@@ -1,4 +1,4 @@
-// orrery sweep: a script's run, crashed after each of its steps.
+// Implements `orrery sweep`, which simulates a crash after each step of a script's run.
 #include "base/json_string.h"
 #include "base/text.h"
 #include "cli/commands.h"

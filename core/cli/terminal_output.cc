@@ -20,7 +20,7 @@ bool is_answer(const lang::Ask& ask, const std::string& line) {
   return ask.sought.empty() ? lang::choice_of(ask, line) != 0 : !is_command(line, "help");
 }
 
-// No answer at the end of input or when he only pressed Enter.
+// Returns no answer at the end of input or on an empty line.
 Heard hear(platform::Console& reader, const lang::Ask& ask) {
   const std::string prompt =
       ask.sought.empty() ? text("  your choice (1-{}, Enter to see it): ", ask.choices.size())

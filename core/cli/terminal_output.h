@@ -1,5 +1,4 @@
-// Scenes: what a script or a lab does, shown on this terminal; its questions asked.
-//   used by: play.cc, ask.cc, lab.cc, repl.cc    uses: lab (narration), host
+// Prints the scenes of a script or lab on the terminal, and asks their questions.
 #pragma once
 
 #include <optional>
@@ -15,15 +14,16 @@ namespace orrery::cli {
 // Colour and width of the terminal that stands at the output; plain where there is none.
 lab::Style terminal_style();
 
-// What somebody says to a question.
+// The user's response to a question.
 struct Heard {
-  std::optional<std::string> answer;  // none = he wants to see it, or there is nobody
+  // none = the user skipped it, or the session is not interactive
+  std::optional<std::string> answer;
   bool quits = false;
 };
 
-// The scene in words. A question waits for an answer where somebody can give one; who is right is told at once where
-// the script knows it, and at `reveal` where the world will show it. `reader`: the one that there is already; null =
-// there is none. `became`: what is told between the scene and its question.
+// Prints a scene. In an interactive session a question waits for an answer, which is judged at once if the script
+// knows the result, and otherwise at `reveal`. `reader` is the existing console, or null. `became` is printed between
+// the scene and its question.
 Heard show_scene(const lab::LabScene& scene, const lab::Style& style,
                  platform::Console* reader = nullptr, const std::string& became = {});
 

@@ -1,5 +1,4 @@
-// Line words: what a line does, and what a word of it is.
-//   used by: whoever reads names, records and scripts in core/course and core/cli    uses: nothing
+// Provides helpers that classify the lines and words of scripts, lab records and names.
 #pragma once
 
 #include <initializer_list>

@@ -21,7 +21,7 @@ struct Watched {
   sim::World world;
   checks::WorldChecks seen;
 
-  // The first claim that broke; empty = none.
+  // Returns the first violated invariant, or an empty string.
   Result<std::string> perform(const sim::Action& action) {
     const sim::World before = world;
     const auto done = world.perform(action);

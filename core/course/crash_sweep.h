@@ -1,11 +1,12 @@
-// Sweep: a run played again and again, and its members' machines stopped dead after each step in turn, all at once
-// or each alone.
-//   used by: cli (sweep), tests    uses: sim, check
-//   ideas:   after each action the world is copied, every member that is up (or one of them) loses its memory and, as
-//            the policy says, none, all or a first part of what it had not synced; then cuts are mended, members
-//            started, and the default schedule runs until all is quiet. Every claim of world/check is looked at on the
-//            way, and at the end those about whole runs: no acknowledged write is missing.
-//   invariant: the run itself is not changed; a finding names the step and what survived, so it can be played by hand.
+// Tests crash recovery by simulating a power failure after each step of a run, on all members at once or on each
+// alone.
+//
+// After each action the world is copied. The crashed members lose their memory and, depending on the policy, none,
+// all or part of their unsynced writes. Links are then healed, the members restart, and the default schedule runs
+// until the world settles. Every invariant is checked along the way, and the whole-run properties at the end, such as
+// that no acknowledged write is lost.
+//   invariant: the run itself is not changed; a finding names the step and what survived, so it can be reproduced by
+//            hand.
 #pragma once
 
 #include <cstdint>
@@ -32,7 +33,7 @@ struct SweepFinding {
   std::string action;        // the last of them
   std::uint32_t member = 0;  // the one that crashed; 0 = all
   std::string survivors;     // what the crash left: "none", "all", "torn:3"
-  std::string what;          // the claim that broke, or what did not come back
+  std::string what;          // the violated invariant, or what failed to recover
 };
 
 struct SweepReport {

@@ -16,7 +16,7 @@ namespace orrery::lab {
 
 namespace {
 
-// "01-two-leaders.crank" is the first, "two-leaders".
+// "01-two-leaders.crank" is question 1, named "two-leaders".
 std::optional<Question> question_in(const std::string& folder, std::string_view name) {
   constexpr std::string_view kEnding = ".crank";
   const std::size_t dash = name.find('-');

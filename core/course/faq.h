@@ -1,7 +1,6 @@
-// Questions: what people ask about etcd, each answered by a script that plays.
-//   used by: cli (ask)    uses: host
-//   ideas:   a question is labs/questions/NN-name.crank, and stands in its first line as a comment. The script marks
-//            the moment worth looking at with `mark here`.
+// Lists the frequently asked questions about etcd that `orrery ask` answers by playing a script. Each is a file
+// labs/questions/NN-name.crank whose first line is a comment with the question. The script marks the key moment with
+// `mark here`.
 #pragma once
 
 #include <string>

@@ -1,8 +1,6 @@
-// FileSession: an interpreter and the host's files: what `save`, `load`, `open`, `include`, `eject` and `snapshot`
-//              want is done here.
-//   used by: script_player.h, lab_progress.h, cli (console), gui    uses: lang, host
-//   ideas:   a script names files as they lie beside it, whoever plays it from wherever; what the session itself has
-//            written lies where it was told to write.
+// FileSession wraps an interpreter and performs the file I/O that `save`, `load`, `open`, `include`, `eject` and
+// `snapshot` request. Paths in a script are relative to the script, whatever the working directory, except that a
+// file which the session wrote is found where it was written.
 #pragma once
 
 #include <initializer_list>
@@ -32,13 +30,13 @@ class FileSession {
 
   const lang::Interpreter& interpreter() const { return interpreter_; }
 
-  // For whoever lets callers in beside the commands.
+  // For callers that also serve external clients.
   lang::Interpreter& interpreter() { return interpreter_; }
 
   // Scripts that are read from here on have these words and seeds.
   void vary(Variation variation) { variation_ = std::move(variation); }
 
-  // Whoever waits while files are read and written. Commands have the interpreter's look-up.
+  // Reports progress and allows cancellation during file I/O. Commands use the interpreter's own callback.
   void set_progress_callback(const ProgressCallback& progress_callback) {
     progress_callback_ = progress_callback;
   }
@@ -87,10 +85,10 @@ std::vector<const lang::Command*> commands_of(const lang::Script& script);
 // Is it a command of one of these names?
 bool is_command(const lang::CommandBody& body, std::initializer_list<std::string_view> names);
 
-// Has a data directory or a snapshot been put into the run? Then a file that tells of it holds somebody's data.
+// Whether a data directory or snapshot was loaded into the run, in which case saving it may expose real data.
 bool holds_disks(const sim::Timeline& timeline);
 
-// Reads a saved run and performs it anew. Errors name the file and the line.
+// Reads a saved run and replays it. Errors name the file and the line.
 Result<sim::Timeline> read_and_replay(const std::string& file);
 
 }  // namespace orrery::lab

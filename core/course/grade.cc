@@ -59,7 +59,7 @@ struct Done {
 };
 
 void look_whether_done(Course& course, bool is_end, std::optional<Done>& best) {
-  // Claims count as they are at the end: to try them takes long.
+  // The student's invariants are evaluated only at the end, because trying them is slow.
   const bool is_later = !course.parts()[course.part()].trials.empty() && !is_end;
   const bool is_perfect = best && best->over.empty();
   if (is_later || is_perfect || !course.is_reached()) return;
@@ -113,7 +113,7 @@ bool has_budget(void* whose) {
   return ++*static_cast<std::uint64_t*>(whose) <= kMostLooks;
 }
 
-// A point for each bad run that a claim has caught, and one less for each good one that it has accused.
+// One point for each bad run that the student's invariants catch, minus one for each good run that they flag.
 Result<void> grade_trials(Course& course, PartGrade& out) {
   const auto& verdicts = course.verdicts();
   if (!verdicts) return fail(verdicts.error());
@@ -202,7 +202,7 @@ Result<AttemptGrade> grade_lines(Course& course, std::size_t part,
   return out;
 }
 
-// The lab in the worlds of whoever has done something in them.
+// Holds the lab in each student variant that an attempt was made in.
 class Courses {
  public:
   explicit Courses(Course first) { all_.push_back(std::move(first)); }
@@ -223,7 +223,7 @@ class Courses {
   std::deque<Course> all_;
 };
 
-// Lines that lead where they should are right whoever has typed them; and another release may lead elsewhere.
+// Lines that reach the goal are correct regardless of who typed them, and another release may end in another state.
 void refuse_changed(const Attempt& attempt, AttemptGrade& out) {
   const std::string& end = out.task.end;
   const bool is_elsewhere = !end.empty() && !attempt.end.empty() && !attempt.led_to(end);
@@ -232,8 +232,8 @@ void refuse_changed(const Attempt& attempt, AttemptGrade& out) {
   out.lose_all("The record was changed by hand: these lines don't lead where it says.");
 }
 
-// A record of the first format says neither whose worlds the student had nor in which order he saw the choices: he
-// may have used a hand-out. He did his work in one of them, and there it fits.
+// A record in the first format names neither the student's variant nor the order of the choices, and the student may
+// have used a starter package. The work was done in one of these variants, so use the one that it fits.
 Result<AttemptGrade> grade_attempt(Courses& courses, std::size_t part, const Attempt& attempt) {
   std::optional<AttemptGrade> best;
   std::vector<std::string> all{attempt.worlds.value_or(courses.usual().worlds())};
@@ -323,7 +323,7 @@ bool play_again(Course& course, const std::vector<lang::Command>& commands,
     } else if (show != nullptr && show->has("me")) {
       alone = false;
     } else {
-      // What it demands of files, of the door or of whoever reads is left undone.
+      // The command's demands for files, the API server or user input are ignored.
       run.execute(command);
     }
     if (look_up != nullptr && !look_up(whose)) break;

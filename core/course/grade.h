@@ -1,14 +1,14 @@
-// Grade: what a student's deeds in a lab are worth, and what was missing.
-//   used by: cli (grade)    uses: lab_progress.h, lab_record.h
-//   ideas:   the lines are played again in the world of their part. A question's right answer is a point, and so is
-//            each condition of the part's goals that was to be brought about, and each limit that was kept: who has
-//            half of it has half the points. A task that was done after one of the lines stays done, whatever was
-//            tried later; a moment that a line has only passed through doesn't count. A lost point is one sentence
-//            with the numbers that decided it, and the step at which it can be seen. Lines that go on for ever are
-//            stopped after so many steps, and not called wrong. Of several attempts at a part the best answer to each
-//            question counts, and the best result of its task: whoever tries again or only looks loses nothing. An
-//            attempt that was changed by hand counts for nothing.
-//   invariant: the same lab and the same record give the same grade; nothing of the host's is touched on the way.
+// Grades a student's lab record by replaying its command lines in each part's world.
+//
+// A correct answer, each goal condition that had to be brought about and each limit kept are worth one point each, so
+// partial credit is possible. A task counts as done if its goals held after any line, whatever was tried later, but
+// not if they held only in the middle of a line. Each lost point is explained in one sentence, with the deciding
+// values and the step that shows it. A line that never finishes is stopped after a step limit and is not marked
+// wrong.
+//
+// Across attempts, the best answer to each question and the best result of the task count, so retrying costs nothing.
+// An attempt that was edited by hand earns nothing.
+//   invariant: the same lab and record give the same grade, and grading has no effect on the host.
 #pragma once
 
 #include <cstddef>
@@ -42,7 +42,7 @@ struct Grade {
 // lab's own script does not play.
 Result<Grade> grade(Course course, const LabRecord& record);
 
-// How many points the task of the course's part is worth to a student who has just got the crank.
+// The points available for the current part's task at the moment that the student takes control.
 std::size_t task_worth(Course& course);
 
 // Plays a part's lines again where the part begins, as long as `look_up` lets it (Interpreter::set_look_up). False =

@@ -1,7 +1,5 @@
-// Labs: which there are, and finding one by number, name or folder.
-//   used by: cli, gui    uses: host
-//   ideas:   a lab is a folder NN-name with scenario.crank and lab.md; the labs stand in the folder `labs`, which is
-//            looked for from the working directory upwards; else those are taken that came with the program.
+// Lists the labs and finds one by number, name or folder. A lab is a folder NN-name with scenario.crank and lab.md.
+// The `labs` folder is searched for from the working directory upward, with the installed labs as the fallback.
 #pragma once
 
 #include <string>
@@ -19,7 +17,7 @@ struct Lab {
 
   std::string scenario() const { return folder + "/scenario.crank"; }
   std::string text() const { return folder + "/lab.md"; }
-  // As records call it: a hand-out says whose lab it is, whatever its student calls the folder.
+  // The lab's name in records. A starter package stores it, so the student may rename the folder.
   std::string record_name() const;
 
   friend bool operator==(const Lab&, const Lab&) = default;

@@ -212,7 +212,7 @@ Result<void> Course::show_all(const ShowScene& show) {
 Result<void> Course::approach(std::size_t part) {
   check(part < parts_.size(), "the lab has the part");
   const Play& farthest = way_ ? *way_ : stage_;
-  // One that stopped at an error begins anew, and says it again.
+  // A script that stopped at an error restarts, so that it reports the error again.
   Play stage = part > part_ && !farthest.done() ? farthest : script_;
   while (stage.position() < parts_[part].first && !stage.done()) {
     const LabScene scene = stage.next();

@@ -1,13 +1,11 @@
-// Course: a lab part by part, with the crank in its student's hands.
-//   used by: cli (lab, play --part)    uses: script_player.h, lab_catalog.h
-//   ideas:   the lab's script plays on a stage of its own and builds the world in which each part begins; the student
-//            gets a copy. So "again" and "show me" cost nothing, and nothing that was done spoils the next part.
-//   a part:  begins at "# Part 2" in the script, and has its name and its words from lab.md ("## Part 2: ...",
-//            or whatever word for a part its language has).
-//            Up to `task` the script sets the scene; limits and questions right below it belong to the task. From
-//            there to the last `goal` it shows one way to do it; what follows is told by `orrery play` alone. A part
-//            without a task is the student's behind its last `reveal`, otherwise from its first line on, or behind its
-//            `cluster`.
+// Course takes a student through a lab, part by part. The lab's script runs in a private session to build each part's
+// starting world, and the student works on a copy. Restarting a part or showing its solution is therefore cheap, and
+// nothing that the student does affects the next part.
+//
+// A part starts at "# Part 2" in the script and takes its title and text from lab.md ("## Part 2: ...", in any
+// language). The lines up to `task` are the setup, and limits and questions directly below it belong to the task. The
+// lines from there to the last `goal` are the reference solution, and only `orrery play` shows the rest. In a part
+// without a task, the student takes control after the last `reveal`, or else at the first line or after `cluster`.
 #pragma once
 
 #include <cstddef>
@@ -34,13 +32,14 @@ struct Part {
   std::size_t behind = 0;  // and what follows from it before this one: the next part's first
   std::vector<lang::Expression> goals;
   std::vector<Limit> limits;
-  std::vector<KeyTrial> trials;     // for the claims that the task asks for, in place of goals
-  bool asks = false;                // something that is answered with the crank in hand
-  bool has_way = false;             // the script shows one; a hand-out doesn't
+  // test runs for the invariants that the task asks for, instead of goals
+  std::vector<KeyTrial> trials;
+  bool asks = false;                // has a question that the student answers while in control
+  bool has_way = false;             // has a reference solution; starter packages do not
   std::optional<Focus> focus = {};  // none = leave the front end's view as it is
 };
 
-// Somebody shows it. Passed down, never a member.
+// Callback that displays a scene. Passed down, never a member.
 using ShowScene = std::function<void(const LabScene& scene)>;
 
 class Course {
@@ -52,7 +51,8 @@ class Course {
   const std::string& title() const { return title_; }
   const std::vector<Part>& parts() const { return parts_; }
 
-  // Its script, and the student whose worlds it has: of a hand-out whoever it was made for. Empty = the lab's own.
+  // The lab's script, and the student whose variant this is (for a starter package, its recipient). An empty student
+  // means the unvaried lab.
   const std::string& file() const { return file_; }
   const std::string& worlds() const { return worlds_; }
   // What differs from the lab as it is written.
@@ -65,9 +65,10 @@ class Course {
   // Builds the part's world, and gives the student a copy of it. The scenes of the part itself are shown.
   // Errors: the script's own. requires: part < parts().size()
   Result<void> begin(std::size_t part, const ShowScene& show);
-  // The same scene by scene, for who shows them in time. First all that comes before the part; then its own scenes, one
-  // at a time, each already there in the student's session. None = the crank is the student's.
-  // Errors: the script's own. requires: part < parts().size()
+  // The same, one scene at a time, for front ends that animate it. approach() plays everything before the part. The
+  // part's own scenes follow one by one, each already applied to the student's session. No scene means that the
+  // student has control. Errors: those of the script.
+  // requires: part < parts().size()
   Result<void> approach(std::size_t part);
   Result<std::optional<LabScene>> next_scene();
   bool has_next_scene() const;
@@ -91,13 +92,15 @@ class Course {
 
   // What the task asks for, each condition by itself.
   std::vector<lang::Expression> conditions();
-  // Where the student is. The run knows what the world alone doesn't: which claims were broken on the way.
+  // Evaluates at the student's cursor, using the whole run, since the world alone does not record violated
+  // invariants.
   bool holds(const lang::Expression& condition);
   // All that the task asks for holds where the student is; false when it asks for nothing that can be checked.
   bool is_reached();
   // One sentence on what is missing for that; empty = nothing is.
   std::string left_undone();
-  // Of his claims, on each of the part's trials: tried anew when they have changed. Errors: a trial's own.
+  // The results of the student's invariants on the part's test runs, recomputed when they change. Errors: those of a
+  // run.
   const Result<std::vector<TrialResult>>& verdicts();
 
   FileSession& session() { return student_; }
@@ -127,7 +130,7 @@ class Course {
   std::string title_;
   std::vector<Part> parts_;
   std::size_t part_ = 0;
-  std::string tried_;  // the claims that were tried last, as text
+  std::string tried_;  // the invariants that were last tried, as text
   Result<std::vector<TrialResult>> verdicts_;
 };
 

@@ -1,7 +1,6 @@
-// LabRecord: what a student has typed in each part of a lab, how often it was begun, where help was taken.
-//   used by: cli (lab writes it, grade reads it), grade.h    uses: lab_record_format.h (its two forms), host
-//   ideas:   the lines, and whose worlds they were typed in, are all that there is to know: playing them again gives
-//            the same run. Whoever begins a part anew adds an attempt, and loses none.
+// LabRecord stores what a student typed in each part of a lab, the number of attempts and where help was used. The
+// command lines and the student's variant are enough to reproduce each run. Restarting a part adds an attempt and
+// keeps the earlier ones.
 #pragma once
 
 #include <algorithm>
@@ -29,7 +28,7 @@ struct Attempt {
   std::optional<std::string> worlds = {};
   std::string release = {};  // of the Orrery in which it was done
   bool is_reached = false;   // the task was done
-  // Where it has led, as end_of() says it, and behind that a digest of its lines; empty = nobody has kept that.
+  // The final state as given by end_of(), followed by a digest of the lines. Empty if it was not recorded.
   std::string end = {};
 
   bool led_to(std::string_view there) const { return end.starts_with(there); }
@@ -63,7 +62,7 @@ class LabRecord {
   static Result<LabRecord> open(std::string file, std::string lab = {});
   // The same of bytes that were read already; `file` is how they are called.
   static Result<LabRecord> read(std::string file, std::string_view bytes, std::string lab);
-  // The same for whoever will write it. A damaged one is kept aside, and a new one begun: `told` says so.
+  // The same, for writing. A damaged record is backed up and a new one is started, which `told` reports.
   static Result<LabRecord> open_own(std::string file, std::string lab, std::string& told);
   // What lies where records usually do, be it from the time when each lab had a file of its own.
   static Result<LabRecord> open_usual(const std::string& lab, std::string& told);
@@ -79,7 +78,7 @@ class LabRecord {
 
   const std::string& file() const { return file_; }
 
-  // Who has done it: an id, a student number, an address. Empty = nobody has said it.
+  // The student's ID, student number or email address. Empty if not given.
   const std::string& student() const { return student_; }
   void set_student(std::string id) { student_ = std::move(id); }
 
@@ -97,8 +96,8 @@ class LabRecord {
   }
   // Where nothing is of this lab: "It is a record of timed-out and reads."; otherwise empty.
   std::string what_instead() const;
-  // What stands under a name that no lab has is taken for this one's, where there is nothing of it: up to the first
-  // format, a hand-out was called as its student's folder.
+  // If this lab has no entries, adopts those stored under a name that matches no lab. The first record format named a
+  // starter package after the student's folder.
   void take_unknown(const std::vector<std::string>& known);
 
  private:
@@ -115,11 +114,11 @@ class LabRecord {
   bool is_changed_ = false;
 };
 
-// What the file has of this lab, also where a hand-out was done in a folder of another name.
+// The file's record of this lab, even if a starter package was used under another folder name.
 Result<LabRecord> record_of(const Lab& lab, const std::string& file);
 Result<LabRecord> record_of(const Lab& lab, const std::string& file, std::string_view bytes);
 
-// Where a person's record lies unless somebody says otherwise; empty = there is no home.
+// The default path of the user's record. Empty if there is no home directory.
 std::string usual_record();
 
 }  // namespace orrery::lab

@@ -1,7 +1,6 @@
-// RecordText: a record as text: of all labs in one object of JSON, or of one lab as a script (docs/formats/record.md).
-//   used by: lab_record.cc    uses: script/language/script.h, auth's JSON reader
-//   ideas:   a member of the object is one fact ("first-watch 2 lines"), so that no nesting is needed, and an older
-//            release reads what it knows. A script has the lines of a part below "# Part 2", as a lab's own script has.
+// Reads and writes lab records, either as one JSON object for all labs or as a script for one lab
+// (docs/formats/record.md). The JSON is flat, with one fact per key ("first-watch 2 lines"), so an older release can
+// read the keys that it knows. The script form lists each part's lines under "# Part 2", like a lab's own script.
 #pragma once
 
 #include <map>

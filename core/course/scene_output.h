@@ -1,7 +1,6 @@
-// Narration: scenes in the shape a reader wants: text with or without colour, or JSON lines.
-//   used by: cli    uses: script_player.h, story
-//   ideas:   what clients print stands as etcdctl prints it, at the start of its lines, so that it can be copied or
-//            searched; everything told around it is wrapped to the width.
+// Formats a script's scenes as plain text, colored text or JSON lines. Client output appears exactly as etcdctl
+// prints it, unindented, so that it can be copied and searched. The narration around it is wrapped to the terminal's
+// width.
 #pragma once
 
 #include <cstdint>
@@ -30,7 +29,7 @@ std::string narrate(const std::vector<narration::Told>& landmarks, narration::Re
                     const Style& style);
 // Sentences and lists for a reader: on a terminal long lines are broken between words, and go on below their text.
 std::string fitted(std::string_view lines, const Style& style);
-// A question with its choices; and the answer, seen against the reader's own, if he gave one.
+// Formats a question with its choices, and the correct answer compared with the reader's, if one was given.
 std::string question_text(const lang::Ask& ask, const Style& style);
 std::string answer_text(const lang::Ask& ask, const std::optional<std::string>& answer,
                         const Style& style);

@@ -77,7 +77,7 @@ Result<void> Play::to_end() {
   return {};
 }
 
-// Whoever puts the question knows the answer: the script is played on to where the world shows it. A hand-out doesn't.
+// Finds the question's answer by playing ahead to where the simulation reveals it. A starter package cannot do this.
 void Play::foresee(LabScene& scene) const {
   auto* asked = get_if<lang::Ask>(&scene.outcome.demand);
   if (asked == nullptr || asked->is_revealed()) return;
@@ -105,7 +105,7 @@ void Play::find_broken(std::vector<ViolatedInvariant>& found, std::uint32_t ende
   };
   const lang::Report report = session_.interpreter().report(true);
   for (const lang::Finding& one : report.steps) add(one.what, one.position);
-  // Whoever is cut off or held back has not failed: what is promised of a whole run is promised for when they are back.
+  // A partitioned or held member has not failed. The whole-run properties apply only once it is back.
   const sim::World& world = session_.interpreter().world();
   if (!world.network().cuts().empty() || !world.held().empty()) return;
   for (const Violation& one : report.at_rest) {

@@ -1,7 +1,6 @@
-// Play: a script from its first line to its last, one scene at a time.
-//   used by: cli (play), lab_progress.h, tests/golden    uses: file_session.h, script/language/script.h, story
-//   ideas:   a scene is a command and what came of it. Whoever shows the scenes decides how: on a terminal with colours
-//            and questions, in a pipe, as JSON. The first error ends the play; its code says what kind of end it is.
+// Play runs a script one scene at a time, where a scene is a command and its result. The caller decides how to
+// present the scenes: on a terminal, in a pipe or as JSON. The first error ends the script, and its code tells what
+// kind of failure it was.
 #pragma once
 
 #include <cstddef>
@@ -24,7 +23,7 @@ struct LabScene {
   std::size_t from = 0;  // the run's position before it
 };
 
-// A built-in claim that did not hold in a world of the script's.
+// A built-in invariant that was violated in one of the script's worlds.
 struct ViolatedInvariant {
   Violation what;
   std::size_t step = 0;        // the first after which it was found broken
@@ -56,10 +55,11 @@ class Play {
 
   FileSession& session() { return session_; }
 
-  // From here on the claims of each world are looked at before it ends: every step of it, which takes time.
+  // From here on, checks the invariants at every step of each world before it is replaced. This is slow.
   void look_at_invariants() { looks_at_invariants_ = true; }
 
-  // The first finding of each claim in each world so far. requires: look_at_invariants() came before
+  // The first violation of each invariant in each world so far.
+  // requires: look_at_invariants() was called
   std::vector<ViolatedInvariant> violated_invariants();
 
   // What became true by this scene, and what was done to members and links: the last landmarks, at most so many.

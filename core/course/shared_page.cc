@@ -78,7 +78,7 @@ std::vector<Span> spans_of(const sim::Timeline& timeline) {
   }
 }
 
-// A row for each member; below them the steps after which a claim was broken.
+// Draws one row per member, and below them the steps that violated an invariant.
 std::string picture_of(const sim::Timeline& timeline, const std::vector<std::size_t>& broken) {
   constexpr std::size_t kWidth = 940;
   constexpr std::size_t kRow = 30;
@@ -139,8 +139,7 @@ std::string story_of(const lang::SavedRun& run, const sim::Timeline& timeline) {
   return out + "</ol>\n";
 }
 
-// Addresses, and how a cluster that served programs differs from others: whoever reads about a run learns nothing by
-// it.
+// Omits addresses and the settings specific to serving external clients, which do not help a reader.
 bool is_for_readers(const lang::Setting& one) {
   return !is_one_of(one.name, {"place", "stock-details", "guards-renewals", "asks-fewer",
                                "believes-log", "reopens-streams", "drops-ended-lanes",
@@ -161,7 +160,7 @@ bool is_remark(const lang::RecordedCommand& command) {
   return command.text.starts_with("# ");
 }
 
-// What whoever saved the run has found in it, where no claim speaks of it.
+// The remarks saved with the run, for findings that no invariant covers.
 std::string remarks_in(const lang::SavedRun& run) {
   std::string out;
   for (const lang::RecordedCommand& one : run.commands) {

@@ -1,8 +1,7 @@
-// SharedPage: a run as one page that anybody can read: what happened, a picture of it, the script, and the run itself.
-//   used by: cli (orrery share), gradebook/feedback.cc    uses: console (runs, ledger), story
-//   ideas:   nothing in it is fetched: a page from a mail shows the same in ten years. Orrery loads the run out of it
-//            (script/console/runs/embedded_run.h). With the shell that labs/page makes, the cluster lives in the page and
-//            goes on from there; the text stays for browsers that run nothing.
+// Exports a run as a self-contained HTML page with its narration, a diagram, the script and the saved run (`orrery
+// share`). The page fetches nothing, so it keeps working offline, and Orrery can load the run from it
+// (script/console/runs/embedded_run.h). With the web app that labs/page builds, the cluster also runs in the page.
+// The text remains for browsers without scripting.
 #pragma once
 
 #include <cstddef>
@@ -27,11 +26,10 @@ std::string whole_page(const std::string& title, const std::string& body,
 Result<std::string> living_page(std::string_view shell, const std::string& title,
                                 const sim::Timeline& timeline, std::size_t at);
 
-// The step to look at first: the one that broke a claim, else where a remark of the run's stands, else the last.
+// The step to show first: the one that violated an invariant, else the one with a remark, else the last.
 std::size_t moment_that_matters(const sim::Timeline& timeline);
 
-// What a reader could learn from the run that nobody typed into it: of opened directories and of programs from outside.
-// A sentence; empty = nothing.
+// A sentence that warns of data in the run from opened data directories or external clients. Empty if there is none.
 std::string data_within(const sim::Timeline& timeline);
 
 }  // namespace orrery::lab

@@ -29,7 +29,7 @@ Result<KeyTrial> trial_in(const std::string& file) {
                                  file, kBad, kGood));
 }
 
-// The first claim of the student's that has broken.
+// The first of the student's invariants that was violated.
 const lang::WatchedInvariant* broken_in(const Play& play) {
   const auto& invariants = play.session().interpreter().invariants();
   const auto broken = std::ranges::find_if(
@@ -62,7 +62,7 @@ Result<TrialResult> try_on(const KeyTrial& trial,
   return out;
 }
 
-// Of "labs/20-hunt/". Elsewhere each lab has a folder of its name.
+// For a path such as "labs/20-hunt/". Elsewhere, each lab has a folder with its name.
 std::string key_of(const std::string& lab) {
   const std::string elsewhere = platform::keys_folder();
   if (elsewhere.empty()) return lab + "key";

@@ -1,8 +1,7 @@
-// Trials: claims that a student has written, tried on runs that he doesn't know.
-//   used by: lab_progress.h, grade.h    uses: script_player.h
-//   ideas:   a run is a script in a lab's key/mutants, "2-lost.crank" for part 2. Its first line says what is wrong in
-//            it ("# bad: ..."), or what only looks odd ("# good: ..."); the line behind it begins the world, in which
-//            the claims are stated then. A bad run is caught when one of them breaks, a good one is accused.
+// Tests a student's invariants against hidden runs. Each run is a script in the lab's key/mutants folder, such as
+// "2-lost.crank" for part 2. Its first line says what is wrong ("# bad: ...") or only looks wrong ("# good: ...").
+// The second creates the world, and the invariants are added after it. A violation catches a bad run, and is a false
+// alarm in a good one.
 #pragma once
 
 #include <cstddef>
@@ -29,15 +28,15 @@ struct TrialResult {
   bool is_just() const { return trial.is_bad == !invariant.empty(); }
 };
 
-// Of a part, counted from 0, in the order of their names; empty = it asks for no claims. `folder` is the lab's, with a
-// slash. Errors: Syntax, for a run that doesn't say what it is.
+// The test runs of a part (counted from 0), sorted by name. Empty if the part asks for no invariants. `folder` is the
+// lab's, with a trailing slash. Errors: Syntax, for a run that is marked neither good nor bad.
 Result<std::vector<KeyTrial>> trials_of(const std::string& folder, std::size_t part);
 
-// Errors: a run that doesn't play without the claims either.
+// Errors: a run that fails even without the student's invariants.
 Result<std::vector<TrialResult>> try_invariants(
     const std::vector<KeyTrial>& trials, const std::vector<lang::WatchedInvariant>& invariants);
 
-// "Your claims catch 1 of 2 runs in which something is wrong, and accuse 3 of 3 in which nothing is."
+// A sentence that says how many bad runs the invariants catch and how many good runs they flag.
 std::string score_of(const std::vector<TrialResult>& verdicts);
 
 }  // namespace orrery::lab

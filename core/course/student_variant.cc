@@ -125,7 +125,7 @@ void choose_words(const std::vector<lang::SourceLine>& lines, Dice& dice, Variat
   }
 }
 
-// With what the script includes: worlds may stand in files of their own.
+// Follows includes, because worlds may be defined in separate files.
 std::vector<lang::SourceLine> all_lines(const std::string& file, std::string_view bytes) {
   std::vector<lang::SourceLine> out = lang::lines_of(file, bytes);
   const std::vector<lang::SourceLine> own = out;
@@ -183,7 +183,7 @@ Variation variation_for(const std::string& file, std::string_view student, std::
     Variation out{.seed = combine(digest_bytes(student), attempt), .words = {}};
     Dice dice(out.seed);
     choose_words(lines, dice, out);
-    // The last tries keep the members' names, which may stand in ids and addresses.
+    // The last attempts keep the members' names, which may appear in IDs and addresses.
     if (attempt + 2 < kMostTries) exchange_members(lines, dice, out);
     auto play = Play::open(file, out);
     const auto played = play ? play->to_end() : fail(play.error());

@@ -1,11 +1,9 @@
-// Variation: a lab as one student gets it: the same tasks in another world.
-//   used by: file_session.h, lab_progress.h, starter_package.h    uses: script_player.h (to try it), base's draws
-//   ideas:   a script says n1 and hello, and means any member and any key. For a student the members change their
-//            names, a line `vary hello greeting motto` gives other words for one, and each cluster gets another seed:
-//            other elections, another order of the choices. A script may lean on what its own seed happens to do; so
-//            each variation is tried, and the first with which all that the script expects still holds is the
-//            student's.
-//   invariant: it follows from the lab and the student's id alone.
+// Generates a per-student variant of a lab, with the same tasks in a different world.
+//
+// Member names are permuted, a line such as `vary hello greeting motto` supplies alternatives for a word, and each
+// cluster gets another seed, which changes elections and the order of choices. A script may depend on its original
+// seed, so candidates are tried in turn and the first that meets all of the script's expectations is used.
+//   invariant: the variant depends only on the lab and the student's ID.
 #pragma once
 
 #include <cstdint>
@@ -30,13 +28,13 @@ struct Variation {
 // A text or a script with the words and seeds of the variation.
 std::string varied(std::string_view text, const Variation& variation);
 
-// An empty id, a hand-out, which is varied already, or a script that holds in no other world: nothing changes. `why`:
-// what did not hold in the first world that was tried.
+// Varies nothing for an empty ID, for a starter package (already varied), or for a script that works in no other
+// world. `why` receives the expectation that failed in the first candidate.
 Variation variation_for(const std::string& file, std::string_view student,
                         std::string* why = nullptr);
 
-// The first lines of a hand-out's script, and the student and the lab that stand in them. None = the script is the
-// lab's own, or, for the lab's name, a hand-out of before it was kept there.
+// Writes the header lines of a starter package's script, and reads the student and lab back from them. Both are
+// absent from the lab's own script, and the lab is absent from older starter packages.
 std::string mark_of(std::string_view student, std::string_view lab);
 std::optional<std::string> student_in(const std::string& file);
 std::optional<std::string> lab_named_in(const std::string& file);

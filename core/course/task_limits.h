@@ -1,7 +1,5 @@
-// Limits: how much a task allows its student to do.
-//   used by: lab_progress.h, grade.h    uses: sim (timeline), lang (table)
-//   ideas:   what counts is the run as it stands: who goes back and does it otherwise has not done it twice. Turning
-//            the crank, reading and looking are no deeds.
+// Enforces a task's limits on the number of operations that a student may use. Only the current branch counts, so
+// going back and trying something else is free. Stepping, reading and inspecting are not operations.
 #pragma once
 
 #include <cstddef>
@@ -13,11 +11,12 @@
 namespace orrery::lab {
 
 struct Limit {
-  std::string what;  // "operations" (alias "deeds"), or a command: "crash"
+  std::string what;  // "operations" (or its alias "deeds"), or a command such as "crash"
   std::uint64_t most = 0;
 };
 
-// Of the lines that led from this position to the cursor: "3 deeds, and the task allows 2."; empty = it is kept.
+// Counts the lines from this position to the cursor. Returns a sentence if they exceed the limit, else an empty
+// string.
 std::string over_limit(const Limit& limit, const sim::Timeline& timeline, std::size_t from);
 
 }  // namespace orrery::lab

@@ -1,4 +1,4 @@
-// The arguments of `orrery lab`, and of what authors and teachers do with labs.
+// Defines the command-line options of `orrery lab` and of the commands for lab authors and teachers.
 #include "cli/arguments/program_commands.h"
 #include "cli/commands.h"
 

@@ -1,4 +1,4 @@
-// The program `orrery`: reads its arguments and hands them to a command.
+// The entry point of the `orrery` program parses the command line and runs the selected subcommand.
 #include <algorithm>
 #include <span>
 #include <string>

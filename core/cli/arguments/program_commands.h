@@ -1,5 +1,5 @@
-// ProgramCommands: the commands of the program, each with its options and the function that does it.
-//   used by: main.cc    uses: CLI11    in: lab_arguments.cc, storage_arguments.cc, serve_arguments.cc
+// Registers the subcommands of `orrery` with CLI11, each with its options and handler.
+//   in: lab_arguments.cc, storage_arguments.cc, serve_arguments.cc
 #pragma once
 
 #include <functional>

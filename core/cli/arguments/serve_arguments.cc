@@ -1,4 +1,4 @@
-// What `serve`, `monitor` and `mirror-script` are told on the command line.
+// Defines the command-line options of `serve`, `monitor` and `mirror-script`.
 #include "cli/arguments/program_commands.h"
 #include "cli/mirror/mirror_script.h"
 #include "cli/monitor.h"

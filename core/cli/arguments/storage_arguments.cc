@@ -1,4 +1,4 @@
-// The arguments of the commands over files.
+// Defines the command-line options of the subcommands that work on files.
 #include "cli/arguments/program_commands.h"
 #include "cli/files/file_commands.h"
 #include "cli/storage.h"

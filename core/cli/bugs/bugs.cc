@@ -1,4 +1,4 @@
-// orrery quirks: etcd's defects, as a list for people or for programs.
+// Implements `orrery bugs`, which lists the etcd bugs that can be switched on, as text or JSON.
 #include "base/json_string.h"
 #include "base/text.h"
 #include "cli/commands.h"
@@ -78,7 +78,7 @@ int one_preset(const std::string& name, bool json) {
 int one(const std::string& name, bool json) {
   const auto bugs = server::parse_bugs(name);
   if (!bugs) {
-    // A release or the name of a preset; what is neither is answered as a quirk's name.
+    // Accepts a release or a preset. Anything else is reported as an unknown bug name.
     return server::preset_of(name, 3) ? one_preset(name, json) : stopped(bugs.error());
   }
   for (const server::Bug bug : bugs->list()) {

@@ -1,4 +1,4 @@
-// orrery symptoms: at most six questions, the defects that fit, and each of them played.
+// Implements `orrery symptoms`, which asks up to six questions, lists the matching etcd bugs and plays each of them.
 #include "tools/bug_catalog/symptoms.h"
 
 #include <optional>

@@ -1,5 +1,5 @@
-// orrery ask: a question that people have about etcd, answered by a cluster that plays, with the crank at the moment
-// that matters.
+// Implements `orrery ask`, which answers a common question about etcd by playing a scenario and handing control to
+// the user at the key moment.
 #include <filesystem>
 #include <system_error>
 

@@ -1,4 +1,4 @@
-// orrery classroom: the server is a program in Python, which came with this one.
+// Implements `orrery classroom`, which launches the bundled Python classroom server.
 #include <algorithm>
 #include <array>
 #include <cerrno>

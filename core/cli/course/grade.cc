@@ -1,4 +1,5 @@
-// orrery grade: what was done in a lab, in points; for each one that is missing why, and where to see it.
+// Implements `orrery grade` for a lab record. It prints the points, the reason for each lost point and where to see
+// it.
 #include "course/grade.h"
 
 #include <algorithm>

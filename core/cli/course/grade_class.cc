@@ -1,4 +1,5 @@
-// orrery grade --class: all that a class has handed in, graded; its points as tables, and pages for the students.
+// Implements `orrery grade --class`, which grades all submissions of a class and writes grade tables and feedback
+// pages.
 #include <algorithm>
 #include <filesystem>
 #include <utility>
@@ -25,7 +26,7 @@ namespace orrery::cli {
 
 namespace {
 
-// Nobody vanishes.
+// Lists the students who were left out, so that none is dropped silently.
 std::string left_out_of(const std::string& file, const lab::Gradebook& book) {
   if (file.empty() || book.left_out.empty()) return {};
   std::string out = text("\nNot in {}:\n", file);
@@ -275,8 +276,8 @@ class Class {
   const GradeOptions& options_;
   const lab::Lab& lab_;
   std::vector<lab::StudentSubmission> all_;
-  std::string core_;  // the page in which clusters live; empty = there is none, or nobody needs it
-  const lab::code::Task* task_ = nullptr;  // null = nobody has handed one in
+  std::string core_;  // the web app for feedback pages; empty = unavailable or not needed
+  const lab::code::Task* task_ = nullptr;  // null = no function was submitted
   platform::TempDirectory pages_;
 };
 

@@ -1,5 +1,5 @@
-// orrery grade LAB FILE.cc, a function of the core; and orrery grade LAB -- PROGRAM, or LAB FOLDER as it's handed in, a
-// member: what a student has written, in points, and the runs that show what is wrong with it.
+// Grades a student's code and saves the runs that show its failures. `orrery grade LAB FILE.cc` grades a function of
+// the core. `orrery grade LAB -- PROGRAM` and `orrery grade LAB FOLDER` grade a Raft node.
 #include <algorithm>
 #include <filesystem>
 #include <string_view>
@@ -48,7 +48,7 @@ class LostRuns {
     return text("{}/{}-{}.orrery", folder_, name_, number);
   }
 
-  // Errors: only of a place that somebody has asked for.
+  // Reports errors only if the user chose the location.
   Result<void> save(const CodeGrade& grade) const {
     if (!has_place() || grade.lost.empty()) return {};
     Result<void> saved = platform::make_folder(folder_);
@@ -189,7 +189,7 @@ int see_program(const GradeOptions& options, const std::string& file) {
   lab::FileSession session;
   session.interpreter().adopt(*std::move(run));
   const sim::Timeline& timeline = session.interpreter().timeline();
-  // The runs that are kept are those of whoever was graded last.
+  // The saved runs belong to the most recently graded submission.
   const std::string& whose = timeline.config().program;
   if (!options.program.empty() && whose != options.program) {
     return stopped({Errc::WrongUse, text("the last program graded in lab {} was `{}`: grade yours "

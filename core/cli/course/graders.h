@@ -1,5 +1,5 @@
-// What `orrery grade` is given instead of one student's records: a function, a member, or all of a class.
-//   used by: grade.cc    uses: lab/code, lab/ladder, lab/marks    in: grade_code.cc, grade_class.cc
+// Declares the modes of `orrery grade` other than a single lab record: a function, a Raft node or a whole class.
+//   in: grade_code.cc, grade_class.cc
 #pragma once
 
 #include "cli/commands.h"

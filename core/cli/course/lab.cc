@@ -1,4 +1,4 @@
-// orrery lab: a part of a lab, with the crank in its student's hands.
+// Implements `orrery lab`, which runs a part of a lab interactively in the terminal.
 #include <optional>
 #include <utility>
 
@@ -87,8 +87,8 @@ class Lesson {
     return kHolds;
   }
 
-  // What stands below the task is answered with the crank in hand. So is every question in a pipe, by the line that
-  // follows: `answer 2`.
+  // Questions below the task are answered at the prompt. In a pipe, every question is, by a following line such as
+  // `answer 2`.
   void set_the_scene(const lab::LabScene& scene) {
     if (conversation_.is_left()) return;
     has_control_ = has_control_ || lang::arguments_of(scene.command.body, "task") != nullptr;
@@ -232,7 +232,7 @@ class Lesson {
     out(lab::narrate(told, terminal_style()));
   }
 
-  // Where the task asks for claims, each new one is worth a word.
+  // If the task asks for invariants, prints the score after each new one.
   void tell_score(const lang::Command& command) {
     const bool is_invariant = lang::arguments_of(command.body, "always") != nullptr;
     if (!is_invariant || course_.parts()[course_.part()].trials.empty()) return;
@@ -256,7 +256,7 @@ class Lesson {
   bool leads_there_ = true;  // the part's lines lead to the same place when they are played again
 };
 
-// Of what is typed at a terminal, or where somebody names a file.
+// A record is kept in a terminal session, or when the user names a file.
 Result<lab::LabRecord> record_of(const LabOptions& options) {
   const auto lab = lab::find_lab(options.what);
   const std::string name = lab ? lab->record_name() : "";

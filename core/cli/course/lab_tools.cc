@@ -1,4 +1,4 @@
-// What a lab's author and a teacher do with labs: new, check, hand out.
+// Implements the subcommands with which authors and teachers create, check and package labs.
 #include <chrono>
 
 #include "base/text.h"

@@ -1,6 +1,5 @@
-// Apart: each student graded in a process of its own, as many at a time as there are processors.
-//   used by: grade_class.cc    uses: host (worker_pool.h), lab/marks
-//   ideas:   one that takes all memory or never ends is stopped and told so, and the others are done all the same.
+// Grades each student in a separate process, one per CPU at a time. A submission that exhausts memory or never
+// finishes is stopped and reported without affecting the others.
 #pragma once
 
 #include <cstddef>

@@ -43,7 +43,7 @@ class Languages {
  public:
   void need(const std::string& line) {
     const std::vector<std::string> words = programs::words_of(line);
-    // What is named with its place is the student's own, or none of theirs.
+    // A program given with a path is the student's own, or is outside the student's control.
     if (words.empty() || words.front().find('/') != std::string::npos) return;
     const std::string found = platform::behind_shim(words.front());
     if (!found.starts_with('/')) return;

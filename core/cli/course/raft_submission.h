@@ -1,7 +1,6 @@
-// Hand-in: a student's folder with a member: copied, made as its file `start` says, and graded where it can read
-// nothing but itself and the machine's languages.
-//   used by: grade_code.cc, grade_class.cc    uses: lab/ladder, host/limits
-//   ideas:   the last line of `start` starts a member; those before are what makes it, such as a compiler's.
+// Grades a submitted folder that contains a Raft node. The folder is copied, built and run in a sandbox that can read
+// only the copy and the installed language runtimes. The last line of its `start` file starts a node, and the earlier
+// lines build it.
 #pragma once
 
 #include <string>
@@ -14,7 +13,7 @@ namespace orrery::cli {
 
 bool is_hand_in(const std::string& folder);
 
-// Meanwhile the process stands in a copy of the folder. Errors: what is wrong with it, in lines that its author reads.
+// Changes the working directory to a copy of the folder while grading. Errors are written for the student.
 Result<lab::code::CodeGrade> grade_hand_in(const lab::Lab& lab,
                                            const lab::raft_grader::Stage& stage,
                                            const std::string& folder);

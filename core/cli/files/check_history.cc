@@ -1,4 +1,4 @@
-// orrery check-history: can what clients were told be put in an order?
+// Implements `orrery check-history`, which checks a client history for linearizability.
 #include <algorithm>
 #include <chrono>
 
@@ -43,7 +43,7 @@ std::string limit_of(const HistoryVerdict& verdict, const CheckHistoryOptions& o
              : text("{} s (--seconds)", options.seconds);
 }
 
-// What is known of a history, in one sentence; below it a line an answer that fits no order.
+// Summarizes the verdict in one sentence, followed by a line for each response that is not linearizable.
 std::string words_of(const HistoryVerdict& verdict, const CheckHistoryOptions& options) {
   std::string out = checks::to_text(verdict);
   if (verdict.order == Order::NotKnown) {
@@ -86,7 +86,7 @@ std::string json_of(const std::string& file, const HistoryVerdict& verdict) {
               order_text(verdict.order), keys);
 }
 
-// What was recorded of a cluster, or a file that somebody's tool has written.
+// Accepts a recorded run, or a history written by another tool.
 Result<checks::History> history_in(const std::string& file, const std::string& bytes) {
   if (!lang::utf8_text(bytes.substr(0, 64)).starts_with("orrery ")) {
     return checks::read_history(file, lang::utf8_text(bytes));

@@ -1,4 +1,4 @@
-// orrery export: a run in the words of another tool, or a table of it.
+// Implements `orrery export`, which converts a run to another tool's format or to a table.
 #include "base/text.h"
 #include "cli/files/file_commands.h"
 #include "cli/print.h"

@@ -1,6 +1,5 @@
-// Commands that read what lies in files: members' directories, histories and runs.
-//   used by: program/ (arguments only), grade_class.cc    uses: lab, check/history, story/traces, console/runs
-//   in:      open.cc, check_history.cc, export.cc, join.cc, share.cc
+// Declares the subcommands that read data directories, client histories and saved runs.
+//   in: open.cc, check_history.cc, export.cc, join.cc, share.cc
 #pragma once
 
 #include <cstddef>
@@ -14,8 +13,8 @@
 
 namespace orrery::cli {
 
-// What members' data directories say: where they have parted and why, and what to do. Nothing is started.
-// Exit status: 0 all are sound and hold the same; 1 not; 2 they can't be read, or aren't one cluster's.
+// Diagnoses members' data directories without starting them: where and why they diverged, and what to do. Exit
+// status: 0 if all are intact and agree, 1 if not, 2 if they are unreadable or from different clusters.
 int open_members(const std::vector<std::string>& paths);
 
 struct CheckHistoryOptions {

@@ -1,4 +1,4 @@
-// orrery join: the records of a cluster's members as one run.
+// Implements `orrery join`, which merges the recordings of a cluster's members into one run.
 #include <utility>
 
 #include "base/text.h"

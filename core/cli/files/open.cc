@@ -1,4 +1,4 @@
-// orrery open: what members' data directories say.
+// Implements `orrery open`, which diagnoses members' data directories.
 #include "cli/files/file_commands.h"
 #include "cli/print.h"
 #include "tools/importer/import_cluster.h"

@@ -1,4 +1,4 @@
-// orrery share: a run as one page that anybody can open.
+// Implements `orrery share`, which exports a run as a self-contained HTML page.
 #include "base/text.h"
 #include "cli/files/file_commands.h"
 #include "cli/print.h"

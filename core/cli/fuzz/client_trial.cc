@@ -27,7 +27,7 @@ namespace {
 
 using Clock = std::chrono::steady_clock;
 
-// False: the time was over, or somebody has pressed Ctrl+C.
+// Returns false on timeout or Ctrl+C.
 bool read_to_end(const platform::Descriptor& from, std::string& out) {
   const auto until = Clock::now() + std::chrono::seconds(kMostSeconds);
   constexpr int kBetweenLooks = 200;

@@ -1,7 +1,6 @@
-// ClientTrial: a program from outside, run once against a cluster of ours with faults that wait for their moments.
-//   used by: fuzz_client.h    uses: door (LiveServer), console (Conditions)
-//   ideas:   the program finds the cluster in ETCDCTL_ENDPOINTS, as etcdctl does, and prints what its own clients asked
-//            and were told, in any of the ways that `orrery check-history` reads.
+// Runs an external client program once against an Orrery cluster with conditional faults. The program finds the
+// cluster in ETCDCTL_ENDPOINTS, as etcdctl does, and prints its history in any format that `orrery check-history`
+// reads.
 #pragma once
 
 #include <string>

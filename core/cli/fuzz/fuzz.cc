@@ -75,7 +75,7 @@ SeedReport fuzz_in_workers(FuzzCommand command, std::uint64_t seed) {
   return fuzz_seed(command, seed);
 }
 
-// The whole hunt: what its seeds have come to, and how far it is.
+// Tracks the results and progress of a fuzzing campaign.
 class Fuzz {
  public:
   Fuzz(const FuzzCommand& command, const Seeds& seeds) : command_(command), seeds_(seeds) {}
@@ -89,7 +89,7 @@ class Fuzz {
   // A process for each seed, several at a time.
   void with_workers() {
     platform::WorkerPool worker_pool;
-    // Whoever is about to shorten a run when it is to end gives the shortest so far.
+    // A worker that is still shrinking when the campaign ends returns its shortest run so far.
     while (wants_more() && ((at_ < seeds_.size() && goes_on()) || worker_pool.size() > 0)) {
       while (at_ < seeds_.size() && worker_pool.size() < command_.workers && goes_on()) {
         const std::uint64_t seed = seeds_[at_++];
@@ -253,7 +253,7 @@ int fuzz_seeds(const FuzzCommand& asked) {
   if (!read) return stopped(read.error());
   seeds->first += shard->no - 1;
   seeds->stride = shard->of;
-  // Ctrl+C ends the hunt, and what it has found is told.
+  // Ctrl+C ends the campaign, and the findings so far are reported.
   const platform::Interrupt interrupt;
   Fuzz fuzz(command, *seeds);
   command.workers == 1 ? fuzz.alone() : fuzz.with_workers();

@@ -1,5 +1,4 @@
-// orrery hunt: seed after seed, random schedules with all claims looked at, until one breaks.
-//   used by: main.cc    uses: core/tools/fuzz, fuzz_seed.h, fuzz_merge.h
+// Implements `orrery fuzz`, which runs random schedules, one per seed, until an invariant is violated.
 #pragma once
 
 #include <cstdint>
@@ -16,17 +15,17 @@ struct FuzzCommand {
   std::vector<std::string> invariants;  // the user's own, as `always` takes them, without names
   std::string seeds = "1..200";         // A..B, or one
   std::uint32_t workers = 1;            // processes that share the seeds
-  std::string save;                     // a folder for runs that break a claim; empty = none
+  std::string save;                     // folder for runs that violate an invariant; empty = none
   bool shrink = false;            // a shorter run, as a script: beside the saved run, or printed
   std::uint32_t time_limit = 26;  // for it, in all. units: seconds
   bool all = false;               // go on with the next seed after a violation
   bool json = false;
   std::string shard;   // "2/8": only these seeds; empty = all
   std::string client;  // a program from outside (fuzz_client.h); empty = random schedules
-  std::vector<std::string> merge;  // what several hunts have written: nothing is hunted
+  std::vector<std::string> merge;  // outputs of earlier campaigns to merge instead of fuzzing
 };
 
-// 0 no claim broke; 1 one did; 2 wrong use.
+// Exit status: 0 if no invariant was violated, 1 if one was, 2 for wrong usage.
 int fuzz_seeds(const FuzzCommand& asked);
 
 }  // namespace orrery::cli

@@ -21,7 +21,7 @@ constexpr std::size_t kMostMoments = 12;
 constexpr std::size_t kMostValue = 40;  // longer ones are no moment that anybody could read
 constexpr std::uint64_t kMostTries = 20'000'000;
 
-// By how often they hurt programs: who can't reach the others loses his leases, and clients there don't hear of it.
+// Ordered by how often they break programs. A partitioned member's leases expire without its clients being told.
 constexpr std::array<std::string_view, 5> kFaults{"partition n1 for 6s", "partition n2 for 6s",
                                                   "crash n1 for 4s", "partition n3 for 6s",
                                                   "partition n1 for 15s"};
@@ -58,7 +58,7 @@ struct Judged {
   checks::Order order = checks::Order::NotKnown;
   std::size_t operations = 0;
   std::string words = {};
-  std::string order_violation = {};  // the first answer that fits no order
+  std::string order_violation = {};  // the first response that is not linearizable
 };
 
 Result<Judged> judge_printed(const std::string& printed) {
@@ -109,7 +109,7 @@ lang::SavedRun explained(lang::SavedRun run, const std::string& line,
   return run;
 }
 
-// Everything that somebody else needs to see it.
+// Saves everything needed to reproduce the finding.
 Result<void> keep(const FuzzCommand& command, const std::string& line, const TriedClient& tried,
                   const std::string& order_violation) {
   const std::string folder = command.save.empty() ? "." : command.save;

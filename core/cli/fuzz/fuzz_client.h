@@ -1,8 +1,6 @@
-// orrery hunt --client: a program from outside, run again and again with another fault at one of its own writes, until
-// what its clients were told can't be put in an order.
-//   used by: fuzz.cc    uses: client_trial.h, check (judge)
-//   ideas:   the first run has no faults and shows what the program writes; each key and value of it is a moment at
-//            which a fault can come. So what is found is one line that anybody can read, and no timing.
+// Implements `orrery fuzz --client`, which runs an external program repeatedly, each time with a fault at one of its
+// writes, until its history is not linearizable. The first run has no faults and reveals what the program writes.
+// Each key and value is then a possible trigger, so a finding is one readable line that does not depend on timing.
 #pragma once
 
 #include "cli/fuzz/fuzz.h"

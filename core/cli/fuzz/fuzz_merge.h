@@ -1,7 +1,5 @@
-// Merging hunts: what several `orrery hunt --json` have written, as if one had looked at all seeds.
-//   used by: fuzz.cc    uses: nothing of the hunter's
-//   ideas:   each part of a campaign ends with a line that says which seeds of which world it has looked at. A part
-//            without one was ended from outside: what it had found until then counts all the same.
+// Merges the output of several `orrery fuzz --json` processes into one report. Each output ends with a line that
+// names its configuration and seeds. An output without that line was interrupted, and its findings still count.
 #pragma once
 
 #include <cstdint>

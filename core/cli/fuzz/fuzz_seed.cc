@@ -31,7 +31,7 @@ constexpr std::chrono::milliseconds shrinking(const FuzzCommand& command) {
 }
 constexpr std::chrono::milliseconds kBetweenSigns{500};
 
-// Whoever waits for a shorter run sees how far it is. Ctrl+C, or the end of its time, leaves the shortest so far.
+// Reports shrinking progress. On Ctrl+C or timeout, the shortest run so far is kept.
 class Shortening {
  public:
   Shortening(std::string_view what, std::chrono::milliseconds time)
@@ -75,7 +75,7 @@ Result<std::string> keep_run(const FuzzCommand& command, const fuzz::Fuzzer& fuz
   const std::string file =
       text("{}/{}-seed{}.orrery", command.save, fuzzer.found()->invariant, seed);
   sim::Timeline run = fuzzer.timeline();
-  // Whoever opens it reads at once what it is about.
+  // Records the violation in the run, so that it is visible when the file is opened.
   run.mark_last(text("# {}: {}", fuzzer.found()->invariant, fuzzer.found()->sentence));
   const auto written = platform::write_file(file, lang::to_text(lang::record(run)));
   if (!written) return fail(written.error());

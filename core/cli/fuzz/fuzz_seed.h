@@ -1,5 +1,4 @@
-// One seed of a hunt: hunted, saved, shrunk, and told in words.
-//   used by: fuzz.cc, for itself or in a worker's process    uses: core/tools/fuzz
+// Fuzzes one seed, then saves, shrinks and describes any violation. It runs in the main process or in a worker.
 #pragma once
 
 #include <cstdint>
@@ -14,7 +13,7 @@ namespace orrery::cli {
 
 struct SeedReport {
   std::uint64_t steps = 0;
-  std::optional<double> seconds;  // until a claim broke; none = none did
+  std::optional<double> seconds;  // time until a violation; none = no violation
   std::string words;              // for stdout, as the command wants them
   std::string trouble;            // what could not be done, such as saving the run
 };

@@ -1,10 +1,8 @@
-// MirroredCluster: a real cluster, ours or stock, asked what a model's client asks.
-//   used by: mirror_script.h    uses: door (grpc_client.h, grpc_client_stream.h, answer_lines.h), proto
-//   ideas:   n1, n2, ... of a script are the endpoints in their order, round and round if there are fewer. Whatever
-//            etcdctl does around a call is done here, too: it logs in first; it makes the role root when that is what
-//            `auth enable` misses; it takes every alarm back by itself.
-//   mapping: a member is named by the model's id and asked for by the cluster's; a lease is granted with the id that
-//            the model's server has chosen.
+// MirroredCluster sends a simulated client's requests to a real cluster, either Orrery or upstream etcd.
+//
+// A script's n1, n2, ... map to the endpoints in order, wrapping around if there are fewer. Like etcdctl, it
+// authenticates first, creates the root role if `auth enable` needs it, and disarms alarms one by one. Simulated
+// member IDs are translated to the real ones, and a lease is granted with the ID that the simulated server chose.
 #pragma once
 
 #include <cstdint>
@@ -24,7 +22,8 @@ namespace orrery::cli {
 
 class MirroredCluster {
  public:
-  // Asks each endpoint who it is. `login`: for calls that a script makes as nobody. Errors: Unavailable.
+  // Asks each endpoint for its identity. `login` is used for calls that the script makes without a user. Errors:
+  // Unavailable.
   static Result<MirroredCluster> reach(const std::vector<std::string>& endpoints,
                                        const client::Login& login);
 

@@ -1,5 +1,4 @@
-// What each command of a script is to somebody who asks a real cluster the same.
-//   used by: mirror_script.cc    uses: lang
+// Classifies a script's commands by how `orrery mirror-script` treats them against a real cluster.
 #pragma once
 
 #include <cstdint>

@@ -1,8 +1,6 @@
-// ProgramCalls: what the programs of a model's script have asked: locks, candidates, agents, renewals of leases.
-//   used by: mirror_script.cc    uses: client, sim
-//   ideas:   a program is its calls. Each that the model has answered is handed out once, in the order of the answers,
-//            so that a real cluster can be asked the same at the same moment; whatever the program makes of the
-//            answers, it makes in the model. Its watches only tell it when to ask on.
+// ProgramCalls collects the requests of simulated client programs (locks, elections, agents and lease keep-alives),
+// so that they can be repeated against a real cluster. Each answered call is returned once, in response order. The
+// program's logic runs only in the simulation, and its watches merely tell it when to continue.
 #pragma once
 
 #include <cstdint>

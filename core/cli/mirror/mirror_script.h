@@ -1,10 +1,12 @@
-// orrery mirror-script: a script's client commands against a real cluster, each answer beside the model's.
-//   also in: mirror_kinds.cc    used by: serve_arguments.cc    uses: mirror_cluster.h, lang, door (answer_lines.h)
-//   ideas:   one command after the other, in the model until it is answered, then there: the same requests, and as
-//            much time as has passed in the model. What is no client's command turns the model's crank alone (cluster,
-//            until, settle, step, run) or is left out on both sides (crash, cut, tick, ...), and is named as left out.
-//            Events of watches are collected and compared when a watch is canceled, and at the end.
-//   exit status: 0 all is equal; 1 something differs; 2 no such script, nobody answers.
+// Implements `orrery mirror-script`, a differential test that runs a script's client commands in the simulator and
+// against a real cluster, and compares the responses.
+//
+// Each command first completes in the simulator. The real cluster then gets the same requests and the same elapsed
+// time. Other commands either advance only the simulator (cluster, until, settle, step, run) or are skipped on both
+// sides and reported (crash, cut, tick, ...). Watch events are compared when a watch is canceled and at the end.
+//
+// Exit status: 0 if everything matches, 1 on a difference, 2 if the script is missing or no endpoint answers.
+//   in: mirror_script.cc, mirror_kinds.cc
 #pragma once
 
 #include <string>
@@ -17,7 +19,7 @@ namespace orrery::cli {
 struct MirrorOptions {
   std::string file;
   std::vector<std::string> endpoints;
-  std::string user;    // NAME:PASSWORD, for calls that the script makes as nobody
+  std::string user;    // NAME:PASSWORD, for calls that the script makes without a user
   bool quiet = false;  // only what differs, what is left out, and the sum
 };
 

@@ -77,7 +77,8 @@ class Checker {
     return commands_[part.turn == 0 ? 0 : part.turn - 1]->place;
   }
 
-  // The part's own way as a student's lines, and somebody who answers wrongly and does next to nothing.
+  // Records two students: one who types the part's reference solution, and one who answers wrongly and does almost
+  // nothing.
   Result<void> solve(Course& course, std::size_t at, LabRecord& key, LabRecord& idle) {
     const Part& part = course.parts()[at];
     key.begin(at);

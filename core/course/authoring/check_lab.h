@@ -1,9 +1,7 @@
-// CheckLab: whether a lab can be given to students: it plays, each task can be done and is worth doing, wrong answers
-//           lose
-// points, and others' worlds work as well.
-//   used by: cli (lab check), tests/course    uses: lab_progress.h, grade.h, record.h
-//   ideas:   nobody writes a key: the script shows one way, and the world knows the answers. Both are graded as if a
-//            student had given them.
+// Validates a lab before it is given to students (`orrery lab check`): the script plays, each task is solvable and
+// takes some work, wrong answers lose points, and the per-student variants work too. There is no separate answer key.
+// The script contains a reference solution and the simulation determines the answers, and both are graded as a
+// student's would be.
 #pragma once
 
 #include <cstddef>

@@ -1,8 +1,6 @@
-// Slips: what students do by mistake in a lab's tasks, tried on it: who has missed the point and gets points all the
-// same?
-//   used by: check_lab.cc    uses: lab_progress.h, grade.h, record.h
-//   ideas:   two kinds are common. Somebody only lets time pass, and hopes. And somebody forgets one line of the way:
-//            where that costs nothing, the goal doesn't ask for what the line does.
+// Tries two common student mistakes on a lab's tasks, to find goals that award points for a wrong solution. One is to
+// do nothing but let time pass. The other is to omit one line of the reference solution: if that costs nothing, the
+// goal does not test what the line does.
 #pragma once
 
 #include <cstddef>

@@ -81,7 +81,7 @@ Result<std::string> make_lab(const std::string& name) {
                      quoted(name)));
   }
   std::vector<Lab> labs = all_labs();
-  // Those that came with the program stay as they are; the reader's own begin beside him.
+  // The installed labs are left untouched. The user's own labs start in the working directory.
   if (!labs.empty() && labs.front().folder.starts_with('/')) labs.clear();
   int number = 1;
   for (const Lab& one : labs) {

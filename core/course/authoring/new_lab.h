@@ -1,5 +1,4 @@
-// NewLab: a folder with a small lab that works, for its author to change.
-//   used by: cli (lab new)    uses: lab_catalog.h, host
+// Creates a folder with a small working lab for an author to edit (`orrery lab new`).
 #pragma once
 
 #include <string>

@@ -1,9 +1,9 @@
-// HandOut: what a student gets of a lab: its text, its worlds and its tasks, and nothing that tells an answer.
-//   used by: cli (lab hand-out)    uses: lab_progress.h, student_variant.h, zip_writer.h
-//   ideas:   the script is cut behind each task: the lines that show one way are left out, and so are why an answer is
-//            right, the folder `key`, and the answers that the text folds away. A question that the world answers
-//            before the task stays one; of the others only the choices stay, and the teacher's copy grades them.
-//   requires: each part begins a world of its own. Otherwise its beginning would show how the part before was done.
+// Builds the package that a student receives for a lab: its text, scenarios and tasks, without any answers.
+//
+// The script is cut after each task, which removes the reference solution. Explanations of answers, the `key` folder
+// and the answers folded into the text are removed too. A question that the simulation answers before the task is
+// kept. The others keep only their choices, and are graded against the teacher's copy.
+//   requires: each part starts its own world. Otherwise its setup would reveal the previous part's solution.
 #pragma once
 
 #include <string>

@@ -1,7 +1,6 @@
-// Zip: a few small files in one, as everybody can open it.
-//   used by: starter_package.cc, cli (lab hand-out, grade --feedback)    uses: host
-//   ideas:   nothing is compressed: labs are text, and equal files give equal archives.
-//   from: APPNOTE.TXT of PKWARE, 4.3 (local file header, central directory)
+// Writes a ZIP archive of a few small files. Nothing is compressed, because labs are short text and equal files
+// should give equal archives.
+//   from: PKWARE's APPNOTE.TXT, 4.3 (local file header, central directory)
 #pragma once
 
 #include <string>

@@ -1,4 +1,4 @@
-// What a watcher must come to that has a past to read.
+// Checks a student's function that catches up an unsynced watcher from the store's history.
 #include <array>
 
 #include "base/text.h"
@@ -48,7 +48,7 @@ class Tower {
     return out;
   }
 
-  // As often as the lane would, and no more: whoever is never done would go on for ever.
+  // Calls it only as often as the lane would, so that a function that never finishes cannot loop forever.
   void catch_up() {
     for (int i = 0; i < 10 && !store.unsynced().empty(); ++i) {
       watch::SyncRound now = round();

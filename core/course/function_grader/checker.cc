@@ -25,7 +25,7 @@ constexpr std::string_view kStory = "story";
 constexpr std::size_t kHeavy = 100'000;           // units: bytes
 constexpr std::uint64_t kShrinkBudget = 100'000;  // units: steps
 
-// Claims know members by their ids; people by their names.
+// Invariants report member IDs, but students know members by name.
 std::string with_names(std::string sentence, const sim::World& world) {
   for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
     const server::VolatileState* run = sim::find_running(world, no);
@@ -47,7 +47,7 @@ Verdict lost(std::string why, const sim::Timeline& run) {
       .why = std::move(why), .run = lang::to_text(step_by_step(run)), .presses = presses_of(run)};
 }
 
-// The claim as a sentence says it, without its full stop.
+// The invariant's description, without the final period.
 std::string words_of_invariant(const std::string& name) {
   const Invariant* invariant = find_invariant(name);
   return invariant == nullptr ? name
@@ -77,7 +77,8 @@ std::string broken_at(const Violation& found, std::size_t step, const sim::World
               with_names(found.sentence, world));
 }
 
-// The shortest run that breaks the claim which this one has broken. requires: trial.found()
+// Shrinks the run to the shortest one that violates the same invariant.
+// requires: trial.found()
 Verdict shortest(const GradedPoint& point, const fuzz::CheckedRun& trial) {
   const fuzz::FuzzScenario story = fuzz::shrink(fuzz::story_of(trial), kShrinkBudget);
   const sim::Timeline run = timeline_of(story);

@@ -1,5 +1,5 @@
-// Judge: asks a function for one point. It runs in a program of its own, into which a student's function was linked.
-//   used by: that program's main (submission.cc writes it), tests    uses: task.h, verdict.h, hunt, host (walls)
+// Checks a student's function against one graded point. This code runs in a separate sandboxed program, into which
+// the student's function is linked and whose main() submission.cc generates.
 #pragma once
 
 #include "course/function_grader/task.h"
@@ -12,5 +12,6 @@ Verdict try_point(const GradedPoint& point);
 
 }  // namespace orrery::lab::code
 
-// `judge try TASK POINT`: behind both walls. `judge open FILE`: a saved run at its last step, and the prompt.
+// `judge try TASK POINT` checks one point inside the sandbox. `judge open FILE` opens a saved run at its last step in
+// the console.
 extern "C" int orrery_judge(int count, char** words);

@@ -1,4 +1,4 @@
-// The program around a student's function: what it is told to do, and what it says.
+// Implements the command line and output of the checker program that is linked with a student's function.
 #include <cstdio>
 #include <span>
 #include <string>
@@ -32,7 +32,7 @@ int tell_point(std::string_view task_name, std::size_t number) {
   platform::shut_in();
   write_all(platform::kTells, to_text(try_point(task->points[number])));
   std::fflush(stdout);
-  // What else the program holds is not asked to end itself: its walls would refuse it.
+  // Skips destructors and exit handlers, whose system calls the sandbox would reject.
   ::_exit(0);
 }
 
@@ -41,7 +41,7 @@ void show(const lang::Outcome& outcome, const Style& style) {
   if (outcome.error) write_all(STDERR_FILENO, "orrery: " + outcome.error->detail + "\n");
 }
 
-// The prompt, with the student's function in the cluster. Files and the door stay shut.
+// Runs the console with the student's function in the cluster. File access and the API server are disabled.
 int open_run(const std::string& file) {
   const Style style{.colour = platform::wants_colour(platform::StandardStream::Out),
                     .width = platform::terminal_width(platform::StandardStream::Out)};

@@ -1,4 +1,4 @@
-// What a leader may call committed: raft paper 5.3, 5.4.2 and Figure 8.
+// Checks a student's commit rule (Raft paper, sections 5.3 and 5.4.2 and Figure 8).
 #include <array>
 
 #include "base/text.h"
@@ -145,7 +145,7 @@ campaign n2
 until n2.role == leader and n2.commit == n2.last within 500ms
 )");
 
-// Cut off, a leader has nobody who could have its entry.
+// A partitioned leader cannot replicate its entry to any follower.
 const std::string kAlone = led_by_n1(R"(run 10ms
 mark begin
 partition n1 | n2 n3
@@ -154,7 +154,7 @@ run 10ms
 expect n1.commit < n1.last
 )");
 
-// n1 has a = 1 on its own disk, and nobody has answered yet: there is nothing that the others should hear of.
+// n1 has a = 1 on its own disk and no follower has replied yet, so there is no new commit index to announce.
 const std::string kQuiet = led_by_n1(R"(run 10ms
 mark begin
 put a 1 --via n1 &

@@ -1,4 +1,5 @@
-// What a compaction must leave of a key: whoever reads or watches from its revision on misses nothing.
+// Checks which revisions of a key a student's compaction keeps. Reads and watches at or after the compaction revision
+// must miss nothing.
 #include <algorithm>
 #include <array>
 #include <initializer_list>
@@ -43,7 +44,7 @@ struct RowCase {
 
 enum class Flaw : std::uint8_t {
   Missing,      // something that must stay
-  Superfluous,  // something stays that nobody can ask for
+  Superfluous,  // keeps a revision that can no longer be read
 };
 
 bool has_all(const std::vector<Revision>& some, const std::vector<Revision>& wanted) {

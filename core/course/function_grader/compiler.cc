@@ -65,8 +65,8 @@ bool is_allowed(std::string_view path, std::string_view file) {
   return is_core || path.ends_with(':') || path == file;
 }
 
-// The core's headers and the compiler's own are there wherever somebody grades; anything else is not. `rules`: what
-// the compiler has written for make.
+// Only Orrery's headers and the system headers are available on every grading machine. `rules` is the compiler's make
+// dependency output.
 std::string foreign_include(std::string_view rules, std::string_view file) {
   for (const std::string_view path : words_in(rules, " \\\n")) {
     if (!is_allowed(path, file)) return std::string(path);
@@ -94,8 +94,8 @@ std::string first_line_with_error(std::string_view report) {
   return "it came to no end";
 }
 
-// A file that an error in this line is about, though the student's may not lead there: it can't be read, or what
-// stands in it is no C++. Nobody is told its words.
+// Returns the file that this error line refers to if the student may not include it, because it is unreadable or is
+// not C++. Its contents are never shown.
 std::string foreign_file_in(std::string_view line, std::string_view file) {
   constexpr std::string_view kRefused = ": Permission denied";
   constexpr std::string_view kFatal = "fatal error: ";
@@ -180,7 +180,7 @@ std::vector<std::string> page_command_for(const Sources& sources, const std::str
                                "-mbulk-memory",
                                "-mnontrapping-fptoint",
                                "-std=c++20",
-                               "-O0",  // otherwise the whole core is optimised anew
+                               "-O0",  // otherwise the whole core is optimized again
                                "-w",
                                "-DFMT_HEADER_ONLY",
                                "-isystem",

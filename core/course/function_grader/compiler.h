@@ -1,5 +1,4 @@
-// Compiler: a student's file and the core's libraries become a program; or the first thing that is wrong is said.
-//   used by: submission.cc, cli (grade)    uses: host (sandbox.h), the machine's c++
+// Compiles a student's file in the sandbox and links it with Orrery's libraries, or reports the first error.
 #pragma once
 
 #include <string>
@@ -17,7 +16,7 @@ struct Sources {
   std::string program;   // to be made
 };
 
-// Errors: one sentence for the student; a mistake of theirs begins with their file and line.
+// Errors: one sentence for the student. An error in the student's code starts with its file and line.
 Result<void> compile(const Sources& sources);
 
 // The same for a browser: the page's core with the function in it. `build` is that of the page, and compile() has said

@@ -1,7 +1,6 @@
-// Shown: the run that shows a lost point, and where in it the story begins.
-//   used by: checker.cc (makes it), checker_main.cc (opens it), gui (plays it)    uses: sim's timeline, story
-//   ideas:   what a rule is for often needs a second and a third leader. What leads there is prepared: it belongs to
-//            the run, which must replay, but nobody has to press Step for it. The line "mark begin" divides the two.
+// Prepares the run that demonstrates a lost point. Showing why a rule matters often takes two or three leader
+// changes. That setup must be part of the run for it to replay, but the student should not have to step through it,
+// so the line "mark begin" separates it from the interesting part.
 #pragma once
 
 #include <cstddef>
@@ -18,14 +17,14 @@ inline constexpr std::string_view kBegin = "mark begin";
 // No story takes longer. units: presses of Step
 inline constexpr std::size_t kMostPresses = 30;
 
-// The run up to a step, with the lines that it came from. The story begins at `begin`. Where that is no place before
-// the step, as in a run that nobody has written, its last presses are the story.
+// Returns the run up to `step`, with its command lines. The interesting part starts at `begin`. If `begin` is not
+// before `step`, as in a fuzzed run, the last few steps are used.
 sim::Timeline shown_up_to(const sim::Timeline& run, std::size_t step, std::size_t begin = 0);
 
 // How often a student presses Step from where the story begins to its end.
 std::size_t presses_of(const sim::Timeline& shown);
 
-// The run with a digest after each step, so that whoever plays it elsewhere sees where it parts.
+// Records a digest after every step, so that a replay elsewhere shows exactly where it diverges.
 lang::SavedRun step_by_step(const sim::Timeline& run);
 
 // As far as the core's own function decides the same: behind its last step the student's decides otherwise. `file`: how

@@ -1,4 +1,5 @@
-// What a follower's log must come to: raft paper 5.3, Figure 2 (AppendEntries 2 to 5) and Figure 7.
+// Checks how a student's follower repairs its log (Raft paper, section 5.3, AppendEntries steps 2 to 5 in Figure 2,
+// and Figure 7).
 #include <array>
 
 #include "base/text.h"
@@ -146,7 +147,7 @@ std::string answers() {
   return "";
 }
 
-// n1 writes what nobody else gets; n2 leads after it, and has other entries at the same places.
+// n1 appends entries that it cannot replicate. n2 then leads and has different entries at the same indexes.
 const std::string kTwoLogs = led_by_n1(R"(partition n1 | n2 n3
 put lost 1 --via n1 &
 run 5ms

@@ -1,5 +1,5 @@
-// Bench: one member's Raft on a table, made as a case needs it, and words for what was done to it.
-//   used by: the points of Raft's rules    uses: raft
+// Provides a test fixture for the Raft checks: a single Raft node in a given state, and descriptions of the inputs
+// applied to it.
 #pragma once
 
 #include <cstdint>

@@ -1,4 +1,4 @@
-// What a search for ranges must find, and what it need not look at.
+// Checks a student's range search: it must find every match and skip what cannot match.
 #include <algorithm>
 #include <array>
 #include <cstdint>

@@ -1,9 +1,8 @@
-// Submission: a student's function, compiled, linked into the core and asked for every point.
-//   used by: cli (grade), `orrery lab check`    uses: task.h, checker.h (in a program of its own), host (sandbox.h)
-//   ideas:   the build that made this program has left the core as libraries; the student's object stands before them,
-//            so the linker takes its function, not the core's. Each point has a process and limits of its own: what
-//            one of them does to it, the others do not feel.
-//   invariant: file, task and build say everything about the grade, unless a limit on time is passed; that is said.
+// Compiles a student's function, links it into Orrery's core and grades every point. The student's object file
+// precedes the core's libraries, so the linker picks the student's definition. Each point runs in its own process
+// with its own limits, so a crash or hang in one does not affect the others.
+//   invariant: the file, the task and the build determine the grade, unless a time limit is exceeded, which is
+//            reported.
 #pragma once
 
 #include <cstddef>

@@ -1,9 +1,7 @@
-// Task: a function of the core that a student writes, and the points that there are for it.
-//   used by: checker.cc (asks the function), submission.h (compiles it, counts the points)    uses: sim
-//   ideas:   a point is one rule of the function's contract. Small cases call the function itself; a story is played
-//            by a real cluster that has the student's function in the core's place; random schedules look for what
-//            nobody thought of.
-//   invariant: the core's own function gets every point (tests/course).
+// Defines a programming task: a function of the core that a student writes, and its graded points. Each point is one
+// rule of the function's contract. Unit cases call the function directly, scenarios run it inside a simulated
+// cluster, and random schedules look for unanticipated failures.
+//   invariant: the core's own function earns every point (tests/course).
 #pragma once
 
 #include <cstddef>
@@ -30,7 +28,7 @@ struct GradedPoint {
   // A run that needs the rule, in the command language. It shows what comes of a wrong case; without cases it decides
   // itself. Empty = there is none.
   std::string_view story = {};
-  // Sees more in that run than the claims say. May be missing.
+  // An optional check of the run, beyond the invariants.
   std::optional<Seen> (*look)(const sim::Timeline& run) = nullptr;
   // Of random schedules; 0 = none.
   std::uint64_t steps = 0;

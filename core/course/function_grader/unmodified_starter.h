@@ -1,5 +1,4 @@
-// Untouched: has somebody written anything into the file that was handed out?
-//   used by: submission.cc    uses: nothing
+// Detects a submission that is just the unmodified starter code.
 #pragma once
 
 #include <string_view>

@@ -1,5 +1,4 @@
-// Verdict: what the judge says about one point, as it crosses the walls between it and whoever started it.
-//   used by: checker.cc (says it), submission.cc (reads it)    uses: base/result.h
+// Verdict is the checker's result for one point, serialized from the sandboxed checker process to the grader.
 #pragma once
 
 #include <cstddef>

@@ -1,4 +1,4 @@
-// What the vote rule must do: raft paper 5.2 and 5.4.1, Figure 2 (RequestVote).
+// Checks a student's voting rule (Raft paper, sections 5.2 and 5.4.1, and RequestVote in Figure 2).
 #include <array>
 #include <map>
 
@@ -141,7 +141,7 @@ campaign n2
 run 10ms
 )";
 
-// n3 lacks what a client was told of. n2 was down, so that it follows nobody when n3 asks.
+// n3 lacks an acknowledged write. n2 was down, so it has no leader when n3 requests its vote.
 const std::string kLaggard = led_by_n1(R"(partition n1 n2 | n3
 put a 1
 crash n1

@@ -1,8 +1,7 @@
-// Cohort: the grades of a class as a table, for a spreadsheet or a browser.
-//   used by: cli (grade --class)    uses: grade.h, record.h
-//   ideas:   a row is one submission: points for each part, why one is missing, what was typed; then the same for
-//            each function that students write. What students wrote stays text: no cell is a formula, no page runs it.
-//   invariant: equal rows give equal files: nothing of the host's, no date.
+// Writes a class's grades as a table for a spreadsheet or a browser. Each row is one submission, with the points per
+// part, the reasons for lost points and the typed commands, followed by the same for each programming task. Student
+// text is escaped, so it cannot become a formula or a script.
+//   invariant: equal rows give equal files; the output contains no date or host information.
 #pragma once
 
 #include <optional>

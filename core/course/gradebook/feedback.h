@@ -1,9 +1,7 @@
-// Feedback: what a student gets back: one page with the points, a sentence for each lost one, and the moment of their
-//           own run that shows it.
-//   used by: cli (grade --class)    uses: grade.h, shared_page.h
-//   ideas:   platforms rename what they hand back, and give each file alone: so everything is in the one page. All of
-//            it can be read as text, and Orrery opens the first run in it. Where labs/page has made a page for
-//            clusters, each run lives in this one, at the moment that lost the point.
+// Builds a student's feedback page, with the points, an explanation of each lost point and the step of the student's
+// run that shows it. It is a single file because learning platforms rename returned files and deliver them
+// separately. The page is readable as text, and Orrery can open the first run in it. If labs/page has built the web
+// app, each run is also interactive and opens at the step that lost the point.
 #pragma once
 
 #include <string>

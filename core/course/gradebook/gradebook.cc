@@ -15,7 +15,7 @@ bool is_mail(const std::string& student) {
   return student.find('@') != std::string::npos;
 }
 
-// Not so where nobody has given one: a class in browsers then calls the student "Anna (3)".
+// False if the student gave no number. The browser classroom then uses a name such as "Anna (3)".
 bool is_number(const std::string& student) {
   return !student.empty() && !is_mail(student) && student.find(' ') == std::string::npos;
 }

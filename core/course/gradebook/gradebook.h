@@ -1,12 +1,12 @@
-// Gradebook: a class's points as Moodle and Canvas import them.
-//   used by: cli (grade --class)    uses: class_table.h, lms_file_names.h
-//   ideas:   whom a row is about, the platform's own number says, where it has handed the files out; otherwise the
-//            e-mail address or the student number that is in the record. An import takes an empty cell for a wish: it
-//            clears earlier points, or gives the row to the student above. So whoever can't be told, or has no points
-//            for a reason that a person should look at, isn't in the file, and is named beside it.
+// Exports a class's points in the import formats of Moodle and Canvas.
+//
+// A student is identified by the platform's ID if the files came from the platform, and otherwise by the email
+// address or student number in the record. Empty cells are unsafe: an import may clear earlier points or assign the
+// row to the student above. Students who cannot be identified, or whose missing points need a teacher's attention,
+// are therefore left out of the file and listed separately.
 //   from: Moodle mod/assign/feedback/offline (importgradeslib.php, locallib.php: process_import_grades), comments
-//         (set_editor_text) and grade/import/csv/classes/load_data.php (prepare_import_grade_data); Canvas
-//         lib/gradebook_importer.rb (header?, process_student, no_change_to_value?)
+//            (set_editor_text) and grade/import/csv/classes/load_data.php (prepare_import_grade_data); Canvas
+//            lib/gradebook_importer.rb (header?, process_student, no_change_to_value?)
 #pragma once
 
 #include <string>

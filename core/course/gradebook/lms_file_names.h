@@ -1,8 +1,7 @@
-// Platform: whose a file is, as learning platforms write it into the names of what they hand out.
-//   used by: submissions.h, gradebook.h    uses: nothing
+// Identifies the student from the file names that learning management systems give to downloaded submissions.
 //   from: Moodle mod/assign/classes/downloader.php (get_student_prefix), mod/assign/feedback/file/importziplib.php
-//         (is_valid_filename_for_import); Canvas lib/content_zipper.rb (get_filename), app/models/assignment.rb
-//         (infer_comment_context_from_filename); ILIAS SubmissionManager (getDirectoryNameFromUserData)
+//            (is_valid_filename_for_import); Canvas lib/content_zipper.rb (get_filename), app/models/assignment.rb
+//            (infer_comment_context_from_filename); ILIAS SubmissionManager (getDirectoryNameFromUserData)
 #pragma once
 
 #include <cstdint>

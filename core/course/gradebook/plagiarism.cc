@@ -19,7 +19,7 @@ namespace {
 using lang::html_text;
 
 constexpr std::size_t kFewest =
-    5;  // of a class whose habits can be told from what two have in common
+    5;  // smallest class in which common lines can be told from copied ones
 constexpr std::size_t kShortest =
     8;  // lines of their own, for two who have typed the same and nothing else
 

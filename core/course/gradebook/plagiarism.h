@@ -1,10 +1,10 @@
-// Copies: pairs of a class whose records share more than chance allows, side by side, for a person to judge.
-//   used by: cli (grade --class)    uses: class_table.h
-//   ideas:   a right answer is everybody's; what only two have typed is theirs. Each line that two share counts by how
-//            rare it is in the class, and a pair is told when so much in common would come by chance in one class of
-//            many. The lab's own lines count nothing. A record names its student, too: whose file was handed on.
-//   limits:  it proves nothing. Who changes each line, or has learnt by heart what another did, isn't seen; two who
-//            have worked together are.
+// Finds pairs of students whose records are more similar than chance would explain, for a teacher to review.
+//
+// Each shared line is weighted by its rarity in the class, and the lab's own lines are ignored. A pair is reported if
+// such an overlap would occur by chance in only one class of many. A record also names its student, which reveals a
+// file that was passed on.
+//   note: this is not proof. It misses a student who rewrites every line or works from memory, and it flags two who
+//            worked together.
 #pragma once
 
 #include <cstddef>

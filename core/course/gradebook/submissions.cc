@@ -87,7 +87,7 @@ class Finder {
  private:
   Result<void> add_unpacked(const platform::Unpacked& archive, const std::string& shown) {
     for (const platform::Unread& one : archive.unread) {
-      // Nobody knows who else is in it.
+      // The rest of its contents is unknown, so other students could go missing.
       if (one.name.empty() && shown.empty()) return fail(one.error);
       add_unread(shown, one);
     }
@@ -148,7 +148,8 @@ Owner owner_by_place(std::string_view path) {
   return {.name = name, .place = name + "/"};
 }
 
-// "hand-ins/" where all of them lie in it; empty = they lie in several places, or it is one person's folder.
+// The folder that contains all submissions, such as "hand-ins/". Empty if there are several, or if it is one
+// student's.
 std::string common_folder(const std::vector<Found>& found, const std::string& function) {
   if (found.empty()) return {};
   const std::string folder =

@@ -1,8 +1,7 @@
-// HandIns: what a class has handed in: a folder or an archive, as a platform hands it out or a teacher has gathered it.
-//   used by: cli (grade --class)    uses: lms_file_names.h, host (unpack.h)
-//   ideas:   a file is known by what stands in it, not by its name: people rename and double files, and platforms add
-//            ".txt". Whose it is, the platform says, or the folder in which it lies, or its own name. Archives in
-//            archives are opened. Nobody vanishes: whatever is no record and no function is named, with the reason.
+// Collects a class's submissions from a folder or an archive, including nested archives. Files are recognized by
+// content, because students rename and duplicate them and platforms append ".txt". The owner comes from the
+// platform's naming scheme, the enclosing folder or the file name. Nothing is dropped silently: a file that is
+// neither a lab record nor a function is listed with the reason.
 #pragma once
 
 #include <cstddef>

@@ -38,7 +38,7 @@ bool take_next(TestCluster& test_cluster) {
   return next && test_cluster.perform(*next);
 }
 
-// Somebody is asked, and answers within ten seconds. Otherwise that is what is found.
+// Sends a request and reports a failure unless it is answered within ten seconds.
 void expect_answer(TestCluster& test_cluster) {
   const Nanos begin = test_cluster.world().now();
   const Nanos end = begin + 10'000 * kMillisecond;

@@ -1,5 +1,5 @@
-// Sweeps: the power fails everywhere behind every step of a run, and what clients were told must still be true.
-//   used by: grade.cc    uses: test_cluster.h, shrink.h
+// Simulates a cluster-wide power failure after every step of a run, and checks that a student's Raft preserves
+// everything that it acknowledged to clients.
 #pragma once
 
 #include <cstdint>

@@ -19,8 +19,8 @@ std::vector<std::size_t> answers_of(const sim::Timeline& run, std::uint32_t no, 
   return out;
 }
 
-// What is wrong with the answer to the event that this one answered; a company that doesn't know the world tells the
-// program all that was before.
+// Describes what is wrong with the program's reply to this step's event. A process pool that has not seen this world
+// first sends the program all earlier events.
 std::string trouble_at(sim::Timeline& run, std::size_t step, std::uint32_t no,
                        const orrery::programs::NodeProcessPool& node_pool) {
   const auto reply = node_pool.programs().ask(run.world_at(step - 1), no);

@@ -1,5 +1,5 @@
-// conversation: does a program say the same to the same events, in a new process, and behind another `start`?
-//   used by: grade.cc    uses: tools/node_runner/node_process_pool.h
+// Checks that a student's program is deterministic: it must reply identically to the same events, both in a new
+// process and after another `start` event.
 #pragma once
 
 #include <string>

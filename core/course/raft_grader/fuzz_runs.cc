@@ -160,7 +160,7 @@ class Schedule {
                 to);
   }
 
-  // The request stands in the network twice, as if its client had lost patience.
+  // Duplicates the request in the network, as if its client had timed out and retried.
   void ask_again(std::uint32_t client) {
     for (const auto& [channel, state] : world().network().channels()) {
       if (channel.from != server::client_address(client) || state.queue.empty()) continue;

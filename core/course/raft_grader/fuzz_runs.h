@@ -1,7 +1,6 @@
-// Hunts: short random runs of somebody's program, aimed at what a stage is about.
-//   used by: stages.h, grade.cc    uses: test_cluster.h
-//   ideas:   long runs in which anything may happen find little. Here hardly a heartbeat arrives, timers run out
-//            together, and whoever has just promised something loses power.
+// Fuzzes a student's program with short random runs aimed at a stage's topic. Long unbiased runs find little, so
+// these drop most heartbeats, fire timers together, and cut a node's power right after it has granted a vote or
+// acknowledged something.
 //   invariant: the same program, aim and seed give the same run.
 #pragma once
 
@@ -31,8 +30,7 @@ struct FuzzPlan {
 
 struct FuzzResult {
   std::optional<TestCluster> found;  // the first run that shows something
-  // Somebody has led in one of them, and answered a client where there are some: a program that does nothing breaks
-  // no rule.
+  // Some run elected a leader and, if there were clients, answered one. Otherwise an idle program would pass.
   bool says_something = false;
 };
 

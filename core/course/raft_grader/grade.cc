@@ -152,7 +152,7 @@ class Grader {
   orrery::programs::NodeProcessPool node_pool_;
   std::set<std::string> tried_;
   std::map<std::string, LostRule> lost_;
-  bool is_dumb_ = false;  // it has never answered: nobody waits for that again and again
+  bool is_dumb_ = false;  // the program never replied, so do not wait for it again
 };
 
 }  // namespace

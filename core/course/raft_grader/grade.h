@@ -1,6 +1,5 @@
-// Grade: what a student's program is worth as a member, rule by rule; and for each lost rule the run that shows it.
-//   used by: cli (grade LAB -- PROGRAM, or a folder), tests    uses: stages.h, scenarios.h, fuzz_runs.h, crash_sweeps.h
-//   invariant: the same program gives the same grade: all is counted in events, not in seconds.
+// Grades a student's Raft program rule by rule, and returns a counterexample run for each violated rule.
+//   invariant: the same program gives the same grade, because everything is measured in events and not in seconds.
 #pragma once
 
 #include <string>

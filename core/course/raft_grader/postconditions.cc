@@ -49,7 +49,8 @@ std::string at_most(std::uint64_t most, const sim::World& before, const sim::Wor
   return text("The members have sent each other {} messages meanwhile; {} are enough.", sent, most);
 }
 
-// Whoever has carried out least carries out more: by then its wrong entries are found. Nothing = it never does.
+// Runs until the member that has applied least applies more, by which time its conflicting entries have been found.
+// Returns nothing if it never does.
 std::optional<sim::World> first_news(Stretch& section) {
   std::uint32_t behind = 1;
   for (std::uint32_t no = 2; no <= section.before.member_count(); ++no) {

@@ -1,5 +1,4 @@
-// looks: what a story's section must have come to, where its script can't say it.
-//   used by: scenarios.cc, grade.cc    uses: sim
+// Checks the postconditions of a scenario's sections that the script language cannot express.
 #pragma once
 
 #include <cstddef>

@@ -23,7 +23,7 @@ bool counts_old_terms(const raft::Raft& raft) {
   return raft.is_leader() && term && *term < raft.term();
 }
 
-// Whoever follows a leader that has another entry there should have given way.
+// A follower whose leader has a different entry at this index should have replaced its own.
 bool keeps_its_own(const sim::World& world, std::uint32_t no, Index index) {
   const raft::Raft& raft = world.member(no).running().raft;
   const std::uint32_t leader = world.number_of(raft.leader());

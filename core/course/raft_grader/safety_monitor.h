@@ -1,7 +1,6 @@
-// SafetyMonitor: sees what members that are somebody's programs do wrong together, and says who did what, and when.
-//   used by: test_cluster.h (after each action)    uses: sim, server/program/state.h
-//   ideas:   only what comes of a mistake is held against a program: two leaders in a term, two entries at one place.
-//            What it shows of itself besides, such as votes, tells why.
+// SafetyMonitor detects Raft safety violations in a cluster of student programs, and reports which node did what and
+// when. Only observable consequences count, such as two leaders in a term or two entries at one index. Other state
+// that a program reports, such as its votes, is used only to explain the cause.
 #pragma once
 
 #include <cstddef>
@@ -20,13 +19,13 @@ namespace orrery::lab::raft_grader {
 enum class Sight : std::uint8_t {
   Stopped,        // it did what the protocol forbids, or ended
   TwoLeaders,     // in one term
-  VoteForgotten,  // likewise, as somebody voted twice, with a power cut between
+  VoteForgotten,  // the same, because a node voted again after a power failure
   VoteUnsaved,    // likewise, and the first vote was not on the disk when others heard of it
   OtherEntry,     // at a place where another one was applied
   KeptEntry,      // likewise, and the first one is of a later term: this one should have given way
   OldTermEntry,  // likewise, and the first one was of an earlier term than the leader who called it certain
   NoOrder,  // clients were told what no order of their requests explains
-  Silence,  // nothing stands in the way, and nobody answers
+  Silence,  // no fault is active, yet no node answers
 };
 
 struct Sighting {

@@ -1,7 +1,6 @@
-// Stories: scripts in a lab's folder, played with a student's program as the members.
-//   used by: grade.cc, tests    uses: safety_monitor.h, postconditions.h, console (plays the script)
-//   ideas:   a line `mark NAME` says which rule the lines behind it need. Where one of them can't be carried out, or
-//            doesn't hold, or the witness sees something, the story ends, and that rule is broken.
+// Plays a lab's scenario scripts with a student's program as the members. A line `mark NAME` names the rule that the
+// following lines test. That rule fails, and the scenario ends, if a line cannot be executed, an expectation fails or
+// the safety monitor reports a violation.
 #pragma once
 
 #include <cstddef>

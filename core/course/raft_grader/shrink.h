@@ -1,8 +1,6 @@
-// shorter: of a run that shows something, as little as still shows it.
-//   used by: grade.cc; fuzz_runs.cc, crash_sweeps.cc (config_for)    uses: test_cluster.h
-//   ideas:   a run is what was done, and between that the default schedule. Pieces are left out, large ones first; the
-//            programs answer anew to what is left.
-//   from:    Zeller, Hildebrandt: Simplifying and Isolating Failure-Inducing Input (ddmin)
+// Shrinks a failing run to a minimal counterexample. A run is a list of operations with the default schedule between
+// them. Chunks are removed, largest first, and the programs are run again on what remains.
+//   from: Zeller, Hildebrandt: Simplifying and Isolating Failure-Inducing Input (ddmin)
 #pragma once
 
 #include <cstdint>

@@ -1,7 +1,6 @@
-// Stages: labs 21 to 28, in which a student's program becomes a member: what must hold, and what it's worth.
-//   used by: grade.h, tests    uses: fuzz_runs.h, crash_sweeps.h
-//   ideas:   a rule is lost by a story of the lab's folder (stories/*.crank), or by a search that is aimed at it. Each
-//            of the wrong programs in labs/28-short-logs/key loses one.
+// Defines the graded rules and their points for the Raft labs (21 to 28), in which a student's program acts as a
+// member. A rule is tested by a scenario (stories/*.crank in the lab's folder) or by a targeted search. Each
+// deliberately wrong program in labs/28-short-logs/key fails one rule.
 #pragma once
 
 #include <cstddef>

@@ -1,7 +1,6 @@
-// TestCluster: a cluster whose members are somebody's program, cranked action by action, with a witness beside it.
-//   used by: scenarios.cc, fuzz_runs.cc, crash_sweeps.cc    uses: safety_monitor.h, sim/external_nodes.h
-//   ideas:   a copy goes on by itself, from the same moment and with the same memory of who said what.
-//   invariant: behind each action the programs have answered all that waits for them.
+// TestCluster steps a cluster of student programs one action at a time under a safety monitor. A copy continues
+// independently from the same state, including the monitor's history.
+//   invariant: after each action, the programs have replied to all pending events.
 #pragma once
 
 #include <cstddef>
@@ -25,7 +24,7 @@ class TestCluster {
   bool perform(const sim::Action& action);
   // So much virtual time by the default schedule, as long as nothing is found.
   void run(Nanos time);
-  // An action of a run that has its answers: nobody is asked.
+  // Repeats an action of a run that already contains the replies, without calling the programs.
   bool repeat(const sim::Action& action);
   // A client's command: "c1 put k1 7". What can't be asked now is left out.
   bool ask(std::string_view line);

@@ -1,5 +1,4 @@
-// Missed: why a script's line stopped a story that should have gone on, in words for whoever lost a point by it.
-//   used by: code/judge.cc, ladder/stories.cc    uses: goal_text.h, unmet_goals.h, lang
+// Explains to a student why a line of a grading scenario failed.
 #pragma once
 
 #include <string>

@@ -291,7 +291,7 @@ class Teller {
     return replaced(all, "{v}", other == "it" ? "itself" : other);
   }
 
-  // It has no place within a sentence: "entry the last entry of n1's log". Whoever is named has.
+  // A computed value does not fit into a sentence ("entry the last entry of n1's log"), whereas a name does.
   bool is_worked_out(NodeIndex at, std::string_view fact) const {
     const auto& what = wish_.nodes[at].what;
     const bool is_plain = holds_alternative<lang::Literal>(what) ||

@@ -1,8 +1,6 @@
-// GoalText: a condition as a sentence: what a task asks for, to whoever hasn't done it yet.
-//   used by: grade.cc, lab_progress.cc    uses: lang/expression
-//   ideas:   each comparison has its own words where people have some ("n3 leads"); the rest is put together from the
-//            names of what is compared. What is asked of all or any members or watches is told of "every member",
-//            "some watch".
+// Turns a goal condition into an English sentence that tells the student what the task requires. Common comparisons
+// have their own wording ("n3 leads"), and the rest are built from the names of their operands. `all` and `any`
+// become "every member" or "some watch".
 #pragma once
 
 #include <string>

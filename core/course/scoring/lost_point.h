@@ -1,5 +1,5 @@
-// Point: what records, questions and grades say alike: that nothing was answered, and why a point is lost.
-//   used by: record.h, grade.h, question_scores.h
+// Defines what records, questions and grades share: the marker for an unanswered question, and the reason for a lost
+// point.
 #pragma once
 
 #include <cstddef>

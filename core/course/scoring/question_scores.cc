@@ -9,7 +9,7 @@ namespace orrery::lab {
 
 namespace {
 
-// "2" of a hand-out of old, as records keep it today.
+// Converts a choice number from an old starter package, such as "2", to the words that records store.
 std::string in_words(const SeenQuestion& question, const std::string& answer) {
   const std::size_t choice = lang::choice_of(question.ask, answer);
   const bool is_number = answer.find(')') == std::string::npos;
@@ -27,7 +27,7 @@ bool is_taken(const lang::Ask& ask, std::string_view answer) {
   return !ask.sought.empty() || answer == kNoAnswer || lang::choice_of(ask, answer) != 0;
 }
 
-// Answers stand in the order of their questions. Who answers one again, in words, has not answered the next one.
+// Answers are stored in question order. Answering a question again in words does not answer the next one.
 std::vector<const std::string*> by_question(const std::vector<SeenQuestion>& questions,
                                             const std::vector<std::string>& answers) {
   std::vector<const std::string*> out(questions.size());
@@ -54,7 +54,7 @@ std::vector<std::string> answers_in(const std::vector<lang::Command>& commands) 
 
 AskedGrade grade_answer(const lang::Ask& ask, const std::string* answer) {
   AskedGrade out;
-  if (!ask.is_revealed()) return out;  // a hand-out: nobody here knows
+  if (!ask.is_revealed()) return out;  // a starter package does not contain the answer
   out.most = ask.points;
   const std::string question = ask.question.substr(0, ask.question.find('\n'));
   if (answer == nullptr || *answer == kNoAnswer) {

@@ -1,7 +1,6 @@
-// Asked: what the answers of one attempt at a part are worth, question by question.
-//   used by: grade.cc    uses: lost_point.h, lang
-//   ideas:   answers stand in the order of their questions, as a number or in the words that were shown. So the same
-//            question of two attempts has the same place, and whoever was right once has its points.
+// Scores the answers of one attempt at a lab part. Answers are stored in question order, as a number or as the words
+// that were shown. A question therefore has the same position in every attempt, and one correct answer earns its
+// points.
 #pragma once
 
 #include <cstddef>
@@ -14,8 +13,8 @@
 
 namespace orrery::lab {
 
-// As it was put, and its choices in the order of the script: up to the first format of records a hand-out showed them
-// so, and its answers are numbers.
+// A question as it was shown, with its choices in script order. Starter packages used that order up to the first
+// record format, whose answers are numbers.
 struct SeenQuestion {
   lang::Ask ask;
   std::vector<std::string> as_written;

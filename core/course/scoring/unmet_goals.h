@@ -1,7 +1,5 @@
-// Reasons: why a task is not done, with the numbers that decided it.
-//   used by: grade.cc    uses: lang/expression, console (WorldTerms)
-//   ideas:   a condition is evaluated with somebody listening: whatever it has asked of one member is told of all of
-//            them, so that a reader sees who is behind and who is not.
+// Explains why a task is not done, with the values that decided it. It records the terms that the condition reads,
+// and reports a term read from one member for all members, so that the student sees which of them lag.
 #pragma once
 
 #include <string>

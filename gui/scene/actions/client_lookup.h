@@ -1,5 +1,4 @@
-// Clients: whom a client talks to, and which of its watches a watcher of a member is.
-//   used by: selected_item.cc, gui/stage    uses: client, server, console (world_terms.h), picture.h
+// Finds the member that a client is connected to, and the client's watch that corresponds to a member's watcher.
 #pragma once
 
 #include <cstdint>

@@ -1,7 +1,6 @@
-// Choices: what can be done with a thing, in words, with its key and the command that it is.
-//   used by: context menus, keys, the Faults menu, gui/stage (what is in the reader's hand)    uses: sim, icon.h
-//   ideas:   one table for all of them (context_actions.cc), so that a menu, a key and a line of the console can't disagree. A
-//            row is there only when it can be done now. What comes of a delivery is tried on a copy of the world.
+// Lists the actions available for the selected item, each with its label, shortcut key and console command. A single
+// table (context_actions.cc) defines them, so menus, keys and the console cannot disagree. Only currently possible
+// actions are listed, and the effect of a delivery is previewed on a copy of the world.
 #pragma once
 
 #include <string>

@@ -1,6 +1,5 @@
-// Arrival: what comes of a message when it arrives, gets lost, or arrives twice.
-//   used by: selected_item.cc    uses: sim, story
-//   ideas:   an arrival is tried on a copy of the world, which costs next to nothing; so the sentence is true.
+// Describes what would happen if a message were delivered, dropped or duplicated. The delivery is performed on a copy
+// of the world, which is cheap and makes the description exact.
 #pragma once
 
 #include <string>

@@ -1,6 +1,5 @@
-// Logs: the end of a member's Raft log, with what a crash would leave of it.
-//   used by: selected_item.cc, gui/stage    uses: server, story, wal
-//   ideas:   of a member that is down, the log is what a restart would read from its disk.
+// Reads the tail of a member's Raft log and tells which entries would survive a crash. For a member that is down, the
+// log is what a restart would read from disk.
 #pragma once
 
 #include <cstddef>

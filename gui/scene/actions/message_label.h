@@ -1,6 +1,5 @@
-// Carried: what a message is on the stage: its words (world/story has them), whether they are good news, and the entry
-// that it brings.
-//   used by: selected_item.cc, gui/stage    uses: story, sim
+// Describes a message for the cluster diagram: its label, whether it signals success or rejection, and the entry that
+// it carries.
 #pragma once
 
 #include <cstdint>

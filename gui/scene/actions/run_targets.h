@@ -1,6 +1,5 @@
-// Goals: what a run can wait for, as lines of the command language.
-//   used by: the menus "Run to" of window and page    uses: sim
-//   ideas:   "the next one" is one more than there is now, so each line is made when its goal is chosen.
+// Lists the events that the user can run until, as console commands. A target such as "the next revision" depends on
+// the current state, so each command is built when its target is chosen.
 #pragma once
 
 #include <cstdint>

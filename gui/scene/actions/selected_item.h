@@ -1,9 +1,10 @@
-// Chosen: what the table of choices asks about the thing that is chosen, and the names that it puts into its lines.
-//   used by: context_actions.cc    uses: sim, picture.h
-//   ideas:   found out once for all rows. Names: {n} a member (of a message: who gets it), {a} and {b} the ends of a
-//            link, {link} both ways, {message}, {head} the first of its channel, {channel}, {c} a client, {call}, {w} a
-//            watch, {e} an entry, {k} a key, {r} a revision, {ticks} until its time is up; {arrival}, {loss},
-//            {again}: what comes of it.
+// Collects the facts about the selected item that the context action table needs, once for all rows, and fills in the
+// placeholders of its labels and commands.
+//
+// The placeholders are {n} a member (for a message, its receiver), {a} and {b} the ends of a link, {link} both
+// directions, {message}, {head} the first message of its channel, {channel}, {c} a client, {call}, {w} a watch, {e}
+// an entry, {k} a key, {r} a revision and {ticks} the ticks until a timeout. {arrival}, {loss} and {again} are the
+// effects of delivering, dropping and duplicating a message.
 #pragma once
 
 #include <optional>
@@ -52,7 +53,7 @@ bool can_arrive(const Chosen& chosen);
 bool waits_behind(const Chosen& chosen);
 bool is_behind_a_cut(const Chosen& chosen);
 bool is_held(const Chosen& chosen);
-// What is sent over it waits until somebody lets it go.
+// Messages on a held channel wait until it is released.
 bool is_channel_held(const sim::World& world, const sim::ChannelId& channel);
 bool is_free(const Chosen& chosen);
 // A link, or a client and the member that it talks to.

@@ -1,8 +1,6 @@
-// Motion: what a picture looks like on its way from the one before.
-//   used by: PicturePanel, tests    uses: picture.h
-//   ideas:   a function of two pictures and a share of the way, so that any moment can be looked at. Parts of the same
-//            name are one thing: it moves and changes; what is new comes from somewhere, what is gone goes
-//            somewhere (Part::elsewhere), or else it fades.
+// Interpolates between two pictures to animate a step. It is a pure function of the pictures and a fraction, so any
+// frame can be computed. Parts with the same name move and morph. A part that appears or disappears travels from or
+// to Part::elsewhere, or otherwise fades.
 #pragma once
 
 #include "gui/scene/base/picture.h"

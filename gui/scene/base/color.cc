@@ -10,7 +10,7 @@ struct ColorRow {
   std::uint32_t dark;
 };
 
-// In the order of Ink.
+// In the order of the Color enum.
 constexpr std::array<ColorRow, kColors> kColorTable{{
     {0x00000000, 0x00000000},  // None
     {0xfff6f7f9, 0xff14171b},  // Page

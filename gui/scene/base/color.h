@@ -1,8 +1,6 @@
-// Color: the colours and the type that pictures name, and what each is, light and dark, for whoever paints.
-//   used by: picture.h, gui/qt/paint/theme.h    uses: the standard library
-//   ideas:   pictures name inks, never colours. Hues are Okabe and Ito's, which the colour-blind can tell apart; no
-//            meaning rests on a hue alone.
-//   from: gui: Okabe and Ito, Color Universal Design
+// Defines the named colors and text styles that pictures use, and their values in the light and dark themes. Pictures
+// never contain RGB values. The hues are safe for color-blind readers, and no meaning depends on hue alone.
+//   from: Okabe and Ito, Color Universal Design
 #pragma once
 
 #include <cstddef>

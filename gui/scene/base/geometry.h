@@ -1,6 +1,5 @@
-// Geometry: places and sizes in a picture, as plain values.
-//   used by: every picture; whoever paints one    uses: the standard library
-//   units:   pixels; x grows to the right, y downwards
+// Defines the points, sizes and rectangles used in pictures, as plain values.
+//   units: pixels; x grows to the right, y downward
 #pragma once
 
 #include <algorithm>

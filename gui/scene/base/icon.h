@@ -1,6 +1,5 @@
-// Icons: the signs of the pictures, as strokes and areas on a grid of 16 by 16, so that no font need have them.
-//   used by: picture.h; whoever paints, for menus and buttons, too    uses: the standard library
-//   ideas:   one colour, given when painted; lines keep their width at any size.
+// Defines icons as strokes and fills on a 16 by 16 grid, so that they do not depend on a font. An icon has one color,
+// chosen when it is painted, and its line width does not scale with its size.
 #pragma once
 
 #include <cstddef>

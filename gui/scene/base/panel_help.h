@@ -1,5 +1,4 @@
-// What each part of the screen is, in a sentence or two: for F1.
-//   used by: MainWindow, PanelList    uses: the standard library
+// Holds the short description of each panel that F1 shows.
 #pragma once
 
 #include <string_view>

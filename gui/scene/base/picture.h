@@ -1,11 +1,9 @@
-// Picture: what a view shows, as plain values: shapes to paint, and things that can be pointed at.
-//   used by: every draw_ function makes one, the window (paint/painter.h) and a browser paint one, tests read one
-//   uses:    geometry.h, color.h, icon.h
-//   ideas:   a view is a function (world now, world before, room) -> Picture, without a widget. Painting,
-//            hit tests, tool tips, text twins, keyboard focus and accessible names come from the same list,
-//            so they cannot disagree.
-//            A draw_ function makes only what lies in the visible part.
-//            Shapes may belong to named parts: animation.h moves a part from where it was to where it is.
+// Picture is a toolkit-independent display list: the shapes to paint and the items that the user can point at.
+//
+// A view is a function from the current world, the previous world and the available space to a Picture. Painting, hit
+// testing, tooltips, text alternatives, keyboard focus and accessible names all come from that one list, so they
+// cannot disagree. A draw_ function emits only what is visible. Shapes can belong to named parts, which animation.h
+// moves between pictures.
 #pragma once
 
 #include <cstdint>
@@ -84,7 +82,7 @@ struct ShapeGroup {
   std::string name;
   // Where it comes from, if it is new; where it has gone, if nothing is drawn of it any more.
   std::optional<Point> elsewhere = {};
-  bool quiet = false;  // changes all the time: nobody need be told
+  bool quiet = false;  // changes constantly, so changes are not announced
 };
 
 // Something that can be pointed at.

@@ -1,5 +1,4 @@
-// Primitives: how things look that the stage, the watchers and the Storage view have in common: cells, cards, arrows, words.
-//   used by: stage/, storage_picture.cc    uses: picture.h, text_measurer.h
+// Draws the elements that several views share: log cells, cards, arrows and labels.
 #pragma once
 
 #include <string>

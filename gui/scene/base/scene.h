@@ -1,6 +1,5 @@
-// Scene: all that a draw_ function may look at.
-//   used by: every view's draw_ function    uses: sim, picture.h
-//   ideas:   plain values, so that a test can make one from any two worlds.
+// Scene is the complete input of a draw_ function. It consists of plain values, so a test can build one from any two
+// worlds.
 #pragma once
 
 #include <string>

@@ -1,6 +1,5 @@
-// Detail: how much of what happens counts as a step of its own.
-//   used by: Session (Step and Back), views    uses: nothing
-//   ideas:   student: what a person would tell. Storage: also what reaches the disk. Engineer: every phase.
+// Defines how much the Step button advances. The coarsest level stops only at events worth narrating, the storage
+// level also stops at disk writes, and the finest level stops at every phase.
 #pragma once
 
 #include <cstdint>

@@ -1,6 +1,5 @@
-// TableLayout: sentences and rows of words in columns, from the top down, for views that are tables.
-//   used by: members table, leases, auth, evidence, programs, frames, old watch    uses: picture.h, scene.h
-//   ideas:   a row is an item, so that it can be pointed at and read aloud; rows out of sight are not made.
+// TableLayout lays out sentences and table rows from top to bottom for the tabular views. Each row is an item, so it
+// can be selected and read by a screen reader. Rows outside the viewport are skipped.
 #pragma once
 
 #include <string>

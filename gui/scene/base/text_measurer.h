@@ -1,6 +1,5 @@
-// TextMeasurer: how wide and how high words are. Whoever paints pictures measures, with the fonts that it paints with.
-//   used by: every picture whose words must fit    uses: color.h
-//   made by: gui/qt/paint/font_measurer.h
+// TextMeasurer is the interface through which views measure text. Each front end implements it with the fonts that it
+// paints with (for Qt, gui/qt/paint/font_measurer.h).
 #pragma once
 
 #include <string_view>
@@ -19,7 +18,7 @@ class TextMeasurer {
   virtual double height(Face face) const = 0;
 };
 
-// About as wide as words are at 100 %: for whoever has no fonts.
+// Approximates text widths at 100% zoom, for callers that have no fonts.
 const TextMeasurer& rough_measurer();
 
 // Sizes that pictures are laid out with, in pixels; plain numbers, so that tests need no font.

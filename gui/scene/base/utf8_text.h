@@ -1,6 +1,5 @@
-// Words: texts in UTF-8, counted and cut by what a reader sees as a letter, never inside one.
-//   used by: whatever writes into a picture    uses: base/text.h
-//   note:    an accent that stands by itself in the text counts as a letter.
+// Counts and truncates UTF-8 text by character, never in the middle of one.
+//   note: a combining accent counts as a character of its own.
 #pragma once
 
 #include <cstddef>

@@ -1,5 +1,4 @@
-// Wrap: sentences of panels, broken where the room ends, so that no word is cut.
-//   used by: table_layout.h and other views    uses: picture.h, text_measurer.h
+// Wraps text to a given width at word boundaries.
 #pragma once
 
 #include <string>

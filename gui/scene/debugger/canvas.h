@@ -63,7 +63,7 @@ class Canvas {
 
   // Draws a clickable text at the right end of `line` and shortens `line` to what is left.
   void link(Rect& line, const std::string& label, Item item);
-  // Draws a text box. `hint` stands in it while it is empty.
+  // Draws a text box. `hint` is shown while it is empty.
   void field(const TextField& field, const std::string& hint);
 
   void scroll_rows(const ScrollRange& range);

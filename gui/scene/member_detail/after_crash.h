@@ -1,7 +1,5 @@
-// AfterCrash: what a member would have if it crashed now and started again, and that in two sentences.
-//   used by: storage_picture.h, storage_view.cc, tests    uses: sim, member_contents.h
-//   ideas:   asked, not guessed: it happens to a copy of the world. The worst crash is taken, which keeps no write that
-//            nobody has synced.
+// Computes what a member would retain if it crashed and restarted now, and summarizes it in two sentences. The crash
+// is simulated on a copy of the world, in the worst case: every unsynced write is lost.
 #pragma once
 
 #include <string>

@@ -10,7 +10,7 @@ namespace {
 
 using server::CommitFrame;
 
-// Whoever finds the batch full commits it.
+// The lane that finds the batch full commits it.
 const CommitFrame* commit_under_way(const server::VolatileState& run) {
   if (run.commit.commit) return &*run.commit.commit;
   if (run.apply.commit) return &*run.apply.commit;

@@ -1,5 +1,5 @@
-// FlowWords: what a member is doing with what it holds: from memory to disk, and from the log to the store.
-//   used by: storage_picture.cc    uses: server
+// Labels the data flows of the Storage view with what the member is doing: writing from memory to disk, or applying
+// the log to the store.
 #pragma once
 
 #include <string>

@@ -69,7 +69,7 @@ std::vector<HeldCall> calls_of(const server::VolatileState& run, std::uint32_t n
   return out;
 }
 
-// What is on the disk now, as a restart would read it: the log in memory may have parted from it.
+// The log as a restart would read it from disk, which may differ from the log in memory.
 LogEnd durable_log(const server::Member& member, const LogEnd& in_memory, std::size_t most) {
   server::Member copy = member;
   server::crash(copy, {});

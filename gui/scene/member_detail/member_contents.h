@@ -1,7 +1,6 @@
-// MemberContents: what one member has of its clients' calls, of the log and of the store: in memory, and on its disk.
-//   used by: storage_picture.h, after_crash.h, tests    uses: server, story, gui/things/logs.h
-//   ideas:   on disk is what a crash at this moment would leave, not what the files hold: a write that nobody has
-//            synced counts as memory. tests/gui/storage_picture_test.cc asks the engine whether that is so.
+// MemberContents summarizes one member's pending requests, log and store, in memory and on disk. "On disk" means what
+// would survive a crash now, so an unsynced write counts as memory. tests/gui/storage_picture_test.cc verifies this
+// against the simulator.
 #pragma once
 
 #include <cstdint>

@@ -1,8 +1,6 @@
-// Makers: which entry of the log made which revision of the store.
-//   used by: member_contents.cc    uses: server, datadir (what an entry asks for), story
-//   ideas:   no row says by which entry it was made, but both stand in the same order. Matched once from the front and
-//            once from the back, every other way lies between the two: where they agree it is proven, elsewhere (an
-//            entry that asked for the same was refused) nothing is said.
+// Determines which log entry created which store revision. Records do not name their entry, but both are in the same
+// order. Matching from the front and from the back gives the two extreme assignments, so a match is certain where
+// they agree. Where they differ (an identical request was rejected), no origin is reported.
 #pragma once
 
 #include <span>

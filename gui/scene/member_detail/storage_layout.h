@@ -1,7 +1,6 @@
-// StorageLayout: where the parts of the Storage view stand: memory above, disk below; requests, log, store side by side.
-//   used by: storage_picture.cc    uses: geometry.h
-//   ideas:   where it is narrow, or the text large, the requests stand above the log and the store. More room means
-//            more rows, never other places for the first ones.
+// Lays out the Storage view, with memory above disk, and requests, log and store side by side. If the view is narrow
+// or the text is large, the requests move above the other two. Extra space adds rows and never moves the existing
+// ones.
 #pragma once
 
 #include <cstddef>

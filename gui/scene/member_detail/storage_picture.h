@@ -1,7 +1,6 @@
-// StoragePicture: one member from a request to its files: memory above, disk below, so that what moves down is safe.
-//   used by: storage_view.cc, tests    uses: member_contents.h, after_crash.h, storage_layout.h
-//   ideas:   a colour is an entry's term, dashed is what memory alone has. With an AfterCrash what would be gone is a
-//            ghost, and what would be left is what the engine has found.
+// Draws the Storage view, which follows a request through one member to its files. Memory is above disk, so data
+// becomes durable as it moves down. Color shows an entry's term, and dashed outlines mark data that is only in
+// memory. Given an AfterCrash, the data that a crash would lose is faded.
 #pragma once
 
 #include "gui/scene/base/scene.h"

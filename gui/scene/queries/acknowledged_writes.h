@@ -1,5 +1,4 @@
-// Writes that clients were told have happened, and where each member has them.
-//   used by: evidence view, claim lights    uses: check (acknowledged), sim
+// Lists the writes that were acknowledged to clients, and whether each member has them.
 #pragma once
 
 #include <cstdint>

@@ -16,7 +16,7 @@ namespace {
 
 constexpr std::size_t kHashedKeys = 5'000;
 constexpr std::size_t kRemembered = 4'096;
-constexpr std::uint64_t kReadLog = 2'000;  // a claim that reads whole logs is left out beyond
+constexpr std::uint64_t kReadLog = 2'000;  // checks that read whole logs skip longer ones
 
 struct Gathered {
   std::vector<const raft::Raft*> rafts;

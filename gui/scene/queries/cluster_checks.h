@@ -1,7 +1,5 @@
-// Checks: the claims about the whole cluster at one moment, each with a light.
-//   used by: Session, the checks view    uses: raft (claims), server, sim
-//   ideas:   each light costs what it looks at; hashes of keys are remembered per member and applied index, and left
-//            out where a member holds so many keys that hashing would be felt.
+// Evaluates the cluster-wide invariants in one world, for the status lights of the Checks panel. Key hashes are
+// cached per member and applied index, and are skipped for stores so large that hashing would cause a visible delay.
 #pragma once
 
 #include <map>
@@ -15,10 +13,10 @@
 namespace orrery::scene {
 
 struct CheckLight {
-  // Mended: it was broken, and holds again.
+  // Healed means that it was violated and holds again.
   enum class State : std::uint8_t { Holds, Broken, Healed, Unknown };
   std::string name;
-  std::string meaning;  // what the claim says
+  std::string meaning;  // what the invariant states
   State state = State::Holds;
   std::string sentence;                   // what is the case
   std::string invariant = {};             // as the command language names it; empty = not by a name
@@ -46,7 +44,7 @@ class HashCache {
   std::map<Key, std::uint32_t> known_;
 };
 
-// A claim of the reader's own (`always`).
+// The light for an invariant that the user stated with `always`.
 CheckLight invariant_light(const lang::WatchedInvariant& invariant);
 
 std::vector<CheckLight> check_lights(const sim::World& world, HashCache& hashes);

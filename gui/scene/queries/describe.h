@@ -1,5 +1,4 @@
-// Describe: entries, messages, actions and times in the words of the panels: short ones for chips, sentences for hints.
-//   used by: every view    uses: sim, server, proto
+// Describes entries, messages, actions and times for the panels, as short labels and as tooltip sentences.
 #pragma once
 
 #include <string>
@@ -22,7 +21,7 @@ std::string payload_words(const server::Payload& payload);
 std::string action_words(const sim::World& world, const sim::Action& action);
 // By its exact name, for who reads the code: "MsgAppResp from n1", "n1 apply: take-tx".
 std::string exact_words(const sim::World& world, const sim::Action& action);
-// Of a member without watchers: "None here. n1 has 2."; where nobody has any: how to start one.
+// The text for a member without watchers: "None here. n1 has 2.", or how to start a watch if no member has one.
 std::string no_watchers_words(const sim::World& world);
 // "maybe_commit" of a function's whole signature.
 std::string function_name(std::string_view signature);

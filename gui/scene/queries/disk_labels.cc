@@ -47,7 +47,7 @@ std::string members_of(const datadir::Tree& tree) {
   return out;
 }
 
-// An entry that a member of ours carries out in its panels' words, any other as a dump shows it.
+// Describes an entry that Orrery can apply as the other panels do, and any other entry as a log dump would.
 std::string entry_payload_words(const raftpb::Entry& entry, const server::ClusterPlan& plan) {
   if (entry.type == raftpb::EntryType::ConfChange) {
     const auto change = raftpb::decode<raftpb::ConfChange>(entry.data.view());

@@ -1,5 +1,4 @@
-// Disk words: records, snapshots, pages and sizes in the words of the Disk & WAL and Pages panels.
-//   used by: disk_view.cc, pages_view.cc, inspect_disk.cc, tests    uses: wal, backend, datadir, describe.h
+// Formats WAL records, snapshots, pages and sizes for the Disk & WAL and Pages panels.
 #pragma once
 
 #include <cstdint>

@@ -1,7 +1,6 @@
-// Disk rows: what a member's disk holds, a row a file, a record, a snapshot, as the Disk & WAL panel lists it.
-//   used by: disk_view.cc, inspect_disk.cc, tests    uses: disk, wal, backend
-//   ideas:   the files are read as a restart would read them: what a record says here is what a crash would find.
-//            Durable or not is a comparison of bytes, file by file, and needs no help from the log.
+// Lists the files, WAL records and snapshots on a member's disk for the Disk & WAL panel. The files are parsed as a
+// restart would parse them. Durability is determined by comparing each file's current and synced bytes, independently
+// of the log.
 #pragma once
 
 #include <string>

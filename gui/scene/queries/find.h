@@ -1,6 +1,4 @@
-// Find: things of a world by what they are called: members, clients, keys, revisions,
-//       leases, entries, messages on their way.
-//   used by: the search box    uses: sim, describe.h
+// Searches a world by name for members, clients, keys, revisions, leases, entries and messages in flight.
 #pragma once
 
 #include <string>

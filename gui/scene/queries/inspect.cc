@@ -132,7 +132,7 @@ InspectorNode inspect_lane(const sim::World& world, const Ref& ref) {
         }
         break;
       case Kind::Disk:
-      case Kind::Timer: break;  // of somebody's program: what it does next is all there is to say
+      case Kind::Timer: break;  // an external node's timer has no further detail
     }
     out.value = at;
   }

@@ -1,5 +1,4 @@
-// Inspect: the selected thing as a tree, with what the last act changed in it.
-//   used by: the inspector, tests    uses: reflect.h
+// Builds the inspector's tree for the selected item, and marks what the last step changed in it.
 #pragma once
 
 #include <string>

@@ -1,5 +1,4 @@
-// Inspect disk: files, records of the log and pages of the store as trees and bytes, for the inspector.
-//   used by: inspect.cc    uses: disk_rows.h, page_rows.h, datadir
+// Builds the inspector's trees and hex dumps for files, WAL records and backend pages.
 #pragma once
 
 #include "gui/scene/queries/reflect.h"

@@ -28,7 +28,7 @@ bool is_small(const sim::World& world) {
   });
 }
 
-// Claims that always have a light.
+// The invariants that always have a status light.
 struct InvariantStatus {
   const char* name;
   bool at_rest = false;  // looked at only when nothing is left to do
@@ -55,7 +55,7 @@ constexpr std::array<std::string_view, 7> kSaidElsewhere{
     "State Machine Safety"_invariant, "OrderOfProgress"_invariant, "HashesAgree"_invariant,
     "AgendaMatchesState"_invariant};
 
-// Of one claim.
+// The findings for one invariant.
 struct FoundOf {
   std::vector<const Violation*> now;
   std::vector<const lang::Finding*> steps;
@@ -86,7 +86,7 @@ void judge(CheckLight& light, const FoundOf& found, bool mendable) {
   }
 }
 
-// A write may be everywhere again, at another revision than its client was told: nobody can take the answer back.
+// A lost write may reappear on every member at a different revision, but the response to its client is still wrong.
 void judge_kept(CheckLight& light, const sim::World& world) {
   if (light.state != State::Broken || !every_write_is_kept(world)) return;
   light.state = State::Healed;

@@ -1,7 +1,6 @@
-// Claim lights: what the claims about a whole run say at the cursor, each as a light with a sentence.
-//   used by: Session, cluster_checks.cc, the page for browsers    uses: base/invariant_catalog.h, console (Report), cluster_checks.h, acknowledged_writes.h
-//   ideas:   a claim that a step broke stays broken while what it speaks of is still so; after that its light says that
-//            it holds again, and since when it had not. Claims about a world at rest are looked at when it rests.
+// Reports the status of the whole-run invariants at the cursor, each as a light with a sentence. A violated invariant
+// stays violated while the offending state persists. After that, its light says that it holds again and when it was
+// violated. Invariants of a settled world are checked only once the world has settled.
 #pragma once
 
 #include <optional>
@@ -13,7 +12,8 @@
 
 namespace orrery::scene {
 
-// The claim's words, and no state yet. requires: base/invariant_catalog.h has it
+// A light with the invariant's description and no status yet.
+// requires: the invariant is in base/invariant_catalog.h
 CheckLight unlit(std::string_view invariant);
 
 // `report` unset = too much has happened since anybody looked: so many steps.

@@ -1,5 +1,4 @@
-// Look-up: entries and messages of a world as pictures ask for them, and the Refs that stand for them.
-//   used by: whatever reads a world for a picture    uses: sim, picture.h
+// Looks up a world's log entries and messages for the views, and builds the Refs that identify them.
 #pragma once
 
 #include <cstdint>

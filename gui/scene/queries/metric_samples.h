@@ -1,9 +1,7 @@
-// Samples: what a metric server would have scraped: each member's counts at equal distances of time.
-//   used by: Session (caches a Series), members_table_view.cc    uses: sim (Timeline)
-//   ideas:   taken from the timeline afterwards, so that a look changes nothing and a lab needs no preparation. Members
-//            are not asked at one moment of the log: a write on its way makes counts differ, which the
-//            tolerance forgives; an alert begins when they differ by more for `kAlertAfter` samples in a row.
-//   from:    Prometheus: alerting rules (for)
+// Samples each member's metrics at regular intervals, as Prometheus would scrape them. The samples are computed from
+// the timeline afterward, so they do not affect the run and need no setup. A write in progress makes members differ
+// briefly, so an alert fires only if the difference exceeds the tolerance for `kAlertAfter` consecutive samples.
+//   from: Prometheus: alerting rules (for)
 #pragma once
 
 #include <cstdint>

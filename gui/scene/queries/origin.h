@@ -1,5 +1,4 @@
-// Origin: the step that made a thing: an entry of the log, a revision, a lease.
-//   used by: Session    uses: sim (Timeline), picture.h
+// Finds the step that created a log entry, a revision or a lease.
 #pragma once
 
 #include <cstddef>
@@ -10,8 +9,8 @@
 
 namespace orrery::scene {
 
-// The position behind the step after which some member had it first, up to the cursor. Nothing: nobody has it here, or
-// it is a thing that no single step makes. 0: it was there from the beginning.
+// The position after the step at which a member first had the item, searching up to the cursor. Returns 0 if it
+// existed from the start, and nothing if no member has it or no single step creates it.
 std::optional<std::size_t> origin_of(const sim::Timeline& timeline, const Ref& ref);
 
 }  // namespace orrery::scene

@@ -1,7 +1,5 @@
-// Page rows: the store's file as its pages and its trees, as the Pages panel shows them.
-//   used by: pages_view.cc, inspect_disk.cc, tests    uses: disk, backend's inspect()
-//   ideas:   what is shown is the file as a restart would read it now, not the member's memory: pages that a commit has
-//            written are free until the meta page that leads to them is there.
+// Lists the pages and B+trees of the backend file for the Pages panel. It shows the file as a restart would read it,
+// so the pages of an unfinished commit count as free until its meta page is written.
 #pragma once
 
 #include <array>

@@ -1,6 +1,5 @@
-// Reflect: any value of the core as a tree of names and words, for the inspector.
-//   used by: inspect.cc    uses: the fields() that every value of a world has
-//   ideas:   nothing is written per type: what a type lists in fields() is what one sees. Long containers are cut.
+// Converts any core value into a tree of names and values for the inspector. It uses each type's fields() list, so no
+// per-type code is needed. Long containers are truncated.
 #pragma once
 
 #include <optional>

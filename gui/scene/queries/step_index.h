@@ -1,6 +1,6 @@
-// StepIndex: who did each step of the current branch, so that a timeline of 100,000 steps paints at once.
-//   used by: Session, the timeline view    uses: sim
-//   ideas:   two bytes a step, appended as history grows; a switch of branch keeps the shared beginning.
+// StepIndex records which member or client took each step of the current branch, so that a timeline of 100,000 steps
+// paints quickly. It stores two bytes per step, grows with the history, and keeps the shared prefix when the branch
+// changes.
 #pragma once
 
 #include <cstddef>

@@ -1,4 +1,4 @@
-// Numbers on the stage that lead from a list of causes to the places where they happened.
+// Draws the numbered markers that link a list of causes to their places in the cluster diagram.
 #include <cmath>
 #include <map>
 #include <numbers>

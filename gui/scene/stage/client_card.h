@@ -1,7 +1,5 @@
-// ClientCard: what a client has asked, and what it has heard, in a few lines.
-//   used by: draw_client.cc, tests    uses: client, gui/things
-//   ideas:   the newest call and the newest watch speak; of a watch the newest events first, and the revision that it
-//            expects next.
+// Builds the few lines of a client's card: its latest call, and its latest watch with the newest events and the next
+// expected revision.
 #pragma once
 
 #include <string>

@@ -11,7 +11,7 @@ namespace {
 
 using Role = StageMember::Role;
 
-// Of the highest term that has one; null = nobody leads.
+// The leader with the highest term, or null if there is none.
 const StageMember* newest_leader(const std::vector<StageMember>& members) {
   const StageMember* out = nullptr;
   for (const StageMember& one : members) {

@@ -1,6 +1,5 @@
-// Now: how a cluster stands, in a few sentences: for who has gone on alone since the guide last spoke.
-//   used by: Guide    uses: gui/stage (scene_model.h)
-//   ideas:   made from the world alone, so it is true wherever the reader went.
+// Summarizes the cluster's state in a few sentences, for a student who has moved past the lab guide's last text. It
+// depends only on the world, so it is correct whatever the student did.
 #pragma once
 
 #include <string>

@@ -162,7 +162,7 @@ class ColumnsPlanner {
         left = std::max(left, out_.seats[right_.front()].centre.x());
       }
       seat_beside(seat, left, Size(beside(), pitch_), sizes_, false);
-      // Nobody stands further to the right.
+      // There is no other member to the right.
       seat.words.set_right(out_.size.width() - kEdge);
     }
   }
@@ -239,8 +239,8 @@ class ColumnsPlanner {
   StageLayout out_;
 };
 
-// The two sides of a cut network above each other, for a screen that is too narrow for both: clients above the upper
-// side and below the lower one, so that the links between the sides pass nobody.
+// Stacks the two sides of a partition vertically on a narrow screen. Clients go above the upper side and below the
+// lower one, so that the links between the sides do not cross them.
 class SidesAbovePlanner {
  public:
   static constexpr std::size_t kMostMembers = 3;
@@ -267,7 +267,7 @@ class SidesAbovePlanner {
   }
 
  private:
-  // Who stands between two others stands aside: their link passes.
+  // A member between two others is shifted sideways to let their link pass.
   double shift() const { return node_pool_.members > 2 ? halo_ + 24 : 0; }
 
   void find_width() {

@@ -1,8 +1,7 @@
-// Columns: members in two columns with their logs outside, one more on top where their number is odd; or the two sides
-// of a cut network, each in its panel, side by side or where it is narrow above each other.
-//   used by: stage_layout.cc    uses: stage_layout.h
-//   ideas:   clockwise from the top, as on a clock. A column bends, so that a link between its ends passes the one in
-//            its middle. Clients stand in rows at the bottom, in the panel of the member that they talk to.
+// Lays out larger or partitioned clusters. Members go clockwise in two columns with their logs on the outside, with
+// one on top if their number is odd. The two sides of a partition get a panel each, side by side or stacked. Columns
+// are curved so that a link between their ends misses the middle member. Clients are in rows at the bottom of their
+// member's panel.
 #pragma once
 
 #include <vector>

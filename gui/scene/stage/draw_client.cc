@@ -1,4 +1,4 @@
-// A client: a card that says whom it talks to, what it asked, and what it heard.
+// Draws a client as a card with its endpoint, its request and the responses that it received.
 #include "gui/scene/base/utf8_text.h"
 #include "gui/scene/stage/client_card.h"
 #include "gui/scene/stage/draw_context.h"

@@ -1,5 +1,6 @@
-// DrawContext: what everybody who draws on the stage draws with.
-//   used by: stage.cc    uses: scene_model.h, stage_layout.h, text_measurer.h    in: stage.cc, *_art.cc, cause_markers.cc
+// DrawContext holds the state shared by the functions that draw the cluster diagram, and this file declares those
+// functions.
+//   in: stage.cc, draw_*.cc, cause_markers.cc
 #pragma once
 
 #include <optional>
@@ -54,7 +55,7 @@ struct DrawContext {
   // Null = it isn't on the stage.
   const StageSeat* seat_of(std::uint32_t member) const;
   const Rect* card_of(std::uint32_t client) const;
-  // Between a client and the member that it talks to; of nobody else.
+  // The path between a client and its endpoint. Any other pair has none.
   std::optional<Line> way_of_client(const server::Address& from, const server::Address& to) const;
   // The end of a link: a member's centre or a card's.
   std::optional<Point> place_of(const server::Address& address) const;

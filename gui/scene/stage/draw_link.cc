@@ -1,4 +1,4 @@
-// Links: thick between members, dotted from a client to the member that it talks to; broken where they are cut.
+// Draws network links: thick between members, dotted from a client to its endpoint, and broken where cut.
 #include <algorithm>
 
 #include "gui/scene/actions/client_lookup.h"
@@ -110,7 +110,8 @@ void draw_client_link(DrawContext& draw_context, std::uint32_t no, std::uint32_t
 
 void draw_links(DrawContext& draw_context) {
   std::vector<StageLink> links = links_between(draw_context.scene.now, draw_context.members);
-  // Where a cut moves nobody, whole links cross its sign: they lie below it.
+  // In the detailed view a partition does not move members, so intact links may cross a cut's marker. Draw them
+  // first.
   if (draw_context.view.is_detailed) std::ranges::stable_sort(links, {}, &StageLink::is_cut);
   for (const StageLink& link : links) draw_member_link(draw_context, link);
   for (const std::uint32_t no : draw_context.clients) {

@@ -1,4 +1,5 @@
-// A member's log: a cell for each entry, the first ones folded, and a green line under what it knows to be committed.
+// Draws a member's log as one cell per entry, with the oldest entries folded and a green line under the committed
+// ones.
 #include <algorithm>
 
 #include "gui/scene/base/utf8_text.h"
@@ -145,7 +146,7 @@ class LogArtist {
   std::string name_;
   std::vector<LogCell> shown_;
   std::vector<Rect> places_;  // of the cells shown
-  std::uint64_t folded_ = 0;  // entries 1 to this one stand in the first cell
+  std::uint64_t folded_ = 0;  // entries 1 to this index share the first cell
 };
 
 }  // namespace

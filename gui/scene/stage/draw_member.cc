@@ -1,4 +1,4 @@
-// A member: its circle, what it is, and who votes for it.
+// Draws a member as a circle with its role and the votes that it has received.
 #include <algorithm>
 
 #include "gui/scene/base/utf8_text.h"
@@ -11,7 +11,7 @@ using Role = StageMember::Role;
 using Mark = Vote::Mark;
 
 constexpr double kLineGap = 4;  // between votes in a line of words
-// An arc is never closed, so that nobody takes it for a leader's ring.
+// The arc never closes, so that it cannot be mistaken for a leader's ring.
 constexpr double kWholeArc = 0.94;
 
 std::string entries_words(std::uint64_t count) {

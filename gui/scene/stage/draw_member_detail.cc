@@ -1,4 +1,4 @@
-// A member in detail: a card with its revision, how far each of its indexes is, and what its lanes are at.
+// Draws a member in the detailed view, as a card with its revision, its Raft indexes and the phase of each lane.
 #include <algorithm>
 #include <array>
 

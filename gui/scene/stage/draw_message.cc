@@ -1,5 +1,5 @@
-// What is on its way: a pill for each message, with what it carries; heartbeats are dots. In detail each is
-// a small chip in its term's colour, and each direction of a link has its own queue.
+// Draws messages in flight as labeled pills, and heartbeats as dots. In the detailed view each message is a small
+// chip in its term's color, and each direction of a link has its own queue.
 #include <algorithm>
 #include <cmath>
 #include <map>

@@ -20,7 +20,7 @@ struct Try {
   int along = 0;
   int aside = 0;
 
-  // Beside the way it is soon nobody's.
+  // A message far from its link is hard to attribute, so sideways offsets cost more.
   int cost() const { return std::abs(along) + 3 * std::abs(aside); }
 };
 

@@ -1,8 +1,6 @@
-// Places: where on its way a message can lie, and how a client's line reaches its member, without covering anything;
-// arithmetic only.
-//   used by: draw_link.cc, draw_message.cc, tests    uses: geometry.h
-//   ideas:   a message lies as near to where its delay puts it as others leave room: along the way first, beside it
-//            when it must. A line takes the shortest way that is free.
+// Places messages and routes client links so that they cover nothing else. A message goes as close as possible to the
+// position that its delay implies, shifted along its link first and sideways only if necessary. A client's link takes
+// the shortest free route.
 #pragma once
 
 #include <optional>

@@ -98,7 +98,7 @@ bool has_just_won(const raft::Raft& raft) {
   return raft.is_leader() && raft.log().term_or_zero(raft.log().committed()) < raft.term();
 }
 
-// Somebody has gone on to a later term, and forgotten whom it voted for.
+// Some member has moved to a later term, and so no longer records its vote in this one.
 bool is_overtaken(const sim::World& world, const raft::Raft& raft) {
   return std::ranges::any_of(raft.cluster().voters.ids(), [&](NodeId id) {
     const server::VolatileState* run = sim::find_running(world, world.number_of(id));
@@ -108,7 +108,7 @@ bool is_overtaken(const sim::World& world, const raft::Raft& raft) {
 
 std::vector<Vote> votes_for(const sim::World& world, const raft::Raft& raft) {
   std::vector<Vote> out;
-  // Nobody sees whom somebody's program has counted; who voted shows whom for.
+  // An external node's vote count is not visible, so use the votes that the voters report.
   const bool is_program = !world.config().program.empty();
   const raft::Votes* votes = is_program ? nullptr : raft.votes();
   const bool is_asking = is_program && raft.role() == raft::RoleName::Candidate;

@@ -1,6 +1,5 @@
-// Cast: who and what is on the stage, read out of a world, before anybody asks where it stands.
-//   used by: stage.cc and what it draws with    uses: gui/things, sim
-//   ideas:   few facts, as plain values: a test asks them of any world.
+// Extracts from a world the members, clients, links and messages that the cluster diagram shows, before any layout.
+// They are plain values, so tests can check them for any world.
 #pragma once
 
 #include <cstdint>
@@ -27,7 +26,7 @@ struct StageMember {
   std::uint32_t no = 0;
   Role role = Role::Follower;
   std::string words = {};   // "leader", "follows n3", "still leads"
-  std::uint64_t term = 0;   // 0 = down: nobody can say
+  std::uint64_t term = 0;   // 0 = unknown, because the member is down
   bool is_learner = false;  // also while it is down
   double time_limit = -1;  // share of its time that is left until it asks for votes; -1 = none runs
   std::vector<Vote> votes = {};  // for it, while an election is on or just won; may be empty
@@ -60,7 +59,7 @@ struct StageMessage {
   double share = 0.5;  // of its way, as its delay has it
   Nanos due;
   bool is_next = false;  // the first of its channel, and the link carries
-  bool is_held = false;  // until somebody lets it go
+  bool is_held = false;  // until it is released
 };
 
 // By the time at which they are due.

@@ -1,6 +1,5 @@
-// Hand: what is chosen, and what may happen to it next: each choice with what comes of it and its key.
-//   used by: SelectionPanel (below the guide, or in a column of its own), tests    uses: context_actions.h, Scene
-//   ideas:   as wide as its room and as high as it needs; one item for each choice, in the order of the table.
+// Draws the action panel for the selected item, listing each available action with its effect and shortcut key. The
+// panel fills the available width, and the actions are in the order of the context action table.
 #pragma once
 
 #include "gui/scene/base/scene.h"

@@ -16,7 +16,7 @@ namespace {
 
 constexpr std::size_t kMostClients = 8;
 
-// The widest things that a member can be said to be: rooms are made for them, whoever it is now.
+// The widest role labels. Space is reserved for them whatever a member's current role is.
 constexpr std::array kWidestRoles{"asks for votes", "follows nobody", "could it win?"};
 
 double grown(double size, double scale, double by) {
@@ -34,7 +34,7 @@ StageSizes measure(const DrawContext& draw_context) {
   const TextMeasurer& measurer = draw_context.measurer;
   const double scale = draw_context.scale;
   StageSizes out;
-  // As large as on a desk at least, and as a wide screen has room for.
+  // At least the desktop size, and larger if a wide screen has room.
   const double share = std::clamp(draw_context.scene.room.width() / (760 * scale), 1.0, 1.25);
   out.radius = draw_context.view.is_lecture ? 32 * scale * share : grown(32, scale, 0.3);
   out.least_radius = std::max(20.0, measurer.width("n8", Face::Name) / 2 + 4 * scale);

@@ -1,11 +1,9 @@
-// Stage: the cluster: members as circles, their logs, what is on its way, who asked.
-//   used by: window (the story view, the start page, Lecture), Engine's Cluster, tests
-//   uses:    scene_model.h, stage_layout.h, Scene
-//   ideas:   one picture of one world; what is chosen, and the world before, come with the scene. Everything is an item
-//            with a full name, in the order in which one would tell it: members with their logs, clients, messages,
-//            links. What an item can do stands in context_actions.h.
-//            In detail it is the same picture for who reads etcd's code: a member has a card with its figures and
-//            lanes, things have their exact names, nobody is left out, and a cut moves nobody.
+// Draws the stage, the main cluster diagram with members, logs, clients and messages in flight.
+//
+// The selection and the previous world come from the Scene. Every element is an item with a full accessible name, in
+// reading order: members with their logs, clients, messages, links. context_actions.h defines what can be done with
+// each. The detailed variant, for readers of etcd's code, gives each member a card with its indexes and lanes, uses
+// etcd's exact names, omits nothing, and does not move members when the network is partitioned.
 #pragma once
 
 #include <cstddef>

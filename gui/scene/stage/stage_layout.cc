@@ -86,7 +86,7 @@ class FewPlanner {
     StageSeat seat{.centre = Point(width() / 2, y), .radius = sizes_.radius};
     const double left = seat.centre.x() + beside_;
     seat_beside(seat, left, Size(log_width(out_.slots, sizes_), 2 * halo_), sizes_, false);
-    // Nobody stands further to the right.
+    // There is no other member to the right.
     seat.words.set_right(width() - kEdge);
     out_.seats.push_back(seat);
   }
@@ -201,7 +201,7 @@ class FewPlanner {
   double above_ = 0;       // from n1's centre to the upper end of what is there
   double descent_ = 0;     // from n1's centre to the others'
   double beside_ = 0;      // from n1's centre to what stands beside it
-  double spare_ = 0;       // height that nobody needs
+  double spare_ = 0;       // unused height
   StageLayout out_;
 };
 

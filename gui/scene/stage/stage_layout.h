@@ -1,11 +1,10 @@
-// Plan: where everybody stands on the stage; arithmetic only.
-//   used by: stage.cc, tests    uses: geometry.h
-//   ideas:   it depends on who is there, never on how long a log is or what is on its way, so that nothing jumps from
-//            step to step: each log has room for its cells from the beginning. One to three members have their logs
-//            below them, more stand in two columns with their logs outside; a network that is cut in two has a panel
-//            for each side. Where room is short, distances shrink first, then circles and cells, then logs fold
-//            earlier; words never shrink.
-//   invariant: nothing overlaps; where the room is too small, `size` is larger than it.
+// Computes the positions of members, logs and clients in the cluster diagram.
+//
+// The layout depends only on which members and clients exist, never on log lengths or messages, so nothing jumps
+// between steps. Up to three members have their logs below them, and more use two columns. A two-way partition gets a
+// panel per side. When space is short, gaps shrink first, then circles and cells, and then logs fold earlier. Text
+// never shrinks.
+//   invariant: nothing overlaps; if the available space is too small, `size` exceeds it.
 #pragma once
 
 #include <cstddef>
@@ -37,7 +36,7 @@ struct StageSizes {
   Size legend = Size(170, 76);
 };
 
-// What stands below a member that has nobody below it.
+// What is drawn below a member that has no other member below it.
 enum class Below : std::uint8_t {
   Log,    // or its votes, where logs aren't shown; what it is stands at its outer side
   Card,   // in detail: its figures, in a place like a log's but much higher

@@ -13,7 +13,8 @@ namespace {
 constexpr int kShowLasts = 40'000;  // units: milliseconds of the reader's
 constexpr int kLeads = 9'000;       // so long, until the leader crashes
 
-// What a second of the reader's is in the world, while nobody votes and while somebody does. units: nanoseconds
+// Simulated time per real second, while idle and during an election.
+// units: nanoseconds
 constexpr std::int64_t kWaiting = 250'000'000;
 constexpr std::int64_t kVoting = 170'000;
 
@@ -31,7 +32,7 @@ bool is_vote(const server::Payload& payload) {
                                 message->type == raftpb::MessageType::VoteResp);
 }
 
-// Of what goes on between members a newcomer hears who stands, who votes for whom, who leads, who is down.
+// The demo narrates only candidacies, votes, new leaders and crashes.
 bool matters(const narration::Sentence& said) {
   if (said.rank == narration::Rank::Landmark) return true;
   return said.kind.starts_with("stands") || said.kind.starts_with("refuses") ||
@@ -69,7 +70,7 @@ void Show::perform(const sim::Action& action) {
   if (matters(telling.said) && !telling.said.text.empty()) sentence_ = telling.said.text;
 }
 
-// What was counted stays until somebody asks again.
+// The vote count stays visible until the next election starts.
 void Show::count_votes() {
   const std::vector<StageMember> members = members_on_stage(world_);
   for (const StageMember& member : members) {

@@ -1,8 +1,6 @@
-// Show: what the start page plays: an election, then the leader's crash, then the next election.
-//   used by: Election    uses: sim, story, gui/stage (cast)
-//   ideas:   the real engine, whose clock is moved on by a little at a time, so that what is on its way is seen to
-//            travel: slowly while a vote is under way, quicker while everybody waits. It begins where somebody asks for
-//            votes. What is said is what the engine did.
+// Runs the start page's animation: an election, a crash of the leader, and the next election. It uses the real
+// simulator and its narration, starting at the first campaign. The clock advances in small increments so that
+// messages visibly travel, slowly during a vote and faster in between.
 #pragma once
 
 #include <string>
@@ -46,7 +44,7 @@ class Show {
   Nanos shown_;  // the moment that is seen
   std::uint64_t seed_ = 0;
   int lasted_ = 0;  // units: milliseconds of the reader's
-  int led_ = 0;     // the same, since somebody leads
+  int led_ = 0;     // the same, since a leader was elected
   bool has_crashed_ = false;
   Ballot ballot_;
   std::string sentence_;

@@ -1,5 +1,4 @@
-// Votes: whom the votes of an election are for, and what they come to, as a row of circles with words.
-//   used by: Election    uses: start_page_demo.h, picture.h, text_measurer.h
+// Draws the votes and the outcome of the start page's election as a row of labeled circles.
 #pragma once
 
 #include <string>

@@ -47,7 +47,7 @@ std::vector<ForkChange> changes_in(const server::VolatileState& run, std::int64_
   return out;
 }
 
-// What only the other one has stands in its place, as missing.
+// A change that only the other branch has appears as a gap at its position.
 std::vector<ForkChange> with_gaps(const std::vector<ForkChange>& own,
                                   const std::vector<ForkChange>& other) {
   std::vector<ForkChange> out = own;

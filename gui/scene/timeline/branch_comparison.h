@@ -1,6 +1,5 @@
-// Fork: what happened on two branches after the last step that both share, in the story's sentences; and what a
-// member's store holds at the end of one and not of the other.
-//   used by: ForkView    uses: sim (Timeline), story
+// Compares two branches of a timeline: the narration of each since their last common step, and the differences in a
+// member's store at their ends.
 #pragma once
 
 #include <cstddef>

@@ -1,6 +1,5 @@
-// DivergencePicture: the logs of members that have parted, a row a member, around the entry from which on they differ.
-//   used by: DivergencePage    uses: datadir (log_comparison.h), picture.h
-//   ideas:   hue means term, as on the stage. What differs lies on a tinted ground and says what it asks for.
+// Draws the logs of diverged members, one row each, around the first entry at which they differ. Color shows the
+// term, as in the cluster diagram. Differing entries are highlighted and labeled with their requests.
 #pragma once
 
 #include "gui/scene/base/picture.h"

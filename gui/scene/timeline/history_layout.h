@@ -1,6 +1,5 @@
-// HistoryLayout: a judged history, laid out: a lane a client, and each operation from its call to its answer.
-//   used by: history_picture.h, HistoryPage    uses: check/history
-//   ideas:   what counts of time is its order, so a moment is a call or an answer, and all are equally far apart.
+// Lays out a client history that was checked for linearizability, with one row per client and a bar from each
+// operation's call to its response. Only the order of events matters, so calls and responses are evenly spaced.
 #pragma once
 
 #include <cstddef>

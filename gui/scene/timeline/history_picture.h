@@ -1,6 +1,5 @@
-// HistoryPicture: what clients asked and were told, as bars over time; an answer that fits no order says why.
-//   used by: HistoryPage, Save picture    uses: history_layout.h, picture.h
-//   ideas:   hue means client here. Names and lines of the file stay in sight while the rest passes below them.
+// Draws a client history as bars over time, and explains each response that is not linearizable. Color shows the
+// client. Client names and the file's line numbers stay visible while the rest scrolls.
 #pragma once
 
 #include <string>
@@ -27,7 +26,7 @@ Picture draw_history(const HistoryLayout& plan, const HistoryFrame& frame);
 double readable_moment(const Metrics& metrics);
 // What the bars' words and lines mean.
 std::string history_legend();
-// The operation, and why it fits no order.
+// Describes the operation and why it is not linearizable.
 std::string operation_words(const HistoryLayout& plan, const PlacedOperation& one);
 
 }  // namespace orrery::scene

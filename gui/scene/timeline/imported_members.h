@@ -1,6 +1,5 @@
-// Opened: what there is to say of the directories that a run began with.
-//   used by: MainWindow    uses: datadir (diagnosis.h), sim (Timeline)
-//   ideas:   the run holds the disks as they were found, so a saved one says it, too.
+// Describes the data directories that a run started from. The run contains the disks as they were found, so this
+// works for a saved run too.
 #pragma once
 
 #include <optional>

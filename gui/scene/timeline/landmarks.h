@@ -1,8 +1,6 @@
-// Landmarks: a branch as a line with the few things on it that people tell: who leads, calls from question to answer,
-// faults below, and the cursor.
-//   used by: LandmarksPanel    uses: story (chronicle), scene.h, text_measurer.h
-//   ideas:   between two of them lies a stretch whose length grows slowly with its steps, so that an election and a put
-//            can both be seen though a thousand beats lie between them.
+// Draws a branch as a line with its main events: leaders, client calls, faults and the cursor. The distance between
+// two events grows only slowly with the number of steps, so an election and a put are both visible even with a
+// thousand heartbeats between them.
 #pragma once
 
 #include <utility>

@@ -1,5 +1,4 @@
-// OverviewPicture: a whole branch in one low strip: how much happened when, and which stretch of it is looked at.
-//   used by: Overview    uses: traffic_picture.h (Stretch), story (chronicle)
+// Draws a whole branch as a thin strip that shows the amount of activity over time and the interval being viewed.
 #pragma once
 
 #include "gui/scene/base/picture.h"

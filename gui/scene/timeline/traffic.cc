@@ -32,7 +32,7 @@ std::string short_operation(std::string_view kind) {
   return found == kOperations.end() ? std::string() : found->words;
 }
 
-// At whom a step happens; no = 0: at nobody.
+// The member or client at which a step happens, with no = 0 if there is none.
 Address place_of_step(const sim::Action& action) {
   if (const auto* deliver = get_if<sim::Deliver>(&action)) return deliver->message.to;
   if (const auto* run = get_if<sim::RunLane>(&action)) return server::member_address(run->member);

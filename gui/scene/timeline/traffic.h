@@ -1,7 +1,6 @@
-// Traffic: who sent what to whom in a stretch of time, and what of it led to the step at the cursor or came of it.
-//   used by: TrafficView, tests    uses: sim (Timeline), story
-//   ideas:   heartbeats are left out. One thing leads to another when both happened to one party, in order, or when
-//            a message went from the first to the second.
+// Collects the messages in an interval, except heartbeats, and marks the causes and effects of the step at the
+// cursor. Causality is the happened-before relation: two events are ordered if they occur at the same member or
+// client, or if a message leads from one to the other.
 #pragma once
 
 #include <cstddef>

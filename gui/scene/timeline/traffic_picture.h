@@ -1,5 +1,5 @@
-// TrafficPicture: messages over time, a line for each party: what led to the step at the cursor, and what came of it.
-//   used by: TrafficView, tests    uses: traffic.h, scene.h
+// Draws a message sequence diagram with one line per member and client, highlighting the causes and effects of the
+// step at the cursor.
 #pragma once
 
 #include "gui/scene/base/scene.h"

@@ -1,5 +1,5 @@
-// Users, roles and what they may do: the rows of one member, the ranges that a user's roles come to, and each
-// member's revision.
+// Draws one member's users, roles and permissions, the merged key ranges of each user, and every member's auth
+// revision.
 #include <algorithm>
 
 #include "auth/auth_store.h"

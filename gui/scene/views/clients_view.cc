@@ -1,4 +1,4 @@
-// Clients: the history of each as calls between their invocation and their return, and where its watches stand.
+// Draws each client's calls as bars from invocation to response, and the progress of its watches.
 #include <algorithm>
 #include <map>
 #include <optional>
@@ -144,7 +144,7 @@ class ClientsPainter {
     y_ += m.gap;
   }
 
-  // A bar from call to return; an open end means that nobody has answered.
+  // A bar from call to response. An open end means that there is no response yet.
   void draw_call(std::uint32_t no, const Shown& one) {
     const Metrics& m = scene_.metrics;
     if (y_ > scene_.visible.bottom() || y_ + row_ < scene_.visible.top()) {

@@ -1,4 +1,4 @@
-// The files of one member's disk, the log's records in them, and which of their bytes a crash would lose.
+// Draws the files on one member's disk, the WAL records in them, and the bytes that a crash would lose.
 #include <algorithm>
 #include <array>
 #include <map>
@@ -293,7 +293,7 @@ class DiskPainter {
     picture_.words(Rect(from, y, std::max(0.0, to - from), row_), words, color, Face::Small, align);
   }
 
-  // Hue means term, as in the Raft logs; the number stands in it.
+  // Color shows the term, as in the Raft logs view, with the number inside.
   void draw_term(const RecordWords& words, double y) {
     if (!words.term) return;
     const Rect at(at_.term, y + 3, scene_.metrics.ch * 3.6, row_ - 6);

@@ -1,4 +1,4 @@
-// Members that are somebody's programs: what each has on its disk, what it heard last, and what it answered.
+// Draws the members that are external programs: each one's disk contents, last input and reply.
 #include <algorithm>
 
 #include "base/text.h"

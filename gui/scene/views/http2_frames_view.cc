@@ -1,4 +1,4 @@
-// Frames: one member's connections, their streams and windows, what waits for credit, and the frames in flight.
+// Draws one member's HTTP/2 connections with their streams, flow-control windows, blocked data and frames in flight.
 #include <algorithm>
 
 #include "gui/scene/base/table_layout.h"
@@ -12,7 +12,7 @@ namespace {
 using server::Connection;
 using server::OutStream;
 
-// A frame on its way, as it stands in a connection.
+// A frame in flight on a connection.
 struct FlyingFrame {
   std::uint64_t number = 0;
   std::uint64_t stream = 0;

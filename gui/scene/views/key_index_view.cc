@@ -1,4 +1,4 @@
-// The key index of one member: every key with its generations, each a box of revisions.
+// Draws one member's key index: every key with its generations, each as a box of revisions.
 #include <algorithm>
 
 #include "gui/scene/base/utf8_text.h"

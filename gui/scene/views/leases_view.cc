@@ -1,4 +1,4 @@
-// The leases of one member: the time each has left, the keys that end with it, and who may end it.
+// Draws one member's leases with their remaining TTLs and attached keys, and shows which member may expire them.
 #include <algorithm>
 
 #include "base/text.h"

@@ -1,5 +1,4 @@
-// The members' figures side by side, as `endpoint status` and a metric server show them; what differs is
-// marked.
+// Draws a table of the members' status and metrics, like `etcdctl endpoint status`, and highlights differences.
 #include <algorithm>
 #include <array>
 

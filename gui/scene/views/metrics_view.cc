@@ -1,5 +1,5 @@
-// The members' counts over time, as a metric server draws them: a strip a figure, with a line a member, how
-// far the members are apart, and where that would have raised an alert.
+// Draws a chart per metric with one line per member, showing the spread between members and where it would have
+// raised an alert.
 #include <algorithm>
 #include <array>
 

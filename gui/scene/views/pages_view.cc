@@ -1,4 +1,4 @@
-// The store's file: on the left its trees, bucket by bucket, on the right every page in its place.
+// Draws the backend file, with each bucket's B+tree on the left and the pages in file order on the right.
 #include <algorithm>
 #include <array>
 #include <cmath>
@@ -349,14 +349,14 @@ class PagePainter {
 
   bool is_synced(std::uint64_t id) const { return file_->durable().block(id) == file_->block(id); }
 
-  // A page taken into use, given up, or written anew.
+  // Whether the page was allocated, freed or rewritten.
   Change change_at(PageId id, PageKind kind) const {
     if (!before_) return before_file_ == nullptr ? Change::Added : Change::Same;
     const bool was = id.value() < before_->found.pages.size();
     const bool was_used = was && before_->found.pages[id.value()].kind != PageKind::Free;
     const bool used = kind != PageKind::Free;
     if (used != was_used) return used ? Change::Added : Change::Removed;
-    if (!used && is_synced(id.value())) return Change::Same;  // nobody reads what is left in it
+    if (!used && is_synced(id.value())) return Change::Same;  // stale contents are never read
     const bool same = before_file_->block(id.value()) == file_->block(id.value());
     return same ? Change::Same : Change::Changed;
   }

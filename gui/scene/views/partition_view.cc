@@ -1,4 +1,5 @@
-// The partition matrix: rows send, columns receive; painting a cell cuts or mends one direction.
+// Draws the connectivity matrix, with senders as rows and receivers as columns. Painting a cell cuts or heals one
+// direction.
 #include "gui/scene/base/utf8_text.h"
 #include "gui/scene/base/word_wrap.h"
 #include "gui/scene/views/views.h"

@@ -1,5 +1,4 @@
-// Inside rows: what "Look inside" offers at once; all other pictures are behind its last button.
-//   used by: InsideBar, the page for browsers    uses: icon.h
+// Lists the views that the "Look inside" bar offers directly. Its last button leads to all the others.
 #pragma once
 
 #include <array>
@@ -9,7 +8,7 @@
 
 namespace orrery::scene {
 
-// Members that are etcd have more to look into than those that are somebody's program.
+// Which kind of member a view applies to. External programs expose less state than etcd members.
 enum class Inside : std::uint8_t { All, Etcd, Program };
 
 struct InsideRow {

@@ -1,4 +1,4 @@
-// The timeline: a lane per member, a pip per step, what was typed, what was down, and where the branches part.
+// Draws the timeline, with a row per member and a tick per step, plus commands, downtime and branch points.
 #include <algorithm>
 #include <array>
 #include <cmath>

@@ -1,4 +1,5 @@
-// Old watch: v2's ring of events with Front, Back and StartIndex, its pollers, and what both generations have cost.
+// Draws etcd v2's watch: the event ring with Front, Back and StartIndex, its long polls, and the cost of v2 compared
+// with v3.
 #include <algorithm>
 #include <array>
 

@@ -1,5 +1,5 @@
-// Picture rows: the views that have a panel of their own, by name: what draws each, and whose it is.
-//   used by: the window's panels; whoever else shows views by name    uses: views.h
+// Lists the views that have their own panel, by name, with each one's draw function and whether it shows a single
+// member.
 #pragma once
 
 #include <cstdint>

@@ -1,6 +1,4 @@
-// Views: one function each, from a scene to a picture.
-//   used by: main window, --render, tests    uses: scene.h    in: the file of each view, view_registry.cc
-//   ideas:   no state and no widget: what a view shows depends on its arguments alone.
+// Declares the views. Each is a pure function from a Scene to a Picture, with no state and no widget.
 #pragma once
 
 #include <vector>
@@ -44,16 +42,16 @@ Picture draw_leases(const Scene& scene);
 Picture draw_auth(const Scene& scene);
 // Calls from invocation to return, and watches, client by client.
 Picture draw_clients(const Scene& scene);
-// Who has which acknowledged write, what a moving reader is told, and hypotheses with what settles them; above, if
-// lights are given, the claims that broke.
+// Shows which members have each acknowledged write, what a client that switches members reads, and the evidence for
+// each hypothesis. If `lights` is given, the violated invariants are listed above.
 Picture draw_evidence(const Scene& scene, const std::vector<CheckLight>& lights);
 // The files of one member's disk with the log's records in them, cached and durable.
 Picture draw_disk(const Scene& scene);
 // The store's file of one member: buckets and their trees, every page in its place, the open batch.
 Picture draw_pages(const Scene& scene);
-// Who can send to whom; painted to cut and to mend.
+// The connectivity matrix, in which links are cut and healed.
 Picture draw_partition(const Scene& scene);
-// What members that are somebody's programs heard and answered.
+// The inputs and replies of the members that are external programs.
 Picture draw_programs(const Scene& scene);
 
 // Where positions stand on a timeline; the whole branch fits until a step is too narrow, then the cursor's

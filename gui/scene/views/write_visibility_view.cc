@@ -1,5 +1,5 @@
-// Evidence: which write is seen on which member, what a reader that moves between members is told, and what the
-// members' artefacts say about each hypothesis.
+// Draws the Evidence view: which members have each write, what a client that switches members reads, and what the
+// members' data says about each hypothesis.
 #include <algorithm>
 #include <limits>
 #include <optional>
@@ -188,7 +188,7 @@ void draw_hypotheses(const Scene& scene, TableLayout& sheet) {
       replay_verdict(members));
 }
 
-// -- claims: what broke, in the order in which it did
+// -- violated invariants, in the order of their violation
 
 void draw_invariants(TableLayout& sheet, std::vector<CheckLight> lights) {
   std::erase_if(lights, [](const CheckLight& light) {

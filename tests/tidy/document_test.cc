@@ -1,4 +1,4 @@
-// Rules of everything that is read beside the code: links lead somewhere, scripts say why they exist.
+// Checks the documentation and scripts: links and source pointers resolve, and each script states its purpose.
 #include <algorithm>
 #include <array>
 #include <filesystem>
@@ -61,14 +61,16 @@ TEST(Documents, PointersIntoTheTreeHold) {
   });
 }
 
-// Of `core/cluster/raft` the page docs/map/cluster.md, of `gui/qt/paint` docs/map/gui.md.
+// Each top-level folder has a page in docs/map, except for two small ones that share the page of their main user.
 std::string map_page_of(const std::string& folder) {
-  std::string floor = folder.starts_with("core/") ? folder.substr(5) : folder;
-  floor.resize(std::min(floor.find('/'), floor.size()));
-  return "docs/map/" + floor + ".md";
+  std::string top = folder.starts_with("core/") ? folder.substr(5) : folder;
+  top.resize(std::min(top.find('/'), top.size()));
+  if (top == "base") top = "cluster";
+  if (top == "platform") top = "net";
+  return "docs/map/" + top + ".md";
 }
 
-TEST(Documents, EveryFolderStandsOnItsFloorsMap) {
+TEST(Documents, EveryFolderIsOnItsPageOfTheMap) {
   std::set<std::string> folders;
   for (const File& file : files()) {
     const bool is_ours = file.in("core") || file.in("gui");

@@ -1,9 +1,9 @@
-// ClassroomClient: this window is one of a class's: its reader sits at a browser, whoever started it sees how he gets on.
-//   used by: main.cc (--seat)    uses: MainWindow, Session, host (filesystem_jail.h, disk_quota.h)
-//   ideas:   the class is told what is shown, a line of JSON on standard output whenever it changes, and says on
-//            standard input what to do: `save FILE`, `visit FILE`. The input's end is a farewell. What is open is kept
-//            in the reader's folder as he goes, and there again next time, whatever ended the window.
-//   visit:   the reader looks at somebody else's run. His own is kept, and one click away.
+// ClassroomClient connects a student's debugger, shown in a browser, to the classroom server that started it.
+//
+// It writes a line of JSON to stdout whenever the displayed state changes, and reads `save FILE` and `visit FILE`
+// from stdin. The end of input closes the session. Work is saved continuously in the student's folder and restored
+// next time, however the process ended. `visit` shows another person's run and keeps the student's own one click
+// away.
 #pragma once
 
 #include <QJsonObject>
@@ -32,7 +32,7 @@ class ClassroomClient : public QObject {
   void do_line(const QString& line);
   // What the class is told now.
   QJsonObject shown() const;
-  // Where the reader is, so that he finds it again.
+  // Saves the student's position, to restore it next time.
   void keep();
 
  private:

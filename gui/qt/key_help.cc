@@ -1,4 +1,4 @@
-// Help, Keys: every key with what it does, and where those are that have moved.
+// Implements Help > Keys, which lists every keyboard shortcut and the new keys for those that have changed.
 #include <QDialog>
 #include <QTextBrowser>
 #include <QVBoxLayout>

@@ -1,14 +1,17 @@
-// orrery-gui: the visual debugger.
-//   orrery-gui [PATH...]    a lab, a run, a script, a snapshot, a history, or members' data directories; without
-//              anything: the start page; --scenario PATH says the same
+// The entry point of orrery-gui, the visual debugger.
+//   orrery-gui [PATH...]
+//     Opens a lab, run, script, snapshot, history or data directories (also --scenario PATH), or the start page.
 //   orrery-gui --render OUT.png [PATH...] [--at STEP] [--part N]
 //              [--view start|story|storage|debugger|lecture|result|symptoms] [--panel NAME] [--size WxH]
 //              [--theme light|dark] [--text PERCENT] [--select n2]
-//              [--layout start|raft|watch|storage|services|diagnosis]    of the Debugger
-//   orrery-gui --pictures FOLDER LAB    a picture after each part of the lab, and the same options
-//   orrery-gui --seat FOLDER [--room MB]    one window of `orrery classroom`
-//   `--view engine` and `--layout hunt` are aliases of `debugger` and `diagnosis`.
-//   exit status: 0 done, 2 wrong use, unreadable input or no display
+//              [--layout start|raft|watch|storage|services|diagnosis]
+//     Saves a screenshot. --layout applies to the Debugger workspace.
+//   orrery-gui --pictures FOLDER LAB
+//     Saves a screenshot after each part of the lab, with the same options.
+//   orrery-gui --seat FOLDER [--room MB]
+//     Runs one student's debugger for `orrery classroom`.
+// `--view engine` and `--layout hunt` are aliases of `debugger` and `diagnosis`.
+// Exit status: 0 for success, 2 for wrong usage, unreadable input or no display.
 #include <algorithm>
 #include <array>
 #include <cstdio>

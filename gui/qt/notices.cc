@@ -1,4 +1,4 @@
-// What stands beside the menus: what went wrong, what can be undone, who waits.
+// Shows the notices next to the menu bar: errors, undo offers and waiting clients.
 #include <algorithm>
 
 #include <QMenuBar>

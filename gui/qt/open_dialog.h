@@ -1,6 +1,5 @@
-// OpenDialog: asks for files or for folders: a run is a file, a member's data a folder, and one dialog takes both.
-//   used by: MainWindow    uses: Qt
-//   ideas:   Enter on a folder leads into it, as everywhere; a button of its own opens it, and says which one.
+// OpenDialog selects either files or folders, because a run is a file and a member's data is a directory. Enter
+// navigates into a folder as usual, and a separate button, labeled with the folder's name, opens it.
 #pragma once
 
 #include <QFileDialog>

@@ -1,4 +1,4 @@
-// What takes long: the window lives on, shows how far it has come, and hears Escape.
+// Keeps the window responsive during long operations, shows their progress, and cancels them on Escape.
 #include <atomic>
 #include <chrono>
 #include <thread>

@@ -1,5 +1,4 @@
-// BrowserTextMeasurer: the browser measures words, with the fonts that it paints them with.
-//   used by: requests.cc    uses: gui/scene (Ruler), page/core.js
+// BrowserTextMeasurer asks the browser (page/core.js) to measure text with the fonts that it paints with.
 #pragma once
 
 #include "gui/scene/base/text_measurer.h"

@@ -1,5 +1,4 @@
-// The module's two functions, and what it asks of the page.
-//   from: page/core.js calls them
+// Defines the two functions that the WebAssembly module exports to page/core.js, and the functions that it imports.
 #include <new>
 #include <string>
 
@@ -13,7 +12,7 @@ __attribute__((import_module("page"), import_name("is_full"))) void page_is_full
 
 namespace {
 
-// A world that is half changed is of no use: the page begins anew with another module.
+// A partly updated world is unusable, so the web app restarts with a new module instance.
 [[noreturn]] void end_for_want_of_memory() {
   page_is_full();
   __builtin_trap();

@@ -1,5 +1,4 @@
-// PageFiles: the texts that a page has instead of a disk, by path: labs, scripts, runs, and what commands write.
-//   used by: platform_stubs.cc, requests.cc    uses: nothing
+// Provides the web app's in-memory file system, which holds labs, scripts, runs and the files that commands write.
 #pragma once
 
 #include <map>

@@ -1,5 +1,4 @@
-// PictureJson: a picture as a compact list, for the page's painter; and what can be pointed at, there and back.
-//   used by: requests.cc    uses: gui/scene
+// Serializes a picture as compact JSON for the web app's painter, and converts item references to and from JSON.
 #pragma once
 
 #include <string>

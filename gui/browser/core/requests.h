@@ -1,7 +1,5 @@
-// Requests: what a page can ask of its core, by name: each a function from JSON to JSON.
-//   used by: exports.cc    uses: page_session.h, picture_json.h
-//   ideas:   one table (requests.cc), which docs/page.md explains. Whatever is wrong with a question is an answer too:
-//            {"error": "..."}.
+// Dispatches the web app's requests to the WebAssembly module. Each is a named function from JSON to JSON, listed in
+// one table in requests.cc and documented in docs/page.md. An invalid request returns {"error": "..."}.
 #pragma once
 
 #include <string>

@@ -62,7 +62,7 @@ CodeCard::CodeCard(const Theme* theme, const QString& lab_folder, const QString&
   connect(edit_, &QAbstractButton::clicked, this, &CodeCard::edit);
   connect(open_, &QAbstractButton::clicked, this, [this] {
     if (file().isEmpty()) return;
-    // Where there is none, ours.
+    // Fall back to the built-in editor if the desktop has none.
     if (!QDesktopServices::openUrl(QUrl::fromLocalFile(file()))) edit();
   });
   connect(check_, &QAbstractButton::clicked, this, &CodeCard::check);

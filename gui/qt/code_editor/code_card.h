@@ -1,7 +1,5 @@
-// CodeCard: a function that a lab asks its reader to write: the file, and what its points are.
-//   used by: ResultPage    uses: the program orrery (grade LAB FILE.cc --json), controls
-//   ideas:   the grading compiles and runs what somebody has written, so it is done by a program of its own, and the
-//            window lives on. The reader's file is a copy of what the lab hands out.
+// CodeCard shows a lab's programming task: the student's file, a copy of the starter code, and its graded points.
+// Grading compiles and runs untrusted code, so it happens in a separate process and the debugger stays responsive.
 #pragma once
 
 #include <QProcess>

@@ -1,5 +1,5 @@
-// CodeEditor: a student's file beside what it is to do, for whoever has no editor at hand.
-//   used by: CodeCard    uses: Qt Widgets
+// CodeEditor is a minimal editor that shows a student's file next to the task, for students without an editor of
+// their own.
 #pragma once
 
 #include <QDialog>

@@ -1,7 +1,6 @@
-// Button: a push button of the window: an icon, words, the key that does the same; and the row of buttons of which one
-// is on.
-//   used by: every page    uses: icon.h, text_size.h
-//   ideas:   a click takes no focus, so that the stage keeps the keyboard; Tab comes to it, Enter presses it.
+// Button is a push button with an icon, a label and a shortcut hint. This file also has a row of mutually exclusive
+// buttons. A click does not take the focus, so the cluster diagram keeps the keyboard, but Tab and Enter work as
+// usual.
 #pragma once
 
 #include <QAbstractButton>
@@ -37,7 +36,7 @@ class Button : public Pressable {
 
   void set_words(Icon icon, const QString& words);
   void set_kind(Kind kind);
-  // What stands in the cap at its right edge; empty = no cap.
+  // The shortcut shown as a keycap at the right edge. Empty shows none.
   void set_key(const QString& key);
   // An arrow says that it opens something.
   void set_opens(bool opens);

@@ -1,5 +1,4 @@
-// MarkedLabel: a text with lines of code in it, each in the type for code.
-//   used by: the guide, the result page    uses: label.h, inline_code.h
+// Provides a label that shows inline code in a monospace font.
 #pragma once
 
 #include "gui/qt/controls/label.h"

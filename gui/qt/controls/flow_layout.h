@@ -1,7 +1,5 @@
-// Flow: widgets in a line that goes on in the next one where the room ends.
-//   used by: StartPage    uses: Qt Widgets
-//   ideas:   nothing is cut, whatever the size of window and text. Where one line holds everything it may be stretched
-//            to the whole width, each widget by its share.
+// Provides a layout that wraps widgets onto further lines, so that nothing is clipped at any window or text size. If
+// everything fits on one line, the widgets can stretch in proportion to fill it.
 #pragma once
 
 #include <vector>

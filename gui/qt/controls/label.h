@@ -1,5 +1,4 @@
-// Label: a text of the window in one of the theme's faces and inks, which follows the theme when it changes.
-//   used by: pages, the guide    uses: theme.h
+// Label shows text in one of the theme's fonts and colors, and updates when the theme changes.
 #pragma once
 
 #include <QEvent>

@@ -1,6 +1,4 @@
-// Parts: what most widgets of the window are put together with: rows and columns, what scrolls, what is done anew
-// when size or theme change.
-//   used by: pages, panels, the guide    uses: Qt Widgets
+// Provides helpers for building widgets: rows, columns, scroll areas, and callbacks for size and theme changes.
 #pragma once
 
 #include <functional>

@@ -1,8 +1,6 @@
-// NoticeBar: one sentence over the page, for as long as it matters, with what can be done about it.
-//   used by: MainWindow    uses: button.h, label.h
-//   ideas:   what went wrong, who waits, what still goes on: all say it here, so that no dialog stands in the way. Its
-//            place is free anyway, beside the menus: it moves nothing and covers nothing. What has no room there can be
-//            read whole by a press.
+// NoticeBar shows a one-line notice with its actions. Errors, waiting clients and progress appear here instead of in
+// modal dialogs. It uses the free space next to the menus, so it moves and covers nothing. Clicking a truncated
+// notice shows all of it.
 #pragma once
 
 #include <functional>

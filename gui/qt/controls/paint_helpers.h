@@ -1,5 +1,4 @@
-// Strokes: what widgets that paint themselves are painted with, beside boxes: words and circles.
-//   used by: cards, buttons, pages    uses: theme.h
+// Provides helpers with which custom widgets paint text and circles.
 #pragma once
 
 #include <QPainter>

@@ -1,7 +1,5 @@
-// ask_where_to_save: the dialog in which somebody names the file that shall be written.
-//   used by: MainWindow, ViolationBanner, ResultPage
-//   ideas:   it is over before the writing begins: work that takes long lets events through, and one of them would end
-//            the dialog while it still answers.
+// Asks the user for a file name to save to. The dialog is closed before writing starts, because a long write
+// processes events, and one of them could destroy the dialog while it is still in use.
 #pragma once
 
 #include <functional>

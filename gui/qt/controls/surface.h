@@ -1,5 +1,5 @@
-// Surface: a widget with a ground of its own, plain or as a card; and a page that scrolls, with room at its sides.
-//   used by: pages, cards, the guide    uses: theme.h, layout_helpers.h
+// Surface is a widget with its own background, plain or as a card. This file also has a scrolling page with side
+// margins.
 #pragma once
 
 #include <QPainter>

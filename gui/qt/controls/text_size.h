@@ -1,5 +1,4 @@
-// Type: pixels of the window's own controls, as the reader's text size has them.
-//   used by: controls, pages    uses: theme.h
+// Scales the pixel sizes of controls by the user's text size.
 #pragma once
 
 #include <cmath>

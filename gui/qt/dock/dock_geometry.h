@@ -1,7 +1,5 @@
-// DockGeometry: the plan's stacks as rectangles, and the seams between them, which are dragged.
-//   used by: Desk, tests    uses: dock_layout.h
-//   ideas:   a function of plan and room: what has been dragged is kept as shares, so that another size of the window
-//            changes nothing for good.
+// Computes the rectangles of a dock layout's panel stacks and of the draggable splitters between them. Dragged sizes
+// are stored as proportions, so resizing the window does not permanently alter the layout.
 #pragma once
 
 #include <functional>

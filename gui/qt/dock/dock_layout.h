@@ -1,9 +1,8 @@
-// DockLayout: where the Debugger's panels stand, as plain values: rows and columns of stacks, and windows of their own.
-//   used by: Desk, the layouts, tests    uses: Qt Core
-//   ideas:   the same description is shown, changed, kept and read back, so that what was left is what is found. A
-//            panel that is taken out remembers its home: beside whom, on which side, how large.
-//   files:   dock_layout.cc (changes), dock_layout_json.cc (kept and read back)
-//   invariant: a panel stands in one stack at most; a row or column has two parts or more.
+// DockLayout describes the arrangement of the Debugger's panels as a plain value: rows and columns of tabbed stacks,
+// plus floating windows. The same value is displayed, edited and saved, so a layout is restored exactly. A closed
+// panel remembers its neighbor, side and size.
+//   in: dock_layout.cc (edits), dock_layout_json.cc (serialization)
+//   invariant: a panel is in at most one stack; a row or column has at least two children.
 #pragma once
 
 #include <cstdint>
@@ -51,10 +50,10 @@ struct Spot {
 struct DockLayout {
   Area root;
   std::map<QString, QRect> windows = {};  // panels in windows of their own, by place on the screen
-  std::map<QString, Spot> homes = {};     // of those that do not stand in `root`
+  std::map<QString, Spot> homes = {};     // last positions of the panels that are not in `root`
 };
 
-// The stack that holds the panel; null = it stands in none.
+// The stack that holds the panel, or null if there is none.
 const Area* find_stack(const Area& root, const QString& panel);
 // Empty stacks go, and rows and columns of one.
 void drop_what_is_empty(Area& area);
@@ -63,9 +62,9 @@ std::vector<const Area*> stacks_in(const Area& root);
 
 // The panel is gone from wherever it stood; its home is noted.
 void take_out(DockLayout& plan, const QString& panel);
-// requires: the spot's panel stands in a stack and is another one
+// requires: the spot refers to a different panel, which is in a stack
 void put(DockLayout& plan, const QString& panel, const Spot& spot);
-// In front of its stack; one that stands in none goes home, or into the stack of `host`.
+// Raises the panel in its stack. A closed panel returns to its last position, or else joins the stack of `host`.
 void bring(DockLayout& plan, const QString& panel, const QString& host);
 void float_away(DockLayout& plan, const QString& panel, const QRect& place);
 

@@ -1,5 +1,5 @@
-// A plan as JSON. Whatever else stands where one is expected is refused as a whole: half of an old arrangement is worse
-// than none.
+// Converts a dock layout to and from JSON. Invalid input is rejected entirely, because a partly restored layout is
+// worse than the default.
 #include <algorithm>
 #include <array>
 #include <cmath>

@@ -13,12 +13,13 @@
 namespace orrery::gui {
 namespace {
 
-// Somebody who reads each word for the first time. units: milliseconds
+// Pauses are long enough for a first-time reader.
+// units: milliseconds
 constexpr int kShortestStop = 1'100;
 constexpr int kLongestStop = 4'000;
 constexpr int kPerLetter = 35;
 constexpr std::size_t kMostProofStops = 8;
-// What nobody was asked about is watched for its own sake: an election whole.
+// A scene without a question is played for its own sake, so allow enough stops for a whole election.
 constexpr std::size_t kMostWatchedStops = 24;
 
 }  // namespace
@@ -81,7 +82,7 @@ void Proof::follow_lab() {
   if (lab.question && lab.answer) {
     answered_ = Answered{.ask = *lab.question, .answer = *lab.answer, .typed = lab.typed};
     waits_for_operation_ = false;
-    // Whoever answers may go on at once by himself.
+    // Queued, because the code that submits the answer may itself advance immediately.
     QMetaObject::invokeMethod(this, [this] { begin(); }, Qt::QueuedConnection);
   } else if (answered_ && is_past()) {
     answered_.reset();
@@ -90,7 +91,7 @@ void Proof::follow_lab() {
   }
 }
 
-// By the reader's deed, by the lab's own way, or by leaving it.
+// The outcome is visible once the student has finished or skipped the task, or has seen its solution.
 bool Proof::is_shown() const {
   const OpenLab& lab = session_->lab();
   return lab.part() == asked_in_ && (lab.shows_way || (lab.task && lab.task->is_settled()));

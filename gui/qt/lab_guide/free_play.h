@@ -1,5 +1,4 @@
-// FreePlay: what to begin with where no lab is open: the guide's column holds it until something is chosen.
-//   used by: Guide    uses: action_buttons.h
+// FreePlay suggests first actions when no lab is open. It fills the guide's column until something is selected.
 #pragma once
 
 #include "gui/qt/lab_guide/action_buttons.h"

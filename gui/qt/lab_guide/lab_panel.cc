@@ -69,7 +69,7 @@ void LabPanel::show_labs() {
   labs_->list()->setFocus(Qt::ShortcutFocusReason);
 }
 
-// Who reads the text while he does a task goes on reading, until the lab says something new.
+// A student who is reading the lab's text during a task stays there until the lab has something new to say.
 void LabPanel::follow_lab() {
   const OpenLab& lab = session_->lab();
   const bool reads_on =

@@ -1,5 +1,5 @@
-// LabPanel: the lab among the Debugger's panels: its guide, or its whole text; while no lab speaks, the list of labs.
-//   used by: DebuggerView, MainWindow    uses: Guide, LabList
+// LabPanel is the Debugger's dockable lab panel. It shows the lab guide or the full lab text, or the list of labs if
+// none is active.
 #pragma once
 
 #include "gui/qt/lab_guide/guide.h"

@@ -1,6 +1,5 @@
-// SelectionPanel: what may happen to the chosen thing, to be taken with one click.
-//   used by: Guide    uses: PicturePanel, selection.h
-//   ideas:   is as high as what it holds, and not there when it holds nothing.
+// SelectionPanel offers one-click actions for the selected item. It is as tall as its contents, and hidden when
+// empty.
 #pragma once
 
 #include "gui/qt/panels/picture_panel.h"

@@ -1,5 +1,4 @@
-// InsideView: one panel in the stage's place, with the way back.
-//   used by: StoryPage    uses: inside_panels.h, member_head.h
+// InsideView shows one detail panel in place of the cluster diagram, with a button to go back.
 #pragma once
 
 #include <map>

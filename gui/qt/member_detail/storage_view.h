@@ -1,5 +1,5 @@
-// StorageView: what one member has in memory, and what on disk; a switch asks what a crash would leave.
-//   used by: StoryPage, which asks for one when Storage is first opened    uses: member_head.h, storage_picture.h
+// StorageView shows what one member has in memory and on disk, with a toggle that previews the effect of a crash.
+// StoryPage creates it when Storage is first opened.
 #pragma once
 
 #include <optional>

@@ -1,5 +1,4 @@
-// Toggle: one question that is on or off: "If n1 crashed now".
-//   used by: storage_view.cc    uses: button.h, text_size.h
+// Toggle is a labeled on/off switch, such as "If n1 crashed now".
 #pragma once
 
 #include "gui/qt/controls/button.h"

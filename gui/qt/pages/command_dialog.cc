@@ -55,7 +55,7 @@ DraftDialog::DraftDialog(Session* session, const Theme* theme, QWidget* parent)
   // The line itself performs what it holds; this is told behind it.
   connect(line_, &QLineEdit::returnPressed, this, &DraftDialog::send);
   connect(act_, &QAbstractButton::clicked, line_, &QLineEdit::returnPressed);
-  // Where no window manager gives the keyboard back, a key would find nobody.
+  // Without a window manager, the focus would not return to the main window.
   connect(this, &QDialog::finished, parent, [parent] { parent->window()->activateWindow(); });
 }
 
@@ -121,7 +121,7 @@ QString DraftDialog::said(bool by_client) const {
 }
 
 void DraftDialog::send() {
-  // Whoever has read the answer, and presses Enter on an empty line.
+  // The user has read the output and pressed Enter on an empty line.
   const std::size_t heard = session_->console().size();
   if (std::exchange(heard_, heard) == heard) return accept();
   const bool has_moved = std::exchange(stood_at_, session_->position()) != session_->position();

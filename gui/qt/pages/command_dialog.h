@@ -1,7 +1,5 @@
-// DraftDialog: a line of the console that the reader may change before it is done.
-//   used by: MainWindow    uses: CommandLine, Session
-//   ideas:   a line that asks something ("show members", "get hello") is answered here; what other lines do is seen
-//            behind it.
+// Provides a dialog in which the user can edit a console command before running it. The output of a query ("show
+// members", "get hello") appears in the dialog, and other commands take effect in the window behind it.
 #pragma once
 
 #include <QDialog>

@@ -1,5 +1,5 @@
-// InsideBar: "Look inside": one panel at a time in the stage's place, and the way to all of them.
-//   used by: StoryPage    uses: button.h
+// InsideBar is the "Look inside" bar. It shows one panel at a time in place of the cluster diagram, and links to the
+// list of all panels.
 #pragma once
 
 #include <vector>
@@ -22,7 +22,7 @@ class InsideBar : public Surface {
  public:
   InsideBar(const Theme* theme, QWidget* parent);
 
-  // What there is to look into. `is_program`: the members are somebody's
+  // Offers the panels that apply. `is_program` means that the members are external programs.
   void show_for(bool is_program);
   // Marks the panel that is shown; empty = none.
   void show_chosen(const QString& panel);

@@ -1,7 +1,5 @@
-// LandmarksPanel: the landmarks of a branch, along which the cursor is dragged to any time.
-//   used by: StoryPage    uses: landmarks.h, PicturePanel
-//   ideas:   drawn up it asks for more: every message over time. A click on another branch doesn't go there, but asks
-//            where the two part.
+// LandmarksPanel shows a branch's main events on a line along which the user drags the cursor. Dragging it upward
+// opens the message sequence diagram. Clicking another branch compares the two instead of switching to it.
 #pragma once
 
 #include "gui/qt/panels/picture_panel.h"

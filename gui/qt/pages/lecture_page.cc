@@ -18,7 +18,7 @@ LecturePage::LecturePage(Session* session, const Theme& theme, QWidget* parent)
       stage_(make_stage(session, &theme_, true, this)),
       line_(new StoryLine(session, &theme_, StoryLine::Form::Large, this)) {
   auto* column = new_column(this);
-  // What doesn't fit is for a desk.
+  // Scroll bars are of no use on a projector.
   stage_->hide_bars();
   column->addWidget(stage_, 1);
   column->addWidget(line_);

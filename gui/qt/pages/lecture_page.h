@@ -1,6 +1,5 @@
-// LecturePage: stage and sentence, nothing else, to be read from the last row.
-//   used by: MainWindow    uses: story_page.h (the stage), story_line.h
-//   ideas:   its text is twice as large as on a desk, whatever the reader's own size is.
+// LecturePage shows only the cluster diagram and the current narration, for a projector. Its text is twice the
+// default size, regardless of the user's text size setting.
 #pragma once
 
 #include <QWidget>

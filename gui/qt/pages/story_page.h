@@ -1,8 +1,6 @@
-// StoryPage: what a cluster is doing, told and shown: a stage, a sentence, the landmarks so far, the ways inside.
-//   used by: MainWindow    uses: gui/scene/stage, gui/qt/member_detail, gui/qt/timeline, story_line.h,
-//            landmarks_panel.h, inside_bar.h, violation_banner.h
-//   ideas:   the stage's place shows the cluster, one member's inside, its storage, messages over time, or two branches
-//            side by side; everything else stays. Where the page is low, what stays takes less room.
+// StoryPage is the Story workspace, with the cluster diagram, the narration, the timeline of main events and the
+// "Look inside" bar. The central area can instead show a member's details, its storage, the message sequence diagram
+// or two branches side by side. The surrounding parts stay, and shrink in a short window.
 #pragma once
 
 #include <functional>
@@ -38,7 +36,7 @@ class StoryPage : public QWidget {
   LandmarksPanel* landmarks() { return landmarks_; }
   InsideBar* inside_bar() { return bar_; }
   ViolationBanner* banner() { return banner_; }
-  // Null until somebody has looked inside.
+  // Null until a detail panel is first opened.
   InsideView* inside() { return inside_; }
   // Made when first asked for.
   TrafficView& traffic();

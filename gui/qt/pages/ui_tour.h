@@ -1,6 +1,5 @@
-// PartsTour: names the parts of the screen, one after the other, each with a frame around it and a sentence beside it.
-//   used by: MainWindow (F1, Help)    uses: controls
-//   ideas:   lies over the window while it speaks; Enter or a click goes on, Escape ends it.
+// Provides a guided tour that highlights each part of the window in turn and explains it in a sentence. It overlays
+// the window. Enter or a click continues, and Escape ends it.
 #pragma once
 
 #include <vector>

@@ -1,5 +1,5 @@
-// ViolationScript: the steps that break a promise, as a script that breaks it again: all of them, or only those it takes.
-//   used by: ViolationBanner    uses: hunt (shrink.h), sim (Timeline)
+// Generates a script that reproduces an invariant violation, from all of the run's steps or shrunk to the necessary
+// ones.
 #pragma once
 
 #include <cstddef>
@@ -17,8 +17,9 @@ struct ViolationScript {
   std::uint64_t steps = 0;
 };
 
-// Of the current branch, up to a position. Errors: nothing is broken there, or members differ in their defects, which
-// the line `cluster` can't say. Who stops the search for a `shorter` one has what was left out until then.
+// Uses the current branch up to a position. Canceling the search for a `shorter` script returns the shortest so far.
+// Errors: no invariant is violated there, or the members have different bugs, which the `cluster` command cannot
+// express.
 Result<ViolationScript> violation_script(const sim::Timeline& timeline, std::size_t until,
                                          bool shorter,
                                          const ProgressCallback& progress_callback = {});

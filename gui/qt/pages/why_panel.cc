@@ -92,7 +92,7 @@ WhyPanel::WhyPanel(Session* session, const Theme* theme, QWidget* parent)
   connect(close, &QAbstractButton::clicked, this, &QWidget::hide);
   connect(conditions, &QAbstractButton::clicked, this, &WhyPanel::conditions_wanted);
   connect(session_, &Session::cursor_moved, this, &WhyPanel::follow);
-  // What can be done to it stands in this place.
+  // The actions for the selection are shown in this panel's place.
   connect(session_, &Session::selection_changed, this, [this] {
     if (session_->selected().kind != Ref::Kind::Nothing) hide();
   });
@@ -108,7 +108,7 @@ void WhyPanel::ask() {
   show();
 }
 
-// While one walks from cause to cause the answer stays. Whoever begins something else has asked of the run before.
+// The explanation stays while the user moves between its causes. Any other action makes it stale.
 void WhyPanel::follow() {
   if (isHidden() || session_->is_busy()) return;
   if (run_ != session_->runs()) return hide();

@@ -1,7 +1,5 @@
-// FontMeasurer: how wide words are in the window's own fonts.
-//   used by: Theme (metrics), painter.h, widgets that paint words    uses: theme.h, text_layout_cache.h
-//   ideas:   measures with the fonts that the picture will be painted with; each face's is made when it is first asked
-//            for.
+// FontMeasurer measures text with the Qt fonts that pictures are painted with. Each font's metrics are created on
+// first use.
 #pragma once
 
 #include <array>

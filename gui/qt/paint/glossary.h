@@ -1,6 +1,5 @@
-// Glossary: the words of the first labs in one sentence each, for whoever points at one.
-//   used by: LabText, PicturePanel    uses: picture.h (Ref)
-//   ideas:   a word is explained where it stands: in the guide it is underlined, on the stage the thing itself says it.
+// Provides one-sentence definitions of the terms in the first labs, shown on hover. A term is underlined in the lab
+// guide, and in the cluster diagram the item itself carries the definition.
 #pragma once
 
 #include <QColor>
@@ -20,8 +19,8 @@ QString meaning_of_written(const scene::Picture& picture, scene::Point at);
 // What a link to a word begins with.
 inline constexpr char16_t kWordMark = u'?';
 
-// HTML in which the first of each known word is a link to it, in this colour. What stands in tags and in other links
-// stays as it is.
+// Turns the first occurrence of each glossary term into a link of this color. Text inside tags and existing links is
+// left unchanged.
 QString with_known_words(const QString& html, const QColor& color);
 
 }  // namespace orrery::gui

@@ -1,5 +1,4 @@
-// Icons: the pictures' signs, painted by Qt, also as those of buttons and menus.
-//   used by: painter.h, menus, buttons    uses: Qt Gui, pictures (icon.h has the outlines)
+// Paints the icons of gui/scene/base/icon.h with Qt, for pictures, buttons and menus.
 #pragma once
 
 #include <QColor>

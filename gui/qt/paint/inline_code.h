@@ -1,5 +1,5 @@
-// Marks: what labs and points say is written for terminal and window alike, with lines of code in `marks like these`.
-//   used by: MarkedLabel, LabText, questions, the result page    uses: Qt Core
+// Converts text with `inline code` in backticks for display in Qt. Labs and graders use that markup so that the same
+// text works in the terminal and the debugger.
 #pragma once
 
 #include <QString>

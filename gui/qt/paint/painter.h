@@ -1,5 +1,4 @@
-// Painter: puts a picture on whatever Qt can paint on.
-//   used by: PicturePanel, Save picture, --render    uses: theme.h, pictures (picture.h)
+// Paints a Picture on any Qt paint device.
 #pragma once
 
 #include <QPainter>

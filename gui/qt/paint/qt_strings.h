@@ -1,5 +1,4 @@
-// Words: from the core's and the pictures' values to Qt's and back, and the door to translations.
-//   used by: everything in the window    uses: Qt Core, pictures
+// Converts strings and other values between the core's types and Qt's, and provides the hook for translations.
 #pragma once
 
 #include <string>

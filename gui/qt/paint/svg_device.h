@@ -1,8 +1,7 @@
-// SvgDevice: whatever can be painted, as SVG: lines stay lines, and words stay words.
-//   used by: MainWindow (Save picture)    uses: Qt
-//   ideas:   a painter's engine that writes elements instead of pixels. Clips are kept as the rectangles around them.
+// SvgDevice is a Qt paint device that writes SVG, keeping lines as vectors and text as text. A clip region is reduced
+// to its bounding rectangle.
 //   from: SVG 1.1
-//   note:    a gradient becomes the colour in its middle.
+//   note: a gradient is replaced by its middle color.
 #pragma once
 
 #include <memory>

@@ -1,8 +1,6 @@
-// ShapedWords: words that were laid out once: the same ones stand in picture after picture, and to lay them out is most
-// of what a picture costs.
-//   used by: picture.h, text_measurer.h, rows.h    uses: Qt Gui
-//   ideas:   kept by font and text, until there are too many; then it begins anew.
-//   requires: the window's thread
+// Caches laid-out text by font and string. The same labels recur in every frame, and text layout is most of the cost
+// of painting. The cache is cleared when it is full.
+//   requires: called on the GUI thread
 #pragma once
 
 #include <optional>

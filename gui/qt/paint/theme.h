@@ -1,6 +1,6 @@
-// Theme: the pictures' inks and faces as Qt's colours and fonts, light and dark, at some size of the text.
-//   used by: whatever paints    uses: Qt Gui, pictures (color.h has the colours, text_measurer.h the sizes)
-//   from: gui: Qt's Fusion style
+// Theme maps the named colors and text styles of pictures to Qt colors and fonts, for light or dark mode and a given
+// text size.
+//   from: Qt's Fusion style
 #pragma once
 
 #include <QColor>

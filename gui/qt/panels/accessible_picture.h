@@ -1,6 +1,5 @@
-// AccessiblePicture: a picture for who hears it: each item is a child with its name, in the order in which it is told.
-//   used by: PicturePanel    uses: Qt Accessibility
-//   ideas:   a child is a place in the list of items, so it says what is there now, whatever was there before.
+// AccessiblePicture exposes a picture to screen readers, with each item as a named child in reading order. A child is
+// an index into the item list, so it always describes the current picture.
 #pragma once
 
 namespace orrery::gui {

@@ -32,7 +32,7 @@ LightLook look_of(CheckLight::State state) {
   return {Icon::Dots, Color::Frame};
 }
 
-// A sign in a circle; the model's text says the same for whoever reads it aloud.
+// Draws a symbol in a circle. The model's text gives screen readers the same information.
 class LightDelegate : public RowDelegate {
  public:
   using RowDelegate::RowDelegate;

@@ -1,5 +1,4 @@
-// ChecksPanel: the claims with their lights; below them the way to one's own.
-//   used by: DebuggerView, inside_panels.h    uses: ChecksModel, row_style.h
+// ChecksPanel lists the invariants with their status lights, and lets the user add one.
 #pragma once
 
 #include <QTableView>

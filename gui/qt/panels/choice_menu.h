@@ -1,5 +1,4 @@
-// ChoiceMenu: the table of choices as a menu.
-//   used by: PicturePanel (right click), main window (Faults)    uses: context_actions.h, Qt Widgets
+// Builds a Qt menu from the context actions (context_actions.h), for right-click menus and the Faults menu.
 #pragma once
 
 #include <functional>

@@ -1,5 +1,4 @@
-// InspectorModel: a tree of nodes for Qt's tree view, with a gutter for what changed.
-//   used by: the inspector panel, tests    uses: inspect.h
+// InspectorModel adapts the inspector's tree to Qt's tree view, with a gutter that marks changes.
 #pragma once
 
 #include <memory>

@@ -1,5 +1,5 @@
-// NextStepsPanel: the list of what may happen; Enter or a double click makes it happen, a single click never.
-//   used by: DebuggerView, inside_panels.h    uses: NextStepsModel, row_style.h
+// NextStepsPanel lists the actions that are currently enabled. Enter or a double click performs one, and a single
+// click only selects it.
 #pragma once
 
 #include <QLineEdit>

@@ -274,7 +274,7 @@ void PicturePanel::paintEvent(QPaintEvent*) {
   }
 }
 
-// By the picture itself, so that whoever clicked sees it; the frame is for who came by keys.
+// Whether the picture itself highlights the selection, as mouse users need. The focus frame is for keyboard users.
 bool PicturePanel::is_marked_as_chosen() const {
   const Ref::Kind kind = focus_.ref.kind;
   return is_stage_ && !came_by_key_ &&

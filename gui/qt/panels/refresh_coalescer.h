@@ -1,6 +1,5 @@
-// RefreshCoalescer: calls a widget's refresh once per round of events, and only while the widget is seen.
-//   used by: every panel that is made of Qt's own widgets    uses: Session
-//   ideas:   signals, a new palette and a new font only mark; a hidden panel catches up when it is shown.
+// RefreshCoalescer refreshes a widget at most once per event loop iteration, and only while it is visible. Signals
+// and palette or font changes only mark it dirty, and a hidden panel refreshes when it is shown.
 #pragma once
 
 #include <functional>

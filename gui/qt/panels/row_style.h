@@ -1,7 +1,5 @@
-// Rows: how lists and trees of panels look: no grid, air between rows, the chosen one on a rounded tint.
-//   used by: next steps, claims, the inspector    uses: theme.h
-//   ideas:   a model says which row stands out (BackgroundRole of its first column) and in which font; the rest is
-//            here.
+// Styles the lists and trees in panels, with no grid, padded rows and a rounded selection highlight. A model chooses
+// only which row is emphasized (BackgroundRole of its first column) and its font.
 #pragma once
 
 #include <QStyledItemDelegate>

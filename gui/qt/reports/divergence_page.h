@@ -1,6 +1,5 @@
-// DivergencePage: opened members that have parted: where in their logs, in which keys, why, and what to do about it.
-//   used by: MainWindow    uses: divergence_picture.h, datadir (diagnosis.h), PicturePanel
-//   ideas:   it says what `orrery open` says, word for word; commands can be selected and copied.
+// DivergencePage reports on opened data directories that have diverged: where in their logs, in which keys, why, and
+// how to repair them. The text is the same as that of `orrery open`, and its commands can be copied.
 #pragma once
 
 #include <QScrollArea>
@@ -51,7 +50,7 @@ class DivergencePage : public QScrollArea {
   Label* headline_;
   Label* why_;
   Label* differing_;
-  QWidget* keys_ = nullptr;  // made anew with each account
+  QWidget* keys_ = nullptr;  // rebuilt for each report
   QVBoxLayout* left_;
   QWidget* beside_;
   QVBoxLayout* right_;

@@ -140,7 +140,7 @@ void HistoryPage::look_at(int item) {
         room.height() / 3.0);
 }
 
-// What stands in the middle stays there.
+// Zooms around the center of the view.
 void HistoryPage::zoom(double by) {
   QScrollBar* bar = panel_->horizontalScrollBar();
   const double before = panel_->picture().size.width();

@@ -1,6 +1,5 @@
-// HistoryPage: somebody else's history, opened: the verdict, the picture, and the way from one misfit to the next.
-//   used by: MainWindow    uses: history_picture.h, PicturePanel, Session (long work)
-//   ideas:   the picture is there at once; the verdict comes when it is found, or not if the reader stops the search.
+// HistoryPage shows an imported client history with its linearizability verdict, and steps through the violations.
+// The diagram appears immediately. The verdict follows when the check finishes, unless the user cancels it.
 #pragma once
 
 #include <QWidget>
@@ -27,7 +26,7 @@ class HistoryPage : public Surface {
   Result<void> open(const QString& file);
   // Long work of the session's.
   void judge();
-  // To the next operation that fits no order.
+  // Goes to the next operation that is not linearizable.
   void show_next();
   // By itself, for a file: all of it, with name, verdict and legend.
   Picture whole() const;

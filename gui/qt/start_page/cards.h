@@ -1,5 +1,4 @@
-// Cards: the large invitations of the start page, what was open last, and a row for each lab.
-//   used by: StartPage, Shelf    uses: controls
+// Provides the start page's cards: the large entry points, the recent files and a row for each lab.
 #pragma once
 
 #include <vector>
@@ -32,7 +31,7 @@ class Card : public Pressable {
 
 class Invitation : public Card {
  public:
-  // First: the one that a newcomer shall take.
+  // `first` highlights the card recommended to new users.
   Invitation(const Theme* theme, Icon icon, bool first, QWidget* parent);
 
   void set_words(const QString& title, const QString& more);

@@ -14,7 +14,7 @@ namespace orrery::gui {
 namespace {
 
 constexpr int kFrame = 100;           // during an election. units: milliseconds
-constexpr int kSlowFrame = 250;       // while somebody leads, and little moves
+constexpr int kSlowFrame = 250;       // while there is a leader and little moves
 constexpr double kVotesBeside = 232;  // what the votes need beside the members
 constexpr double kNarrow = 660;       // less than this, and they stand below them
 constexpr double kStageHeight = 272;

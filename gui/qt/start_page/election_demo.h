@@ -1,5 +1,4 @@
-// Election: the show on the start page, with the votes beside or below it.
-//   used by: StartPage    uses: show.h, votes.h, stage.h
+// Shows the start page's animated election, with the votes beside or below the cluster.
 #pragma once
 
 #include <QTimer>

@@ -1,5 +1,4 @@
-// LabGrid: the labs, group by group, with how far somebody has come in each.
-//   used by: StartPage    uses: cards.h, lab (labs), flow_layout.h
+// LabGrid lists the labs by group, with the student's progress in each.
 #pragma once
 
 #include <vector>
@@ -32,7 +31,8 @@ class LabGrid : public QWidget {
   // Labs by their folder's name, and parts that are done.
   void show_done(const std::vector<std::pair<QString, std::size_t>>& done);
   const std::vector<LabCard*>& cards() const { return cards_; }
-  // The group for programs of one's own is folded up until somebody wants it, or has begun one of its labs.
+  // The group of labs in which students write their own program is collapsed until it is opened or one of them is
+  // begun.
   void unfold() { own_->show(); }
   // The lab with this number, as the card says it; null = there is none.
   LabCard* card(int number) const;

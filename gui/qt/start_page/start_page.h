@@ -1,8 +1,6 @@
-// StartPage: what this is, in ten seconds, and the ways in.
-//   used by: MainWindow    uses: election_demo.h, cards.h, lab_grid.h
-//   ideas:   each entry is one click or one key from work: a lab by its card's number. The page acts on nothing: it
-//            tells what was chosen. Where it is narrow, or the text large, things side by side stand one below the
-//            other, the ways in first.
+// StartPage introduces Orrery and offers its entry points, each one click or key away (a lab by its number). It only
+// emits signals for what was chosen. In a narrow window or with large text, its columns stack with the entry points
+// first.
 #pragma once
 
 #include <vector>
@@ -18,7 +16,7 @@
 
 namespace orrery::gui {
 
-// How far somebody has come in the labs, and which files were opened last.
+// The student's progress in the labs, and the recently opened files.
 struct Bookmarks {
   QString lab;           // the last one played, by its folder's name; empty = none yet
   std::size_t part = 0;  // in which it was left

@@ -16,11 +16,11 @@ namespace {
 
 using namespace Qt::Literals::StringLiterals;
 
-constexpr double kTwoColumns = 900;  // less than this, and the defects stand below the questions
+constexpr double kTwoColumns = 900;  // below this width, the bugs go under the questions
 constexpr double kAnswerLeft = 32;   // from an answer's edge to its words
 constexpr double kAnswerPad = 5;     // above and below them
 
-// Nothing where nobody knows: the last part of the switch.
+// Returns nothing for "don't know", which is the switch's last option.
 std::optional<bool> answer_of(const Switch& one) {
   if (one.chosen() == 0) return true;
   return one.chosen() == 1 ? std::optional(false) : std::nullopt;

@@ -1,7 +1,5 @@
-// SymptomsPage: what somebody sees in a cluster of their own, and the defects of etcd's that look like it.
-//   used by: MainWindow    uses: cards.h, lab (symptoms)
-//   ideas:   six questions, each of which may stay open. An answer leaves fewer defects, at once; each of them plays at
-//            a click. The page acts on nothing: it tells what was chosen.
+// SymptomsPage matches the symptoms of a user's cluster against known etcd bugs. Each of its six optional questions
+// narrows the list immediately, and a click plays a bug's scenario. It only emits signals for what was chosen.
 #pragma once
 
 #include <vector>
@@ -34,7 +32,7 @@ class AnswerCard : public Card {
   QRectF words_area(int width) const;
 };
 
-// A defect: what it does, which releases had it, and its script.
+// Shows one bug: its effect, the affected releases and its script.
 class KnownBugCard : public Surface {
  public:
   KnownBugCard(const Theme* theme, const lab::SuspectedBug& known_bug, QWidget* parent);
@@ -77,12 +75,12 @@ class SymptomsPage : public ScrollPage {
   void look();
   void fit() override;
 
-  QBoxLayout* row_;  // the questions and the defects
+  QBoxLayout* row_;  // the questions and the bugs
   std::vector<AnswerCard*> seen_;
   QLineEdit* release_;
   Label* trouble_;
   std::vector<Switch*> facts_;
-  Label* headline_;  // of the defects
+  Label* headline_;  // above the list of bugs
   std::vector<KnownBugCard*> known_bugs_;
 };
 

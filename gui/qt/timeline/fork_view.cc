@@ -60,7 +60,7 @@ void ForkView::show_branch(const QString& other) {
 void ForkView::refresh() {
   const sim::Timeline& timeline = session_->timeline();
   const QString own = q(branch_of(timeline).name);
-  // Whoever went to the other one looks back at this.
+  // After a switch to the other branch, compare it with the one that was left.
   if (own == other_ && !own_.isEmpty()) std::swap(own_, other_);
   own_ = own;
   const auto is_other = [&](const sim::Branch& one) { return q(one.name) == other_; };

@@ -1,6 +1,5 @@
-// TrafficView: messages over time, a line for each party: what led to the step at the cursor, and what came of it.
-//   used by: StoryPage    uses: traffic_picture.h, PicturePanel, controls
-//   ideas:   so many told steps around the cursor; a look from nearer or from farther away is one click.
+// TrafficView shows the message sequence diagram for a window of narrated steps around the cursor, highlighting the
+// causes and effects of the current step. Buttons zoom in and out.
 #pragma once
 
 #include <QWidget>

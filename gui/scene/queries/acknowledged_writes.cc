@@ -23,7 +23,7 @@ std::vector<mvccpb::Event> events_between(const VolatileState& run, std::int64_t
   return events ? *events : std::vector<mvccpb::Event>{};
 }
 
-// Another member that has applied no further does have the write.
+// This member has applied at least as far as the one that acknowledged the write, so it is not merely lagging.
 bool is_refused(const sim::World& world, const VolatileState& run, std::uint32_t via) {
   const VolatileState* answered = sim::find_running(world, via);
   return answered != nullptr && run.applied >= answered->applied;

@@ -9,7 +9,9 @@ orrery_library(cli
     mirror/mirror_kinds.cc mirror/mirror_programs.cc mirror/mirror_script.cc
   USES base raft_script sim datadir console platform node_runner fuzz course net net_server net_client etcd)
 
-add_executable(orrery arguments/main.cc arguments/lab_arguments.cc arguments/storage_arguments.cc arguments/serve_arguments.cc)
+add_executable(orrery
+  arguments/main.cc arguments/help_format.cc
+  arguments/lab_arguments.cc arguments/storage_arguments.cc arguments/serve_arguments.cc)
 orrery_unity(orrery)
 target_link_libraries(orrery PRIVATE orrery_warnings orrery_cli CLI11::CLI11)
 orrery_hot_first(orrery)

@@ -2,7 +2,7 @@
 _orrery() {
   local word=${COMP_WORDS[COMP_CWORD]} command=${COMP_WORDS[1]}
   if [ "$COMP_CWORD" -eq 1 ]; then
-    mapfile -t COMPREPLY < <(compgen -W "$(orrery --help 2>/dev/null | sed -n '/^Subcommands:/,/^$/s/^  \([a-z][a-z-]*\).*/\1/p')" -- "$word")
+    mapfile -t COMPREPLY < <(compgen -W "$(orrery --help 2>/dev/null | sed -n '/commands:$/,/^$/s/^  \([a-z][a-z-]*\).*/\1/p')" -- "$word")
     return
   fi
   if [[ $word == -* ]]; then

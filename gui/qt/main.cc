@@ -8,7 +8,7 @@
 //     Saves a screenshot. --layout applies to the Debugger workspace.
 //   orrery-gui --pictures FOLDER LAB
 //     Saves a screenshot after each part of the lab, with the same options.
-//   orrery-gui --seat FOLDER [--room MB]
+//   orrery-gui --seat FOLDER [--disk-quota MB]
 //     Runs one student's debugger for `orrery classroom`.
 // `--view engine` and `--layout hunt` are aliases of `debugger` and `diagnosis`.
 // Exit status: 0 for success, 2 for wrong usage, unreadable input or no display.
@@ -72,7 +72,8 @@ void add_options(QCommandLineParser& parser) {
       {u"select"_s, phrase("the member to select"), u"MEMBER"_s},
       {u"seat"_s, phrase("one window of `orrery classroom`, whose user has only this folder"),
        u"FOLDER"_s},
-      {u"room"_s, phrase("how much that folder may hold"), u"MB"_s, u"100"_s},
+      {QStringList{u"disk-quota"_s, u"room"_s}, phrase("disk quota of that folder"), u"MB"_s,
+       u"100"_s},
   });
 }
 
@@ -165,8 +166,8 @@ QSize fitting_size() {
 // Sandboxes the process (no sockets, no child processes) and puts a quota on its folder.
 int open_classroom_client(const QCommandLineParser& parser) {
   bool fine = true;
-  const std::uint64_t room = parser.value(u"room"_s).toULongLong(&fine);
-  if (!fine || room == 0) return complain(phrase("--room: expected a number of megabytes"));
+  const std::uint64_t room = parser.value(u"disk-quota"_s).toULongLong(&fine);
+  if (!fine || room == 0) return complain(phrase("--disk-quota: expected a number of megabytes"));
   const QString folder = parser.value(u"seat"_s);
   platform::limit_room(folder.toStdString(), room * 1'000'000);
   if (!platform::stand_alone()) return complain(q(platform::why_not_sandboxed()));

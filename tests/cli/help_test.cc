@@ -13,19 +13,19 @@ namespace {
 
 struct HelpRow {
   std::string command;
-  std::string takes;  // besides --help
+  std::string takes;  // besides --help and --help-all
 };
 
 const std::vector<HelpRow> kHelp{
     {"",
-     "--version play lab grade ask console replay raft-script sweep hunt quirks share symptoms "
-     "open dump-logs dump-db diff-db check-db check-history export join snapshot serve monitor "
-     "mirror-script classroom etcd"},
-    {"play", "WHAT --part --save --json --quiet --rewrite"},
-    {"lab", "WHAT --part --save --record --step --attempt --student check new hand-out"},
+     "--version play ask console lab grade classroom replay share export join raft-script sweep "
+     "fuzz bugs check-history mirror-script symptoms open dump-logs dump-db diff-db check-db "
+     "snapshot monitor serve etcd"},
+    {"play", "WHAT --part --save --json --quiet --strict --rewrite"},
+    {"lab", "WHAT --part --save --record --step --attempt --student check new starter"},
     {"lab check", "LAB --all"},
     {"lab new", "NAME"},
-    {"lab hand-out", "LAB TO --student --for"},
+    {"lab starter", "LAB TO --student --for"},
     {"grade",
      "LAB FILE --json --student --class --csv --html --moodle --canvas --feedback --whole --see "
      "--save "
@@ -35,12 +35,11 @@ const std::vector<HelpRow> kHelp{
     {"replay", "FILE --json --checks"},
     {"raft-script", "FILE --rewrite"},
     {"sweep", "WHAT --from --every --json"},
-    {"hunt",
-     "--quirk --preset --as --members --program --only --claim --breaks --seeds --workers --budget "
-     "--save "
-     "--shrink --patience --all --json --shard --client --merge"},
-    {"quirks", "NAME --page --json"},
-    {"share", "RUN --page --title --at --text --without-values"},
+    {"fuzz",
+     "--bug --preset --as --members --program --only --invariant --violates --seeds --workers "
+     "--budget --save --shrink --time-limit --all --json --shard --client --merge"},
+    {"bugs", "NAME --page --json"},
+    {"share", "RUN --page --title --at --text --anonymize"},
     {"symptoms", "--seen --release --members --restarted --auth --compacted --json"},
     {"open", "PATH"},
     {"dump-logs", "DATADIR --json"},
@@ -72,7 +71,7 @@ std::string explained_in(const std::string& page) {
   std::string out;
   for (std::sregex_iterator it(page.begin(), page.end(), entry), end; it != end; ++it) {
     const std::string name = (*it)[1];
-    if (name != "--help") out += (out.empty() ? "" : " ") + name;
+    if (!name.starts_with("--help")) out += (out.empty() ? "" : " ") + name;
   }
   return out;
 }
@@ -94,6 +93,46 @@ INSTANTIATE_TEST_SUITE_P(Commands, HelpPage, testing::ValuesIn(kHelp), [](const 
   std::ranges::replace_if(name, [](char c) { return c == ' ' || c == '-'; }, '_');
   return name;
 });
+
+TEST(OldSpellings, AreListedByHelpAllButNotByHelp) {
+  const std::string all = orrery("--help-all").out;
+  const std::string usual = orrery("--help").out + orrery("fuzz --help").out +
+                            orrery("lab --help").out + orrery("share --help").out;
+
+  for (const char* old : {"hunt", "quirks", "hand-out", "--quirk", "--claim", "--breaks",
+                          "--patience", "--without-values"}) {
+    EXPECT_NE(all.find(text(" {} ", old)), std::string::npos) << old;
+    EXPECT_EQ(usual.find(old), std::string::npos) << old;
+  }
+}
+
+TEST(OldSpellings, BehaveLikeTheDocumentedOnes) {
+  struct Row {
+    std::string documented;
+    std::string old;
+    int status = 0;
+  };
+  // Each flag gets a bad value, so the error shows which option received it.
+  const std::vector<Row> rows{
+      {"bugs --json", "quirks --json", 0},
+      {"lab starter --help", "lab hand-out --help", 0},
+      {"fuzz --bug nonsense", "hunt --quirk nonsense", 2},
+      {"fuzz --invariant nonsense", "hunt --claim nonsense", 2},
+      {"fuzz --violates nonsense", "hunt --breaks nonsense", 2},
+      {"fuzz --time-limit nonsense", "hunt --patience nonsense", 2},
+      {"share missing.orrery --anonymize", "share missing.orrery --without-values", 2}};
+
+  for (const Row& row : rows) {
+    const Ran documented = orrery(row.documented);
+    const Ran old = orrery(row.old);
+
+    EXPECT_EQ(documented.status, row.status) << row.documented;
+    EXPECT_EQ(old.status, row.status) << row.old;
+    EXPECT_EQ(old.out, documented.out) << row.old;
+    EXPECT_EQ(old.err, documented.err) << row.old;
+    EXPECT_EQ(old.err.find("not expected"), std::string::npos) << old.err;
+  }
+}
 
 }  // namespace
 }  // namespace orrery

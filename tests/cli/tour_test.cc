@@ -141,7 +141,7 @@ Lines played(const Lines& block, const std::string& where) {
   return out;
 }
 
-// A command of the program's: its --help knows every flag.
+// A command of the program's: its --help-all knows every flag.
 void look_at(const std::string& line, const std::string& where) {
   static const std::regex command_line(
       R"(^(\./labs/start|\./tests/run|build/bin/orrery-gui|build/bin/orrery ([a-z-]+))( .*)?$)");
@@ -150,7 +150,7 @@ void look_at(const std::string& line, const std::string& where) {
   ASSERT_TRUE(std::regex_match(line, match, command_line))
       << where << ": labs/start builds no such program: " << line;
   if (!match[2].matched) return;
-  const Ran help = orrery(match[2].str() + " --help");
+  const Ran help = orrery(match[2].str() + " --help-all");
   EXPECT_EQ(help.status, 0) << where << ": " << line;
   const std::string rest = match[3];
   for (std::sregex_iterator it(rest.begin(), rest.end(), flag), end; it != end; ++it) {

@@ -5,47 +5,48 @@
 namespace orrery::cli {
 
 void add_lab_commands(ProgramCommands& all) {
-  const auto [command, options] = all.add(
-      "lab", lab, "a part of a lab with the crank in your hands; without a lab the list of them");
-  command->add_option("WHAT", options.what, "a lab's number, name or folder, or a *.crank file");
-  command->add_option("--part", options.part, "which part, otherwise the first")
+  const auto [command, options] =
+      all.add("lab", lab, "Work through a lab interactively, or list the labs");
+  command->add_option("WHAT", options.what,
+                      "A lab's number, name or directory, or a *.crank script");
+  command->add_option("--part", options.part, "Part to start at (default: the first)")
       ->check(CLI::PositiveNumber);
-  command->add_option("--save", options.save, "saves the run in this file when you end");
-  command->add_option(
-      "--record", options.record,
-      "keeps what you type in this file, for `orrery grade`; at a terminal it is kept "
-      "anyway");
+  command->add_option("--save", options.save, "Save the run to this file on exit");
+  command->add_option("--record", options.record,
+                      "Record your commands in this file for `orrery grade` (terminal sessions are "
+                      "always recorded)");
   command->add_option("--step", options.step,
-                      "plays what the record has of this part, and goes to this step");
+                      "Replay this part from the record and go to this step");
   command->add_option("--attempt", options.attempt,
-                      "with --step: which attempt at the part, otherwise the latest");
+                      "With --step: the attempt to replay (default: the latest)");
   command->add_option("--student", options.student,
-                      "who you are: your worlds differ from others', your tasks don't");
+                      "Your student ID, which selects your variant of the same tasks");
   command->footer("example: orrery lab first-watch --part 3");
 
   const auto [check, checked] =
-      all.add("check", check_labs,
-              "plays labs, solves them by their own way, and tries wrong answers", command);
-  check->add_option("LAB", checked.labs, "numbers, names or folders; none = all");
-  check->add_flag("--all", checked.all, "all there are");
+      all.add("check", check_labs, "Validate labs with their reference solutions and wrong answers",
+              command);
+  check->add_option("LAB", checked.labs, "Lab numbers, names or directories (default: all labs)");
+  check->add_flag("--all", checked.all, "Check all labs");
   check->footer("example: orrery lab check 1");
 
   const auto [fresh, name] =
-      all.add("new", new_lab, "makes a folder with a small lab that works", command);
-  fresh->add_option("NAME", name, "lost-update")->required();
+      all.add("new", new_lab, "Create a directory with a small working lab", command);
+  fresh->add_option("NAME", name, "Name of the new lab, such as lost-update")->required();
   fresh->footer("example: orrery lab new lost-update");
 
   const auto [give, given] = all.add(
-      "hand-out", hand_out, "writes what a student gets of a lab: no key, no answers", command);
-  give->add_option("LAB", given.what, "a lab's number, name or folder")->required();
-  give->add_option("TO", given.to, "a folder, or a file *.zip")->required();
-  give->add_option("--student", given.student, "in the worlds of this student");
+      "starter", hand_out, "Write a lab's student copy, without solutions or answers", command);
+  give->alias("hand-out");
+  give->add_option("LAB", given.what, "A lab's number, name or directory")->required();
+  give->add_option("TO", given.to, "Output directory or *.zip file")->required();
+  give->add_option("--student", given.student, "Use this student's variant");
   give->add_option("--for", given.language,
-                   "of lab 21: the smallest member in this language (python, go, rust, java, "
-                   "javascript, cpp), and how to go on");
+                   "For lab 21: write a minimal node and instructions in this language (python, "
+                   "go, rust, java, javascript, cpp)");
   give->footer(
-      "example: orrery lab hand-out 1 for-students.zip\n"
-      "         orrery lab hand-out 21 mine --for python");
+      "example: orrery lab starter 1 for-students.zip\n         orrery lab starter 21 mine --for "
+      "python");
 }
 
 }  // namespace orrery::cli

@@ -10,6 +10,7 @@
 #include "base/assert.h"
 #include "base/text.h"
 #include "base/version_string.h"
+#include "cli/arguments/help_format.h"
 #include "cli/arguments/program_commands.h"
 #include "cli/commands.h"
 #include "cli/files/file_commands.h"
@@ -23,66 +24,72 @@ namespace orrery::cli {
 namespace {
 
 constexpr const char* kStatus =
-    "Exit status: 0 it holds; 1 it does not; 2 wrong use or unreadable input; 3 the budget ran "
+    "Exit status: 0 success; 1 a check failed; 2 usage error or unreadable input; 3 the budget ran "
     "out.";
 
 void add_play(ProgramCommands& all) {
   const auto [command, options] =
-      all.add("play", play, "plays a script or a lab and checks what it expects");
-  command->add_option("WHAT", options.what, "a *.crank file, or a lab's number, name or folder")
+      all.add("play", play, "Run a script or a lab and check its expectations");
+  command
+      ->add_option("WHAT", options.what, "A *.crank script, or a lab's number, name or directory")
       ->required();
   CLI::Option* part =
       command
-          ->add_option(
-              "--part", options.part,
-              "builds the world of this part and hands you the crank, as `orrery lab` does")
+          ->add_option("--part", options.part,
+                       "Start this part of the lab interactively, as `orrery lab` does")
           ->check(CLI::PositiveNumber);
-  command->add_option("--save", options.save, "saves the run in this file");
-  command->add_flag("--json", options.json, "one JSON object a line on stdout")->excludes(part);
-  command->add_flag("--quiet", options.quiet, "prints only what clients print")->excludes(part);
+  command->add_option("--save", options.save, "Save the run to this file");
+  command->add_flag("--json", options.json, "Print one JSON object per line")->excludes(part);
+  command->add_flag("--quiet", options.quiet, "Print only client output")->excludes(part);
   command
       ->add_flag("--strict", options.strict, "Fail even if expected output differs only in prose")
       ->excludes(part);
   command
       ->add_flag("--rewrite", options.rewrite,
-                 "writes into the script what was printed, in place of what it expects")
+                 "Replace the script's expected output with the actual output")
       ->excludes(part);
   command->footer("example: orrery play labs/01-first-watch --save first.orrery");
 }
 
 // `program`: what stood behind `--`
 void add_grade(ProgramCommands& all, const std::string& program) {
-  const auto [command, options] = all.add(
-      "grade", grade, "says what was done in a lab: points for each part, and why one is missing");
+  const auto [command, options] =
+      all.add("grade", grade, "Grade a lab and explain any lost points");
   options.program = program;
-  command->add_option("LAB", options.what, "a lab's number, name or folder")->required();
+  command->add_option("LAB", options.what, "A lab's number, name or directory")->required();
   command->add_option("FILE", options.files,
-                      "records that `orrery lab --record` has written, otherwise your own; or the "
-                      "function that you wrote (vote.cc)");
-  command->add_flag("--json", options.json, "one JSON object a record on stdout");
-  command->add_option("--student", options.student,
-                      "in the worlds of this student; otherwise of whom the record names");
-  command->add_option("--class", options.folder,
-                      "all that is in this folder or archive, as a learning platform hands it out");
-  command->add_option("--csv", options.csv, "with --class: the table for a spreadsheet");
+                      "Records written by `orrery lab --record` (default: your own), or the source "
+                      "file of your function (vote.cc)");
+  command->add_flag("--json", options.json, "Print one JSON object per record");
+  command->add_option(
+      "--student", options.student,
+      "Grade against this student's variant (default: the student named in the record)");
+  command->add_option(
+      "--class", options.folder,
+      "Grade every submission in this directory or archive, as exported by a learning platform");
+  command->add_option("--csv", options.csv, "With --class: write the grades as CSV");
   command->add_option("--html", options.html,
-                      "with --class: the table for a browser, with reasons");
-  command->add_option("--moodle", options.moodle, "with --class: the points for Moodle to import");
-  command->add_option("--canvas", options.canvas, "with --class: the points for Canvas to import");
+                      "With --class: write the grades and their reasons as HTML");
+  command->add_option("--moodle", options.moodle,
+                      "With --class: write a grade file to import into Moodle");
+  command->add_option("--canvas", options.canvas,
+                      "With --class: write a grade file to import into Canvas");
   command->add_option(
       "--feedback", options.feedback,
-      "with --class: a page for each student, in a folder or a file *.zip to upload");
+      "With --class: write a feedback page per student to this directory or *.zip file");
   command->add_flag(
       "--whole", options.whole,
-      "with --feedback: each run's cluster is in its page, which needs no other file (3 MB)");
+      "With --feedback: embed the simulator in each run's page to make it self-contained (3 MB)");
   command->add_option(
       "--see", options.see,
-      "opens the run that shows this lost point, with your function in the cluster");
-  command->add_option("--save", options.save, "a folder for the runs that show lost points");
+      "Open the counterexample for this lost point, with your function in the cluster");
+  command->add_option("--save", options.save,
+                      "Save the counterexamples for lost points to this directory");
   command->add_option("--build", options.build,
-                      "the folder of a finished build for your function; otherwise this program's");
-  command->add_option("--page", options.page,
-                      "with --save: the build of `labs/page`, whose core gets your function, too");
+                      "Build directory to compile your function against (default: this program's)");
+  command->add_option(
+      "--page", options.page,
+      "With --save: also link your function into this web app build (from `labs/page`)");
   command->footer(
       "example: orrery grade first-watch\n"
       "         orrery grade voting vote.cc\n"
@@ -90,16 +97,17 @@ void add_grade(ProgramCommands& all, const std::string& program) {
 }
 
 void add_ask(ProgramCommands& all) {
-  const auto [command, options] =
-      all.add("ask", ask,
-              "questions about etcd, each answered by a cluster that plays; without one, the list");
-  command->add_option("QUESTION", options, "its number, its name, or words that occur in it");
+  const auto [command, options] = all.add("ask", ask,
+                                          "Answer a common question about etcd with a "
+                                          "simulation\nWithout a question, list the questions.");
+  command->add_option("QUESTION", options,
+                      "The question's number or name, or words that appear in it");
   command->footer("example: orrery ask two leaders");
 }
 
 void add_console(ProgramCommands& all) {
-  const auto [command, options] = all.add("console", console, "the command language, line by line");
-  command->add_option("WHAT", options, "a script, a lab or a saved run (*.orrery) to begin with");
+  const auto [command, options] = all.add("console", console, "Start the interactive console");
+  command->add_option("WHAT", options, "A script, lab or saved run (*.orrery) to start from");
   command->footer(
       "example: orrery console labs/01-first-watch\n"
       "         echo 'put hello world1' | orrery console");
@@ -107,119 +115,130 @@ void add_console(ProgramCommands& all) {
 
 void add_replay(ProgramCommands& all) {
   const auto [command, options] =
-      all.add("replay", replay, "performs saved runs anew and compares every digest");
-  command->add_option("FILE", options.files, "*.orrery files")->required();
-  command->add_flag("--json", options.json, "one JSON object a file on stdout");
+      all.add("replay", replay, "Replay saved runs and verify every state digest");
+  command->add_option("FILE", options.files, "Saved runs (*.orrery)")->required();
+  command->add_flag("--json", options.json, "Print one JSON object per file");
   command->add_flag("--checks", options.checks,
-                    "looks at every claim after every step; one that is broken is status 1");
+                    "Check every invariant after every step; exit with 1 on a violation");
   command->footer("example: orrery replay first.orrery");
 }
 
 void add_raft_script(ProgramCommands& all) {
-  const auto [command, options] =
-      all.add("raft-script", raft_script, "runs scripts of etcd-io/raft and compares every answer");
-  command->add_option("FILE", options.files, "*.txt files")->required();
-  command->add_flag("--rewrite", options.rewrite, "writes our answers in place of the expected");
+  const auto [command, options] = all.add(
+      "raft-script", raft_script, "Run etcd-io/raft interaction tests and compare the output");
+  command->add_option("FILE", options.files, "Test scripts (*.txt)")->required();
+  command->add_flag("--rewrite", options.rewrite,
+                    "Replace the expected output with Orrery's output");
   command->footer("example: orrery raft-script campaign.txt");
 }
 
 void add_sweep(ProgramCommands& all) {
   const auto [command, options] =
       all.add("sweep", sweep,
-              "plays a script and, after each of its steps, stops all machines dead and looks "
-              "whether the members recover with every acknowledged write");
-  command->add_option("WHAT", options.what, "a *.crank file, or a lab's number, name or folder")
+              "Test crash recovery at every step of a script\nAfter each step, cut power to all "
+              "members and check that they recover every acknowledged write.");
+  command
+      ->add_option("WHAT", options.what, "A *.crank script, or a lab's number, name or directory")
       ->required();
-  command->add_option("--from", options.from, "the first step to crash at");
-  command->add_option("--every", options.every, "then every so many steps");
-  command->add_flag("--json", options.json, "one JSON object a finding on stdout");
+  command->add_option("--from", options.from, "First step to crash at");
+  command->add_option("--every", options.every, "Number of steps between crash points");
+  command->add_flag("--json", options.json, "Print one JSON object per finding");
   command->footer("example: orrery sweep tests/golden/storage/sweep.crank --every 10");
 }
 
 void add_bugs(ProgramCommands& all) {
   const auto [command, options] =
-      all.add("quirks", bugs,
-              "lists the defects that etcd had, each a switch: issue, releases, claim it breaks");
-  command->add_option("NAME", options.name, "one of them, or a preset");
+      all.add("bugs", bugs,
+              "List the historical etcd bugs that can be switched on\nEach entry gives the etcd "
+              "issue, the affected releases and the invariant that the bug violates.");
+  command->alias("quirks");
+  command->add_option("NAME", options.name, "Show only this bug or preset");
   command->add_option("--page", options.page,
-                      "prints the museum's page instead, from the scripts in this folder");
-  command->add_flag("--json", options.json, "one JSON object a line on stdout");
-  command->footer("example: orrery quirks auth_ops_skip_ci_save");
+                      "Generate the bug museum page from the scripts in this directory");
+  command->add_flag("--json", options.json, "Print one JSON object per line");
+  command->footer("example: orrery bugs auth_ops_skip_ci_save");
 }
 
 void add_symptoms(ProgramCommands& all) {
   const auto [command, options] =
       all.add("symptoms", symptoms,
-              "asks what you see in your cluster, names the defects of etcd's that look like "
-              "it, and plays them");
-  command->add_option("--seen", options.seen, "what is seen: a word or a number of the list");
-  command->add_option("--release", options.release, "of etcd: v3.5.9");
-  command->add_option("--members", options.members, "how many");
-  command->add_option("--restarted", options.restarted, "yes or no: a member, before it began");
-  command->add_option("--auth", options.auth, "yes or no: users have to authenticate");
-  command->add_option("--compacted", options.compacted, "yes or no: the store, now and then");
-  command->add_flag("--json", options.json, "one JSON object a defect on stdout; asks nothing");
+              "Match a cluster's symptoms to known etcd bugs\nAsks what you observe, lists the "
+              "bugs that match, and reproduces them.");
+  command->add_option("--seen", options.seen,
+                      "The symptom, by keyword or by its number in the list");
+  command->add_option("--release", options.release, "The cluster's etcd version, such as v3.5.9");
+  command->add_option("--members", options.members, "Number of members");
+  command->add_option("--restarted", options.restarted,
+                      "Whether a member restarted before the problem began (yes or no)");
+  command->add_option("--auth", options.auth, "Whether authentication is enabled (yes or no)");
+  command->add_option("--compacted", options.compacted,
+                      "Whether the store is compacted periodically (yes or no)");
+  command->add_flag("--json", options.json,
+                    "Print one JSON object per bug, without asking questions");
   command->footer("example: orrery symptoms --seen differ --release v3.4.21 --auth yes");
 }
 
 void add_share(ProgramCommands& all) {
   const auto [command, options] =
-      all.add("share", share,
-              "writes a run as one HTML page in which its cluster lives, with its story as text");
-  command->add_option("RUN", options.what, "a saved run (*.orrery), a script or a lab")->required();
-  command->add_option("--page", options.page, "the file to write; otherwise the run's name.html");
-  command->add_option("--title", options.title, "what the page is called; otherwise as the run");
+      all.add("share", share, "Write a run as a self-contained interactive HTML page");
+  command->add_option("RUN", options.what, "A saved run (*.orrery), script or lab")->required();
+  command->add_option("--page", options.page, "Output file (default: the run's name with .html)");
+  command->add_option("--title", options.title, "Page title (default: the run's name)");
   command->add_option(
       "--at", options.at,
-      "the step at which it opens; otherwise the one that broke a claim, or the last");
-  command->add_flag("--text", options.text,
-                    "the story as text, without a cluster that lives in it");
-  command->add_flag("--without-values", options.without_values,
-                    "other keys, values and names in their place, as long and in the same order");
+      "Step at which the page opens (default: the invariant violation, or the last step)");
+  command->add_flag("--text", options.text, "Include only the narration, without the simulator");
+  command->add_flag(
+      "--anonymize,--without-values", options.without_values,
+      "Replace keys, values and names with pseudonyms of the same length and sort order");
   command->footer("example: orrery share found/RevMonotone-seed1.orrery");
 }
 
 void add_fuzz(ProgramCommands& all) {
-  const auto [command, options] = all.add(
-      "hunt", fuzz_seeds,
-      "plays random schedules, seed after seed, looks at every claim after every step, and stops "
-      "at the first that breaks");
+  const auto [command, options] =
+      all.add("fuzz", fuzz_seeds,
+              "Search random schedules and faults for invariant violations\nRuns one schedule per "
+              "seed, checks every invariant after every step, and stops at the first violation.");
+  command->alias("hunt");
   fuzz::FuzzOptions& world = options.options;
-  command->add_option("--quirk", world.bugs, "defects that every member has: orrery quirks");
-  command->add_option("--preset", world.preset, "a release with the defects it had");
-  command->add_option("--as", world.release, "a release without its defects");
-  command->add_option("--members", world.members, "how many; otherwise one or three, by the seed");
-  command->add_option(
-      "--program", world.program,
-      "what starts members of your own: \"python3 node.py\"; a seed then has 600 steps");
+  command->add_option("--bug,--quirk", world.bugs,
+                      "Switch on these bugs in every member (see `orrery bugs`)");
+  command->add_option("--preset", world.preset,
+                      "Model this etcd release, including its known bugs");
+  command->add_option("--as", world.release, "Model this etcd release without its known bugs");
+  command->add_option("--members", world.members,
+                      "Number of members (default: 1 or 3, chosen by the seed)");
+  command->add_option("--program", world.program,
+                      "Command that starts your own node, such as \"python3 node.py\"; each seed "
+                      "then runs 600 steps");
   command->add_option(
       "--only", options.only,
-      "what may happen beside reads and writes, all the time: crashes, cuts, stalls, "
-      "delays, clocks, favours, compactions, watches, roles, passwords, leases, "
-      "members, leaders, defrags; all; none. Otherwise a choice of these that changes");
-  command->add_option("--claim", options.invariants,
-                      "a condition of your own that is to hold always");
-  command->add_option("--breaks", world.invariants.alone,
-                      "the claim that is to break: another one ends no run");
-  command->add_option("--seeds", options.seeds, "A..B");
-  command->add_option("--workers", options.workers, "how many processes share the seeds");
-  command->add_option("--budget", world.budget, "steps for each seed");
-  command->add_option("--save", options.save, "a folder for the run that breaks a claim");
+      "Faults and operations to enable besides reads and writes: crashes, cuts, stalls, delays, "
+      "clocks, favours, compactions, watches, roles, passwords, leases, members, leaders, defrags; "
+      "or all, or none (default: a changing random subset)");
+  command->add_option("--invariant,--claim", options.invariants,
+                      "Also check this condition after every step");
+  command->add_option("--violates,--breaks", world.invariants.alone,
+                      "Stop only for a violation of this invariant");
+  command->add_option("--seeds", options.seeds, "Range of seeds, as A..B");
+  command->add_option("--workers", options.workers, "Number of worker processes");
+  command->add_option("--budget", world.budget, "Number of steps per seed");
+  command->add_option("--save", options.save, "Save the counterexample to this directory");
   command->add_flag("--shrink", options.shrink,
-                    "looks for a shorter run that breaks the same claim and writes it as a script");
-  command->add_option("--patience", options.time_limit,
-                      "how many seconds --shrink may take for each run; otherwise 26");
-  command->add_flag("--all", options.all, "goes on with the next seed after a violation");
-  command->add_flag("--json", options.json, "one JSON object a line on stdout");
+                    "Minimize the counterexample and write it as a script");
+  command->add_option("--time-limit,--patience", options.time_limit,
+                      "Seconds that --shrink may spend on each run (default: 26)");
+  command->add_flag("--all", options.all, "Continue with the next seed after a violation");
+  command->add_flag("--json", options.json, "Print one JSON object per line");
   command->add_option("--shard", options.shard,
-                      "K/N: only every Nth seed, from the Kth on, so that N programs share them");
+                      "K/N: run every Nth seed, starting at the Kth, to split the work N ways");
   command->add_option(
       "--client", options.client,
-      "a program that uses the cluster in ETCDCTL_ENDPOINTS and prints its history: runs "
-      "it again and again with another fault at its writes, until no order fits");
+      "Test a client program that connects to ETCDCTL_ENDPOINTS and prints its history: rerun it "
+      "with different faults at its writes until a history is not linearizable");
   command->add_option("--merge", options.merge,
-                      "sums up what several hunts have written with --json, and hunts nothing");
-  command->footer("example: orrery hunt --quirk auth_ops_skip_ci_save --seeds 1..5 --save found");
+                      "Merge the --json output of several fuzzing runs instead of fuzzing");
+  command->footer("example: orrery fuzz --bug auth_ops_skip_ci_save --seeds 1..5 --save found");
 }
 
 // Started under the name `etcd` the program is the command.
@@ -261,8 +280,10 @@ int run(int argc, char** argv) {
   // Its words are those of the program that it becomes.
   if (!words.empty() && words.front() == "classroom")
     return classroom({words.begin() + 1, words.end()});
-  CLI::App app{"Orrery: an etcd cluster that you crank by hand, one atomic step at a time.",
-               "orrery"};
+  CLI::App app{
+      "Orrery: an educational etcd v3 in a deterministic simulator with a time-travel debugger.",
+      "orrery"};
+  set_up_help(app);
   app.require_subcommand(1);
   app.set_version_flag("--version", text("orrery {}", release()));
   app.footer(std::string("example: orrery play labs/01-first-watch\n") + kStatus);
@@ -281,10 +302,9 @@ int run(int argc, char** argv) {
   add_symptoms(all);
   add_storage_commands(all);
   add_serve_commands(all);
-  app.add_subcommand(
-      "classroom",
-      "serves a class: a cluster in each student's browser, and a page for the teacher");
-  app.add_subcommand("etcd", "as the program etcd: its flags, its ETCD_ variables, what it prints");
+  app.add_subcommand("classroom", "Serve the labs to a class, with a dashboard for the teacher");
+  app.add_subcommand("etcd", "Run one member with etcd's flags, environment variables and logs");
+  group_subcommands(app);
   try {
     std::ranges::reverse(words);
     app.parse(words);
@@ -304,7 +324,7 @@ int main(int argc, char** argv) {
   try {
     return orrery::cli::run(argc, argv);
   } catch (const std::exception& error) {
-    orrery::cli::err(std::string("orrery: a defect of Orrery's own: ") + error.what() + "\n");
+    orrery::cli::err(std::string("orrery: internal error: ") + error.what() + "\n");
     return 70;
   }
 }

@@ -11,106 +11,111 @@ namespace {
 
 void add_serve(ProgramCommands& all) {
   const auto [command, options] =
-      all.add("serve", serve, "a cluster that etcdctl and other clients of etcd can use");
-  command->add_option("--as", options.as, "the release to be, e.g. v3.4.23");
-  command->add_option("--members", options.members, "how many, one endpoint each");
-  command->add_option("--seed", options.seed, "of the random-looking numbers");
+      all.add("serve", serve, "Serve a simulated cluster to etcdctl and other etcd clients");
+  command->add_option("--as", options.as, "etcd release to model, such as v3.4.23");
+  command->add_option("--members", options.members,
+                      "Number of members, each with its own endpoint");
+  command->add_option("--seed", options.seed, "Seed of the random number generator");
   command
       ->add_option("--listen-client-port", options.ports,
-                   "a port for each member; 0 is one that is free (without: 2379, 22379, ...)")
+                   "Client port of each member; 0 picks a free port (default: 2379, 22379, ...)")
       ->delimiter(',');
-  command->add_option("--listen-host", options.host, "the address to listen on (127.0.0.1)");
-  command->add_flag("--listen-any", options.listen_any, "allows an address that others can reach");
+  command->add_option("--listen-host", options.host, "Address to listen on (default: 127.0.0.1)");
+  command->add_flag("--listen-any", options.listen_any,
+                    "Allow an address that other machines can reach");
   command
       ->add_option("--metrics-port", options.metrics_ports,
-                   "a further port for each member, for /metrics and /health alone")
+                   "Additional port of each member that serves only /metrics and /health")
       ->delimiter(',');
-  auto* cert =
-      command->add_option("--cert-file", options.tls.cert_file, "TLS with this certificate (PEM)");
-  auto* key = command->add_option("--key-file", options.tls.key_file, "and its key");
+  auto* cert = command->add_option("--cert-file", options.tls.cert_file,
+                                   "Enable TLS with this server certificate (PEM)");
+  auto* key =
+      command->add_option("--key-file", options.tls.key_file, "Private key of the certificate");
   cert->needs(key);
   key->needs(cert);
   command
       ->add_option("--trusted-ca-file", options.tls.trusted_ca_file,
-                   "clients must show a certificate that this CA has signed")
+                   "Require client certificates signed by this CA")
       ->needs(cert);
   command
       ->add_flag("--client-cert-auth", options.tls.client_cert_auth,
-                 "the certificate's common name is the user")
+                 "Use the client certificate's common name as the user name")
       ->needs("--trusted-ca-file");
   command
       ->add_option("--client-crl-file", options.tls.client_crl_file,
-                   "a list of certificates that count no more")
+                   "Certificate revocation list for client certificates")
       ->needs("--trusted-ca-file");
   command
       ->add_option("--cipher-suites", options.tls.cipher_suites,
-                   "of TLS 1.2, as Go names them, with commas")
+                   "Comma-separated TLS 1.2 cipher suites, by their Go names")
       ->needs(cert);
   command->add_option("--auth-token", options.auth_token, etcd::kAuthTokenHelp)
       ->envname("ETCD_AUTH_TOKEN");
   command->add_option("--max-concurrent-streams", options.grpc.max_concurrent_streams,
-                      "of a connection");
+                      "Maximum number of concurrent streams per connection");
   command->add_option("--grpc-keepalive-min-time", options.grpc.keepalive_min_time,
-                      "the least between two pings of a client's (5s)");
+                      "Minimum interval between a client's pings (default: 5s)");
   command->add_option("--grpc-keepalive-interval", options.grpc.keepalive_interval,
-                      "of silence before the server pings (2h)");
+                      "Idle time before the server pings a client (default: 2h)");
   command->add_option("--grpc-keepalive-timeout", options.grpc.keepalive_timeout,
-                      "for the answer to that (20s)");
-  command->add_flag("--paused", options.paused,
-                    "a console beside the door: callers wait until you crank their messages");
+                      "Time to wait for the reply to a ping (default: 20s)");
   command->add_flag(
-      "--console", options.console,
-      "carries out lines of standard input (crash n2, restart n2, partition n1, heal, "
-      "show, quit) even if it is no terminal");
-  command->add_option("--data-dir", options.data_dir,
-                      "keeps the members' files here, fsync for fsync, and goes on from them");
-  command->add_option("--record", options.record, "saves the session in this file at its end");
+      "--paused", options.paused,
+      "Start paused with a console: client requests wait until you step the simulation");
+  command->add_flag("--console", options.console,
+                    "Read commands (crash n2, restart n2, partition n1, heal, show, quit) from "
+                    "standard input even if it is not a terminal");
+  command->add_option(
+      "--data-dir", options.data_dir,
+      "Persist the members' files in this directory, with every fsync, and resume from them");
+  command->add_option("--record", options.record, "Save the session to this file on exit");
   command->footer("example: orrery serve --members 3 --listen-client-port 0,0,0");
 }
 
 void add_monitor(ProgramCommands& all) {
-  const auto [command, options] =
-      all.add("monitor", monitor,
-              "asks the members of a cluster, ours or stock, whether they have the same data");
+  const auto [command, options] = all.add("monitor", monitor,
+                                          "Check that a live cluster's members hold the same "
+                                          "data\nWorks with Orrery and with upstream etcd.");
   command->add_option("--endpoints", options.endpoints, "HOST:PORT of each member")
       ->delimiter(',')
       ->required();
-  command->add_option("--user", options.user, "NAME:PASSWORD, where users are asked for");
-  command->add_option("--cacert", options.cacert, "TLS: whom to trust, in PEM");
-  auto* cert = command->add_option("--cert", options.cert, "TLS: one's own certificate");
-  command->add_option("--key", options.key, "and its key")->needs(cert);
-  command->add_flag(
-      "--once", options.once,
-      "one round; 1 if they differ, 2 if nobody answers, 3 if not all could be compared");
-  command->add_option("--every", options.every_seconds, "seconds between two rounds (10)")
+  command->add_option("--user", options.user, "NAME:PASSWORD, if authentication is enabled");
+  command->add_option("--cacert", options.cacert, "CA certificate that verifies the servers (PEM)");
+  auto* cert = command->add_option("--cert", options.cert, "Client certificate for TLS");
+  command->add_option("--key", options.key, "Private key of the certificate")->needs(cert);
+  command->add_flag("--once", options.once,
+                    "Check once; exit with 1 if members differ, 2 if none responds, 3 if some "
+                    "could not be compared");
+  command->add_option("--every", options.every_seconds, "Seconds between checks (default: 10)")
       ->check(CLI::Range(1, 86'400));
-  command->add_option("--tolerance", options.tolerance, "entries one may be behind (100)");
-  command->add_option("--rounds", options.rounds, "in a row before that is an alert (3)");
+  command->add_option("--tolerance", options.tolerance,
+                      "Number of entries by which a member may lag (default: 100)");
+  command->add_option("--rounds", options.rounds,
+                      "Consecutive checks that a member may lag before an alert (default: 3)");
   command->add_option("--metrics-port", options.metrics_port,
-                      "serves /metrics on 127.0.0.1 between the rounds");
+                      "Serve /metrics on this port of 127.0.0.1 between checks");
   command->footer("example: orrery monitor --endpoints 127.0.0.1:2379,127.0.0.1:22379 --once");
 }
 
 void add_mirror(ProgramCommands& all) {
   const auto [command, options] = all.add(
       "mirror-script", mirror_script,
-      "plays a script's client commands against a real cluster, ours or a stock etcd, that is as "
-      "new as the script's, and compares each answer and each watch's events with the model's; 1 "
-      "if "
-      "something differs. Commands of nobody's (crash, cut, tick, ...) are named and left out. Not "
-      "compared: ids of the cluster and of members, Raft's term and indexes, who leads, sizes of "
-      "files, releases, tokens, members' names and addresses, numbers of watches, hashes of whole "
-      "files. Leases are granted with the ids that the model has chosen; a lease's remaining time "
-      "may differ by two seconds");
-  command->add_option("FILE", options.file, "a *.crank file")->required();
+      "Compare a live cluster's responses with the simulator's\nRuns a script's client commands "
+      "against a fresh Orrery or etcd cluster and compares every response\nand watch event with "
+      "the simulation. Exits with 1 if any differ. Simulator commands (crash, cut,\ntick, ...) are "
+      "reported and skipped.\nNot compared: cluster and member IDs, Raft terms and indexes, the "
+      "leader, file sizes, versions,\ntokens, member names and addresses, watch IDs, and hashes of "
+      "whole files. Leases are granted with\nthe simulation's IDs, and their remaining TTL may "
+      "differ by two seconds.");
+  command->add_option("FILE", options.file, "A *.crank script")->required();
   command
       ->add_option("--endpoints", options.endpoints,
-                   "HOST:PORT of n1, n2, ...; with fewer than the script names, round and round")
+                   "HOST:PORT of n1, n2, ...; reused round-robin if the script has more members")
       ->delimiter(',')
       ->required();
   command->add_option("--user", options.user,
-                      "NAME:PASSWORD for calls that the script makes as nobody");
-  command->add_flag("--quiet", options.quiet, "does not name what is the same");
+                      "NAME:PASSWORD for requests that the script makes without a user");
+  command->add_flag("--quiet", options.quiet, "Do not list the responses that match");
   command->footer(
       "example: orrery mirror-script tests/golden/first-watch.crank --endpoints 127.0.0.1:2379");
 }

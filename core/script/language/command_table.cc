@@ -7,14 +7,15 @@ namespace orrery::lang {
 namespace {
 
 constexpr std::array kClientFlags{
-    FlagRow{"write-out", 'w', "", "simple json fields table", "how the answer is printed",
-            "simple"},
+    FlagRow{"write-out", 'w', "", "simple json fields table", "the output format", "simple"},
     FlagRow{"hex", '\0', "", "", "print bytes as \\x68\\x65"},
-    FlagRow{"endpoints", '\0', "ENDPOINTS", "", "whom to call"},
-    FlagRow{"via", '\0', "MEMBER", "", "the same"},
-    FlagRow{"user", '\0', "USER", "", "call as this user (NAME:PASSWORD)"},
-    FlagRow{"client", '\0', "CLIENT", "", "who calls (also: a line's beginning \"as c2:\")"},
-    FlagRow{"background", '\0', "", "", "only begin the call (also: \"&\" at the line's end)"},
+    FlagRow{"endpoints", '\0', "ENDPOINTS", "", "the members to send the request to"},
+    FlagRow{"via", '\0', "MEMBER", "", "same as --endpoints"},
+    FlagRow{"user", '\0', "USER", "", "authenticate as this user (NAME:PASSWORD)"},
+    FlagRow{"client", '\0', "CLIENT", "",
+            "the client that sends the request (or start the line with \"as c2:\")"},
+    FlagRow{"background", '\0', "", "",
+            "do not wait for the response (or end the line with \"&\")"},
 };
 
 }  // namespace
@@ -22,12 +23,12 @@ constexpr std::array kClientFlags{
 std::string_view to_text(Group group) {
   switch (group) {
     case Group::Client: return "Client";
-    case Group::Stepping: return "Turning the crank";
+    case Group::Stepping: return "Stepping";
     case Group::Fault: return "Messages and faults";
     case Group::Time: return "Time and branches";
     case Group::Debugger: return "Debugger";
-    case Group::Look: return "Looking";
-    case Group::Invariant: return "Claims";
+    case Group::Look: return "Inspection";
+    case Group::Invariant: return "Assertions and invariants";
     case Group::Session: return "Session";
     case Group::Lab: return "Lab";
   }

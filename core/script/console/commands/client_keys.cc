@@ -115,32 +115,33 @@ Result<client::ClientCommand> begin_txn(const Arguments& arguments) {
 
 constexpr std::array kPutFlags{
     FlagRow{"lease", '\0', "LEASE", "", "attach the key to this lease", "0"},
-    FlagRow{"prev-kv", '\0', "", "", "answer the pair as it was before"},
+    FlagRow{"prev-kv", '\0', "", "", "also return the previous key-value pair"},
     FlagRow{"ignore-value", '\0', "", "", "keep the value, change the lease"},
     FlagRow{"ignore-lease", '\0', "", "", "keep the lease, change the value"},
 };
 
 constexpr std::array kGetFlags{
-    FlagRow{"prefix", '\0', "", "", "every key that begins with KEY"},
-    FlagRow{"from-key", '\0', "", "", "every key at or after KEY"},
-    FlagRow{"rev", '\0', "REVISION", "", "as it was at this revision", "0"},
-    FlagRow{"limit", '\0', "LIMIT", "", "at most this many keys", "0"},
-    FlagRow{"sort-by", '\0', "", "CREATE KEY MODIFY VALUE VERSION", "what to sort by"},
-    FlagRow{"order", '\0', "", "ASCEND DESCEND", "which way to sort"},
-    FlagRow{"keys-only", '\0', "", "", "leave the values out", "", "", 1},
-    FlagRow{"count-only", '\0', "", "", "only the number of keys", "", "", 1},
-    FlagRow{"consistency", '\0', "", "l s", "l: through the quorum, s: as the member has it", "l"},
+    FlagRow{"prefix", '\0', "", "", "match all keys with the prefix KEY"},
+    FlagRow{"from-key", '\0', "", "", "match all keys greater than or equal to KEY"},
+    FlagRow{"rev", '\0', "REVISION", "", "read at this revision", "0"},
+    FlagRow{"limit", '\0', "LIMIT", "", "return at most this many keys", "0"},
+    FlagRow{"sort-by", '\0', "", "CREATE KEY MODIFY VALUE VERSION", "the field to sort by"},
+    FlagRow{"order", '\0', "", "ASCEND DESCEND", "the sort order"},
+    FlagRow{"keys-only", '\0', "", "", "return keys without values", "", "", 1},
+    FlagRow{"count-only", '\0', "", "", "return only the number of keys", "", "", 1},
+    FlagRow{"consistency", '\0', "", "l s", "l: linearizable, s: serializable (may be stale)", "l"},
     FlagRow{"print-value-only", '\0', "", "", "print values without their keys", "", "", 1},
 };
 
 constexpr std::array kDelFlags{
-    FlagRow{"prefix", '\0', "", "", "every key that begins with KEY"},
-    FlagRow{"from-key", '\0', "", "", "every key at or after KEY"},
-    FlagRow{"prev-kv", '\0', "", "", "answer the deleted pairs"},
+    FlagRow{"prefix", '\0', "", "", "match all keys with the prefix KEY"},
+    FlagRow{"from-key", '\0', "", "", "match all keys greater than or equal to KEY"},
+    FlagRow{"prev-kv", '\0', "", "", "also return the deleted key-value pairs"},
 };
 
 constexpr std::array kTxnFlags{
-    FlagRow{"interactive", 'i', "", "", "the lines below it, as etcdctl asks for them"},
+    FlagRow{"interactive", 'i', "", "",
+            "read the transaction from the following lines, as etcdctl does"},
 };
 
 constexpr std::array kKeyCommands{
@@ -170,7 +171,8 @@ constexpr std::array kKeyCommands{
         .usage = "[if TXN]",
         .flags = kTxnFlags,
         .block = Block::Txn,
-        .help = "compares, then does one list of requests or the other",
+        .help = "runs a transaction: evaluates the comparisons, then runs the success or the "
+                "failure requests",
         .example =
             R"(txn if mod("hello") > "0" then put hello again; get hello else put hello first)",
         .begin = begin_txn,

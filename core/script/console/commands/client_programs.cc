@@ -109,52 +109,56 @@ Result<client::ClientCommand> begin_monkey(const Arguments& arguments) {
 }
 
 constexpr std::array kLockFlags{
-    FlagRow{"ttl", '\0', "TTL", "", "seconds until the lock of a client that is gone is free",
-            "60"},
-    FlagRow{"name", '\0', "NAME", "", "the name of the program, otherwise lock1, lock2, ..."},
+    FlagRow{"ttl", '\0', "TTL", "",
+            "TTL of the session lease in seconds; the lock is freed when it expires", "60"},
+    FlagRow{"name", '\0', "NAME", "", "name of the program (default: lock1, lock2, ...)"},
 };
 
 constexpr std::array kElectFlags{
-    FlagRow{"listen", 'l', "", "", "follow who leads instead of running", "", "", -1},
-    FlagRow{"name", '\0', "NAME", "", "the name of the program, otherwise elect1, elect2, ..."},
+    FlagRow{"listen", 'l', "", "", "observe the election instead of campaigning", "", "", -1},
+    FlagRow{"name", '\0', "NAME", "", "name of the program (default: elect1, elect2, ...)"},
 };
 
 constexpr std::array kAgentFlags{
-    FlagRow{"faulty", '\0', "", "", "as the lecture has it: --no-revision --no-retry"},
-    FlagRow{"no-revision", '\0', "", "", "its watch begins with now: what comes before is lost"},
-    FlagRow{"no-resume", '\0', "", "", "after a broken connection its watch begins with now"},
-    FlagRow{"no-relist", '\0', "", "", "after a compaction its watch begins with now"},
-    FlagRow{"no-retry", '\0', "", "", "it ends at the first error"},
-    FlagRow{"no-deadline", '\0', "", "", "its calls wait for ever"},
-    FlagRow{"name", '\0', "NAME", "", "the name of the program, otherwise agent1, agent2, ..."},
+    FlagRow{"faulty", '\0', "", "", "the faulty agent from the lecture: --no-revision --no-retry"},
+    FlagRow{"no-revision", '\0', "", "",
+            "start the watch at the current revision, missing events since the list"},
+    FlagRow{"no-resume", '\0', "", "",
+            "after a disconnect, watch from the current revision instead of resuming"},
+    FlagRow{"no-relist", '\0', "", "",
+            "after a compaction, watch from the current revision without listing again"},
+    FlagRow{"no-retry", '\0', "", "", "exit on the first error"},
+    FlagRow{"no-deadline", '\0', "", "", "send requests without a deadline"},
+    FlagRow{"name", '\0', "NAME", "", "name of the program (default: agent1, agent2, ...)"},
 };
 
 constexpr std::array kInformerFlags{
-    FlagRow{"name", '\0', "NAME", "", "the name of the program, otherwise informer1, ..."},
+    FlagRow{"name", '\0', "NAME", "", "name of the program (default: informer1, ...)"},
 };
 
 constexpr std::array kTransferFlags{
     FlagRow{"isolation", '\0', "",
             "serializable-snapshot serializable repeatable-reads read-committed",
-            "what must not have changed meanwhile"},
-    FlagRow{"name", '\0', "NAME", "", "the name of the program, otherwise transfer1, ..."},
+            "the isolation level of the transaction"},
+    FlagRow{"name", '\0', "NAME", "", "name of the program (default: transfer1, ...)"},
 };
 
 constexpr std::array kMonkeyFlags{
-    FlagRow{"deeds", '\0', "COUNT", "", "so many, otherwise until canceled", "0"},
-    FlagRow{"every", '\0', "DURATION", "", "the pause between two, otherwise 100ms"},
-    FlagRow{"restarts", '\0', "", "", "restarts members too"},
-    FlagRow{"name", '\0', "NAME", "", "the name of the program, otherwise monkey1, ..."},
+    FlagRow{"deeds", '\0', "COUNT", "", "number of operations (default: until canceled)", "0"},
+    FlagRow{"every", '\0', "DURATION", "", "pause between operations (default: 100ms)"},
+    FlagRow{"restarts", '\0', "", "", "also restart members"},
+    FlagRow{"name", '\0', "NAME", "", "name of the program (default: monkey1, ...)"},
 };
 
 constexpr std::array kProgramCommands{
-    CommandRow{.name = "snapshot",
-               .usage = "(save FILE | status FILE)",
-               .help = "fetches a member's whole store into a file, or tells what is in one",
-               .example = "snapshot save backup.db",
-               .act = snapshot,
-               .begin = begin_snapshot,
-               .is_call = true},
+    CommandRow{
+        .name = "snapshot",
+        .usage = "(save FILE | status FILE)",
+        .help = "saves a snapshot of a member's store to a file, or prints a snapshot's status",
+        .example = "snapshot save backup.db",
+        .act = snapshot,
+        .begin = begin_snapshot,
+        .is_call = true},
     CommandRow{.name = "lock",
                .usage = "KEY [TEXT]",
                .flags = kLockFlags,
@@ -165,35 +169,37 @@ constexpr std::array kProgramCommands{
     CommandRow{.name = "elect",
                .usage = "KEY [VALUE]",
                .flags = kElectFlags,
-               .help = "runs for a leadership and holds it until canceled",
+               .help = "campaigns in an election and holds the leadership until canceled",
                .example = "elect boss alice",
                .begin = begin_elect,
                .is_call = true},
-    CommandRow{.name = "agent",
-               .usage = "KEY",
-               .flags = kAgentFlags,
-               .help = "takes the tasks below a prefix: lists them, then watches",
-               .example = "agent /task/10.0.0.1/",
-               .begin = begin_agent,
-               .is_call = true},
     CommandRow{
-        .name = "informer",
+        .name = "agent",
         .usage = "KEY",
-        .flags = kInformerFlags,
-        .help = "keeps a copy of the keys below a prefix: lists, watches, lists anew when it must",
-        .example = "informer /pods/",
-        .begin = begin_informer,
+        .flags = kAgentFlags,
+        .help = "runs a client that lists the tasks under a prefix and then watches for new ones",
+        .example = "agent /task/10.0.0.1/",
+        .begin = begin_agent,
         .is_call = true},
+    CommandRow{.name = "informer",
+               .usage = "KEY",
+               .flags = kInformerFlags,
+               .help = "runs a client that caches the keys under a prefix: it lists, watches, and "
+                       "lists again when necessary",
+               .example = "informer /pods/",
+               .begin = begin_informer,
+               .is_call = true},
     CommandRow{.name = "transfer",
                .usage = "KEY KEY AMOUNT",
                .flags = kTransferFlags,
-               .help = "moves an amount from one number to another in a software transaction",
+               .help = "moves an amount between two keys using software transactional memory (STM)",
                .example = "transfer alice bob 10",
                .begin = begin_transfer,
                .is_call = true},
     CommandRow{.name = "monkey",
                .flags = kMonkeyFlags,
-               .help = "does random things: users, roles, grants, puts, restarts; each in its log",
+               .help = "runs and logs random operations on users, roles, permissions and keys, and "
+                       "optionally restarts members",
                .example = "monkey --deeds=20",
                .begin = begin_monkey,
                .is_call = true},

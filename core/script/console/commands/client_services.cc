@@ -159,7 +159,8 @@ constexpr std::array kLeaseFlags{
 };
 
 constexpr std::array kUserFlags{
-    FlagRow{"no-password", '\0', "", "", "add: a user who cannot log in by password", "", "add"},
+    FlagRow{"no-password", '\0', "", "", "add: create a user without password authentication", "",
+            "add"},
     FlagRow{"new-user-password", '\0', "TEXT", "", "add: the password, instead of NAME:PASSWORD",
             "", "!--no-password add"},
 };
@@ -172,26 +173,25 @@ constexpr std::array kRoleFlags{
 };
 
 constexpr std::array kMemberFlags{
-    FlagRow{"peer-urls", '\0', "URLS", "", "add, update: where the others reach it", "",
-            "add update"},
-    FlagRow{"learner", '\0', "", "", "add: without a vote", "", "add"},
+    FlagRow{"peer-urls", '\0', "URLS", "", "add, update: the member's peer URLs", "", "add update"},
+    FlagRow{"learner", '\0', "", "", "add: as a learner (a non-voting member)", "", "add"},
 };
 
 constexpr std::array kEndpointFlags{
-    FlagRow{"cluster", '\0', "", "", "every member there is"},
+    FlagRow{"cluster", '\0', "", "", "use all members of the cluster"},
     FlagRow{"rev", '\0', "REVISION", "", "hashkv: the hash of the store at this revision", "0",
             "hashkv"},
 };
 
 constexpr std::array kDefragFlags{
-    FlagRow{"cluster", '\0', "", "", "every member there is"},
+    FlagRow{"cluster", '\0', "", "", "use all members of the cluster"},
 };
 
 constexpr std::array kServiceCommands{
     CommandRow{.name = "lease",
                .usage = "(grant TTL | revoke LEASE | timetolive LEASE | keep-alive LEASE | list)",
                .flags = kLeaseFlags,
-               .help = "grants, ends, looks at, renews or lists leases",
+               .help = "grants, revokes, inspects, renews or lists leases",
                .example = "lease grant 600",
                .begin = begin_lease,
                .is_call = true},
@@ -210,13 +210,13 @@ constexpr std::array kServiceCommands{
             "(add ROLE | delete ROLE | get ROLE | list | grant-permission ROLE (read | write | "
             "readwrite) KEY [RANGE_END] | revoke-permission ROLE KEY [RANGE_END])",
         .flags = kRoleFlags,
-        .help = "manages roles and what they permit",
+        .help = "manages roles and their permissions",
         .example = "role grant-permission reader read /task/ --prefix",
         .begin = begin_role,
         .is_call = true},
     CommandRow{.name = "auth",
                .usage = "(enable | disable | status)",
-               .help = "switches authentication on or off, or tells which",
+               .help = "enables or disables authentication, or prints its status",
                .example = "auth enable",
                .begin = begin_auth,
                .is_call = true},
@@ -229,26 +229,26 @@ constexpr std::array kServiceCommands{
                .is_call = true},
     CommandRow{.name = "alarm",
                .usage = "(list | disarm)",
-               .help = "lists the alarms, or takes them all back",
+               .help = "lists or disarms the alarms",
                .example = "alarm list",
                .begin = begin_alarm,
                .is_call = true},
     CommandRow{.name = "endpoint",
                .usage = "(status | health | hashkv)",
                .flags = kEndpointFlags,
-               .help = "tells how a member is",
+               .help = "prints a member's status, health or hash",
                .example = "endpoint status -w json",
                .begin = begin_endpoint,
                .is_call = true},
     CommandRow{.name = "defrag",
                .flags = kDefragFlags,
-               .help = "copies a member's file without its free pages",
+               .help = "defragments a member's database file to release its free pages",
                .example = "defrag --endpoints=n2",
                .begin = begin_defrag,
                .is_call = true},
     CommandRow{.name = "move-leader",
                .usage = "ID",
-               .help = "hands the leadership to another member",
+               .help = "transfers the leadership to another member",
                .example = "move-leader 9e737febb6b99eee",
                .begin = begin_move_leader,
                .is_call = true},

@@ -34,10 +34,11 @@ CommandRow door_command();
 
 // Of what kind a member's binary is: flags of cluster and of restart.
 inline constexpr std::array kBinaryFlags{
-    FlagRow{"as", '\0', "VERSION", "", "etcd's release to behave as, without its defects"},
-    FlagRow{"preset", '\0', "PRESET", "", "a release with the defects it had"},
+    FlagRow{"as", '\0', "VERSION", "", "model this etcd release without its known bugs"},
+    FlagRow{"preset", '\0', "PRESET", "", "model this etcd release, including its known bugs"},
     FlagRow{"bug", '\0', "BUGS", "", "switch on these etcd bugs, or none", "", "", 0, "quirk"},
-    FlagRow{"exact", '\0', "", "", "that very patch release, with its number and rules"},
+    FlagRow{"exact", '\0', "", "",
+            "model the exact patch release, with its version number and behavior"},
 };
 
 }  // namespace orrery::lang

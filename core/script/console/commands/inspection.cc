@@ -207,24 +207,22 @@ Result<void> counters(Interpreter& on, const Arguments& /*none*/) {
 }
 
 constexpr std::array kLookCommands{
-    CommandRow{.name = "why",
-               .usage = "[N | ACTION]",
-               .help = "explains a step by the conditions that decided it, or an action that may "
-                       "not happen by "
-                       "what it waits for",
-               .example = "why 42",
-               .act = why},
+    CommandRow{
+        .name = "why",
+        .usage = "[N | ACTION]",
+        .help = "explains which conditions caused a step, or what a blocked action is waiting for",
+        .example = "why 42",
+        .act = why},
     CommandRow{.name = "show",
                .usage = "[me | story [N] | server-log [MEMBER] | [PARTY] [ASPECT]]",
-               .help = "shows the state of the cluster, a member or a client; or the last N things "
-                       "that happened, in plain sentences; or the server logs; or (me) one way to "
-                       "do the task of a lab",
+               .help = "shows the state of the cluster, a member or a client; the narration of the "
+                       "last N events; the server logs; or (me) a solution to the lab's task",
                .example = "show n2 log",
                .usual = "20",
                .act = show},
     CommandRow{.name = "print",
                .usage = "EXPR",
-               .help = "prints what an expression is",
+               .help = "prints the value of an expression",
                .example = "print n1.applied - n2.applied",
                .act = print},
     CommandRow{.name = "history",
@@ -241,7 +239,7 @@ constexpr std::array kLookCommands{
                .act = diff},
     CommandRow{
         .name = "counters",
-        .help = "compares what v2's polls and v3's streams have cost: requests, bytes, connections",
+        .help = "compares the cost of v2 polls and v3 streams in requests, bytes and connections",
         .example = "counters",
         .act = counters},
 };

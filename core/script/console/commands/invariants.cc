@@ -91,21 +91,21 @@ Result<void> invariants_and_breakpoints(Interpreter& on, const Arguments& /*none
 }
 
 constexpr std::array kInvariantCommands{
-    CommandRow{
-        .name = "expect",
-        .usage = "(output [WATCH] | CLAIM)",
-        .block = Block::Output,
-        .help = "states what holds here; expect output: what was printed, in the lines that follow",
-        .example = "expect all m: m.applied == n1.applied",
-        .act = expect},
+    CommandRow{.name = "expect",
+               .usage = "(output [WATCH] | CLAIM)",
+               .block = Block::Output,
+               .help = "asserts a condition; `expect output` compares the printed output with the "
+                       "lines that follow",
+               .example = "expect all m: m.applied == n1.applied",
+               .act = expect},
     CommandRow{.name = "always",
                .usage = "NAME: CONDITION",
-               .help = "states what must hold after every step from here on",
+               .help = "adds an invariant that must hold after every later step",
                .example = "always together: not any m: m.applied > leader.commit",
                .act = always},
     CommandRow{.name = "forget",
                .usage = "(N | NAME)",
-               .help = "takes an always claim or a breakpoint away",
+               .help = "removes an `always` invariant or a breakpoint",
                .example = "forget together",
                .act = forget},
     CommandRow{.name = "invariants",

@@ -114,22 +114,22 @@ Result<void> without(Interpreter& on, const Arguments& arguments) {
 constexpr std::array kSearchCommands{
     CommandRow{.name = "find",
                .usage = "CONDITION [crashes N] [among COUNT]",
-               .help = "tries every order of what can happen next, and goes to the nearest moment "
-                       "in which a condition holds, on a branch; members may die N times on the "
-                       "way; it looks at 20000 states if it is not told how many",
+               .help = "explores all interleavings for the nearest state in which a condition "
+                       "holds, and goes there on a new branch; allows up to N crashes, and visits "
+                       "at most 20000 states by default",
                .example = "find n2.commit > n1.commit crashes 1",
                .act = find},
-    CommandRow{.name = "futures",
-               .usage = "CONDITION [of N]",
-               .help = "plays on from earlier steps of the run, N times from each in other orders, "
-                       "with all faults mended, and shows how many of these futures end with the "
-                       "condition: the curve to the point of no return",
-               .example = "futures leader.version(\"hello\") == 0",
-               .act = futures},
+    CommandRow{
+        .name = "futures",
+        .usage = "CONDITION [of N]",
+        .help = "runs N random schedules from earlier steps, with all faults healed, and shows how "
+                "many end with the condition true, which locates the point of no return",
+        .example = "futures leader.version(\"hello\") == 0",
+        .act = futures},
     CommandRow{.name = "without",
                .usage = "[N]",
-               .help = "plays this moment as it would be without a fault (a crash, a cut, a hold, "
-                       "a lost message), the last step if no other is named, on a branch",
+               .help = "replays the run on a new branch without one fault (a crash, cut, hold or "
+                       "dropped message); the default is the last step",
                .example = "without 133",
                .act = without},
 };

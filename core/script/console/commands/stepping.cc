@@ -243,22 +243,22 @@ Result<void> until(Interpreter& on, const Arguments& arguments) {
 }
 
 constexpr std::array kEnabledFlags{
-    FlagRow{"why-not", '\0', "", "", "also what may not happen, and what it waits for"},
+    FlagRow{"why-not", '\0', "", "", "also list the blocked actions and what they are waiting for"},
 };
 
 constexpr std::array kSteppingCommands{
     CommandRow{.name = "step",
                .usage = "[phase | event | round | story] [N]",
-               .help = "lets the next N actions happen: a phase is one action, an event all that "
-                       "one cause makes a member do, a round all that needs no time to pass, a "
-                       "story all up to the next thing worth telling",
+               .help = "runs the next N actions; phase is one action, event is everything a member "
+                       "does for one cause, round is everything that takes no virtual time, and "
+                       "story runs to the next narrated event",
                .example = "step event 3",
                .usual = "phase|1",
                .act = step},
     CommandRow{.name = "perform",
                .alias = "do",
                .usage = "(N | ACTION)",
-               .help = "lets one of the enabled actions happen, by its number or its text",
+               .help = "performs an enabled action, given by its number or its text",
                .example = "perform 2",
                .act = perform},
     CommandRow{.name = "next",
@@ -267,42 +267,41 @@ constexpr std::array kSteppingCommands{
                .act = next},
     CommandRow{.name = "enabled",
                .flags = kEnabledFlags,
-               .help = "lists what may happen next",
+               .help = "lists the actions that can happen next",
                .example = "enabled --why-not",
                .act = enabled},
     CommandRow{.name = "run",
                .usage = "DURATION",
-               .help = "lets this much virtual time pass",
+               .help = "advances virtual time by this duration",
                .example = "run 2s",
                .act = run},
-    CommandRow{
-        .name = "repeat",
-        .usage = "COUNT TEXT",
-        .help = "does a line again and again, % being the number of the turn; prints what the last "
-                "turn printed",
-        .example = "repeat 1001 put hello %",
-        .act = repeat,
-        .check = is_a_line},
-    CommandRow{.name = "quietly",
-               .usage = "TEXT",
-               .help = "does a line and shows neither the line nor what it prints, only its errors",
-               .example = "quietly run 200ms",
-               .act = quietly,
+    CommandRow{.name = "repeat",
+               .usage = "COUNT TEXT",
+               .help = "repeats a command, replacing % with the iteration number; prints only the "
+                       "last iteration's output",
+               .example = "repeat 1001 put hello %",
+               .act = repeat,
                .check = is_a_line},
     CommandRow{
-        .name = "settle",
-        .usage = "[election]",
-        .help =
-            "runs until every call is answered, every member has applied what is committed, and "
-            "nothing but heartbeats is in flight; election: and nobody asks for votes any more",
-        .example = "settle",
-        .act = settle},
-    CommandRow{.name = "until",
-               .usage = "CONDITION [within DURATION]",
-               .help = "runs until a condition holds, for an hour of virtual time at most if it is "
-                       "not told how long",
-               .example = "until n1.role == candidate within 3s",
-               .act = until},
+        .name = "quietly",
+        .usage = "TEXT",
+        .help = "runs a command without echoing it or printing its output; errors are still shown",
+        .example = "quietly run 200ms",
+        .act = quietly,
+        .check = is_a_line},
+    CommandRow{.name = "settle",
+               .usage = "[election]",
+               .help = "runs until every request is answered, every member has applied all "
+                       "committed entries, and only heartbeats are in flight; with election, also "
+                       "until no election is in progress",
+               .example = "settle",
+               .act = settle},
+    CommandRow{
+        .name = "until",
+        .usage = "CONDITION [within DURATION]",
+        .help = "runs until a condition holds (by default for at most one hour of virtual time)",
+        .example = "until n1.role == candidate within 3s",
+        .act = until},
 };
 
 }  // namespace

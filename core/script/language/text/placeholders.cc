@@ -140,7 +140,7 @@ constexpr std::array<Placeholder, 43> kPlaceholders{{
     {"FILE", "a file name", is_anything, word_text},
     {"FOLDER", "a folder", is_anything, word_text},
     {"VERSION", "a version (v3.6.0)", is_name},
-    {"PRESET", "a release with its defects (v3.4.23, mixed-3.2-3.3, fixed)", is_name},
+    {"PRESET", "a release with its known bugs (v3.4.23, mixed-3.2-3.3, fixed)", is_name},
     {"BUGS", "names of bugs, with commas between, or none", is_names},
     {"EXPR", "an expression", is_anything},
     {"CONDITION", "a condition (n1.applied == 3)", is_anything},

@@ -51,9 +51,8 @@ std::string greeting_of(const sim::World& world) {
                                ? text("n{} leads, ", leader)
                                : text("`settle` lets {} elect a leader, ", is_one ? "it" : "them");
   return text(
-      "{} for you to turn the crank. `help` lists the commands, Tab completes them,\n"
-      "{}`quit` ends.\n",
-      who, next);
+      "{} for your commands. `help` lists the commands, Tab completes them,\n{}`quit` ends.\n", who,
+      next);
 }
 
 }  // namespace

@@ -41,22 +41,22 @@ void tell_who_controls(const PlayOptions& options) {
   const bool is_read =
       platform::is_terminal(platform::StandardStream::Out) && !options.json && !options.quiet;
   if (!is_read || !lab::find_lab(options.what)) return;
-  out(text("`orrery play` does a lab's tasks itself: `orrery lab {}` hands you the crank.\n",
-           lang::word_text(options.what)));
+  out(text(
+      "`orrery play` solves a lab's tasks for you. Run `orrery lab {}` to solve them yourself.\n",
+      lang::word_text(options.what)));
 }
 
 // An invariant can be violated even though all of the script's expectations hold, so report it.
 void tell_broken(const std::vector<lab::ViolatedInvariant>& broken, const std::string& file) {
   for (const lab::ViolatedInvariant& one : broken) {
-    err(text("A promise of etcd's was broken: {}, at step {}: {}\n", one.what.invariant, one.step,
+    err(text("An invariant was violated: {}, at step {}: {}\n", one.what.invariant, one.step,
              one.what.sentence));
-    err(one.ended_by == 0
-            ? text("  To see it: orrery console {}, then `jump {}` and `why`. docs/invariants.md "
-                   "explains {}.\n",
-                   lang::word_text(file), one.step, one.what.invariant)
-            : text("  To see more, write `show violations` above line {} of {}. docs/invariants.md "
-                   "explains {}.\n",
-                   one.ended_by, file, one.what.invariant));
+    err(one.ended_by == 0 ? text("  To see it: orrery console {}, then `jump {}` and `why`. "
+                                 "docs/invariants.md explains {}.\n",
+                                 lang::word_text(file), one.step, one.what.invariant)
+                          : text("  To see more, write `show violations` above line {} of {}. "
+                                 "docs/invariants.md explains {}.\n",
+                                 one.ended_by, file, one.what.invariant));
   }
 }
 

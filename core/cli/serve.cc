@@ -23,10 +23,9 @@ Result<void> check_reach(const ServeOptions& options) {
     return fail(Errc::WrongUse, text("--members {}: from 1 to {}", options.members, kMostMembers));
   }
   if (!etcd::is_loopback(options.host) && !options.listen_any) {
-    return fail(Errc::WrongUse,
-                text("--listen-host {}: whoever can reach that address could read and change "
-                     "everything here; --listen-any says that this is meant",
-                     options.host));
+    return fail(Errc::WrongUse, text("--listen-host {}: anyone who can reach that address could "
+                                     "read and change all data; pass --listen-any to allow this",
+                                     options.host));
   }
   return {};
 }
@@ -105,8 +104,8 @@ int serve_paused(const ServeOptions& options, const net::LiveServerOptions& want
   if (!opened) return stopped(opened.error());
   out(net::environment_of(endpoints) + "\n");
   const int status = conversation.converse(
-      "The world stands still: whoever calls waits until you crank. `step`, `next`, `settle`; "
-      "`help` lists\nthe commands, `quit` ends.\n");
+      "The simulation is paused: client requests wait until you run `step` or `settle`. `help` "
+      "lists\nthe commands, `quit` ends.\n");
   if (options.record.empty()) return status;
   const auto saved = session.save(options.record, true);
   return saved ? status : stopped(saved.error());

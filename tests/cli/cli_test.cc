@@ -101,7 +101,7 @@ TEST(Program, ListsTheKnownBugsAndNamesTheNearest) {
       all.out.find("A2   auth_ops_skip_ci_save\n     issue #11651, fix #11652, critical; 3.0"),
       std::string::npos)
       << all.out;
-  EXPECT_NE(all.out.find("     breaks CiCoupled\n"), std::string::npos);
+  EXPECT_NE(all.out.find("     violates CiCoupled\n"), std::string::npos);
   const Ran json = orrery("quirks compact_drops_tombstone_at_rev --json");
   EXPECT_EQ(json.status, 0);
   EXPECT_NE(json.out.find(R"("issue":"#18089","fix":"#18274","severity":"high")"),
@@ -205,7 +205,7 @@ TEST(Program, HuntsInPartsAreSummedUp) {
   EXPECT_NE(twice.err.find("are both part 1 of 2"), std::string::npos) << twice.err;
   const Ran mixed = orrery("hunt --merge " + one + " " + part("1..6", "2/2"));
   EXPECT_EQ(mixed.status, 2);
-  EXPECT_NE(mixed.err.find("are of different hunts"), std::string::npos) << mixed.err;
+  EXPECT_NE(mixed.err.find("with different options"), std::string::npos) << mixed.err;
   EXPECT_EQ(orrery("hunt --shard 3/2").status, 2);
 
   // A worker that was killed in the middle of a line.
@@ -242,7 +242,7 @@ TEST(Program, PartsOfHuntsForOtherInvariantsAreNotSummedUp) {
 
   EXPECT_EQ(same.status, 0) << same.err;
   EXPECT_EQ(other.status, 2);
-  EXPECT_NE(other.err.find("are of different hunts"), std::string::npos) << other.err;
+  EXPECT_NE(other.err.find("with different options"), std::string::npos) << other.err;
 }
 
 TEST(Program, ARunIsSharedAsAPageThatOpensAgain) {

@@ -39,7 +39,7 @@ TEST(ClientFuzz, AHistoryWithoutAnOrderIsKeptWithItsRun) {
   const std::string run = scratch("bad.sh.found") + "/client.orrery";
   EXPECT_EQ(orrery("replay " + run).status, 0);
   EXPECT_THAT(*platform::read_file(run),
-              HasSubstr("No order fits what the program's clients were told: process 2 reads 2"));
+              HasSubstr("The program's history is not linearizable: process 2 reads 2"));
 }
 
 TEST(ClientFuzz, AProgramThatSaysNothingIsToldWhatIsExpected) {

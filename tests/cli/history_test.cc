@@ -87,7 +87,7 @@ TEST(CheckHistory, ABudgetThatRunsOutLeavesAPartialAnswer) {
 
   EXPECT_EQ(ran.status, 3);
   EXPECT_THAT(ran.out, HasSubstr("not decided: the budget is used up"));
-  EXPECT_THAT(ran.out, HasSubstr("it couldn't be judged within 1 MB (--memory)"));
+  EXPECT_THAT(ran.out, HasSubstr("it could not be checked within 1 MB (--memory)"));
 }
 
 TEST(CheckHistory, AFileOfWindowsIsRead) {

@@ -137,7 +137,7 @@ TEST(LabProgram, AQuestionSaysWhatItExpectsAndCanBeLeft) {
 }
 
 TEST(LabProgram, PlaySaysOnATerminalWhoHandsOverTheCrank) {
-  const std::string words = "hands you the crank";
+  const std::string words = "to solve them yourself";
   Terminal terminal(kProgram + " play '" + ORRERY_SOURCE_DIR + "/labs/04-log-repair'");
   EXPECT_TRUE(terminal.shows(words));
   EXPECT_TRUE(terminal.shows("Three computers"));
@@ -151,21 +151,21 @@ TEST(LabProgram, AScriptThatBreaksAPromiseSaysSoLast) {
                                    "put a 1\nsettle\nrole add r\nsettle\nrun 200ms\n"));
   const Ran ran = orrery("play " + file);
   EXPECT_EQ(ran.status, 0);
-  const std::size_t at = ran.err.find("A promise of etcd's was broken: CiCoupled, at step ");
+  const std::size_t at = ran.err.find("An invariant was violated: CiCoupled, at step ");
   ASSERT_NE(at, std::string::npos) << ran.err;
   EXPECT_NE(ran.err.find("To see it: orrery console " + file, at), std::string::npos) << ran.err;
   EXPECT_NE(orrery("play --json " + file).out.find("\"broken\":[\"CiCoupled\"]}"),
             std::string::npos);
-  EXPECT_EQ(orrery("play 1").err.find("promise"), std::string::npos);
+  EXPECT_EQ(orrery("play 1").err.find("An invariant was violated"), std::string::npos);
   ASSERT_TRUE(platform::write_file(file, "cluster 3\nsettle\npartition n2\nput a 1\nsettle\n"));
-  EXPECT_EQ(orrery("play " + file).err.find("promise"), std::string::npos);
+  EXPECT_EQ(orrery("play " + file).err.find("An invariant was violated"), std::string::npos);
   ::unlink(file.c_str());
 }
 
 // A line that is typed before the prompt shows is echoed by the terminal, and Ctrl-C throws it away: each waits.
 TEST(LabProgram, CtrlCStopsWhatRunsAndKeepsTheRun) {
   Terminal terminal(kProgram + " console");
-  ASSERT_TRUE(terminal.shows("Three members wait for you to turn the crank."));
+  ASSERT_TRUE(terminal.shows("Three members wait for your commands."));
   ASSERT_TRUE(terminal.shows("> "));
   terminal.type("put hello world1");
   ASSERT_TRUE(terminal.shows("OK"));

@@ -238,7 +238,7 @@ TEST_F(Mirrored, WhatIsNoClientsCommandIsNamedAndLeftOutOnBothSides) {
   for (const char* line :
        {"   4 crash n1\n     left out: no client's command", "   5 cut n2->n3\n     left out",
         "   8 print n1.rev\n     left out: it only looks",
-        "   9 cluster 1\n     left out: the cluster cannot begin anew",
+        "   9 cluster 1\n     left out: a live cluster cannot be reset",
         "3 answer(s) and watch(es) compared, 0 differ(s), 6 command(s) left out"}) {
     EXPECT_NE(ran.words.find(line), std::string::npos) << line << " in\n" << ran.words;
   }

@@ -42,8 +42,8 @@ std::string words_of_row(const BugRow& row) {
   std::string out =
       text("{:<4} {}\n     issue {}, fix {}, {}; {}\n     {}\n", row.card, row.name, row.issue,
            row.fix, server::to_text(row.severity), row.affected, row.sentence);
-  out += row.invariant.empty() ? "     no claim finds it yet\n"
-                               : text("     breaks {}\n", row.invariant);
+  out += row.invariant.empty() ? "     no invariant detects it yet\n"
+                               : text("     violates {}\n", row.invariant);
   out += text("     can be switched on in {}\n", lines_of(row, ""));
   if (!row.needs.empty()) out += text("     requires {}\n", server::to_text(row.needs));
   if (!row.bars.empty()) out += text("     excludes {}\n", server::to_text(row.bars));

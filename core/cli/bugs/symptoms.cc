@@ -103,12 +103,12 @@ bool ask(platform::Console& console, const Question& question, Complaint& compla
 
 void show(const std::vector<SuspectedBug>& suspects) {
   if (suspects.empty()) {
-    out("No defect of the museum fits. `orrery hunt` looks for others.\n");
+    out("No known bug matches these symptoms. `orrery fuzz` searches for new ones.\n");
     return;
   }
   int number = 0;
   for (const SuspectedBug& one : suspects) {
-    out(text("{:>3}  {}  {}\n     {}\n     etcd {} ({}), mended by {}\n", ++number, one.row->card,
+    out(text("{:>3}  {}  {}\n     {}\n     etcd {} ({}), fixed by {}\n", ++number, one.row->card,
              one.row->name, one.row->sentence, one.row->issue, one.row->affected, one.row->fix));
     if (!one.script.empty()) out(text("     orrery play {}\n", one.script));
   }

@@ -49,7 +49,7 @@ int list(const std::vector<lab::Question>& questions) {
     return stopped({Errc::WrongUse, "there is no folder labs/questions here or above"});
   }
   for (const lab::Question& one : questions) out(text("{:>3}  {}\n", one.number, one.text));
-  out("\n`orrery ask 1` plays the answer to the first, and hands you the crank.\n");
+  out("\n`orrery ask 1` simulates the answer to the first question and then opens the console.\n");
   return kHolds;
 }
 
@@ -81,9 +81,8 @@ int ask(const std::vector<std::string>& words) {
   Conversation conversation(play->session(), style);
   if (!conversation.take("jump here")) return conversation.status();
   return conversation.converse(
-      "This is the moment that matters. The crank is yours: `forward` goes on as before, `why` "
-      "explains\nthe last step, what you do begins a branch; `help` lists the commands, `quit` "
-      "ends.\n");
+      "This is the moment that matters. `forward` continues the run, `why` explains the last step, "
+      "and\nany new action starts a branch; `help` lists the commands, `quit` ends.\n");
 }
 
 }  // namespace orrery::cli

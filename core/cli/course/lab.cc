@@ -81,8 +81,8 @@ class Lesson {
     if (conversation_.is_left()) return kHolds;
     course_.set_look_up(goes_on);
     is_done_ = course_.is_reached();
-    out("\nThe crank is yours: `step story` turns it to the next thing worth telling. `show me` "
-        "shows one way,\n`again` starts this part anew, `continue` goes on; `help` lists the "
+    out("\nYour turn: `step story` runs to the next narrated event, `show me` shows a "
+        "solution,\n`again` restarts this part, `continue` goes to the next; `help` lists the "
         "commands, `quit` ends.\n");
     return kHolds;
   }
@@ -158,7 +158,8 @@ class Lesson {
       if (!done) return stopped(done.error());
       if (conversation_.is_left()) return kHolds;
       say(course_.closing_words());
-      out("\nThat was one way. `again` gives the crank back to you, `continue` goes on.\n");
+      out("\nThat was one way. `again` lets you try it yourself, `continue` goes to the next "
+          "part.\n");
       is_done_ = true;
       was_done_ = true;
       return kHolds;
@@ -166,7 +167,7 @@ class Lesson {
     if (!looks_back_) tell_undone();
     looks_back_ = false;
     if (!course_.is_last()) return begin(course_.part() + 1);
-    out("This was the last part. `quit` ends, `again` starts it anew.\n");
+    out("This was the last part. `quit` ends, `again` restarts it.\n");
     return kHolds;
   }
 
@@ -182,7 +183,7 @@ class Lesson {
     if (!moves_on) note_end(command.body, body ? lang::to_text(*body) : "");
     const std::vector<std::string> over = course_.over_limits();
     for (std::size_t i = over_; i < over.size(); ++i) {
-      out("Too much: " + over[i] + " `again` starts anew, `back` takes a step back.\n");
+      out("Too much: " + over[i] + " `again` restarts this part, `back` undoes a step.\n");
     }
     over_ = over.size();
     if (is_done_) return;

@@ -46,7 +46,7 @@ int check_labs(const CheckLabOptions& options) {
     bad += report.mistakes.empty() ? 0U : 1U;
   }
   out(text("{}, {} points, {}: {}\n", narration::count_words(labs.size(), "lab"), points,
-           seconds_since(begin), bad == 0 ? "all are good" : text("{} to mend", bad)));
+           seconds_since(begin), bad == 0 ? "all are good" : text("{} to fix", bad)));
   return bad == 0 ? kHolds : kDoesNotHold;
 }
 

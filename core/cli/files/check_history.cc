@@ -47,7 +47,7 @@ std::string limit_of(const HistoryVerdict& verdict, const CheckHistoryOptions& o
 std::string words_of(const HistoryVerdict& verdict, const CheckHistoryOptions& options) {
   std::string out = checks::to_text(verdict);
   if (verdict.order == Order::NotKnown) {
-    out += text("; it couldn't be judged within {}", limit_of(verdict, options));
+    out += text("; it could not be checked within {}", limit_of(verdict, options));
   }
   out += "\n";
   if (verdict.order == Order::Exists) return out;

@@ -57,7 +57,7 @@ int share(const ShareOptions& options) {
     timeline = lab::anonymized(*timeline);
     if (!timeline) return stopped(not_without_values(timeline.error()));
   } else if (!data.empty()) {
-    err(data + " --without-values puts others in their place.\n");
+    err(data + " --anonymize replaces them with pseudonyms.\n");
   }
   const std::string name = bare_name(options.what);
   const auto page = page_of(options.title.empty() ? name : options.title, *timeline, options);

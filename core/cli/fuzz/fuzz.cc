@@ -136,7 +136,7 @@ class Fuzz {
   // What the others have found counts all the same.
   void lose(std::uint64_t seed, const std::string& how) {
     ++lost_;
-    err(text("{}seed {} came to nothing: its process {}; orrery hunt --seeds {} tries it alone\n",
+    err(text("{}seed {} gave no result: its process {}; orrery fuzz --seeds {} runs it alone\n",
              shows_ ? "\r" : "", seed, how, seed));
   }
 
@@ -225,13 +225,15 @@ Result<void> read_words(FuzzCommand& command) {
   }
   for (const std::string& words : command.invariants) {
     auto invariant = lang::parse_invariant(words);
-    if (!invariant) return fail(Errc::WrongUse, text("--claim: {}", invariant.error().detail));
+    if (!invariant) return fail(Errc::WrongUse, text("--invariant: {}", invariant.error().detail));
     command.options.invariants.own.push_back(*std::move(invariant));
   }
   const std::string& alone = command.options.invariants.alone;
   if (!alone.empty() && find_invariant(alone) == nullptr) {
-    return fail(Errc::WrongUse,
-                text("--breaks {}: expected a claim of docs/invariants.md, as StateEq", alone));
+    return fail(
+        Errc::WrongUse,
+        text("--violates {}: expected an invariant from docs/invariants.md, such as StateEq",
+             alone));
   }
   const auto config = fuzz::config_of(command.options, 1);
   return config ? Result<void>() : fail(config.error());

@@ -102,7 +102,7 @@ lang::SavedRun explained(lang::SavedRun run, const std::string& line,
   std::vector<lang::RecordedAction>& last = run.commands.back().actions;
   if (last.empty()) return run;
   lang::RecordedCommand end{
-      .text = "# No order fits what the program's clients were told: " + order_violation,
+      .text = "# The program's history is not linearizable: " + order_violation,
       .actions = {last.back()}};
   last.pop_back();
   run.commands.push_back(std::move(end));

@@ -47,8 +47,9 @@ Result<void> take_sum(Merge& merge, const std::string& file, const Json& line) {
                           .seeds = line.value("range", ""),
                           .shards = shard->of};
   if (merge.campaign && *merge.campaign != campaign) {
-    return fail(Errc::WrongUse, text("{} and {} are of different hunts: {}; {}", merge.first, file,
-                                     to_text(*merge.campaign), to_text(campaign)));
+    return fail(Errc::WrongUse,
+                text("{} and {} come from fuzzing runs with different options: {}; {}", merge.first,
+                     file, to_text(*merge.campaign), to_text(campaign)));
   }
   const auto [known, is_new] = merge.parts.emplace(shard->no, file);
   if (!is_new) {
@@ -65,7 +66,7 @@ Result<void> take_sum(Merge& merge, const std::string& file, const Json& line) {
 
 tl::unexpected<Error> no_line(const std::string& file, std::size_t number, std::string_view line) {
   return fail(Errc::Syntax,
-              text("{}:{}: expected a line that `orrery hunt --json` writes, found {}", file,
+              text("{}:{}: expected a line that `orrery fuzz --json` writes, found {}", file,
                    number, excerpt(line)));
 }
 

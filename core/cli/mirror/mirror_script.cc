@@ -117,7 +117,7 @@ class Mirror {
 
   void advance_steps(lang::Command command) {
     if (auto* wanted = get_if<lang::Cluster>(&command.body)) {
-      if (began_) return leave_out(command, "the cluster cannot begin anew");
+      if (began_) return leave_out(command, "a live cluster cannot be reset");
       if (wanted->version.empty() && wanted->preset.empty()) {
         wanted->version = "v" + cluster_.version();
       } else if (!is_as_new(wanted->version)) {

@@ -226,7 +226,7 @@ Result<sim::Submit> completed(client::ClientCommand command, PlainCommand typed,
           one.line = line_of(std::move(typed));
           return sim::Submit{.client = *client, .command = std::move(command)};
         }
-        return fail(Errc::WrongUse, "programs from outside are typed by nobody");
+        return fail(Errc::WrongUse, "an external client's requests cannot be typed as commands");
       },
       command);
 }

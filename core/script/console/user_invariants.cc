@@ -47,7 +47,7 @@ Result<void> Interpreter::require(const Expression& invariant, std::string_view 
 Result<void> Interpreter::add_invariant(std::string name, Expression invariant) {
   for (const WatchedInvariant& one : invariants_) {
     if (one.name == name) {
-      return fail(Errc::WrongUse, text("there is a claim named {} already", name));
+      return fail(Errc::WrongUse, text("an invariant named {} already exists", name));
     }
   }
   invariants_.push_back({.name = std::move(name),

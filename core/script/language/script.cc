@@ -163,9 +163,10 @@ Result<Script> read_script(std::string_view file, std::string_view bytes) {
                              kLongestScript / 1'000'000));
   }
   if (bytes.starts_with("orrery 1")) {
-    return fail(Errc::WrongUse, orrery::text("{}: a saved run, no script: `orrery replay` performs "
-                                             "it anew, and `load` in a console goes on with it",
-                                             file));
+    return fail(Errc::WrongUse,
+                orrery::text("{}: this is a saved run, not a script: use `orrery replay` to replay "
+                             "it, or `load` in a console to continue it",
+                             file));
   }
   const std::string text = utf8_text(bytes);
   if (const auto foreign = foreign_byte(text)) return no_text(file, text, *foreign);

@@ -70,7 +70,7 @@ TEST(LiveConsole, WhatCannotBeIsSaidAndTheClusterGoesOn) {
   console.type("restart n1");
   EXPECT_TRUE(console.shows("n1 is up already")) << console.shown();
   console.type("crash n1 at raftBeforeSave");
-  EXPECT_TRUE(console.shows("whoever does not turn the crank cannot wait")) << console.shown();
+  EXPECT_TRUE(console.shows("cannot wait for a crash point")) << console.shown();
   console.type("settle");
   EXPECT_TRUE(console.shows("not in a world that runs")) << console.shown();
   console.type("show violations");

@@ -413,7 +413,7 @@ TEST(Violations, OfAInvariantThatThereIsNotAreAnError) {
   Stepping stepping = elected();
   EXPECT_EQ(stepping.run("print violations(\"CiCoupled\")"), "0\n");
   EXPECT_NE(
-      stepping.error("print violations(\"CiCopled\")").find("no claim is called \"CiCopled\""),
+      stepping.error("print violations(\"CiCopled\")").find("no invariant is named \"CiCopled\""),
       std::string::npos);
 }
 

@@ -163,8 +163,8 @@ TEST(Script, ASavedRunIsNoScript) {
   const auto script = read_script("a.crank", "orrery 1\nrelease 0.1.0\n");
   ASSERT_FALSE(script);
   EXPECT_EQ(script.error().detail,
-            "a.crank: a saved run, no script: `orrery replay` performs it anew, and `load` in a "
-            "console goes on with it");
+            "a.crank: this is a saved run, not a script: use `orrery replay` to replay it, or "
+            "`load` in a console to continue it");
 }
 
 TEST(Script, ABytesMeaningIsNotGuessed) {

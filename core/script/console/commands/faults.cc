@@ -63,8 +63,9 @@ Result<Actions> crash_now(const sim::World& world, const Arguments& arguments) {
 Result<Actions> crash(const sim::World& world, const Arguments& arguments) {
   auto now = crash_now(world, arguments);
   if (!now || !arguments.has("POINT")) return now;
-  return fail(Errc::WrongUse, text("at {}: whoever does not turn the crank cannot wait for that",
-                                   arguments.text("POINT")));
+  return fail(Errc::WrongUse,
+              text("at {}: cannot wait for a crash point while the cluster runs in real time",
+                   arguments.text("POINT")));
 }
 
 Result<void> crash_at(Interpreter& on, const Arguments& arguments) {

@@ -105,7 +105,7 @@ Result<void> show_violations(Interpreter& on) {
   for (const Violation& one : on.found_violations()) {
     out += text("{}: {}\n", one.invariant, one.sentence);
   }
-  on.say_prose(Piece::Wording::Labeled, out.empty() ? "no claim is broken\n" : out);
+  on.say_prose(Piece::Wording::Labeled, out.empty() ? "no invariant is violated\n" : out);
   return {};
 }
 

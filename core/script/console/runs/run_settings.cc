@@ -132,13 +132,13 @@ Result<void> take_bugs(sim::WorldConfig& config, const std::string& value) {
   std::uint32_t no = 0;
   const bool named = digits.starts_with('n') && read_number(digits.substr(1), no);
   if (!named || no == 0 || no > 9 || blank == value.size()) {
-    return fail(Errc::Syntax, text("cannot read the quirks {}", value));
+    return fail(Errc::Syntax, text("cannot read the bug list {}", value));
   }
   const auto bugs = server::parse_bugs(std::string_view(value).substr(blank + 1));
   if (!bugs) return fail(bugs.error());
   if (config.bugs.size() < config.members) config.bugs.resize(config.members);
   if (no > config.bugs.size()) {
-    return fail(Errc::Syntax, text("the quirks {} are of no member", value));
+    return fail(Errc::Syntax, text("the bug list {} belongs to no member", value));
   }
   config.bugs[no - 1] = *bugs;
   return {};

@@ -248,8 +248,8 @@ std::optional<Value> cluster_term(const sim::World& world, std::string_view name
 // A misspelt name would never be broken.
 Result<Value> violations_of(std::string_view invariant, const std::vector<std::string>& broken) {
   if (invariant != "always" && find_invariant(invariant) == nullptr) {
-    return fail(Errc::WrongUse,
-                text("no claim is called {}; docs/invariants.md lists them", excerpt(invariant)));
+    return fail(Errc::WrongUse, text("no invariant is named {}; docs/invariants.md lists them",
+                                     excerpt(invariant)));
   }
   return Value(std::int64_t{std::ranges::count(broken, invariant)});
 }

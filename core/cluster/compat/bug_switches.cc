@@ -98,7 +98,7 @@ Result<BugSet> parse_bugs(std::string_view names) {
     const std::string_view name = names.substr(0, comma);
     const auto row = std::ranges::find(table, name, &BugRow::name);
     if (row == table.end()) {
-      return fail(Errc::WrongUse, text("there is no quirk {}; the nearest is {} (`orrery quirks` "
+      return fail(Errc::WrongUse, text("there is no bug {}; the nearest is {} (`orrery bugs` "
                                        "lists all)",
                                        quoted(name), nearest(name)));
     }

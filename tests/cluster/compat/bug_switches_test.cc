@@ -40,7 +40,7 @@ TEST(Bugs, ASetIsReadAsItIsWritten) {
 TEST(Bugs, AnUnknownNameIsAnsweredWithTheNearest) {
   const auto parsed = parse_bugs("auth_ops_skip_ci_save,compact_drops_tombstone");
   ASSERT_FALSE(parsed);
-  EXPECT_NE(parsed.error().detail.find("no quirk \"compact_drops_tombstone\"; the nearest is "
+  EXPECT_NE(parsed.error().detail.find("no bug \"compact_drops_tombstone\"; the nearest is "
                                        "compact_drops_tombstone_at_rev"),
             std::string::npos)
       << parsed.error().detail;

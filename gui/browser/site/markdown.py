@@ -23,7 +23,7 @@ def slug(heading: str) -> str:
 
 
 def plain_code(kind: str, text: str) -> str:
-    return f"<pre><code>{html.escape(text)}</code></pre>\n"
+    return f"<pre tabindex=0><code>{html.escape(text)}</code></pre>\n"
 
 
 class Page:
@@ -44,8 +44,10 @@ class Page:
         if found := re.fullmatch(r"(!?)\[(.*)\]\((\S+)\)", text, re.DOTALL):
             target = self.link(found[3])
             inner = self.words(found[2])
-            if target is None or found[1]:
+            if target is None:
                 return inner
+            if found[1]:
+                return f'<img src="{html.escape(target)}" alt="{html.escape(found[2])}">'
             return f'<a href="{html.escape(target)}">{inner}</a>'
         out = html.escape(text, quote=False)
         out = re.sub(r"\*\*([^*]+)\*\*", r"<strong>\1</strong>", out)

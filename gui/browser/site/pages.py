@@ -10,12 +10,14 @@ import re
 from pathlib import Path
 
 from markdown import Link, Page
+from redirects import read_redirects, redirect_page
 from runs import ROOT, Runs, museum, question
+from search_index import search_index
 
 HERE = Path(__file__).resolve().parent
 # What has no reader outside: the teacher's pages, and those for who changes the program.
 LEFT_OUT = ("docs/teaching/", "docs/contributing.md")
-PLACES = {"Tour": "tour/index.html", "Museum": "museum.html", "Questions": "questions.html", "Labs": "labs/index.html"}
+REDIRECTS = read_redirects(ROOT / "docs/redirects.txt")
 
 
 def place_of(source: str) -> str:
@@ -29,7 +31,30 @@ def sources() -> dict[str, str]:
     """Each page's place on the site, by its path in the repository."""
     found = [*ROOT.glob("docs/**/*.md"), *ROOT.glob("labs/[0-9]*/lab.md")]
     paths = sorted(str(path.relative_to(ROOT)) for path in found)
-    return {path: place_of(path) for path in paths if not path.startswith(LEFT_OUT)}
+    known = {path: place_of(path) for path in paths if not path.startswith(LEFT_OUT)}
+    # index.html is the web app.
+    return {path: "manual.html" if place == "index.html" else place for path, place in known.items()}
+
+
+def images() -> dict[str, str]:
+    """Each image's place on the site, by its path in the repository."""
+    found = [path for kind in ("png", "gif", "svg", "webp") for path in ROOT.glob(f"docs/**/*.{kind}")]
+    return {str(path.relative_to(ROOT)): str(path.relative_to(ROOT / "docs")) for path in sorted(found)}
+
+
+def places() -> dict[str, str]:
+    """The navigation bar. Its pages may be in any folder of docs."""
+    known = sources()
+    moved = {old: new.partition("#")[0] for old, new in REDIRECTS}
+    out = {}
+    for name, path in (("Manual", "docs/README.md"), ("Tour", "docs/tour/README.md"), ("Museum", "docs/museum.md")):
+        nested = [one for one in known if name != "Manual" and one.endswith(path.removeprefix("docs"))]
+        if found := [one for one in (path, moved.get(path), *nested) if one in known]:
+            out[name] = known[found[0]]
+    return out | {"Questions": "questions.html", "Labs": "labs/index.html"}
+
+
+PLACES = places()
 
 
 def links(source: str, known: dict[str, str]) -> Link:
@@ -57,7 +82,7 @@ def ways_from(place: str) -> str:
 def with_ways(index: bytes) -> bytes:
     """The cluster's own page, with the way to the texts."""
     # `ways` itself is a part of that page.
-    ways = f'<nav id="texts" aria-label="Texts">{ways_from("index.html")}</nav>\n'
+    ways = f'<nav id="texts" aria-label="Documentation">{ways_from("index.html")}</nav>\n'
     return index.replace(b'<section id="start"', ways.encode() + b'<section id="start"', 1)
 
 
@@ -81,8 +106,9 @@ def text_page(source: str, known: dict[str, str]) -> bytes:
     place = known[source]
     runs = Runs(Path(place).stem)
     text = (ROOT / source).read_text("utf-8")
-    body = Page(links(source, known), runs.console).blocks(text)
-    if source == "docs/museum.md":
+    runs.from_start = "/tour/" in source
+    body = Page(links(source, known | images()), runs.console).blocks(text)
+    if place == PLACES.get("Museum"):
         body = museum(body, runs)
     if place.startswith("labs/"):
         begin = f'<p><a class="first" href="../index.html#lab={Path(place).stem}">Do this lab</a></p>\n'
@@ -94,7 +120,7 @@ def questions() -> bytes:
     runs = Runs("question")
     found = sorted(ROOT.glob("labs/questions/*.crank"))
     asked = [question(path, number, runs) for number, path in enumerate(found, 1)]
-    return framed("questions.html", "<h1>What people ask about etcd</h1>\n" + "".join(asked), runs)
+    return framed("questions.html", "<h1>Common questions about etcd</h1>\n" + "".join(asked), runs)
 
 
 def labs(known: dict[str, str]) -> bytes:
@@ -110,8 +136,22 @@ def labs(known: dict[str, str]) -> bytes:
     return framed("labs/index.html", "".join(out), Runs("labs"))
 
 
+def redirects(known: dict[str, str]) -> dict[str, bytes]:
+    """A page at each old URL that leads to the new one."""
+    out = {}
+    for old, new in REDIRECTS:
+        path, mark, part = new.partition("#")
+        if not (ROOT / path).exists():
+            raise SystemExit(f"docs/redirects.txt: {old} leads to {path}, which does not exist")
+        if path in known and old.endswith(".md") and place_of(old) != "index.html":
+            out[place_of(old)] = redirect_page(place_of(old), known[path] + mark + part)
+    return out
+
+
 def all_pages() -> dict[str, bytes]:
     """Every text page, by its path on the site."""
     known = sources()
     out = {place: text_page(source, known) for source, place in known.items()}
-    return out | {"questions.html": questions(), "labs/index.html": labs(known)}
+    out |= {"questions.html": questions(), "labs/index.html": labs(known)}
+    out["search-index.js"] = search_index(out)
+    return redirects(known) | out | {place: (ROOT / path).read_bytes() for path, place in images().items()}

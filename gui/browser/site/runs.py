@@ -24,6 +24,7 @@ class Runs:
 
     name: str
     all: dict[str, dict[str, str]] = field(default_factory=dict)
+    from_start: bool = False  # console sessions open before their first step, not at their end
 
     def add(self, text: str, at: str = "") -> str:
         """A script, and the moment to show: a mark, "broken" and maybe which claim, or its end."""
@@ -44,7 +45,7 @@ class Runs:
         if kind != "console" or not typed:
             return plain_code(kind, text)
         begin = [] if typed[0].startswith("cluster") else ["cluster 3"]
-        run = self.add("\n".join(begin + typed))
+        run = self.add("\n".join(begin + typed), "0" if self.from_start else "")
         shown, count = [], len(begin)
         for line in text.split("\n"):
             count += line.startswith("> ")
@@ -76,8 +77,8 @@ def museum(page: str, runs: Runs) -> str:
         shown += [name for name in broken if name.startswith(f"{row[1]}-")]
         return f'<tr data-run="{run_of(shown[0])}">{row[0][4:]}' if shown else row[0]
 
-    page = re.sub(r'<tr><td data-head="script"><code>([\w-]+)</code>', script_row, page)
-    return re.sub(r'<tr><td data-head="card">(\w+)</td><td data-head="quirk"><code>(\w+)</code>', defect_row, page)
+    page = re.sub(r'<tr><td data-head="[Ss]cript"><code>([\w-]+)</code>', script_row, page)
+    return re.sub(r'<tr><td data-head="[Cc]ard">(\w+)</td><td data-head="(?:quirk|[Bb]ug[^"]*)"><code>(\w+)</code>', defect_row, page)
 
 
 def question(path: Path, number: int, runs: Runs) -> str:

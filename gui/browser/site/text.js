@@ -67,12 +67,12 @@ function play(place, line = null) {
 
 function addWays(place) {
   const button = document.createElement('button');
-  Object.assign(button, { type: 'button', className: 'play', textContent: 'Play it', onclick: () => play(place) });
+  Object.assign(button, { type: 'button', className: 'play', textContent: 'Open the run', onclick: () => play(place) });
   if (place.matches('tr')) place.firstElementChild.append(' ', button);
   else if (place.querySelector('h2')) place.querySelector('h2').after(button);
   else place.prepend(button);
   for (const line of place.querySelectorAll('[data-line]')) {
-    Object.assign(line, { tabIndex: 0, title: 'The cluster behind this line', onclick: () => play(place, line) });
+    Object.assign(line, { tabIndex: 0, title: 'Show the cluster after this line', onclick: () => play(place, line) });
     line.setAttribute('role', 'button');
     line.onkeydown = (event) => {
       if (event.key !== 'Enter' && event.key !== ' ') return;

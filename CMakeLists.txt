@@ -16,6 +16,7 @@ include(core/cmake/targets.cmake)
 
 add_subdirectory(core)
 add_subdirectory(gui/scene)
+add_subdirectory(gui/session)
 if(ORRERY_PAGE)
   add_subdirectory(gui/browser)
   return()

@@ -4,9 +4,7 @@ find_package(Qt6 6.4 REQUIRED COMPONENTS Widgets)
 add_library(orrery_gui STATIC
   qt/paint/font_measurer.cc qt/paint/glossary.cc qt/paint/icons.cc qt/paint/inline_code.cc
   qt/paint/painter.cc qt/paint/text_layout_cache.cc qt/paint/svg_device.cc qt/paint/theme.cc
-  session/autosave.cc session/lab.cc session/player.cc session/status_text.cc session/session.cc
-  session/session_lab.cc session/session_open.cc session/session_record.cc session/session_time.cc
-  session/world_server.cc
+  qt/session/autosave.cc qt/session/open_lab.cc qt/session/player.cc qt/session/session.cc qt/session/world_server.cc
   qt/panels/accessible_picture.cc qt/panels/checks_model.cc qt/panels/checks_panel.cc
   qt/panels/choice_menu.cc qt/panels/console_panel.cc qt/panels/debugger_panels.cc qt/panels/refresh_coalescer.cc
   qt/panels/inspector_model.cc qt/panels/inspector_panel.cc
@@ -38,13 +36,13 @@ orrery_unity_by_folder(orrery_gui)
 # Two thirds of a unit's time would go to these.
 if(ORRERY_UNITY)
   target_precompile_headers(orrery_gui PRIVATE
-    <QApplication> <QBoxLayout> <QKeyEvent> <QLabel> <QMenu> <QPainter> <QPushButton> <QScrollArea> <QTimer> session/session.h)
+    <QApplication> <QBoxLayout> <QKeyEvent> <QLabel> <QMenu> <QPainter> <QPushButton> <QScrollArea> <QTimer> qt/session/session.h)
 endif()
 target_include_directories(orrery_gui PUBLIC ${PROJECT_SOURCE_DIR}
   PRIVATE ${PROJECT_BINARY_DIR}/generated)
 target_compile_definitions(orrery_gui
   PUBLIC QT_NO_CAST_FROM_ASCII QT_NO_FOREACH QT_NO_KEYWORDS QT_USE_QSTRINGBUILDER)
-target_link_libraries(orrery_gui PUBLIC Qt6::Widgets orrery_scene orrery_course orrery_fuzz orrery_net_server
+target_link_libraries(orrery_gui PUBLIC Qt6::Widgets orrery_session orrery_scene orrery_course orrery_fuzz orrery_net_server
   PRIVATE orrery_warnings)
 
 add_executable(orrery-gui qt/main.cc)

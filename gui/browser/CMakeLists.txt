@@ -25,10 +25,10 @@ target_compile_definitions(orrery_exceptions PRIVATE NDEBUG _LIBCPP_BUILDING_LIB
   _LIBUNWIND_HIDE_SYMBOLS)
 target_include_directories(orrery_exceptions PRIVATE ${abi}/include ${ORRERY_LLVM}/libunwind/include ${ORRERY_LLVM}/libcxx/src)
 
-add_executable(orrery-page core/browser_text_measurer.cc core/exports.cc core/queries.cc core/lesson.cc core/lesson_json.cc core/picture_json.cc core/requests.cc core/views.cc
-  core/page_session.cc core/platform_stubs.cc ../session/status_text.cc)
+add_executable(orrery-page core/browser_text_measurer.cc core/exports.cc core/queries.cc core/debugger_json.cc core/lesson_json.cc core/picture_json.cc core/requests.cc core/views.cc
+  core/page_session.cc core/platform_stubs.cc)
 set_target_properties(orrery-page PROPERTIES OUTPUT_NAME orrery SUFFIX .wasm)
 orrery_unity(orrery-page)
 target_include_directories(orrery-page PRIVATE ${PROJECT_SOURCE_DIR})
-target_link_libraries(orrery-page PRIVATE orrery_scene orrery_page_lab orrery_narration orrery_exceptions orrery_warnings)
+target_link_libraries(orrery-page PRIVATE orrery_session orrery_scene orrery_page_lab orrery_narration orrery_exceptions orrery_warnings)
 target_link_options(orrery-page PRIVATE -mexec-model=reactor -Wl,--gc-sections,--strip-all,-z,stack-size=8388608)

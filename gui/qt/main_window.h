@@ -22,10 +22,10 @@
 #include "gui/qt/pages/ui_tour.h"
 #include "gui/qt/reports/divergence_page.h"
 #include "gui/qt/reports/history_page.h"
+#include "gui/qt/session/autosave.h"
+#include "gui/qt/session/player.h"
 #include "gui/qt/start_page/start_page.h"
 #include "gui/qt/start_page/symptoms_page.h"
-#include "gui/session/autosave.h"
-#include "gui/session/player.h"
 #include "tools/export/formats.h"
 
 namespace orrery::gui {

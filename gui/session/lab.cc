@@ -1,69 +1,85 @@
 #include "gui/session/lab.h"
 
 #include <algorithm>
+#include <utility>
 
-#include <QRegularExpression>
-
-#include "gui/qt/paint/qt_strings.h"
+#include "base/strings/split.h"
 #include "platform/files.h"
 #include "script/language/text/encoding.h"
 
 namespace orrery::gui {
 namespace {
 
-constexpr qsizetype kLongestTitle = 80;
-
 std::string without_slash(std::string path) {
   while (path.size() > 1 && path.back() == '/') path.pop_back();
   return path;
 }
 
-// Its first line, where that is a comment and short enough for a title; else its file.
-QString title_of_script(const std::string& path) {
-  static const QRegularExpression title(QStringLiteral("^\\s*#+\\s*([^.:;\\n]+)"));
-  const auto bytes = platform::read_file(path);
-  const QString own =
-      bytes ? title.match(q(lang::utf8_text(*bytes))).captured(1).trimmed() : QString();
-  return own.isEmpty() || own.size() > kLongestTitle ? q(path).section(QLatin1Char('/'), -1) : own;
+std::string base_name(const std::string& path) {
+  return path.substr(path.rfind('/') + 1);
+}
+
+// The first clause of an opening comment, if it is short enough; otherwise the file's name.
+std::string title_of_script(const std::string& path) {
+  constexpr std::ptrdiff_t kLongestTitle = 80;  // characters
+  const std::string script = lang::utf8_text(platform::read_file(path).value_or(""));
+  std::string_view title = trimmed(script);
+  if (!title.starts_with('#')) return base_name(path);
+  title = trimmed(title.substr(std::min(title.find_first_not_of('#'), title.size())));
+  title = trimmed(title.substr(0, title.find_first_of(".:;\n")));
+  const auto characters = std::ranges::count_if(
+      title, [](char byte) { return (static_cast<unsigned char>(byte) & 0xC0U) != 0x80U; });
+  return title.empty() || characters > kLongestTitle ? base_name(path) : std::string(title);
+}
+
+struct NumberedHeading {
+  int number = 0;
+  std::string name;
+};
+
+// Parses "## Part 2: name". The word before the number is free, because labs can be translated.
+std::optional<NumberedHeading> numbered_heading(std::string_view line, std::string_view marker) {
+  if (!line.starts_with(marker)) return std::nullopt;
+  line.remove_prefix(marker.size());
+  const std::size_t blank = line.find(' ');
+  const std::size_t colon = line.find(": ", blank);
+  if (colon == std::string_view::npos) return std::nullopt;
+  const auto number = whole_number<int>(line.substr(blank + 1, colon - blank - 1));
+  if (!number) return std::nullopt;
+  return NumberedHeading{*number, std::string(trimmed(line.substr(colon + 2)))};
 }
 
 }  // namespace
 
-std::string OpenLab::record_name() const {
+std::string LabState::record_name() const {
   const auto found = lab::find_lab(source, {});
-  return found ? found->record_name() : title.toStdString();
+  return found ? found->record_name() : title;
 }
 
-std::optional<std::size_t> OpenLab::next_part() const {
-  if (missing.empty()) {
-    const bool has_next = static_cast<qsizetype>(at) + 1 < parts.size();
-    return has_next ? std::optional(at + 1) : std::nullopt;
-  }
+std::optional<std::size_t> LabProgress::next_part() const {
+  if (missing.empty()) return at + 1 < done.size() ? std::optional(at + 1) : std::nullopt;
   const auto next = std::ranges::upper_bound(missing, at);
   return next == missing.end() ? std::nullopt : std::optional(*next);
 }
 
-OpenLab lab_head(const QString& title, const QString& text) {
-  static const QRegularExpression head(QStringLiteral("^# \\S+ (\\d+): (.+)$"),
-                                       QRegularExpression::MultilineOption);
-  static const QRegularExpression part(QStringLiteral("^## \\S+ \\d+: (.+)$"),
-                                       QRegularExpression::MultilineOption);
-  OpenLab lab;
-  lab.title = title;
-  lab.text = text;
-  const auto found = head.match(text);
-  lab.number = found.captured(1).toInt();
-  lab.name = found.captured(2).trimmed();
-  for (auto at = part.globalMatch(text); at.hasNext();) {
-    lab.parts << at.next().captured(1).trimmed();
+LabState parse_lab_headings(std::string title, std::string_view markdown) {
+  LabState lab;
+  lab.title = std::move(title);
+  lab.text = markdown;
+  for (const std::string_view line : lines_in(markdown)) {
+    if (const auto part = numbered_heading(line, "## ")) lab.parts.push_back(part->name);
+    const auto head = numbered_heading(line, "# ");
+    if (!head || !lab.name.empty()) continue;
+    lab.number = head->number;
+    lab.name = head->name;
   }
-  if (lab.parts.empty()) lab.parts << lab.name;
+  if (lab.parts.empty()) lab.parts.push_back(lab.name);
   return lab;
 }
 
-std::optional<OpenLab> lab_after(const OpenLab& lab) {
-  const std::string shelf = platform::folder_of(without_slash(lab.source));
-  for (const lab::Lab& one : lab::labs_in(shelf.empty() ? "." : without_slash(shelf))) {
+std::optional<LabState> find_next_lab(const LabProgress& lab) {
+  const std::string parent = platform::folder_of(without_slash(lab.source));
+  for (const lab::Lab& one : lab::labs_in(parent.empty() ? "." : without_slash(parent))) {
     if (one.number <= lab.number) continue;
     const auto next = find_lab(one.folder);
     if (next) return *next;
@@ -71,17 +87,17 @@ std::optional<OpenLab> lab_after(const OpenLab& lab) {
   return std::nullopt;
 }
 
-Result<OpenLab> find_lab(const std::string& given) {
-  const std::string path = without_slash(given);
-  if (path.ends_with(".crank")) {
-    OpenLab script = lab_head(title_of_script(path), {});
-    script.source = path;
+Result<LabState> find_lab(const std::string& path) {
+  const std::string wanted = without_slash(path);
+  if (wanted.ends_with(".crank")) {
+    LabState script = parse_lab_headings(title_of_script(wanted), {});
+    script.source = wanted;
     return script;
   }
-  const auto found = lab::find_lab(path, lab::all_labs());
+  const auto found = lab::find_lab(wanted, lab::all_labs());
   if (!found) return fail(found.error());
-  const QString text = q(platform::read_file(found->text()).value_or(""));
-  OpenLab lab = lab_head(q(found->folder).section(QLatin1Char('/'), -1), text);
+  LabState lab = parse_lab_headings(
+      base_name(found->folder), lang::utf8_text(platform::read_file(found->text()).value_or("")));
   lab.source = found->folder;
   return lab;
 }

@@ -1,17 +1,13 @@
-// OpenLab: what a lab in the window is, and how it stands: what it says, what it asks, what it gives the reader to do.
-//   used by: Session (keeps it), the guide, the lab view, the start page    uses: lab (labs), host (files)
-//   ideas:   a lab tells until it asks something, which stops it until it is answered, or until it hands the crank to
-//            its reader. Whoever shows it looks here and acts through Session.
+// Describes an open lab: its parts, its current text, question and task, and how far the student has come.
+// The controller keeps this state; front ends read it and act through the controller.
 #pragma once
 
 #include <cstddef>
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
-
-#include <QString>
-#include <QStringList>
 
 #include "base/result.h"
 #include "course/lab_catalog.h"
@@ -20,97 +16,95 @@
 
 namespace orrery::gui {
 
-// Whose the crank is where a lab has a task: a script shows one way to do it and goes on by itself.
+// Who does a lab's tasks: the script, which plays its reference solution, or the student.
 enum class Stepping : std::uint8_t { Script, Reader };
 
-// How what the reader is to do stands at the cursor.
+// The state of the student's task at the cursor.
 struct TaskState {
-  // Free: nothing in it can be checked. Undone: it was done at a step before, and isn't here.
+  // Free: the task has nothing to check. Undone: its goal held at an earlier step but does not hold here.
   enum class State : std::uint8_t { Free, Open, Done, Undone };
 
   State state = State::Open;
-  Stand done_at = {};     // where it was done last; no branch = never
-  bool is_left = false;   // the reader wants to go on all the same
-  QString closing = {};   // what the part says to whoever has done it; empty = it isn't done here
-  std::size_t worth = 0;  // points that it costs to leave it
-  bool is_kept = false;   // it was done before, and what was done stays
+  Stand done_at = {};        // where the goal last held; the branch is empty if it never did
+  bool is_left = false;      // the student has asked to skip it
+  std::string closing = {};  // the part's closing text, while the goal holds
+  std::size_t worth = 0;     // the points that skipping it costs
+  bool is_kept = false;      // an earlier attempt already earned the points
 
-  // Nothing more is to be done here.
   bool is_settled() const { return is_left || state == State::Free || state == State::Done; }
   bool may_be_left() const { return is_settled() || is_kept; }
 
   friend bool operator==(const TaskState&, const TaskState&) = default;
 };
 
-struct OpenLab {
-  // -- what it is
-  QString title;       // the folder's name, or the script's own; empty = no lab is open
-  QString name;        // as lab.md calls it: "the first watch"; empty = a script alone
-  int number = 0;      // 0 = a script alone
-  QString text;        // Markdown
-  QStringList parts;   // their names; at least one
-  std::string source;  // its folder, or the script
+// A lab's state without its display texts, which each front end holds in its own string type.
+struct LabProgress {
+  int number = 0;      // 0 for a plain script
+  std::string source;  // the lab's folder or the script's path; empty if no lab is open
+  bool has_points = false;
 
-  // -- how it stands
-  std::size_t at = 0;    // part
-  std::size_t told = 0;  // how often it has spoken; another number = something new
-  QString said;          // last
+  std::size_t at = 0;    // the current part
+  std::size_t told = 0;  // incremented whenever the lab has something new to show
   std::optional<lang::Ask> question;
-  std::optional<std::uint32_t>
-      answer;                     // the reader's, from 1; 0 = he wants to see it without a guess
-  std::string typed;              // instead of a choice, where there is none to make
-  QString given;                  // what the part gives its reader to do, once it was told
-  std::optional<TaskState> task;  // set = the crank is the reader's
-  bool shows_way = false;         // it does what the reader was asked to do
-  std::vector<bool> done;         // parts, now or at an earlier visit
-  // Where points are missing, when its reader is after those: the lab goes from one of these parts to the next.
+  std::optional<std::uint32_t> answer;  // the choice, from 1; 0 if the student did not guess
+  std::string typed;                    // the answer to a question without choices
+  std::optional<TaskState> task;        // set during the student's turn
+  bool shows_way = false;               // the reference solution is playing
+  std::vector<bool> done;               // for each part, including earlier visits
+  // If not empty, the lab visits only these parts, in which the student is missing points.
   std::vector<std::size_t> missing;
   bool over = false;
   std::uint32_t asked = 0;
   std::uint32_t right = 0;
 
-  // Its reader has something to do in it, and points for it.
-  bool has_points = false;
-
-  bool is_open() const { return !title.isEmpty(); }
-  // A script that has been played to its end, and has said nothing: what follows is its reader's.
-  bool is_silent() const { return number == 0 && is_over() && said.isEmpty() && !task; }
-  bool has_guide() const { return is_open() && !is_silent(); }
-  // It tells or asks something: what comes next is its Continue, not a step.
+  bool is_open() const { return !source.empty(); }
+  // The lab is showing a text or a question, so the next action is Continue rather than Step.
   bool speaks() const { return is_open() && !task && !is_over(); }
   bool is_over() const { return over; }
   bool waits_for_answer() const { return question && !answer; }
-  // There is something to find out in it, and nobody has yet: who explains what is broken would say it.
+  // Explaining a violated invariant would give away what the student is meant to find.
   bool keeps_secret() const {
     const bool is_done = over || (task && task->state == TaskState::State::Done);
     return is_open() && !source.ends_with(".crank") && !is_done;
   }
   std::size_t part() const { return at; }
-  // "first-watch", by which `orrery grade` knows it
-  std::string record_name() const;
-  // None = behind this one the lab is over.
+  // Returns nothing if the lab ends after the current part.
   std::optional<std::size_t> next_part() const;
   bool is_last_part() const { return !next_part(); }
-  // What it costs to go on without an answer to the question at hand.
+  // The points that skipping the current question costs.
   std::size_t question_worth() const { return question && has_points ? question->points : 0; }
+
+  friend bool operator==(const LabProgress&, const LabProgress&) = default;
 };
 
-// Where a reader has left a lab. What he did in the part is in his record.
-struct LeftLab {
-  QString title;  // empty = no lab with points was open
+struct LabState : LabProgress {
+  std::string title;               // the folder's name or the script's title
+  std::string name;                // from the heading of lab.md; empty for a plain script
+  std::string text;                // lab.md
+  std::vector<std::string> parts;  // their names; at least one
+  std::string said;                // the current narration
+  std::string given;               // the text of the task, once the lab has reached it
+
+  // The name under which `orrery grade` knows the lab, such as "first-watch".
+  std::string record_name() const;
+
+  friend bool operator==(const LabState&, const LabState&) = default;
+};
+
+// Where a student left a lab. What they did in the part is in their record.
+struct LabBookmark {
+  std::string title;  // empty if no graded lab was open
   std::size_t part = 0;
-  bool was_told = false;  // it had begun to speak
+  bool was_told = false;  // the lab had started
   bool has_acted = false;
-  std::vector<bool> done = {};  // parts
-
-  friend bool operator==(const LeftLab&, const LeftLab&) = default;
+  std::vector<bool> done = {};  // for each part
 };
 
-// What lab.md tells before its first part.
-OpenLab lab_head(const QString& title, const QString& text);
-// The one with the next number in the same folder; none = this is the last.
-std::optional<OpenLab> lab_after(const OpenLab& lab);
-// A folder with lab.md and scenario.crank, a lab's name or number, or a *.crank file alone. Errors: there is none.
-Result<OpenLab> find_lab(const std::string& path);
+// Reads the lab's number, its name and the names of its parts from the headings of lab.md.
+LabState parse_lab_headings(std::string title, std::string_view markdown);
+// Finds the lab with the next number in the same folder.
+std::optional<LabState> find_next_lab(const LabProgress& lab);
+// Accepts a folder with lab.md and scenario.crank, a lab's name or number, or a *.crank file.
+Result<LabState> find_lab(const std::string& path);
 
 }  // namespace orrery::gui

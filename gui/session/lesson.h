@@ -1,9 +1,10 @@
-// Lesson: a lab that is open in the window: its script, and what its reader does in it.
-//   used by: Session    uses: lab (Course, LabRecord), lab.h
-//   ideas:   the record's lines lead to where the reader stands: whoever has dragged the cursor, or looks at an old
-//            run, has done so before the next line is noted.
+// Holds the controller's private state for an open lab: the script being played and the student's record.
+//
+// Replaying the record must lead to the student's position. So a drag of the cursor, or a look at an earlier attempt,
+// is written to the record just before the next command.
 #pragma once
 
+#include <string>
 #include <vector>
 
 #include "course/grade.h"
@@ -17,15 +18,15 @@ struct Lesson {
   lab::Course course;
   Stepping stepping = Stepping::Script;
   lab::LabRecord record = {};
-  bool plays_way = false;       // the script does it, asked or by itself
-  bool is_part_over = false;    // the next part is next
-  bool has_operations = false;  // since the part was begun
-  bool was_shown = false;       // one way to do it, since then
-  QStringList told = {};        // by the part at hand, before its reader's turn
-  Stand noted = {};             // where the record's lines lead
-  // Of an old run that is being looked at; noted with the first new line.
+  bool plays_way = false;              // the reference solution is playing
+  bool is_part_over = false;           // Continue goes to the next part
+  bool has_operations = false;         // the student has run a command in this part
+  bool was_shown = false;              // the student has asked for this part's solution
+  std::vector<std::string> told = {};  // this part's narration before the student's turn
+  Stand noted = {};                    // where replaying the record leads
+  // The commands of an earlier attempt that is being viewed. They are recorded along with the first new command.
   std::vector<lang::Command> earlier = {};
-  std::vector<lab::PartGrade> graded = {};  // when it was graded last
+  std::vector<lab::PartGrade> graded = {};  // the most recent grade
 
   bool has_acts() const { return has_operations || !earlier.empty(); }
 };

@@ -1,6 +1,5 @@
-// Reading: what a reader is told of his run, in the window and in a page alike: where the cursor stands, the way that
-// led there, what became of a line that he typed, and what a lab has said.
-//   used by: Session, gui/browser/core (Visit, PageLesson)    uses: story (Chronicle), lang; no Qt
+// Computes the texts that both front ends show about a run: the narration at the cursor, the minor steps that led there,
+// console lines, and what a lab's script said.
 #pragma once
 
 #include <cstddef>
@@ -22,18 +21,18 @@ struct Stand {
   friend bool operator==(const Stand&, const Stand&) = default;
 };
 
-// The one that the cursor is on.
+// The branch that the cursor is on.
 const sim::Branch& branch_of(const sim::Timeline& timeline);
 Stand stand_of(const sim::Timeline& timeline);
-// Before the step that led to the cursor.
+// The world before the step that led to the cursor.
 sim::World world_before(const sim::Timeline& timeline);
 
-// -- the way there. Steps that matter less than `limit` run along; the chronicle may still be catching up.
+// -- narration. Steps ranked below `limit` are minor. The branch summary may not have caught up yet.
 
 struct ToldHere {
   narration::Telling telling;
-  std::size_t position = 0;  // of the step that it is about
-  std::size_t smaller = 0;   // steps that ran along before it, beats and ticks apart
+  std::size_t position = 0;  // of the narrated step
+  std::size_t smaller = 0;   // minor steps before it, not counting heartbeats and ticks
 };
 
 struct SmallerStep {
@@ -41,25 +40,24 @@ struct SmallerStep {
   std::string words;
 };
 
-// Where the last step is one that runs along, the last one that is told speaks.
+// Narrates the last step before the cursor that is not minor.
 ToldHere told_here(const sim::Timeline& timeline, const narration::BranchSummary& branch_summary,
                    narration::Rank limit = narration::Rank::Story);
-// Those that it counts.
+// Lists the steps that ToldHere::smaller counts.
 std::vector<SmallerStep> steps_along(const sim::Timeline& timeline,
                                      const narration::BranchSummary& branch_summary,
                                      narration::Rank limit = narration::Rank::Story);
 
 // -- lines
 
-// What was typed or done, and what came of it.
 enum class LineKind : std::uint8_t { Command, Output, Error, Note };
 
 LineKind kind_of(const lang::Piece& piece);
 Result<lang::Command> parse_typed(const std::string& line);
-// What was typed stands above what is said of it, so its place is no news; a place in a script is.
+// Omits the source location of a typed line, which is shown right above; a location in a script is kept.
 std::string complaint_of(const Error& error);
 
-// What a lab's `say` or `task` has said, as the world filled it in.
+// The text of a lab's `say` or `task`, with its expressions evaluated.
 std::string words_said(const lang::Outcome& outcome);
 std::string task_given(const lang::Outcome& outcome);
 

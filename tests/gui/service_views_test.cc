@@ -4,9 +4,9 @@
 #include <gtest/gtest.h>
 
 #include "gui/qt/panels/picture_panel.h"
+#include "gui/qt/session/session.h"
 #include "gui/scene/queries/cluster_checks.h"
 #include "gui/scene/views/views.h"
-#include "gui/session/session.h"
 #include "tests/gui/application.h"
 #include "tests/gui/words.h"
 

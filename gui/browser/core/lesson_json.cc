@@ -4,63 +4,85 @@
 #include <optional>
 
 #include "base/json.h"
+#include "base/strings/split.h"
 #include "course/lab_catalog.h"
-#include "gui/browser/core/lesson.h"
+#include "gui/browser/core/page_files.h"
+#include "gui/browser/core/picture_json.h"
+#include "gui/scene/queries/lab_focus.h"
 
 namespace orrery::browser {
 namespace {
 
-// There for as long as the page: a visit's run may be the lab's.
-std::optional<PageLesson>& lesson() {
-  static std::optional<PageLesson> one;
-  return one;
+// The record's name among the page's in-memory files.
+constexpr const char* kRecordFile = "course.json";
+
+std::string answer_given(const gui::LabState& lab) {
+  if (*lab.answer == 0) return std::string(lab::kNoAnswer);
+  return lab.typed.empty() ? std::to_string(*lab.answer) : lab.typed;
 }
 
-// What is right is told once it was answered.
-Json question_json(const PageLesson& lesson) {
-  if (!lesson.question()) return nullptr;
-  const lang::Ask& ask = *lesson.question();
+// The right answer is sent only after the student has answered.
+Json question_json(const PageSession& session) {
+  const gui::LabState& lab = session.lab();
+  if (!lab.question) return nullptr;
+  // The run may have revealed the answer since the question was asked.
+  const auto& asked = session.interpreter().asked();
+  const bool is_revealed_since =
+      asked && asked->ask.question == lab.question->question && asked->ask.is_revealed();
+  const lang::Ask& ask = is_revealed_since ? asked->ask : *lab.question;
   Json out{{"text", ask.question}, {"choices", ask.choices}};
-  if (!lesson.answered()) return out;
-  out["answered"] = *lesson.answered();
-  if (ask.is_revealed()) out["right"] = lang::is_right(ask, *lesson.answered());
+  if (!lab.answer) return out;
+  out["answered"] = answer_given(lab);
+  if (ask.is_revealed()) out["right"] = lang::is_right(ask, answer_given(lab));
   if (ask.is_revealed()) out["answer"] = ask.choices.empty() ? Json(ask.found) : Json(ask.right);
   out["why"] = ask.explanation;
   return out;
 }
 
-Json parts_json(const PageLesson& lesson) {
+Json parts_json(const gui::Lesson& lesson) {
   Json out = Json::array();
-  for (std::size_t i = 0; i < lesson.course().parts().size(); ++i) {
-    const lab::Part& part = lesson.course().parts()[i];
+  for (std::size_t i = 0; i < lesson.course.parts().size(); ++i) {
+    const lab::Part& part = lesson.course.parts()[i];
     out.push_back({{"name", part.name},
                    {"told", part.told},
-                   {"reached", lesson.record().part(i).is_reached()},
+                   {"reached", lesson.record.part(i).is_reached()},
                    {"has_way", part.has_way}});
   }
   return out;
 }
 
-Json stand_of(PageLesson& lesson) {
-  static constexpr std::array kTasks{"", "free", "open", "done", "undone"};
-  const bool is_open =
-      lesson.task() == PageLesson::Task::Open || lesson.task() == PageLesson::Task::Undone;
-  return {{"title", lesson.course().title()},
-          {"parts", parts_json(lesson)},
-          {"part", lesson.course().part()},
-          {"said", lesson.said()},
-          {"given", lesson.given()},
-          {"question", question_json(lesson)},
-          {"task", kTasks.at(static_cast<std::size_t>(lesson.task()))},
-          {"closing", lesson.closing()},
-          {"too_much", lesson.over_limits()},
-          {"undone", is_open ? lesson.left_undone() : ""},
-          {"part_over", lesson.is_part_over()},
-          {"over", lesson.is_over()}};
+Json focus_json(const PageSession& session) {
+  const auto focus = session.lab_focus();
+  if (!focus) return nullptr;
+  return {{"view", focus->view},
+          {"ref", focus->member == 0 ? Json() : json_of(scene::focused_item(*focus))}};
 }
 
-Json grade_json(PageLesson& lesson) {
-  const auto grade = lesson.grade();
+Json lab_state_json(PageSession& session) {
+  using State = gui::TaskState::State;
+  static constexpr std::array kStates{"free", "open", "done", "undone"};
+  session.run_deferred();
+  gui::Lesson& lesson = *session.lesson();
+  const gui::LabState& lab = session.lab();
+  const gui::TaskState task = lab.task.value_or(gui::TaskState{.state = State::Free});
+  const bool is_open = task.state == State::Open || task.state == State::Undone;
+  return {{"title", lesson.course.title()},
+          {"parts", parts_json(lesson)},
+          {"part", lab.part()},
+          {"said", lab.said},
+          {"given", lab.given},
+          {"question", question_json(session)},
+          {"task", lab.task ? kStates.at(static_cast<std::size_t>(task.state)) : ""},
+          {"closing", lines_in(task.closing)},
+          {"too_much", lesson.course.over_limits()},
+          {"undone", is_open ? lesson.course.left_undone() : ""},
+          {"focus", focus_json(session)},
+          {"part_over", lesson.is_part_over},
+          {"over", lab.is_over()}};
+}
+
+Json grade_json(PageSession& session) {
+  const auto grade = session.grade_lab();
   if (!grade) return {{"error", grade.error().detail}};
   Json parts = Json::array();
   for (const lab::PartGrade& one : grade->parts) {
@@ -76,44 +98,48 @@ Json grade_json(PageLesson& lesson) {
   return {{"points", grade->points()}, {"most", grade->most()}, {"parts", std::move(parts)}};
 }
 
-Json open(Visit& visit, const Json& question) {
-  auto opened = PageLesson::open(question.at("lab").get<std::string>(),
-                                 question.value("record", std::string()));
+Json open(PageSession& session, const Json& question) {
+  const auto found = lab::find_lab(question.at("lab").get<std::string>());
+  if (!found) return {{"error", found.error().detail}};
+  const auto record = question.value("record", std::string());
+  if (!record.empty()) page_files()[kRecordFile] = record;
+  const auto opened = session.open_lab(found->folder, gui::Stepping::Reader, kRecordFile);
   if (!opened) return {{"error", opened.error().detail}};
-  visit.go_to(nullptr);
-  lesson() = std::move(*opened);
-  lesson()->begin_part(visit, question.value("part", std::size_t{0}));
-  return stand_of(*lesson());
+  session.begin_part(question.value("part", std::size_t{0}));
+  return lab_state_json(session);
+}
+
+void answer_question(PageSession& session, const std::string& words) {
+  const auto& ask = session.lab().question;
+  if (!ask) return;
+  if (words == lab::kNoAnswer || !ask->choices.empty()) {
+    session.answer_lab(lang::choice_of(*ask, words));
+  } else {
+    session.answer_lab_in_words(words);
+  }
 }
 
 }  // namespace
 
-Json lab_answer(Visit& visit, const Json& question) {
+Json lab_answer(PageSession& session, const Json& question) {
   const auto operation = question.value("do", std::string());
-  if (operation == "open") return open(visit, question);
-  if (!lesson()) return nullptr;
-  if (operation == "part") lesson()->begin_part(visit, question.at("part").get<std::size_t>());
-  if (operation == "on") lesson()->go_on(visit);
-  if (operation == "answer") lesson()->answer(question.at("words").get<std::string>());
-  if (operation == "again") lesson()->again(visit);
-  if (operation == "show") lesson()->show_way(visit);
-  if (operation == "grade") return grade_json(*lesson());
+  if (operation == "open") return open(session, question);
+  if (session.lesson() == nullptr) return nullptr;
+  if (operation == "part") session.begin_part(question.at("part").get<std::size_t>());
+  if (operation == "on") session.continue_lab();
+  if (operation == "answer") answer_question(session, question.at("words").get<std::string>());
+  if (operation == "again") session.begin_task_again();
+  if (operation == "show") session.show_way();
+  if (operation == "grade") return grade_json(session);
   if (operation == "record") {
-    const auto record = lesson()->record_text();
-    return record ? Json{{"text", *record}} : Json{{"error", record.error().detail}};
+    session.keep_record();
+    return {{"text", page_files().contains(kRecordFile) ? page_files()[kRecordFile] : ""}};
   }
   if (operation == "leave") {
-    visit.go_to(nullptr);
-    lesson().reset();
+    session.begin_again();
     return nullptr;
   }
-  return stand_of(*lesson());
-}
-
-void follow_lab(Visit& visit) {
-  if (lesson()) return lesson()->follow(visit);
-  static_cast<void>(visit.take_operations());
-  static_cast<void>(visit.take_wish());
+  return lab_state_json(session);
 }
 
 Json labs_json() {

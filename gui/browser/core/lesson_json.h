@@ -1,8 +1,5 @@
-// LessonJson: what a page asks of a lab, and how the lab stands.
-//   used by: requests.cc    uses: lesson.h
+// Translates the web app's lab requests into controller calls, and the lab's state into JSON.
 #pragma once
-
-#include <string_view>
 
 #include <nlohmann/json.hpp>
 
@@ -10,14 +7,11 @@
 
 namespace orrery::browser {
 
-// {"do": "open" | "part" | "on" | "answer" | "again" | "show" | "grade" | "record" | "leave", ...}; without "do"
-// nothing happens. The answer is how the lab stands; null = none is open.
-nlohmann::json lab_answer(Visit& visit, const nlohmann::json& question);
+// Handles {"do": "open" | "part" | "on" | "answer" | "again" | "show" | "grade" | "record" | "leave", ...}. Without
+// "do" it only reports. Returns the lab's state, or null if no lab is open.
+nlohmann::json lab_answer(PageSession& session, const nlohmann::json& question);
 
-// After each act of the reader's: a lab's task may have been done by it.
-void follow_lab(Visit& visit);
-
-// Which labs there are.
+// Lists the labs.
 nlohmann::json labs_json();
 
 }  // namespace orrery::browser

@@ -1,94 +1,55 @@
-// Visit: one reader's run in a page: what the window's Session is, without a window.
-//   used by: requests.cc    uses: lab (FileSession), story, gui/scene, gui/session/status_text.h
-//   ideas:   every act is a line of the command language, whoever causes it, and goes through execute(). What a
-//            press of Step or Back comes to is the story's affair, so that window and page stop at the same places.
-//   invariant: before() is the world before the last act, or before the step that led here.
+// PageSession adapts the shared Controller to the web app. It collects console lines and deferred work until the current
+// request is answered, asks the page whether long work may continue, and holds what only the page's panels need.
 #pragma once
 
-#include <cstddef>
-#include <optional>
+#include <cstdint>
+#include <deque>
+#include <functional>
+#include <map>
 #include <string>
 #include <vector>
 
-#include "course/file_session.h"
-#include "gui/scene/base/picture.h"
-#include "gui/scene/queries/invariant_status.h"
-#include "gui/session/status_text.h"
+#include "gui/scene/base/view_state.h"
+#include "gui/session/controller.h"
 #include "sim/narration/why/why.h"
 
 namespace orrery::browser {
 
-struct VisitLine {
-  using Kind = gui::LineKind;
-  Kind kind = Kind::Output;
+struct PageLine {
+  gui::LineKind kind = gui::LineKind::Output;
   std::string text;
 };
 
-class Visit {
+class PageSession : public gui::Controller {
  public:
-  Visit() { wait_for(own_); }
+  PageSession();
 
-  // -- to act; false = it was refused, and complaint() says why
-  bool execute(const std::string& line);
-  // To the next thing worth telling, over what has happened or by turning the crank.
-  bool step(narration::Rank limit = narration::Rank::Story);
-  bool back();
-  // To where the cursor stood before the last act, be it on another branch.
-  bool undo();
-  // While the cursor is dragged: one act from its beginning on, and one line.
-  void drag_to(std::size_t position, bool begins);
-  // To the step that made it.
-  bool go_to_origin(const scene::Ref& ref);
-  // From here on acts are done in this run, a lab's, which has just changed; null = the visit's own.
-  void go_to(lab::FileSession* run);
+  using Controller::lesson;
+  using Controller::progress_callback;
 
-  // -- to look at
-  lab::FileSession& run() { return *run_; }
-  const sim::Timeline& timeline() const { return run_->interpreter().timeline(); }
-  const sim::World& world() const { return timeline().world(); }
-  const sim::World& before() const { return before_; }
-  std::size_t position() const { return timeline().position(); }
-  std::size_t length() const { return gui::branch_of(timeline()).length(); }
-  const std::string& complaint() const { return complaint_; }
-  const narration::BranchSummary& branch_summary();
-  gui::ToldHere told() { return gui::told_here(timeline(), branch_summary()); }
-  // Why the sentence is so; what is not wanted any more is empty.
+  // A worker has no event loop of its own, so deferred work runs before each answer.
+  void run_deferred();
+  // Returns the lines printed since the last call.
+  std::vector<PageLine> take_lines();
+
+  // Explains the narrated step, or forgets the explanation. The stage numbers its causes for as long as it is kept.
   const narration::Answer& explain(bool is_wanted);
   const narration::Answer& explanation() const { return explanation_; }
-  // The claims about the whole cluster, as they stand here.
-  const std::vector<scene::CheckLight>& checks();
-  // What was said since the last time.
-  std::vector<VisitLine> take_lines();
-  void say(VisitLine::Kind kind, std::string words);
-  void show(const lang::Outcome& outcome);
-  // What was done since the last time, for a lab's record; and what was wanted of the lab last.
-  std::vector<lang::Command> take_operations();
-  std::optional<lang::Guidance> take_wish();
-
-  // The page looks up now and then, and may end what goes on.
-  static ProgressCallback progress_callback();
+  // The filter, zoom and scroll position of the panel with this name.
+  scene::ViewState& view_state(const std::string& panel) { return view_states_[panel]; }
 
  private:
-  static void wait_for(lab::FileSession& run);
-  gui::Stand stand() const { return gui::stand_of(timeline()); }
-  bool perform(const std::string& line);
-  void moved(const gui::Stand& from, const sim::World& world);
-  void complain(std::string words);
-  bool refuse(std::string words);
+  void print(gui::LineKind kind, const std::string& words) override;
+  void notify(Change change) override;
+  void defer(std::function<void()> task) override { deferred_.push_back(std::move(task)); }
+  void report_progress(std::uint64_t done, std::uint64_t all) override;
+  Result<std::string> listen(const lang::Listen& command, lang::Interpreter& run) override;
 
-  lab::FileSession own_;
-  lab::FileSession* run_ = &own_;
-  sim::World before_;
-  std::uint64_t timelines_ = 0;  // the interpreter's, when the chronicle was begun
-  narration::BranchSummary branch_summary_;
-  std::vector<gui::Stand> stood_;  // before each act, for undo()
-  std::vector<VisitLine> lines_;
-  std::vector<lang::Command> operations_;
+  std::deque<std::function<void()>> deferred_;
+  std::deque<PageLine> lines_;
   narration::Answer explanation_;
-  std::vector<scene::CheckLight> checks_;
-  scene::HashCache hashes_;
-  std::optional<lang::Guidance> wish_;
-  std::string complaint_;
+  std::map<std::string, scene::ViewState> view_states_;
+  std::uint64_t viewed_run_ = 0;  // runs() when view_states_ was last reset
 };
 
 }  // namespace orrery::browser

@@ -4,6 +4,7 @@
 #include <charconv>
 #include <cmath>
 
+#include "base/json.h"
 #include "base/json_string.h"
 #include "base/strings/split.h"
 #include "base/text.h"
@@ -70,7 +71,25 @@ std::string json_of_item(const scene::Item& one) {
   if (one.ref.kind != scene::Ref::Kind::Nothing) out += ",\"ref\":" + json_of(one.ref).dump();
   if (!one.command.empty()) out += ",\"command\":" + json_string(valid_utf8(one.command));
   if (one.on_press) out += ",\"press\":true";
+  if (one.is_button) out += ",\"button\":true";
+  if (!one.view_action.empty()) {
+    out += ",\"view_action\":" + json_string(valid_utf8(one.view_action));
+  }
   return out + "}";
+}
+
+// What a panel needs besides the drawing: its subtitle, text boxes and gestures.
+std::string panel_members(const scene::Picture& picture) {
+  nlohmann::json fields = nlohmann::json::array();
+  for (const scene::TextField& one : picture.fields) {
+    fields.push_back({{"at", {one.area.x(), one.area.y(), one.area.width(), one.area.height()}},
+                      {"verb", one.verb},
+                      {"text", one.text},
+                      {"placeholder", one.placeholder}});
+  }
+  return text(R"(,"subtitle":{},"fields":{},"gestures":{})",
+              json_string(valid_utf8(picture.subtitle)), json_text(fields),
+              json_text(nlohmann::json(picture.gestures)));
 }
 
 }  // namespace
@@ -85,6 +104,7 @@ std::string json_of(const scene::Picture& picture, bool moves) {
   out += ",\"items\":[";
   for (const scene::Item& one : picture.items) out += json_of_item(one) + ",";
   close_list(out);
+  out += panel_members(picture);
   return out + (moves ? ",\"moves\":true}" : "}");
 }
 

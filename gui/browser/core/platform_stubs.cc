@@ -136,8 +136,8 @@ bool holds_members(const std::string& /*path*/) {
 
 Result<FoundCluster> find_members(const std::vector<std::string>& paths, const ProgressCallback&,
                                   std::uint64_t /*free_memory*/) {
-  return fail(Errc::WrongUse, text("{}: a page opens scripts and saved runs; the window opens "
-                                   "data directories, too",
+  return fail(Errc::WrongUse, text("{}: the web app opens scripts and saved runs; use orrery-gui "
+                                   "for data directories",
                                    paths.empty() ? "" : paths.front()));
 }
 

@@ -17,9 +17,9 @@
 namespace orrery::browser {
 namespace {
 
-Json smaller(Visit& visit, const Json&) {
+Json smaller(PageSession& session, const Json&) {
   Json out = Json::array();
-  for (const gui::SmallerStep& one : gui::steps_along(visit.timeline(), visit.branch_summary())) {
+  for (const gui::SmallerStep& one : session.smaller_steps()) {
     out.push_back({{"step", one.position}, {"words", one.words}});
   }
   return {{"smaller", std::move(out)}};
@@ -38,8 +38,8 @@ Json choice_json(const scene::Choice& one) {
           {"more", std::move(more)}};
 }
 
-Json choices(Visit& visit, const Json& question) {
-  const scene::Choices found = scene::choices_for(visit.world(), ref_of(question.at("ref")));
+Json choices(PageSession& session, const Json& question) {
+  const scene::Choices found = scene::choices_for(session.world(), ref_of(question.at("ref")));
   Json rows = Json::array();
   for (const scene::Choice& one : scene::menu_rows(found.rows)) {
     rows.push_back(choice_json(one));
@@ -47,31 +47,31 @@ Json choices(Visit& visit, const Json& question) {
   return {{"title", found.title}, {"rows", std::move(rows)}};
 }
 
-Json complete(Visit& visit, const Json& question) {
+Json complete(PageSession& session, const Json& question) {
   const lang::Completion found =
-      lang::complete(question.at("line").get<std::string>(), visit.run().interpreter().names());
+      lang::complete(question.at("line").get<std::string>(), session.names());
   return {{"begin", found.begin}, {"words", found.words}, {"hint", found.hint}};
 }
 
-Json find(Visit& visit, const Json& question) {
+Json find(PageSession& session, const Json& question) {
   constexpr std::size_t kMost = 12;
   Json out = Json::array();
   for (const scene::Found& one :
-       scene::find_things(visit.world(), question.value("member", 1U),
+       scene::find_things(session.world(), question.value("member", 1U),
                           question.at("words").get<std::string>(), kMost)) {
     out.push_back({{"words", one.words}, {"ref", json_of(one.ref)}});
   }
   return {{"found", std::move(out)}};
 }
 
-Json goals(Visit& visit, const Json& question) {
+Json goals(PageSession& session, const Json& question) {
   Json out = Json::array();
   const std::uint32_t member =
-      std::clamp(question.value("member", 1U), 1U, std::max(visit.world().member_count(), 1U));
+      std::clamp(question.value("member", 1U), 1U, std::max(session.world().member_count(), 1U));
   for (const scene::Goal& one : scene::goals()) {
     out.push_back({{"words", one.words},
                    {"icon", static_cast<int>(one.icon)},
-                   {"command", one.line(visit.world(), member)}});
+                   {"command", one.line(session.world(), member)}});
   }
   return {{"goals", std::move(out)}, {"own", scene::kOwnGoal}};
 }
@@ -82,21 +82,21 @@ Json node_json(const scene::InspectorNode& node) {
   return {{"name", node.name}, {"value", node.value}, {"inside", std::move(inside)}};
 }
 
-// What a thing says, field by field.
-Json thing(Visit& visit, const Json& question) {
+// The selected item, field by field.
+Json thing(PageSession& session, const Json& question) {
   const scene::Ref ref = ref_of(question.at("ref"));
   constexpr std::size_t kMostBytes = 4096;
   constexpr std::size_t kALine = 8;
-  Json out = node_json(scene::inspect(visit.world(), ref));
-  const Bytes bytes = scene::bytes_of(visit.world(), ref);
+  Json out = node_json(scene::inspect(session.world(), ref));
+  const Bytes bytes = scene::bytes_of(session.world(), ref);
   out["bytes"] = scene::hex_dump(BytesView(bytes).substr(0, kMostBytes), kALine);
   return out;
 }
 
-Json invariants(Visit& visit, const Json&) {
+Json invariants(PageSession& session, const Json&) {
   static constexpr std::array kStates{"holds", "broken", "mended", "unknown"};
   Json out = Json::array();
-  for (const scene::CheckLight& one : visit.checks()) {
+  for (const scene::CheckLight& one : session.checks()) {
     Json row{{"name", one.name},
              {"meaning", one.meaning},
              {"state", kStates.at(static_cast<std::size_t>(one.state))},
@@ -120,8 +120,8 @@ Json colors(scene::Mode mode) {
   return out;
 }
 
-// What the painter needs to know once.
-Json look(Visit&, const Json&) {
+// The colors, fonts, icons and views, which the page asks for once.
+Json look(PageSession&, const Json&) {
   Json faces = Json::array();
   for (std::size_t i = 0; i < scene::kFaces; ++i) {
     const scene::Font type = scene::type_of(static_cast<scene::Face>(i));
@@ -141,9 +141,9 @@ Json look(Visit&, const Json&) {
           {"solid", static_cast<int>(scene::Icon::Play)}};
 }
 
-// Of the step that the sentence is about. Its numbers stay on the stage until it is "close"d.
-Json why(Visit& visit, const Json& question) {
-  const narration::Answer& answer = visit.explain(!question.value("close", false));
+// Explains the narrated step. The stage numbers the causes until a request with "close".
+Json why(PageSession& session, const Json& question) {
+  const narration::Answer& answer = session.explain(!question.value("close", false));
   Json causes = Json::array();
   for (const narration::Cause& one : answer.causes) {
     causes.push_back({{"step", one.position}, {"text", one.text}});

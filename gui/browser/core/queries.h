@@ -13,7 +13,7 @@ namespace orrery::browser {
 
 struct FactRow {
   std::string_view name;
-  nlohmann::json (*answer)(Visit& visit, const nlohmann::json& question);
+  nlohmann::json (*answer)(PageSession& session, const nlohmann::json& question);
 };
 
 std::span<const FactRow> facts();

@@ -7,6 +7,7 @@
 #include "base/json.h"
 #include "base/text.h"
 #include "course/script_player.h"
+#include "gui/browser/core/debugger_json.h"
 #include "gui/browser/core/lesson_json.h"
 #include "gui/browser/core/page_files.h"
 #include "gui/browser/core/page_session.h"
@@ -21,13 +22,13 @@
 namespace orrery::browser {
 namespace {
 
-Visit& visit() {
-  static Visit one;
+PageSession& session() {
+  static PageSession one;
   return one;
 }
 
-Json told_json(Visit& visit) {
-  const gui::ToldHere told = visit.told();
+Json told_json(PageSession& session) {
+  const gui::ToldHere& told = session.told();
   Json more = Json::array();
   for (const narration::Sentence& one : told.telling.more) more.push_back(sentence_json(one));
   Json out = sentence_json(told.telling.said);
@@ -37,96 +38,125 @@ Json told_json(Visit& visit) {
   return out;
 }
 
-// How the run stands, and what was said since the last answer.
-Json stand_json(Visit& visit) {
+// The state of the run, and the lines printed since the last answer.
+Json stand_json(PageSession& session) {
   static constexpr std::array kKinds{"command", "output", "error", "note"};
+  session.run_deferred();
   Json lines = Json::array();
-  for (const VisitLine& one : visit.take_lines()) {
+  for (const PageLine& one : session.take_lines()) {
     lines.push_back({{"kind", kKinds.at(static_cast<std::size_t>(one.kind))}, {"text", one.text}});
   }
-  const sim::Timeline& timeline = visit.timeline();
+  const sim::Timeline& timeline = session.timeline();
   return {{"step", timeline.position()},
-          {"steps", visit.length()},
+          {"steps", session.branch().length()},
           {"branch", gui::branch_of(timeline).name},
           {"clock", lang::clock_text(timeline.world().now())},
-          {"told", told_json(visit)},
+          {"told", told_json(session)},
           {"lines", std::move(lines)},
-          {"refused", visit.complaint()}};
+          {"refused", session.complaint()}};
 }
 
-// What the reader has done is his lab's affair, too.
-Json done(Visit& visit) {
-  follow_lab(visit);
-  return stand_json(visit);
+Json execute(PageSession& session, const Json& question) {
+  session.execute(question.at("line").get<std::string>());
+  return stand_json(session);
 }
 
-Json execute(Visit& visit, const Json& question) {
-  visit.execute(question.at("line").get<std::string>());
-  return done(visit);
+Json step(PageSession& session, const Json& question) {
+  if (question.value("to", std::string()) == "landmark") {
+    session.step_to(narration::Rank::Landmark);
+  } else {
+    session.step();
+  }
+  return stand_json(session);
 }
 
-Json step(Visit& visit, const Json& question) {
-  const bool is_far = question.value("to", std::string()) == "landmark";
-  visit.step(is_far ? narration::Rank::Landmark : narration::Rank::Story);
-  return done(visit);
+// One tick of Play. "goes_on" is false at a breakpoint and at the end.
+Json tick(PageSession& session, const Json& question) {
+  const bool goes_on = session.play_tick(question.value("phases", std::size_t{1}));
+  session.end_play();
+  Json out = stand_json(session);
+  out["goes_on"] = goes_on;
+  return out;
 }
 
-Json back(Visit& visit, const Json&) {
-  visit.back();
-  return done(visit);
+// Sets how far Step, Back and Play go.
+Json granularity(PageSession& session, const Json& question) {
+  static constexpr std::array<std::string_view, 3> kSizes{"event", "storage", "phase"};
+  const auto found = std::ranges::find(kSizes, question.at("size").get<std::string>());
+  if (found == kSizes.end()) return {{"error", "size must be event, storage or phase"}};
+  session.set_detail(static_cast<scene::Detail>(found - kSizes.begin()));
+  return stand_json(session);
 }
 
-Json undo(Visit& visit, const Json&) {
-  visit.undo();
-  return done(visit);
+Json back(PageSession& session, const Json&) {
+  session.back();
+  return stand_json(session);
 }
 
-Json origin(Visit& visit, const Json& question) {
-  visit.go_to_origin(ref_of(question.at("ref")));
-  return done(visit);
+Json undo(PageSession& session, const Json&) {
+  session.undo();
+  return stand_json(session);
 }
 
-// To what lies at this place of the timeline's picture.
-Json drag(Visit& visit, const Json& question) {
-  const auto scale =
-      scene::scale_of(visit.timeline(), visit.branch_summary(), question.at("width").get<double>());
+Json origin(PageSession& session, const Json& question) {
+  session.go_to_origin(ref_of(question.at("ref")));
+  return stand_json(session);
+}
+
+Json violation(PageSession& session, const Json& question) {
+  session.go_to_violation(question.at("step").get<std::size_t>());
+  Json out = stand_json(session);
+  out["chosen"] = json_of(session.selected());
+  return out;
+}
+
+// Goes to a place on the timeline's picture. Only the first move of a drag is echoed and can be undone.
+Json drag(PageSession& session, const Json& question) {
+  const auto scale = scene::scale_of(session.timeline(), session.branch_summary(),
+                                     question.at("width").get<double>());
   const std::size_t to = scale.position_at(question.at("x").get<double>());
-  if (to != visit.position()) visit.drag_to(to, question.value("begins", false));
-  return done(visit);
+  if (to == session.position()) return stand_json(session);
+  if (question.value("begins", false)) {
+    session.jump(to);
+  } else {
+    session.scrub(to);
+  }
+  return stand_json(session);
 }
 
-Json lab(Visit& visit, const Json& question) {
-  return {{"lab", lab_answer(visit, question)}, {"stand", stand_json(visit)}};
+Json lab(PageSession& session, const Json& question) {
+  Json state = lab_answer(session, question);
+  return {{"lab", std::move(state)}, {"stand", stand_json(session)}};
 }
 
-Json labs(Visit&, const Json&) {
+Json labs(PageSession&, const Json&) {
   return {{"labs", labs_json()}};
 }
 
-Json stand(Visit& visit, const Json&) {
-  return stand_json(visit);
+Json stand(PageSession& session, const Json&) {
+  return stand_json(session);
 }
 
-Json keep(Visit&, const Json& question) {
+Json keep(PageSession&, const Json& question) {
   for (const auto& [path, words] : question.at("files").items()) {
     page_files()[path] = words.get<std::string>();
   }
   return Json::object();
 }
 
-Json file(Visit&, const Json& question) {
+Json file(PageSession&, const Json& question) {
   const auto found = page_files().find(question.at("path").get<std::string>());
   return found == page_files().end() ? Json{{"error", "the page has no such file"}}
                                      : Json{{"text", found->second}};
 }
 
-Json run(Visit& visit, const Json&) {
-  return {{"text", lang::to_text(lang::record(visit.timeline()))},
-          {"digest", text("{:016x}", visit.world().digest())}};
+Json run(PageSession& session, const Json&) {
+  return {{"text", lang::to_text(lang::record(session.timeline()))},
+          {"digest", text("{:016x}", session.world().digest())}};
 }
 
-// A whole script, with all that it expects: false in "holds" comes with the reason.
-Json play(Visit&, const Json& question) {
+// Plays a whole script and checks its expectations. If "holds" is false, "why" has the reason.
+Json play(PageSession&, const Json& question) {
   auto play = orrery::lab::Play::open(question.at("path").get<std::string>());
   if (!play) return {{"error", play.error().detail}};
   while (!play->done()) {
@@ -140,11 +170,22 @@ Json play(Visit&, const Json& question) {
 }
 
 constexpr std::array kActs{
-    FactRow{"execute", execute}, FactRow{"step", step},     FactRow{"back", back},
-    FactRow{"undo", undo},       FactRow{"origin", origin}, FactRow{"drag", drag},
-    FactRow{"lab", lab},         FactRow{"labs", labs},     FactRow{"stand", stand},
-    FactRow{"keep", keep},       FactRow{"file", file},     FactRow{"run", run},
+    FactRow{"execute", execute},
+    FactRow{"step", step},
+    FactRow{"back", back},
+    FactRow{"undo", undo},
+    FactRow{"origin", origin},
+    FactRow{"drag", drag},
+    FactRow{"lab", lab},
+    FactRow{"labs", labs},
+    FactRow{"stand", stand},
+    FactRow{"keep", keep},
+    FactRow{"file", file},
+    FactRow{"run", run},
     FactRow{"play", play},
+    FactRow{"tick", tick},
+    FactRow{"violation", violation},
+    FactRow{"granularity", granularity},
 };
 
 std::string refusal(std::string_view why) {
@@ -153,20 +194,21 @@ std::string refusal(std::string_view why) {
 
 std::string answer(const Json& question) {
   const auto name = question.value("ask", std::string());
-  if (name == "picture") return picture_answer(visit(), question);
+  if (name == "picture") return picture_answer(session(), question);
   if (name == "moment") return moment_answer(question);
-  for (const std::span<const FactRow> some : {std::span<const FactRow>(kActs), facts()}) {
+  for (const std::span<const FactRow> some :
+       {std::span<const FactRow>(kActs), facts(), debugger_facts()}) {
     const auto found = std::ranges::find(some, name, &FactRow::name);
-    if (found != some.end()) return json_text(found->answer(visit(), question));
+    if (found != some.end()) return json_text(found->answer(session(), question));
   }
-  return refusal(text("there is no question \"{}\"", name));
+  return refusal(text("there is no request \"{}\"", name));
 }
 
 }  // namespace
 
 std::string answer_to(std::string_view question) {
   const Json parsed = parse_json(question);
-  if (!parsed.is_object()) return refusal("a question is an object of JSON");
+  if (!parsed.is_object()) return refusal("a request must be a JSON object");
   try {
     return answer(parsed);
   } catch (const Json::exception& error) {

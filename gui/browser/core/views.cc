@@ -22,55 +22,38 @@ namespace {
 using scene::Picture;
 using scene::Scene;
 
-// What the run's own pictures ask for.
-class PageFacts : public scene::RunFacts {
- public:
-  explicit PageFacts(Visit& visit) : visit_(visit) {}
-
-  const scene::Series& series() const override { return sampler().update(visit_.timeline()); }
-  const std::vector<scene::CheckLight>& checks() const override { return visit_.checks(); }
-
- private:
-  static scene::Sampler& sampler() {
-    static scene::Sampler one;
-    return one;
-  }
-
-  Visit& visit_;
-};
-
-Picture stage_of(Visit& visit, const Scene& scene) {
+Picture stage_of(PageSession& session, const Scene& scene) {
   return scene::draw_stage(scene,
-                           {.marks = scene::marks_of(visit.explanation(), visit.position())});
+                           {.marks = scene::marks_of(session.explanation(), session.position())});
 }
 
-Picture timeline_of(Visit& visit, const Scene& scene) {
-  return scene::draw_landmarks(visit.timeline(), visit.branch_summary(), scene);
+Picture timeline_of(PageSession& session, const Scene& scene) {
+  return scene::draw_landmarks(session.timeline(), session.branch_summary(), scene);
 }
 
-Picture crash_of(Visit&, const Scene& scene) {
+Picture crash_of(PageSession&, const Scene& scene) {
   const auto after = scene::ask_after_crash(scene.now, scene.member, scene::kMostShown);
   return scene::draw_storage(scene, &after);
 }
 
-Picture storage_of(Visit& visit, const Scene& scene) {
+Picture storage_of(PageSession& session, const Scene& scene) {
   const bool is_up = scene.now.member(scene.member).up();
-  return is_up ? scene::draw_storage(scene, nullptr) : crash_of(visit, scene);
+  return is_up ? scene::draw_storage(scene, nullptr) : crash_of(session, scene);
 }
 
-Picture traffic_of(Visit& visit, const Scene& scene) {
-  constexpr std::size_t kTold = 16;  // steps, as the window begins
-  const std::size_t now = visit.position();
-  const auto span = scene::stretch_around(visit.branch_summary(), now, kTold);
-  return scene::draw_traffic(scene::traffic_between(visit.timeline(), span.from, span.to), now,
-                             scene, visit.told().telling.said.tone);
+Picture traffic_of(PageSession& session, const Scene& scene) {
+  constexpr std::size_t kTold = 16;  // narrated steps, as in the Qt application
+  const std::size_t now = session.position();
+  const auto span = scene::stretch_around(session.branch_summary(), now, kTold);
+  return scene::draw_traffic(scene::traffic_between(session.timeline(), span.from, span.to), now,
+                             scene, session.told().telling.said.tone);
 }
 
-// Those that are no panel's picture, or are more than that.
+// Views that are not in picture_rows(), or that need more than a Scene.
 struct View {
   const char* name;
   const char* title;
-  Picture (*draw)(Visit& visit, const Scene& scene);
+  Picture (*draw)(PageSession& session, const Scene& scene);
   bool of_one = false;
 };
 
@@ -78,26 +61,26 @@ constexpr std::array kViews{
     View{"stage", "", stage_of},
     View{"timeline", "", timeline_of},
     View{scene::kTrafficPanel, "Messages over time", traffic_of},
-    View{"storage", "From request to file", storage_of, true},
-    View{"after-crash", "What a crash would leave", crash_of, true},
+    View{"storage", "Write path: request to disk", storage_of, true},
+    View{"after-crash", "Disk after a crash", crash_of, true},
 };
 
 // In the stage's place some panels have another picture than among others; there is a way to both.
 constexpr std::string_view kEach = "all-";
 
-std::optional<Picture> draw_view(Visit& visit, std::string_view name, const Scene& scene) {
+std::optional<Picture> draw_view(PageSession& session, std::string_view name, const Scene& scene) {
   const auto view = std::ranges::find(kViews, name, &View::name);
-  if (view != kViews.end()) return view->draw(visit, scene);
+  if (view != kViews.end()) return view->draw(session, scene);
   const bool is_all = name.starts_with(kEach);
   if (is_all) name.remove_prefix(kEach.size());
   const auto rows = scene::picture_rows();
   const auto row = std::ranges::find(rows, name, &scene::PictureRow::name);
   if (row == rows.end()) return {};
   const auto draw = is_all || row->inside == nullptr ? row->draw : row->inside;
-  return draw(PageFacts(visit), scene);
+  return draw(session, scene);
 }
 
-// As theme.cc makes them for the window.
+// Matches the metrics of gui/qt/paint/theme.cc.
 scene::Metrics metrics_of(int percent, const BrowserTextMeasurer& measurer) {
   const double scale = percent / 100.0;
   scene::Metrics out{.percent = percent, .measurer = &measurer};
@@ -105,18 +88,21 @@ scene::Metrics metrics_of(int percent, const BrowserTextMeasurer& measurer) {
   return out;
 }
 
-std::uint32_t member_of(const Visit& visit, const nlohmann::json& question) {
-  const std::uint32_t members = visit.world().member_count();
+std::uint32_t member_of(const PageSession& session, const nlohmann::json& question) {
+  const std::uint32_t members = session.world().member_count();
   return std::clamp(question.value("member", 1U), 1U, std::max(members, 1U));
 }
 
-Scene scene_of(Visit& visit, const nlohmann::json& question, const BrowserTextMeasurer& measurer,
-               int percent) {
+Scene scene_of(PageSession& session, const nlohmann::json& question,
+               const BrowserTextMeasurer& measurer, int percent) {
   const scene::Size room(question.at("width").get<double>(), question.at("height").get<double>());
-  Scene scene{.now = visit.world(), .before = visit.before()};
+  Scene scene{.now = session.world(), .before = session.base()};
   scene.selected = ref_of(question.value("chosen", nlohmann::json()));
-  scene.member = member_of(visit, question);
-  scene.detail = scene::Detail::Student;
+  scene.member = member_of(session, question);
+  scene.detail = session.detail();
+  scene::ViewState& state = session.view_state(question.at("view").get<std::string>());
+  scene::apply_view_action(state, question.value("view_action", std::string()));
+  scene.view = state;
   scene.metrics = metrics_of(percent, measurer);
   scene.room = room;
   scene.visible = scene::Rect({}, room);
@@ -142,11 +128,11 @@ bool take_next(const Picture& picture) {
 
 }  // namespace
 
-std::string picture_answer(Visit& visit, const nlohmann::json& question) {
+std::string picture_answer(PageSession& session, const nlohmann::json& question) {
   const auto name = question.at("view").get<std::string>();
   const int percent = std::clamp(question.value("percent", 100), 50, 400);
   const BrowserTextMeasurer measurer(percent);
-  const auto picture = draw_view(visit, name, scene_of(visit, question, measurer, percent));
+  const auto picture = draw_view(session, name, scene_of(session, question, measurer, percent));
   if (!picture) return nlohmann::json{{"error", text("there is no view {}", name)}}.dump();
   const bool moves = question.value("moves", false) && take_next(*picture);
   return json_of(*picture, moves);

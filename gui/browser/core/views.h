@@ -12,7 +12,7 @@ namespace orrery::browser {
 
 // `question`: {"view": NAME, "width": W, "height": H, "percent": 100, "member": 1, "chosen": REF}; the answer is the
 // picture. With "moves" it is remembered, and the answer says whether anything has moved since the last such one.
-std::string picture_answer(Visit& visit, const nlohmann::json& question);
+std::string picture_answer(PageSession& session, const nlohmann::json& question);
 
 // The last picture with "moves" at a "share" of the way from the one before; with "rings" the last one itself, and a
 // ring around what has changed.

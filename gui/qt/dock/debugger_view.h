@@ -6,7 +6,7 @@
 
 #include "gui/qt/dock/dock_area.h"
 #include "gui/qt/panels/picture_panel.h"
-#include "gui/session/session.h"
+#include "gui/qt/session/session.h"
 
 namespace orrery::gui {
 

@@ -10,7 +10,7 @@
 
 #include "gui/qt/controls/button.h"
 #include "gui/qt/controls/label.h"
-#include "gui/session/session.h"
+#include "gui/qt/session/session.h"
 
 namespace orrery::gui {
 

@@ -11,7 +11,7 @@
 #include <QObject>
 #include <QTimer>
 
-#include "gui/session/session.h"
+#include "gui/qt/session/session.h"
 
 namespace orrery::gui {
 

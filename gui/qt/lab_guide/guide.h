@@ -21,7 +21,7 @@
 #include "gui/qt/lab_guide/question.h"
 #include "gui/qt/lab_guide/selection_panel.h"
 #include "gui/qt/lab_guide/task_card.h"
-#include "gui/session/session.h"
+#include "gui/qt/session/session.h"
 
 namespace orrery::gui {
 

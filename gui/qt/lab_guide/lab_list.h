@@ -11,7 +11,7 @@
 #include <QWidget>
 
 #include "course/lab_catalog.h"
-#include "gui/session/session.h"
+#include "gui/qt/session/session.h"
 
 namespace orrery::gui {
 

@@ -4,7 +4,7 @@
 #pragma once
 
 #include "gui/qt/controls/code_label.h"
-#include "gui/session/session.h"
+#include "gui/qt/session/session.h"
 
 namespace orrery::gui {
 

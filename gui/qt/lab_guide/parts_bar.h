@@ -9,7 +9,7 @@
 #include <QWidget>
 
 #include "gui/qt/paint/theme.h"
-#include "gui/session/session.h"
+#include "gui/qt/session/session.h"
 
 namespace orrery::gui {
 

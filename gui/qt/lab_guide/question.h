@@ -13,7 +13,7 @@
 #include "gui/qt/controls/button.h"
 #include "gui/qt/controls/code_label.h"
 #include "gui/qt/lab_guide/answer_reveal.h"
-#include "gui/session/session.h"
+#include "gui/qt/session/session.h"
 
 namespace orrery::gui {
 

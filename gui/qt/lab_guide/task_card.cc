@@ -75,7 +75,7 @@ void TaskCard::refresh(const QString& expected) {
   state_->setText(state_words(lab));
   state_->set_color(is_done_ ? Color::Good : Color::Text);
   state_->setVisible(!state_->text().isEmpty());
-  closing_->say(lab.task ? lab.task->closing : QString());
+  closing_->say(lab.task ? q(lab.task->closing) : QString());
   closing_->setVisible(!closing_->words().isEmpty());
   const bool was_done = lab.task && lab.task->state == TaskState::State::Undone;
   to_done_->setVisible(was_done);

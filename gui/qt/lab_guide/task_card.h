@@ -9,7 +9,7 @@
 #include "gui/qt/controls/label.h"
 #include "gui/qt/lab_guide/action_buttons.h"
 #include "gui/qt/lab_guide/lab_text.h"
-#include "gui/session/session.h"
+#include "gui/qt/session/session.h"
 
 namespace orrery::gui {
 

@@ -6,7 +6,7 @@
 
 #include <QWidget>
 
-#include "gui/session/session.h"
+#include "gui/qt/session/session.h"
 
 namespace orrery::gui {
 

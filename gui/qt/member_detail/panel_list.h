@@ -6,8 +6,8 @@
 
 #include <QScrollArea>
 
+#include "gui/qt/session/session.h"
 #include "gui/qt/start_page/cards.h"
-#include "gui/session/session.h"
 
 namespace orrery::gui {
 

@@ -8,8 +8,8 @@
 
 #include "gui/qt/controls/button.h"
 #include "gui/qt/controls/label.h"
+#include "gui/qt/session/session.h"
 #include "gui/scene/actions/forms.h"
-#include "gui/session/session.h"
 
 namespace orrery::gui {
 

@@ -11,7 +11,7 @@
 #include "gui/qt/controls/button.h"
 #include "gui/qt/controls/label.h"
 #include "gui/qt/controls/surface.h"
-#include "gui/session/session.h"
+#include "gui/qt/session/session.h"
 
 namespace orrery::gui {
 

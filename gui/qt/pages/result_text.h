@@ -3,7 +3,7 @@
 #pragma once
 
 #include "course/grade.h"
-#include "gui/session/lab.h"
+#include "gui/qt/session/open_lab.h"
 
 namespace orrery::gui {
 

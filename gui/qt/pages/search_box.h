@@ -8,8 +8,8 @@
 #include <QListWidget>
 #include <QWidget>
 
+#include "gui/qt/session/session.h"
 #include "gui/scene/queries/find.h"
-#include "gui/session/session.h"
 #include "script/console/debugger/step_search.h"
 
 namespace orrery::gui {

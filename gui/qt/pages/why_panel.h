@@ -8,8 +8,8 @@
 
 #include "gui/qt/controls/button.h"
 #include "gui/qt/controls/label.h"
+#include "gui/qt/session/session.h"
 #include "gui/scene/stage/stage.h"
-#include "gui/session/session.h"
 
 class QVBoxLayout;
 

@@ -4,7 +4,7 @@
 
 #include <QAbstractTableModel>
 
-#include "gui/session/session.h"
+#include "gui/qt/session/session.h"
 
 namespace orrery::gui {
 

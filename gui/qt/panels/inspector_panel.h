@@ -10,7 +10,7 @@
 #include "gui/qt/controls/label.h"
 #include "gui/qt/panels/inspector_model.h"
 #include "gui/qt/panels/row_style.h"
-#include "gui/session/session.h"
+#include "gui/qt/session/session.h"
 
 namespace orrery::gui {
 

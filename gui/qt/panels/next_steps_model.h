@@ -8,7 +8,7 @@
 
 #include <QAbstractItemModel>
 
-#include "gui/session/session.h"
+#include "gui/qt/session/session.h"
 
 namespace orrery::gui {
 

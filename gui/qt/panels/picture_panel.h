@@ -9,9 +9,9 @@
 #include <QAbstractScrollArea>
 #include <QVariantAnimation>
 
+#include "gui/qt/session/session.h"
 #include "gui/scene/actions/context_actions.h"
 #include "gui/scene/views/view_registry.h"
-#include "gui/session/session.h"
 
 class QLineEdit;
 

@@ -4,7 +4,7 @@
 #include <QWidget>
 
 #include "gui/qt/controls/layout_helpers.h"
-#include "gui/session/session.h"
+#include "gui/qt/session/session.h"
 
 namespace orrery::gui {
 

@@ -9,7 +9,7 @@
 #include "gui/qt/controls/label.h"
 #include "gui/qt/controls/surface.h"
 #include "gui/qt/paint/qt_strings.h"
-#include "gui/session/lab.h"
+#include "gui/qt/session/open_lab.h"
 #include "platform/files.h"
 
 namespace orrery::gui {

@@ -10,8 +10,8 @@
 #include "gui/qt/controls/button.h"
 #include "gui/qt/controls/label.h"
 #include "gui/qt/controls/surface.h"
+#include "gui/qt/session/session.h"
 #include "gui/scene/timeline/branch_comparison.h"
-#include "gui/session/session.h"
 
 namespace orrery::gui {
 

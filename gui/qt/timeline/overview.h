@@ -5,8 +5,8 @@
 
 #include <QWidget>
 
+#include "gui/qt/session/session.h"
 #include "gui/scene/timeline/overview_picture.h"
-#include "gui/session/session.h"
 
 namespace orrery::gui {
 

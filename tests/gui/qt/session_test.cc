@@ -1,5 +1,5 @@
 // The session: one cursor, one door for acts, and what it works out once.
-#include "gui/session/session.h"
+#include "gui/qt/session/session.h"
 
 #include <QSignalSpy>
 #include <gtest/gtest.h>

@@ -1,4 +1,4 @@
-#include "gui/session/autosave.h"
+#include "gui/qt/session/autosave.h"
 
 #include <csignal>
 #include <unistd.h>

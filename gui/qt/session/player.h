@@ -1,7 +1,5 @@
-// Player: turns the crank by itself, at a pace to read.
-//   used by: MainWindow    uses: Session
-//   ideas:   in a story one step that is told after the other; among phases many at once, so that something is seen to
-//            happen. In the past it goes forward over what was, and begins no branch.
+// Drives Play from a Qt timer, at a pace that can be read. Controller::play_tick() decides what each tick does and when
+// Play stops.
 #pragma once
 
 #include <optional>
@@ -9,7 +7,7 @@
 #include <QObject>
 #include <QTimer>
 
-#include "gui/session/session.h"
+#include "gui/qt/session/session.h"
 
 namespace orrery::gui {
 
@@ -20,7 +18,7 @@ class Player : public QObject {
   Player(Session* session, QObject* parent);
 
   void toggle();
-  // Over what was, and no farther than this.
+  // Replays recorded history up to this position.
   void play_until(std::size_t position);
   void stop();
   bool is_playing() const { return timer_.isActive(); }
@@ -33,14 +31,12 @@ class Player : public QObject {
 
  private:
   void turn();
-  bool turn_phases();
   int pause() const;  // units: milliseconds
 
   Session* session_;
   QTimer timer_;
   int pace_ = 1;
-  std::optional<std::size_t> end_;  // where it shall stop
-  std::uint64_t phases_ = 0;        // played since the last note of it
+  std::optional<std::size_t> end_;  // where to stop
 };
 
 }  // namespace orrery::gui

@@ -1,4 +1,4 @@
-#include "gui/session/world_server.h"
+#include "gui/qt/session/world_server.h"
 
 #include "gui/qt/paint/qt_strings.h"
 #include "net/server/stepped_server.h"
@@ -17,7 +17,7 @@ WorldServer::WorldServer(QObject* parent) : QObject(parent) {
 
 WorldServer::~WorldServer() = default;
 
-// The notifier goes before the descriptor that it looks at.
+// The notifier must be destroyed before its descriptor is closed.
 void WorldServer::listen() {
   notifier_.reset();
   if (server_ == nullptr) {
@@ -29,21 +29,19 @@ void WorldServer::listen() {
   clock_.start();
 }
 
-Result<QString> WorldServer::run_listen_command(const lang::Listen& command,
-                                                lang::Interpreter& interpreter) {
+Result<std::string> WorldServer::run_listen_command(const lang::Listen& command,
+                                                    lang::Interpreter& interpreter) {
   if (command.kind == lang::Listen::Kind::Close) notifier_.reset();
-  const auto done = net::run_listen_command(command, server_, interpreter);
+  auto done = net::run_listen_command(command, server_, interpreter);
   listen();
   Q_EMIT changed();
-  if (!done) return fail(done.error());
-  return q(*done);
+  return done;
 }
 
-QStringList WorldServer::poll(lang::Interpreter& interpreter) {
-  QStringList lines;
-  if (server_ == nullptr) return lines;
+std::vector<std::string> WorldServer::poll(lang::Interpreter& interpreter) {
+  if (server_ == nullptr) return {};
   if (!interpreter.live_line()) notifier_.reset();
-  for (const std::string& line : net::poll(server_, interpreter)) lines << q(line);
+  std::vector<std::string> lines = net::poll(server_, interpreter);
   if (server_ == nullptr) {
     listen();
     Q_EMIT changed();

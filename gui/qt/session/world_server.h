@@ -1,8 +1,9 @@
-// WorldServer: serves the window's world to clients from outside, from Qt's event loop.
-//   used by: Session    uses: door (SteppedServer)
+// Serves the simulated cluster to external etcd clients from Qt's event loop.
 #pragma once
 
 #include <memory>
+#include <string>
+#include <vector>
 
 #include <QObject>
 #include <QSocketNotifier>
@@ -26,17 +27,18 @@ class WorldServer : public QObject {
   explicit WorldServer(QObject* parent);
   ~WorldServer() override;
 
-  // Carries out `door ...`: what to say. Errors: as door::run_listen_command.
-  Result<QString> run_listen_command(const lang::Listen& command, lang::Interpreter& interpreter);
-  // Takes what has come and sends responses: a line for each.
-  QStringList poll(lang::Interpreter& interpreter);
-  // Calls that wait fail.
+  // Carries out `listen` and returns what to print.
+  Result<std::string> run_listen_command(const lang::Listen& command,
+                                         lang::Interpreter& interpreter);
+  // Accepts waiting requests and sends responses. Returns a console line for each.
+  std::vector<std::string> poll(lang::Interpreter& interpreter);
+  // Pending calls fail.
   void close(lang::Interpreter& interpreter);
-  // "127.0.0.1:2379", n1 first; empty = it is closed.
+  // "127.0.0.1:2379", n1 first; empty if it is not listening.
   QStringList endpoints() const;
 
  Q_SIGNALS:
-  // Somebody has come, or some time has passed: poll().
+  // A request has arrived or the timer has fired, so poll() is due.
   void activity();
   void changed();
 

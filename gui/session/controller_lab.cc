@@ -1,21 +1,28 @@
-// A lab part by part: what it tells, and the reader's turn.
+// Plays a lab part by part: its narration, its questions, and the student's turn.
 #include <utility>
 
-#include "base/text.h"
-#include "gui/qt/paint/qt_strings.h"
-#include "gui/session/session.h"
+#include "base/strings/split.h"
+#include "gui/session/controller.h"
 
 namespace orrery::gui {
 
-using namespace Qt::Literals::StringLiterals;
+namespace {
 
-// -- what the lab tells
+std::string joined_lines(const std::vector<std::string>& lines) {
+  std::string out;
+  for (const std::string& line : lines) out += (out.empty() ? "" : "\n") + line;
+  return out;
+}
 
-bool Session::continue_lab() {
+}  // namespace
+
+// -- narration and questions
+
+bool Controller::continue_lab() {
   if (busy_ || !lesson_ || lab_.waits_for_answer() || lab_.is_over()) return false;
-  if (lab_.task && !lab_.task->may_be_left()) {
+  if (policy_.confirms_skipping_task && lab_.task && !lab_.task->may_be_left()) {
     lab_.task->is_left = true;
-    Q_EMIT lab_changed();
+    notify(Change::Lab);
     return true;
   }
   const bool turns_page = lab_.task || lesson_->is_part_over;
@@ -24,22 +31,23 @@ bool Session::continue_lab() {
   keep_record();
   lab_.over = true;
   ++lab_.told;
-  Q_EMIT lab_changed();
+  notify(Change::Lab);
   return true;
 }
 
-bool Session::begin_part(std::size_t part, std::vector<std::size_t> missing) {
+bool Controller::begin_part(std::size_t part, std::vector<std::size_t> missing) {
   if (busy_ || !lesson_ || part >= lesson_->course.parts().size()) return false;
   keep_record();
   lab_.missing = std::move(missing);
   return tell_on(part);
 }
 
-// The scenes up to the next one that is for the reader; behind other ones, which it may have to play first.
-bool Session::tell_on(std::optional<std::size_t> part) {
+// Plays the script up to its next text, question or task. With `part`, it first plays all that precedes that part.
+bool Controller::tell_on(std::optional<std::size_t> part) {
   const Place before = place();
   const std::size_t told_in = lab_.at;
   leave_behind();
+  complaint_.clear();
   lab_.question.reset();
   lab_.answer.reset();
   become_busy();
@@ -52,50 +60,50 @@ bool Session::tell_on(std::optional<std::size_t> part) {
   return true;
 }
 
-// False = the lab waits for its reader.
-bool Session::tell_next() {
+// Returns false when the lab waits for the student.
+bool Controller::tell_next() {
   const auto scene = lesson_->course.next_scene();
   if (!scene) return stop_telling(scene.error());
   const bool goes_on = *scene ? show_scene(**scene) : turn_page();
-  // Who plays a script to its end has nothing to press behind its last words.
+  // A script that plays by itself ends with its last text, without one more Continue.
   const bool is_end =
       lesson_->plays_way && lab_.is_last_part() && !lesson_->course.has_next_scene();
   if (is_end && lesson_->stepping == Stepping::Script) lab_.over = true;
   return goes_on && !lab_.over;
 }
 
-bool Session::stop_telling(const Error& why) {
-  say(ConsoleLine::Kind::Error, q(why.detail));
-  complaint_ = q(why.detail);
-  lab_.said = phrase("The scenario stopped: the console says why.");
+bool Controller::stop_telling(const Error& why) {
+  say(LineKind::Error, why.detail);
+  complaint_ = why.detail;
+  lab_.said = "The scenario stopped: the console says why.";
   lab_.over = lesson_->stepping == Stepping::Script;
   lesson_->is_part_over = true;
   return false;
 }
 
-bool Session::show_scene(const lab::LabScene& scene) {
+bool Controller::show_scene(const lab::LabScene& scene) {
   if (const auto* ask = get_if<lang::Ask>(&scene.outcome.demand)) {
     lab_.question = *ask;
     ++lab_.asked;
     return false;
   }
   if (holds_alternative<lang::Say>(scene.command.body)) {
-    lab_.said = q(words_said(scene.outcome)).trimmed();
-    if (!lesson_->plays_way) lesson_->told << lab_.said;
+    lab_.said = trimmed(words_said(scene.outcome));
+    if (!lesson_->plays_way) lesson_->told.push_back(lab_.said);
     return false;
   }
   if (lang::arguments_of(scene.command.body, "task") != nullptr) {
-    lab_.given = q(task_given(scene.outcome)).trimmed();
+    lab_.given = trimmed(task_given(scene.outcome));
   }
-  say(ConsoleLine::Kind::Command, q(scene.line));
+  say(LineKind::Command, scene.line);
   show(scene.outcome);
   return true;
 }
 
-// Behind a part's beginning comes its reader's turn, or the script's own way; behind that the next part.
-bool Session::turn_page() {
+// After a part's introduction comes the student's turn or the reference solution, and then the next part.
+bool Controller::turn_page() {
   Lesson& at = *lesson_;
-  if (!at.plays_way && at.stepping == Stepping::Reader && !lab_.given.isEmpty()) {
+  if (!at.plays_way && at.stepping == Stepping::Reader && !lab_.given.empty()) {
     hand_over();
     return false;
   }
@@ -104,8 +112,8 @@ bool Session::turn_page() {
     at.course.begin_way(at.course.parts()[lab_.at].behind);
     return true;
   }
-  if (lab_.shows_way) {
-    lab_.said = phrase("That was one way. Start the part again to do it yourself.");
+  if (lab_.shows_way) lab_.said = "That was one way. Start the part again to do it yourself.";
+  if (lab_.shows_way || policy_.pauses_after_taskless_part) {
     at.is_part_over = true;
     return false;
   }
@@ -114,7 +122,7 @@ bool Session::turn_page() {
   return false;
 }
 
-bool Session::enter_part(std::size_t part) {
+bool Controller::enter_part(std::size_t part) {
   const auto there = lesson_->course.approach(part);
   if (!there) return stop_telling(there.error());
   lab_.at = part;
@@ -133,7 +141,7 @@ bool Session::enter_part(std::size_t part) {
   return true;
 }
 
-void Session::answer_lab(std::uint32_t choice) {
+void Controller::answer_lab(std::uint32_t choice) {
   if (!lab_.waits_for_answer()) return;
   lab_.answer = choice;
   lab_.typed.clear();
@@ -141,66 +149,67 @@ void Session::answer_lab(std::uint32_t choice) {
   note_answer(choice == 0 ? std::string(lab::kNoAnswer) : std::to_string(choice));
 }
 
-void Session::answer_lab_in_words(const QString& words) {
-  if (!lab_.waits_for_answer() || words.trimmed().isEmpty()) return;
+void Controller::answer_lab_in_words(std::string_view words) {
+  if (!lab_.waits_for_answer() || trimmed(words).empty()) return;
   lab_.answer = 1;
-  lab_.typed = words.trimmed().toStdString();
+  lab_.typed = trimmed(words);
   if (lang::is_right(*lab_.question, lab_.typed)) ++lab_.right;
   note_answer(lab_.typed);
 }
 
-void Session::note_answer(const std::string& words) {
+void Controller::note_answer(const std::string& words) {
   if (lesson_->stepping == Stepping::Reader && !lab_.shows_way) {
     lesson_->record.add(lab::answer_line(*lab_.question, words));
     if (lesson_->course.parts()[lab_.at].asks) lesson_->course.answer(words);
   }
-  Q_EMIT lab_changed();
+  notify(Change::Lab);
 }
 
-// -- the run that the lab and its reader share
+// -- the run that the script and the student share
 
-// The lab goes on in the world that its script has made. What the reader did in another one can be had back.
-void Session::leave_behind() {
-  server_.close(run_->interpreter());
+// The lab continues in its script's world. If the student has changed that world, undo() can bring their run back.
+void Controller::leave_behind() {
+  stop_listening(run_->interpreter());
   if (!has_strayed_) return;
   if (!lab_.task) left_ = std::make_unique<lab::FileSession>(*run_);
-  stood_.clear();
+  undo_stack_.clear();
   is_another_run_ = true;
 }
 
-// For base() the whole way was one act.
-void Session::arrive(const Place& before) {
+// Views highlight everything that the script did as if it were one action.
+void Controller::arrive(const Place& before) {
   const bool is_same_run = !is_another_run_;
   moved(before);
-  mark_task();
+  check_task_later();
   has_strayed_ = false;
   branched_ = false;
   if (is_same_run && !pinned_ && position() > before.position) {
     base_ = before.world;
-    Q_EMIT cursor_moved();
+    notify(Change::Cursor);
   }
-  Q_EMIT console_changed();
-  Q_EMIT lab_changed();
+  notify(Change::Console);
+  notify(Change::Lab);
 }
 
-// -- the reader's turn
+// -- the student's turn
 
-void Session::hand_over() {
+void Controller::hand_over() {
   lab_.task = TaskState{.is_kept = lab_.done[lab_.at]};
   const bool costs = lab_.has_points && !lab_.task->is_kept;
   if (costs) lab_.task->worth = lab::task_worth(lesson_->course);
-  lab_.said = lesson_->told.join(u'\n');
+  lab_.said = joined_lines(lesson_->told);
   lab_.shows_way = false;
   lesson_->plays_way = false;
   lesson_->is_part_over = false;
   lesson_->noted = stand();
   left_.reset();
-  mark_task();
+  check_task_later();
 }
 
-bool Session::begin_task_again() {
+bool Controller::begin_task_again() {
   if (busy_ || !lesson_ || (!lab_.task && !lab_.shows_way)) return false;
   const Place before = place();
+  complaint_.clear();
   note_place();
   lesson_->record.add("again");
   is_another_run_ = true;
@@ -213,8 +222,10 @@ bool Session::begin_task_again() {
   return true;
 }
 
-bool Session::show_way() {
+bool Controller::show_way() {
   if (busy_ || !lab_.task) return false;
+  if (!lesson_->course.parts()[lab_.at].has_way)
+    return refuse("This part has no solution to show.");
   note_place();
   lesson_->record.add("show me");
   lesson_->course.begin_way(lesson_->course.parts()[lab_.at].behind);
@@ -227,15 +238,15 @@ bool Session::show_way() {
   return tell_on({});
 }
 
-bool Session::return_to_done() {
+bool Controller::return_to_done() {
   if (!lab_.task || lab_.task->state != TaskState::State::Undone) return false;
   const Stand there = lab_.task->done_at;
-  if (there.branch != stand().branch && !execute(u"switch "_s + q(there.branch))) return false;
+  if (there.branch != stand().branch && !execute("switch " + there.branch)) return false;
   return jump(there.position);
 }
 
-// What was typed in the console.
-void Session::guide(lang::Guidance wish) {
+// Handles `again`, `show me` and `continue` typed in the console.
+void Controller::guide(lang::Guidance wish) {
   if (wish == lang::Guidance::Again) {
     begin_task_again();
   } else if (wish == lang::Guidance::ShowMe) {
@@ -245,20 +256,17 @@ void Session::guide(lang::Guidance wish) {
   }
 }
 
-// Once for all moves of an act.
-void Session::mark_task() {
-  if (!lab_.task || looks_at_task_) return;
-  looks_at_task_ = true;
-  QMetaObject::invokeMethod(
-      this,
-      [this] {
-        looks_at_task_ = false;
-        if (!busy_) look_at_task();
-      },
-      Qt::QueuedConnection);
+// An action may move the cursor several times, and the goal is checked once for all of them.
+void Controller::check_task_later() {
+  if (!lab_.task || is_task_check_due_) return;
+  is_task_check_due_ = true;
+  defer([this] {
+    is_task_check_due_ = false;
+    if (!busy_) check_task();
+  });
 }
 
-void Session::look_at_task() {
+void Controller::check_task() {
   if (!lab_.task) return;
   TaskState now = *lab_.task;
   lab::Course& course = lesson_->course;
@@ -269,20 +277,18 @@ void Session::look_at_task() {
     now.state = TaskState::State::Done;
     now.done_at = stand();
     now.is_left = false;
-    QStringList words;
-    for (const std::string& one : lesson_->course.closing_words()) words << q(one);
-    now.closing = words.join(u'\n');
+    now.closing = joined_lines(course.closing_words());
   } else {
     now.state = now.done_at.branch.empty() ? TaskState::State::Open : TaskState::State::Undone;
     now.closing.clear();
   }
   const TaskState before = std::exchange(*lab_.task, now);
   note_done();
-  if (before != *lab_.task) Q_EMIT lab_changed();
+  if (before != *lab_.task) notify(Change::Lab);
 }
 
-// What was done once stays done, whatever is tried later.
-void Session::note_done() {
+// A completed task stays completed, whatever the student tries afterward.
+void Controller::note_done() {
   const bool counts = lab_.task->is_settled() && !lab_.task->is_left;
   if (!counts || !lesson_->has_acts() || lesson_->was_shown) return;
   if (lab_.task->state == TaskState::State::Done) lesson_->record.reach();

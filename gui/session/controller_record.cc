@@ -1,16 +1,15 @@
-// What was done in a lab: its record, what it is worth, and the way back into it.
+// Keeps the student's lab record, grades it, and replays an earlier attempt from it.
 #include <algorithm>
 #include <utility>
 
 #include "base/text.h"
-#include "gui/qt/paint/qt_strings.h"
-#include "gui/session/session.h"
+#include "gui/session/controller.h"
 #include "script/console/password_hashing.h"
 
 namespace orrery::gui {
 
-// The cursor may have been dragged, or an old run be looked at.
-void Session::note_place() {
+// Brings the record up to the cursor, which may have been dragged or be in a replayed attempt.
+void Controller::note_place() {
   Lesson& at = *lesson_;
   for (const lang::Command& one : std::exchange(at.earlier, {})) {
     at.record.add(lang::to_text(one.body));
@@ -22,24 +21,24 @@ void Session::note_place() {
   at.noted = now;
 }
 
-void Session::note_operation(const lang::Command& command) {
+void Controller::note_operation(const lang::Command& command) {
   const auto body = lang::without_passwords(command.body, world());
   if (!body) return;
   lesson_->record.add(lang::to_text(*body));
   lesson_->has_operations = true;
   lab_.task->is_left = false;
-  // One that was stopped goes on when it is played again: the way back is noted then.
+  // A command that the user stopped runs to its end in a replay, so the next note_place() must record a jump.
   lesson_->noted = stops_ ? Stand{.branch = stand().branch, .position = position() + 1} : stand();
 }
 
-void Session::keep_record() {
+void Controller::keep_record() {
   if (!lesson_ || lesson_->record.file().empty()) return;
   if (lab_.task && lesson_->has_operations) note_place();
   const auto kept = lesson_->record.save();
-  if (!kept) say(ConsoleLine::Kind::Error, q(kept.error().detail));
+  if (!kept) say(LineKind::Error, kept.error().detail);
 }
 
-Result<lab::Grade> Session::grade_lab() {
+Result<lab::Grade> Controller::grade_lab() {
   if (busy_) return still_busy();
   if (!lesson_) return fail(Errc::WrongUse, "no lab is open");
   if (lab_.task && lesson_->has_operations) note_place();
@@ -48,12 +47,12 @@ Result<lab::Grade> Session::grade_lab() {
   auto grade = lab::grade(lesson_->course, lesson_->record);
   if (grade) take_grade(*grade);
   busy_ = false;
-  Q_EMIT rested();
-  mark_task();
+  notify(Change::WorkEnded);
+  check_task_later();
   return grade;
 }
 
-void Session::take_grade(const lab::Grade& grade) {
+void Controller::take_grade(const lab::Grade& grade) {
   lesson_->graded = grade.parts;
   for (std::size_t i = 0; i < std::min(grade.parts.size(), lab_.done.size()); ++i) {
     const lab::PartGrade& one = grade.parts[i];
@@ -61,10 +60,10 @@ void Session::take_grade(const lab::Grade& grade) {
   }
 }
 
-bool Session::look_back(std::size_t part, std::size_t step) {
+bool Controller::look_back(std::size_t part, std::size_t step) {
   if (busy_ || !lesson_ || part >= lesson_->course.parts().size()) return false;
   keep_record();
-  // A step is one of the attempt that was graded.
+  // A step number from a grade refers to the attempt that was graded, which need not be the latest.
   const bool is_graded = step > 0 && part < lesson_->graded.size();
   const std::vector<lang::Command> done =
       lesson_->record.commands_of(part, is_graded ? lesson_->graded[part].attempt : 0);

@@ -1,0 +1,136 @@
+#include "gui/browser/core/debugger_json.h"
+
+#include <algorithm>
+#include <array>
+#include <utility>
+
+#include "base/json.h"
+#include "gui/browser/core/picture_json.h"
+#include "gui/scene/actions/forms.h"
+#include "gui/scene/queries/describe.h"
+#include "script/console/debugger/server_log.h"
+#include "script/console/debugger/step_search.h"
+#include "script/language/text/duration.h"
+
+namespace orrery::browser {
+namespace {
+
+Json breakpoints_json(const lang::Interpreter& run) {
+  Json out = Json::array();
+  for (const lang::Breakpoint& one : run.breakpoints()) {
+    out.push_back({{"number", one.number},
+                   {"text", lang::to_text(one.trigger)},
+                   {"hits", one.hits},
+                   {"stopped", std::ranges::count(run.stopped_by(), one.number) > 0}});
+  }
+  return out;
+}
+
+Json pins_json(const PageSession& session) {
+  Json out = Json::array();
+  for (const lang::PinnedValue& one : session.interpreter().pinned_values(session.base())) {
+    out.push_back({{"number", one.number},
+                   {"expression", one.expression},
+                   {"before", one.before},
+                   {"after", one.after}});
+  }
+  return out;
+}
+
+// The enabled actions in the order in which the default schedule would take them.
+Json next_steps_json(const sim::World& world) {
+  constexpr std::size_t kMostSteps = 30;
+  const auto next = world.next();
+  Json out = Json::array();
+  for (const sim::EnabledAction& one : world.enabled()) {
+    if (out.size() == kMostSteps) break;
+    out.push_back({{"words", scene::action_words(world, one.action)},
+                   {"command", "perform " + sim::to_text(one.action)},
+                   {"held", one.held},
+                   {"default", next == one.action}});
+  }
+  return out;
+}
+
+Json panels(PageSession& session, const Json& /*question*/) {
+  return {{"breakpoints", breakpoints_json(session.interpreter())},
+          {"pins", pins_json(session)},
+          {"next", next_steps_json(session.world())},
+          {"members", session.world().member_count()},
+          {"shown_member", session.shown_member()}};
+}
+
+Json server_log(PageSession& session, const Json& question) {
+  constexpr std::size_t kMostLines = 300;
+  // The log replays only the steps that it has not seen, so it is kept until another run begins.
+  static lang::ServerLog log;
+  static std::uint64_t run = 0;
+  if (std::exchange(run, session.runs()) != session.runs()) log = {};
+  const auto lines = log.lines(session.timeline(), question.value("member", 0U));
+  Json out = Json::array();
+  for (const lang::ServerLogLine& one : std::span(lines).last(std::min(kMostLines, lines.size()))) {
+    out.push_back({{"step", one.position},
+                   {"clock", lang::clock_text(one.when)},
+                   {"member", one.member},
+                   {"level", lang::to_text(one.level)},
+                   {"text", one.text}});
+  }
+  return {{"lines", std::move(out)}, {"total", lines.size()}};
+}
+
+Json search(PageSession& session, const Json& question) {
+  constexpr std::size_t kMostMatches = 12;
+  const lang::SearchResult found =
+      lang::search_steps(session.timeline(), question.at("words").get<std::string>(), kMostMatches);
+  Json out = Json::array();
+  for (const lang::SearchMatch& one : found.matches) {
+    out.push_back({{"step", one.position}, {"kind", lang::to_text(one.kind)}, {"text", one.text}});
+  }
+  return {{"matches", std::move(out)}, {"total", found.total}};
+}
+
+Json field_json(const scene::FormField& field, bool applies) {
+  static constexpr std::array kKinds{"text", "number", "toggle", "one", "many"};
+  Json options = Json::array();
+  for (const scene::FormOption& one : field.options) {
+    options.push_back({{"value", one.value}, {"label", one.label}, {"hint", one.hint}});
+  }
+  return {{"name", field.name},
+          {"label", field.label},
+          {"kind", kKinds.at(static_cast<std::size_t>(field.kind))},
+          {"value", field.value},
+          {"options", std::move(options)},
+          {"placeholder", field.placeholder},
+          {"hint", field.hint},
+          {"applies", applies}};
+}
+
+// Describes a form, with the commands for the given "values" or the reason why they are "invalid".
+Json form(PageSession& session, const Json& question) {
+  const auto made = scene::make_form(question.at("id").get<std::string>(), session.world(),
+                                     ref_of(question.value("chosen", Json())));
+  if (!made) return {{"error", made.error().detail}};
+  const auto values = question.value("values", scene::FormValues());
+  Json fields = Json::array();
+  for (const scene::FormField& one : made->fields) {
+    fields.push_back(field_json(one, scene::field_applies(*made, one, values)));
+  }
+  const auto commands = scene::form_commands(*made, values);
+  return {{"title", made->title},
+          {"summary", made->summary},
+          {"submit", made->submit},
+          {"fields", std::move(fields)},
+          {"commands", commands.value_or(std::vector<std::string>())},
+          {"invalid", commands ? "" : commands.error().detail}};
+}
+
+constexpr std::array kDebuggerFacts{FactRow{"panels", panels}, FactRow{"server_log", server_log},
+                                    FactRow{"search", search}, FactRow{"form", form}};
+
+}  // namespace
+
+std::span<const FactRow> debugger_facts() {
+  return kDebuggerFacts;
+}
+
+}  // namespace orrery::browser

@@ -1,0 +1,124 @@
+// Session adapts the toolkit-free Controller to Qt. It turns notifications into signals, converts strings, keeps the
+// console's scrollback and history, and runs the API server from Qt's event loop. The actions and queries that need no
+// conversion are inherited: see gui/session/controller.h.
+#pragma once
+
+#include <functional>
+#include <optional>
+#include <vector>
+
+#include <QElapsedTimer>
+#include <QObject>
+#include <QString>
+#include <QStringList>
+
+#include "gui/qt/paint/theme.h"
+#include "gui/qt/session/open_lab.h"
+#include "gui/qt/session/world_server.h"
+#include "gui/scene/actions/context_actions.h"
+#include "gui/session/controller.h"
+
+namespace orrery::gui {
+
+struct ConsoleLine {
+  using Kind = LineKind;
+  Kind kind = Kind::Output;
+  QString text;
+};
+
+// The last step with the conditions that decided it, for the Inspector and Source panels.
+struct Why {
+  QString action;  // empty at step 0
+  QString exact;   // the action in etcd's terms: "MsgAppResp from n1"
+  std::vector<GuardRecord> guards;
+  std::vector<std::string> notes;
+  int deciding = -1;  // an index into guards
+};
+
+class Session : public QObject, public Controller {
+  Q_OBJECT
+
+ public:
+  explicit Session(QObject* parent = nullptr);
+  ~Session() override;
+
+  // -- Controller's functions of the same names, with Qt strings
+  bool execute(const QString& line) { return Controller::execute(line.toStdString()); }
+  bool execute_quietly(const QString& line) {
+    return Controller::execute_quietly(line.toStdString());
+  }
+  Result<void> open(const QString& path, Stepping stepping = Stepping::Script) {
+    return open(QStringList{path}, stepping);
+  }
+  Result<void> open(const QStringList& paths, Stepping stepping = Stepping::Script);
+  Result<void> open_lab(const QString& path, Stepping stepping = Stepping::Script) {
+    return Controller::open_lab(path.toStdString(), stepping);
+  }
+  void answer_lab_in_words(const QString& words) {
+    Controller::answer_lab_in_words(words.toStdString());
+  }
+  LeftLab left_lab() const;
+  Result<void> return_to(const LeftLab& left);
+  void work(const QString& words,
+            const std::function<void(ProgressCallback progress_callback)>& act) {
+    Controller::work(words.toStdString(), act);
+  }
+  QString work_words() const { return QString::fromStdString(Controller::work_words()); }
+  QString complaint() const { return QString::fromStdString(Controller::complaint()); }
+  QString findings() const { return QString::fromStdString(Controller::findings()); }
+  const OpenLab& lab() const;
+
+  // -- Only in the Qt application
+  // Carries out an entry of a context menu.
+  bool take(const scene::Choice& choice);
+  // `look_up` is called every few dozen milliseconds during long work, so that the window can process events.
+  void set_look_up(std::function<void()> look_up) { look_up_ = std::move(look_up); }
+  const std::vector<ConsoleLine>& console() const { return console_; }
+  const QStringList& typed() const { return typed_; }
+  const Why& why() const;
+  // The API server's endpoints, n1 first; empty if it is not listening.
+  QStringList api_endpoints() const { return server_.endpoints(); }
+
+ Q_SIGNALS:
+  void cursor_moved();
+  void history_changed();
+  void console_changed();
+  void selection_changed();
+  void lab_changed();
+  void api_changed();
+  // A step let time pass, and nothing more will happen without input.
+  void idled();
+  // Long work has ended.
+  void rested();
+  // The user should get to edit this command before it runs; `words` says what it is for.
+  void drafted(const QString& words, const QString& line);
+  // The named panel should show the selection.
+  void look_wanted(const QString& panel);
+  void run_saved(const QString& file);
+
+ private:
+  void print(LineKind kind, const std::string& words) override;
+  void notify(Change change) override;
+  void defer(std::function<void()> task) override;
+  void report_progress(std::uint64_t done, std::uint64_t all) override;
+  void add_to_history(const std::string& line) override;
+  void saved_to(const std::string& file) override;
+  Result<std::string> listen(const lang::Listen& command, lang::Interpreter& run) override {
+    return server_.run_listen_command(command, run);
+  }
+  std::vector<std::string> poll_clients(lang::Interpreter& run) override {
+    return server_.poll(run);
+  }
+  void stop_listening(lang::Interpreter& run) override { server_.close(run); }
+
+  WorldServer server_{nullptr};
+  std::vector<ConsoleLine> console_;
+  QStringList typed_;
+  std::function<void()> look_up_;
+  QElapsedTimer since_look_;
+  mutable std::optional<Why> why_;
+  mutable LabState converted_;  // what open_lab_ was converted from
+  mutable OpenLab open_lab_;
+};
+
+}  // namespace orrery::gui

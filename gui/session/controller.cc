@@ -1,0 +1,301 @@
+#include "gui/session/controller.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "base/strings/split.h"
+#include "base/text.h"
+#include "gui/scene/queries/inspect.h"
+#include "gui/scene/queries/invariant_status.h"
+#include "gui/scene/queries/origin.h"
+#include "script/language/parser.h"
+
+namespace orrery::gui {
+namespace {
+
+constexpr std::size_t kSelectionHistory = 200;
+
+}  // namespace
+
+Controller::Controller(Policy policy)
+    : policy_(policy),
+      own_run_(std::make_unique<lab::FileSession>()),
+      run_(own_run_.get()),
+      base_(world()) {
+  steps_.update(timeline());
+  branch_summary_.follow(timeline(), 1);
+}
+
+Controller::~Controller() = default;
+
+bool Controller::execute(std::string_view line) {
+  const std::string command(trimmed(line));
+  if (command.empty() || busy_) return false;
+  say(LineKind::Command, command);
+  add_to_history(command);
+  const Stand before = stand();
+  const bool done = perform(command);
+  checks_.reset();  // `always` adds an invariant without changing the world
+  if (stand() != before) undo_stack_.push_back(before);
+  notify(Change::Console);
+  if (const auto wish = std::exchange(wish_, {})) guide(*wish);
+  return done;
+}
+
+bool Controller::perform(const std::string& line) {
+  const Place before = place();
+  const std::size_t branches = timeline().branches().size();
+  complaint_.clear();
+  const auto command = parse_typed(line);
+  if (!command) {
+    complain(command.error());
+    return false;
+  }
+  if (lab_.task) note_place();
+  lang::Outcome outcome = run(*command, line);
+  if (const auto* wish = get_if<lang::Guidance>(&outcome.demand)) wish_ = *wish;
+  if (lab_.task && !wish_) note_operation(*command);
+  serve_demand(*command, outcome);
+  show(outcome);
+  for (const std::string& one : poll_clients(run_->interpreter())) say(LineKind::Note, one);
+  moved(before);
+  branched_ = timeline().branches().size() == branches + 1 && !branch().actions.empty();
+  const bool has_grown = timeline().branch() != before.branch || branch().length() != before.length;
+  if (has_grown && std::exchange(starts_over_, false)) branched_ = false;
+  if (branched_) announce_branch();
+  return !outcome.error.has_value();
+}
+
+lang::Outcome Controller::run(const lang::Command& command, const std::string& line) {
+  become_busy();
+  run_->interpreter().set_look_up(&Controller::keeps_going, this);
+  run_->set_progress_callback(progress_callback());
+  lang::Outcome outcome = run_->execute(command, line);
+  busy_ = false;
+  return outcome;
+}
+
+void Controller::serve_demand(const lang::Command& command, lang::Outcome& outcome) {
+  if (const auto* wish = get_if<lang::Listen>(&outcome.demand)) {
+    const auto done = listen(*wish, run_->interpreter());
+    if (done) outcome.add(lang::Piece::Kind::Output, *done + "\n");
+    if (!done) outcome.error = done.error();
+  }
+  const lang::Arguments* save = lang::arguments_of(command.body, "save");
+  if (save != nullptr && !outcome.error) {
+    saved_length_ = length_of_all();
+    saved_to(save->text("FILE"));
+  }
+}
+
+void Controller::serve_clients() {
+  if (busy_) return;
+  const Place before = place();
+  const std::vector<std::string> lines = poll_clients(run_->interpreter());
+  for (const std::string& one : lines) say(LineKind::Note, one);
+  moved(before);
+  if (!lines.empty()) notify(Change::Console);
+}
+
+void Controller::say(LineKind kind, const std::string& words) {
+  ++printed_;
+  print(kind, words);
+}
+
+void Controller::show(const lang::Outcome& outcome) {
+  for (const lang::Piece& piece : outcome.pieces) {
+    say(kind_of(piece), piece.text.substr(0, piece.text.find_last_not_of('\n') + 1));
+  }
+  if (outcome.error) complain(*outcome.error);
+}
+
+void Controller::complain(const Error& error) {
+  complaint_ = complaint_of(error);
+  say(LineKind::Error, complaint_);
+}
+
+// No command was run, so nothing is printed.
+bool Controller::refuse(std::string words) {
+  complaint_ = std::move(words);
+  notify(Change::Console);
+  return false;
+}
+
+bool Controller::execute_quietly(const std::string& line) {
+  if (busy_) return false;
+  const std::uint64_t printed = printed_;
+  const bool done = perform(line);
+  if (printed_ != printed) notify(Change::Console);
+  return done;
+}
+
+void Controller::echo(const std::string& line) {
+  say(LineKind::Command, line);
+  notify(Change::Console);
+}
+
+void Controller::scrub(std::size_t position) {
+  if (busy_) return;
+  const Place before = place();
+  const std::string line = text("jump {}", std::min(position, branch().length()));
+  const auto jump = lang::parse_command_text("", line);
+  if (!jump || run_->execute(*jump, line).error) return;
+  moved(before);
+}
+
+Controller::Place Controller::place() const {
+  return {.world = world(),
+          .position = position(),
+          .branch = timeline().branch(),
+          .length = branch().length()};
+}
+
+void Controller::moved(const Place& before) {
+  check_task_later();
+  const bool is_another_run = is_another_run_;
+  const Place now = place();
+  const bool is_same_line = now.branch == before.branch && now.length == before.length;
+  const bool grown = forget_old_timeline() || !is_same_line;
+  if (is_same_line && !grown && now.position == before.position) return;
+  if (grown) {
+    has_strayed_ = true;
+    steps_.update(timeline());
+    follow_story();
+  }
+  if (!pinned_) {
+    // Going forward, views highlight all that the action changed; going back, only the step that led here.
+    const bool forwards =
+        now.position > before.position && (now.branch == before.branch || grown) && !is_another_run;
+    base_ = forwards ? before.world : world_before(timeline());
+  }
+  forget_derived();
+  drop_stale_selection();
+  if (grown) notify(Change::History);
+  notify(Change::Cursor);
+}
+
+// `cluster`, `load` and a lab's next part each replace the timeline.
+bool Controller::forget_old_timeline() {
+  const bool is_same = !std::exchange(is_another_run_, false);
+  if (is_same && timelines_ == interpreter().timelines()) return false;
+  forget_timeline();
+  return true;
+}
+
+void Controller::forget_timeline() {
+  ++runs_;
+  timelines_ = interpreter().timelines();
+  steps_ = {};
+  branch_summary_ = {};
+  sampler_ = {};
+}
+
+// A key press must not act on a selected message that has since been delivered.
+void Controller::drop_stale_selection() {
+  if (selected_.kind == scene::Ref::Kind::Nothing || scene::is_there(world(), selected_)) return;
+  selected_ = {};
+  notify(Change::Selection);
+}
+
+void Controller::forget_derived() {
+  tells_exact_step_ = false;
+  told_.reset();
+  checks_.reset();
+}
+
+// Acting in the past keeps the old future on its branch, and the user needs to know how to get back to it.
+void Controller::announce_branch() {
+  const sim::Branch& now = branch();
+  say(LineKind::Note,
+      text("You acted in the past. What came after is kept: Ctrl+Z returns to it. (Here begins {}, "
+           "from step {} of {}.)",
+           now.name, now.fork, timeline().branches()[now.parent].name));
+}
+
+void Controller::select(const scene::Ref& ref) {
+  if (selected_ == ref) return;
+  if (ref.kind != scene::Ref::Kind::Nothing) {
+    if (selections_.size() == kSelectionHistory) selections_.erase(selections_.begin());
+    selections_.resize(std::min(selections_end_, selections_.size()));
+    selections_.push_back(ref);
+    selections_end_ = selections_.size();
+  }
+  show_selected(ref);
+}
+
+// Items that do not exist at the cursor are skipped.
+bool Controller::look_again(int by) {
+  const bool is_left = by < 0 && selected_.kind == scene::Ref::Kind::Nothing;
+  std::size_t at = is_left ? selections_end_ + 1 : selections_end_;
+  while (by < 0 ? at > 1 : at < selections_.size()) {
+    at = by < 0 ? at - 1 : at + 1;
+    const scene::Ref& ref = selections_[at - 1];
+    if (ref == selected_ || !scene::is_there(world(), ref)) continue;
+    selections_end_ = at;
+    show_selected(scene::Ref(ref));
+    return true;
+  }
+  return false;
+}
+
+bool Controller::go_to_origin(const scene::Ref& ref) {
+  const auto origin = scene::origin_of(timeline(), ref);
+  return origin ? jump(*origin) : refuse("No step before the cursor created this.");
+}
+
+void Controller::show_selected(const scene::Ref& ref) {
+  selected_ = ref;
+  // Selecting a message keeps the chosen member; clearing the selection clears it.
+  if (ref.kind != scene::Ref::Kind::Message &&
+      (ref.member != 0 || ref.kind == scene::Ref::Kind::Nothing)) {
+    member_ = ref.member;
+  }
+  notify(Change::Selection);
+}
+
+void Controller::set_detail(scene::Detail detail) {
+  if (detail_ == detail) return;
+  detail_ = detail;
+  told_.reset();
+  notify(Change::Cursor);
+}
+
+void Controller::pin_base() {
+  pinned_ = true;
+  base_ = world();
+  notify(Change::Cursor);
+}
+
+void Controller::unpin_base() {
+  pinned_ = false;
+  base_ = world_before(timeline());
+  notify(Change::Cursor);
+}
+
+const std::vector<scene::CheckLight>& Controller::checks() const {
+  if (checks_) return *checks_;
+  checks_ = scene::lights_of(run_->interpreter(), hashes_);
+  return *checks_;
+}
+
+std::uint32_t Controller::chosen_member() const {
+  return member_ <= world().member_count() ? member_ : 0;
+}
+
+std::uint32_t Controller::shown_member() const {
+  if (chosen_member() != 0) return chosen_member();
+  std::uint32_t shown = 0;
+  for (std::uint32_t no = world().member_count(); no >= 1; --no) {
+    if (!world().member(no).up()) continue;
+    const bool leads = shown != 0 && world().member(shown).running().raft.is_leader();
+    if (!leads) shown = no;
+  }
+  return shown == 0 ? 1 : shown;
+}
+
+std::string Controller::hash_badge(std::uint32_t member) const {
+  const auto hash = hashes_.hash(world(), member);
+  return hash ? text("{:04x}", *hash & 0xffffU) : std::string();
+}
+
+}  // namespace orrery::gui

@@ -1,0 +1,329 @@
+// Controller is the debugger's state machine: one run with its timeline, cursor, selection, undo history and open lab.
+// It uses no toolkit. The Qt application (gui/qt/session) and the web app (gui/browser/core) each derive from it and
+// supply output, notifications and scheduling.
+//
+// Every action, whether typed or clicked, is a line of the command language, so everything can be scripted and replayed.
+// Notifications carry no data: views read world() and base() themselves. A long command polls the front end, which may
+// repaint or stop it; other actions are refused until it ends.
+//
+// The implementation is split by subject: controller.cc (commands and selection), controller_time.cc (step, play, undo),
+// controller_open.cc (files and long work), controller_lab.cc (a lab's parts) and controller_record.cc (its record).
+#pragma once
+
+#include <functional>
+#include <memory>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "base/progress_callback.h"
+#include "course/file_session.h"
+#include "course/grade.h"
+#include "gui/scene/base/picture.h"
+#include "gui/scene/base/step_granularity.h"
+#include "gui/scene/queries/cluster_checks.h"
+#include "gui/scene/queries/metric_samples.h"
+#include "gui/scene/queries/step_index.h"
+#include "gui/scene/views/view_registry.h"
+#include "gui/session/lesson.h"
+#include "sim/narration/branch_summary.h"
+
+namespace orrery::gui {
+
+class Controller : public scene::RunFacts {
+ public:
+  Controller(const Controller&) = delete;
+  Controller& operator=(const Controller&) = delete;
+  ~Controller() override;
+
+  // -- Actions. Each returns whether it succeeded; complaint() has the reason if it did not.
+  bool execute(std::string_view line);
+  // Runs a line without echoing it or making it an undo step. The caller echoes a summary with echo().
+  bool execute_quietly(const std::string& line);
+  void echo(const std::string& line);
+  bool jump(std::size_t position);
+  // Moves the cursor without an echo, during a drag.
+  void scrub(std::size_t position);
+  // One step at the granularity of detail().
+  bool step();
+  // Steps to the next event of at least this rank.
+  bool step_to(narration::Rank rank);
+  bool back();
+  // One tick of Play: a step, or up to `phases` of them at the finest granularity. It replays recorded history before
+  // it makes new steps. Returns false when Play must stop: at a breakpoint, on an error, or when nothing is left to do.
+  bool play_tick(std::size_t phases);
+  // Echoes the new steps that Play has made quietly.
+  void end_play();
+  // Returns to where the cursor was before the last action, even on another branch or in the previous run.
+  bool undo();
+  void select(const scene::Ref& ref);
+  // Moves through the selection history: -1 is the previous selection and 1 the next.
+  bool look_again(int by);
+  // Goes to the step that created the selected item, or the given one.
+  bool go_to_origin() { return go_to_origin(selected_); }
+  bool go_to_origin(const scene::Ref& ref);
+  // Goes to the step that violated an invariant, selects the member that took it, and narrates exactly that step.
+  bool go_to_violation(std::size_t position);
+  void set_detail(scene::Detail detail);
+  void pin_base();
+  void unpin_base();
+
+  // -- Opening. If it fails, the error names the path and the current run stays open.
+  // Accepts a lab, a script, a saved run, a snapshot, or the data directories of one cluster.
+  Result<void> open(const std::vector<std::string>& paths, Stepping stepping = Stepping::Script);
+  // Accepts a lab or a script. `record_file` replaces the user's usual record, and selects its student's variant.
+  Result<void> open_lab(const std::string& path, Stepping stepping = Stepping::Script,
+                        const std::string& record_file = {});
+  // Starts a new cluster of three members, without a lab.
+  void begin_again();
+
+  // -- Labs
+  // Advances to the next text, question or task. Returns false if the lab is over or waits for an answer.
+  bool continue_lab();
+  void answer_lab(std::uint32_t choice);
+  // Answers a question that has no choices.
+  void answer_lab_in_words(std::string_view words);
+  // Starts any part from its beginning; the best attempt counts. If `missing` is given, the lab visits only those parts.
+  bool begin_part(std::size_t part, std::vector<std::size_t> missing = {});
+  // Returns to the start of the student's turn.
+  bool begin_task_again();
+  // Goes back to the step at which the task's goal held. Fails if it never did, or holds here.
+  bool return_to_done();
+  // Plays the reference solution, which forfeits the part's points.
+  bool show_way();
+  // From now on, labs are recorded in the file that `orrery grade` reads by default.
+  void keep_records() { keeps_records_ = true; }
+  // Writes the record.
+  void keep_record();
+  LabBookmark bookmark() const;
+  // Reopens a lab and replays the recorded commands of the bookmarked part.
+  Result<void> return_to(const LabBookmark& left);
+  // Grades the record, which takes as long as replaying it.
+  Result<lab::Grade> grade_lab();
+  // Replays the recorded attempt at a part and goes to `step`, or to its end if that is 0.
+  bool look_back(std::size_t part, std::size_t step);
+
+  // -- Long work
+  bool is_busy() const { return busy_; }
+  // Runs long work that is not a command. `act` should report its progress often. requires: !is_busy()
+  void work(std::string words, const std::function<void(ProgressCallback progress_callback)>& act);
+  // Describes the work and its progress; empty during a command.
+  std::string work_words() const;
+  // Ends the running command before its next step.
+  void stop() { stops_ = busy_; }
+
+  // -- Queries
+  const lang::Interpreter& interpreter() const { return run_->interpreter(); }
+  const sim::Timeline& timeline() const { return interpreter().timeline(); }
+  const sim::World& world() const { return timeline().world(); }
+  // What views compare world() with: the world before the last action, or the pinned one.
+  const sim::World& base() const { return base_; }
+  bool has_pinned_base() const { return pinned_; }
+  std::size_t position() const { return timeline().position(); }
+  const sim::Branch& branch() const { return branch_of(timeline()); }
+  Stand stand() const { return stand_of(timeline()); }
+  const scene::Ref& selected() const { return selected_; }
+  // Why the last action failed; empty if it succeeded.
+  const std::string& complaint() const { return complaint_; }
+  // One sentence on what was found in the data directories or the fuzzer's run that is open; otherwise empty.
+  const std::string& findings() const { return findings_; }
+  // Whether the user has done something that is neither in a file nor in a lab's record.
+  bool has_unsaved() const;
+  // Incremented whenever another run replaces this one, so that caches can be dropped.
+  std::uint64_t runs() const { return runs_; }
+  // Whether the last action was taken in the past and started a branch.
+  bool has_just_branched() const { return branched_; }
+  scene::Detail detail() const { return detail_; }
+  const LabState& lab() const { return lab_; }
+  // The view and the item that the current part of the lab is about.
+  std::optional<lab::Focus> lab_focus() const {
+    return lesson_ ? lesson_->course.parts()[lab_.at].focus : std::nullopt;
+  }
+  const ToldHere& told() const;
+  std::vector<SmallerStep> smaller_steps() const;
+  // Covers the current branch. After a long command it catches up in deferred slices.
+  const narration::BranchSummary& branch_summary() const { return branch_summary_; }
+  const std::vector<scene::CheckLight>& checks() const override;
+  const scene::StepIndex& steps() const { return steps_; }
+  // The member that was last selected, directly or through one of its items; 0 if none.
+  std::uint32_t chosen_member() const;
+  // The member that single-member panels show: the chosen one, else the leader, else the first that is up.
+  std::uint32_t shown_member() const;
+  // Four hex digits of the hash of a member's keys; empty if it is down or hashing would be slow.
+  std::string hash_badge(std::uint32_t member) const;
+  // The members' metrics over time, up to the cursor.
+  const scene::Series& series() const override { return sampler_.update(timeline()); }
+  lang::CompletionNames names() const { return interpreter().names(); }
+  const std::vector<lang::Breakpoint>& breakpoints() const { return interpreter().breakpoints(); }
+  const std::vector<lang::WatchedInvariant>& invariants() const {
+    return interpreter().invariants();
+  }
+
+ protected:
+  enum class Change : std::uint8_t {
+    Cursor,
+    History,
+    Console,
+    Selection,
+    Lab,
+    Idled,      // a step let time pass, and nothing more will happen without input
+    WorkBegan,  // a command or other long work starts
+    WorkEnded,
+  };
+
+  // The few ways in which the front ends are meant to behave differently.
+  struct Policy {
+    bool confirms_skipping_task = true;  // Continue must be pressed twice at an unfinished task
+    bool undo_reopens_last_run = true;
+    bool pauses_after_taskless_part = false;  // instead of going straight on to the next part
+  };
+
+  explicit Controller(Policy policy);
+
+  // -- What a front end supplies
+  virtual void print(LineKind kind, const std::string& words) = 0;
+  virtual void notify(Change change) = 0;
+  // Runs `task` once the current action has returned.
+  virtual void defer(std::function<void()> task) = 0;
+  // Called often during long work, between two steps. The front end may repaint or call stop(). `all` may be 0.
+  virtual void report_progress(std::uint64_t done, std::uint64_t all) = 0;
+  virtual void add_to_history(const std::string& /*line*/) {}
+  virtual void saved_to(const std::string& /*file*/) {}
+  // The API server for external clients. listen() returns what to print, and poll_clients() a line for each request.
+  virtual Result<std::string> listen(const lang::Listen& command, lang::Interpreter& run) = 0;
+  virtual std::vector<std::string> poll_clients(lang::Interpreter& /*run*/) { return {}; }
+  virtual void stop_listening(lang::Interpreter& /*run*/) {}
+
+  // -- What a front end may use
+  // Serves waiting external clients without moving a cursor that is in the past.
+  void serve_clients();
+  // Indexes the steps made so far, so that a repaint during a long command can show them.
+  void index_new_steps();
+  ProgressCallback progress_callback();
+  // Null if no lab is open.
+  Lesson* lesson() { return lesson_.get(); }
+
+ private:
+  // The state before an action, for finding out what it changed.
+  struct Place {
+    sim::World world;
+    std::size_t position = 0;
+    sim::BranchNo branch = 0;
+    std::size_t length = 0;
+  };
+
+  // A run that another one replaced, kept for undo().
+  struct PreviousRun {
+    std::unique_ptr<lab::FileSession> run;
+    std::unique_ptr<Lesson> lesson;
+    LabState lab;
+    std::string findings;
+    std::vector<Stand> undo_stack;
+  };
+
+  // -- controller.cc
+  bool perform(const std::string& line);
+  lang::Outcome run(const lang::Command& command, const std::string& line);
+  void serve_demand(const lang::Command& command, lang::Outcome& outcome);
+  void say(LineKind kind, const std::string& words);
+  void show(const lang::Outcome& outcome);
+  void complain(const Error& error);
+  bool refuse(std::string words);
+  Place place() const;
+  void moved(const Place& before);
+  bool forget_old_timeline();
+  void forget_timeline();
+  void forget_derived();
+  void drop_stale_selection();
+  void announce_branch();
+  void show_selected(const scene::Ref& ref);
+
+  // -- controller_time.cc
+  void follow_story();
+  bool play_phases(std::size_t phases);
+
+  // -- controller_open.cc
+  static bool keeps_going(void* controller);
+  static tl::unexpected<Error> still_busy();
+  void become_busy();
+  void begin(std::unique_ptr<lab::FileSession> run, std::unique_ptr<Lesson> lesson = nullptr);
+  void set_aside();
+  bool bring_back();
+  std::size_t length_of_all() const;
+  Result<void> open_one(const std::string& path, Stepping stepping);
+  Result<void> open_members(const std::vector<std::string>& paths);
+  Result<void> open_run(const std::string& file);
+  Result<lang::Outcome> take_over(const std::string& line, std::uint32_t members);
+
+  // -- controller_lab.cc
+  bool tell_on(std::optional<std::size_t> part);
+  bool tell_next();
+  bool stop_telling(const Error& why);
+  bool show_scene(const lab::LabScene& scene);
+  bool turn_page();
+  bool enter_part(std::size_t part);
+  void leave_behind();
+  void arrive(const Place& before);
+  void hand_over();
+  void guide(lang::Guidance wish);
+  void check_task_later();
+  void check_task();
+  void note_done();
+  void note_answer(const std::string& words);
+
+  // -- controller_record.cc
+  void take_grade(const lab::Grade& grade);
+  void note_place();
+  void note_operation(const lang::Command& command);
+
+  Policy policy_;
+  std::unique_ptr<lab::FileSession> own_run_;  // null while a lab is open
+  std::unique_ptr<Lesson> lesson_;
+  lab::FileSession* run_;                   // own_run_ or the lab's
+  std::unique_ptr<PreviousRun> previous_;   // null if it was not worth keeping
+  std::unique_ptr<PreviousRun> leaving_;    // becomes previous_ when the next run begins
+  std::unique_ptr<lab::FileSession> left_;  // the student's own run, after the lab moved on
+  std::size_t saved_length_ = 0;            // of all branches
+  std::uint64_t runs_ = 0;
+  std::uint64_t timelines_ = 0;  // the interpreter's count when the caches below were started
+  bool is_another_run_ = false;  // the run was replaced since the last moved()
+  bool has_strayed_ = false;     // the student has made steps since the lab last spoke
+
+  sim::World base_;
+  bool pinned_ = false;
+  std::vector<Stand> undo_stack_;
+  std::uint64_t printed_ = 0;  // lines
+  std::uint64_t played_ = 0;   // new steps that Play has not echoed yet
+  std::string findings_;
+  std::string complaint_;
+  bool branched_ = false;
+  bool starts_over_ = false;  // a part was restarted, so the next branch is no surprise
+  scene::Detail detail_ = scene::Detail::Engineer;
+
+  scene::Ref selected_;
+  std::vector<scene::Ref> selections_;  // the history, newest last
+  std::size_t selections_end_ = 0;      // one past the current entry
+  std::uint32_t member_ = 0;
+
+  LabState lab_;
+  bool keeps_records_ = false;
+  bool is_task_check_due_ = false;
+  std::optional<lang::Guidance> wish_;  // what the line being executed asks of the lab
+
+  bool busy_ = false;
+  bool stops_ = false;
+  std::string work_;
+  std::uint64_t percent_done_ = 0;  // 0 if unknown
+
+  scene::StepIndex steps_;
+  narration::BranchSummary branch_summary_;
+  bool is_slice_due_ = false;      // of branch_summary_
+  bool tells_exact_step_ = false;  // until the cursor moves
+  mutable std::optional<ToldHere> told_;
+  mutable std::optional<std::vector<scene::CheckLight>> checks_;
+  mutable scene::HashCache hashes_;
+  mutable scene::Sampler sampler_;
+};
+
+}  // namespace orrery::gui

@@ -1,0 +1,139 @@
+// Moves the cursor: Step, Back, Play and Undo, and the narration of the step at the cursor.
+#include <algorithm>
+#include <utility>
+
+#include "base/text.h"
+#include "gui/session/controller.h"
+#include "sim/narration/step_granularity.h"
+
+namespace orrery::gui {
+
+namespace {
+
+constexpr std::size_t kFollowedAtOnce = 1'000;  // steps
+
+narration::Rank limit_of(scene::Detail detail) {
+  if (detail == scene::Detail::Student) return narration::Rank::Story;
+  return detail == scene::Detail::Storage ? narration::Rank::Storage : narration::Rank::Quiet;
+}
+
+}  // namespace
+
+// Summarizing a long branch at once would freeze the user interface, so the rest is deferred in slices.
+void Controller::follow_story() {
+  if (branch_summary_.follow(timeline(), kFollowedAtOnce) || is_slice_due_) return;
+  is_slice_due_ = true;
+  defer([this] {
+    is_slice_due_ = false;
+    if (busy_) return;
+    follow_story();
+    if (!is_slice_due_) notify(Change::History);
+  });
+}
+
+bool Controller::step() {
+  if (detail_ != scene::Detail::Engineer) return step_to(limit_of(detail_));
+  return execute(timeline().at_tip() ? "step phase" : "forward");
+}
+
+bool Controller::step_to(narration::Rank rank) {
+  if (busy_) return false;
+  if (!timeline().at_tip()) {
+    return execute(text("forward {}", branch_summary_.stop_after(position(), rank) - position()));
+  }
+  const narration::Press press =
+      narration::look_ahead(world(), rank, run_->interpreter().programs());
+  // If an external node has not answered, `step` must run so that it reports the problem.
+  const bool waits = world().awaited_program() != 0;
+  if (press.steps() > 0 || waits) {
+    const bool done = execute(text("step {}", std::max<std::size_t>(press.steps(), 1)));
+    if (press.end() == narration::Press::End::Idle) notify(Change::Idled);
+    return done;
+  }
+  return refuse("Nothing more happens by itself.");
+}
+
+bool Controller::back() {
+  if (position() == 0) return false;
+  if (detail_ == scene::Detail::Engineer) return execute("back");
+  const std::size_t to = branch_summary_.stop_before(position(), limit_of(detail_));
+  return execute(text("back {}", position() - to));
+}
+
+bool Controller::play_tick(std::size_t phases) {
+  const std::size_t from = position();
+  bool done = false;
+  if (detail_ == scene::Detail::Engineer) {
+    done = play_phases(phases);
+  } else if (timeline().at_tip()) {
+    done = step();
+  } else {
+    // Unlike `forward`, `continue` stops at breakpoints in recorded history.
+    const std::size_t to = branch_summary_.stop_after(from, limit_of(detail_));
+    done = execute(text("continue steps {}", to - from));
+  }
+  return done && position() != from && !interpreter().break_met();
+}
+
+bool Controller::play_phases(std::size_t phases) {
+  const std::size_t from = position();
+  const std::size_t recorded = branch().length() - from;
+  if (recorded > 0) return execute_quietly(text("continue steps {}", std::min(recorded, phases)));
+  const bool done = execute_quietly(text("step {}", phases));
+  played_ += position() - from;
+  return done;
+}
+
+void Controller::end_play() {
+  if (played_ > 0) echo(text("step {}", std::exchange(played_, 0)));
+}
+
+const ToldHere& Controller::told() const {
+  const narration::Rank limit = tells_exact_step_ ? narration::Rank::Quiet : limit_of(detail_);
+  if (!told_) told_ = told_here(timeline(), branch_summary_, limit);
+  return *told_;
+}
+
+std::vector<SmallerStep> Controller::smaller_steps() const {
+  return steps_along(timeline(), branch_summary_, limit_of(detail_));
+}
+
+bool Controller::jump(std::size_t position) {
+  return execute(text("jump {}", position));
+}
+
+bool Controller::go_to_violation(std::size_t position) {
+  if (!jump(position)) return false;
+  // The violating step is often a minor one, and the last narrated step may belong to a healthy member.
+  tells_exact_step_ = true;
+  told_.reset();
+  const std::uint32_t owner =
+      position == 0 ? 0U : scene::mark_of(timeline().action_before(position)).owner;
+  select(owner == 0 ? scene::Ref() : scene::Ref{.kind = scene::Ref::Kind::Member, .member = owner});
+  notify(Change::Cursor);
+  return true;
+}
+
+bool Controller::undo() {
+  if (undo_stack_.empty() && left_) {
+    const Place before = place();
+    is_another_run_ = true;
+    *run_ = *std::exchange(left_, nullptr);
+    moved(before);
+    return true;
+  }
+  if (undo_stack_.empty() && previous_) return bring_back();
+  if (undo_stack_.empty()) {
+    say(LineKind::Note, "There is nothing to undo.");
+    notify(Change::Console);
+    return false;
+  }
+  const Stand to = undo_stack_.back();
+  const std::size_t left = undo_stack_.size() - 1;
+  bool done = to.branch == stand().branch || execute("switch " + to.branch);
+  if (done && position() != to.position) done = jump(to.position);
+  undo_stack_.resize(left);
+  return done;
+}
+
+}  // namespace orrery::gui

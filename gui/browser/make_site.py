@@ -23,7 +23,7 @@ MODULE, WORKER, TEXTS = "core-code", "core-worker", "core-texts"
 WHOLE = """<script>
 addEventListener('load', () => {
   if (typeof Page !== 'undefined') return;
-  document.getElementById('trouble').textContent = 'This file is cut off, and its cluster with it: get it once more.';
+  document.getElementById('trouble').textContent = 'This file is cut off, so the simulator cannot start. Download it again.';
 });
 </script>
 """
@@ -83,7 +83,7 @@ def main() -> None:
     parser.add_argument("licences", type=Path, nargs="+", help="of what is linked into the module")
     options = parser.parse_args()
 
-    files = {path.name: path.read_bytes() for path in (HERE / "page").iterdir()}
+    files = {path.name: path.read_bytes() for path in (HERE / "page").iterdir() if path.suffix != ".ts"}
     files["index.html"] = files.pop("page.html")
     files["orrery.wasm.gz"] = packed(options.module.read_bytes())
     licences = "\n\n".join(path.read_text("utf-8") for path in [ROOT / "LICENSE", *options.licences])
@@ -91,7 +91,7 @@ def main() -> None:
     files["texts.json.gz"] = packed(json.dumps(texts() | {"licences.txt": licences}, ensure_ascii=False).encode())
     files["orrery.html"] = one_file(files).encode()
     files["index.html"] = with_ways(files["index.html"])
-    files |= {name: (HERE / "site" / name).read_bytes() for name in ("text.css", "text.js")}
+    files |= {name: (HERE / "site" / name).read_bytes() for name in ("text.css", "text.js", "search.js")}
     files |= all_pages()
 
     for name, data in files.items():

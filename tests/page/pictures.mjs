@@ -24,6 +24,7 @@ const kPlaces = {
   start: () => {},
   stage: async (page) => {
     await page.click('#ways button', 'Explore a cluster');
+    await page.click('#to-story');
     for (const line of kLines) await page.type(line);
   },
   storage: choose('From request to file'),

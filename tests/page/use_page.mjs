@@ -16,6 +16,7 @@ const address = site.startsWith('http') ? site : pathToFileURL(resolve(site, 'or
 
 async function loseWrite(page) {
   await page.click('#ways button', 'Explore a cluster');
+  await page.click('#to-story');
   await page.click('#stage button', 'n3, leader');
   await page.click('#menu button', 'Ask n3 something');
   await page.press('Enter');
@@ -24,7 +25,7 @@ async function loseWrite(page) {
   await page.press('x');
   assert.match(await page.text('#told'), /n3 crashes and loses entry 5: it was not yet fsynced/);
   await page.click('#run-to');
-  await page.click('#menu button', 'all is quiet');
+  await page.click('#menu button', 'the cluster settles');
   await page.type('get hello');
   assert.match(await page.text('#told'), /there is no hello/);
   await page.click('#back');

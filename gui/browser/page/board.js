@@ -49,10 +49,11 @@ class Board {
       button.setAttribute('aria-label', item.name);
       button.title = item.name;
       // An entry of a log is reached by the arrows: there are many.
-      button.tabIndex = item.ref?.[0] === 4 || item.along ? -1 : 0;
+      button.tabIndex = this.isOneTabStop || item.ref?.[0] === 4 || item.along ? -1 : 0;
       button.className = item.ref?.[0] === 1 && item.at[2] === item.at[3] ? 'round' : '';
       button.setAttribute('aria-pressed', Boolean(item.ref) && JSON.stringify(item.ref) === chosen);
       button.onclick = () => this.onPress(item, button);
+      button.oncontextmenu = this.onMenu && item.ref ? (event) => event.preventDefault() ?? this.onMenu(item, button) : null;
     }
     const hadFocus = [...old.values()].includes(document.activeElement);
     for (const gone of old.values()) gone.remove();
@@ -82,7 +83,7 @@ class Board {
   walk(event) {
     const way = { ArrowDown: 1, ArrowUp: -1 }[event.key];
     const all = [...this.things.children];
-    if (!way || all.length === 0) return;
+    if (!way || all.length === 0 || event.target.matches('input')) return;
     event.preventDefault();
     const from = all.indexOf(document.activeElement);
     all.at(from < 0 ? 0 : (from + way) % all.length).focus();

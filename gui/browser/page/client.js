@@ -29,7 +29,7 @@ class Core {
   async stop() {
     const { stops } = await this.ready;
     if (stops && !this.goesBack) this.worker.postMessage({ stop: true });
-    else this.replace('It was stopped: the run is where it was before.');
+    else this.replace('Stopped. The run is back where it was before the command.');
   }
 
   // In some browsers nobody can speak to a worker that is at work, and one that broke down says nothing more. There another one
@@ -71,7 +71,7 @@ class Core {
     if (!id) return this.onProgress(all > 0 ? done / all : null);
     // A worker that was ended may have spoken before.
     if (!this.waiting.has(id)) return null;
-    if (broken && this.isThere) return this.replace(`${broken} The run is where it was before.`);
+    if (broken && this.isThere) return this.replace(`${broken} The run is back where it was before the command.`);
     const { resolve, reject, message } = this.waiting.get(id);
     this.waiting.delete(id);
     if (broken) return reject(new Error(broken));
@@ -82,4 +82,4 @@ class Core {
 }
 
 // What changes something: done again when a worker takes another one's place.
-Core.acts = new Set(['execute', 'step', 'back', 'undo', 'origin', 'drag', 'lab', 'keep']);
+Core.acts = new Set(['execute', 'step', 'back', 'undo', 'origin', 'drag', 'lab', 'keep', 'tick', 'granularity', 'violation']);

@@ -22,6 +22,7 @@ class Console {
   showSaid(isShown) {
     at('said-box').hidden = !isShown;
     at('show-said').setAttribute('aria-expanded', isShown);
+    if (isShown && !document.documentElement.classList.contains('wide')) at('said-box').scrollIntoView({ block: 'nearest' });
     at('said').scrollTop = at('said').scrollHeight;
   }
 
@@ -42,9 +43,16 @@ class Console {
     at('line').value = '';
     at('offers').hidden = true;
     await this.run.execute(line);
+    this.revealOutput();
+  }
+
+  revealOutput() {
     // What happened is told by the story.
     const { lines } = this.run.stand;
-    if (lines.some(({ kind, text }) => kind === 'output' && !/^\s*(\d+ +[\d.]+s |OK$)/.test(text))) this.showSaid(true);
+    const isOutput = ({ kind, text }) => kind === 'output' && !/^\s*(\d+ +[\d.]+s |OK$)/.test(text);
+    // On a phone the sentence with the error may be scrolled out of sight. etcd's errors are never in that sentence.
+    const isError = ({ kind }) => kind === 'error' && (!this.run.stand.refused || !document.documentElement.classList.contains('wide'));
+    if (lines.some((one) => isOutput(one) || isError(one))) this.showSaid(true);
   }
 
   print(lines) {
@@ -82,7 +90,7 @@ class Console {
     const isOffered = !at('offers').hidden;
     if (event.key === 'Tab' && !event.shiftKey && isOffered) at('offers').firstChild.click();
     else if (event.key === 'Escape' && isOffered) at('offers').hidden = true;
-    else if (event.key === 'Escape') at('stage').focus();
+    else if (event.key === 'Escape') (at('debugger').hidden ? at('stage') : at('step')).focus();
     else if (event.key === 'ArrowUp' || event.key === 'ArrowDown') this.recall(event.key === 'ArrowUp' ? 1 : -1);
     else return;
     event.preventDefault();

@@ -121,8 +121,8 @@ async function askPatiently(question) {
 
 // Why the module has ended.
 function reasonOf(error) {
-  if (isFull) return 'This takes more memory than the browser has for it.';
-  return `This has broken the cluster (${error && error.message || 'an exception'}).`;
+  if (isFull) return 'The browser ran out of memory.';
+  return `The simulator crashed (${error && error.message || 'an exception'}).`;
 }
 
 async function answer({ id, begin, question }) {

@@ -28,10 +28,10 @@ class Crank {
     const next = async () => {
       const mine = this.timer;
       const began = performance.now();
-      const went = await this.run.act('step');
+      const went = await this.run.act('tick') && this.run.stand.goes_on;
       if (this.timer !== mine) return;
       if (!went) return this.pause();
-      this.timer = setTimeout(next, Math.max(0, kPaces[this.pace] - performance.now() + began));
+      this.timer = setTimeout(next, Math.max(0, kPaces[this.pace] / (at('granularity').value === 'phase' ? 10 : 1) - performance.now() + began));
     };
     this.timer = setTimeout(next, 0);
   }
@@ -44,6 +44,7 @@ class Crank {
 
   show(icon, words) {
     at('play').dataset.icon = icon;
+    at('play').setAttribute('aria-label', words);
     at('play').querySelector('span').textContent = words;
     Icons.fill(at('crank'));
   }
@@ -59,8 +60,8 @@ class Crank {
     if (!found) return;
     const rows = found.goals.map((goal) => ({ ...goal, act: () => run.execute(goal.command) }));
     this.menu.open('Run to', [
-      { words: 'the next mark on the timeline', icon: 'flag', act: () => run.act('step', { to: 'landmark' }) },
-      { words: 'all is quiet', icon: 'clock', act: () => run.execute('settle') }, ...rows,
-      { words: 'a condition of your own…', icon: 'goal', act: () => this.draft(found.own) }], at('run-to'));
+      { words: 'the next landmark on the timeline', icon: 'flag', act: () => run.act('step', { to: 'landmark' }) },
+      { words: 'the cluster settles', icon: 'clock', act: () => run.execute('settle') }, ...rows,
+      { words: 'a custom condition…', icon: 'goal', act: () => this.draft(found.own) }], at('run-to'));
   }
 }

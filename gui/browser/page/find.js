@@ -17,9 +17,24 @@ class Find {
     const words = at('find').value.trim();
     const { found } = words ? await this.run.core.ask('find', { words, member: this.run.member }) : { found: [] };
     if (at('find').value.trim() !== words) return;
-    const none = words ? [make('p', {}, `Nothing here is called ${words}.`)] : [];
+    const none = words ? [make('p', {}, `Nothing matches "${words}".`)] : [];
     at('found').replaceChildren(...(found.length ? found.map((one) => this.row(one)) : none));
     at('found').hidden = !words;
+    clearTimeout(this.timer);
+    // Searching the steps replays the branch, so it waits for a pause in the typing.
+    if (words) this.timer = setTimeout(() => this.lookInSteps(words, found.length > 0), 250);
+  }
+
+  async lookInSteps(words, hasItems) {
+    const answer = await this.run.wait(this.run.core.ask('search', { words }));
+    if (!answer?.matches?.length || at('find').value.trim() !== words) return;
+    if (!hasItems) at('found').replaceChildren();
+    const go = (step) => {
+      at('found').hidden = true;
+      return this.run.execute(`jump ${step}`);
+    };
+    at('found').append(make('p', { className: 'label' }, `${answer.matches.length} of ${answer.total} matching steps`),
+      ...answer.matches.map(({ step, text }) => make('button', { type: 'button', onclick: () => go(step) }, make('small', {}, String(step)), text)));
   }
 
   row({ words, ref }) {
@@ -29,7 +44,7 @@ class Find {
   take(ref) {
     at('found').hidden = true;
     this.run.choose(ref);
-    return this.stage.openMenu(ref, this.stage.board.buttonOf(ref));
+    return this.stage.openMenu(ref, at('debugger').hidden ? this.stage.board.buttonOf(ref) : at('find'));
   }
 
   hearKey(event) {

@@ -83,7 +83,7 @@ class FunctionDesk {
   async check(lab, written, said, button) {
     clearTimeout(this.timer);
     button.disabled = true;
-    said.replaceChildren('It is compiled and tried: that takes some seconds.');
+    said.replaceChildren('Compiling and testing. This takes a few seconds.');
     try {
       this.answer = { ...await Class.ask('function', { lab, ...written() }), lab };
       this.show(this.answer, said);
@@ -96,7 +96,7 @@ class FunctionDesk {
   show({ trouble, points, of, lost, printed, plays }, said) {
     if (trouble) return said.replaceChildren(make('pre', {}, trouble));
     const rows = lost.map((one) => make('li', {}, make('b', {}, `${one.rule}. `), one.why, ' ', one.run && plays
-      ? make('button', { type: 'button', className: 'link', onclick: () => this.see(one) }, `See it, in ${one.steps} step${one.steps === 1 ? '' : 's'}`) : ''));
+      ? make('button', { type: 'button', className: 'link', onclick: () => this.see(one) }, `Replay the failure: ${one.steps} step${one.steps === 1 ? '' : 's'}`) : ''));
     return said.replaceChildren(make('h3', {}, `${points} of ${of} points`), make('ol', {}, ...rows),
       ...(printed ? [make('p', {}, 'It printed:'), make('pre', {}, printed)] : []));
   }
@@ -107,7 +107,7 @@ class FunctionDesk {
   }
 
   get itsPart() {
-    return 'Your function is in this cluster.';
+    return 'This cluster runs your function.';
   }
 
   // The run that lost the point, in a core that has this function.

@@ -9,6 +9,10 @@ class Guide {
     Object.assign(this, { run, draft, lab: null, number: 0, name: '', guess: '', expected: null, way: [] });
     run.addEventListener('stand', () => this.follow());
     at('continue').onclick = () => this.goOn();
+    // The second click of a double click would land on whatever the first one brought up.
+    at('guide').addEventListener('click', (event) => {
+      if (event.detail > 1 && event.target.closest('button')) event.stopPropagation();
+    }, true);
   }
 
   get isOpen() {
@@ -65,6 +69,7 @@ class Guide {
   }
 
   take(lab) {
+    if (lab.part !== this.lab?.part) this.run.tell('part', lab.focus);
     this.lab = lab;
     this.show();
     this.keep();
@@ -102,7 +107,7 @@ class Guide {
     if (lab.over) return this.showPoints();
     if (lab.question && !('answered' in lab.question) && !lab.task) return at('guide-body').querySelector('.choices button, .choices input')?.focus();
     // What was expected is compared with what the reader does next.
-    this.expected = this.guess ? { guess: this.guess, why: lab.question?.why ?? '' } : null;
+    this.expected = this.guess ? { guess: this.guess, question: lab.question } : null;
     this.guess = '';
     return this.tell({ do: 'on' });
   }
@@ -125,15 +130,15 @@ class Guide {
     at('guide-parts').replaceChildren(...lab.parts.map((one, i) => this.partButton(one, i)));
     at('guide-title').textContent = part.name.charAt(0).toUpperCase() + part.name.slice(1);
     const more = part.told.length
-      ? make('details', {}, make('summary', {}, 'Worth knowing'), ...part.told.flatMap((one) => Words.paragraphs(one, this.draft))) : '';
-    at('guide-body').replaceChildren(...this.wayShown(), ...Words.paragraphs(lab.said, this.draft), ...this.question(), ...this.task(), more, this.ways());
+      ? make('details', {}, make('summary', {}, 'Background'), ...part.told.flatMap((one) => Words.paragraphs(one, this.draft))) : '';
+    at('guide-body').replaceChildren(...this.wayShown(), ...Words.paragraphs(lab.said, this.draft), ...this.question(), ...this.task(), ...this.expectation(), more, this.ways());
     this.showContinue();
     if (hadFocus) (at('guide-body').querySelector('.choices :is(button, input):enabled') ?? at('continue')).focus({ preventScroll: true });
   }
 
   wayShown() {
     if (!this.way.length) return [];
-    return [make('div', { className: 'card' }, make('p', { className: 'label' }, 'It was done like this:'),
+    return [make('div', { className: 'card' }, make('p', { className: 'label' }, 'Reference solution'),
       ...this.way.map((line) => make('p', {}, ...Words.line(`\`${line}\``, this.draft))))];
   }
 
@@ -148,10 +153,10 @@ class Guide {
     const { question } = this.lab;
     if (!question) return [];
     const isAnswered = 'answered' in question;
-    const head = [make('p', { className: 'label' }, 'What do you expect?'), make('p', {}, make('b', {}, ...Words.line(question.text)))];
+    const head = [make('p', { className: 'label' }, 'Predict'), make('p', {}, make('b', {}, ...Words.line(question.text)))];
     const choices = question.choices.length ? question.choices.map((words, i) => this.choice(words, i)) : [this.blank(isAnswered)];
     const verdict = isAnswered ? this.verdict(question)
-      : [make('button', { type: 'button', className: 'link', onclick: () => this.answer('?') }, 'Show me, without a guess')];
+      : [make('button', { type: 'button', className: 'link', onclick: () => this.answer('?') }, 'Skip the prediction')];
     return [make('div', { className: 'card choices', role: 'group', 'aria-label': question.text }, ...head, ...choices, ...verdict)];
   }
 
@@ -174,37 +179,38 @@ class Guide {
     return make('form', { onsubmit, className: 'row' }, input, send);
   }
 
-  verdict({ right, answer, why }) {
-    if (right === undefined) return [make('p', { className: 'label' }, 'Go on, and the cluster shows it.')];
-    const words = right ? 'Yes.' : `No: ${this.lab.question.choices[answer - 1] ?? answer}.`;
-    return [make('p', { className: right ? 'good' : '' }, make('b', {}, words), ' ', ...Words.line(why))];
+  verdict({ right, answer, why, choices }) {
+    if (right === undefined) return [make('p', { className: 'label' }, 'Continue to see what the cluster does.')];
+    const words = right ? 'Correct.' : `Incorrect. The answer is: ${choices[answer - 1] ?? answer}.`;
+    return [make('p', { className: right ? 'good' : 'bad' }, make('b', {}, words), ' ', ...Words.line(why))];
   }
 
   task() {
     const { task, given, closing, too_much: tooMuch } = this.lab;
     if (!task) return [];
-    const states = { free: 'Nothing is checked here. Go on when you like.', done: 'Done: this is what the task asks for.',
-      undone: 'It was done at a step before; here it is not.', open: '' };
+    const states = { free: 'This task is not graded. Continue when you are ready.', done: 'Task complete.',
+      undone: 'The goal held at an earlier step, but not at this one.', open: '' };
     const act = (words, deed, title) => make('button', { type: 'button', className: 'link', title, onclick: () => this.tell({ do: deed }) }, words);
     return [make('div', { className: `card task ${task}` }, make('p', { className: 'label' }, 'Your turn'),
       ...Words.paragraphs(given, this.draft),
-      ...this.expectation(task === 'done'),
       make('p', { role: 'status', className: task === 'done' ? 'good' : '' }, states[task]),
       ...closing.flatMap((one) => Words.paragraphs(one, this.draft)), ...tooMuch.map((one) => make('p', {}, one)),
-      act('Start this part again', 'again', ''),
-      task === 'done' || !this.lab.parts[this.lab.part].has_way ? '' : act('Show me (takes the points)', 'show', 'It plays one way, and takes this part\'s points.'))];
+      act('Restart this part', 'again', ''),
+      task === 'done' || !this.lab.parts[this.lab.part].has_way ? '' : act('Show the solution (forfeits the points)', 'show', 'Plays the reference solution. This part then earns no points.'))];
   }
 
-  expectation(isDone) {
-    if (!this.expected) return [];
-    const { guess, why } = this.expected;
-    return [make('p', { className: 'label' }, isDone ? `You expected: ${guess}.` : `You expect: ${guess}. Doing it shows it.`),
-      ...(isDone ? Words.paragraphs(why) : [])];
+  expectation() {
+    if (!this.expected?.question || !this.lab.task) return [];
+    const { guess, question } = this.expected;
+    const isKnown = this.lab.task === 'done' && question.right !== undefined;
+    const mark = question.right ? 'done' : 'wrong';
+    return [make('div', { className: `card prediction ${isKnown ? mark : ''}` }, make('p', { className: 'label' }, `Your prediction: ${guess}`),
+      ...(isKnown ? this.verdict(question) : []))];
   }
 
   ways() {
     const link = (words, onclick) => make('button', { type: 'button', className: 'link', onclick }, words);
-    return make('div', { className: 'links' }, link('The lab\'s text', () => this.showText()), link('Your points', () => this.showPoints()),
+    return make('div', { className: 'links' }, link('Lab text', () => this.showText()), link('Your points', () => this.showPoints()),
       link('Save your record', () => this.saveRecord()));
   }
 
@@ -212,7 +218,7 @@ class Guide {
     const { lab } = this;
     const waits = lab.question && !('answered' in lab.question) && !lab.task;
     const isLast = lab.part + 1 === lab.parts.length;
-    const next = isLast ? 'End the lab' : `Go on to part ${lab.part + 2}`;
+    const next = isLast ? 'Finish the lab' : `Continue to part ${lab.part + 2}`;
     const words = waits ? 'Not answered yet' : lab.over ? 'See your points' : lab.task || lab.part_over ? next : 'Continue';
     at('continue').querySelector('span').textContent = words;
     at('continue').className = !waits && (lab.over || lab.task === 'done' || !lab.task) ? 'first' : '';
@@ -235,7 +241,7 @@ class Guide {
       make('h3', {}, `Part ${i + 1}: ${one.name}`, make('span', { className: 'points' }, `${one.points} of ${one.most}`)), make('ul', {}, ...one.lost.map(lost))));
     const save = make('button', { type: 'button', className: 'first', onclick: () => this.saveRecord() }, 'Save your record');
     openSheet(`${grade.points} of ${grade.most} points`, ...parts,
-      make('p', {}, 'The record is what you hand in: ', make('code', {}, `orrery grade ${this.name} ${this.name}.json`), ' gives the same points.'), save,
+      make('p', {}, 'Submit the record. ', make('code', {}, `orrery grade ${this.name} ${this.name}.json`), ' gives the same points.'), save,
       ...await this.afterwards());
   }
 

@@ -3,11 +3,12 @@
 'use strict';
 
 const kKeys = [['N, Right', 'step'], ['P, Left', 'back'], ['Space', 'play, pause'], ['G', 'run to …'], ['Y', 'why?'],
-  ['Tab, Up, Down', 'from thing to thing on the stage'], ['Enter', 'what can be done with it; in the menu: do it'], ['1 to 9', 'choose a message'],
-  ['X, R, T', 'crash the chosen member, restart it, let its time run out'], ['K', 'cut or mend what is chosen'],
-  ['D, U, H', 'lose, send twice, hold the chosen message'], ['C, W', 'a client asks; a new watch'], ['L', 'the lab goes on'],
-  ['A, B, C …', 'answer a question, while it has the focus'], ['Home, End', 'to the beginning, to the end'], ['Ctrl+F', 'find'],
-  ['Ctrl+O, Ctrl+S, Ctrl+Z', 'open, save, undo an act'], ['Escape', 'back to the cluster'], ['?', 'these keys']];
+  ['Tab, Up, Down', 'move between items'], ['Enter', 'select an item or open its menu'], ['1 to 9', 'select a message'],
+  ['X, R, T', 'crash or restart the selected member, or fire its election timeout'], ['K', 'partition or heal the selected member or link'],
+  ['D, U, H', 'drop, duplicate or hold the selected message'], ['C, W', 'send a request, start a watch'], ['L', 'continue the lab'],
+  ['A, B, C …', 'answer a question, while it has the focus'], ['Home, End', 'go to the first or last step'], ['Ctrl+F', 'search'],
+  ['F8, Shift+F8', 'continue or reverse continue to a breakpoint'], ['/, +, -, 0', 'filter or zoom the view that has the focus'],
+  ['Ctrl+O, Ctrl+S, Ctrl+Z', 'open, save, undo'], ['Escape', 'back to the cluster'], ['?', 'keyboard shortcuts']];
 
 // `deeds`: by the key's name, in the table's words.
 function listenToKeys(deeds, pressThing) {
@@ -29,10 +30,10 @@ function listenToKeys(deeds, pressThing) {
     if (!deed && !isThings) return;
     event.preventDefault();
     if (isThings && await pressThing(name)) return;
-    deed?.(key);
+    deed?.(key, event);
   });
 }
 
 function showKeys() {
-  openSheet('Keys', make('dl', {}, ...kKeys.flatMap(([key, does]) => [make('dt', {}, make('kbd', {}, key)), make('dd', {}, does)])));
+  openSheet('Keyboard shortcuts', make('dl', {}, ...kKeys.flatMap(([key, does]) => [make('dt', {}, make('kbd', {}, key)), make('dd', {}, does)])));
 }

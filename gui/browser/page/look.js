@@ -4,6 +4,7 @@
 
 const kSizes = [80, 100, 125, 150, 175, 200];
 // units: heights of a letter
+const kRoomy = 80;
 const kWide = 56;
 const kNarrow = 44;
 const kTiny = 22;
@@ -24,6 +25,7 @@ class Look {
     const { classList, clientWidth } = document.documentElement;
     const letter = parseFloat(getComputedStyle(document.documentElement).fontSize);
     const width = clientWidth / letter;
+    classList.toggle('roomy', width >= kRoomy);
     classList.toggle('wide', width >= kWide);
     classList.toggle('narrow', width < kNarrow);
     classList.toggle('tiny', width < kTiny);

@@ -48,7 +48,7 @@ class MemberDesk extends FunctionDesk {
   // Another language begins with its smallest member.
   chooseLanguage(lab) {
     return this.choice('Language', Object.keys(this.languages), this.language, (language) => {
-      const isSure = confirm(`The smallest member in ${kNames[language]} takes the place of what you have written. Go on?`);
+      const isSure = confirm(`Replace what you have written with the ${kNames[language]} starter code?`);
       if (isSure) Object.assign(this, { language, files: { ...this.languages[language] } });
       this.showFile(lab);
     }, kNames);
@@ -61,7 +61,7 @@ class MemberDesk extends FunctionDesk {
       for (const file of target.files) this.files[file.name] = await file.text();
       this.showFile(lab, target.files[0]?.name);
     };
-    return make('label', {}, 'Bring files ', make('input', { type: 'file', multiple: true, onchange: take }));
+    return make('label', {}, 'Upload files ', make('input', { type: 'file', multiple: true, onchange: take }));
   }
 
   beginOf(usual) {
@@ -69,6 +69,6 @@ class MemberDesk extends FunctionDesk {
   }
 
   get itsPart() {
-    return 'Your program has played these members.';
+    return 'The members in this run are your program.';
   }
 }

@@ -20,6 +20,7 @@ class Page {
     this.guide = new Guide(run, draft);
     this.start = new Start(run, { free: () => this.beginFree(), lab: (one) => this.beginLab(one), open: () => this.open(),
       goOn: () => this.goOn() });
+    this.workspace = new Debugger(run, this);
     this.listen();
   }
 
@@ -33,6 +34,13 @@ class Page {
     });
     this.run.addEventListener('trouble', ({ detail }) => { at('trouble').textContent = at('run').hidden ? detail : ''; });
     this.run.addEventListener('stand', () => this.keepSoon());
+    this.run.addEventListener('part', ({ detail: focus }) => this.showFocus(focus));
+    this.stage.reveal = async (view) => {
+      if (this.workspace.isShown && this.workspace.showPanel(view)) return;
+      await this.workspace.show(false);
+      await this.stage.look(view);
+    };
+    at('invariants').onclick = () => Thing.showClaims(this.run);
     at('stop').onclick = () => {
       this.crank.pause();
       this.run.core.stop();
@@ -46,12 +54,20 @@ class Page {
     this.listenToKeys();
   }
 
+  // A lab's part opens the view that it is about.
+  showFocus(focus) {
+    this.run.choose(focus?.ref ?? null);
+    if (focus?.view) this.workspace.showPanel(focus.view);
+    return this.stage.look(focus?.view || null);
+  }
+
   listenToKeys() {
     const { crank, run } = this;
     const step = () => crank.turn('step');
     const back = () => crank.turn('back');
-    const inRun = (deed) => (key) => !at('run').hidden && deed(key);
+    const inRun = (deed) => (...press) => !at('run').hidden && deed(...press);
     const deeds = { N: step, ArrowRight: step, P: back, ArrowLeft: back, ' ': () => crank.toggle(), G: () => crank.showGoals(),
+      F8: (_, { shiftKey }) => (shiftKey ? this.workspace.reverseContinue() : this.workspace.continue()),
       Y: () => this.why.open(), L: () => this.guide.isOpen && this.guide.goOn(), Home: () => run.execute('jump 0'),
       End: () => run.execute(`jump ${run.stand.steps}`), C: () => this.console.draft('put hello world1 &'),
       W: () => this.console.draft('watch hello --rev=1 &'), 'Ctrl+f': () => at('find').focus(), 'Ctrl+s': () => Files.saveRun(run),
@@ -73,18 +89,19 @@ class Page {
     const row = (icon, words, act, key = '') => ({ icon, words, act, key });
     const inRun = at('run').hidden ? [] : [row('window', 'Start page', () => this.showStart()),
       row('disk', 'Save the run', () => Files.saveRun(run), 'Ctrl+S'),
-      { ...row('copy', 'Save the picture', () => this.stage.savePicture()), then: 'For a slide' },
-      row('restart', 'Undo the last act', () => run.act('undo'), 'Ctrl+Z'), row('forward', 'Play faster', () => this.crank.changePace(1)),
+      ...this.router ? [row('arrow', 'Share a link', () => this.router.showLink())] : [],
+      ...this.workspace.isShown ? [] : [{ ...row('copy', 'Save the picture', () => this.stage.savePicture()), then: 'As a PNG file' }],
+      row('restart', 'Undo', () => run.act('undo'), 'Ctrl+Z'), row('forward', 'Play faster', () => this.crank.changePace(1)),
       row('back', 'Play slower', () => this.crank.changePace(-1))];
     this.menu.open('Orrery', [...inRun, row('folder', 'Open a run or a script', () => this.open(), 'Ctrl+O'),
       row('eye', look.mode === 'dark' ? 'Light' : 'Dark', () => look.turn()), row('plus', 'Larger text', () => look.resize(1)),
-      row('minus', 'Smaller text', () => look.resize(-1)), row('question', 'Keys', showKeys, '?'),
-      row('copy', 'Licences', () => this.showLicences())], at('more'));
+      row('minus', 'Smaller text', () => look.resize(-1)), row('question', 'Keyboard shortcuts', showKeys, '?'),
+      row('copy', 'Licenses', () => this.showLicences())], at('more'));
   }
 
   async showLicences() {
     const { text } = await this.run.core.ask('file', { path: 'licences.txt' });
-    openSheet('Licences', make('pre', {}, text));
+    openSheet('Licenses', make('pre', {}, text));
   }
 
   // -- from place to place
@@ -101,30 +118,36 @@ class Page {
 
   async showStart() {
     await this.keep();
+    if (!at('run').hidden) await this.router?.update();
+    this.router?.push();
     await this.guide.leave();
     this.showPlace(null);
+    await this.workspace.show(false);
     await this.start.show();
     await this.run.execute('cluster 3');
     if (matchMedia('(prefers-reduced-motion: reduce)').matches) await this.run.execute('settle');
     else this.start.play();
   }
 
-  async enter(name, begin) {
+  async enter(name, begin, isDebugging = false) {
+    this.router?.push();
     this.showPlace(name);
     this.run.choose(null);
+    this.run.isMemberChosen = false;
+    await this.workspace.show(isDebugging);
     await this.stage.look(null);
     const went = await begin();
     // Beside a text the focus stays with what was pressed there.
-    if (!Shared.isThere() && !Beside.isThere()) at('stage').focus({ preventScroll: true });
+    if (!Shared.isThere() && !Beside.isThere()) (isDebugging ? at('step') : at('stage')).focus({ preventScroll: true });
     return went;
   }
 
   async beginFree() {
     await this.guide.leave();
-    return this.enter('A cluster', async () => {
+    return this.enter('Cluster', async () => {
       await this.run.execute('cluster 3');
       return this.run.execute('settle');
-    });
+    }, true);
   }
 
   // `record`: from a file; otherwise the one that was kept.
@@ -132,16 +155,8 @@ class Page {
     return this.enter(`Lab ${lab.number}`, () => this.guide.open(lab, record));
   }
 
-  // index.html#lab=first-watch: false = the address names none.
-  async beginNamedLab() {
-    const name = location.hash.match(/^#lab=([\w-]+)$/)?.[1];
-    const lab = name && (await this.run.core.ask('labs')).labs.find((one) => one.name === name);
-    if (lab) await this.beginLab(lab);
-    return Boolean(lab);
-  }
-
   goOn() {
-    return this.enter('Your cluster', () => this.loadText('kept.orrery', Kept.get('run')));
+    return this.enter('Your cluster', () => this.loadText('kept.orrery', Kept.get('run')), true);
   }
 
   open() {
@@ -157,7 +172,7 @@ class Page {
     const left = this.guide.isOpen ? { number: this.guide.number, name: this.guide.name } : null;
     await this.guide.leave();
     const went = await this.loadText(file.name.replace(/[^\w.-]+/g, '_'), text);
-    if (went) return this.enter(file.name, async () => true);
+    if (went) return this.enter(file.name, async () => true, this.workspace.isShown);
     // What can't be opened changes nothing.
     const why = this.run.stand.refused;
     if (left) await this.beginLab(left);
@@ -181,7 +196,7 @@ class Page {
     clearTimeout(this.keeping);
     if (at('run').hidden || this.guide.isOpen || Shared.isThere() || Beside.isThere() || this.run.pending) return;
     const { text } = await this.run.core.ask('run');
-    if (text.length <= kKeptRun) Kept.set('run', text);
+    if (text.length <= kKeptRun && text !== this.router?.linkedRun) Kept.set('run', text);
   }
 
   async begin() {
@@ -193,10 +208,10 @@ class Page {
     this.stage.offer(look.views, look.motion);
     this.look = new Look(() => {
       if (!this.look) return;
-      const parts = [this.stage, this.timeline, this.start];
+      const parts = [this.stage, this.timeline, this.start, this.workspace];
       const painter = this.look.painter(look);
       for (const one of parts) one.painter = painter;
-      Promise.all([this.stage.draw(), this.timeline.draw(), this.start.isShown && this.start.draw()]);
+      Promise.all([this.stage.draw(), this.timeline.draw(), this.workspace.refresh(), this.start.isShown && this.start.draw()]);
     });
     this.look.apply();
     at('loading').hidden = true;
@@ -205,24 +220,25 @@ class Page {
     if (document.body.dataset.class) await Class.begin(this); // class.js, which a class's server adds
     else if (shared) await this.enter(shared.title, () => shared.open());
     else if (Beside.isThere()) new Beside(this).begin();
-    else if (!await this.beginNamedLab()) await this.showStart();
+    else await (this.router = new Router(this)).restore();
     document.body.dataset.ready = 'yes';
   }
 }
 
 // What the browser lacks, as a sentence; empty = nothing.
 function lacking() {
-  if (typeof WebAssembly === 'undefined') return 'This browser has no WebAssembly, or it is switched off: the cluster can\'t run here.';
-  if (typeof DecompressionStream === 'undefined' || typeof Worker === 'undefined') {
-    return 'This browser is too old for the cluster: Chromium 95, Firefox 113 and Safari 16.4 are new enough.';
+  if (typeof WebAssembly === 'undefined') return 'This browser has no WebAssembly, or it is disabled, so the simulator cannot run.';
+  const canPaint = 'roundRect' in CanvasRenderingContext2D.prototype && 'fontBoundingBoxAscent' in TextMetrics.prototype;
+  if (typeof DecompressionStream === 'undefined' || typeof Worker === 'undefined' || !canPaint) {
+    return 'This browser is too old. Orrery needs Chromium 99, Firefox 116, Safari 16.4 or later.';
   }
   return '';
 }
 
 function sentenceOf({ message }) {
   const isFull = /memory|allocat/i.test(message);
-  return isFull ? 'There is too little memory for the cluster: close other pages, and load this one again.'
-    : `The cluster could not start: ${message}`;
+  return isFull ? 'There is not enough memory for the simulator. Close other tabs and reload this page.'
+    : `The simulator could not start: ${message}`;
 }
 
 if (lacking()) {

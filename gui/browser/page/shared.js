@@ -31,8 +31,8 @@ class Shared {
     // What no claim says: the story can't tell it.
     const remarks = [...this.told.querySelectorAll('li.broken')].filter((one) => !one.querySelector('b'));
     const found = remarks.reverse().map((one) => make('p', {}, one.textContent));
-    at('tale').replaceChildren(make('div', { className: 'found' }, ...found), make('h2', {}, 'What happens'), make('ol', {}, ...this.rows),
-      make('button', { type: 'button', className: 'link', onclick: () => this.showAll() }, 'The whole report'));
+    at('tale').replaceChildren(make('div', { className: 'found' }, ...found), make('h2', {}, 'Events'), make('ol', {}, ...this.rows),
+      make('button', { type: 'button', className: 'link', onclick: () => this.showAll() }, 'Full report'));
     at('tale').hidden = false;
     document.body.classList.add('with-tale');
     this.told.hidden = true;

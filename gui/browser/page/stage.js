@@ -16,6 +16,7 @@ class Stage {
   constructor(run, menu, draft, makeRoom) {
     Object.assign(this, { run, menu, draft, makeRoom, inside: null, turn: 0, views: [] });
     this.board = new Board(at('stage'), (item, button) => this.press(item, button));
+    this.controls = new ViewControls(this.board, (action) => this.draw(false, action));
     run.addEventListener('stand', () => this.draw(true));
     run.addEventListener('chosen', () => this.draw());
     new ResizeObserver(() => this.draw()).observe(at('stage'));
@@ -42,11 +43,16 @@ class Stage {
     const atOnce = views.filter(({ icon }) => icon);
     const all = make('button', { type: 'button', 'data-icon': 'panels', 'aria-haspopup': 'menu' }, 'All');
     const rows = [...views.map((one) => ({ words: one.title, icon: one.icon ?? 'panels', act: () => this.look(one.name) })),
-      { words: 'Claims', icon: 'check', act: () => Thing.showClaims(this.run) }];
+      { words: 'Invariants', icon: 'check', act: () => Thing.showClaims(this.run) }];
     all.onclick = () => this.menu.open('Look inside', rows, all);
     at('insides').append(...atOnce.map((one) => make('button', { type: 'button', 'data-view': one.name, 'data-icon': one.icon,
       onclick: () => this.look(this.inside === one.name ? null : one.name) }, name(one))), all);
     Icons.fill(at('insides'));
+  }
+
+  // The page replaces this, since the view may be one of the debugger's panels.
+  reveal(view) {
+    return this.look(view);
   }
 
   // Null: back to the cluster.
@@ -56,14 +62,14 @@ class Stage {
     at('inside-head').hidden = !view;
     at('inside-title').textContent = shown?.title ?? '';
     at('whose').hidden = !shown?.of_one;
-    for (const one of at('insides').children) one.setAttribute('aria-pressed', Boolean(view) && one.dataset.view === this.inside);
+    for (const one of at('insides').querySelectorAll('[data-view]')) one.setAttribute('aria-pressed', Boolean(view) && one.dataset.view === this.inside);
     at('stage').scrollTo(0, 0);
     if (view) this.makeRoom();
     return this.draw();
   }
 
   // `moves`: something has happened, and the stage shows how it went.
-  async draw(moves = false) {
+  async draw(moves = false, viewAction = '') {
     const { painter } = this;
     const width = at('stage').clientWidth;
     if (!painter || !width) return;
@@ -72,13 +78,14 @@ class Stage {
     const { percent } = painter;
     const height = this.heightOf();
     const picture = await this.run.wait(this.run.core.ask('picture',
-      { view: this.inside ?? 'stage', width, height, percent, member, chosen, moves: !this.inside }));
+      { view: this.inside ?? 'stage', width, height, percent, member, chosen, moves: !this.inside, view_action: viewAction }));
     if (turn !== this.turn || !picture?.shapes) return;
     this.picture = picture;
     this.showMembers(picture);
     at('stage').style.minHeight = this.isScrolled && this.inside ? `${picture.size[1]}px` : '';
     const isMoving = moves && picture.moves && !document.hidden;
     this.board.show(painter, picture, width, chosen, !isMoving);
+    this.controls.show(picture);
     if (isMoving) await this.move(painter, picture, turn);
   }
 
@@ -120,7 +127,8 @@ class Stage {
 
   // One click selects, and shows what can be done; only what says so is done at once.
   async press(item, button) {
-    if (item.press || (!item.ref && item.command)) return this.run.execute(item.command);
+    if (item.view_action) return this.draw(false, item.view_action);
+    if (item.press || item.button || (!item.ref && item.command)) return this.run.execute(item.command);
     if (!item.ref) return null;
     this.run.choose(item.ref);
     return this.openMenu(item.ref, button);
@@ -145,7 +153,7 @@ class Stage {
     if (look === 'inspector') return () => Thing.show(this.run, ref);
     if (look === 'origin') return () => this.run.act('origin', { ref });
     const view = kOtherNames[look] ?? look;
-    return this.views.some(({ name }) => name === view) ? () => this.look(view) : null;
+    return this.views.some(({ name }) => name === view) ? () => this.reveal(view) : null;
   }
 
   // What a key does with the chosen thing. False = it does nothing there.

@@ -3,8 +3,8 @@
 'use strict';
 
 // By the first lab of each.
-const kGroups = [[1, 'First steps'], [3, 'How members agree'], [8, 'How a watch works'], [12, 'What clients rely on'],
-  [17, 'Defects that etcd had'], [21, 'Your own Raft']];
+const kGroups = [[1, 'First steps'], [3, 'Raft consensus'], [8, 'MVCC and watches'], [12, 'Client guarantees'],
+  [17, 'Real etcd bugs'], [21, 'Implement Raft']];
 const kElection = 40000; // milliseconds until it begins anew
 
 class Start {
@@ -26,10 +26,10 @@ class Start {
     const last = Kept.get('last');
     const card = (icon, words, then, onclick, isFirst) => make('button', { type: 'button', className: isFirst ? 'way first' : 'way', onclick },
       make('i', {}, Icons.make(icon)), make('span', {}, make('b', {}, words), make('small', {}, then)));
-    const first = last ? card('play', `Go on: lab ${last.number}, part ${Guide.firstOpen(last.name) + 1}`, 'What you did is still there', () => this.ways.lab(last), true)
+    const first = last ? card('play', `Continue lab ${last.number}, part ${Guide.firstOpen(last.name) + 1}`, 'Your progress is saved in this browser', () => this.ways.lab(last), true)
       : card('play', 'Start the first lab', '30 minutes, no code', () => this.ways.lab(labs[0]), true);
-    const kept = Kept.get('run') ? card('restart', 'Go on with your cluster', 'As you left it', () => this.ways.goOn()) : '';
-    at('ways').replaceChildren(first, card('forward', 'Explore a cluster', 'Three members, free play', () => this.ways.free()), kept,
+    const kept = Kept.get('run') ? card('restart', 'Reopen your cluster', 'As you left it', () => this.ways.goOn()) : '';
+    at('ways').replaceChildren(first, card('forward', 'Explore a cluster', 'Raft logs, revisions and watchers in the debugger', () => this.ways.free()), kept,
       card('folder', 'Open a run or a script', 'Or drop it on this page', () => this.ways.open()));
     await this.showLabs(labs);
   }

@@ -24,11 +24,12 @@ class Story {
     // Said anew only when it is another one.
     if (at('told').textContent !== told.text) at('told').textContent = told.text;
     at('matters').textContent = [told.why, ...told.more.map((one) => one.text)].filter(Boolean).join(' ');
+    at('told').title = `${told.text} ${at('matters').textContent}`;
     at('refused').textContent = refused;
     at('smaller').hidden = !told.smaller;
-    at('smaller').textContent = told.smaller === 1 ? 'and a smaller step' : `and ${told.smaller} smaller steps`;
+    at('smaller').textContent = told.smaller === 1 ? 'and 1 minor step' : `and ${told.smaller} minor steps`;
     at('where').textContent = `${step} of ${steps}`;
-    at('where').title = `step ${step} of ${steps}, after ${clock}${branch === 'main' ? '' : `, on the branch ${branch}`}`;
+    at('where').title = `step ${step} of ${steps}, after ${clock}${branch === 'main' ? '' : `, on branch ${branch}`}`;
   }
 
   // What ran along, in order; each leads to its moment.
@@ -36,7 +37,7 @@ class Story {
     const { run } = this;
     const answer = await run.wait(run.core.ask('smaller'));
     const rows = answer?.smaller.map(({ step, words }) => ({ words, act: () => run.execute(`jump ${step}`) })) ?? [];
-    if (rows.length) this.menu.open('Smaller steps', rows, at('smaller'));
+    if (rows.length) this.menu.open('Minor steps', rows, at('smaller'));
   }
 
   // A broken promise has its banner as long as what it speaks of is so.
@@ -52,7 +53,7 @@ class Story {
     const words = `${promise.text} ${promise.why}`;
     if (at('promise').dataset.words === `${words} ${since} ${run.stand.step}`) return;
     at('promise').dataset.words = `${words} ${since} ${run.stand.step}`;
-    const toMoment = make('button', { type: 'button', onclick: () => run.execute(`jump ${since}`) }, 'To the moment');
+    const toMoment = make('button', { type: 'button', onclick: () => Thing.goToViolation(run, since) }, 'Go to the violation');
     at('promise').replaceChildren(Icons.make('warn'), make('p', {}, make('b', {}, promise.text), ' ', promise.why),
       since === run.stand.step ? '' : toMoment);
   }

@@ -12,12 +12,13 @@ const Words = {
       if (!/^`.+`$/.test(part)) return part;
       const code = part.slice(1, -1);
       if (!onCode) return make('code', {}, code);
-      return make('button', { type: 'button', className: 'code', title: 'Into the command line', onclick: () => onCode(code) }, code);
+      return make('button', { type: 'button', className: 'code', title: 'Copy to the command line', onclick: () => onCode(code) }, code);
     });
   },
 
   paragraphs(text, onCode = null) {
-    return text.split('\n\n').filter(Boolean).map((one) => make('p', {}, ...Words.line(one, onCode)));
+    return text.split('\n\n').filter(Boolean).map((one) => (/^\|.*\n\|/.test(one) ? markdownTable(one, Words.line)
+      : make('p', {}, ...Words.line(one, onCode))));
   },
 
   // A page as it stands in the repository.
@@ -25,7 +26,8 @@ const Words = {
     return text.replaceAll('\r\n', '\n').split(/\n{2,}/).filter((block) => block.trim()).map((block) => {
       const head = block.match(/^(#+) (.*)$/s);
       if (head) return make(`h${Math.min(head[1].length + 1, 4)}`, {}, ...Words.line(head[2]));
-      if (/^( {4}|\||```)/.test(block)) return make('pre', {}, block.replace(/^ {4}/gm, ''));
+      if (block.startsWith('|')) return markdownTable(block, Words.line);
+      if (/^( {4}|```)/.test(block)) return make('pre', {}, block.replace(/^ {4}/gm, ''));
       const rows = block.split(/\n(?=(?:\d+\.|-) )/);
       if (!/^(\d+\.|-) /.test(block)) return make('p', {}, ...Words.line(block.replaceAll('\n', ' ')));
       const items = rows.map((row) => make('li', {}, ...Words.line(row.replace(/^(\d+\.|-) /, '').replaceAll('\n', ' '))));

@@ -1,0 +1,87 @@
+// Keeps the page's state in the URL fragment, so that it can be shared and that reload, Back and Forward work.
+//   #lab=NAME&part=N                       a lab; the student's record stays in the browser
+//   #run=DATA&step=N&view=PANEL&do=LINE    a saved run (deflated, base64url), the cursor, breakpoints and pinned values
+//   #kept=1&step=N                         a run too large for a URL, which only this browser has
+// A link is data from a stranger. It can hold only a saved run, never a script, and only `break` and `pin` commands.
+/* exported Address */
+'use strict';
+
+const kLongestLink = 60_000; // characters
+const kLargestLinkedRun = 20_000_000; // bytes after inflating
+const kMostLinkedCommands = 100;
+
+/**
+ * @typedef {object} PageState
+ * @property {string} [lab]
+ * @property {number} [part] Counted from 1.
+ * @property {string} [run] The text of a saved run.
+ * @property {boolean} [kept]
+ * @property {number} [step]
+ * @property {string} [view] A panel of the Debugger workspace; absent for Story.
+ * @property {string[]} [setup]
+ */
+
+const Address = {
+  /**
+   * @param {PageState} state
+   * @returns {Promise<string>} The fragment, with its "#".
+   */
+  async encode({ lab, part, run, step, view, setup = [] }) {
+    const query = new URLSearchParams();
+    if (lab) query.set('lab', lab);
+    if (part) query.set('part', String(part));
+    if (step !== undefined) query.set('step', String(step));
+    if (view) query.set('view', view);
+    for (const line of setup) query.append('do', line);
+    const packed = run ? await Address.pack(run) : '';
+    if (packed.length > kLongestLink) query.set('kept', '1');
+    else if (packed) query.set('run', packed);
+    return `#${query}`;
+  },
+
+  /**
+   * Throws an error with a sentence for the user if the link is damaged.
+   * @param {string} fragment
+   * @returns {Promise<PageState>}
+   */
+  async decode(fragment) {
+    const query = new URLSearchParams(fragment.slice(1));
+    /** @type {(name: string) => number | undefined} */
+    const number = (name) => (/^\d{1,9}$/.test(query.get(name) ?? '') ? Number(query.get(name)) : undefined);
+    const setup = query.getAll('do');
+    if (setup.length > kMostLinkedCommands || setup.some((line) => !/^(break|pin) [^\r\n]+$/.test(line))) {
+      throw new Error('This link was not opened: it has commands other than break and pin.');
+    }
+    const packed = query.get('run');
+    const run = packed === null ? undefined : await Address.unpack(packed);
+    if (run !== undefined && !/^orrery \d+\n/.test(run)) throw new Error('This link was not opened: it does not hold a saved run.');
+    return { lab: query.get('lab') ?? undefined, part: number('part'), run, kept: query.has('kept'), step: number('step'),
+      view: query.get('view') ?? undefined, setup };
+  },
+
+  /** @param {string} text */
+  async pack(text) {
+    const stream = new Blob([text]).stream().pipeThrough(new CompressionStream('deflate'));
+    const bytes = new Uint8Array(await new Response(stream).arrayBuffer());
+    const binary = Array.from(bytes, (byte) => String.fromCharCode(byte)).join('');
+    return btoa(binary).replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '');
+  },
+
+  /** @param {string} packed */
+  async unpack(packed) {
+    const pieces = [];
+    let size = 0;
+    try {
+      const bytes = Uint8Array.from(atob(packed.replaceAll('-', '+').replaceAll('_', '/')), (letter) => letter.charCodeAt(0));
+      const reader = new Blob([bytes]).stream().pipeThrough(new DecompressionStream('deflate')).getReader();
+      for (let read = await reader.read(); !read.done && size <= kLargestLinkedRun; read = await reader.read()) {
+        pieces.push(read.value);
+        size += read.value.length;
+      }
+    } catch {
+      throw new Error('This link is damaged or incomplete. Ask for it again, or for the saved run as a file.');
+    }
+    if (size > kLargestLinkedRun) throw new Error('This link was not opened: its run is larger than 20 MB.');
+    return new Blob(pieces).text();
+  },
+};

@@ -1,0 +1,116 @@
+// Connects the page to the browser's history. Going to the start page, a lab or a cluster adds an entry; whatever happens
+// there updates that entry. address.js has the format of the URL.
+/// <reference path="./globals.d.ts" />
+/* global Address, at, Kept, make, openSheet */
+/* exported Router */
+'use strict';
+
+const kAddressDelayMillis = 300;
+
+class Router {
+  /** @param {PageApi} page */
+  constructor(page) {
+    this.page = page;
+    this.timer = 0;
+    // Incremented whenever the current history entry changes, so that a slow update cannot land on the wrong one.
+    this.entry = 0;
+    this.isRestoring = false;
+    /** @type {Promise<void>} */
+    this.restored = Promise.resolve();
+    /** The run as a link brought it. It does not replace the user's own kept run until they change it. */
+    this.linkedRun = '';
+    for (const name of ['stand', 'view']) page.run.addEventListener(name, () => this.updateSoon());
+    addEventListener('popstate', () => this.restore());
+  }
+
+  /** Called when the page goes to another place. */
+  push() {
+    if (this.isRestoring) return;
+    this.entry += 1;
+    history.pushState(null, '', location.href.split('#')[0]);
+  }
+
+  updateSoon() {
+    clearTimeout(this.timer);
+    this.timer = setTimeout(() => (this.page.run.pending ? this.updateSoon() : this.update()), kAddressDelayMillis);
+  }
+
+  async update() {
+    clearTimeout(this.timer);
+    if (this.isRestoring || at('run').hidden) return;
+    const { entry, page: { run, guide, workspace } } = this;
+    const view = workspace.isShown ? workspace.current : undefined;
+    const state = guide.lab ? { lab: guide.name, part: guide.lab.part + 1, view }
+      : { step: run.stand.step, view, setup: workspace.setup, run: (await run.core.ask('run')).text };
+    const fragment = await Address.encode(state);
+    if (entry === this.entry) history.replaceState(null, '', fragment);
+  }
+
+  /** Shows what the URL says. Quick presses of Back are handled one after the other. */
+  restore() {
+    const entry = ++this.entry;
+    this.isRestoring = true;
+    this.restored = this.restored.then(async () => {
+      if (entry !== this.entry) return;
+      try {
+        await this.open(await Address.decode(location.hash));
+      } catch (error) {
+        await this.page.showStart();
+        at('trouble').textContent = /** @type {Error} */ (error).message;
+      }
+      if (entry === this.entry) this.isRestoring = false;
+    });
+    return this.restored;
+  }
+
+  /** @param {PageState} state */
+  async open(state) {
+    const { page } = this;
+    for (const dialog of document.querySelectorAll('dialog')) dialog.close();
+    if (state.lab) await this.openLab(state);
+    else if (state.run || state.kept) await this.openRun(state);
+    else return page.showStart();
+    return page.workspace.show(state.view !== undefined && page.workspace.showPanel(state.view, false));
+  }
+
+  /** @param {PageState} state */
+  async openLab({ lab: name, part }) {
+    const { page } = this;
+    /** @type {{labs: {name: string, number: number}[]}} */
+    const { labs } = await page.run.core.ask('labs');
+    const lab = labs.find((one) => one.name === name);
+    if (!lab) throw new Error(`There is no lab named ${name}. The labs are listed below.`);
+    await page.beginLab(lab);
+    if (part && page.guide.lab && part - 1 !== page.guide.lab.part) await page.guide.tell({ do: 'part', part: part - 1 });
+  }
+
+  /** @param {PageState} state */
+  async openRun({ run: linked, step, setup = [] }) {
+    const { page, page: { run } } = this;
+    const text = linked ?? Kept.get('run');
+    if (!text) throw new Error('That run was too large for a link, and this browser does not have it. Ask for it as a file.');
+    await page.guide.leave();
+    if (!await page.enter('Cluster', () => page.loadText('link.orrery', text))) throw new Error(run.stand.refused);
+    this.linkedRun = (await run.core.ask('run')).text;
+    if (step !== undefined && step < run.stand.steps) await run.execute(`jump ${step}`);
+    for (const line of setup) await run.execute(line);
+  }
+
+  async showLink() {
+    await this.update();
+    if (new URLSearchParams(location.hash.slice(1)).has('kept')) {
+      return openSheet('Share a link', make('p', {}, 'This run is too large for a link. Use "Save the run" and send the file.'));
+    }
+    const link = make('input', { id: 'link', readOnly: true, value: location.href, 'aria-label': 'Link' });
+    const copy = make('button', { type: 'button', className: 'first' }, 'Copy');
+    copy.onclick = async () => {
+      link.select();
+      // The clipboard is missing on plain HTTP, and the user may refuse it.
+      const isCopied = await navigator.clipboard?.writeText(link.value).then(() => true, () => false);
+      copy.textContent = isCopied ? 'Copied' : 'Press Ctrl+C';
+    };
+    const holds = this.page.guide.lab ? 'The link opens this part of the lab. It does not include your answers.'
+      : 'The link holds this branch of the run with its keys and values, the current step, and the breakpoints and pinned values.';
+    return openSheet('Share a link', make('p', {}, holds), make('div', { className: 'row' }, link, copy));
+  }
+}

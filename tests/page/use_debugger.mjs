@@ -1,0 +1,98 @@
+#!/usr/bin/env node
+// Uses the Debugger workspace in Chromium, on a desktop and on a phone: forms, breakpoints, links, reload and Back.
+//   use: use_debugger.mjs CHROMIUM SITE [FOLDER]      SITE is a folder or a URL; FOLDER receives screenshots
+import assert from 'node:assert/strict';
+import { writeFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { Browser } from './browser.mjs';
+
+const [program, site, screenshots] = process.argv.slice(2);
+const address = site.startsWith('http') ? site : pathToFileURL(resolve(site, 'orrery.html')).href;
+const page = await Browser.open(program, address);
+const visiblePanels = () => page.ask('[...document.querySelectorAll(".panel")].filter((one) => one.offsetParent).length');
+const step = async () => parseInt(await page.text('#where'), 10);
+
+async function screenshot(name) {
+  if (screenshots) writeFileSync(join(screenshots, `${name}.png`), await page.driver.shot());
+}
+
+async function submit(command) {
+  await page.until('document.getElementById("form").open');
+  assert.match(await page.text('#form-commands'), command);
+  await page.click('#form button.first');
+  assert.equal(await page.text('#refused'), '');
+}
+
+async function useForms() {
+  await page.click('#ways button', 'Explore a cluster');
+  assert.equal(await visiblePanels(), 8);
+  await page.type('workload --keys 20 --watchers 8');
+  await page.type('break key hello');
+  await page.type('pin n1.rev');
+  await page.click('#actions button', 'Put');
+  await submit(/^> put hello /);
+  assert.match(await page.text('#panel-breakpoints .stopped'), /hello/);
+  await screenshot('desktop');
+}
+
+async function stopAtBreakpoint() {
+  const hit = await step();
+  await page.type('settle');
+  assert(await step() > hit);
+  await page.click('#reverse');
+  assert.equal(await step(), hit);
+  await page.click('#back');
+  await page.click('#resume');
+  assert.equal(await step(), hit);
+  await page.type('back 3');
+  await page.click('#play');
+  await page.until('document.getElementById("play").textContent === "Play"');
+  assert.equal(await step(), hit);
+}
+
+async function reloadAndGoBack() {
+  const where = await page.text('#where');
+  const isRestored = `document.getElementById('where')?.textContent === '${where}' &&
+    document.getElementById('panel-pinned').textContent.includes('n1.rev')`;
+  await page.until(`location.hash.includes('step=${await step()}&')`);
+  await page.ask('document.getElementById("where").textContent = ""; location.reload()');
+  await page.until(isRestored);
+  assert.match(await page.text('#panel-breakpoints'), /key hello/);
+  await page.ask('history.back()');
+  await page.until('!document.getElementById("start").hidden');
+  await page.ask('history.forward()');
+  await page.until(`!document.getElementById('run').hidden && ${isRestored}`);
+}
+
+async function usePhone() {
+  await page.driver.resize(390, 844);
+  await page.until('document.documentElement.classList.contains("narrow")');
+  await page.click('#tabs button', 'Raft logs');
+  assert.equal(await visiblePanels(), 1);
+  assert.equal(await page.ask('document.documentElement.scrollWidth'), 390);
+  await screenshot('phone');
+  await page.type('print leader');
+  assert(await page.ask(`(() => { const { left, bottom } = document.getElementById('said').getBoundingClientRect();
+    return Boolean(document.elementFromPoint(left + 30, bottom - 15)?.closest('#said')); })()`), 'the output is visible');
+}
+
+async function refuseBadLinks() {
+  for (const [fragment, sentence] of [['do=save+course.json', 'commands other than'], ['run=abc', 'damaged']]) {
+    await page.ask(`location.hash = '${fragment}'`);
+    await page.until(`document.getElementById('trouble').textContent.includes('${sentence}')`);
+  }
+}
+
+try {
+  await page.driver.resize(1440, 900);
+  await useForms();
+  await stopAtBreakpoint();
+  await reloadAndGoBack();
+  await usePhone();
+  await refuseBadLinks();
+  assert.deepEqual(page.faults, []);
+} finally {
+  await page.close();
+}
+console.log('The Debugger workspace works on a desktop and a phone, and its state survives reload and Back.');

@@ -1,6 +1,6 @@
 # Pictures are made without Qt: nothing here has it on its include path.
 orrery_test(scene
-  SOURCES choices_test.cc detail_test.cc drawing_test.cc geometry_test.cc glance_clients.cc glance_members.cc
+  SOURCES choices_test.cc detail_test.cc drawing_test.cc forms_test.cc geometry_test.cc glance_clients.cc glance_members.cc
     glance_menus.cc glance_story.cc
     invariant_status_test.cc
     motion_test.cc one_truth_test.cc divergence_test.cc stage_plan_test.cc two_truths_test.cc words_test.cc

@@ -1,5 +1,5 @@
 cmake_minimum_required(VERSION 3.25)
-project(orrery VERSION 0.1.0 LANGUAGES CXX)
+project(orrery VERSION 0.2.0 LANGUAGES CXX)
 
 option(ORRERY_GUI "Build the visual debugger (needs Qt 6)" OFF)
 option(ORRERY_UNITY "Compile each folder in few large units: three times faster" ON)

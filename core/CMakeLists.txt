@@ -4,7 +4,7 @@ set(folders
   cluster/proto cluster/raft cluster/disk cluster/wal cluster/backend cluster/mvcc cluster/datadir cluster/watch
   cluster/lease cluster/auth cluster/v2watch cluster/compat cluster/server
   tools/raft_script tools/diagnose
-  sim/client sim/model sim tools/linearizability sim/invariants sim/narration tools/export
+  sim/client sim/external_node sim/model sim tools/linearizability sim/invariants sim/narration tools/export
   script/language script/etcdctl script/console
   platform tools/node_runner net net/etcd
   tools/fuzz tools/importer tools/anonymize tools/bug_catalog

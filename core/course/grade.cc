@@ -202,32 +202,40 @@ Result<AttemptGrade> grade_lines(Course& course, std::size_t part,
   return out;
 }
 
-// Holds the lab in each student variant that an attempt was made in.
+// The lab as each attempt saw it: in a student's variant, and with the server of the release that recorded it.
 class Courses {
  public:
-  explicit Courses(Course first) { all_.push_back(std::move(first)); }
+  explicit Courses(Course first) { current_.push_back(std::move(first)); }
 
-  Course& usual() { return all_.front(); }
+  Course& usual() { return current_.front(); }
 
-  Result<Course*> of(const std::string& worlds) {
-    for (Course& one : all_) {
+  Result<Course*> of(const std::string& worlds, const std::string& recorded_by) {
+    std::deque<Course>& opened = server::legacy_model_of(recorded_by) ? legacy_ : current_;
+    for (Course& one : opened) {
       if (one.worlds() == worlds) return &one;
     }
-    auto other = Course::open(usual().file(), worlds);
+    auto other = Course::open_as_in(recorded_by, usual().file(), worlds);
     if (!other) return fail(other.error());
-    all_.push_back(std::move(*other));
-    return &all_.back();
+    opened.push_back(std::move(*other));
+    return &opened.back();
   }
 
  private:
-  std::deque<Course> all_;
+  std::deque<Course> current_;
+  std::deque<Course> legacy_;
 };
+
+// Only for these releases does a different end prove that the record was edited.
+bool replays_exactly(const std::string& recorded_by) {
+  return recorded_by == release() || recorded_by == "0.1.0";
+}
 
 // Lines that reach the goal are correct regardless of who typed them, and another release may end in another state.
 void refuse_changed(const Attempt& attempt, AttemptGrade& out) {
   const std::string& end = out.task.end;
   const bool is_elsewhere = !end.empty() && !attempt.end.empty() && !attempt.led_to(end);
-  out.task.is_changed = is_elsewhere && !attempt.has_its_lines() && attempt.release == release();
+  out.task.is_changed =
+      is_elsewhere && !attempt.has_its_lines() && replays_exactly(attempt.release);
   if (!out.task.is_changed) return;
   out.lose_all("The record was changed by hand: these lines don't lead where it says.");
 }
@@ -239,7 +247,7 @@ Result<AttemptGrade> grade_attempt(Courses& courses, std::size_t part, const Att
   std::vector<std::string> all{attempt.worlds.value_or(courses.usual().worlds())};
   if (!attempt.worlds && !all.front().empty()) all.emplace_back();
   for (const std::string& worlds : all) {
-    const auto course = courses.of(worlds);
+    const auto course = courses.of(worlds, attempt.release);
     if (!course) return fail(course.error());
     for (const bool as_written : {false, true}) {
       if (as_written && (attempt.worlds || !has_answers(attempt.commands))) continue;

@@ -194,6 +194,16 @@ Result<Course> Course::open(std::string_view what, std::string_view student) {
   return out;
 }
 
+Result<Course> Course::open_as_in(std::string_view release, std::string_view what,
+                                  std::string_view student) {
+  auto course = open(what, student);
+  const auto legacy = server::legacy_model_of(release);
+  if (!course || !legacy) return course;
+  course->script_.session().interpreter().use_model(legacy);
+  course->stage_ = course->script_;
+  return course;
+}
+
 Result<void> Course::begin(std::size_t part, const ShowScene& show) {
   const auto there = approach(part);
   if (!there) return there;

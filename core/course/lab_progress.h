@@ -47,6 +47,10 @@ class Course {
   // A lab's number, name or folder, or a script, in the worlds of this student. Errors: WrongUse, Syntax.
   static Result<Course> open(std::string_view what, std::string_view student = {});
 
+  // Opens the lab with the server that the given Orrery release had, so that an attempt recorded there replays exactly.
+  static Result<Course> open_as_in(std::string_view release, std::string_view what,
+                                   std::string_view student);
+
   // "Lab 1: the first watch"; of a script its file
   const std::string& title() const { return title_; }
   const std::vector<Part>& parts() const { return parts_; }

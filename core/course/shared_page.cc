@@ -141,7 +141,7 @@ std::string story_of(const lang::SavedRun& run, const sim::Timeline& timeline) {
 
 // Omits addresses and the settings specific to serving external clients, which do not help a reader.
 bool is_for_readers(const lang::Setting& one) {
-  return !is_one_of(one.name, {"place", "stock-details", "guards-renewals", "asks-fewer",
+  return !is_one_of(one.name, {"place", "model", "stock-details", "guards-renewals", "asks-fewer",
                                "believes-log", "reopens-streams", "drops-ended-lanes",
                                "confirms-renewals", "others-outside", "link-latency", "link-jitter",
                                "call-latency", "fsync-latency", "watch-progress-notify-interval"});

@@ -5,6 +5,7 @@
 
 #include "base/assert.h"
 #include "base/text.h"
+#include "sim/external_node/dispatch.h"
 #include "sim/merged_cluster.h"
 #include "sim/world.h"
 
@@ -57,7 +58,7 @@ Nanos World::clock_of(std::uint32_t no, Nanos moment) const {
 // The agenda knows the world's time alone: when will the member's clock show what the lane waits for?
 server::Readiness World::readiness(const server::Member& member, const server::LaneId& lane,
                                    const Guards& guards) const {
-  const server::Readiness ready = server::readiness(member, lane, guards);
+  const server::Readiness ready = member_readiness(member, lane, guards);
   if (clocks_.empty() || !ready.enabled || ready.due == Nanos(0)) return ready;
   const Clock* clock = clocks_.find(member.no());
   if (clock == nullptr) return ready;
@@ -86,7 +87,7 @@ Result<void> World::act(ActionContext& /*effects*/, const SetClock& action) {
   clocks_.put(no, std::move(clock));
   if (!member(no).up()) return {};
   server::Member& changed = edit_member(no);
-  for (const server::LaneId& lane : server::lanes(changed)) refresh_lane(no, changed, lane);
+  for (const server::LaneId& lane : member_lanes(changed)) refresh_lane(no, changed, lane);
   return {};
 }
 

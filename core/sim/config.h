@@ -18,8 +18,7 @@ struct WorldConfig {
   std::uint64_t seed = 1;
   std::uint32_t members = 3;
   server::Version version = server::Version::V3_6;
-  std::optional<int> patch =
-      {};  // of the version; none = as worlds of before (compat/patch_rules.h)
+  std::optional<int> patch = {};  // absent if only the minor version was named
   server::Settings settings;
   std::vector<server::PeerPlace> places;  // n1 first; who has none has the usual one
   std::string token;                      // of the cluster; empty = the usual one

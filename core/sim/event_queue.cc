@@ -3,6 +3,7 @@
 
 #include "base/assert.h"
 #include "base/text.h"
+#include "sim/external_node/dispatch.h"
 #include "sim/world.h"
 
 namespace orrery::sim {
@@ -158,7 +159,7 @@ std::vector<BlockedAction> World::blocked() const {
       out.push_back(std::move(down));
       continue;
     }
-    for (const LaneId& lane : server::lanes(*member)) {
+    for (const LaneId& lane : member_lanes(*member)) {
       BlockedAction blocked{.subject = text("n{} {}", member->no(), server::to_text(lane)),
                             .reasons = {}};
       if (!readiness(*member, lane, Guards(&blocked.reasons)).enabled) {
@@ -237,7 +238,7 @@ void World::refresh_lane(std::uint32_t no, Member& member, const LaneId& lane) {
   const Slot slot = found == nullptr ? Slot{} : *found;
   if (!ready.enabled) {
     if (slot.scheduled) event_queue_.erase(EventQueueKey{slot.due, lane_subject(no, lane)});
-    const bool is_over = slot.scheduled || config_.settings.later.drops_ended_lanes;
+    const bool is_over = slot.scheduled || member.behavior().frees_finished_lanes;
     if (found != nullptr && is_over) member.drop_slot(lane);
     return;
   }
@@ -257,7 +258,7 @@ template <class Ready>
 void check_lanes(const server::Member& member, const Ready& is_ready,
                  OrderedMap<Subject, Nanos>& listed, std::vector<std::string>& out) {
   if (!member.up()) return;
-  for (const LaneId& lane : server::lanes(member)) {
+  for (const LaneId& lane : member_lanes(member)) {
     const bool ready = is_ready(member, lane);
     const bool stands = listed.erase(lane_subject(member.no(), lane));
     if (ready == stands) continue;

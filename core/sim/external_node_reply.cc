@@ -4,7 +4,7 @@
 #include "base/json.h"
 #include "base/json_string.h"
 #include "base/text.h"
-#include "server/program.h"
+#include "sim/external_node/node.h"
 #include "sim/external_nodes.h"
 #include "sim/world.h"
 
@@ -87,7 +87,7 @@ Result<void> World::act(ActionContext& effects, const Reply& action) {
   server::Effects step = step_of(effects, no);
   if (!action.beside.empty()) step.note(text("n{} wrote beside it: {}", no, quoted(action.beside)));
   try {
-    server::take_answer(step, edit_member(no), action.said, action.trouble);
+    external_node::take_answer(step, edit_member(no), action.said, action.trouble);
   } catch (const server::MemberPanic& panic) {
     panicked(no, panic.text);
   }

@@ -133,6 +133,7 @@ void Joined::show_member(World& common, std::uint32_t no) const {
   while (shown.restarts() < own.restarts()) shown.count_restart();
   while (shown.installs() < own.installs()) shown.count_install();
   shown.set_status(own.status(), own.panic_text());
+  shown.set_behavior(own.behavior());
   shown.edit_disk() = own.disk();
   shown.edit_running() = own.running();
   shown.clear_slots();

@@ -7,6 +7,7 @@
 
 #include "base/assert.h"
 #include "base/text.h"
+#include "sim/external_node/dispatch.h"
 #include "sim/merged_cluster.h"
 
 namespace orrery::sim {
@@ -51,7 +52,7 @@ World::World(WorldConfig config) : config_(std::move(config)) {
   for (std::uint32_t no = 1; no <= config_.members; ++no) {
     plan.bugs = no <= config_.bugs.size() ? config_.bugs[no - 1] : server::BugSet{};
     members_.emplace_back(Member(no, plan));
-    server::boot(step, edit_member(no));
+    boot_member(step, edit_member(no));
     refresh_member(no);
   }
   check(step.outbox().empty(), "nobody speaks before the first action");
@@ -198,7 +199,7 @@ Result<void> World::act(ActionContext& effects, const Deliver& action) {
   // The member was down a moment ago and refused what the client had sent before: it will ask for all of it anew.
   if (network_.is_reset(packet)) return {};
   try {
-    server::deliver(step, member, packet);
+    deliver_to_member(step, member, packet);
   } catch (const server::MemberPanic& panic) {
     panicked(id.to.no, panic.text);
   }
@@ -258,7 +259,7 @@ Result<void> World::act(ActionContext& effects, const RunLane& action) {
   }
   Effects step = effects.step(*this, action.member);
   try {
-    server::run(step, member, action.lane);
+    run_member_lane(step, member, action.lane);
   } catch (const server::MemberPanic& panic) {
     panicked(action.member, panic.text);
   }
@@ -317,7 +318,7 @@ Result<void> World::act(ActionContext& effects, const Crash& action) {
   }
   Effects step = effects.step(*this, action.member);
   unschedule_member(action.member);
-  server::crash(edit_member(action.member), action.survivors);
+  crash_member(edit_member(action.member), action.survivors);
   break_connections(step, action.member);
   flush(step);
   refresh_member(action.member);
@@ -341,7 +342,7 @@ Result<void> World::act(ActionContext& effects, const Restart& action) {
     edit_member(action.member).set_plan(std::move(plan));
   }
   try {
-    server::restart(step, edit_member(action.member));
+    restart_member(step, edit_member(action.member));
   } catch (const server::MemberPanic& panic) {
     panicked(action.member, panic.text);
   }
@@ -366,7 +367,7 @@ void World::start_new(const ActionContext& effects, std::uint32_t no) {
 
 void World::panicked(std::uint32_t no, const std::string& text) {
   unschedule_member(no);
-  server::panic(edit_member(no), text);
+  panic_member(edit_member(no), text);
   const Guards guards;
   Effects step(now_, config_.seed, config_.settings, guards, nullptr);
   break_connections(step, no);

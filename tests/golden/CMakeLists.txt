@@ -1,3 +1,3 @@
 orrery_test(golden
-  SOURCES golden_test.cc etcdctl/case_file.cc etcdctl/tokens.cc etcdctl/conversations_test.cc
+  SOURCES golden_test.cc old_files_test.cc etcdctl/case_file.cc etcdctl/tokens.cc etcdctl/conversations_test.cc
   USES course)

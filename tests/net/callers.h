@@ -17,7 +17,6 @@ inline sim::WorldConfig live_config(std::uint32_t members, server::Version versi
   config.members = members;
   config.version = version;
   config.settings = live_settings();
-  config.settings.later.guards_renewals = version != server::Version::V3_4;  // as its latest patch
   return config;
 }
 

@@ -164,33 +164,4 @@ std::span<const std::string_view> preset_names() {
   return kPresets;
 }
 
-mvcc::Rules store_rules(const BugSet& bugs, Version version) {
-  return {
-      .compact_drops_tombstone_at_rev = bugs.has(Bug::CompactDropsTombstoneAtRev),
-      .restore_ignores_lone_tombstone = bugs.has(Bug::RestoreIgnoresLoneTombstone),
-      .restore_ignores_scheduled_compact = bugs.has(Bug::RestoreIgnoresScheduledCompact),
-      .compact_stops_at_generation_ending_at_rev =
-          bugs.has(Bug::CompactStopsAtGenerationEndingAtRev),
-      .store_hash_after_interrupted_compaction = bugs.has(Bug::StoreHashAfterInterruptedCompaction),
-      .keys_only_from_index = version >= V3_7};
-}
-
-watch::WatchBugs watch_bugs(const BugSet& bugs) {
-  return {.min_revision_stale_when_synced = bugs.has(Bug::WatchMinrevStaleWhenSynced),
-          .restore_lowers_min_revision = bugs.has(Bug::WatchRestoreLowersMinrev),
-          .progress_for_future_watch = bugs.has(Bug::ProgressForFutureWatch),
-          .sync_marks_uncancelled_compacted = bugs.has(Bug::WatchSyncMarksUncancelledCompacted),
-          .progress_bypasses_event_channel = bugs.has(Bug::ProgressBypassesEventChannel),
-          .progress_deferred_to_next_event = bugs.has(Bug::ProgressDeferredToNextEvent),
-          .accepts_negative_start = bugs.has(Bug::WatchAcceptsRevMinusOne)};
-}
-
-raft::Bugs raft_bugs(const BugSet& bugs) {
-  return {.commits_unwritten = bugs.has(Bug::RaftEmitsUnstableCommitted),
-          .reads_before_commit = bugs.has(Bug::ReadindexBeforeTermCommit),
-          .drops_early_reads = bugs.has(Bug::ReadindexDroppedUntilTimeout),
-          .ignores_old_pre_votes = bugs.has(Bug::PrevoteIgnoresLowerTermSilently),
-          .learners_refuse_votes = bugs.has(Bug::LearnerRefusesVote)};
-}
-
 }  // namespace orrery::server

@@ -20,9 +20,6 @@
 #include "base/field_reflection.h"
 #include "base/result.h"
 #include "compat/release.h"
-#include "mvcc/compat_switches.h"
-#include "raft/config.h"
-#include "watch/bug_switches.h"
 
 namespace orrery::server {
 
@@ -170,10 +167,5 @@ struct Preset {
 Result<Preset> preset_of(std::string_view name, std::uint32_t members);
 // Those that are worth a name in a list.
 std::span<const std::string_view> preset_names();
-
-// What they mean inside the store, inside watch, and inside Raft.
-mvcc::Rules store_rules(const BugSet& bugs, Version version);
-watch::WatchBugs watch_bugs(const BugSet& bugs);
-raft::Bugs raft_bugs(const BugSet& bugs);
 
 }  // namespace orrery::server

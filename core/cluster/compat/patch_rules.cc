@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "base/assert.h"
+#include "compat/release.h"
 
 namespace orrery::server {
 namespace {
@@ -135,8 +136,7 @@ std::span<const RuleRow> rule_table() {
 bool follows(const Release& release, Rule rule) {
   const auto row = std::ranges::find(kRules, rule, &RuleRow::rule);
   check(row != kRules.end(), "each rule has its row");
-  if (!release.patch) return row->unnamed && release.line >= *row->unnamed;
-  return *release.patch >= patch_of(row->since, release.line);
+  return release.patch.value_or(modeled_patch(release.line)) >= patch_of(row->since, release.line);
 }
 
 std::span<const ReleasedFlag> late_flags() {

@@ -1,9 +1,7 @@
 // Rules: what etcd has changed within a release line, where that is no defect of the museum's (bug_switches.h): who may do
 // what, what a transaction costs, which pages and flags there are.
 //   used by: the lanes, cli (flags), door (pages), docs/differences.md (its table)    uses: version.h
-//   ideas:   one row for each rule, with the first patch of each line that has it. A world that names no patch goes on
-//            as such worlds always have, so that saved runs play as they were: `unnamed` says from which line on they
-//            have the rule.
+//   ideas:   one row for each rule, with the first patch of each line that has it. The lanes ask their Behavior (behavior.h).
 //   from: etcd's pull requests, as each row names them, and its source at each tag
 #pragma once
 
@@ -38,6 +36,23 @@ enum class Rule : std::uint8_t {
   ReadyNeedsVote,
 };
 
+// The rules that one member follows.
+class RuleSet {
+ public:
+  constexpr bool has(Rule rule) const { return (bits_ & bit(rule)) != 0; }
+
+  constexpr void set(Rule rule, bool on) { bits_ = on ? bits_ | bit(rule) : bits_ & ~bit(rule); }
+
+  friend bool operator==(const RuleSet&, const RuleSet&) = default;
+
+ private:
+  static constexpr std::uint64_t bit(Rule rule) {
+    return std::uint64_t{1} << static_cast<unsigned>(rule);
+  }
+
+  std::uint64_t bits_ = 0;
+};
+
 // No patch of the line has it.
 inline constexpr int kNever = 1'000'000;
 
@@ -45,14 +60,14 @@ struct RuleRow {
   Rule rule = {};
   // The first patch of 3.4, 3.5, 3.6 and 3.7 that has it.
   std::array<int, 4> since = {};
-  // Worlds without a patch have it from this line on; none = they don't.
-  std::optional<Version> unnamed = {};
+  // In Orrery 0.1, worlds that named no patch had the rule from this minor version on, or never (see legacy.h).
+  std::optional<Version> legacy_since = {};
   std::string_view source;    // "#15814 #15815", or an advisory
   std::string_view sentence;  // what holds since then
 };
 
 std::span<const RuleRow> rule_table();
-// Does this release do so?
+// Returns whether the release has the rule. A release without a patch number is taken as modeled_patch() of its line.
 bool follows(const Release& release, Rule rule);
 
 // A flag of `etcd` that came within a line; kNever = the line has none of that name.

@@ -58,6 +58,10 @@ int newest_patch(Version line) {
   return line_of(line).newest;
 }
 
+int modeled_patch(Version line) {
+  return line == Version::V3_4 ? line_of(line).in_worlds : newest_patch(line);
+}
+
 Result<Version> parse_release(std::string_view word) {
   std::string_view name = word;
   if (name.starts_with('v')) name.remove_prefix(1);

@@ -20,6 +20,9 @@ std::string cluster_version_of(Version version);
 
 // The newest patch that is known here.
 int newest_patch(Version line);
+// The patch whose rules a world follows when it names only the minor version: the newest one, except for 3.4.23, the
+// release that Orrery is tested against.
+int modeled_patch(Version line);
 
 struct NamedRelease {
   Release release;

@@ -16,7 +16,7 @@ std::string_view to_text(Version version);
 
 struct Release {
   Version line = Version::V3_6;
-  // None = a world that names none; it goes on as such worlds always have (patch_rules.h).
+  // Absent if only the minor version was named; see modeled_patch() in release.h.
   std::optional<int> patch = {};
 
   friend bool operator==(const Release&, const Release&) = default;

@@ -1,14 +1,13 @@
 orrery_library(server
   SOURCES
     alarms.cc client_disconnect.cc cluster_plan.cc crash_points.cc http2.cc lane.cc lifecycle.cc locks.cc member.cc
-    membership.cc membership_json.cc packet.cc recover.cc lanes/apply_checks.cc lanes/apply_lane.cc
-    lanes/apply_plan.cc lanes/apply_services.cc lanes/apply_snapshot.cc lanes/call_checks.cc lanes/commit_frame.cc
+    membership.cc packet.cc recover.cc lanes/apply_checks.cc lanes/apply_lane.cc
+    lanes/apply_services.cc lanes/call_checks.cc lanes/commit_frame.cc
     lanes/commit_lane.cc lanes/defrag_frame.cc lanes/handler_cluster.cc lanes/handler_lane.cc
-    lanes/handler_services.cc lanes/handler_snapshot.cc lanes/handler_timeouts.cc lanes/maintenance/compact_lane.cc
+    lanes/handler_services.cc lanes/handler_snapshot.cc lanes/maintenance/compact_lane.cc
     lanes/maintenance/compactor_lane.cc lanes/maintenance/corruption_lane.cc lanes/maintenance/lease_lane.cc
     lanes/maintenance/token_lane.cc lanes/maintenance/versions_lane.cc lanes/node_lane.cc lanes/raft_lane.cc
     lanes/read_lane.cc lanes/snapshot_install.cc lanes/snapshots/purge_lane.cc lanes/snapshots/snapshot_lane.cc
     lanes/snapshots/snapshot_receive.cc lanes/snapshots/snapshot_send.cc lanes/watch/stream_lanes.cc
     lanes/watch/sync_lane.cc lanes/watch/transport_lane.cc lanes/watch/v2_watch.cc lanes/watch/victim_lane.cc
-    played/calls.cc played/events.cc played/program.cc played/shown.cc program/effects.cc program/told.cc
   USES base proto raft disk wal backend mvcc datadir watch lease auth v2watch compat)

@@ -8,7 +8,7 @@
 #include <utility>
 
 #include "base/text.h"
-#include "compat/patch_rules.h"
+#include "compat/behavior.h"
 #include "compat/release.h"
 #include "datadir/paths.h"
 #include "server/effects.h"
@@ -30,11 +30,9 @@ struct Context {
 
   const Settings& settings() const { return step.settings(); }
 
-  // Does this member have the defect?
-  bool has(Bug one) const { return member.plan().bugs.has(one); }
-
-  // Has its release this rule?
-  bool follows(Rule rule) const { return server::follows(member.plan().release(), rule); }
+  const Behavior& behavior() const { return member.behavior(); }
+  bool has(Bug one) const { return behavior().has(one); }
+  bool follows(Rule rule) const { return behavior().follows(rule); }
 
   void send(const Address& to, Channel channel, Payload payload) {
     step.send({member_address(member.no()), to, channel, std::move(payload)});

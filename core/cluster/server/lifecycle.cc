@@ -12,7 +12,6 @@
 #include "proto/raftpb.h"
 #include "proto/walpb.h"
 #include "server/context.h"
-#include "server/program.h"
 #include "wal/snap.h"
 
 namespace orrery::server {
@@ -54,7 +53,7 @@ void write_members(Member& member, bool is_whole) {
                     Blob(cluster_version_of(member.plan().version)));
   }
   // Later releases have it from their first user or role on: see AuthStore::bump.
-  if (member.plan().version == Version::V3_4) {
+  if (member.behavior().storage.bootstraps_auth_revision) {
     run.backend.put(backend::Bucket::Auth, "authRevision", Blob(big_endian(std::uint64_t{1})));
   }
   run.backend.end_tx();
@@ -74,7 +73,7 @@ void make_db(Effects& step, Member& member) {
   const bool is_whole = !step.settings().members.others_outside;
   write_members(member, is_whole);
   // All members of a live cluster are of one release.
-  if (is_whole && step.settings().later.stock_details && member.plan().version >= Version::V3_6) {
+  if (is_whole && member.behavior().storage.writes_storage_version) {
     context.run.backend.put(backend::Bucket::Meta, "storageVersion",
                             Blob(cluster_version_of(member.plan().version)));
   }
@@ -99,7 +98,7 @@ backend::Backend open_newest_backend(const Effects& step, Member& member,
 // Leftovers of a file that was being received or defragmented.
 void remove_leftovers(Member& member) {
   disk::Disk& disk = member.edit_disk();
-  const bool keeps = member.plan().bugs.has(Bug::DefragReusesTmpFile);
+  const bool keeps = member.behavior().has(Bug::DefragReusesTmpFile);
   for (const std::string& name : disk.list(kSnapDir)) {
     if (!name.starts_with("tmp") && (keeps || !name.starts_with("db.tmp"))) continue;
     (void)disk.remove(text("{}/{}", kSnapDir, name));  // one that stays does no harm
@@ -121,7 +120,7 @@ void recover_logged(VolatileState& run, const ClusterPlan& plan,
   for (const rpc::Member& one : *members) run.logged.restore_member(one);
 }
 
-// Who is a learner follows from the log, whatever the rows say; see trusts_log.
+// Who is a learner follows from the log, whatever the rows say (etcd #19557).
 void take_learners_from_log(VolatileState& run) {
   std::vector<rpc::Member> members = run.membership.list();
   for (rpc::Member& one : members) {
@@ -138,8 +137,9 @@ void refuse_older_binary(const Effects& step, const Member& member) {
   if (members.version().empty() || !is_older(own, members.version())) return;
   const bool wanted = members.downgrade().enabled && members.downgrade().target_version == own;
   if (wanted) return;
-  const std::string_view before =
-      member.plan().version == Version::V3_4 ? "cluster cannot be downgraded" : "invalid downgrade";
+  const std::string_view before = member.behavior().cluster.supports_downgrade
+                                      ? "invalid downgrade"
+                                      : "cluster cannot be downgraded";
   step.panic(text("{}; server version is lower than determined cluster version", before));
 }
 
@@ -158,17 +158,20 @@ void open_db(Effects& step, Member& member, const std::optional<raftpb::Snapshot
   recover_membership(context);
   refuse_older_binary(step, member);
   recover_logged(run, member.plan(), snapshot);
-  if (trusts_log(step, member.plan())) take_learners_from_log(run);
-  run.node.tells_again = step.settings().later.believes_log && trusts_log(step, member.plan());
+  if (member.behavior().cluster.learners_come_from_log) take_learners_from_log(run);
+  const ClusterBehavior& cluster = member.behavior().cluster;
+  run.node.tells_again =
+      member.restarts() > 1 ? cluster.republishes_at_restart : cluster.republishes_at_first_start;
 }
 
 raft::Config raft_config(const Effects& step, const Member& member) {
   raft::Config config;
   config.id = member.id();
   config.election_ticks = step.settings().raft.election_ticks;
-  config.pre_vote = (member.plan().version != Version::V3_4) != step.settings().raft.flips_pre_vote;
+  config.pre_vote =
+      member.behavior().cluster.pre_vote_by_default != step.settings().raft.flips_pre_vote;
   config.check_quorum = true;
-  config.bugs = raft_bugs(member.plan().bugs);
+  config.bugs = member.behavior().raft_bugs;
   return config;
 }
 
@@ -203,31 +206,30 @@ std::uint64_t first_request_id(const Effects& step, const Member& member) {
          (member.restarts() << 4U);
 }
 
-// What a process has in its memory ends with it.
-void forget_all(Member& member) {
-  if (member.program() != nullptr) return stop_program(member);
-  member.edit_running() = VolatileState{};
+void choose_behavior(const Effects& step, Member& member) {
+  const ClusterPlan& plan = member.plan();
+  member.set_behavior(resolve_behavior(plan.release(), plan.bugs, step.settings().legacy));
 }
 
 }  // namespace
 
 void boot(Effects& step, Member& member) {
-  if (!member.plan().program.empty()) return start_program(step, member);
+  choose_behavior(step, member);
   make_wal(step, member, true);
   make_db(step, member);
   restart(step, member);
 }
 
 void join(Effects& step, Member& member) {
+  choose_behavior(step, member);
   make_wal(step, member, false);
   make_db(step, member);
   restart(step, member);
 }
 
 void crash(Member& member, const disk::Survivors& survivors) {
-  if (member.program() != nullptr && disk::keeps(survivors.writes, 0)) keep_writes(member);
   member.edit_disk().crash(survivors);
-  forget_all(member);
+  member.edit_running() = VolatileState{};
   member.set_status(Status::Down);
 }
 
@@ -241,18 +243,18 @@ void install(Member& member, disk::Disk disk, ClusterPlan plan) {
 
 void panic(Member& member, const std::string& text) {
   // A panicking process writes nothing more; the page cache belongs to the machine, which lives on.
-  forget_all(member);
+  member.edit_running() = VolatileState{};
   member.set_status(Status::Panicked, text);
 }
 
 void restart(Effects& step, Member& member) {
-  if (!member.plan().program.empty()) return start_program(step, member);
+  choose_behavior(step, member);
   member.count_restart();
   member.edit_running() = VolatileState{};
   member.set_status(Status::Running);
   VolatileState& run = member.edit_running();
-  run.store = mvcc::Store(store_rules(member.plan().bugs, member.plan().version));
-  run.watches = watch::WatchStore({}, watch_bugs(member.plan().bugs));
+  run.store = mvcc::Store(member.behavior().store_rules);
+  run.watches = watch::WatchStore({}, member.behavior().watch_bugs);
   try {
     std::optional<raftpb::Snapshot> snapshot = load_snapshot(step, member);
     open_db(step, member, snapshot);

@@ -4,7 +4,6 @@
 #include "base/assert.h"
 #include "base/text.h"
 #include "server/context.h"
-#include "server/program.h"
 
 namespace orrery::server {
 
@@ -75,7 +74,6 @@ void Member::touch_stream(std::uint64_t stream) {
 }
 
 std::vector<LaneId> lanes(const Member& member) {
-  if (member.program() != nullptr) return program_lanes(member);
   std::vector<LaneId> out;
   out.reserve(kFixedLanes);
   for (std::size_t kind = 0; kind < kFixedLanes; ++kind) {
@@ -131,7 +129,7 @@ void run_lane(Context& context, const LaneId& lane) {
     case LaneKind::StreamSend: return run_stream_send(context, lane.no, lane.choice);
     case LaneKind::Transport: return run_transport(context, lane.no);
     case LaneKind::Disk:
-    case LaneKind::Timer: return;  // of a program: run_program_lane()
+    case LaneKind::Timer: return;  // only external nodes have these
   }
 }
 
@@ -213,7 +211,6 @@ void receive(Context& context, const Packet& packet) {
 }  // namespace
 
 Readiness readiness(const Member& member, const LaneId& lane, const Guards& guards) {
-  if (member.program() != nullptr) return program_readiness(member, lane, guards);
   const ConstContext look(member, guards);
   const bool waits = awaits_initial_check(look.run) && lane.kind != LaneKind::Corruption;
   if (waits && !guards(false, "the corruption check of the start is over")) return kBlocked;
@@ -252,7 +249,6 @@ Readiness readiness(const Member& member, const LaneId& lane, const Guards& guar
 }
 
 void run(Effects& step, Member& member, const LaneId& lane) {
-  if (member.program() != nullptr) return run_program_lane(step, member, lane);
   Context context(step, member);
   const bool was_free = context.run.batch_tx.free();
   try {
@@ -266,7 +262,6 @@ void run(Effects& step, Member& member, const LaneId& lane) {
 }
 
 void deliver(Effects& step, Member& member, const Packet& packet) {
-  if (member.program() != nullptr) return deliver_to_program(step, member, packet);
   Context context(step, member);
   try {
     receive(context, packet);
@@ -276,8 +271,8 @@ void deliver(Effects& step, Member& member, const Packet& packet) {
 }
 
 rpc::ResponseHeader header(const Context& context, std::int64_t revision) {
-  const bool is_exact = context.settings().later.stock_details;
-  const Term term = is_exact ? context.run.applied_term : context.run.raft.term();
+  const bool is_applied = context.behavior().responses.header_has_applied_term;
+  const Term term = is_applied ? context.run.applied_term : context.run.raft.term();
   return {.cluster_id = context.member.plan().cluster_id,
           .member_id = context.member.id().value(),
           .revision = revision,

@@ -22,6 +22,7 @@
 #include "base/containers/copy_on_write.h"
 #include "base/containers/ordered_map.h"
 #include "base/field_reflection.h"
+#include "compat/behavior.h"
 #include "disk/disk.h"
 #include "lease/lessor.h"
 #include "mvcc/store.h"
@@ -29,6 +30,7 @@
 #include "server/alarms.h"
 #include "server/cluster_plan.h"
 #include "server/effects.h"
+#include "server/external_node_state.h"
 #include "server/http2.h"
 #include "server/lane.h"
 #include "server/lanes/apply_lane.h"
@@ -51,7 +53,6 @@
 #include "server/lanes/watch/sync_lane.h"
 #include "server/lanes/watch/victim_lane.h"
 #include "server/membership.h"
-#include "server/program/state.h"
 #include "v2watch/watcher_hub.h"
 #include "wal/wal.h"
 #include "watch/store.h"
@@ -176,6 +177,9 @@ class Member {
   NodeId id() const { return plan_.peers.empty() ? NodeId(0) : plan_.peers[no_ - 1].id; }
   const std::string& name() const { return plan_.peers[no_ - 1].name; }
   const ClusterPlan& plan() const { return plan_; }
+  // How the binary behaves that this member last started with.
+  const Behavior& behavior() const { return behavior_; }
+  void set_behavior(const Behavior& behavior) { behavior_ = behavior; }
   Status status() const { return status_; }
   bool up() const { return status_ == Status::Running; }
   const std::string& panic_text() const { return panic_text_; }
@@ -186,8 +190,8 @@ class Member {
   const disk::Disk& disk() const { return disk_; }
   disk::Disk& edit_disk() { return disk_; }
   void set_plan(ClusterPlan plan) { plan_ = std::move(plan); }
-  // Of a member whose part is played by somebody's program; null = it is etcd. What the program shows of itself stands
-  // in running(), too.
+  // The state of the external program that stands in for this member, or null for etcd. The server never reads it; it
+  // is stored here because it is copied, compared and digested with the member. See sim/external_node/dispatch.h.
   const ProgramState* program() const { return program_.empty() ? nullptr : &*program_.front(); }
   ProgramState& edit_program() {
     if (program_.empty()) program_.emplace_back();
@@ -229,6 +233,7 @@ class Member {
  private:
   std::uint32_t no_ = 0;
   ClusterPlan plan_;
+  Behavior behavior_;
   Status status_ = Status::Down;
   std::string panic_text_;
   std::uint64_t restarts_ = 0;

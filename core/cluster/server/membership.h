@@ -1,6 +1,6 @@
 // Membership: who belongs to the cluster, as the applied part of the log says.
 //   used by: Running (transport, configuration changes, member calls)    uses: proto
-//   also in: membership_json.cc (to_json, parse_*), cluster_plan.cc (member_id and the URLs)
+//   also in:  cluster_plan.cc (member_id and the URLs)
 //   ideas:   Raft's configuration knows ids alone; names and addresses stand here. An id that was removed never
 //            comes back.
 //   invariant: no id is both a member and removed; no two members share a peer URL.

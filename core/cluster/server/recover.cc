@@ -28,9 +28,9 @@ std::uint64_t meta_number(const backend::Backend& backend, BytesView key) {
 lease::LessorRules lease_rules(const Context& context) {
   const Settings& settings = context.settings();
   const std::int64_t election = settings.raft.election_timeout().value();
-  const Release release = context.member.plan().release();
+  const LeaseBehavior& leases = context.behavior().leases;
   const bool keeps =
-      release.patch ? settings.leases.keeps_checkpoints : release.line >= Version::V3_6;
+      leases.forced_checkpoint_persistence.value_or(settings.leases.keeps_checkpoints);
   return {.min_ttl = (3 * election / 2 + 999'999'999) / 1'000'000'000,
           .revoke_rate = settings.leases.revoke_rate,
           .retry = settings.leases.retry,
@@ -38,7 +38,7 @@ lease::LessorRules lease_rules(const Context& context) {
           .checkpoint_interval = settings.leases.checkpoint_interval,
           .persist_checkpoints = settings.leases.checkpoints && keeps,
           .first_leader_checkpoints_only = context.has(Bug::LeaseCheckpointFirstLeaderOnly),
-          .reads_checkpoints = release.patch.has_value()};
+          .reads_checkpoints = leases.persists_checkpoints_by_cluster_version};
 }
 
 auth::AuthRules auth_rules(const Context& context) {

@@ -5,9 +5,11 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 
 #include "base/digest.h"
 #include "base/strong_types.h"
+#include "compat/legacy.h"
 
 namespace orrery::server {
 
@@ -120,27 +122,8 @@ struct CheckSettings {
   friend bool operator==(const CheckSettings&, const CheckSettings&) = default;
 };
 
-// What etcd does and Orrery did not do at first: off in runs that were saved then, so that they play as they did.
-struct LaterSettings {
-  // storageVersion in the store, in answers the term of the newest applied entry, not of Raft, and snapshots from a
-  // learner.
-  bool stock_details = false;
-  // Late patches of 3.5 and 3.6: whoever renews a lease may write its keys.
-  bool guards_renewals = false;
-  // Early patches of 3.5 and 3.6: fewer calls are refused to somebody who is not known, or not root.
-  bool asks_fewer = false;
-  // A handler's place in the agenda goes with the handler: a member that serves for days has no room for all.
-  bool drops_ended_lanes = false;
-  // Before 3.6 a member that starts believes its log, not its rows, about who learns, and tells its name again, which
-  // writes the rows anew.
-  bool believes_log = false;
-  // Who has been replaced and has not seen it yet renews no leases (etcd #15247); else its successor ends them.
-  bool confirms_renewals = false;
-  // A follower without a vote that hears from nobody opens its streams anew, and so learns that it was removed.
-  bool reopens_streams = false;
-
-  friend bool operator==(const LaterSettings&, const LaterSettings&) = default;
-};
+// Saved runs and digests carry this number. Those without it are from Orrery 0.1 (compat/legacy.h).
+inline constexpr std::uint32_t kServerModel = 2;
 
 struct Settings {
   RaftSettings raft;
@@ -155,7 +138,8 @@ struct Settings {
   UserSettings users;
   MemberSettings members;
   CheckSettings checks;
-  LaterSettings later;
+  // Present only in a world that was loaded from a file of Orrery 0.1.
+  std::optional<LegacyModel> legacy;
 
   template <class F>
   void fields(F&& f) const;
@@ -193,15 +177,17 @@ void Settings::fields(F&& f) const {
   set("max_wals", disk.max_wals, DiskSettings().max_wals);
   set("max_snapshots", disk.max_snapshots, DiskSettings().max_snapshots);
   set("flips_pre_vote", raft.flips_pre_vote, false);
-  set("stock_details", later.stock_details, false);
-  set("guards_renewals", later.guards_renewals, false);
+  const LegacyModel old = legacy.value_or(LegacyModel{});
+  set("stock_details", old.stock_details, false);
+  set("guards_renewals", old.guards_renewals, false);
   set("others_outside", members.others_outside, false);
-  set("asks_fewer", later.asks_fewer, false);
-  set("drops_ended_lanes", later.drops_ended_lanes, false);
-  set("believes_log", later.believes_log, false);
-  set("confirms_renewals", later.confirms_renewals, false);
-  set("reopens_streams", later.reopens_streams, false);
+  set("asks_fewer", old.asks_fewer, false);
+  set("drops_ended_lanes", old.drops_ended_lanes, false);
+  set("believes_log", old.believes_log, false);
+  set("confirms_renewals", old.confirms_renewals, false);
+  set("reopens_streams", old.reopens_streams, false);
   set("keeps_checkpoints", leases.keeps_checkpoints, false);
+  if (!legacy) f("model", kServerModel);
 }
 
 }  // namespace orrery::server

@@ -1,5 +1,5 @@
 // From "this event concerns that watcher" to one list of events per watcher, shared where lists are equal.
-//   used by: notify.cc, sync.cc     uses: channel.h
+//   used by: store.cc     uses: channel.h
 //   ideas:   pairs (watcher, event number) are sorted by watcher; watchers that follow each other and want
 //            the same events get one list between them, so that 10,000 watchers of one key cost one.
 #pragma once

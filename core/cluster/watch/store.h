@@ -11,7 +11,7 @@
 //   note: min_revision of a synced watcher is behind the last event it was told of, not behind the store's
 //         revision: a watcher of a quiet key keeps a low one.
 //   invariant 3: every watcher's stream is open.
-//   from: etcd server/storage/mvcc/watchable_store.go, watcher.go  also in: notify.cc, sync.cc, victims.cc, catch_up.cc
+//   from: etcd server/storage/mvcc/watchable_store.go, watcher.go  also in: catch_up.cc
 //   differs: watchers are served in the order of their names, and the unsynced round-robin, where etcd
 //            follows Go's map order. A watcher told of its compaction leaves the unsynced group at once
 //            also when more than 512 are unsynced; in etcd it may be told twice.
@@ -89,7 +89,7 @@ class WatchStore {
   // One progress batch with id -1, if every watcher of the stream is in sync and there is one.
   bool progress_all(StreamId stream, std::int64_t current_revision, const Guards& guards);
 
-  // -- a write ends: notify.cc
+  // -- a write ends
 
   // Who is to be told: synced watchers of the events' keys with min_revision <= the event's revision.
   NotifyPlan begin_notify(std::int64_t revision, const std::vector<Event>& events,
@@ -97,7 +97,7 @@ class WatchStore {
   // Tells the next one. requires: !plan.done()
   Sent send_one(NotifyPlan& plan, const Guards& guards);
 
-  // -- catching up: sync.cc
+  // -- catching up
 
   SyncRound choose_unsynced(std::int64_t current_revision, std::int64_t compact_revision,
                             const Guards& guards);
@@ -107,7 +107,7 @@ class WatchStore {
   // Serves the next watcher. requires: !round.done(), events given unless only notices are left
   Sent send_one(SyncRound& round, const Guards& guards);
 
-  // -- victims: victims.cc
+  // -- victims
 
   bool has_victims() const;
 

@@ -80,7 +80,8 @@ class Moments {
   // None = it can't be played again.
   std::optional<sim::Timeline> run_to(std::size_t part, const Attempt& attempt,
                                       std::size_t step) const {
-    auto worlds = Course::open(course_.file(), attempt.worlds.value_or(course_.worlds()));
+    auto worlds = Course::open_as_in(attempt.release, course_.file(),
+                                     attempt.worlds.value_or(course_.worlds()));
     if (!worlds || !worlds->begin(part, [](const LabScene&) {})) return std::nullopt;
     play_again(*worlds, attempt.commands);
     sim::Timeline run = worlds->session().interpreter().timeline();

@@ -7,6 +7,7 @@
 #include <unistd.h>
 
 #include "base/text.h"
+#include "base/version_string.h"
 #include "compat/release.h"
 #include "net/etcd/etcd_checks.h"
 #include "net/etcd/etcd_discovery.h"
@@ -48,9 +49,9 @@ GoFlags::Variables variables_of_process() {
 
 int print_version(const server::Release& release) {
   platform::out(
-      text("etcd Version: {}\nGit SHA: none, this is Orrery 0.1.0\nGo Version: none, C++20\n"
+      text("etcd Version: {}\nGit SHA: none, this is Orrery {}\nGo Version: none, C++20\n"
            "Go OS/Arch: linux/amd64\n",
-           server::release_of(release)));
+           server::release_of(release), orrery::release()));
   return platform::kHolds;
 }
 

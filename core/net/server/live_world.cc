@@ -59,11 +59,6 @@ server::Settings live_settings() {
   // it.
   settings.disk.fsync_latency = Nanos(1);
   settings.watches.progress_interval = seconds(600);
-  settings.later.stock_details = true;
-  settings.later.drops_ended_lanes = true;
-  settings.later.confirms_renewals = true;
-  settings.later.reopens_streams = true;
-  settings.later.believes_log = true;
   return settings;
 }
 

@@ -129,6 +129,9 @@ class Interpreter {
     look_up_ = look_up;
     whose_ = whose;
   }
+  // Starts over with the default cluster, and gives it and those of later `cluster` commands this server model. It is
+  // for replaying the lines of a lab record that an older Orrery saved.
+  void use_model(const std::optional<server::LegacyModel>& legacy);
   // Sets the launcher of the external programs that act as members (cluster --program).
   void set_programs(sim::Programs programs) { programs_ = programs; }
   const sim::Programs& programs() const { return programs_; }
@@ -367,6 +370,7 @@ class Interpreter {
   LookUp look_up_ = nullptr;
   void* whose_ = nullptr;
   sim::Programs programs_;
+  std::optional<server::LegacyModel> legacy_;
 
   // Of the command at hand:
   Outcome outcome_;

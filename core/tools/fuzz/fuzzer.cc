@@ -73,8 +73,6 @@ Result<sim::WorldConfig> config_of(const FuzzOptions& options, std::uint64_t see
   if (!binaries) return fail(binaries.error());
   config.version = binaries->release.line;
   config.bugs = std::move(binaries->bugs);
-  config.settings.later.confirms_renewals = true;
-  config.settings.later.reopens_streams = true;
   config.settings.compaction.batch = static_cast<std::int64_t>(2 + chance(seed, 0, 4));
   // A log so short that who is left behind gets a snapshot.
   if (config.members > 1 && chance(seed, 1, 3) != 0) {

@@ -10,7 +10,7 @@
 #include "base/text.h"
 #include "platform/sandbox/coprocess.h"
 #include "platform/sandbox/interpreter_shims.h"
-#include "server/program/state.h"
+#include "server/external_node_state.h"
 #include "tools/node_runner/determinism_check.h"
 
 namespace orrery::programs {

@@ -9,6 +9,7 @@
 #include "mvcc/revision.h"
 #include "proto/codec.h"
 #include "proto/mvccpb.h"
+#include "sim/external_node/dispatch.h"
 #include "sim/narration/naming.h"
 
 namespace orrery::scene {
@@ -72,7 +73,7 @@ std::vector<HeldCall> calls_of(const server::VolatileState& run, std::uint32_t n
 // The log as a restart would read it from disk, which may differ from the log in memory.
 LogEnd durable_log(const server::Member& member, const LogEnd& in_memory, std::size_t most) {
   server::Member copy = member;
-  server::crash(copy, {});
+  sim::crash_member(copy, {});
   LogEnd out = end_of_log(copy, most);
   if (out.is_known) return out;
   // Too long to be read for a picture: the member knows as much.

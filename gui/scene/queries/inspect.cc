@@ -7,6 +7,7 @@
 #include "datadir/entry_payload.h"
 #include "gui/scene/queries/inspect_disk.h"
 #include "gui/scene/queries/look_up.h"
+#include "sim/external_node/dispatch.h"
 
 namespace orrery::scene {
 namespace {
@@ -97,7 +98,7 @@ InspectorNode inspect_lane(const sim::World& world, const Ref& ref) {
   const server::VolatileState* run = sim::find_running(world, ref.member);
   InspectorNode out{.name = ref.text};
   if (run == nullptr) return out;
-  for (const server::LaneId& lane : server::lanes(world.member(ref.member))) {
+  for (const server::LaneId& lane : sim::member_lanes(world.member(ref.member))) {
     if (server::to_text(lane) != ref.text) continue;
     const std::string at = server::position_of(world.member(ref.member), lane);
     using Kind = server::LaneKind;

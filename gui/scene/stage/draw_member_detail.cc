@@ -7,6 +7,7 @@
 #include "gui/scene/queries/describe.h"
 #include "gui/scene/queries/look_up.h"
 #include "gui/scene/stage/draw_context.h"
+#include "sim/external_node/dispatch.h"
 
 namespace orrery::scene {
 namespace {
@@ -89,7 +90,7 @@ struct LaneRow {
 bool is_quiet(const server::Member& member, const server::LaneId& lane) {
   using Kind = server::LaneKind;
   if (lane.kind == Kind::Node) return true;
-  if (server::readiness(member, lane, Guards()).enabled) return false;
+  if (sim::member_readiness(member, lane, Guards()).enabled) return false;
   const VolatileState& run = member.running();
   switch (lane.kind) {
     case Kind::Apply: return run.apply.jobs.empty();
@@ -123,9 +124,9 @@ std::vector<LaneRow> busy_lanes(const Scene& scene, std::uint32_t no) {
   const server::Member& member = scene.now.member(no);
   const bool compare = scene.running_before(no) != nullptr;
   std::vector<LaneRow> out;
-  for (const server::LaneId& lane : server::lanes(member)) {
+  for (const server::LaneId& lane : sim::member_lanes(member)) {
     if (is_quiet(member, lane)) continue;
-    const auto ready = server::readiness(member, lane, Guards());
+    const auto ready = sim::member_readiness(member, lane, Guards());
     const server::Slot* slot = member.find_slot(lane);
     const bool later = slot != nullptr && slot->due > scene.now.now();
     LaneRow row{

@@ -4,7 +4,7 @@
 #include "base/text.h"
 #include "gui/scene/base/table_layout.h"
 #include "gui/scene/views/views.h"
-#include "server/program/told.h"
+#include "sim/external_node/event_summary.h"
 
 namespace orrery::scene {
 namespace {
@@ -12,7 +12,7 @@ namespace {
 constexpr std::size_t kExchanges = 12;  // of a member, the newest
 
 std::string event_words(const std::string& event) {
-  const server::ToldEvent told = server::told_event(event);
+  const external_node::ToldEvent told = external_node::told_event(event);
   if (told.on == "start") return "starts with what its disk holds";
   if (told.on == "timer") return "its time is over: " + told.what;
   if (told.on == "ask") return "a client asks: " + told.what;
@@ -44,7 +44,7 @@ void draw_program(const Scene& scene, std::uint32_t no, TableLayout& sheet) {
     const bool is_answered = i < program.answers.size();
     sheet.row({{.words = std::to_string(before + i + 1), .color = Color::Muted},
                {.words = event_words(program.events[i])},
-               {.words = is_answered ? server::answer_words(program.answers[i]) : "waits",
+               {.words = is_answered ? external_node::answer_words(program.answers[i]) : "waits",
                 .color = is_answered ? Color::Text : Color::Muted}});
   }
   sheet.gap();

@@ -185,6 +185,7 @@ TEST(AuthCluster, From37OnNobodyEndsALeaseUnnamedButAllMayAskForTheStatus) {
     sim::WorldConfig config;
     config.members = 1;
     config.version = version;
+    config.patch = 0;  // 3.6.9 took over the check of leases
     World world = elected(config);
     const LeaseId id = grant(world, 60);
     enable_auth(world);

@@ -188,10 +188,10 @@ TEST(Handler, ACompactionThatWaitsForItsRowsAnswersWhenTheyAreGone) {
 }
 
 // Runs that were saved long ago have the places of ended handlers in their digests.
-TEST(Handlers, LeaveNoPlaceInTheEventQueueBehindIfTheWorldSaysSo) {
+TEST(Handlers, LeaveNoPlaceInTheEventQueueBehindExceptInLegacyWorlds) {
   for (const bool drops : {false, true}) {
     Settings settings;
-    settings.later.drops_ended_lanes = drops;
+    if (!drops) settings.legacy.emplace();
     World world = alone(settings);
     constexpr std::size_t kCalls = 50;
     for (std::size_t i = 0; i < kCalls; ++i) ASSERT_EQ(ask(world, get_of("k")), "ok");

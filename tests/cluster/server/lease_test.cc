@@ -52,8 +52,7 @@ TEST(LeaseCluster, AFollowerForwardsARenewalToTheLeader) {
 
 // Its successor knows nothing of the time that it would promise.
 TEST(LeaseCluster, WhoWasReplacedAndHasNotSeenItRenewsNothing) {
-  sim::WorldConfig config;
-  config.settings.later.confirms_renewals = true;
+  const sim::WorldConfig config;
   World world = elected(config);
   const std::uint32_t old = leader_of(world);
   const rpc::LeaseKeepAliveRequest renewal{.id = grant(world, 10, old)};

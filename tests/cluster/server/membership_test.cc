@@ -197,7 +197,7 @@ TEST(Members, ARemovedMemberStopsAndItsIdNeverComesBack) {
 TEST(Members, ALearnerThatWasRemovedWhileItWasCutOffHearsOfItLater) {
   for (const bool reopens : {false, true}) {
     sim::WorldConfig config;
-    config.settings.later.reopens_streams = reopens;
+    if (!reopens) config.settings.legacy.emplace();
     World world = elected(config);
     stay_connected(world);
     const NodeId id = add(world, 4, true);
@@ -237,7 +237,7 @@ TEST(Members, Before36ARestartBelievesItsLogAndWritesItsRowsAgain) {
   for (const bool believes : {false, true}) {
     sim::WorldConfig config;
     config.version = Version::V3_5;
-    config.settings.later.believes_log = believes;
+    if (!believes) config.settings.legacy.emplace();
     config.bugs.assign(3, {Bug::MemberUpdateNotOverwritten});
     World world = elected(config);
     stay_connected(world);

@@ -59,7 +59,10 @@ TEST(Versions, ADowngradeIsValidatedEnabledFollowedAndOver) {
             "etcdserver: wrong downgrade target version format");
   EXPECT_EQ(downgrade(world, DowngradeAction::Validate, "3.4"),
             "etcdserver: invalid downgrade target version");
-  EXPECT_EQ(downgrade(world, DowngradeAction::Cancel, ""), "etcdserver: no inflight downgrade job");
+  EXPECT_EQ(downgrade(world, DowngradeAction::Cancel, ""), "ok")
+      << "3.6 only logs that there is none";
+  World older = cluster_of(Version::V3_5);
+  EXPECT_EQ(downgrade(older, DowngradeAction::Cancel, ""), "etcdserver: no inflight downgrade job");
   EXPECT_EQ(downgrade(world, DowngradeAction::Validate, "3.5.0"), "ok");
   EXPECT_FALSE(memory(world, 1).membership.downgrade().enabled);
   EXPECT_EQ(downgrade(world, DowngradeAction::Enable, "3.5"), "ok");

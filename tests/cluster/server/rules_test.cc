@@ -8,6 +8,7 @@
 #include <gtest/gtest.h>
 
 #include "base/text.h"
+#include "compat/behavior.h"
 #include "compat/bug_switches.h"
 #include "compat/patch_rules.h"
 #include "compat/release.h"
@@ -66,12 +67,49 @@ TEST(Rules, HoldFromTheirPatchOn) {
   EXPECT_TRUE(has_flag(named("v3.4.0"), "name"));
 }
 
-// Worlds of before go on as they were, whatever etcd has changed since.
-TEST(Rules, OfALineWithoutAPatchAreThoseOfOldWorlds) {
-  EXPECT_TRUE(follows(named("v3.4"), Rule::InnerTxnsAreAsked));
-  EXPECT_FALSE(follows(named("v3.7"), Rule::TxnPutsMayEndLease));
-  EXPECT_FALSE(follows(named("v3.4"), Rule::CallsAreAsked));
-  EXPECT_TRUE(follows(named("v3.5"), Rule::CallsAreAsked));
+TEST(Behavior, OfAMinorVersionIsThatOfOneRealPatch) {
+  for (const auto& [line, patch] : {std::pair("v3.4", "v3.4.23"),
+                                    {"v3.5", "v3.5.33"},
+                                    {"v3.6", "v3.6.14"},
+                                    {"v3.7", "v3.7.1"}}) {
+    EXPECT_EQ(resolve_behavior(named(line), {}), resolve_behavior(named(patch), {})) << line;
+  }
+  EXPECT_NE(resolve_behavior(named("v3.6"), {}), resolve_behavior(named("v3.6.4"), {}));
+}
+
+TEST(Behavior, OfALegacyWorldWithoutAPatchKeepsItsOldRules) {
+  const auto had = [](std::string_view word, Rule rule) {
+    return resolve_behavior(named(word), {}, LegacyModel{}).follows(rule);
+  };
+  EXPECT_TRUE(had("v3.4", Rule::InnerTxnsAreAsked));
+  EXPECT_FALSE(had("v3.7", Rule::TxnPutsMayEndLease));
+  EXPECT_FALSE(had("v3.4", Rule::CallsAreAsked));
+  EXPECT_TRUE(had("v3.5", Rule::CallsAreAsked));
+}
+
+// `orrery serve` in 0.1 named a patch and set these five switches, so its server is the one that every world has.
+TEST(Behavior, IsWhatServeHadInRelease01) {
+  const LegacyModel served{.stock_details = true,
+                           .drops_ended_lanes = true,
+                           .believes_log = true,
+                           .confirms_renewals = true,
+                           .reopens_streams = true};
+  for (const Version line : kVersions) {
+    for (int patch = 0; patch <= newest_patch(line); ++patch) {
+      const Release release{.line = line, .patch = patch};
+      const BugSet bugs = known_bugs_of(release);
+      Behavior then = resolve_behavior(release, bugs, served);
+      then.cluster.republishes_at_first_start = false;  // it duplicated the bootstrap
+      EXPECT_EQ(resolve_behavior(release, bugs), then) << word_of(release);
+    }
+  }
+}
+
+TEST(Behavior, IsLegacyOnlyForRecordsBeforeRelease02) {
+  EXPECT_TRUE(legacy_model_of(""));
+  EXPECT_TRUE(legacy_model_of("0.1.0"));
+  EXPECT_FALSE(legacy_model_of("0.2.0"));
+  EXPECT_FALSE(legacy_model_of("0.10.0"));
 }
 
 std::string since(const std::array<int, 4>& patches, Version line) {

@@ -10,7 +10,9 @@ namespace orrery::server {
 namespace {
 
 TEST(Settings, WhatIsSetIsPartOfTheDigest) {
-  EXPECT_EQ(digest_of(Settings()), 16'420'366'984'406'993'964U) << "saved runs have this one";
+  Settings legacy;
+  legacy.legacy.emplace();
+  EXPECT_EQ(digest_of(legacy), 16'420'366'984'406'993'964U) << "runs of Orrery 0.1 have this one";
   const std::vector<std::function<void(Settings&)>> changes{
       [](Settings& t) { t.store.commit_interval = millis(1); },
       [](Settings& t) { t.store.quota_bytes = 1; },
@@ -22,20 +24,21 @@ TEST(Settings, WhatIsSetIsPartOfTheDigest) {
       [](Settings& t) { t.disk.max_wals = 1; },
       [](Settings& t) { t.disk.max_snapshots = 1; },
       [](Settings& t) { t.raft.flips_pre_vote = true; },
-      [](Settings& t) { t.later.stock_details = true; },
-      [](Settings& t) { t.later.guards_renewals = true; },
+      [](Settings& t) { t.legacy->stock_details = true; },
+      [](Settings& t) { t.legacy->guards_renewals = true; },
       [](Settings& t) { t.members.others_outside = true; },
-      [](Settings& t) { t.later.asks_fewer = true; },
+      [](Settings& t) { t.legacy->asks_fewer = true; },
       [](Settings& t) { t.leases.keeps_checkpoints = true; },
-      [](Settings& t) { t.later.drops_ended_lanes = true; },
-      [](Settings& t) { t.later.believes_log = true; },
-      [](Settings& t) { t.later.confirms_renewals = true; },
-      [](Settings& t) { t.later.reopens_streams = true; }};
+      [](Settings& t) { t.legacy->drops_ended_lanes = true; },
+      [](Settings& t) { t.legacy->believes_log = true; },
+      [](Settings& t) { t.legacy->confirms_renewals = true; },
+      [](Settings& t) { t.legacy->reopens_streams = true; }};
   for (std::size_t i = 0; i < changes.size(); ++i) {
-    Settings settings;
+    Settings settings = legacy;
     changes[i](settings);
-    EXPECT_NE(digest_of(settings), digest_of(Settings())) << i;
+    EXPECT_NE(digest_of(settings), digest_of(legacy)) << i;
   }
+  EXPECT_NE(digest_of(legacy), digest_of(Settings()));
 }
 
 }  // namespace

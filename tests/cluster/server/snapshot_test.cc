@@ -105,13 +105,19 @@ TEST(Snapshots, AreMadeWhenMoreThanTheCountIsApplied) {
 TEST(Snapshots, TheCountIsTheVersions) {
   VolatileState run;
   run.applied = Index(10'001);
-  EXPECT_TRUE(wants_snapshot_on_disk(run, Settings{}, Version::V3_6));
-  EXPECT_FALSE(wants_snapshot_on_disk(run, Settings{}, Version::V3_5));
+  EXPECT_TRUE(
+      wants_snapshot_on_disk(run, Settings{}, resolve_behavior({.line = Version::V3_6}, {})));
+  EXPECT_FALSE(
+      wants_snapshot_on_disk(run, Settings{}, resolve_behavior({.line = Version::V3_5}, {})));
   run.applied = Index(10'000);
-  EXPECT_FALSE(wants_snapshot_on_disk(run, Settings{}, Version::V3_6)) << "strictly more";
-  EXPECT_TRUE(wants_snapshot(run, Settings{}, Version::V3_6)) << "in memory, each hundred";
+  EXPECT_FALSE(
+      wants_snapshot_on_disk(run, Settings{}, resolve_behavior({.line = Version::V3_6}, {})))
+      << "strictly more";
+  EXPECT_TRUE(wants_snapshot(run, Settings{}, resolve_behavior({.line = Version::V3_6}, {})))
+      << "in memory, each hundred";
   run.applied = Index(100'001);
-  EXPECT_TRUE(wants_snapshot_on_disk(run, Settings{}, Version::V3_4));
+  EXPECT_TRUE(
+      wants_snapshot_on_disk(run, Settings{}, resolve_behavior({.line = Version::V3_4}, {})));
 }
 
 TEST(Snapshots, ARestartBeginsAtTheNewestAndKeepsEverything) {

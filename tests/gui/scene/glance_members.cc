@@ -11,6 +11,7 @@
 #include "gui/scene/views/views.h"
 #include "script/console/show/describe.h"
 #include "server/member.h"
+#include "sim/external_node/dispatch.h"
 #include "tests/gui/scene/glance.h"
 
 namespace orrery::scene {
@@ -178,7 +179,7 @@ void hear_inspector(const InspectorNode& node, const std::string& who, Statement
 void ask_disk(const sim::World& world, std::uint32_t no, Statements& said) {
   if (!world.member(no).up()) return;
   server::Member copy = world.member(no);
-  server::crash(copy, {});
+  sim::crash_member(copy, {});
   const LogEnd left = end_of_log(copy, 1'000);
   if (!left.is_known) return;
   const LogEnd shown = end_of_log(world.member(no), 8);

@@ -44,10 +44,7 @@ TEST(ClusterLine, MakesTheWorldOfTheFuzz) {
     const auto script = lang::read_script("one line", cluster_line(options, *config) + "\n");
     ASSERT_TRUE(script);
     ASSERT_FALSE(stepping.execute(script->blocks.front().commands.front()).error);
-    server::Settings settings = stepping.world().config().settings;
-    // Those have no word: runs of before are without them.
-    settings.later.confirms_renewals = true;
-    settings.later.reopens_streams = true;
+    const server::Settings settings = stepping.world().config().settings;
     EXPECT_EQ(settings, config->settings) << cluster_line(options, *config);
     EXPECT_EQ(stepping.world().config().members, config->members);
     if (settings.checks.compactions_every != Nanos(0)) ++compared;

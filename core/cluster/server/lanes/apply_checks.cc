@@ -58,21 +58,21 @@ Result<void> may_delete(const VolatileState& run, const auth::AuthInfo& who,
   return allowed;
 }
 
-Result<void> may_put_in_txn(const VolatileState& run, const Asking& asking,
+Result<void> may_put_in_txn(const VolatileState& run, const Behavior& behavior,
                             const auth::AuthInfo& who, const rpc::PutRequest& put,
                             const Guards& guards) {
   auto allowed = run.auth.may_write(who, put.key, {}, guards);
-  if (allowed && asking.follows(Rule::TxnPutsMayEndLease)) {
+  if (allowed && behavior.follows(Rule::TxnPutsMayEndLease)) {
     allowed = may_write_all(run, who, put.lease, guards);
   }
-  const bool reads = put.prev_kv && asking.follows(Rule::TxnPutsMayReadBefore);
+  const bool reads = put.prev_kv && behavior.follows(Rule::TxnPutsMayReadBefore);
   return allowed && reads ? run.auth.may_read(who, put.key, {}, guards) : allowed;
 }
 
-Result<void> may_txn(const VolatileState& run, const Asking& asking, const auth::AuthInfo& who,
+Result<void> may_txn(const VolatileState& run, const Behavior& behavior, const auth::AuthInfo& who,
                      const rpc::TxnRequest& txn, const Guards& guards);
 
-Result<void> may_op(const VolatileState& run, const Asking& asking, const auth::AuthInfo& who,
+Result<void> may_op(const VolatileState& run, const Behavior& behavior, const auth::AuthInfo& who,
                     const rpc::RequestOp& op, const Guards& guards) {
   return visit(
       Overloaded{
@@ -80,18 +80,18 @@ Result<void> may_op(const VolatileState& run, const Asking& asking, const auth::
           [&](const rpc::RangeRequest& r) {
             return run.auth.may_read(who, r.key, r.range_end, guards);
           },
-          [&](const rpc::PutRequest& r) { return may_put_in_txn(run, asking, who, r, guards); },
+          [&](const rpc::PutRequest& r) { return may_put_in_txn(run, behavior, who, r, guards); },
           [&](const rpc::DeleteRangeRequest& r) { return may_delete(run, who, r, guards); },
           [&](const rpc::TxnRequest& r) {
-            const bool is_asked = asking.follows(Rule::InnerTxnsAreAsked);
-            return is_asked ? may_txn(run, asking, who, r, guards) : Result<void>();
+            const bool is_asked = behavior.follows(Rule::InnerTxnsAreAsked);
+            return is_asked ? may_txn(run, behavior, who, r, guards) : Result<void>();
           },
       },
       op.request);
 }
 
 // Both branches must be allowed, whichever will be taken.
-Result<void> may_txn(const VolatileState& run, const Asking& asking, const auth::AuthInfo& who,
+Result<void> may_txn(const VolatileState& run, const Behavior& behavior, const auth::AuthInfo& who,
                      const rpc::TxnRequest& txn, const Guards& guards) {
   for (const rpc::Compare& compare : txn.compare) {
     const auto allowed = run.auth.may_read(who, compare.key, compare.range_end, guards);
@@ -99,31 +99,30 @@ Result<void> may_txn(const VolatileState& run, const Asking& asking, const auth:
   }
   for (const auto* branch : {&txn.success, &txn.failure}) {
     for (const rpc::RequestOp& op : *branch) {
-      const auto allowed = may_op(run, asking, who, op, guards);
+      const auto allowed = may_op(run, behavior, who, op, guards);
       if (!allowed) return allowed;
     }
   }
   return {};
 }
 
-Result<void> may(const VolatileState& run, const Asking& asking, const auth::AuthInfo& who,
+Result<void> may(const VolatileState& run, const Behavior& behavior, const auth::AuthInfo& who,
                  const rpc::LeaseRequest& request, const Guards& guards) {
   if (const auto* revoke = get_if<rpc::LeaseRevokeRequest>(&request)) {
     const bool is_root =
-        asking.follows(Rule::RootEndsAnyLease) && run.auth.may_administer(who, guards);
+        behavior.follows(Rule::RootEndsAnyLease) && run.auth.may_administer(who, guards);
     return is_root ? Result<void>() : may_write_all(run, who, revoke->id, guards);
   }
-  const bool checks_grant =
-      asking.asks_again() && holds_alternative<rpc::LeaseGrantRequest>(request);
+  const bool checks_grant = behavior.auth.checks_grant_and_compact_at_apply &&
+                            holds_alternative<rpc::LeaseGrantRequest>(request);
   return checks_grant ? run.auth.is_authenticated(who, guards) : Result<void>();
 }
 
-Result<void> may(const VolatileState& run, const Asking& asking, const auth::AuthInfo& who,
+Result<void> may(const VolatileState& run, const Behavior& behavior, const auth::AuthInfo& who,
                  const rpc::AuthRequest& request, const Guards& guards) {
   if (holds_alternative<rpc::InternalAuthenticateRequest>(request)) return {};
-  const Version line = asking.release.line;
-  const bool tells_everybody = line == Version::V3_4 || line >= Version::V3_7;
-  if (holds_alternative<rpc::AuthStatusRequest>(request) && tells_everybody) return {};
+  if (holds_alternative<rpc::AuthStatusRequest>(request) && behavior.auth.status_is_public)
+    return {};
   const auto admin = run.auth.may_administer(who, guards);
   if (admin) return admin;
   const auto* user = get_if<rpc::AuthUserGetRequest>(&request);
@@ -133,7 +132,7 @@ Result<void> may(const VolatileState& run, const Asking& asking, const auth::Aut
   return asks_of_itself || asks_of_own ? Result<void>() : admin;
 }
 
-Result<void> may(const VolatileState& run, const Asking& asking, const auth::AuthInfo& who,
+Result<void> may(const VolatileState& run, const Behavior& behavior, const auth::AuthInfo& who,
                  const rpc::Request& request, const Guards& guards) {
   return visit(
       Overloaded{
@@ -142,12 +141,14 @@ Result<void> may(const VolatileState& run, const Asking& asking, const auth::Aut
           },
           [&](const rpc::PutRequest& r) { return may_put(run, who, r, guards); },
           [&](const rpc::DeleteRangeRequest& r) { return may_delete(run, who, r, guards); },
-          [&](const rpc::TxnRequest& r) { return may_txn(run, asking, who, r, guards); },
+          [&](const rpc::TxnRequest& r) { return may_txn(run, behavior, who, r, guards); },
           [&](const rpc::CompactionRequest&) {
-            return asking.asks_again() ? run.auth.may_administer(who, guards) : Result<void>();
+            return behavior.auth.checks_grant_and_compact_at_apply
+                       ? run.auth.may_administer(who, guards)
+                       : Result<void>();
           },
-          [&](const rpc::LeaseRequest& r) { return may(run, asking, who, r, guards); },
-          [&](const rpc::AuthRequest& r) { return may(run, asking, who, r, guards); },
+          [&](const rpc::LeaseRequest& r) { return may(run, behavior, who, r, guards); },
+          [&](const rpc::AuthRequest& r) { return may(run, behavior, who, r, guards); },
           [](const auto& /*decided at the api_server*/) { return Result<void>(); },
       },
       request);
@@ -201,9 +202,9 @@ Result<void> may_apply(const Context& context, const rpc::InternalRequest& reque
       !guards(!run.alarms.any(rpc::AlarmType::NoSpace), "no member is out of space")) {
     return fail(Errc::NoSpace);
   }
-  if (ends_unasked(context.member.plan().bugs, request.request)) return {};
+  if (ends_unasked(context.behavior().bugs, request.request)) return {};
   const auth::AuthInfo who{.username = request.username, .revision = request.auth_revision};
-  return may(run, asking_of(context), who, request.request, guards);
+  return may(run, context.behavior(), who, request.request, guards);
 }
 
 bool fits_quota(const Context& context, const rpc::Request& request) {
@@ -217,7 +218,7 @@ bool fits_quota(const Context& context, const rpc::Request& request) {
 
 Result<void> may_read_txn(const Context& context, const auth::AuthInfo& who,
                           const rpc::TxnRequest& txn) {
-  return may_txn(context.run, asking_of(context), who, txn, context.step.guards());
+  return may_txn(context.run, context.behavior(), who, txn, context.step.guards());
 }
 
 }  // namespace orrery::server

@@ -1,9 +1,13 @@
-// A put: begin, take_tx, change, notify, send_watch, end, applied, wake. run_apply, at the end, lists all phases.
+// Implements the phases of the apply lane, which carries out committed entries in order.
+// from: etcd server/etcdserver/server.go (applyEntryNormal, applyConfChange), apply/uber_apply.go
+// from: etcd server/etcdserver/server.go (applyAll, snapshotIfNeededAndCompactRaftLog)
 #include "server/lanes/apply_lane.h"
 
+#include <algorithm>
 #include <utility>
 
 #include "base/assert.h"
+#include "base/digest.h"
 #include "base/text.h"
 #include "datadir/entry_payload.h"
 #include "proto/codec.h"
@@ -62,7 +66,7 @@ void trace(Context& context, const raftpb::Entry& entry) {
 
 // -- the phases, in their order, each behind its helpers
 
-// A request's next phase is TakeTx, unless it is refused: plan_request (apply_plan.cc) decides.
+// A request's next phase is TakeTx, unless it is refused: plan_request  decides.
 void begin(Context& context) {
   VolatileState& run = context.run;
   ApplyLane& lane = run.apply;
@@ -215,7 +219,7 @@ void send_watch(Context& context) {
 // 3.4 saves the consistent index with each transaction that changes a key, and with each that changes auth data;
 // what else it applies comes again after a crash. from: etcd 3.4 mvcc/kvstore_txn.go (End), auth/store.go
 void save_index_with_it(Context& context, bool changes_keys) {
-  if (context.member.plan().version != Version::V3_4) return;
+  if (context.behavior().storage.has_commit_hook) return;
   const bool changes_auth =
       context.run.apply.work == ApplyLane::Work::Whole &&
       holds_alternative<rpc::AuthRequest>(context.run.apply.request.request) &&
@@ -368,6 +372,377 @@ void run_apply(Context& context) {
     case ApplyPhase::CommitMerge:
     case ApplyPhase::Merge: return;  // run_around
   }
+}
+
+// -- Planning an entry: what it asks for, and which phase comes next
+
+namespace {
+
+raftpb::ConfChangeV2 as_v2(const raftpb::ConfChange& change) {
+  raftpb::ConfChangeV2 out;
+  out.changes.push_back({change.type, change.node_id});
+  return out;
+}
+
+// etcd #19557: a member that has a row gets no other, so that a learner's promotion is written nowhere.
+bool keeps_old_row(const Context& context, const raftpb::ConfChange& change) {
+  return context.has(Bug::MemberUpdateNotOverwritten) &&
+         change.type != raftpb::ConfChangeType::RemoveNode &&
+         context.run.membership.find(change.node_id) != nullptr;
+}
+
+void write_members(Context& context, const raftpb::ConfChange& change) {
+  VolatileState& run = context.run;
+  const bool keeps_row = keeps_old_row(context, change);
+  take_batch_tx_inside_apply(context);
+  run.membership.apply(change, context.behavior().cluster.update_clears_learner);
+  meet_members(context);
+  if (!keeps_row) write_member_row(context, change.node_id);
+  if (!end_batch_tx(context)) return;
+  run.apply.commit = CommitFrame{};
+  run.apply.phase = ApplyPhase::Commit;
+}
+
+// A change of the cluster's members: decided anew here, for others may have come before it, and by the log alone,
+// so that a replay decides alike. One that is refused still goes to raft, with no member in it.
+raftpb::ConfChangeV2 apply_to_members(Context& context, raftpb::ConfChange change, bool is_new) {
+  VolatileState& run = context.run;
+  // Who is there from the beginning stands in the rows already; but not in those of a member that joins a cluster
+  // whose log still begins with it.
+  const bool is_unknown = context.settings().members.others_outside && is_new &&
+                          run.membership.find(change.node_id) == nullptr;
+  const bool of_bootstrap = change.id == 0 && !is_unknown;
+  // A directory from elsewhere may have had founders that the plan does not know.
+  if (of_bootstrap && run.logged.find(change.node_id) != nullptr) return as_v2(change);
+  const auto valid =
+      run.logged.validate(change, context.settings().members.max_learners, context.step.guards());
+  if (of_bootstrap) {
+    if (valid) run.logged.apply(change, context.behavior().cluster.update_clears_learner);
+    return as_v2(change);
+  }
+  if (is_new) run.apply.request_id = change.id;
+  if (!valid) {
+    if (is_new) run.apply.error = valid.error();
+    change.node_id = NodeId(0);
+    return as_v2(change);
+  }
+  run.logged.apply(change, context.behavior().cluster.update_clears_learner);
+  // Also when it is gone through again: who died before it could end itself does so now.
+  if (change.type == raftpb::ConfChangeType::RemoveNode && change.node_id == context.member.id()) {
+    run.node.stop_at = context.step.now() + seconds(1).value();
+  }
+  if (!is_new && context.behavior().cluster.learners_come_from_log) {
+    run.membership.apply(change, context.behavior().cluster.update_clears_learner);
+  }
+  if (!is_new) return as_v2(change);
+  write_members(context, change);
+  context.note("now knows {} members", run.membership.members().size());
+  return as_v2(change);
+}
+
+}  // namespace
+
+void refuse(ApplyLane& lane, Error error) {
+  lane.error = std::move(error);
+  lane.phase = ApplyPhase::Applied;
+}
+
+void apply_conf_change(Context& context, const raftpb::Entry& entry, bool is_new) {
+  VolatileState& run = context.run;
+  raftpb::ConfChangeV2 change;
+  if (entry.type == raftpb::EntryType::ConfChange) {
+    const auto one = raftpb::decode<raftpb::ConfChange>(entry.data);
+    if (!one) context.step.panic("unmarshal conf change: " + one.error().detail);
+    change = apply_to_members(context, *one, is_new);
+  } else {
+    const auto many = raftpb::decode<raftpb::ConfChangeV2>(entry.data);
+    if (!many) context.step.panic("unmarshal conf change: " + many.error().detail);
+    change = *many;
+  }
+  // What a snapshot has overtaken changes nothing.
+  run.conf_state = run.raft.apply_conf_change(raft_io(context), entry.index, change);
+  after_raft(context);
+}
+
+namespace {
+
+// Nothing is changed by these: they are carried out only where somebody waits for the answer.
+bool only_reads(const rpc::Request& request) {
+  if (holds_alternative<rpc::RangeRequest>(request)) return true;
+  const auto* auth = get_if<rpc::AuthRequest>(&request);
+  if (auth == nullptr) return false;
+  return holds_alternative<rpc::AuthUserGetRequest>(*auth) ||
+         holds_alternative<rpc::AuthUserListRequest>(*auth) ||
+         holds_alternative<rpc::AuthRoleGetRequest>(*auth) ||
+         holds_alternative<rpc::AuthRoleListRequest>(*auth) ||
+         holds_alternative<rpc::AuthStatusRequest>(*auth);
+}
+
+bool lists_alarms(const rpc::Request& request) {
+  const auto* maintenance = get_if<rpc::MaintenanceRequest>(&request);
+  const auto* alarm = maintenance == nullptr ? nullptr : get_if<rpc::AlarmRequest>(maintenance);
+  return alarm != nullptr && alarm->action == rpc::AlarmAction::Get;
+}
+
+// Its reads, whatever they are, in inner transactions too.
+void strip_ranges(rpc::TxnRequest& txn) {
+  for (auto* branch : {&txn.success, &txn.failure}) {
+    std::erase_if(*branch, [](const rpc::RequestOp& op) {
+      return holds_alternative<rpc::RangeRequest>(op.request);
+    });
+    for (rpc::RequestOp& op : *branch) {
+      if (auto* inner = get_if<rpc::TxnRequest>(&op.request)) strip_ranges(*inner);
+    }
+  }
+}
+
+void plan_operations(Context& context, const rpc::Request& request) {
+  VolatileState& run = context.run;
+  const auto lease_known = [&](LeaseId id) { return run.lessor.find(id) != nullptr; };
+  auto plan = run.store.plan(run.backend, request, lease_known, context.step.guards());
+  if (!plan) {
+    if (plan.error().code == Errc::Corrupt) context.step.panic(plan.error().detail);
+    refuse(run.apply, plan.error());
+    return;
+  }
+  run.apply.work = ApplyLane::Work::Operations;
+  run.apply.txn = run.store.begin(std::move(*plan));
+  run.apply.phase = ApplyPhase::TakeTx;
+}
+
+// etcd #6558: as Go walks through a map, each time and on each member in another order.
+std::vector<Blob> shuffled(const Context& context, std::vector<Blob> keys) {
+  const auto place = [&](const Blob& key) {
+    return combine(context.member.no(), digest_bytes(key.view()));
+  };
+  std::ranges::sort(keys, {}, place);
+  return keys;
+}
+
+// The lease's keys go in one transaction, in their order, so that every member writes the same rows.
+void plan_revocation(Context& context, const rpc::LeaseRevokeRequest& request) {
+  VolatileState& run = context.run;
+  ApplyLane& lane = run.apply;
+  if (!context.step.guards()(run.lessor.find(request.id) != nullptr, "the lease is there",
+                             {{"lease", request.id}})) {
+    return refuse(lane, fail(Errc::LeaseNotFound).value());
+  }
+  lane.work = ApplyLane::Work::Revocation;
+  lane.keys = {};
+  std::vector<Blob> keys = run.lessor.keys_of(request.id);
+  if (context.has(Bug::LeaseRevokeUnsorted)) keys = shuffled(context, std::move(keys));
+  for (const Blob& key : keys) lane.keys.push_back(key);
+  lane.txn = {};
+  lane.txn.txn = run.store.begin_write();
+  lane.phase = ApplyPhase::TakeTx;
+}
+
+void plan_service(Context& context, const rpc::InternalRequest& request) {
+  ApplyLane& lane = context.run.apply;
+  if (const auto* revoke = lease_request<rpc::LeaseRevokeRequest>(request.request)) {
+    return plan_revocation(context, *revoke);
+  }
+  const auto* auth = get_if<rpc::AuthRequest>(&request.request);
+  const bool makes_token =
+      auth != nullptr && holds_alternative<rpc::InternalAuthenticateRequest>(*auth);
+  // A list of alarms counts by its lock, which etcd 3.5 does not take for it.
+  const bool takes_no_lock =
+      context.has(Bug::CiNotMovedOnTxlessApply) && lists_alarms(request.request);
+  if (makes_token || takes_no_lock || only_reads(request.request)) {
+    apply_service(context, request);  // and takes no transaction
+    return;
+  }
+  lane.work = ApplyLane::Work::Whole;
+  lane.phase = ApplyPhase::TakeTx;
+}
+
+void plan_checked(Context& context, const rpc::InternalRequest& request) {
+  VolatileState& run = context.run;
+  ApplyLane& lane = run.apply;
+  const auto allowed = may_apply(context, request);
+  if (!allowed) return refuse(lane, allowed.error());
+  lane.over_quota = !fits_quota(context, request.request);
+  const bool compacts = holds_alternative<rpc::CompactionRequest>(request.request);
+  if (!compacts && request.request.index() < 4) return plan_operations(context, request.request);
+  lane.request = request;
+  if (!compacts) return plan_service(context, request);
+  lane.work = ApplyLane::Work::Operations;
+  lane.schedules_compaction = true;
+  lane.phase = ApplyPhase::TakeTx;
+}
+
+}  // namespace
+
+// What the entry asks for, decided on the state before it; an error means that nothing will change.
+void plan_request(Context& context, const rpc::InternalRequest& request) {
+  const bool is_awaited = context.run.waiters.contains(request.id);
+  context.run.apply.request_id = request.id;
+  if (only_reads(request.request) && !is_awaited) return;
+  const bool is_txn = holds_alternative<rpc::TxnRequest>(request.request);
+  if (!is_txn || is_awaited || !context.has(Bug::TxnStripRangesOnNonproposer)) {
+    return plan_checked(context, request);
+  }
+  // etcd #18667: where nobody waits for the answer its reads are left out, and with them the reasons to refuse it.
+  rpc::InternalRequest stripped = request;
+  strip_ranges(get<rpc::TxnRequest>(stripped.request));
+  plan_checked(context, stripped);
+}
+
+// The first entry of a leader's term: from here on it counts the leases' time.
+void promote_lessor(Context& context) {
+  VolatileState& run = context.run;
+  if (!context.step.guards()(is_leader(run), "this member leads")) return;
+  run.lessor.promote(context.step.now(), context.settings().raft.election_timeout());
+}
+
+// -- Taking and installing snapshots between entries
+
+namespace {
+
+bool must_install(const ApplyLane& lane) {
+  const ApplyJob& job = *lane.jobs.front();
+  return !job.snapshot.empty() && lane.installed_job != job.no;
+}
+
+// A follower may have asked for a snapshot while nothing was applied: etcd hands apply an empty job then.
+bool begin_job(Context& context) {
+  ApplyLane& lane = context.run.apply;
+  if (lane.jobs.empty()) {
+    lane.phase = ApplyPhase::CommitMerge;
+    return true;
+  }
+  if (!must_install(lane)) return false;
+  lane.install = InstallFrame{};
+  lane.phase = ApplyPhase::Install;
+  return true;
+}
+
+void install(Context& context) {
+  ApplyLane& lane = context.run.apply;
+  check(lane.install.has_value(), "the install phase has its frame");
+  if (!run_frame(context, *lane.install)) return;
+  lane.install.reset();
+  lane.installed_job = lane.jobs.front()->no;
+  lane.phase = ApplyPhase::Begin;
+  if (lane.jobs.front()->entries.empty()) end_job(context);
+}
+
+// The backend goes first, so that its consistent index is not behind the snapshot.
+bool commit_ahead(Context& context) {
+  ApplyLane& lane = context.run.apply;
+  if (!lane.commit) {
+    acquire(context.run.batch_tx, LaneKind::Apply);
+    if (!context.behavior().storage.has_commit_hook) save_consistent_index(context);
+    lane.commit = CommitFrame{};
+  }
+  return run_and_unlock(context, lane.commit);
+}
+
+void after_snapshot(Context& context) {
+  const bool asked = !context.run.snap_send.asked.empty();
+  context.run.apply.phase = asked ? ApplyPhase::CommitMerge : ApplyPhase::Begin;
+}
+
+void make_snapshot(Context& context) {
+  begin_snapshot(context);
+  // Until 3.5 a goroutine of its own makes it, later apply itself.
+  if (context.behavior().storage.apply_waits_for_snapshot) {
+    context.run.apply.phase = ApplyPhase::AwaitSnapshot;
+    return;
+  }
+  after_snapshot(context);
+}
+
+void decide(Context& context) {
+  const bool to_disk = wants_snapshot_on_disk(context.run, context.settings(), context.behavior());
+  if (!to_disk) return make_snapshot(context);
+  context.run.apply.phase = ApplyPhase::CommitFirst;
+}
+
+void merge(Context& context) {
+  send_merged_snapshot(context);
+  context.run.apply.phase = ApplyPhase::Begin;
+}
+
+Readiness commit_ahead_readiness(const ConstContext& look) {
+  if (look.run.apply.commit) return readiness(look, *look.run.apply.commit);
+  return ready_if(batch_tx_is_free(look));
+}
+
+}  // namespace
+
+void end_job(Context& context) {
+  VolatileState& run = context.run;
+  ApplyLane& lane = run.apply;
+  lane.jobs_done = lane.jobs.front()->no;
+  lane.jobs.drop_front(1);
+  lane.next_entry = 0;
+  lane.phase = ApplyPhase::Begin;
+  if (wants_snapshot(run, context.settings(), context.behavior())) {
+    lane.phase = ApplyPhase::Decide;
+  } else if (!run.snap_send.asked.empty()) {
+    lane.phase = ApplyPhase::CommitMerge;
+  }
+}
+
+// Between two jobs, or around the entries of one; nothing = inside an entry.
+std::optional<Readiness> readiness_around(const ConstContext& look) {
+  const ApplyLane& lane = look.run.apply;
+  const raft::Storage& storage = look.run.raft.storage();
+  switch (lane.phase) {
+    case ApplyPhase::Install: return readiness(look, *lane.install);
+    case ApplyPhase::Decide:
+      return ready_if(look.guards(
+          storage.last_index() >= look.run.applied, "raft's storage has all that is applied",
+          {{"stored", storage.last_index()}, {"applied", look.run.applied}}));
+    case ApplyPhase::CommitFirst:
+    case ApplyPhase::CommitMerge: return commit_ahead_readiness(look);
+    case ApplyPhase::AwaitSnapshot:
+      return ready_if(look.guards(look.run.snapshot.jobs.empty(), "the snapshot is made"));
+    case ApplyPhase::Merge: return kReady;
+    case ApplyPhase::Begin:
+      if (lane.jobs.empty() && !look.run.snap_send.asked.empty()) return kReady;
+      if (!look.guards(!lane.jobs.empty(), "a committed entry waits to be applied",
+                       {{"applied index", look.run.applied}})) {
+        return kBlocked;
+      }
+      if (must_install(lane)) return kReady;
+      return std::nullopt;
+    case ApplyPhase::TakeTx:
+    case ApplyPhase::Change:
+    case ApplyPhase::Notify:
+    case ApplyPhase::SendWatch:
+    case ApplyPhase::End:
+    case ApplyPhase::Commit:
+    case ApplyPhase::Applied:
+    case ApplyPhase::Wake: return std::nullopt;
+  }
+  return std::nullopt;
+}
+
+bool run_around(Context& context) {
+  switch (context.run.apply.phase) {
+    case ApplyPhase::Begin: return begin_job(context);
+    case ApplyPhase::Install: install(context); return true;
+    case ApplyPhase::Decide: decide(context); return true;
+    case ApplyPhase::CommitFirst:
+      if (commit_ahead(context)) make_snapshot(context);
+      return true;
+    case ApplyPhase::AwaitSnapshot: after_snapshot(context); return true;
+    case ApplyPhase::CommitMerge:
+      if (commit_ahead(context)) context.run.apply.phase = ApplyPhase::Merge;
+      return true;
+    case ApplyPhase::Merge: merge(context); return true;
+    case ApplyPhase::TakeTx:
+    case ApplyPhase::Change:
+    case ApplyPhase::Notify:
+    case ApplyPhase::SendWatch:
+    case ApplyPhase::End:
+    case ApplyPhase::Commit:
+    case ApplyPhase::Applied:
+    case ApplyPhase::Wake: return false;
+  }
+  return false;
 }
 
 }  // namespace orrery::server

@@ -3,7 +3,7 @@
 //   ideas:   a change goes into the batch: what the store has changed and not yet saved in its file. One lane at a time
 //            works on the batch, under the batch tx lock. The consistent index names the last entry in it and is saved
 //            with it, so that an entry which comes again after a crash is not carried out twice.
-//   also in: apply_snapshot.cc, apply_plan.cc, apply_checks.cc, apply_services.cc, as said below
+//   also in: apply_checks.cc, apply_services.cc, as said below
 //   from: etcd server/etcdserver/server.go (applyAll)
 #pragma once
 
@@ -128,21 +128,17 @@ std::string_view to_text(ApplyLane::Phase phase);
 Readiness apply_readiness(const ConstContext& look);
 void run_apply(Context& context);
 
-// -- apply_snapshot.cc
+// -- Snapshots
 // The readiness of a phase between two jobs or around the entries of one; nothing = inside an entry.
 std::optional<Readiness> readiness_around(const ConstContext& look);
 // Runs such a phase. False = it is one of an entry's.
 bool run_around(Context& context);
 void end_job(Context& context);
 
-// -- apply_plan.cc: sets up the lane for an entry, and names its next phase
+// -- Planning: sets up the lane for an entry, and names its next phase
 void apply_conf_change(Context& context, const raftpb::Entry& entry, bool is_new);
 void plan_request(Context& context, const rpc::InternalRequest& request);
 void refuse(ApplyLane& lane, Error error);
-// etcd #19557: 3.5 takes the log's word for who is a learner, so that rows which say otherwise do no harm before 3.6.
-bool trusts_log(const Effects& step, const ClusterPlan& plan);
-// Does a member of this release lose it with an update of its URLs that somebody learns? (etcd #21694)
-bool forgets_learners(const Context& context);
 // At the first entry of a leader's term: from here on it counts the leases' time.
 void promote_lessor(Context& context);
 

@@ -28,14 +28,14 @@ Outcome apply(Context& context, const rpc::LeaseGrantRequest& request) {
 
 Outcome apply(Context& context, const rpc::LeaseCheckpointRequest& request) {
   VolatileState& run = context.run;
-  // Worlds that name no patch end at the first lease that is gone, and leave out the others.
-  const bool goes_on = context.member.plan().patch.has_value();
+  const LeaseBehavior& leases = context.behavior().leases;
   // What is left of a lease outlives restarts once all members are of 3.6.
-  const bool keeps = goes_on && !is_older(run.membership.version(), "3.6.0");
+  const bool keeps = leases.persists_checkpoints_by_cluster_version &&
+                     !is_older(run.membership.version(), "3.6.0");
   for (const rpc::LeaseCheckpoint& one : request.checkpoints) {
     const bool is_there = run.lessor.set_checkpoint(run.backend, one.id, one.remaining_ttl,
                                                     context.step.now(), keeps);
-    if (!is_there && !goes_on) return fail(Errc::LeaseNotFound);
+    if (!is_there && !leases.checkpoint_skips_missing_leases) return fail(Errc::LeaseNotFound);
   }
   return rpc::Response(rpc::LeaseResponse(rpc::LeaseCheckpointResponse{}));
 }
@@ -145,7 +145,7 @@ Outcome apply(Context& context, const rpc::AuthRequest& request) {
 Outcome apply(Context& context, const rpc::AlarmRequest& request) {
   VolatileState& run = context.run;
   rpc::AlarmResponse out;
-  if (context.member.plan().version != Version::V3_4) out.header = rpc::ResponseHeader{};
+  if (context.behavior().responses.alarm_has_header) out.header = rpc::ResponseHeader{};
   switch (request.action) {
     case rpc::AlarmAction::Get: out.alarms = run.alarms.list(request.alarm); break;
     case rpc::AlarmAction::Activate:

@@ -7,14 +7,14 @@ namespace orrery::server {
 namespace {
 
 // Root is asked no more, not even for the age of what he knows.
-bool is_root(const Context& context, const Asking& asking, const HandlerLane& handler) {
-  return asking.release.patch && asking.is_strict() &&
+bool is_root(const Context& context, const HandlerLane& handler) {
+  return context.behavior().auth.root_may_read_any_lease &&
          context.run.auth.may_administer(handler.who, context.step.guards());
 }
 
 Result<void> may_read_keys(const Context& context, const HandlerLane& handler, LeaseId id) {
   const Guards& guards = context.step.guards();
-  if (is_root(context, asking_of(context), handler)) return {};
+  if (is_root(context, handler)) return {};
   Result<void> allowed = context.run.auth.is_authenticated(handler.who, guards);
   for (const Blob& key : context.run.lessor.keys_of(id)) {
     if (allowed) allowed = context.run.auth.may_read(handler.who, key, {}, guards);
@@ -26,21 +26,20 @@ Result<void> may_call(const Context& context, const HandlerLane& handler,
                       const rpc::LeaseRequest& request) {
   const VolatileState& run = context.run;
   const Guards& guards = context.step.guards();
-  const Asking asking = asking_of(context);
+  const Behavior& behavior = context.behavior();
   const auto* ttl = get_if<rpc::LeaseTimeToLiveRequest>(&request);
-  if (ttl != nullptr && ttl->keys && asking.follows(Rule::LeaseKeysAreAsked)) {
+  if (ttl != nullptr && ttl->keys && behavior.follows(Rule::LeaseKeysAreAsked)) {
     return may_read_keys(context, handler, ttl->id);
   }
-  if (!asking.is_strict()) return {};
+  if (!behavior.follows(Rule::CallsAreAsked)) return {};
   const bool begins_or_ends = holds_alternative<rpc::LeaseGrantRequest>(request) ||
                               holds_alternative<rpc::LeaseRevokeRequest>(request);
-  const bool is_asked =
-      begins_or_ends && (asking.release.patch || asking.release.line >= Version::V3_7);
+  const bool is_asked = begins_or_ends && behavior.auth.guards_lease_proposals;
   if (ttl != nullptr || is_asked || holds_alternative<rpc::LeaseKeepAliveRequest>(request)) {
     return run.auth.is_authenticated(handler.who, guards);
   }
   if (!holds_alternative<rpc::LeaseLeasesRequest>(request)) return {};
-  if (is_root(context, asking, handler)) return {};
+  if (is_root(context, handler)) return {};
   Result<void> allowed = run.auth.is_authenticated(handler.who, guards);
   for (const auto& [key, id] : run.lessor.items()) {
     if (allowed) allowed = run.auth.may_read(handler.who, key, {}, guards);
@@ -52,17 +51,18 @@ Result<void> may_call(const Context& context, const HandlerLane& handler,
                       const rpc::MaintenanceRequest& request) {
   const auth::AuthStore& auth = context.run.auth;
   const Guards& guards = context.step.guards();
-  const Asking asking = asking_of(context);
+  const Behavior& behavior = context.behavior();
   const auto* alarm = get_if<rpc::AlarmRequest>(&request);
   const bool is_status = holds_alternative<rpc::StatusRequest>(request);
   const bool lists = alarm != nullptr && alarm->action == rpc::AlarmAction::Get;
-  const bool is_users = (is_status && asking.follows(Rule::UsersMaySeeStatus)) ||
-                        (lists && asking.follows(Rule::UsersMayList));
-  if (is_users && asking.is_strict()) return auth.is_authenticated(handler.who, guards);
-  if (alarm != nullptr && !asking.is_strict()) return {};
+  const bool is_users = (is_status && behavior.follows(Rule::UsersMaySeeStatus)) ||
+                        (lists && behavior.follows(Rule::UsersMayList));
+  if (is_users && behavior.follows(Rule::CallsAreAsked))
+    return auth.is_authenticated(handler.who, guards);
+  if (alarm != nullptr && !behavior.follows(Rule::CallsAreAsked)) return {};
   const bool was_open = is_status || holds_alternative<rpc::MoveLeaderRequest>(request) ||
                         holds_alternative<rpc::DowngradeRequest>(request);
-  if (was_open && !asking.guards_maintenance()) return {};
+  if (was_open && !behavior.auth.guards_all_maintenance) return {};
   return auth.may_administer(handler.who, guards);
 }
 
@@ -70,9 +70,10 @@ Result<void> may_call(const Context& context, const HandlerLane& handler,
 Result<void> may_call(const Context& context, const HandlerLane& handler) {
   const auth::AuthStore& auth = context.run.auth;
   const Guards& guards = context.step.guards();
-  const Asking asking = asking_of(context);
+  const Behavior& behavior = context.behavior();
   if (holds_alternative<rpc::CompactionRequest>(handler.request)) {
-    const bool is_roots = asking.is_strict() && !asking.asks_again();
+    const bool is_roots =
+        behavior.follows(Rule::CallsAreAsked) && !behavior.auth.checks_grant_and_compact_at_apply;
     return is_roots ? auth.may_administer(handler.who, guards) : Result<void>();
   }
   if (const auto* lease = get_if<rpc::LeaseRequest>(&handler.request)) {
@@ -80,9 +81,11 @@ Result<void> may_call(const Context& context, const HandlerLane& handler) {
   }
   if (const auto* cluster = get_if<rpc::ClusterRequest>(&handler.request)) {
     const bool lists = holds_alternative<rpc::MemberListRequest>(*cluster);
-    const bool is_roots = asking.is_strict() && !asking.follows(Rule::UsersMayList);
+    const bool is_roots =
+        behavior.follows(Rule::CallsAreAsked) && !behavior.follows(Rule::UsersMayList);
     if (!lists || is_roots) return auth.may_administer(handler.who, guards);
-    return asking.is_strict() ? auth.is_authenticated(handler.who, guards) : Result<void>();
+    return behavior.follows(Rule::CallsAreAsked) ? auth.is_authenticated(handler.who, guards)
+                                                 : Result<void>();
   }
   const auto* maintenance = get_if<rpc::MaintenanceRequest>(&handler.request);
   return maintenance == nullptr ? Result<void>() : may_call(context, handler, *maintenance);
@@ -92,10 +95,7 @@ Result<void> may_call(const Context& context, const HandlerLane& handler) {
 Result<void> may_renew(const Context& context, const HandlerLane& handler) {
   const VolatileState& run = context.run;
   const Guards& guards = context.step.guards();
-  const Asking asking = asking_of(context);
-  const bool is_guarded =
-      asking.release.patch ? asking.is_strict() : context.settings().later.guards_renewals;
-  if (!is_guarded) return {};
+  if (!context.behavior().auth.renewal_needs_write_permission) return {};
   const auto* renewal = lease_request<rpc::LeaseKeepAliveRequest>(handler.request);
   if (renewal == nullptr || run.auth.may_administer(handler.who, guards)) return {};
   return may_write_all(run, handler.who, renewal->id, guards);
@@ -103,13 +103,14 @@ Result<void> may_renew(const Context& context, const HandlerLane& handler) {
 
 // Does the call look at its token at all? Old releases do not where everybody may.
 bool reads_token(const Context& context, const rpc::Request& request) {
-  const Asking asking = asking_of(context);
+  const Behavior& behavior = context.behavior();
   const auto* auth = get_if<rpc::AuthRequest>(&request);
   if (auth != nullptr) return !holds_alternative<rpc::AuthenticateRequest>(*auth);
-  if (asking.is_strict()) return true;
+  if (behavior.follows(Rule::CallsAreAsked)) return true;
   if (const auto* lease = get_if<rpc::LeaseRequest>(&request)) {
     const auto* ttl = get_if<rpc::LeaseTimeToLiveRequest>(lease);
-    const bool shows_keys = ttl != nullptr && ttl->keys && asking.follows(Rule::LeaseKeysAreAsked);
+    const bool shows_keys =
+        ttl != nullptr && ttl->keys && behavior.follows(Rule::LeaseKeysAreAsked);
     return shows_keys || holds_alternative<rpc::LeaseGrantRequest>(*lease) ||
            holds_alternative<rpc::LeaseRevokeRequest>(*lease);
   }
@@ -117,7 +118,7 @@ bool reads_token(const Context& context, const rpc::Request& request) {
     return !holds_alternative<rpc::MemberListRequest>(*cluster);
   }
   const auto* maintenance = get_if<rpc::MaintenanceRequest>(&request);
-  if (maintenance == nullptr || asking.guards_maintenance()) return true;
+  if (maintenance == nullptr || behavior.auth.guards_all_maintenance) return true;
   return !holds_alternative<rpc::StatusRequest>(*maintenance) &&
          !holds_alternative<rpc::MoveLeaderRequest>(*maintenance) &&
          !holds_alternative<rpc::DowngradeRequest>(*maintenance);
@@ -158,8 +159,7 @@ Result<void> check_learner(const Context& context, const HandlerLane& handler) {
   if (of_peer || !context.run.membership.is_learner(context.member.id())) return {};
   const auto* maintenance = get_if<rpc::MaintenanceRequest>(&handler.request);
   const bool status = maintenance != nullptr && holds_alternative<rpc::StatusRequest>(*maintenance);
-  const bool gives_snapshots =
-      context.settings().later.stock_details && context.follows(Rule::LearnersGiveSnapshots);
+  const bool gives_snapshots = context.follows(Rule::LearnersGiveSnapshots);
   const bool snapshot = gives_snapshots && maintenance != nullptr &&
                         holds_alternative<rpc::SnapshotRequest>(*maintenance);
   const auto* range = get_if<rpc::RangeRequest>(&handler.request);
@@ -169,15 +169,13 @@ Result<void> check_learner(const Context& context, const HandlerLane& handler) {
 }
 
 // Is it refused in the words of the wire? Up to 3.5 only what was not asked from the beginning.
-bool speaks_wire(const Asking& asking, const rpc::MaintenanceRequest& request) {
-  if (!asking.release.patch || asking.release.line >= Version::V3_6) {
-    return asking.guards_maintenance();
-  }
+bool speaks_wire(const Behavior& behavior, const rpc::MaintenanceRequest& request) {
+  if (behavior.auth.translates_maintenance_errors) return true;
   const bool is_new = holds_alternative<rpc::AlarmRequest>(request) ||
                       holds_alternative<rpc::StatusRequest>(request) ||
                       holds_alternative<rpc::MoveLeaderRequest>(request) ||
                       holds_alternative<rpc::DowngradeRequest>(request);
-  return asking.is_strict() && is_new;
+  return behavior.follows(Rule::CallsAreAsked) && is_new;
 }
 
 }  // namespace
@@ -197,13 +195,12 @@ Result<void> check_call(Context& context, HandlerLane& handler) {
 }
 
 Error as_told(const Context& context, const rpc::Request& request, Error error) {
-  const Asking asking = asking_of(context);
+  const Behavior& behavior = context.behavior();
   const auto* maintenance = get_if<rpc::MaintenanceRequest>(&request);
-  if (maintenance == nullptr || speaks_wire(asking, *maintenance)) return error;
+  if (maintenance == nullptr || speaks_wire(behavior, *maintenance)) return error;
   // What goes through the log is refused in the words of the wire since 3.5.
-  const bool is_logged =
-      context.settings().later.stock_details && holds_alternative<rpc::AlarmRequest>(*maintenance);
-  if (is_logged && asking.release.line != Version::V3_4) return error;
+  const bool is_logged = holds_alternative<rpc::AlarmRequest>(*maintenance);
+  if (is_logged && behavior.auth.translates_alarm_errors) return error;
   if (error.code == Errc::UserEmpty) return {Errc::Unmapped, "auth: user name is empty"};
   if (error.code == Errc::PermissionDenied) return {Errc::Unmapped, "auth: permission denied"};
   if (error.code == Errc::InvalidAuthToken) return {Errc::Unmapped, "auth: invalid auth token"};

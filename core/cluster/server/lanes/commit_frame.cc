@@ -16,12 +16,13 @@ void store_version(Context& context) {
   constexpr std::string_view kKey = "storageVersion";
   VolatileState& run = context.run;
   const std::string& version = run.membership.version();
-  const bool is_new = context.member.plan().version >= Version::V3_6;
-  if (!context.settings().later.stock_details || !is_new || version.empty()) return;
+  const StorageBehavior& storage = context.behavior().storage;
+  if (!storage.writes_storage_version || version.empty()) return;
   const auto stored = run.backend.get(backend::View::Batch, backend::Bucket::Meta, kKey);
   if (is_older(version, "3.6.0")) {
-    // 3.5 has no such row: a downgrade takes it away. Worlds that name no patch leave it.
-    if (stored && context.member.plan().patch) run.backend.erase(backend::Bucket::Meta, kKey);
+    // 3.5 has no such row: a downgrade takes it away.
+    if (stored && storage.downgrade_erases_storage_version)
+      run.backend.erase(backend::Bucket::Meta, kKey);
     return;
   }
   if (stored && stored->view() == version) return;
@@ -32,7 +33,7 @@ void store_version(Context& context) {
 // hook: there the index is part of the transactions that write keys or auth data (save_consistent_index).
 void pre_commit_hook(Context& context) {
   VolatileState& run = context.run;
-  const bool has_hook = context.member.plan().version != Version::V3_4;
+  const bool has_hook = context.behavior().storage.has_commit_hook;
   if (has_hook && run.consistent > run.consistent_in_tx) {
     save_consistent_index(context);
     run.backend.put(backend::Bucket::Meta, "term", Blob(big_endian(run.consistent_term.value())));

@@ -126,7 +126,8 @@ void update(Context& context, HandlerLane& handler, const rpc::MemberUpdateReque
   rpc::Member member;
   member.id = request.id;
   member.peer_urls = request.peer_urls;
-  member.is_learner = !forgets_learners(context) && context.run.membership.is_learner(request.id);
+  member.is_learner = !context.behavior().cluster.update_clears_learner &&
+                      context.run.membership.is_learner(request.id);
   propose(handler, ConfChangeType::UpdateNode, member);
 }
 
@@ -205,15 +206,14 @@ rpc::StatusResponse status(const Context& context) {
   for (const rpc::AlarmMember& alarm : run.alarms.list(rpc::AlarmType::None)) {
     out.errors.push_back(to_text(alarm));
   }
-  if (context.member.plan().version >= Version::V3_6) {
+  if (context.behavior().responses.status_has_storage_details) {
     // The schema moves with the cluster's version, never before it.
     const std::string& version = run.membership.version();
     out.storage_version = is_older(version, "3.6.0") ? "3.5.0" : version;
     out.downgrade_info = run.membership.downgrade();
     // Its early patches know no quota but one that somebody has set.
     const Settings& settings = context.settings();
-    const bool tells_usual =
-        context.follows(Rule::StatusTellsUsualQuota) && !settings.later.asks_fewer;
+    const bool tells_usual = context.follows(Rule::StatusTellsUsualQuota);
     const bool is_told = tells_usual || settings.store.quota_bytes != Settings().store.quota_bytes;
     if (is_told) out.db_size_quota = settings.store.quota_bytes;
   }
@@ -222,7 +222,7 @@ rpc::StatusResponse status(const Context& context) {
 
 Result<rpc::HashKVResponse> hash_kv(const Context& context, std::int64_t revision) {
   const VolatileState& run = context.run;
-  const bool is_old = context.member.plan().version == Version::V3_4;
+  const bool is_old = !context.behavior().responses.hashes_compacted_revision;
   if (!context.step.guards()(!is_old || revision <= 0 || revision > run.store.compact_revision(),
                              "3.4 stores no hash of a compaction", {{"asked", revision}})) {
     return fail(Errc::Compacted);
@@ -233,7 +233,7 @@ Result<rpc::HashKVResponse> hash_kv(const Context& context, std::int64_t revisio
   out.header = header(context, run.store.current_revision());
   out.hash = hash->hash;
   out.compact_revision = hash->compact_revision;
-  if (context.member.plan().version >= Version::V3_6) out.hash_revision = hash->revision;
+  if (context.behavior().responses.hash_has_revision) out.hash_revision = hash->revision;
   return out;
 }
 
@@ -263,9 +263,7 @@ void answer_downgrade(Context& context, HandlerLane& handler) {
   rpc::DowngradeResponse out;
   out.header = header(context, context.run.store.current_revision());
   out.version = context.run.membership.version();
-  // "3.6" since that line; worlds that name no patch say "3.6.0".
-  const Release release = context.member.plan().release();
-  const bool is_short = release.patch && release.line >= Version::V3_6;
+  const bool is_short = context.behavior().responses.downgrade_omits_patch;
   if (is_short) out.version.resize(std::min(out.version.rfind('.'), out.version.size()));
   answer(handler, rpc::MaintenanceResponse(out));
 }
@@ -282,8 +280,7 @@ void downgrade(Context& context, HandlerLane& handler, const rpc::DowngradeReque
     const bool under_way = context.step.guards()(context.run.membership.downgrade().enabled,
                                                  "a downgrade is under way");
     // from: etcd server/etcdserver/v3_server.go (downgradeCancel): since 3.6 only its log says that there was none.
-    const bool only_logs =
-        context.settings().later.stock_details && context.member.plan().version >= Version::V3_6;
+    const bool only_logs = context.behavior().cluster.ignores_needless_downgrade_cancel;
     if (!under_way && only_logs) return answer_downgrade(context, handler);
     if (!under_way) return refuse(handler, Errc::NoInflightDowngrade);
     return propose_downgrade(handler, {.enabled = false, .version = {}});
@@ -330,7 +327,7 @@ void admit(Context& context, std::uint64_t no, HandlerLane& handler,
               context.run.waiting_defrags.push_back(no);
             },
             [&](const rpc::DowngradeRequest&) {
-              if (context.member.plan().version == Version::V3_4) {
+              if (!context.behavior().cluster.supports_downgrade) {
                 return refuse(handler, {Errc::Unmapped,
                                         "unknown method Downgrade for service "
                                         "etcdserverpb.Maintenance"});

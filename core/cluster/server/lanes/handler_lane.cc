@@ -1,4 +1,5 @@
-// A put: admit, propose, wait until apply calls wake_handler, answer. run_handler, at the end, lists all phases.
+// Implements the phases of a handler, which takes one RPC from its arrival to its response.
+// from: etcd server/etcdserver/server.go (parseProposeCtxErr), api/rafthttp/peer_status.go (activeSince)
 #include "server/lanes/handler_lane.h"
 
 #include "base/assert.h"
@@ -71,20 +72,13 @@ void admit(Context& context, std::uint64_t no, HandlerLane& handler) {
   handler.phase = HandlerPhase::Propose;
 }
 
-// Whose form an entry has. A member that is "3.5" and no certain patch of it writes as 3.6 does.
-datadir::StorageVersion form_of(const Release& release) {
-  if (release.line == Version::V3_4) return datadir::StorageVersion::V3_4;
-  const bool is_35 = release.line == Version::V3_5 && release.patch;
-  return is_35 ? datadir::StorageVersion::V3_5 : datadir::StorageVersion::V3_6;
-}
-
 Result<void> propose_request(Context& context, HandlerLane& handler) {
   rpc::InternalRequest request{
       .id = handler.request_id,
       .username = handler.who.username,
       .auth_revision = handler.who.revision,
       .request = handler.proposal ? *handler.proposal : proposal_of(context, handler)};
-  const Blob data(datadir::encode_payload(form_of(context.member.plan().release()), request));
+  const Blob data(datadir::encode_payload(context.behavior().storage.entry_format, request));
   if (data.size() > context.settings().calls.max_request_bytes) return fail(Errc::RequestTooLarge);
   return context.run.raft.propose(raft_io(context), data);
 }
@@ -341,6 +335,46 @@ void run_handler(Context& context, std::uint64_t no) {
     case HandlerPhase::Serve: return serve(context, *handler);
     case HandlerPhase::Answer: return answer(context, no, *handler);
   }
+}
+
+// -- Timeouts
+
+namespace {
+
+bool quorum_active_before(const Context& context, Nanos start) {
+  const VolatileState& run = context.run;
+  std::size_t active = 0;
+  for (const auto& [id, member] : run.membership.members()) {
+    active += id == context.member.id() || active_before(run, id, start) ? 1U : 0U;
+  }
+  return active >= run.membership.members().size() / 2 + 1;
+}
+
+}  // namespace
+
+bool active_before(const VolatileState& run, NodeId id, Nanos start) {
+  const Nanos* since = run.active_since.find(id);
+  return since != nullptr && *since < start;
+}
+
+Errc why_timed_out(const Context& context, const HandlerLane& handler) {
+  const VolatileState& run = context.run;
+  const Settings& settings = context.settings();
+  const Guards& guards = context.step.guards();
+  const Nanos start = handler.deadline - settings.calls.request_timeout.value();
+  const Nanos lost = run.leader_since - 2 * settings.raft.election_timeout().value();
+  if (guards(run.leader_since != Nanos(0) && start > lost && start < run.leader_since,
+             "a leader was elected shortly after the call began",
+             {{"began", start}, {"elected", run.leader_since}})) {
+    return Errc::TimeoutLeaderFail;
+  }
+  if (run.seen_leader == NodeId(0)) return Errc::Timeout;
+  const bool connected = run.seen_leader == context.member.id()
+                             ? quorum_active_before(context, start)
+                             : active_before(run, run.seen_leader, start);
+  return guards(connected, "the connection to the leader, or to a quorum, has carried all along")
+             ? Errc::Timeout
+             : Errc::TimeoutConnectionLost;
 }
 
 }  // namespace orrery::server

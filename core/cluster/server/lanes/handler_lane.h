@@ -153,7 +153,7 @@ void admit_cluster(Context& context, std::uint64_t no, HandlerLane& handler);
 void serve_cluster(Context& context, HandlerLane& handler);
 void wait_leader(Context& context, HandlerLane& handler);
 
-// -- handler_timeouts.cc
+// -- Timeouts
 // The connection to the peer has carried since before `start`.
 bool active_before(const VolatileState& run, NodeId id, Nanos start);
 // Why a proposal's time is over, as far as the member can tell.

@@ -47,14 +47,14 @@ rpc::AuthRequest log_form(Context& context, rpc::AuthUserChangePasswordRequest r
 rpc::AuthRequest log_form(Context& context, const rpc::AuthenticateRequest& request) {
   const std::uint64_t random =
       context.step.draw(Purpose::AuthToken, context.member.no(), context.member.next_draw());
-  const bool plain = context.member.plan().version == Version::V3_4;
+  const bool plain = context.behavior().auth.logs_plaintext_passwords;
   return rpc::InternalAuthenticateRequest{.name = request.name,
                                           .password = plain ? request.password : std::string(),
                                           .simple_token = auth::simple_token_prefix(random)};
 }
 
 rpc::Request proposal_of(Context& context, const rpc::AuthRequest& request) {
-  const bool plain = context.member.plan().version == Version::V3_4;
+  const bool plain = context.behavior().auth.logs_plaintext_passwords;
   return visit(
       [&](const auto& held) -> rpc::AuthRequest {
         using M = std::decay_t<decltype(held)>;
@@ -164,8 +164,8 @@ void admit(Context& context, std::uint64_t no, HandlerLane& handler,
   if (holds_alternative<rpc::AuthenticateRequest>(request)) {
     return await_read(context, no, handler);
   }
-  const bool unknown = holds_alternative<rpc::AuthStatusRequest>(request) &&
-                       context.member.plan().version == Version::V3_4;
+  const bool unknown =
+      holds_alternative<rpc::AuthStatusRequest>(request) && !context.behavior().auth.has_status_rpc;
   if (unknown) {
     return refuse(handler,
                   {Errc::Unmapped, "unknown method AuthStatus for service etcdserverpb.Auth"});
@@ -218,7 +218,7 @@ bool is_grant_under_way(const ConstContext& look, const HandlerLane& handler) {
   const VolatileState& run = look.run;
   const LeaseId id = renewed(handler);
   if (!run.lessor.is_primary() || run.lessor.find(id) != nullptr) return false;
-  if (look.member.plan().bugs.has(Bug::LeaseRenewBeforeApplied)) return false;
+  if (look.member.behavior().has(Bug::LeaseRenewBeforeApplied)) return false;
   const raft::Log& log = run.raft.log();
   const Index from = std::max(run.applied + 1, log.first_index());
   for (Index at = from; at <= log.committed(); ++at) {
@@ -233,8 +233,8 @@ namespace {
 // differs: etcd asks the others, but only if the member has stood still.
 bool was_replaced(const Context& context) {
   const VolatileState& run = context.run;
-  return context.settings().later.confirms_renewals && is_leader(run) && !run.raft.is_leader() &&
-         !context.has(Bug::RevokeWithoutLeadershipCheck);
+  return context.behavior().leases.deposed_leader_refuses_renewals && is_leader(run) &&
+         !run.raft.is_leader();
 }
 
 }  // namespace

@@ -26,8 +26,9 @@ Blob sha256_of(const Sequence<Blob>& blocks) {
 
 rpc::SnapshotResponse message(const Context& context) {
   rpc::SnapshotResponse out;
-  if (context.member.plan().version >= Version::V3_6)
+  if (context.behavior().responses.snapshot_has_version) {
     out.version = cluster_version_of(context.member.plan().version);
+  }
   return out;
 }
 

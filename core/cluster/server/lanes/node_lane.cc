@@ -89,7 +89,7 @@ void stop_if_removed(const Context& context) {
 // from: etcd server/etcdserver/api/rafthttp stream.go (streamReader.run)
 void reopen_streams(Context& context) {
   const Settings& settings = context.settings();
-  if (!settings.later.reopens_streams || settings.members.others_outside) {
+  if (!context.behavior().cluster.reopens_silent_streams || settings.members.others_outside) {
     return;  // those have real ones
   }
   const raft::State& raft = context.run.raft.state();

@@ -37,7 +37,7 @@ void rename(Context& context, InstallFrame& frame) {
 // etcd #20271: a defragmentation holds the locks of the old file alone. Whichever of the two renames comes last decides
 // what the member opens.
 bool is_held_by_defrag(const ConstContext& look) {
-  return look.member.plan().bugs.has(Bug::DefragUnlockedVsSnapshot) &&
+  return look.member.behavior().has(Bug::DefragUnlockedVsSnapshot) &&
          look.run.batch_tx.owner == LaneKind::Handler;
 }
 

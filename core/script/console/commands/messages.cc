@@ -9,6 +9,7 @@
 #include "script/console/fault_actions.h"
 #include "script/console/show/settled.h"
 #include "script/console/show/world_terms.h"
+#include "sim/external_node/dispatch.h"
 
 namespace orrery::lang {
 
@@ -80,7 +81,7 @@ Result<HeldParts> lanes_held(const sim::World& world, const Arguments& arguments
   if (!world.member(*member).up()) return fail(Errc::WrongUse, name + " is not up");
   HeldParts out;
   std::string known;
-  for (const server::LaneId& lane : server::lanes(world.member(*member))) {
+  for (const server::LaneId& lane : sim::member_lanes(world.member(*member))) {
     const std::string one = server::to_text(lane);
     known += (known.empty() ? "" : ", ") + one;
     const bool whole =

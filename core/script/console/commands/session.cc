@@ -14,11 +14,19 @@
 
 namespace orrery::lang {
 
+void Interpreter::use_model(const std::optional<server::LegacyModel>& legacy) {
+  legacy_ = legacy;
+  sim::WorldConfig config;
+  config.settings.legacy = legacy;
+  adopt(sim::Timeline(std::move(config)));
+}
+
 Result<void> Interpreter::act(const Cluster& cluster) {
   auto binaries =
       binaries_of(cluster.version, cluster.preset, cluster.bugs, cluster.members, cluster.exact);
   if (!binaries) return fail(binaries.error());
   sim::WorldConfig config;
+  config.settings.legacy = legacy_;
   config.seed = cluster.seed;
   config.members = cluster.members;
   config.version = binaries->release.line;

@@ -48,16 +48,29 @@ void each_setting(AnySettings& of, F&& f) {
   f("jwt-tokens", of.users.jwt_tokens);
   f("strict-reconfig", of.members.strict_reconfig);
   f("flips-pre-vote", of.raft.flips_pre_vote);
-  f("stock-details", of.later.stock_details);
-  f("guards-renewals", of.later.guards_renewals);
   f("others-outside", of.members.others_outside);
-  f("asks-fewer", of.later.asks_fewer);
-  f("drops-ended-lanes", of.later.drops_ended_lanes);
-  f("believes-log", of.later.believes_log);
-  f("confirms-renewals", of.later.confirms_renewals);
-  f("reopens-streams", of.later.reopens_streams);
   f("lease-checkpoints", of.leases.checkpoints);
   f("initial-corrupt-check", of.checks.at_start);
+}
+
+// The switches that only runs of Orrery 0.1 have.
+template <class AnyModel, class F>
+void each_legacy_switch(AnyModel& of, F&& f) {
+  f("stock-details", of.stock_details);
+  f("guards-renewals", of.guards_renewals);
+  f("asks-fewer", of.asks_fewer);
+  f("drops-ended-lanes", of.drops_ended_lanes);
+  f("believes-log", of.believes_log);
+  f("confirms-renewals", of.confirms_renewals);
+  f("reopens-streams", of.reopens_streams);
+}
+
+// Every world in a file starts out as Orrery 0.1 had it, and only its `model` line makes it a current one. The release
+// line cannot decide this, because an old run that is continued and saved again is still an old world.
+sim::WorldConfig legacy_config() {
+  sim::WorldConfig config;
+  config.settings.legacy.emplace();
+  return config;
 }
 
 // Whole numbers all: a time in nanoseconds, a switch as 0 or 1.
@@ -94,9 +107,11 @@ bool read_number(std::string_view digits, Nanos& out) {
 bool take_number(server::Settings& settings, const Setting& setting) {
   bool is_taken = setting.name == "compaction-batch-limit" &&
                   read_number(setting.value, settings.compaction.batch);
-  each_setting(settings, [&](std::string_view name, auto& value) {
+  const auto take = [&](std::string_view name, auto& value) {
     if (setting.name == name) is_taken = read_number(setting.value, value);
-  });
+  };
+  each_setting(settings, take);
+  if (settings.legacy) each_legacy_switch(*settings.legacy, take);
   return is_taken;
 }
 
@@ -112,6 +127,27 @@ void add_unusual(const server::Settings& settings, std::vector<Setting>& out) {
     std::string number = number_text(value);
     if (number != numbers[i++]) out.push_back({name, std::move(number)});
   });
+}
+
+void add_model(const server::Settings& settings, std::vector<Setting>& out) {
+  if (!settings.legacy) {
+    out.push_back({"model", number_text(server::kServerModel)});
+    return;
+  }
+  each_legacy_switch(*settings.legacy, [&](const char* name, bool is_on) {
+    if (is_on) out.push_back({name, "1"});
+  });
+}
+
+Result<void> take_model(server::Settings& settings, const std::string& value) {
+  if (value != number_text(server::kServerModel)) {
+    return fail(Errc::Syntax,
+                text("the run needs server model {}, but this Orrery has model {}; open "
+                     "it with the release that saved it",
+                     quoted(value), server::kServerModel));
+  }
+  settings.legacy.reset();
+  return {};
 }
 
 // NAME PEER-URL CLIENT-URL, each quoted if it is empty.
@@ -146,6 +182,7 @@ Result<void> take_bugs(sim::WorldConfig& config, const std::string& value) {
 
 Result<void> take_setting(sim::WorldConfig& config, const Setting& setting) {
   if (take_number(config.settings, setting)) return {};
+  if (setting.name == "model") return take_model(config.settings, setting.value);
   if (setting.name == "place") return take_place(config, setting.value);
   if (setting.name == "quirk") return take_bugs(config, setting.value);
   if (setting.name == "token") {
@@ -173,7 +210,7 @@ Result<void> take_setting(sim::WorldConfig& config, const Setting& setting) {
 // n2 AHEAD: the settings behind it are those of the world in which the member ran.
 Result<void> take_world(sim::WorldConfig& config, const std::string& value) {
   const std::size_t blank = std::min(value.find(' '), value.size());
-  sim::WorldConfig world;
+  sim::WorldConfig world = legacy_config();
   const bool is_read = value.starts_with('n') &&
                        read_number(value.substr(1, blank - 1), world.joins_as) &&
                        blank < value.size() && read_number(value.substr(blank + 1), world.ahead);
@@ -201,6 +238,7 @@ std::vector<Setting> settings_of(const sim::WorldConfig& config) {
   std::vector<Setting> out{{"seed", std::to_string(config.seed)},
                            {"members", std::to_string(config.members)},
                            {"version", server::word_of(config.release())}};
+  add_model(config.settings, out);
   add_unusual(config.settings, out);
   for (const server::PeerPlace& place : config.places) {
     out.push_back({"place", word_text(place.name) + " " + word_text(place.peer_url) + " " +
@@ -224,7 +262,7 @@ std::vector<Setting> settings_of(const sim::WorldConfig& config) {
 }
 
 Result<sim::WorldConfig> config_of(std::string_view file, const SavedRun& run) {
-  sim::WorldConfig config;
+  sim::WorldConfig config = legacy_config();
   Result<void> taken;
   for (const Setting& setting : run.configuration) {
     taken = setting.name == "world"

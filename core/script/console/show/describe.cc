@@ -8,6 +8,7 @@
 #include "script/console/show/show_records.h"
 #include "script/console/show/world_terms.h"
 #include "script/language/text/duration.h"
+#include "sim/external_node/dispatch.h"
 #include "sim/look_up.h"
 #include "sim/narration/naming.h"
 #include "watch/explain_match.h"
@@ -64,7 +65,7 @@ void add_member(const sim::World& world, const Member& member, std::vector<State
   out.emplace_back(n + " watchers",
                    text("{} synced, {} unsynced, {} in all", run.watches.synced().size(),
                         run.watches.unsynced().size(), run.watches.watchers().size()));
-  for (const server::LaneId& lane : server::lanes(member)) {
+  for (const server::LaneId& lane : sim::member_lanes(member)) {
     if (lane.kind == server::LaneKind::StreamSend && lane.choice != 2) continue;
     out.emplace_back(text("{} lane {}", n, server::to_text(lane)),
                      server::position_of(member, lane));
@@ -224,9 +225,9 @@ std::string members_table(const sim::World& world) {
 
 std::string show_lanes(const Member& member) {
   std::string out;
-  for (const server::LaneId& lane : server::lanes(member)) {
+  for (const server::LaneId& lane : sim::member_lanes(member)) {
     std::vector<GuardRecord> reasons;
-    const bool ready = server::readiness(member, lane, Guards(&reasons)).enabled;
+    const bool ready = sim::member_readiness(member, lane, Guards(&reasons)).enabled;
     const std::string waits =
         ready || reasons.empty() ? "" : ": waits until " + reasons.back().description;
     out += text("{:<24} {:<18} {}{}\n", server::to_text(lane), server::position_of(member, lane),

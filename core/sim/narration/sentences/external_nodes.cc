@@ -2,7 +2,7 @@
 #include <algorithm>
 
 #include "base/text.h"
-#include "server/program/told.h"
+#include "sim/external_node/event_summary.h"
 #include "sim/narration/finders.h"
 #include "sim/narration/naming.h"
 
@@ -83,8 +83,8 @@ bool program_repeats(const StepScene& s, Values& /*v*/) {
 bool program_answers(const StepScene& s, Values& v) {
   const ProgramState* was = program_in(s.before, s.member);
   if (s.act<sim::Reply>() == nullptr || was == nullptr) return false;
-  const server::ToldEvent told = server::told_event(was->next_event());
-  const std::string said = server::first_message(s.act<sim::Reply>()->said);
+  const external_node::ToldEvent told = external_node::told_event(was->next_event());
+  const std::string said = external_node::first_message(s.act<sim::Reply>()->said);
   if (told.on != "message" || said.empty()) return false;
   v.set("m", told.who);
   v.set("what", cut(told.what));
@@ -94,7 +94,7 @@ bool program_answers(const StepScene& s, Values& v) {
 
 bool program_says(const StepScene& s, Values& v) {
   const std::string said =
-      s.act<sim::Reply>() == nullptr ? "" : server::first_message(s.act<sim::Reply>()->said);
+      s.act<sim::Reply>() == nullptr ? "" : external_node::first_message(s.act<sim::Reply>()->said);
   v.set("said", cut(said));
   return !said.empty();
 }
@@ -117,7 +117,7 @@ bool program_timer(const StepScene& s, Values& v) {
   if (!s.on_lane(server::LaneKind::Timer)) return false;
   const ProgramState* is = program_in(s.after, s.member);
   if (is == nullptr || !is->awaits_answer()) return false;
-  v.set("what", cut(server::told_event(is->events.back()).what));
+  v.set("what", cut(external_node::told_event(is->events.back()).what));
   return true;
 }
 

@@ -2,7 +2,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "server/program/state.h"
+#include "server/external_node_state.h"
 #include "sim/narration/why/causal_chain.h"
 
 namespace orrery::narration {

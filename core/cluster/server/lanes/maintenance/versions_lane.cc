@@ -16,21 +16,11 @@ constexpr Nanos kInterval = seconds(4);  // etcd: peer write timeout less a seco
 constexpr Nanos kTimeLimit = seconds(2);
 constexpr const char* kOldest = "3.0.0";  // etcd: MinClusterVersion
 
-constexpr std::pair<int, int> numbers_of(Version version) {
-  switch (version) {
-    case Version::V3_4: return {3, 4};
-    case Version::V3_5: return {3, 5};
-    case Version::V3_6: return {3, 6};
-    case Version::V3_7: return {3, 7};
-  }
-  return {};
-}
-
 // A round that would find nothing to decide is no action.
 bool may_change(const ConstContext& look) {
   const Membership& members = look.run.membership;
   return members.downgrade().enabled ||
-         version_numbers(members.version()) != numbers_of(look.member.plan().version);
+         version_numbers(members.version()) != look.member.behavior().cluster.version_numbers;
 }
 
 void ask_versions(Context& context) {

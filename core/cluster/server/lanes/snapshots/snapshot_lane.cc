@@ -78,7 +78,7 @@ void sync_snapshot_record(Context& context) {
 Index compact_to(const Context& context, Index snapshot) {
   const std::uint64_t kept = context.settings().snapshots.catch_up_entries;
   if (snapshot > Index(kept)) return Index(snapshot.value() - kept);
-  return context.member.plan().version >= Version::V3_6 ? Index(0) : Index(1);
+  return context.behavior().storage.always_compacts_first_entry ? Index(1) : Index(0);
 }
 
 void compact(Context& context) {
@@ -95,9 +95,9 @@ void compact(Context& context) {
   context.note("forgets its log up to {}", to.value());
 }
 
-std::uint64_t snapshot_count_of(const Settings& settings, Version version) {
+std::uint64_t snapshot_count_of(const Settings& settings, const Behavior& behavior) {
   if (settings.snapshots.count != 0) return settings.snapshots.count;
-  return version >= Version::V3_6 ? 10'000 : 100'000;
+  return behavior.storage.default_snapshot_count;
 }
 
 }  // namespace
@@ -115,13 +115,14 @@ std::string_view to_text(SnapshotLane::Phase phase) {
   return "";
 }
 
-bool wants_snapshot_on_disk(const VolatileState& run, const Settings& settings, Version version) {
-  return run.applied.value() - run.snapshot_index.value() > snapshot_count_of(settings, version);
+bool wants_snapshot_on_disk(const VolatileState& run, const Settings& settings,
+                            const Behavior& behavior) {
+  return run.applied.value() - run.snapshot_index.value() > snapshot_count_of(settings, behavior);
 }
 
-bool wants_snapshot(const VolatileState& run, const Settings& settings, Version version) {
-  if (wants_snapshot_on_disk(run, settings, version)) return true;
-  return version >= Version::V3_6 &&
+bool wants_snapshot(const VolatileState& run, const Settings& settings, const Behavior& behavior) {
+  if (wants_snapshot_on_disk(run, settings, behavior)) return true;
+  return behavior.storage.takes_memory_snapshots &&
          run.applied.value() > run.memory_snapshot.value() + kMemorySnapshotEvery;
 }
 
@@ -152,7 +153,7 @@ raftpb::Snapshot applied_snapshot(const Context& context) {
 void begin_snapshot(Context& context) {
   VolatileState& run = context.run;
   SnapshotJob job;
-  job.to_disk = wants_snapshot_on_disk(run, context.settings(), context.member.plan().version);
+  job.to_disk = wants_snapshot_on_disk(run, context.settings(), context.behavior());
   job.snapshot = applied_snapshot(context);
   if (job.to_disk) run.snapshot_index = run.applied;
   run.memory_snapshot = run.applied;

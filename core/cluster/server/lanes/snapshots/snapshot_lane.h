@@ -23,6 +23,8 @@
 
 namespace orrery::server {
 
+struct Behavior;
+
 struct SnapshotJob {
   raftpb::Snapshot snapshot;
   bool to_disk = true;
@@ -63,8 +65,9 @@ Readiness snapshot_readiness(const ConstContext& look);
 void run_snapshot(Context& context);
 
 // Is it time for one? On disk, or from 3.6 on in memory alone.
-bool wants_snapshot(const VolatileState& run, const Settings& settings, Version version);
-bool wants_snapshot_on_disk(const VolatileState& run, const Settings& settings, Version version);
+bool wants_snapshot(const VolatileState& run, const Settings& settings, const Behavior& behavior);
+bool wants_snapshot_on_disk(const VolatileState& run, const Settings& settings,
+                            const Behavior& behavior);
 void begin_snapshot(Context& context);
 // By their ids, and who of them learns.
 bool are_same_members(const Membership& one, const Membership& other);

@@ -1,9 +1,15 @@
 // What happens to the member, as its program reads it: one line of JSON. The fields stand as people read them best.
 #include "base/json_string.h"
 #include "base/text.h"
-#include "server/program.h"
+#include "sim/external_node/node.h"
 
-namespace orrery::server {
+namespace orrery::external_node {
+
+using server::Effects;
+using server::Member;
+using server::ProgramMessage;
+using server::Settings;
+
 namespace {
 
 std::string event(const Effects& step, std::string_view on) {
@@ -49,4 +55,4 @@ std::string ask_event(
   return out + "}";
 }
 
-}  // namespace orrery::server
+}  // namespace orrery::external_node

@@ -1,7 +1,5 @@
-// Effects: what somebody's program asks for in one line, read.
-//   used by: program.h    uses: state.h
-//   ideas:   whoever wrote the program reads the errors: each says what stands there and what would be right.
-//   from:    docs/own-raft.md, "Effects"
+// Parses an external node's reply, one line of JSON, into the effects that it asks for (docs/own-raft.md, "Effects").
+// The program's author reads the errors, so each says what was found and what would be valid.
 #pragma once
 
 #include <cstdint>
@@ -14,9 +12,9 @@
 #include "base/containers/one_of.h"
 #include "base/result.h"
 #include "raft/tracker/roles.h"
-#include "server/program/state.h"
+#include "server/external_node_state.h"
 
-namespace orrery::server {
+namespace orrery::external_node {
 
 struct SetTimer {
   std::string name;
@@ -40,9 +38,9 @@ struct ProgramNote {
   std::string words;
 };
 
-using Effect = Choice<Kinds<ProgramOperation, SetTimer, Shown, ProgramNote>, false>;
+using Effect = Choice<Kinds<server::ProgramOperation, SetTimer, Shown, ProgramNote>, false>;
 
 // `members`: how many there are, n1 and on.
 Result<std::vector<Effect>> read_effects(std::string_view line, std::uint32_t members);
 
-}  // namespace orrery::server
+}  // namespace orrery::external_node

@@ -3,10 +3,16 @@
 #include <utility>
 
 #include "base/text.h"
-#include "server/program.h"
-#include "server/program/effects.h"
+#include "sim/external_node/node.h"
+#include "sim/external_node/reply_parser.h"
 
-namespace orrery::server {
+namespace orrery::external_node {
+
+using server::Effects;
+using server::Member;
+using server::ProgramState;
+using server::VolatileState;
+
 namespace {
 
 NodeId id_of(const Member& member, std::uint32_t no) {
@@ -112,4 +118,4 @@ void show_applied(Member& member) {
   run.applied = applied;
 }
 
-}  // namespace orrery::server
+}  // namespace orrery::external_node

@@ -1,4 +1,4 @@
-#include "server/program.h"
+#include "sim/external_node/node.h"
 
 #include <algorithm>
 #include <utility>
@@ -6,9 +6,32 @@
 #include "base/overloaded.h"
 #include "base/strings/excerpt.h"
 #include "base/text.h"
-#include "server/program/effects.h"
+#include "sim/external_node/reply_parser.h"
 
-namespace orrery::server {
+namespace orrery::external_node {
+
+using server::CallRequest;
+using server::chained;
+using server::Channel;
+using server::ClusterPlan;
+using server::Effects;
+using server::kBlocked;
+using server::LaneId;
+using server::LaneKind;
+using server::Member;
+using server::member_address;
+using server::Packet;
+using server::ProgramMessage;
+using server::ProgramOperation;
+using server::ProgramSave;
+using server::ProgramState;
+using server::ProgramTimer;
+using server::Readiness;
+using server::ready_at;
+using server::Status;
+using server::VolatileState;
+using server::WatchCall;
+
 namespace {
 
 using Kind = ProgramOperation::Kind;
@@ -168,11 +191,10 @@ void stop_program(Member& member) {
 void start_program(Effects& step, Member& member) {
   // Beside what the program shows a member holds what etcd's would before anything has happened, for all its life.
   if (member.running().raft.id() == NodeId(0)) {
-    ClusterPlan plan = member.plan();
-    plan.program.clear();
-    Member idle(member.no(), plan);
-    boot(step, idle);
+    Member idle(member.no(), member.plan());
+    server::boot(step, idle);
     member.edit_running() = idle.running();
+    member.set_behavior(idle.behavior());
   }
   member.count_restart();
   forget_raft(member.plan(), member.edit_running());
@@ -251,4 +273,4 @@ void take_answer(Effects& step, Member& member, const std::string& said,
   go_on(step, member);
 }
 
-}  // namespace orrery::server
+}  // namespace orrery::external_node

@@ -4,9 +4,24 @@
 #include "base/json_string.h"
 #include "base/overloaded.h"
 #include "base/text.h"
-#include "server/program.h"
+#include "sim/external_node/node.h"
 
-namespace orrery::server {
+namespace orrery::external_node {
+
+using server::CallAnswer;
+using server::CallRequest;
+using server::Channel;
+using server::client_address;
+using server::Effects;
+using server::Member;
+using server::member_address;
+using server::Packet;
+using server::ProgramCall;
+using server::ProgramOperation;
+using server::ProgramState;
+using server::WatchAnswer;
+using server::WatchCall;
+
 namespace {
 
 using nlohmann::json;
@@ -80,7 +95,7 @@ Question question_of(const rpc::Request& request) {
                    return not_asked(
                        text("a program of your own isn't asked for this ({}): it has put, get, del "
                             "and swap",
-                            name_of(request)));
+                            server::name_of(request)));
                  }},
       request);
 }
@@ -198,4 +213,4 @@ void refuse_watch(Effects& step, const Member& member, const Packet& packet,
              WatchAnswer{.stream = call.stream, .response = std::move(response), .bytes = 0}});
 }
 
-}  // namespace orrery::server
+}  // namespace orrery::external_node

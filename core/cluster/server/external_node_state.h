@@ -1,9 +1,8 @@
-// ProgramState: a member whose part is played by somebody's program: what it was told, what it answered, what it wants.
-//   used by: member.h (holds it), program.h, whoever starts the program    uses: base, lane.h
-//   ideas:   a world holds events and answers, never a process: an event waits here until its answer comes as an action
-//            (sim/action.h: Reply). So a run is played again, taken back and opened without the program.
-//   invariant: answers.size() <= events.size(); the events behind them wait.
-//   units:   what is JSON stands here as its text.
+// Holds the state of a member that an external program stands in for: its events, replies, timers and disk.
+// This is plain data that the server never reads; the logic is in core/sim/external_node. It is declared here because
+// Member stores it by value, so that checkpoints, comparisons and the digests of saved runs cover it.
+// A world holds events and replies but never a process, so a run can be replayed and rewound without the program.
+// There are never more answers than events. JSON values are stored as text.
 #pragma once
 
 #include <cstdint>

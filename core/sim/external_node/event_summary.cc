@@ -1,10 +1,10 @@
-#include "server/program/told.h"
+#include "sim/external_node/event_summary.h"
 
 #include "base/json.h"
 #include "base/json_string.h"
 #include "base/text.h"
 
-namespace orrery::server {
+namespace orrery::external_node {
 namespace {
 
 std::string type_of_body(const Json& body) {
@@ -71,4 +71,4 @@ std::string first_message(std::string_view answer) {
   return {};
 }
 
-}  // namespace orrery::server
+}  // namespace orrery::external_node

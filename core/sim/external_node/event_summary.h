@@ -1,11 +1,10 @@
-// What a program was told and has said, in a few words for people.
-//   used by: story, pictures    uses: nothing
+// Summarizes the events that an external node received and its replies, for the narration and the views.
 #pragma once
 
 #include <string>
 #include <string_view>
 
-namespace orrery::server {
+namespace orrery::external_node {
 
 struct ToldEvent {
   std::string on;    // "start", "message", "timer", "ask"
@@ -19,4 +18,4 @@ std::string first_message(std::string_view answer);
 // "sends vote to n1, saves term": all that others notice; "nothing".
 std::string answer_words(std::string_view answer);
 
-}  // namespace orrery::server
+}  // namespace orrery::external_node

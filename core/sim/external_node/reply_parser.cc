@@ -1,4 +1,4 @@
-#include "server/program/effects.h"
+#include "sim/external_node/reply_parser.h"
 
 #include <algorithm>
 #include <array>
@@ -9,7 +9,10 @@
 #include "base/strings/split.h"
 #include "base/text.h"
 
-namespace orrery::server {
+namespace orrery::external_node {
+
+using server::ProgramOperation;
+
 namespace {
 
 using Names = std::span<const std::string_view>;
@@ -282,4 +285,4 @@ Result<std::vector<Effect>> read_effects(std::string_view line, std::uint32_t me
   return out;
 }
 
-}  // namespace orrery::server
+}  // namespace orrery::external_node

@@ -1,0 +1,53 @@
+#include "sim/external_node/dispatch.h"
+
+#include "sim/external_node/node.h"
+
+namespace orrery::sim {
+
+void boot_member(server::Effects& step, server::Member& member) {
+  if (member.plan().program.empty()) return server::boot(step, member);
+  external_node::start_program(step, member);
+}
+
+void restart_member(server::Effects& step, server::Member& member) {
+  if (member.plan().program.empty()) return server::restart(step, member);
+  external_node::start_program(step, member);
+}
+
+void crash_member(server::Member& member, const disk::Survivors& survivors) {
+  if (member.program() == nullptr) return server::crash(member, survivors);
+  if (disk::keeps(survivors.writes, 0)) external_node::keep_writes(member);
+  member.edit_disk().crash(survivors);
+  external_node::stop_program(member);
+  member.set_status(server::Status::Down);
+}
+
+void panic_member(server::Member& member, const std::string& text) {
+  if (member.program() == nullptr) return server::panic(member, text);
+  external_node::stop_program(member);
+  member.set_status(server::Status::Panicked, text);
+}
+
+void deliver_to_member(server::Effects& step, server::Member& member,
+                       const server::Packet& packet) {
+  if (member.program() == nullptr) return server::deliver(step, member, packet);
+  external_node::deliver_to_program(step, member, packet);
+}
+
+std::vector<server::LaneId> member_lanes(const server::Member& member) {
+  if (member.program() == nullptr) return server::lanes(member);
+  return external_node::program_lanes(member);
+}
+
+server::Readiness member_readiness(const server::Member& member, const server::LaneId& lane,
+                                   const Guards& guards) {
+  if (member.program() == nullptr) return server::readiness(member, lane, guards);
+  return external_node::program_readiness(member, lane, guards);
+}
+
+void run_member_lane(server::Effects& step, server::Member& member, const server::LaneId& lane) {
+  if (member.program() == nullptr) return server::run(step, member, lane);
+  external_node::run_program_lane(step, member, lane);
+}
+
+}  // namespace orrery::sim

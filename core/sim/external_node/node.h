@@ -1,0 +1,65 @@
+// Runs a member whose Raft is an external program, such as a student's (docs/own-raft.md).
+// Whatever happens to the member becomes an event that waits for the program's reply, and the effects in that reply are
+// carried out here. Saves go to the disk in a lane of their own, and the effects after a save wait for it. A protocol
+// error ends the member like a panic, with one sentence for the program's author.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "server/effects.h"
+#include "server/member.h"
+
+namespace orrery::external_node {
+
+// -- node.cc
+// Starts it with what its disk holds.
+void start_program(server::Effects& step, server::Member& member);
+// What it has shown is gone with it.
+void stop_program(server::Member& member);
+// The write under way has come to the disk just before the power failed.
+void keep_writes(server::Member& member);
+void deliver_to_program(server::Effects& step, server::Member& member,
+                        const server::Packet& packet);
+std::vector<server::LaneId> program_lanes(const server::Member& member);
+server::Readiness program_readiness(const server::Member& member, const server::LaneId& lane,
+                                    const Guards& guards);
+void run_program_lane(server::Effects& step, server::Member& member, const server::LaneId& lane);
+// The event that waits is answered. requires: one does
+void take_answer(server::Effects& step, server::Member& member, const std::string& said,
+                 const std::string& trouble);
+// The member's state gets another event to answer.
+void tell_program(server::Member& member, std::string event);
+
+// -- event_encoding.cc: one line of JSON each
+std::string start_event(const server::Effects& step, const server::Member& member);
+std::string message_event(const server::Effects& step, std::uint32_t sender,
+                          const server::ProgramMessage& message);
+std::string timer_event(const server::Effects& step, const std::string& name);
+std::string ask_event(
+    const server::Effects& step, const std::string& id, std::string_view op,
+    const std::vector<std::pair<std::string_view, std::optional<BytesView>>>& more);
+
+// -- client_calls.cc: what clients of etcd ask, as a program is told, and its answers as they read them
+// Refuses what no program is asked.
+void ask_program(server::Effects& step, server::Member& member, const server::Packet& packet,
+                 const server::CallRequest& request);
+void refuse_watch(server::Effects& step, const server::Member& member, const server::Packet& packet,
+                  const server::WatchCall& call);
+// Of an answer or a refusal that nobody could read; empty = it's fine.
+std::string complaint_about_call(const server::ProgramState& program,
+                                 const server::ProgramOperation& operation);
+void answer_call(server::Effects& step, server::Member& member,
+                 const server::ProgramOperation& operation);
+void refuse_call(server::Effects& step, server::Member& member,
+                 const server::ProgramOperation& operation);
+
+// -- reported_state.cc: into the member's running(), where pictures and claims look
+struct Shown;
+void show_program(server::Effects& step, server::Member& member, const Shown& shown);
+void show_applied(server::Member& member);
+
+}  // namespace orrery::external_node

@@ -1,0 +1,105 @@
+// Checks that files saved by Orrery 0.1.0 (commit 0d6668e) replay exactly. The files in release-0.1/ were written by
+// that release and must never be regenerated.
+#include <string>
+#include <vector>
+
+#include <gtest/gtest.h>
+
+#include "course/grade.h"
+#include "platform/files.h"
+#include "script/console/runs/run_file.h"
+#include "source_dir.h"
+
+namespace orrery::lab {
+namespace {
+
+const std::string kOldFiles = std::string(ORRERY_SOURCE_DIR) + "/tests/golden/release-0.1/";
+
+Result<sim::Timeline> replay_text(const std::string& bytes) {
+  return lang::read_run("run", bytes).and_then([](const lang::SavedRun& run) {
+    return lang::replay("run", run);
+  });
+}
+
+std::string old_file(const std::string& name) {
+  return platform::read_file(kOldFiles + name).value_or("");
+}
+
+std::string with_replaced(std::string text, const std::string& from, const std::string& to) {
+  for (auto at = text.find(from); at != std::string::npos; at = text.find(from, at + to.size())) {
+    text.replace(at, from.size(), to);
+  }
+  return text;
+}
+
+TEST(OldRuns, ReplayAndStayOldWhenSavedAgain) {
+  std::size_t replayed = 0;
+  for (const std::string& name : platform::names_in(kOldFiles)) {
+    if (!name.ends_with(".orrery")) continue;
+    const auto old = replay_text(old_file(name));
+    ASSERT_TRUE(old) << name << ": " << old.error().detail;
+    const auto again = replay_text(lang::to_text(lang::record(*old)));
+    ASSERT_TRUE(again) << name << ": " << again.error().detail;
+    EXPECT_TRUE(again->world().config().settings.legacy) << name;
+    EXPECT_EQ(again->world().digest(), old->world().digest()) << name;
+    ++replayed;
+  }
+  EXPECT_GE(replayed, 6U);
+}
+
+TEST(NewRuns, NameTheirServerModel) {
+  const std::string saved = lang::to_text(lang::record(sim::Timeline()));
+  ASSERT_NE(saved.find("\nset model 2\n"), std::string::npos) << saved;
+  const auto same = replay_text(saved);
+  ASSERT_TRUE(same) << same.error().detail;
+  EXPECT_FALSE(same->world().config().settings.legacy);
+
+  const auto newer = replay_text(with_replaced(saved, "model 2", "model 3"));
+  ASSERT_FALSE(newer);
+  EXPECT_NE(newer.error().detail.find("needs server model \"3\""), std::string::npos)
+      << newer.error().detail;
+  EXPECT_FALSE(replay_text(with_replaced(saved, "model 2\n", "model 2\nset stock-details 1\n")));
+}
+
+LabRecord timed_out_record(const std::string& bytes) {
+  return LabRecord::read("timed-out.json", bytes, "timed-out").value();
+}
+
+Grade grade_timed_out(const LabRecord& record) {
+  return grade(Course::open("timed-out").value(), record).value();
+}
+
+TEST(OldRecords, LeadToTheSameWorldsAndKeepTheirPoints) {
+  const LabRecord record = timed_out_record(old_file("timed-out.json"));
+  const Grade graded = grade_timed_out(record);
+  EXPECT_EQ(graded.points(), 11U);
+  for (std::size_t part = 0; part < graded.parts.size(); ++part) {
+    const Attempt attempt = record.attempt(part);
+    if (attempt.end.empty()) continue;
+    EXPECT_TRUE(attempt.led_to(graded.parts[part].end))
+        << attempt.end << " against " << graded.parts[part].end;
+  }
+}
+
+TEST(OldRecords, AreGradedAttemptByAttemptWhenContinued) {
+  LabRecord record = timed_out_record(old_file("timed-out.json"));
+  const Attempt old = record.attempt(0);
+  record.begin(0, "anna");
+  for (const lang::Command& command : old.commands) record.add(lang::to_text(command.body));
+
+  const Grade graded = grade_timed_out(record);
+
+  EXPECT_EQ(record.attempt(0, 1), old);
+  EXPECT_FALSE(old.led_to(graded.parts[0].end)) << "the new attempt runs on the current server";
+  EXPECT_TRUE(record.attempt(1).led_to(graded.parts[1].end));
+  EXPECT_EQ(graded.points(), 11U);
+}
+
+TEST(OldRecords, AreStillCheckedForEditsByHand) {
+  const std::string edited =
+      with_replaced(old_file("timed-out.json"), "1 lines\": \"", "1 lines\": \"run 1s\\n");
+  EXPECT_TRUE(grade_timed_out(timed_out_record(edited)).parts[0].is_changed);
+}
+
+}  // namespace
+}  // namespace orrery::lab

@@ -1,4 +1,4 @@
-// The text forms of actions, and reading them back.
+// Formats actions as lines of text and parses them back.
 #include "sim/action.h"
 
 #include <array>

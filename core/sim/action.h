@@ -1,7 +1,6 @@
-// Action: everything that can happen to a world, as a small closed set of values.
-//   used by: World::perform (the only way anything changes), Timeline, lang    uses: server (lanes, addresses)
-//   ideas:   an action names its subject, never a position in a list, so it means the same wherever it is replayed.
-//            Its text form is stable: it stands in saved runs.
+// Action is the closed set of events that can change a World, such as delivering a message, running a lane or
+// crashing a member. An action names its subject instead of a position in a list, so it means the same thing wherever
+// it is replayed. Its text form is stable, because saved runs store it.
 #pragma once
 
 #include <compare>
@@ -117,7 +116,7 @@ struct Crash {
 struct Restart {
   std::uint32_t member = 0;
   std::optional<server::Version> as = {};   // with the binary of this release instead
-  std::optional<server::BugSet> bugs = {};  // with these defects instead of those it had
+  std::optional<server::BugSet> bugs = {};  // if set, replaces the member's bug switches
   std::optional<int> patch = {};            // of `as`
 
   template <class F>
@@ -208,7 +207,7 @@ struct Arrive {
   friend bool operator==(const Arrive&, const Arrive&) = default;
 };
 
-// Somebody's program that plays the member has answered the event that waits there.
+// An external node's reply to its pending event.
 struct Reply {
   std::uint32_t member = 0;
   std::string said = {};     // one line, as it was printed

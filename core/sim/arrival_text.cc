@@ -1,4 +1,5 @@
-// What members of other processes say, as a line of a saved run: "arrive n1 SENDER CHANNEL KIND WORDS".
+// Formats and parses a message from a member in another process as a line of a saved run: "arrive n1 SENDER CHANNEL
+// KIND WORDS".
 #include <array>
 #include <optional>
 #include <utility>

@@ -1,5 +1,5 @@
-// Branches: what two branches of a timeline have in common, and which line a step belongs to.
-//   used by: whoever remembers something by position: violation_log.h, branch_summary.h, gui's step_index.h    uses: timeline.h
+// Finds the common prefix of two timeline branches, and the command line that a step belongs to. Caches that are
+// indexed by timeline position use it to stay valid across a branch switch.
 #pragma once
 
 #include <cstddef>
@@ -11,7 +11,7 @@ namespace orrery::sim {
 // The last position that both share.
 std::size_t common_past(const Timeline& timeline, BranchNo a, BranchNo b);
 
-// Is the step that led to this position of the current branch the first of what somebody's line became?
+// Reports whether the step that led to this position of the current branch is the first step of a user's command.
 // requires: 1 <= position <= length
 bool begins_line(const Timeline& timeline, std::size_t position);
 

@@ -1,4 +1,5 @@
-// World: the client of a closed connection leaves, so that a world does not grow with every caller that ever was.
+// Removes the client of a closed connection from the World, so that a long-running server does not grow with every
+// caller.
 #include <algorithm>
 #include <array>
 
@@ -14,7 +15,7 @@ std::array<ChannelId, 2> channels_between(std::uint32_t client, std::uint32_t me
   return {{{one, other, server::Channel::Calls}, {other, one, server::Channel::Calls}}};
 }
 
-// What somebody has typed in its name stays to be looked at.
+// A client with commands typed in its name is kept for inspection.
 bool has_nothing(const client::Client& client) {
   return client.external_clients().calls().empty() && client.external_clients().streams().empty() &&
          client.calls().empty() && client.watches().empty() && client.polls().empty() &&

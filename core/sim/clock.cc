@@ -1,4 +1,4 @@
-// Clocks of members: their arithmetic, and the world's use of them.
+// Implements the arithmetic of member clocks and their conversion to the world's time.
 #include "sim/clock.h"
 
 #include <algorithm>
@@ -55,7 +55,7 @@ Nanos World::clock_of(std::uint32_t no, Nanos moment) const {
   return clock == nullptr ? moment : clock->at(moment);
 }
 
-// The agenda knows the world's time alone: when will the member's clock show what the lane waits for?
+// The event queue uses the world's time, so convert the deadline from the member's clock.
 server::Readiness World::readiness(const server::Member& member, const server::LaneId& lane,
                                    const Guards& guards) const {
   const server::Readiness ready = member_readiness(member, lane, guards);

@@ -1,10 +1,8 @@
-// Clock: how time goes for one member, beside the world's own.
-//   used by: world.h (a member's steps and deadlines), check (leases)    uses: base
-//   ideas:   a line of straight stretches: from some moment of the world on it goes at so many percent of the world's
-//            pace. What it showed in the past can still be asked, and it never goes back.
-//   invariant: at(when(own)) >= own, so that a deadline has passed when the world comes to it.
-//   differs: there are no jumps. etcd's timers and leases run by Go's monotonic clock, which a jump of the wall clock
-//            does not move.
+// Clock models one member's clock drift relative to the world's time. It is piecewise linear: from each change on, it
+// runs at a given percentage of the world's rate. It never goes backward, and past readings can still be queried.
+//   invariant: at(when(own)) >= own, so a deadline has passed when the world reaches it.
+//   differs: member clocks never jump. etcd's timers and leases use Go's monotonic clock, which wall-clock jumps do
+//            not affect.
 #pragma once
 
 #include <cstdint>

@@ -1,5 +1,4 @@
-// WorldConfig: all that decides how a world begins.
-//   used by: world.h, saved runs    uses: server
+// WorldConfig holds everything that determines the initial state of a simulated world.
 #pragma once
 
 #include <cstdint>
@@ -22,8 +21,8 @@ struct WorldConfig {
   server::Settings settings;
   std::vector<server::PeerPlace> places;  // n1 first; who has none has the usual one
   std::string token;                      // of the cluster; empty = the usual one
-  std::vector<server::BugSet> bugs = {};  // n1 first; who has none has no defect of etcd's
-  std::string program = {};  // the words that start whoever plays the members; empty = etcd
+  std::vector<server::BugSet> bugs = {};  // n1 first; a member without an entry has no bugs
+  std::string program = {};  // command line of the external nodes; empty for the built-in etcd
 
   // -- of members that ran in processes of their own (merged_cluster.h)
   std::vector<WorldConfig> worlds = {};  // not empty: this world shows those as one cluster

@@ -1,4 +1,5 @@
-// The agenda: which actions may happen, when, and why others may not.
+// Maintains the World's event queue: which actions are enabled, when they are due, and why the others are not
+// enabled.
 #include <algorithm>
 
 #include "base/assert.h"
@@ -206,7 +207,7 @@ void World::run_errands(ActionContext& effects, server::Effects& step, std::uint
     if (move.was) event_queue_.erase(EventQueueKey{*move.was, subject});
     if (move.is) event_queue_.put(EventQueueKey{*move.is, subject}, true);
   }
-  // One that is down already stays down; the restart is then somebody else's.
+  // A member that is already down stays down, because this program did not stop it.
   for (const std::uint32_t no : errands.restarts) {
     if (no < 1 || no > members_.size() || !member(no).up()) continue;
     (void)act(effects, Crash{.member = no, .survivors = {}});

@@ -1,4 +1,4 @@
-// A program's answer: how it is asked for, its text form, and what it does to the world.
+// Requests an external node's reply, converts it to and from text, and applies it to the world.
 #include <charconv>
 
 #include "base/json.h"

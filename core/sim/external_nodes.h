@@ -1,7 +1,7 @@
-// Programs: how a world whose members are played by somebody's programs gets their answers.
-//   used by: whoever cranks: console, story (looks ahead), hunt, gui    uses: world.h    in: external_node_reply.cc
-//   ideas:   a world never calls anybody. Whoever owns the processes hands over this pair, and lets them answer between
-//            two actions; an answer is an action like any other (action.h: Reply).
+// Programs is the interface through which a simulation gets replies from external nodes (user-written Raft programs).
+// A world never calls out. The code that steps it asks these callbacks between actions and performs each reply as an
+// ordinary action (Reply in action.h).
+//   in: external_node_reply.cc
 #pragma once
 
 #include <cstdint>
@@ -15,7 +15,7 @@ struct Programs {
   // What the member's program says to the event that waits there. Errors: it can't be started.
   using Answer = Result<Reply> (*)(void* whose, const World& world, std::uint32_t member);
 
-  Answer answer = nullptr;  // null = nobody starts programs here
+  Answer answer = nullptr;  // null if external nodes cannot be started
   void* whose = nullptr;
 
   // requires: an event waits there

@@ -1,5 +1,4 @@
-// Look-ups: what is often asked of a world or an action, where it may not be there.
-//   used by: check, story, and the floors above    uses: world.h
+// Provides common lookups on a world or an action, for things that may not exist.
 #pragma once
 
 #include <cstdint>

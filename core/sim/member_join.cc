@@ -1,4 +1,4 @@
-// World: a member that was added to the cluster starts for the first time.
+// Starts a member that was added to the cluster for the first time.
 // from: etcd server/etcdserver/bootstrap.go (bootstrapExistingClusterNoWAL)
 #include "base/text.h"
 #include "sim/world.h"
@@ -7,8 +7,8 @@ namespace orrery::sim {
 
 namespace {
 
-// What a starting process asks the others over HTTP: who belongs to the cluster. The first that runs and knows a
-// newcomer at the address answers.
+// Models the HTTP request with which a starting process asks its peers for the member list. The first running member
+// that knows of a joining member at this address answers.
 const server::Membership* known_members(const World& world, const std::string& url, NodeId known) {
   for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
     if (!world.member(no).up()) continue;

@@ -1,4 +1,4 @@
-// Joined: an action is carried out in the world of its member, and the common world shows what came of it.
+// Performs an action in its member's own world and reflects the result in the merged world.
 #include "sim/merged_cluster.h"
 
 #include <algorithm>
@@ -37,7 +37,7 @@ std::string renamed(std::string sentence, std::uint32_t member) {
   return is_own ? text("n{}{}", member, sentence.substr(2)) : sentence;
 }
 
-// As the member's own world has it, where nobody but the member is.
+// Translates the command for the member's own world, in which it is the only member.
 Result<client::ClientCommand> own_command(client::ClientCommand command, std::uint32_t client,
                                           std::uint32_t member) {
   bool is_possible = true;

@@ -1,13 +1,10 @@
-// Joined: members that ran in worlds of their own, each in another process, as one cluster.
-//   used by: world.cc (a world whose configuration names such worlds)    uses: world.h
-//   ideas:   each member stays in the world it ran in, with its clock, its random numbers, its id and its numbers for
-//            the others. An action is carried out there, so that it does what it did. After each step the common world
-//            shows what the member's own one has come to, under common numbers.
-//            What one of them sends another is in flight from then on. That it has arrived is an action (Arrive), or,
-//            where no record says when, a step of the default schedule.
-//            A process that was started again is another world; Join goes on to it.
-//   invariant: a member's world is as its own actions alone make it, whatever happens to the others.
-//   note:    clients have one number everywhere, since nothing hangs on it.
+// Joined merges the recordings of members that ran in separate processes into one cluster view. Each member stays in
+// its own world, with its own clock, random values and member numbering, so its actions replay exactly. After each
+// step, the merged world shows the result under a common numbering.
+// A message between members is in flight until an Arrive action delivers it, or the default schedule if no recording
+// says when. A restarted process is another world, and Join switches to it.
+//   invariant: a member's world depends only on its own actions.
+//   note: a client has the same number in every world, since nothing depends on it.
 #pragma once
 
 #include <cstddef>
@@ -66,7 +63,7 @@ struct Joined {
 
   // -- merged_cluster_view.cc: numbers
   NodeId id_of(std::uint32_t no) const;
-  // 0 = nobody has heard of it.
+  // Returns 0 for an unknown ID.
   std::uint32_t number_of(NodeId id) const;
   std::uint32_t common_number(std::uint32_t member, std::uint32_t own) const;
   // 0 = the member has not heard of it.

@@ -1,4 +1,4 @@
-// Joined: the members' numbers, and what the common world shows of their own ones.
+// Assigns the common member numbers of a merged cluster and builds its view from the members' own worlds.
 #include <algorithm>
 #include <utility>
 
@@ -50,7 +50,7 @@ std::uint32_t Joined::own_number(std::uint32_t member, std::uint32_t common) con
   return id == NodeId(0) ? common : world_of(member).member(1).plan().number_of(id);
 }
 
-// Who has the channel: whoever is spoken to, or else the member that a client is told something by.
+// Returns the member that holds the channel: the receiver, or the sender if the receiver is a client.
 std::uint32_t Joined::holder_of(const ChannelId& common) const {
   const Address& member = common.to.kind == Address::Kind::Member ? common.to : common.from;
   return member.no <= current.size() ? member.no : 0;

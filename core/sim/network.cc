@@ -33,7 +33,7 @@ void Network::heal_link(const Address& from, const Address& to) {
   cuts_.erase(std::pair(from, to));
 }
 
-// Behind a reset nobody answers, because nothing gets there: it is the last message.
+// A reset is always the last message, because nothing sent after it reaches the other side.
 bool Network::is_reset(const Packet& packet) const {
   if (packet.from.kind != Address::Kind::Client) return false;
   const ChannelState* answers = channels_.find(ChannelId{packet.to, packet.from, packet.channel});

@@ -1,7 +1,6 @@
-// Network: the messages in flight, in order on each channel of each link, and which links are cut.
-//   used by: World    uses: server/packet.h
-//   ideas:   only the first message of a channel can be delivered; channels of one link are independent.
-//   invariant: numbers on a channel rise by one; due times on a channel never fall.
+// Network is the simulated network: the messages in flight and the links that are cut. Each link has independent FIFO
+// channels, and only the first message of a channel can be delivered.
+//   invariant: on each channel, sequence numbers increase by one and due times never decrease.
 //   units:   due is virtual time (nanoseconds).
 #pragma once
 
@@ -44,8 +43,8 @@ class Network {
   bool is_cut(const server::Address& from, const server::Address& to) const;
   void cut(const server::Address& from, const server::Address& to);
   void heal_link(const server::Address& from, const server::Address& to);
-  // Was it sent over a connection whose reset is still on its way to the sender? Whoever listens at that address by
-  // now knows nothing of the connection, so it goes nowhere.
+  // Reports whether the packet was sent on a connection whose reset has not yet reached the sender. The process now
+  // at that address does not know the connection, so the packet is dropped.
   // from: RFC 9293, 3.10.7.1 (a segment for a connection that does not exist)
   bool is_reset(const server::Packet& packet) const;
 
@@ -58,7 +57,8 @@ class Network {
   server::Packet take(const MessageId& id);
   // The channel is in this state from here on: for a world that shows another's messages (merged_cluster.h).
   void replace(const ChannelId& id, ChannelState state);
-  // Nobody will send on it again. requires: nothing is in flight on it
+  // Removes a channel that will not be used again.
+  // requires: nothing is in flight on it
   void forget(const ChannelId& id) { channels_.erase(id); }
   // Loses everything in flight from one address to another, all channels. Gives the channels that were not empty.
   std::vector<ChannelId> clear(const server::Address& from, const server::Address& to);

@@ -1,7 +1,5 @@
-// RemoteMembers: members of the cluster that live in processes of their own.
-//   used by: world.h, and through it door (it carries what is sent there)    uses: server
-//   ideas:   such a member is an address to this world: what is sent to it leaves, what it says arrives (action.h:
-//            Arrive). Most worlds have none.
+// RemoteMembers tracks the cluster members that run in other processes; most worlds have none. Such a member is only
+// an address here: messages to it leave the world, and its messages enter as Arrive actions (action.h).
 #pragma once
 
 #include <vector>

@@ -1,4 +1,4 @@
-// World: a member's machine gets another disk.
+// Replaces a member's disk with another one, such as an imported data directory.
 #include <algorithm>
 #include <utility>
 
@@ -14,7 +14,7 @@ bool stands_at(const datadir::MemberInfo& member, const std::string& url) {
   return std::ranges::find(member.peer_urls, url) != member.peer_urls.end();
 }
 
-// Members whose addresses were told are whoever the directory knows there.
+// Members with configured addresses take the identity that the data directory records for that address.
 server::ClusterPlan plan_by_address(server::ClusterPlan plan, const datadir::Identity& identity) {
   for (auto& peer : plan.peers) {
     const auto known = std::ranges::find_if(
@@ -36,7 +36,7 @@ Result<server::ClusterPlan> plan_with(const server::ClusterPlan& plan, std::uint
   const bool is_told = plan.peers.size() > 1 && self != identity.members.end() &&
                        !place.peer_url.empty() && stands_at(*self, place.peer_url);
   if (is_told) return plan_by_address(plan, identity);
-  // Whoever else the directory knows of is not started here: a learner, say, that was added and never came.
+  // Other members that the directory lists are not started, such as a learner that was added but never joined.
   if (plan.peers.size() != 1 || self == identity.members.end()) {
     return fail(
         Errc::WrongUse,

@@ -1,7 +1,5 @@
-// Walk: along a timeline once more, on a world of one's own.
-//   used by: whoever tells, draws or judges what has happened    uses: timeline.h
-//   ideas:   a step is performed again. But a start from a large disk takes seconds: the timeline keeps the world
-//            behind it, and that is taken.
+// Walk replays a timeline on a private copy of the world. It performs each step again, except that it reuses the
+// timeline's checkpoint after a start from a large disk, which would take seconds.
 #pragma once
 
 #include <cstddef>

@@ -1,9 +1,8 @@
-// Timeline: all that has happened to a world, on every branch, with a cursor that can stand anywhere.
-//   used by: lang (scripts, console), gui (Session), saved runs    uses: World
-//   ideas:   configuration + list of actions + checkpoints. Going somewhere = nearest checkpoint before, then replay.
-//            Acting at the tip appends; acting in the past starts a branch; nothing is ever discarded.
-//   invariant 1: world() equals a new world to which the actions up to the cursor were performed.
-//   invariant 2: a branch shares the actions before its fork with its parent; the root branch is 0, "main".
+// Timeline records a world's history on every branch and provides time travel through a movable cursor. It stores the
+// configuration, the actions and periodic checkpoints, and seeks by replaying from the nearest earlier checkpoint. An
+// action at the tip is appended, an action in the past starts a branch, and nothing is discarded.
+//   invariant: world() equals a new world on which the actions up to the cursor were performed.
+//   invariant: a branch shares the actions before its fork with its parent; the root is branch 0, "main".
 //   units:   positions are counts of performed actions: 0 = the beginning.
 #pragma once
 
@@ -22,7 +21,7 @@ namespace orrery::sim {
 
 using BranchNo = std::size_t;
 
-// A line somebody typed or clicked; the actions from `at` on (up to the next mark) are what it became.
+// A command that the user typed or clicked. It produced the actions from `at` up to the next mark.
 struct CommandMark {
   std::size_t at = 0;
   std::string line;

@@ -1,4 +1,4 @@
-// World: what was sent in a step goes onto the network, or is lost on the way there.
+// Puts the packets that a step sent onto the simulated network, or drops them.
 #include <utility>
 
 #include "base/text.h"
@@ -59,7 +59,7 @@ void World::transmit(Effects& step, const Packet& packet) {
   if (was_empty) schedule_head(id);
 }
 
-// A cut link carries nothing from outside either: it is lost, for nobody there would wait with it.
+// A cut link also drops messages from other processes, because their sender would not hold them for later.
 Result<void> World::act(ActionContext& /*effects*/, const Arrive& action) {
   const Address to = server::member_address(action.member);
   if (!config_.settings.members.others_outside || action.member == 0 || is_elsewhere(*this, to)) {

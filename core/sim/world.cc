@@ -1,4 +1,4 @@
-// World: carrying out actions. The agenda's upkeep is in event_queue.cc.
+// Performs actions on a World. The event queue is maintained in event_queue.cc.
 #include "sim/world.h"
 
 #include <algorithm>
@@ -196,7 +196,7 @@ Result<void> World::act(ActionContext& effects, const Deliver& action) {
     flush(step);
     return {};
   }
-  // The member was down a moment ago and refused what the client had sent before: it will ask for all of it anew.
+  // The member was just down and refused the client's earlier packets, so the client will resend all of them.
   if (network_.is_reset(packet)) return {};
   try {
     deliver_to_member(step, member, packet);

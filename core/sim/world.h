@@ -1,11 +1,10 @@
-// World: a whole cluster with its clients, network, disks and clock, as one value.
-//   used by: Timeline, check, lang, hunt    uses: server, client, network
-//   ideas:   a copy is a checkpoint and costs a few counters; two worlds given the same actions stay equal.
-//            perform() is the only way anything changes. The agenda holds every action that may happen, by due time,
-//            so next() is its first row; it is derived from the state and kept in step with it.
-//   invariant 1: same configuration, same actions: same digest, on every machine and in every build.
-//   invariant 2: event_queue_violations(world) is empty after every perform.
-//   note: if perform throws ContractViolation the world is spoilt; the timeline rebuilds the one before.
+// World is the complete state of the deterministic simulator: the members, clients, network, disks and clock, as one
+// copyable value. It changes only through perform(), and two worlds given the same actions stay equal. A copy costs a
+// few reference counts and serves as a checkpoint. The event queue is derived from the state and lists every enabled
+// action by due time; next() returns the first.
+//   invariant: the same configuration and actions give the same digest, on every machine and in every build.
+//   invariant: event_queue_violations(world) is empty after every perform.
+//   note: if perform throws ContractViolation, the world is unusable, and the timeline rebuilds the previous one.
 #pragma once
 
 #include <compare>
@@ -91,7 +90,8 @@ class World {
   std::optional<Action> next() const;
   // When it is due.
   std::optional<Nanos> next_due() const;
-  // The first member whose program has yet to answer an event; until then next() knows nothing. 0 = nobody
+  // Returns the first external node that has yet to reply to an event, or 0. Until it replies, next() returns
+  // nothing.
   std::uint32_t awaited_program() const;
 
   // Errors: WrongUse when the action is not possible here; the world is unchanged then. `notes`, if given, receives
@@ -119,7 +119,7 @@ class World {
   const OrderedMap<EventQueueKey, bool>& event_queue() const { return event_queue_; }
   // What the default schedule leaves alone.
   const OrderedMap<Subject, bool>& held() const { return held_; }
-  // What the last action had to say to guests: gone with the next one.
+  // The last action's responses to external clients. The next action clears them.
   const std::vector<client::ExternalClientNews>& told() const { return told_; }
   // Of members that live in processes of their own.
   const RemoteMembers& elsewhere() const { return elsewhere_; }
@@ -209,10 +209,10 @@ class World {
 
 static_assert(std::regular<World>);
 
-// Every difference between the agenda and what the state says may happen; empty when all is well.
+// Lists every difference between the event queue and the actions that the state enables. It should be empty.
 std::vector<std::string> event_queue_violations(const World& world);
 
-// The action a row of the agenda stands for.
+// Returns the action for an entry of the event queue.
 Action action_of(const World& world, const Subject& subject);
 
 }  // namespace orrery::sim

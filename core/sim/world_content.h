@@ -1,7 +1,6 @@
-// WorldContent: what a world holds, apart from when: two orders of steps that end alike are one state.
-//   used by: console (find)    uses: world.h
-//   ideas:   members, clients and messages count, with all that they keep; clocks, deadlines, the agenda and the number
-//            of steps do not. A member that a step left alone has the digest that it had.
+// Computes a digest of a world's content that ignores timing, so that two schedules with the same outcome count as
+// one state. It covers members, clients and messages, but not clocks, deadlines, the event queue or the step count. A
+// member that a step did not touch keeps its digest.
 #pragma once
 
 #include <cstdint>

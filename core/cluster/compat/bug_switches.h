@@ -1,11 +1,10 @@
-// Bugs: etcd's historic defects, each one a switch of a member; and the releases that had them.
-//   used by: member.h (ClusterPlan), lifecycle.cc (what they mean for store and watch), the apply and handler lanes,
-//            sim (configuration, restart with another binary), lang (cluster --quirk, --preset), cli (quirks, hunt)
-//   uses:    release.h, mvcc/compat_switches.h, watch/bug_switches.h, raft/config.h    also in: bug_table.cc (the rows)
-//   ideas:   a set belongs to a member, as its release does: clusters of several binaries are the point. All off: etcd
-//            as it should be. Each quirk is one condition at the place of the defect; the table says which releases had
-//            it, which claim of core/sim/invariants finds it, and what it needs and bars.
-//   invariant: the enumerators keep their order, new ones go to the end: a set's bits are part of a world's digest.
+// Defines a switch for each of etcd's historical bugs, and the releases that had it. Each member has its own set, so
+// that mixed-version clusters can be simulated, and all off is the correct behavior. Each switch is one condition at
+// the site of the bug. The table lists the affected releases, the invariant that detects the bug, and the switches
+// that it requires or excludes.
+//   invariant: enumerators keep their order and new ones are appended, because the set's bits are part of a world's
+//            digest.
+//   also in: bug_table.cc (the rows)
 //   from: etcd's issues, as each row names them; docs/museum.md
 #pragma once
 
@@ -71,7 +70,7 @@ enum class Bug : std::uint8_t {
 
 inline constexpr std::size_t kBugs = 43;
 
-// Which quirks a member has.
+// The set of bugs that a member has.
 class BugSet {
  public:
   constexpr BugSet() = default;
@@ -105,8 +104,8 @@ class BugSet {
 };
 
 enum class Severity : std::uint8_t {
-  Critical,  // data diverge or are lost, and nobody is told
-  High,      // a promise of the API is broken
+  Critical,  // silent data loss or divergence
+  High,      // an API guarantee is violated
   Medium,    // a crash, a false alarm, something that does not end
 };
 
@@ -116,7 +115,7 @@ std::string_view to_text(Severity severity);
 struct Releases {
   Version line = Version::V3_4;
   int from = 0;
-  // kOpen = mended nowhere yet; equal to `from` = none, the line stands in for an older one
+  // kOpen = not fixed yet; equal to `from` = only an older minor version had it
   int until = 0;
 };
 
@@ -157,7 +156,7 @@ Result<Version> fitting_version(const BugSet& bugs);
 // Those that a patch release had; none of a line without a patch.
 BugSet known_bugs_of(const Release& release);
 
-// A release with the defects it had; each member has its own where several releases meet.
+// A release and its bugs. In a mixed-version cluster, each member has its own.
 struct Preset {
   Release release;
   std::vector<BugSet> members;  // n1 first

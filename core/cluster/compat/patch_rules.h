@@ -1,7 +1,6 @@
-// Rules: what etcd has changed within a release line, where that is no defect of the museum's (bug_switches.h): who may do
-// what, what a transaction costs, which pages and flags there are.
-//   used by: the lanes, cli (flags), door (pages), docs/differences.md (its table)    uses: version.h
-//   ideas:   one row for each rule, with the first patch of each line that has it. The lanes ask their Behavior (behavior.h).
+// Lists the behavior that etcd changed between patch releases other than by fixing a bug in bug_switches.h:
+// permissions, transaction costs, HTTP pages and flags. Each rule has one row with the first patch of each minor
+// version that has it. The lanes query the rules through Behavior (behavior.h).
 //   from: etcd's pull requests, as each row names them, and its source at each tag
 #pragma once
 

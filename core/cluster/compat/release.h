@@ -1,5 +1,4 @@
-// Release: its number, and what people may call it.
-//   used by: the lanes (versions), console (--as), cli (--as), door (pages)    uses: version.h
+// Parses and formats etcd release numbers and their accepted spellings.
 //   from: etcd's tags
 #pragma once
 

@@ -1,5 +1,5 @@
-// Version: which release line a member is. Release: which patch of it.
-//   used by: member.h, sim (restart with another binary), release.h, patch_rules.h    in: release.cc
+// Defines Version, an etcd minor version such as 3.5, and Release, a specific patch release of it.
+//   in: release.cc
 #pragma once
 
 #include <array>

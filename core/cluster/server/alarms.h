@@ -1,5 +1,4 @@
-// Alarms: which members have raised which, as every member knows it.
-//   used by: Running, apply (refusals), handlers (alarm, status)    uses: backend (rows of the bucket `alarm`)
+// Alarms is the replicated set of active alarms (NOSPACE and CORRUPT) and the members that raised them.
 //   from: etcd server/etcdserver/api/v3alarm/alarms.go
 #pragma once
 

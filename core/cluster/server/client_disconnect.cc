@@ -1,7 +1,7 @@
-// A client goes away: a call that nobody waits for any more, a watch stream that is closed.
+// Handles a client canceling a call or closing a watch stream.
+//   differs: a canceled read keeps waiting for its read index, and its response is then discarded.
 // from: grpc-go internal/transport http2_server.go (handleRSTStream): the handler's context is cancelled; etcd
 //       server/etcdserver/api/v3rpc/watch.go (serverWatchStream.close)
-// differs: a read that waits for its index waits on; its answer finds nobody.
 #include <algorithm>
 
 #include "server/context.h"

@@ -1,6 +1,5 @@
-// ClusterPlan: what a member is told when it starts: names, addresses and ids of the cluster, and its own release.
-//   used by: member.h (holds one), core/sim (makes them)    uses: ../compat/bug_switches.h, ../compat/version.h
-//   ideas:   a cluster's birth is its first start; the members of that moment are its founders.
+// ClusterPlan is a member's startup configuration: the names, addresses and IDs of the cluster's initial members, and
+// its own etcd release.
 //   from: etcd server/etcdserver/api/membership/member.go (computeMemberID), cluster.go (genID)
 #pragma once
 
@@ -38,10 +37,10 @@ struct ClusterPlan {
   std::uint32_t initial_members = 0;  // how many of them were there at birth
   std::string token;                  // of the cluster; empty = the usual one
   BugSet bugs;                        // this member's own, as its version is
-  std::vector<Peer> replaced;         // founders at whose address another member has come since
+  std::vector<Peer> replaced;         // initial members whose address another member has taken
   std::optional<int>
       patch;  // 4 of 3.6.4; none = the world names only the line: ../compat/patch_rules.h
-  std::string program = {};  // the command line of whoever plays the member; empty = etcd
+  std::string program = {};  // command line of an external node; empty for the built-in etcd
 
   Release release() const { return {.line = version, .patch = patch}; }
   // 1 for n1; 0 = not of this cluster

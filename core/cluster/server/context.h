@@ -1,7 +1,6 @@
-// Context: what a phase works on. Internal to server.
-//   used by: the lanes' sources    uses: member.h, effects.h    in: the sources that are named below
-//   ideas:   references for the length of one phase. What belongs to one lane stands in that lane's header in lanes/;
-//            here stands what belongs to none.
+// Context bundles the references that a lane needs while it runs one phase. This header is internal to the server and
+// declares the helpers that lanes share; lane-specific ones are in lanes/.
+//   in: the sources that are named below
 #pragma once
 
 #include <string_view>
@@ -119,13 +118,13 @@ std::vector<rpc::Member> initial_members(const ClusterPlan& plan);
 // -- membership.cc
 // The row of a member as it stands now; of a member that is gone, that it was removed.
 void write_member_row(Context& context, NodeId id);
-// Peer URLs as etcd takes them, with a port and without a path; and as it keeps a newcomer's: no blanks, in order.
+// Validates peer URLs as etcd does (a port, no path), and normalizes a new member's URLs (trimmed and sorted).
 bool are_urls(const std::vector<std::string>& urls);
 std::vector<std::string> tidy_urls(std::vector<std::string> urls);
 // Where a member listens, as this member was told at its start, or else as the configuration or the member itself says.
 // So connections go on when a member's URLs change, as etcd's streams do. 0 = not known.
 std::uint32_t number_of(const Member& member, NodeId id);
-// Whoever belongs to the cluster and lives in another process has a number from here on.
+// Assigns a number to each cluster member that runs in another process.
 void meet_members(Context& context);
 
 // -- member.cc: what each response begins with

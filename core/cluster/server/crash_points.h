@@ -1,10 +1,8 @@
-// Crash points: places in a member's life that have a name, for "crash n2 at raftBeforeSave".
-//   used by: lang (crash, Tab), hunt    uses: member.h
-//   ideas:   a point is a phase of a lane that is about to run: whatever the phase would do has not happened. etcd's
-//            own names stand for the phase that comes next; most phases have the name LANE.PHASE too
-//            ("apply.take-tx"), and a commit of the backend is COMMIT's whichever lane runs it ("commit.write-meta").
+// Defines the named crash points (failpoints) used by commands such as "crash n2 at raftBeforeSave". A point is a
+// lane phase that is about to run, and etcd's gofail names map to the phase that follows them. Most phases are also
+// named LANE.PHASE ("apply.take-tx"), and a backend commit uses "commit.PHASE" in whichever lane runs it.
+//   differs: two etcd failpoints with nothing durable or visible between them map to the same phase.
 //   from: etcd's gofail sites (server/etcdserver/raft.go, storage/wal, storage/backend, storage/mvcc)
-//   differs: where etcd has two sites between which nothing durable or visible happens, both are the same phase here.
 #pragma once
 
 #include <string>

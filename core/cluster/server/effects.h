@@ -1,8 +1,7 @@
-// Step: the only door through which a phase has effects outside its own member.
-//   used by: every lane and frame, and the clients of core/world    uses: packet.h, guards, draws
-//   ideas:   one for each step of the world, made anew by World::perform (core/sim/world.h); holds references, so
-//            it is never part of a world. A draw is a number that looks random and follows from the seed.
-//   note:    lives here and not in base, because what it sends are packets; pure modules take only Guards.
+// Effects is the only interface through which a lane phase affects anything outside its own member, such as sending
+// packets or drawing seeded random values. World::perform (core/sim/world.h) creates one per step.
+// It holds references, so it is never part of a world.
+//   note: it is here and not in base because it sends packets; pure modules take only Guards.
 #pragma once
 
 #include <string>

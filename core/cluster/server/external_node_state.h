@@ -41,10 +41,11 @@ struct ProgramOperation {
   enum class Kind : std::uint8_t { Save, Send, Apply, Answer, Refuse };
   Kind kind = Kind::Save;
   std::vector<ProgramSave> saves = {};  // Save
-  std::vector<std::uint32_t> to = {};   // Send: members; Refuse: who may know better, or nobody
-  std::uint64_t index = 0;              // Apply
-  std::string name = {};                // Send: the message's type; Answer, Refuse: the request
-  std::string value = {};               // Send, Apply, Answer; Refuse: why, as plain words
+  // Send: the receivers; Refuse: a member to try instead, if any
+  std::vector<std::uint32_t> to = {};
+  std::uint64_t index = 0;  // Apply
+  std::string name = {};    // Send: the message's type; Answer, Refuse: the request
+  std::string value = {};   // Send, Apply, Answer; Refuse: why, as plain words
 
   ORRERY_FIELDS(kind, saves, to, index, name, value);
   friend bool operator==(const ProgramOperation&, const ProgramOperation&) = default;
@@ -94,7 +95,7 @@ struct ProgramState {
   // Counted from the member's beginning, as people are told.
   std::uint64_t next_number() const { return told - (events.size() - answers.size()) + 1; }
 
-  // Events and answers stand in `so_far`.
+  // Events and replies are covered by `so_far`.
   template <class F>
   void fields(F&& f) const {
     f("disk", disk), f("told", told), f("waits", events.size() - answers.size());

@@ -1,15 +1,12 @@
-// Http2: how the responses of a client's watch streams leave a member: one connection, frames, windows, credit.
-//   used by: stream lanes (write), the transport lane (frames), client (gives credit), the Frames view
-//   ideas:   a response is cut into DATA frames. Each stream and the connection have a window: the bytes that the
-//            receiver has promised to take. A frame uses it up; credit from the receiver opens it again. Streams with
-//            something to send and an open window take turns, frame by frame, so a slow one holds up nobody else.
-//            Behind a closed window responses queue up to a quota; then the send loop waits, the event channel fills,
-//            and at last a watcher becomes a victim.
-//   invariant: queued = bytes of the stream's messages that have not been sent.
+// Models HTTP/2 flow control for the watch responses that a member sends on one client connection. Responses are
+// split into DATA frames, which consume the stream's and the connection's window until the client returns credit.
+// Streams take turns frame by frame, so a slow one does not block the others. Behind a closed window, responses queue
+// up to a quota; then the send loop blocks, the event channel fills, and finally the watcher becomes a victim.
+//   invariant: `queued` is the number of unsent bytes in the stream's messages.
+//   differs: the HTTP/2 write quota equals the initial window, capped at 64 KiB, so that the small windows used in
+//            labs take effect at once. Unary calls and client requests are small and are not framed.
 //   units:   bytes; a frame's head (9) is not counted by windows.
 //   from: RFC 9113, 5.2 and 6.9; grpc-go internal/transport controlbuf.go (loopyWriter), flowcontrol.go (writeQuota)
-//   differs: the quota is the initial window, at most 64 KiB: small windows, as labs set them, are felt at once. Unary
-//            calls and requests to the server are not framed, they are small.
 #pragma once
 
 #include <algorithm>
@@ -58,7 +55,7 @@ struct OutStream {
   friend bool operator==(const OutStream&, const OutStream&) = default;
 };
 
-// One DATA frame. The last one of a message carries the response, so that nobody has to put bytes together.
+// One DATA frame. A message's last frame carries the response, so the receiver need not reassemble bytes.
 struct Frame {
   std::uint64_t stream = 0;  // the client's number
   std::uint64_t bytes = 0;

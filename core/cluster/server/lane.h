@@ -1,10 +1,9 @@
-// Lane: one of the things that a member does at the same time, as a position that somebody else moves on.
-//   used by: member.h (holds them), core/sim (schedules them)    uses: base
-//   ideas:   where etcd has a goroutine, Go's light thread, Orrery has a lane. A lane is a struct that remembers what
-//            it does NEXT, its phase, and two functions: may it go on (its readiness), and do one phase. Each has its
-//            header beside its source in lanes/. Readiness is a pure function of the member, so "why can this not
-//            happen?" is the same code explaining.
-//            A lane that waits for several things at once has a case for each; each ready case is an enabled action.
+// Defines lanes, Orrery's model of etcd's goroutines. A lane is an explicit state machine: a struct that holds its
+// next phase, a readiness function that says whether it can proceed, and a function that runs one phase. The
+// simulator chooses which ready lane runs next.
+// Readiness is a pure function of the member, so the same code can explain why a lane is blocked. A lane that waits
+// on several things, like a Go select, has one case for each, and each ready case is an enabled action. The lanes
+// themselves are in lanes/.
 //   from: etcd server; each lane's header names its goroutine
 #pragma once
 
@@ -29,24 +28,24 @@ enum class LaneKind : std::uint8_t {
   Raft,          // writes and sends what Raft asks for: raft_lane.h
   Apply,         // carries out committed entries in the store: apply_lane.h
   Commit,        // saves the store's file each 100 ms: commit_lane.h
-  Compact,       // removes the rows of old revisions: upkeep/compact_lane.h
-  SyncWatchers,  // catches up watchers that are behind: watching/sync_lane.h
-  SyncVictims,   // tries again what a watcher had no room for: watching/victim_lane.h
+  Compact,       // removes the rows of old revisions: maintenance/compact_lane.h
+  SyncWatchers,  // catches up watchers that are behind: watch/sync_lane.h
+  SyncVictims,   // tries again what a watcher had no room for: watch/victim_lane.h
   Read,          // makes sure that a read isn't old: read_lane.h
-  Lease,         // ends leases that have expired: upkeep/lease_lane.h
-  Tokens,        // forgets tokens that have expired: upkeep/token_lane.h
-  Compactor,     // asks for compactions by itself: upkeep/compactor_lane.h
+  Lease,         // ends leases that have expired: maintenance/lease_lane.h
+  Tokens,        // forgets tokens that have expired: maintenance/token_lane.h
+  Compactor,     // asks for compactions by itself: maintenance/compactor_lane.h
   Snapshot,      // makes Raft's snapshot: snapshots/snapshot_lane.h
   SnapSend,      // keeps account of snapshots on their way: snapshots/snapshot_send.h
   SnapReceive,   // takes in a snapshot of the leader's: snapshots/snapshot_receive.h
   Purge,         // removes old files: snapshots/purge_lane.h
-  Versions,      // finds the version that all members speak: upkeep/versions_lane.h
-  Corruption,    // compares the members' data: upkeep/corruption_lane.h
+  Versions,      // finds the version that all members speak: maintenance/versions_lane.h
+  Corruption,    // compares the members' data: maintenance/corruption_lane.h
   Handler,       // one for each call in flight: handler_lane.h
-  StreamRecv,    // one for each watch stream, takes its requests: watching/stream_lanes.h
+  StreamRecv,    // one for each watch stream, takes its requests: watch/stream_lanes.h
   StreamSend,    // likewise, sends its responses; cases: event, control, response, progress
-  Transport,     // one for each client's connection: watching/transport_lane.h
-  // -- of a member whose part is played by somebody's program (program.h)
+  Transport,     // one for each client's connection: watch/transport_lane.h
+  // -- lanes of an external node
   Disk,   // what it saves comes to the disk
   Timer,  // one per timer
 };

@@ -1,4 +1,4 @@
-// A member's life: made, crashed, panicked, started again from its disk.
+// Implements a member's life cycle: bootstrap, crash, panic and restart from its disk.
 // from: etcd server/etcdserver/bootstrap.go, server.go (NewServer)
 #include <algorithm>
 #include <utility>
@@ -105,7 +105,7 @@ void remove_leftovers(Member& member) {
   }
 }
 
-// The configuration changes in the log are judged anew by what it began with.
+// Configuration changes in the log are validated again, against the membership at the start of the log.
 void recover_logged(VolatileState& run, const ClusterPlan& plan,
                     const std::optional<raftpb::Snapshot>& snapshot) {
   if (!snapshot) {
@@ -152,7 +152,7 @@ void open_db(Effects& step, Member& member, const std::optional<raftpb::Snapshot
   recover_lessor(context, run.backend);
   recover_store(context);
   recover_auth(context);
-  // etcd #14355: nobody but root may do anything until users or roles change.
+  // etcd #14355: the permission cache stays empty, so only root has access until a user or role changes.
   if (context.has(Bug::AuthCacheNotRebuiltOnRestart)) run.auth.forget_permissions();
   recover_alarms(context);
   recover_membership(context);
@@ -291,7 +291,7 @@ Result<disk::Disk> close(Member member, const Settings& settings) {
   try {
     must(context, context.run.wal.sync(member.edit_disk()), "cannot sync the log");
     const Lock& batch = context.run.batch_tx;
-    // Whoever else is at work on the batch has not finished a transaction.
+    // Any other holder of the batch lock is in the middle of a transaction.
     if (batch.free() || batch.owner == LaneKind::Commit) {
       do {
         run_commit(context);

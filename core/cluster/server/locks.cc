@@ -1,4 +1,4 @@
-// The batch tx lock and the watch store's mutex.
+// Implements the backend's batch tx lock and the watch store's mutex.
 #include "base/assert.h"
 #include "server/context.h"
 

@@ -1,4 +1,4 @@
-// Member: the agenda's slots, dispatch to the lanes, arrivals.
+// Tracks a member's event queue slots, dispatches steps to its lanes and handles arriving packets.
 #include "server/member.h"
 
 #include "base/assert.h"
@@ -257,7 +257,7 @@ void run(Effects& step, Member& member, const LaneId& lane) {
     step.panic(panic.text);
   }
   if (!was_free || context.run.batch_tx.free()) return;
-  // Whoever waits for the lock, to copy the file or to send it, can go on no more.
+  // Lanes that are waiting for the lock, to copy or send the file, are no longer ready.
   for (const std::uint64_t no : context.run.waiting_defrags) context.touch_handler(no);
 }
 

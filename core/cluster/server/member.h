@@ -1,11 +1,8 @@
-// Member: one etcd server: what its disk keeps, what its memory holds while it runs, and its lanes.
-//   used by: core/sim (schedules lanes, delivers packets, crashes); claims and pictures look at it
-//   uses:    raft, wal, backend, mvcc, watch, lease, auth; each lane's header in lanes/ (lane.h lists them)
-//   ideas:   Running is all that a crash loses; the disk is all that it keeps. Who leads is known three times, as in
-//            etcd: by Raft, a Ready later by the server, and later again by the lessor, which counts the leases' time
-//            (is "primary") only at a leader.
-//   invariant 1: applied <= raft's committed index; consistent index never falls while the member runs.
-//   invariant 2: a lock's owner is a lane inside the phases that need it.
+// Member is one simulated etcd server: its disk, which survives a crash, its VolatileState, which does not, and its
+// lanes. As in etcd, a leadership change reaches three components in turn: Raft, then the server one Ready later, and
+// then the lessor, which expires leases only on the leader.
+//   invariant: applied <= Raft's commit index, and the consistent index never decreases while the member runs.
+//   invariant: a lock's owner is a lane that is in a phase that needs the lock.
 //   also in: the sources that are named at the end
 //   from: etcd server/etcdserver/server.go (EtcdServer), bootstrap.go
 #pragma once
@@ -62,7 +59,7 @@ namespace orrery::server {
 enum class Status : std::uint8_t { Down, Running, Panicked };
 std::string_view to_text(Status status);
 
-// When a lane's case is due in the world's agenda, the list of all that may happen next.
+// A lane case's position in the world's event queue.
 struct Slot {
   bool scheduled = false;
   Nanos due;
@@ -103,7 +100,7 @@ struct VolatileState {
   Term consistent_term;
   Index applying;  // of the entry being applied
   Term applying_term;
-  Index consistent_in_tx;    // as it stands in the open batch, or else in the file
+  Index consistent_in_tx;    // the value in the open batch, or else in the file
   Index consistent_on_disk;  // as of the last finished commit
   Index snapshot_index;      // of the newest snapshot on disk
   Index memory_snapshot;     // of the newest one in raft's storage
@@ -113,16 +110,16 @@ struct VolatileState {
   raft::RoleName seen_role = raft::RoleName::Follower;
   NodeId seen_leader;
   Nanos leader_since;  // when a leader other than the one before was seen; 0 = never
-  // Peers whose connection carries, and since when (etcd: rafthttp peerStatus): from the first message of theirs
-  // until one to them is lost.
+  // The connected peers and when they connected (etcd's rafthttp peerStatus). A peer is active from its first message
+  // until a message to it is lost.
   OrderedMap<NodeId, Nanos> active_since;
   // Where senders listen that this member's configuration does not know yet: members that joined after the last entry
   // it has applied. Without an answer to them it would never hear of them (etcd: rafthttp's remotes).
   OrderedMap<NodeId, std::uint32_t> remotes;
   std::vector<raft::ReadState> read_states;  // handed over by the raft lane, for the read lane
 
-  Lock batch_tx;     // whoever changes the batch, or saves it, holds this
-  Lock watch_mutex;  // whoever works on `watches`
+  Lock batch_tx;     // held while changing or committing the batch
+  Lock watch_mutex;  // protects `watches`
 
   NodeLane node;
   RaftLane raft_lane;
@@ -207,17 +204,18 @@ class Member {
   // How many random-looking numbers (Step::draw) this member has taken, counted on.
   std::uint64_t next_draw() { return draws_++; }
 
-  // -- the agenda's side: when each lane's case is scheduled, and which handlers and streams to look at again
+  // -- for the event queue: when each lane case is scheduled, and which handlers and streams to recheck
   const Slot* find_slot(const LaneId& lane) const;
   Slot& edit_slot(const LaneId& lane);
   void drop_slot(const LaneId& lane);
   void clear_slots();
-  // After each step the agenda asks the fixed lanes whether they are ready, but handlers and streams, which may be
-  // thousands, only if they were touched. So whoever changes what one of them waits for must touch it, or it sleeps on.
+  // After each step the event queue rechecks the fixed lanes, but handlers and streams, of which there may be
+  // thousands, only if they were touched. Code that changes what one of them waits for must touch it, or it never
+  // wakes.
   void touch(LaneId lane) { touched_.push_back(lane); }
   void touch_stream(std::uint64_t stream);
   std::vector<LaneId> take_touched() { return std::exchange(touched_, {}); }
-  // Every slot that stands in the agenda.
+  // Returns every slot that is in the event queue.
   std::vector<std::pair<LaneId, Slot>> slots() const;
 
   template <class F>

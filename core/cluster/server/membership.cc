@@ -198,7 +198,7 @@ void write_member_row(Context& context, NodeId id) {
 
 namespace {
 
-// Whose process listens there; 0 = nobody's that is known.
+// Returns the number of the member that listens there, or 0 if unknown.
 std::uint32_t number_at(const ClusterPlan& plan, const std::string& peer_url) {
   const auto found = std::ranges::find(plan.peers, peer_url, &ClusterPlan::Peer::peer_url);
   if (found != plan.peers.end()) {

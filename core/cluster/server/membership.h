@@ -1,8 +1,6 @@
-// Membership: who belongs to the cluster, as the applied part of the log says.
-//   used by: Running (transport, configuration changes, member calls)    uses: proto
-//   also in:  cluster_plan.cc (member_id and the URLs)
-//   ideas:   Raft's configuration knows ids alone; names and addresses stand here. An id that was removed never
-//            comes back.
+// Membership holds the cluster's members according to the applied part of the log. Raft's configuration knows only
+// ids; names and URLs are kept here. A removed id is never reused.
+//   in: membership.cc, cluster_plan.cc (member_id and the URLs)
 //   invariant: no id is both a member and removed; no two members share a peer URL.
 //   from: etcd server/etcdserver/api/membership/cluster.go, member.go
 #pragma once
@@ -89,7 +87,7 @@ std::optional<NodeId> id_of_row(std::string_view key);
 // SHA-1 over sorted peer URLs, the cluster's token and, for a member added later, the second of the addition.
 NodeId member_id(std::vector<std::string> peer_urls, std::int64_t added_at,
                  const std::string& token = {});
-// 3 for the peer URL of n3; 0 = nobody listens there.
+// Returns 3 for the peer URL of n3, or 0 if the URL is no member's.
 std::uint32_t number_of_url(std::string_view peer_url);
 std::string peer_url_of(std::uint32_t no);
 std::string client_url_of(std::uint32_t no);

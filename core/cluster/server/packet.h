@@ -1,7 +1,6 @@
-// Packet: one message on the virtual network, between members or between a client and a member.
-//   used by: server and client (send), sim's network (carries)    uses: proto
-//   ideas:   a link is an ordered pair of addresses; each link has independent ordered channels, as etcd has separate
-//            connections for appends, for everything else and for snapshots, so heartbeats may overtake appends.
+// Packet is one message on the simulated network, between two members or between a client and a member. A link is an
+// ordered pair of addresses and has several independent FIFO channels. They mirror etcd's separate connections for
+// appends, snapshots and everything else, so a heartbeat can overtake an append.
 //   from: etcd rafthttp peer.go (pick), stream.go
 #pragma once
 
@@ -27,7 +26,7 @@ namespace orrery::server {
 struct Address {
   enum class Kind : std::uint8_t { Member, Client };
   Kind kind = Kind::Member;
-  std::uint32_t no = 0;  // from 1; 0 = nobody
+  std::uint32_t no = 0;  // from 1; 0 = none
 
   ORRERY_FIELDS(kind, no);
   friend auto operator<=>(const Address&, const Address&) = default;
@@ -67,7 +66,7 @@ struct CallAnswer {
   std::uint64_t call = 0;
   std::optional<Error> error;  // set: `response` is meaningless
   rpc::Response response;
-  std::uint32_t elsewhere = 0;  // with an error: the member that may know better; 0 = nobody
+  std::uint32_t elsewhere = 0;  // with an error: the member to try instead, or 0
 
   template <class Visit>
   void fields(Visit&& visit) const {
@@ -121,7 +120,7 @@ struct WindowUpdate {
 // The connection is gone: every call and stream over it ends. From a member of another process: what was sent to it
 // did not get there.
 struct ConnectionReset {
-  bool refused = false;  // nobody listened: what was sent was surely not handled
+  bool refused = false;  // connection refused, so the request was definitely not handled
 
   ORRERY_FIELDS(refused);
   friend bool operator==(const ConnectionReset&, const ConnectionReset&) = default;
@@ -185,7 +184,7 @@ struct RemovedNotice {
   friend bool operator==(const RemovedNotice&, const RemovedNotice&) = default;
 };
 
-// What somebody's program says to another one.
+// A message from one external node to another.
 struct ProgramMessage {
   std::string type;  // the body's, for people
   std::string body;  // JSON

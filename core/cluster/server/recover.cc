@@ -1,4 +1,4 @@
-// What a member's memory holds beside its disk, recovered from a backend's rows: at a start, and after a snapshot.
+// Rebuilds a member's in-memory state from its backend, at startup and after installing a snapshot.
 // from: etcd server/etcdserver/server.go (NewServer, applySnapshot), bootstrap.go
 #include <algorithm>
 #include <utility>
@@ -88,7 +88,7 @@ void recover_store(const Context& context) {
     if (run.lessor.find(lease) != nullptr) run.lessor.attach(key, lease);
   }
   if (!restored.resume) return;
-  // etcd schedules the compaction again; its scheduled revision is written and committed anew.
+  // etcd schedules the compaction again, which rewrites and commits its scheduled revision.
   run.compact.jobs.push_back(
       {.revision = restored.resume->revision, .waiter = 0, .job = *restored.resume});
   run.backend.end_tx();

@@ -1,7 +1,6 @@
-// Settings: the durations and limits of a world, by subject; the same for all its members.
-//   used by: every lane, clients, saved runs, the program etcd    uses: digests
-//   ideas:   what is as always is not said: neither in a saved run nor, since there are more of them, in a digest.
-//   note:    fields() has the names and the order that the digests of saved runs were made with.
+// Settings holds the timeouts and limits that all members of a world share, grouped by subject. Default values are
+// omitted from saved runs, and those of newer settings from digests too.
+//   note: fields() must keep the names and order with which the digests of saved runs were computed.
 #pragma once
 
 #include <cstdint>
@@ -65,7 +64,7 @@ struct SnapshotSettings {
 
 struct CallSettings {
   Nanos client_timeout = seconds(5);   // etcdctl --command-timeout
-  Nanos request_timeout = seconds(7);  // a member's own patience: 5 s + 2 election timeouts
+  Nanos request_timeout = seconds(7);  // server-side timeout: 5 s + 2 election timeouts
   Nanos read_index_retry = millis(500);
   std::uint64_t apply_gap = 5000;     // committed but not applied entries before calls are refused
   Nanos apply_warning = millis(100);  // an entry that takes longer to apply leaves a trace

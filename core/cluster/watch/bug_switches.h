@@ -1,7 +1,5 @@
-// WatchBugs: the historic defects of watch, each one a visible condition in this folder.
-//   used by: store.h, stream.h; the server sets them from a member's version and quirks
-//   ideas:   all off = etcd 3.6 as it is today. The comment of each names the issue; its condition stands
-//            in the function named after the colon.
+// WatchBugs holds the switches for etcd's historical watch bugs. All off matches current etcd 3.6. Each field's
+// comment names the etcd issue and the function that tests the switch.
 #pragma once
 
 #include "base/field_reflection.h"

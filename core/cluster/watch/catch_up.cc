@@ -1,5 +1,4 @@
-// One watcher's turn in catching up.
-// It has a source to itself, so that a lab can link a student's version in its place.
+// Brings one unsynced watcher up to date. It is a separate file so that a lab can link a student's version instead.
 #include "base/assert.h"
 #include "watch/store.h"
 

@@ -1,7 +1,6 @@
-// The two channels of a stream: bounded queues between those who tell and the loop that sends.
-//   used by: store.h (event channel), stream.h (control channel)     uses: Sequence
-//   ideas:   a full event channel never blocks the teller and never drops: the watcher becomes a victim.
-//            Events are shared between all watchers that get the same ones.
+// Defines a watch stream's event and control channels, the bounded queues that feed its send loop. A full event
+// channel never blocks the writer or drops events; the watcher becomes a victim instead. Watchers that receive the
+// same events share one copy.
 //   from: etcd server/storage/mvcc/watcher.go (WatchResponse, chanBufLen),
 //         etcd server/etcdserver/api/v3rpc/watch.go (ctrlStreamBufLen)
 #pragma once

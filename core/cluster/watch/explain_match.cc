@@ -7,7 +7,7 @@
 namespace orrery::watch {
 namespace {
 
-// Of thousands of watchers whom an event concerns, or does not, so many stand in the list.
+// At most this many matching or non-matching watchers are listed.
 constexpr std::size_t kToldShown = 24;
 constexpr std::size_t kLeftAloneShown = 8;
 

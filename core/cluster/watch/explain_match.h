@@ -1,7 +1,6 @@
-// What every watcher of a member says to one event, and what it would cost to ask them all.
-//   used by: lang (show matches), the Watchers view     uses: store.h, watcher.h
-//   ideas:   the store asks only those that its indexes find; this asks everybody, for people, and says which of them
-//            the store had to ask. Nothing of the store changes.
+// Explains, for one event, why each of a member's watchers does or does not match it. The store consults only the
+// watchers that its indexes find; this checks all of them and reports which ones the store had to consult. It does
+// not modify the store.
 #pragma once
 
 #include <cstdint>

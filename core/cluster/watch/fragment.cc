@@ -8,7 +8,7 @@
 namespace orrery::watch {
 namespace {
 
-// With its tag and length, as it stands in a response.
+// The encoded size within a response, including tag and length.
 std::uint64_t event_size(const mvccpb::Event& event) {
   const std::uint64_t size = mvccpb::encoded_size(event);
   return 1 + wire::varint_size(size) + size;

@@ -1,7 +1,6 @@
-// Cutting one large watch response into several that fit.
-//   used by: stream.cc, the front door     uses: proto/rpc/rpc.h
-//   ideas:   cut on event borders, fill greedily, at least one event in each; all but the last say
-//            fragment = true. A response below the limit, or with one event, stays whole.
+// Splits a large watch response into fragments that fit the size limit. Fragments are filled greedily with whole
+// events, at least one each, and all but the last have fragment = true. A response under the limit, or with a single
+// event, is not split.
 //   from: etcd server/etcdserver/api/v3rpc/watch.go (sendFragments)
 #pragma once
 

@@ -1,4 +1,4 @@
-// Two indexes, by key and by range.
+// Maintains a watcher group's two indexes, by key and by range.
 #include "watch/group.h"
 
 #include "base/assert.h"

@@ -1,10 +1,9 @@
-// WatcherGroup: watchers found by the key of an event, fast for single keys and for ranges alike.
-//   used by: store.h (synced, unsynced, one round of catching up)     uses: watcher_id_set.h, range_index.h, HashMap
-//   ideas:   single keys stand in a hash table, ranges in an interval tree. The group holds names only; the
-//            watchers themselves stay in the store.
-//   invariant: table and tree together have `size` names; a key or range without watchers is in neither.
+// WatcherGroup finds the watchers that match an event's key, using a hash table for single keys and an interval tree
+// for ranges. It stores only watcher names; the watchers themselves are in the WatchStore.
+//   invariant: the table and tree together hold `size` names, and neither has an entry without watchers.
+//   differs: etcd's watcherGroup also keeps a set of all its watchers. Here the store records which group each
+//            watcher is in.
 //   from: etcd server/storage/mvcc/watcher_group.go (watcherGroup)
-//   differs: etcd has a set of all watchers beside the two; here the store knows each watcher's place.
 #pragma once
 
 #include <cstdint>

@@ -1,4 +1,4 @@
-// Each claim about the store, checked against every watcher.
+// Checks each WatchStore invariant against every watcher.
 #include "watch/invariants.h"
 
 #include "base/text.h"
@@ -56,7 +56,7 @@ std::uint64_t watchers_in(const WatchStore& store, Place place) {
   return count;
 }
 
-// Each watcher of the place is in the group; so, by their number, nobody else is.
+// Every watcher in this state is in the group, and the counts match, so the group has no others.
 void check_group(const WatcherGroup& group, std::uint64_t expected, const char* name,
                  Violations& out) {
   if (group.size() != expected || group.indexed() != expected) {

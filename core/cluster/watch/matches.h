@@ -1,7 +1,5 @@
-// From "this event concerns that watcher" to one list of events per watcher, shared where lists are equal.
-//   used by: store.cc     uses: channel.h
-//   ideas:   pairs (watcher, event number) are sorted by watcher; watchers that follow each other and want
-//            the same events get one list between them, so that 10,000 watchers of one key cost one.
+// Groups (watcher, event) matches into one event list per watcher. Consecutive watchers that match the same events
+// share one list, so 10,000 watchers of one key cost a single list.
 #pragma once
 
 #include <algorithm>

@@ -1,11 +1,11 @@
-// The three rounds of work that lanes drive one send at a time: notify, sync, victims.
-//   used by: store.h (makes and advances them), the server's lanes (each holds its own)
-//   ideas:   a round is a value: what is still to be sent to whom. One send per step, so that a client may
-//            read, or a member crash, between any two of them.    in: store.cc
-//   note: etcd holds the watch store's mutex from the first to the last step of a NotifyPlan and of a
-//         SyncRound; of a VictimRound only in take_victims, settle and put_back. The lanes own that lock.
-//   from: etcd server/storage/mvcc/watchable_store.go (notify, syncWatchers, moveVictims),
-//         watcher_group.go (watcherBatch, eventBatch)
+// Holds the progress of the three loops that send events to watchers: notify, sync and victims. Each round is a value
+// that lists the remaining sends. A step makes one send, so a client can read, or the member can crash, between any
+// two.
+//   in: store.cc
+//   note: etcd holds the watch store's mutex throughout a NotifyPlan and a SyncRound, but in a VictimRound only
+//            during take_victims, settle and put_back. The lanes own that lock.
+//   from: etcd server/storage/mvcc/watchable_store.go (notify, syncWatchers, moveVictims), watcher_group.go
+//            (watcherBatch, eventBatch)
 #pragma once
 
 #include <cstdint>

@@ -1,4 +1,4 @@
-// The ranges that are watched, each with its set of watchers.
+// Maintains the watched key ranges and the set of watchers for each.
 #include "watch/range_index.h"
 
 namespace orrery::watch {

@@ -1,6 +1,5 @@
-// RangeIndex: which watched ranges hold a key, and who watches them.
-//   used by: group.h, the Interval tree view      uses: watcher_id_set.h, IntervalTree
-//   ideas:   one node per distinct range, with the names of the watchers that share it.
+// RangeIndex finds the range watchers whose range contains a key. It is an interval tree with one node per distinct
+// range, which holds the names of that range's watchers.
 //   from: etcd server/storage/mvcc/watcher_group.go (watcherGroup.ranges)
 #pragma once
 

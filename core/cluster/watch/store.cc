@@ -377,7 +377,7 @@ Sent WatchStore::send_notice(SyncRound& round, const Guards& guards) {
     move(who, *watcher, Place::Compacted);
     return {who, SendKind::NoticeSent};
   }
-  // The defect took the one who could not be told for one who wants nothing (#17529).
+  // The bug treats a watcher that could not be notified as one that has no events to receive (#17529).
   if (bugs_.sync_marks_uncancelled_compacted) {
     raise_min_revision(*watcher, round.current_revision, guards);
     move(who, *watcher, Place::Synced);

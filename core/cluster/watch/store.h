@@ -1,20 +1,18 @@
-// WatchStore: all watchers of one member, and the channels they are told through.
-//   used by: server (apply's notify, the sync-watchers and sync-victims lanes, streams), the window's view of watchers
-//   uses:    watcher_map.h, group.h, channel.h, notify_rounds.h; asks nobody: revisions and events come in as arguments
-//   ideas:   each client's stream has a channel: a queue with room for so many batches of events (channel.h).
-//            A watcher is in one Place (watcher.h): Synced if it has heard everything, Unsynced if it is behind, a
-//            Victim if its channel was full. Whoever ends a write tells the synced ones; a lane reads the history for
-//            the unsynced; another retries the victims. None of them ever waits for a client, and none ever drops an
-//            event. The synced and the unsynced are a group each, which finds watchers by key (group.h).
-//   invariant 1: every watcher is in exactly one place, and the groups and victim batches say the same.
-//   invariant 2: an unsynced watcher has min_revision <= the store's revision, unless a snapshot put it there.
-//   note: min_revision of a synced watcher is behind the last event it was told of, not behind the store's
-//         revision: a watcher of a quiet key keeps a low one.
-//   invariant 3: every watcher's stream is open.
-//   from: etcd server/storage/mvcc/watchable_store.go, watcher.go  also in: catch_up.cc
-//   differs: watchers are served in the order of their names, and the unsynced round-robin, where etcd
-//            follows Go's map order. A watcher told of its compaction leaves the unsynced group at once
-//            also when more than 512 are unsynced; in etcd it may be told twice.
+// WatchStore holds a member's watchers and the bounded channels through which their streams receive events. A watcher
+// is synced if it has been sent every event, unsynced if it is behind, and a victim if its channel was full. The end
+// of a write notifies the synced watchers, one lane replays history for the unsynced ones, and another retries the
+// victims. None of them blocks on a client or drops an event. The synced and unsynced groups each find watchers by
+// key (group.h).
+//   invariant: every watcher is in exactly one place, and the groups and victim batches agree with it. An unsynced
+//            watcher has min_revision <= the store's revision, unless a snapshot made it unsynced. Every watcher's
+//            stream is open.
+//   note: a synced watcher's min_revision follows its last event rather than the store's revision, so it stays low on
+//            a quiet key.
+//   from: etcd server/storage/mvcc/watchable_store.go, watcher.go
+//   in: store.cc, catch_up.cc
+//   differs: watchers are served in the order of their names, and the unsynced round-robin, where etcd follows Go's
+//            map order. A watcher told of its compaction leaves the unsynced group at once also when more than 512
+//            are unsynced; in etcd it may be told twice.
 #pragma once
 
 #include <cstdint>
@@ -111,7 +109,8 @@ class WatchStore {
 
   bool has_victims() const;
 
-  // Takes the list; until put back or settled, its watchers are Moving and nobody else finds them.
+  // Takes the victim list. Until they are put back or settled, its watchers are Moving and no other lane can find
+  // them.
   VictimRound take_victims();
   // requires: round.has_retry()
   Sent retry_one(VictimRound& round, const Guards& guards);

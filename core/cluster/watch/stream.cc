@@ -1,6 +1,6 @@
-// The receive loop's and the send loop's steps.
-// differs: progress that was asked for goes to nobody if a watch that begins later has come to the stream meanwhile;
-//          etcd's client tells that one too, before its beginning.
+// Implements the steps of a watch stream's receive loop and send loop.
+//   differs: a requested progress notification is dropped if a watch with a later start revision has joined the
+//            stream meanwhile. etcd's client delivers it to that watch too, before its start revision.
 #include "watch/stream.h"
 
 #include <utility>
@@ -71,14 +71,14 @@ Received on_cancel(Stream& stream, WatchStore& store, const rpc::WatchCancelRequ
 
 void on_progress(Stream& stream, WatchStore& store, const StreamContext& context,
                  const Guards& guards) {
-  // The defect answered for the store, not for what the stream had been sent (#15220).
+  // With the bug, progress reflects the store instead of what the stream has been sent (#15220).
   if (store.bugs().progress_bypasses_event_channel) {
     stream.unsent = response_for(kInvalidWatchId, context.header);
     return;
   }
   if (stream.progress_deferred) return;
   const bool given = store.progress_all(stream.id, context.header.revision, guards);
-  // Not given is forgotten: the client asks again. The defect kept it for an event that may never come
+  // An unanswered request is dropped, and the client asks again. The bug defers it to an event that may never come
   // (#17507).
   if (!given) stream.progress_deferred = store.bugs().progress_deferred_to_next_event;
 }

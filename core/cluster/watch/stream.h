@@ -1,15 +1,11 @@
-// Stream: one Watch stream as its two loops see it: requests come in, responses go out.
-//   used by: server (the stream lanes: recvLoop, sendLoop)     uses: store.h, fragment.h
-//   ideas:   the receive loop takes one request at a time and answers through the control channel; the send
-//            loop chooses between event channel, control channel and progress ticker. Which of them goes
-//            first is the scheduler's choice, so a watch's events may overtake its `created`; they then
-//            wait in `pending`.
-//   phases:  receive loop: on_request · push_control (waits while the channel is full)
-//            send loop: take_event | take_control | tick_progress · take_response, until outbox is empty
+// Stream is the server side of one gRPC Watch stream. The receive loop handles one request at a time (on_request) and
+// replies through the control channel (push_control, which blocks while it is full). The send loop selects
+// take_event, take_control or tick_progress, and then calls take_response until the outbox is empty. The scheduler
+// makes that choice, so a watch's events can overtake its `created` response; they then wait in `pending`.
+//   note: as in etcd, a canceled watch's events that were still in the channel wait in `pending`, and are delivered
+//            if the client reuses the ID.
 //   invariant: outbox is empty whenever the send loop chooses; unsent is empty whenever a request is read.
 //   from: etcd server/etcdserver/api/v3rpc/watch.go (serverWatchStream)
-//   note: as in etcd, events of a cancelled watch that were still in the channel wait in `pending`, and
-//         come out if the client asks for the same id again.
 #pragma once
 
 #include <algorithm>
@@ -48,7 +44,7 @@ struct Stream {
 
   std::optional<rpc::WatchResponse> unsent{};  // the receive loop waits to push this
   OrderedMap<WatchId, WatchOptions> options{};
-  bool progress_deferred = false;  // only with the quirk progress_deferred_to_next_event
+  bool progress_deferred = false;  // only with the bug progress_deferred_to_next_event
 
   OrderedMap<WatchId, Present> announced{};  // `created` went out, `canceled` did not
   OrderedMap<WatchId, Sequence<rpc::WatchResponse>> pending{};  // came before their `created`

@@ -1,4 +1,4 @@
-// What a watcher says to one event, and why.
+// Decides whether a watcher matches an event, and why.
 #include "watch/watcher.h"
 
 #include "base/text.h"

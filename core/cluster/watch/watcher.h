@@ -1,8 +1,6 @@
-// Watcher: one client's wish to hear of the changes of one key or one range of keys.
-//   used by: store.h, group.h, the Watchers view     uses: proto/rpc/rpc.h
-//   ideas:   a watcher is named by its stream and its id there; where it waits is its Place; what it has
-//            not seen yet begins at min_revision, which only rises.
-//            match() decides about one event and can say why not.
+// Watcher is one client's subscription to the changes of a key or key range. It is named by its stream and watch ID,
+// and its Place says whether it is synced, unsynced or a victim. min_revision is the first revision that it has not
+// seen, and only increases. match() tests one event and can explain a mismatch.
 //   from: etcd server/storage/mvcc/watchable_store.go (watcher), watcher.go (WatchID, FilterFunc)
 #pragma once
 
@@ -46,7 +44,7 @@ std::string to_text(WatcherKey key);
 
 // Where a watcher is. Exactly one of these at any time.
 enum class Place : std::uint8_t {
-  Synced,     // has everything; is told by whoever ends a write
+  Synced,     // up to date; notified at the end of each write
   Unsynced,   // has a past to catch up with; the sync-watchers lane reads it from the history
   Victim,     // its channel was full; what it was to get waits in a victim batch
   Moving,     // a victim that the sync-victims lane has taken and not yet put anywhere

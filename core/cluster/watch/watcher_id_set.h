@@ -1,8 +1,7 @@
-// NameSet: the names of the watchers that want the same key or range; seldom more than one.
-//   used by: group.h, range_index.h, the Interval tree view     uses: watcher.h, OrderedMap
-//   ideas:   the least name stands in the set itself; only further ones take memory of their own.
-//   invariant 1: there is a name in it.
-//   invariant 2: the other names are greater than the first, so equality and digest are those of the names.
+// NameSet is the set of watchers of one key or range. It usually has one element, so the smallest name is stored
+// inline and only further ones allocate memory.
+//   invariant: the set is never empty.
+//   invariant: the other names are greater than the inline one, so equality and digest depend only on the names.
 #pragma once
 
 #include <cstdint>

@@ -1,8 +1,6 @@
-// WatcherMap: all watchers of a member by name, in the order of names.
-//   used by: store.h     uses: watcher.h, OrderedMap, Slots
-//   ideas:   ids follow each other, for the server counts them; so neighbours stand together, 64 a block, and
-//            the ordered map has an entry a block. It stays near the processor where one with an entry a watcher
-//            would not, and a watcher is one piece of memory away from it.
+// WatcherMap stores all of a member's watchers, ordered by name. The server assigns IDs consecutively, so watchers
+// are kept in blocks of 64 with one map entry per block. That keeps the map small enough for the CPU cache, and a
+// lookup costs one further memory access.
 //   invariant: no block is empty.
 #pragma once
 
@@ -71,7 +69,7 @@ class WatcherMap {
     std::size_t at_;
   };
 
-  // Searches for one watcher after another; one that stands in the block of the last is found at once.
+  // Looks up watchers in sequence, which is immediate when the next one is in the same block.
   class Search {
    public:
     // `map` must outlive this object and not change meanwhile.

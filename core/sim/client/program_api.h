@@ -1,6 +1,7 @@
 // ProgramApi is the interface through which a Program uses its client: call, watch, sleep, print and exit. Like
 // Effects, it is created for each event and is never part of a world. An unanswered request is retried after a delay
 // unless the program forbids that.
+//   in: programs.cc
 #pragma once
 
 #include <string>

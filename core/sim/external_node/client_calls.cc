@@ -1,4 +1,4 @@
-// What clients of etcd ask, as a program is told, and its answers as they read them.
+// Translates etcd client requests into events for an external node, and its replies into etcd responses.
 #include <nlohmann/json.hpp>
 
 #include "base/json_string.h"

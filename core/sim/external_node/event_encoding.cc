@@ -1,4 +1,4 @@
-// What happens to the member, as its program reads it: one line of JSON. The fields stand as people read them best.
+// Encodes each event for an external node as one line of JSON, with the fields ordered for readability.
 #include "base/json_string.h"
 #include "base/text.h"
 #include "sim/external_node/node.h"

@@ -142,7 +142,7 @@ std::uint64_t last_applied(const ProgramState& program) {
   return program.applied.empty() ? 0 : program.applied.back().index;
 }
 
-// What is wrong with a deed that can be read; empty = nothing.
+// Validates a parsed operation. Returns the error, or an empty string.
 std::string complaint(const Member& member, const ProgramOperation& operation) {
   const ProgramState& program = *member.program();
   if (operation.kind == Kind::Apply) {

@@ -49,7 +49,7 @@ void ask_program(server::Effects& step, server::Member& member, const server::Pa
                  const server::CallRequest& request);
 void refuse_watch(server::Effects& step, const server::Member& member, const server::Packet& packet,
                   const server::WatchCall& call);
-// Of an answer or a refusal that nobody could read; empty = it's fine.
+// Returns the error in a malformed response or rejection, or an empty string.
 std::string complaint_about_call(const server::ProgramState& program,
                                  const server::ProgramOperation& operation);
 void answer_call(server::Effects& step, server::Member& member,

@@ -244,7 +244,7 @@ Result<Effect> Reader::read() {
                                    short_text(effect_)));
   }
   const auto is_there = [&](std::string_view name) { return effect_.contains(name); };
-  // `answer` and `send` may stand in nothing else, so the first of these names is the effect's.
+  // `answer` and `send` cannot appear inside another effect, so the first of these names identifies the effect.
   const auto kind = std::ranges::find_if(kEffects, is_there);
   if (kind == kEffects.end()) {
     const std::string name = effect_.empty() ? std::string() : effect_.begin().key();

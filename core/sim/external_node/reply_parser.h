@@ -26,7 +26,7 @@ struct SetTimer {
 struct Shown {
   std::optional<std::string> role;
   std::optional<std::uint64_t> term;
-  std::optional<std::uint32_t> vote;  // a member; 0 = nobody
+  std::optional<std::uint32_t> vote;  // a member number, or 0 for no vote
   std::optional<std::uint32_t> leader;
   std::optional<std::uint64_t> commit;
   std::optional<std::vector<std::pair<std::uint64_t, std::string>>> log;  // terms and values

@@ -1,4 +1,5 @@
-// What a program shows of itself, where pictures and claims look for a member's Raft.
+// Copies the state that an external node reports into the member's Raft state, where the views and invariants read
+// it.
 #include <algorithm>
 #include <utility>
 
@@ -107,7 +108,7 @@ void show_program(Effects& step, Member& member, const Shown& shown) {
   show_applied(member);
 }
 
-// Whoever shows no log, or an older commit index, has applied more than can be shown.
+// A node that reports no log, or an older commit index, has applied more than can be displayed.
 void show_applied(Member& member) {
   const ProgramState& program = *member.program();
   VolatileState& run = member.edit_running();

@@ -1,14 +1,9 @@
-// Press: how far one press of Step goes: over the default schedule's next actions, to the next thing worth telling.
-//   used by: console (step story), gui (Step, Play)    uses: narration.h
-//   use:     Press press;
-//            while (const auto action = press.next(world)) {
-//              const World before = world;
-//              perform *action;
-//              press.performed(before, *action, world);
-//            }
-//            press.telling(): what it came to; press.smaller(): how many steps ran along.
-//            Where members are somebody's programs, their answers belong to the step that they answer: heard().
-//   ideas:   a limit of Rank::Storage stops at each write and sync too, which is a step of the Storage view.
+// Press decides how far one press of Step goes: along the default schedule, up to the next step that is worth
+// narrating. A limit of Rank::Storage also stops at each write and fsync, for the Storage view. An external node's
+// replies belong to the step that they answer (heard()).
+//
+// Call next(world) for an action, perform it, and report it with performed(before, action, world), until next()
+// returns nothing. telling() is then the narration, and smaller() the number of minor steps on the way.
 #pragma once
 
 #include <cstddef>
@@ -72,7 +67,7 @@ class Press {
   Telling telling_;
 };
 
-// A press on a world of its own, for whoever wants to know before it is done.
+// Performs a press on a copy of the world, to preview its result.
 Press look_ahead(sim::World world, Rank limit = Rank::Story, const sim::Programs& programs = {},
                  Press::CrashWindows windows = Press::CrashWindows::Stop);
 

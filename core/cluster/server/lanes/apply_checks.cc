@@ -1,4 +1,4 @@
-// What stands around the store's own applier: Corrupt, NoSpace, Auth, Quota.
+// Implements the checks that wrap etcd's applier: the corruption and no-space alarms, authorization and the quota.
 // from: etcd server/etcdserver/apply/apply.go (applierV3Corrupt, applierV3Capped), apply_auth.go, quota.go
 #include <algorithm>
 
@@ -8,7 +8,7 @@
 
 namespace orrery::server {
 
-// Whoever puts a key under a lease may end the lease's other keys with it.
+// Attaching a key to a lease requires write permission on the lease's other keys, since they expire together.
 Result<void> may_write_all(const VolatileState& run, const auth::AuthInfo& who, LeaseId id,
                            const Guards& guards) {
   for (const Blob& key : run.lessor.keys_of(id)) {

@@ -87,7 +87,7 @@ void begin(Context& context) {
   if (is_new) {
     run.applying = entry.index;
     run.applying_term = entry.term;
-    // etcd #13766: whoever commits before the entry has taken the lock, commits its index without its changes.
+    // etcd #13766: a commit that runs before this entry takes the lock saves the entry's index without its changes.
     if (context.has(Bug::CiHookUsesApplyingEntry)) count_entry(run, entry);
   }
   if (entry.type != raftpb::EntryType::Normal) {
@@ -293,7 +293,8 @@ void applied(Context& context) {
                  lane.error ? ", refused: " + lane.error->detail : "");
   }
   if (lane.over_quota && !lane.error) {
-    // Done all the same, so that members stay equal; whoever waits hears of it after the alarm.
+    // The request is still applied, so that members stay consistent. The caller gets the error after the alarm is
+    // raised.
     lane.error = fail(Errc::NoSpace).value();
     if (!run.alarms.any(rpc::AlarmType::NoSpace)) {
       raise_no_space(context, run.waiters.contains(lane.request_id) ? lane.request_id : 0);
@@ -403,16 +404,15 @@ void write_members(Context& context, const raftpb::ConfChange& change) {
   run.apply.phase = ApplyPhase::Commit;
 }
 
-// A change of the cluster's members: decided anew here, for others may have come before it, and by the log alone,
-// so that a replay decides alike. One that is refused still goes to raft, with no member in it.
+// Validates a membership change again at apply time, because other changes may have preceded it. Only the log is
+// consulted, so a replay decides the same way. A rejected change still goes to Raft, with no member in it.
 raftpb::ConfChangeV2 apply_to_members(Context& context, raftpb::ConfChange change, bool is_new) {
   VolatileState& run = context.run;
-  // Who is there from the beginning stands in the rows already; but not in those of a member that joins a cluster
-  // whose log still begins with it.
+  // Initial members are already in the backend, except on a joining member that replays the log from its start.
   const bool is_unknown = context.settings().members.others_outside && is_new &&
                           run.membership.find(change.node_id) == nullptr;
   const bool of_bootstrap = change.id == 0 && !is_unknown;
-  // A directory from elsewhere may have had founders that the plan does not know.
+  // An imported directory may have initial members that the plan does not list.
   if (of_bootstrap && run.logged.find(change.node_id) != nullptr) return as_v2(change);
   const auto valid =
       run.logged.validate(change, context.settings().members.max_learners, context.step.guards());
@@ -466,7 +466,7 @@ void apply_conf_change(Context& context, const raftpb::Entry& entry, bool is_new
 
 namespace {
 
-// Nothing is changed by these: they are carried out only where somebody waits for the answer.
+// These requests change nothing, so they are executed only on the member where a caller is waiting.
 bool only_reads(const rpc::Request& request) {
   if (holds_alternative<rpc::RangeRequest>(request)) return true;
   const auto* auth = get_if<rpc::AuthRequest>(&request);
@@ -582,7 +582,7 @@ void plan_request(Context& context, const rpc::InternalRequest& request) {
   if (!is_txn || is_awaited || !context.has(Bug::TxnStripRangesOnNonproposer)) {
     return plan_checked(context, request);
   }
-  // etcd #18667: where nobody waits for the answer its reads are left out, and with them the reasons to refuse it.
+  // etcd #18667: members without a waiting caller skip the reads, and so also skip the errors that they would cause.
   rpc::InternalRequest stripped = request;
   strip_ranges(get<rpc::TxnRequest>(stripped.request));
   plan_checked(context, stripped);

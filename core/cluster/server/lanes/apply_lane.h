@@ -1,9 +1,7 @@
-// Apply lane: committed entries become changes of the store, one after the other.
-//   used by: member.h (holds it), the raft lane (hands it jobs)    uses: mvcc, watch
-//   ideas:   a change goes into the batch: what the store has changed and not yet saved in its file. One lane at a time
-//            works on the batch, under the batch tx lock. The consistent index names the last entry in it and is saved
-//            with it, so that an entry which comes again after a crash is not carried out twice.
-//   also in: apply_checks.cc, apply_services.cc, as said below
+// The apply lane applies committed entries to the store, in order. Changes go into the backend's batch, which one
+// lane at a time may change under the batch tx lock. The consistent index names the last entry in the batch and is
+// saved with it, so that an entry replayed after a crash is not applied twice.
+//   in: apply_lane.cc, apply_checks.cc, apply_services.cc
 //   from: etcd server/etcdserver/server.go (applyAll)
 #pragma once
 

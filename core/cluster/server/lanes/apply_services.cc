@@ -1,4 +1,5 @@
-// Entries of the Lease, Auth, Cluster and Maintenance services: one change each, made under the batch tx lock.
+// Applies the log entries of the Lease, Auth, Cluster and Maintenance services, each as one change under the batch tx
+// lock.
 // from: etcd server/etcdserver/apply/apply.go (applierV3backend), server/auth/store.go
 #include "auth/bcrypt.h"
 #include "base/overloaded.h"

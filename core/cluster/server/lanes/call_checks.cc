@@ -1,4 +1,4 @@
-// The checks at the door: who may call what, before anything is written into the log.
+// Authorizes and validates a call on the member that receives it, before anything is proposed to Raft.
 // from: etcd server/etcdserver/api/v3rpc (key.go, maintenance.go, member.go), v3_server.go (checkLeaseRenew and others)
 #include "mvcc/request.h"
 #include "server/lanes/auth_policy.h"
@@ -6,7 +6,7 @@
 namespace orrery::server {
 namespace {
 
-// Root is asked no more, not even for the age of what he knows.
+// Root passes without further checks, even if its auth revision is stale.
 bool is_root(const Context& context, const HandlerLane& handler) {
   return context.behavior().auth.root_may_read_any_lease &&
          context.run.auth.may_administer(handler.who, context.step.guards());
@@ -91,7 +91,7 @@ Result<void> may_call(const Context& context, const HandlerLane& handler) {
   return maintenance == nullptr ? Result<void>() : may_call(context, handler, *maintenance);
 }
 
-// Whoever renews a lease may write its keys: a rule of late patches.
+// In later patch releases, renewing a lease requires write permission on its keys.
 Result<void> may_renew(const Context& context, const HandlerLane& handler) {
   const VolatileState& run = context.run;
   const Guards& guards = context.step.guards();
@@ -134,8 +134,8 @@ Result<void> identify(Context& context, HandlerLane& handler) {
   auth::AuthStore& auth = context.run.auth;
   if (!auth.enabled()) return {};
   if (ends_expired_lease(handler)) {
-    // etcd #11689: before 3.2.31 nobody's name stands under it. Members that look at the lease's keys when they apply
-    // it refuse.
+    // etcd #11689: before 3.2.31 the revocation carries no user, so members that check the lease's keys at apply time
+    // reject it.
     if (context.has(Bug::LeaseRevokeWithoutRootToken)) return {};
     // Later a token of root's does, which a provider that is off does not know (etcd #13172).
     if (auth.provider_is_off()) return fail(Errc::InvalidAuthToken);

@@ -1,8 +1,7 @@
-// CommitFrame: saving the batch in the store's file. Not to be mixed up with an entry that Raft has committed.
-//   used by: the commit, apply, compact and handler lanes (each holds the frame it is inside of)    uses: backend
-//   ideas:   a frame is a piece of work that several lanes run inside themselves, with a position of its own. etcd
-//            commits inside whichever goroutine unlocks the batch at its limit, so a commit is a frame, not a lane.
-//            A lane's stack is spelled out as optionals: at most two frames are ever open.
+// CommitFrame performs a backend commit, which writes the batch to the bbolt file; it is unrelated to a Raft commit.
+// A frame is a subroutine with its own phases that several lanes can run. etcd commits in whichever goroutine unlocks
+// a full batch, which is why a commit is a frame and not a lane. A lane keeps its open frames, at most two, in
+// optionals.
 //   from: etcd server/storage/backend/batch_tx.go (commit), server/etcdserver/cindex (OnPreCommitUnsafe); bbolt tx.go
 #pragma once
 

@@ -1,5 +1,4 @@
-// Commit lane: each commit interval, what is pending in the batch is saved in the store's file.
-//   used by: member.h (holds it)    uses: commit_frame.h
+// The commit lane commits the backend's pending batch to the bbolt file once per commit interval.
 //   from: etcd server/storage/backend/backend.go (run)
 #pragma once
 

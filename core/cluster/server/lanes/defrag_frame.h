@@ -1,5 +1,4 @@
-// DefragFrame: the store's file is copied into a new one without its free pages.
-//   used by: the handler lane (runs it inside itself)    uses: commit_frame.h, backend
+// DefragFrame defragments the backend by copying it into a new file without its free pages.
 //   from: etcd server/storage/backend/backend.go (defrag, defragdb)
 #pragma once
 

@@ -1,7 +1,8 @@
-// handler lanes: calls of the Cluster and Maintenance services.
+// Handles the calls of the Cluster and Maintenance services.
+//   differs: a follower forwards a membership change without checking which peers are connected, because it hears
+//            only from the leader.
 // from: etcd server/etcdserver/server.go (AddMember, PromoteMember, RemoveMember, MoveLeader), api/v3rpc/member.go,
 //       api/v3rpc/maintenance.go
-// differs: a follower changes members without asking who is connected: it hears from the leader alone.
 #include <algorithm>
 #include <utility>
 
@@ -55,8 +56,8 @@ std::size_t connected_voters(const Context& context) {
       }));
 }
 
-// Once every voter was wanted; now a majority of the voters and the newcomer, which counts as down. One member alone
-// may always be joined by a second.
+// Older releases require every voter to be connected. Newer ones require a majority of the voters plus the new
+// member, which counts as down. A single member may always add a second.
 bool may_add(const Context& context) {
   const std::size_t voters = context.run.membership.voters();
   const bool old = !context.follows(Rule::MajorityMayGrow);
@@ -211,7 +212,7 @@ rpc::StatusResponse status(const Context& context) {
     const std::string& version = run.membership.version();
     out.storage_version = is_older(version, "3.6.0") ? "3.5.0" : version;
     out.downgrade_info = run.membership.downgrade();
-    // Its early patches know no quota but one that somebody has set.
+    // Early patch releases report a quota only if one was configured.
     const Settings& settings = context.settings();
     const bool tells_usual = context.follows(Rule::StatusTellsUsualQuota);
     const bool is_told = tells_usual || settings.store.quota_bytes != Settings().store.quota_bytes;

@@ -1,9 +1,7 @@
-// Handler lanes: one for each call in flight, from its arrival (member.cc: on_call) to its answer. What a member
-// proposes of its own accord has one, too.
-//   used by: member.h (holds them), the apply and read lanes (wake them)
-//   ideas:   etcd's calls come in groups, its services: KV (put, range, delete, txn, compact), Lease, Auth, Cluster and
-//            Maintenance. handler_lane.cc has KV's way. A read is served without the log: at once if it is
-//            serializable (it may be old), else when the read lane lets it.
+// A handler lane serves one client call, from its arrival (on_call in member.cc) to its response, like a gRPC handler
+// goroutine. Proposals that a member makes on its own also get one. Writes go through Raft. A serializable read is
+// served immediately, and a linearizable one waits for the read lane. handler_lane.cc has the KV service, and the
+// other handler files have Lease, Auth, Cluster and Maintenance.
 //   also in: call_checks.cc and the other handler_*.cc, as said below
 //   from: etcd server/etcdserver/v3_server.go (Put, Range, processInternalRaftRequestOnce)
 #pragma once
@@ -125,7 +123,7 @@ std::uint64_t begin_own_call(Context& context, rpc::Request request);
 void raise_no_space(Context& context, std::uint64_t wakes);
 
 // -- call_checks.cc
-// Who asks, may he, and is the request sound? Fills in `who`.
+// Authenticates, authorizes and validates the call, and fills in `who`.
 Result<void> check_call(Context& context, HandlerLane& handler);
 // Old releases have no words of the wire for what the maintenance calls refuse.
 Error as_told(const Context& context, const rpc::Request& request, Error error);

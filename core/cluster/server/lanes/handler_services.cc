@@ -1,4 +1,5 @@
-// handler lanes: calls of the Lease and Auth services, and what the log carries in a request's place.
+// Handles the calls of the Lease and Auth services, including converting requests to the form that is written to the
+// log.
 // from: etcd server/etcdserver/v3_server.go (LeaseGrant, LeaseRenew, LeaseTimeToLive, Authenticate), api/v3rpc/lease.go
 #include <algorithm>
 #include <utility>

@@ -1,4 +1,4 @@
-// handler lanes: Maintenance.Snapshot.
+// Handles Maintenance.Snapshot, which streams the backend file to a client.
 // from: etcd server/etcdserver/api/v3rpc/maintenance.go (Snapshot), storage/backend/backend.go (Snapshot)
 #include <algorithm>
 #include <array>

@@ -1,5 +1,5 @@
-// Node lane: ticks Raft's clock. And the ways into Raft that all lanes share, a peer's message among them.
-//   used by: member.h (holds it), whoever calls into Raft
+// The node lane ticks Raft's clock. This header also declares the entry points into Raft that all lanes share,
+// including the one for peer messages.
 //   from: etcd raft node.go (run), server/etcdserver/raft.go (tick)
 #pragma once
 

@@ -1,4 +1,5 @@
-// A put: take_ready, leader_send, wal_write, wal_sync, append, advance. run_raft, at the end, lists all phases.
+// Implements the Raft loop. A put passes through take_ready, leader_send, wal_write, wal_sync, append and advance;
+// run_raft, at the end of the file, lists all phases.
 #include "server/lanes/raft_lane.h"
 
 #include <algorithm>

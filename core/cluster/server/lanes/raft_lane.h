@@ -1,8 +1,6 @@
-// Raft lane: does what a Ready asks for (raft/ready.h), one Ready at a time: writes, syncs, sends.
-//   used by: member.h (holds it)    uses: raft, wal
-//   ideas:   entries stand in three places. Raft holds new ones; this lane writes them to the WAL, the file on disk;
-//            then it puts them into raft's storage (raft/storage.h), the copy in memory that Raft reads them from.
-//            The WAL is a row of files, its segments.
+// The Raft lane processes one Ready (raft/ready.h) at a time: it writes and syncs the WAL and sends messages. New
+// entries start in Raft's unstable log. This lane writes them to the WAL on disk and then appends them to the
+// in-memory storage (raft/storage.h) that Raft reads from.
 //   from: etcd server/etcdserver/raft.go (raftNode.start)
 #pragma once
 

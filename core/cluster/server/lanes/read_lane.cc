@@ -12,18 +12,18 @@ namespace {
 
 using ReadPhase = ReadLane::Phase;
 
-// A round, as the raft thesis has it in 6.4:
-//   1. all readers that wait now are taken together; who comes later waits for the next round
-//   2. raft asks the leader, who notes its commit index and has a majority confirm that it still leads
-//   3. once this member has applied so far, its store has all that was answered before the round began
-// Raft hands the question's context back with the answer; ours is a request id.
+// One ReadIndex round (Raft thesis 6.4):
+// 1. All waiting readers form one batch; later ones wait for the next round.
+// 2. Raft asks the leader, which records its commit index and confirms its leadership with a majority.
+// 3. Once this member has applied that index, its store has every write acknowledged before the round began.
+// Raft returns the request's context with the answer; the context here is a request ID.
 Blob context_of(std::uint64_t id) {
   return Blob(big_endian(id));
 }
 
-// Raft answers the only voter at once, also before the voter has committed anything in its term: after a crash that is
-// an index from before what was acknowledged. No client of etcd comes so early, its port opens after the member has
-// published, which is such a commit; ours may, so the question waits.
+// Raft answers a sole voter immediately, even before it has committed an entry in its term, so after a crash the
+// index could precede acknowledged writes. etcd avoids this because its port opens only after the member has
+// published itself, which is such a commit. A simulated client can arrive earlier, so the request waits.
 bool may_ask(const Context& context) {
   const raft::Raft& raft = context.run.raft;
   const bool alone = raft.is_leader() && raft.cluster().is_singleton();
@@ -76,7 +76,7 @@ const raft::ReadState* answer_for(const VolatileState& run) {
   return nullptr;
 }
 
-// Nobody says that a question or its answer was lost: it is asked again until the round's time is over.
+// A lost request or reply is never reported, so retry until the round times out.
 void wait_index(Context& context) {
   VolatileState& run = context.run;
   ReadLane& lane = run.read;

@@ -1,6 +1,5 @@
-// Read lane: a linearizable read, one that sees all that was answered before it began, learns how far the log must be
-// applied before it may be served.
-//   used by: member.h (holds it), handlers (wait for it)
+// The read lane implements linearizable reads. It uses Raft's ReadIndex to learn how far the log must be applied
+// before the waiting reads may be served.
 //   from: etcd server/etcdserver/v3_server.go (linearizableReadLoop); raft thesis 6.4
 #pragma once
 

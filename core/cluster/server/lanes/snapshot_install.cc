@@ -12,12 +12,12 @@ namespace {
 
 using InstallPhase = InstallFrame::Phase;
 
-// Raft's own, from the apply lane's job; the keys stand in the file that came with it.
+// Returns the Raft snapshot from the apply lane's job. The keys are in the db file that came with it.
 const raftpb::Snapshot& snapshot_at_hand(const VolatileState& run) {
   return run.apply.jobs.front()->snapshot;
 }
 
-// From here until the new store is there nobody commits: a page of the old file must not reach the new one.
+// No commit may run until the new store is in place, or a page of the old file could be written to the new one.
 void rename(Context& context, InstallFrame& frame) {
   VolatileState& run = context.run;
   const raftpb::Snapshot& snapshot = snapshot_at_hand(run);
@@ -41,7 +41,7 @@ bool is_held_by_defrag(const ConstContext& look) {
          look.run.batch_tx.owner == LaneKind::Handler;
 }
 
-// What the store of before had under way ends with it; whoever waits for it waits until its time is over.
+// Work in progress on the old store is dropped, and its callers time out.
 void replace_store(Context& context, InstallFrame& frame) {
   VolatileState& run = context.run;
   if (run.batch_tx.free()) acquire(run.batch_tx, LaneKind::Apply);
@@ -62,7 +62,7 @@ void replace_users(Context& context) {
   auth::AuthStore& users = context.run.auth;
   const bool had_provider = users.enabled() && !users.provider_is_off();
   recover_auth(context);
-  // etcd #14571: users and roles are there, and nobody but root may do anything until they change.
+  // etcd #14571: the permission cache stays empty, so only root has access until a user or role changes.
   if (context.has(Bug::AuthCacheNotRebuiltOnSnapshot)) users.forget_permissions();
   const bool forgets = context.has(Bug::AuthRecoverKeepsTokenProviderOff);
   if (forgets && users.enabled() && !had_provider) users.switch_provider_off();

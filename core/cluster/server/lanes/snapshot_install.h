@@ -1,5 +1,5 @@
-// InstallFrame: a snapshot that the leader sent takes the place of everything the member knows.
-//   used by: the apply lane (runs it inside itself)    uses: backend; snapshots/snapshot_lane.h tells the whole story
+// InstallFrame installs a snapshot received from the leader, replacing the member's backend and all state derived
+// from it.
 //   from: etcd server/etcdserver/server.go (applySnapshot), storage/backend.go (OpenSnapshotBackend),
 //         storage/mvcc/watchable_store.go (Restore)
 #pragma once
@@ -18,7 +18,7 @@ namespace orrery::server {
 //   Open     the new file becomes a backend
 //   Index    the consistent index is the new file's
 //   Lessor   leases, without their keys
-//   Store    the key index anew, leases get their keys; every watcher has to look again (takes the watch mutex)
+//   Store    rebuilds the key index, leases get their keys; every watcher has to look again (takes the watch mutex)
 //   Alarms   ·  Auth  ·  Members   from the rows of each
 //   Finish   applied index and term are the snapshot's
 struct InstallFrame {

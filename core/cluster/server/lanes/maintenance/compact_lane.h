@@ -1,5 +1,4 @@
-// Compact lane: a compaction that was applied removes its rows, batch by batch.
-//   used by: member.h (holds it), the apply lane (hands it jobs)    uses: mvcc/compaction.h, commit_frame.h
+// The compact lane deletes old revisions from the backend in batches, after a compaction request has been applied.
 //   from: etcd server/storage/mvcc/kvstore_compaction.go (scheduleCompaction)
 #pragma once
 

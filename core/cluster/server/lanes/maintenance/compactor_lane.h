@@ -1,5 +1,4 @@
-// Compactor lane: the leader asks for compactions by itself, by age or by number of revisions.
-//   used by: member.h (holds it)
+// The compactor lane implements auto-compaction: the leader proposes compactions periodically or by revision count.
 //   from: etcd server/etcdserver/api/v3compactor (periodic.go, revision.go)
 #pragma once
 

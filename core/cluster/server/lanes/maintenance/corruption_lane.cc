@@ -58,7 +58,7 @@ void judge_initial(Context& context) {
 
 void confirm(Context& context) {
   CorruptionLane& lane = context.run.corruption;
-  // Nobody's key: what counts is that the read was linearizable.
+  // The key is irrelevant; the read only has to be linearizable.
   rpc::RangeRequest read;
   read.key = Blob("\x01");
   lane.reader = begin_own_call(context, read);

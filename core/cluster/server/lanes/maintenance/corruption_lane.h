@@ -1,5 +1,5 @@
-// Corruption lane: do the members' data agree? At a start, from time to time, and after compactions.
-//   used by: member.h (holds it)    uses: mvcc/kv_hash.h; asks peers as versions_lane.h does
+// The corruption lane compares KV hashes between members to detect divergence: at startup, periodically and after
+// compactions.
 //   from: etcd server/etcdserver/corrupt.go (InitialCheck, PeriodicCheck, CompactHashCheck)
 #pragma once
 

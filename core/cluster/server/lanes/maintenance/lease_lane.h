@@ -1,5 +1,4 @@
-// Lease lane: the leader proposes to revoke the leases that have expired.
-//   used by: member.h (holds it)    uses: lease/lessor.h
+// The lease lane runs on the leader and proposes the revocation of expired leases.
 //   from: etcd server/lease/lessor.go (runLoop), server/etcdserver/server.go (run, revokeExpiredLeases)
 #pragma once
 

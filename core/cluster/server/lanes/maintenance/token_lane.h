@@ -1,5 +1,4 @@
-// Tokens lane: each second, the simple tokens whose time is over are forgotten.
-//   used by: member.h (holds it)    uses: auth/tokens.h
+// The token lane removes expired simple auth tokens once per second.
 //   from: etcd server/auth/simple_token.go (simpleTokenTTLKeeper)
 #pragma once
 

@@ -39,7 +39,7 @@ void propose(Context& context, rpc::ClusterRequest request) {
   begin_own_call(context, std::move(request));
 }
 
-// The lowest of all members' versions without their patches; none while somebody has not answered.
+// Returns the lowest minor version among the members, or nothing until all have replied.
 std::optional<std::string> lowest(const VolatileState& run) {
   std::optional<std::string> out;
   for (const auto& [id, member] : run.membership.members()) {
@@ -69,7 +69,7 @@ void decide_version(Context& context) {
   VolatileState& run = context.run;
   run.versions.phase = VersionsPhase::Ask;
   auto version = lowest(run);
-  // Somebody is not there yet: the cluster speaks what all releases do until he has come.
+  // While a member is missing, the cluster uses the minimum version that all releases support.
   const bool is_first =
       context.settings().members.others_outside && run.membership.version().empty();
   if (!version && is_first) version = kOldest;

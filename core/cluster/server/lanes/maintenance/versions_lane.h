@@ -1,7 +1,6 @@
-// Versions lane: each 4 s the leader asks every member for its version, and decides what the cluster speaks.
-//   used by: member.h (holds it), the corruption lane (asks peers in the same way)
-//   ideas:   what etcd asks its peers over HTTP are calls between members here; each round counts its questions, so an
-//            answer to an earlier round is nobody's.
+// The versions lane runs on the leader, which asks every member for its version every 4 seconds and decides the
+// cluster version. etcd's HTTP requests are modeled as calls between members. Rounds are numbered, so a reply to an
+// earlier round is ignored.
 //   from: etcd server/etcdserver/version/monitor.go (UpdateClusterVersionIfNeeded, CancelDowngradeIfNeeded),
 //         server.go (monitorVersions, monitorDowngrade)
 #pragma once

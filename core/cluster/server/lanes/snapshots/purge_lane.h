@@ -1,5 +1,5 @@
-// Purge lane: each 30 s, the oldest files that need not be kept go while there are more than five.
-//   used by: member.h (holds it), release_snapshot (arms it)
+// The purge lane runs every 30 seconds and deletes the oldest WAL and snapshot files that are no longer needed, while
+// there are more than five.
 //   from: etcd server/etcdserver/server.go (purgeFile)
 #pragma once
 

@@ -134,8 +134,8 @@ bool are_same_members(const Membership& one, const Membership& other) {
          });
 }
 
-// The members at the applied index. While a restart goes through the log again the rows are ahead of it: whoever began
-// with theirs would judge the changes that come next as if they had been made.
+// Uses the membership at the applied index. During log replay after a restart the backend is ahead of that index, and
+// a member that started from the backend's membership would treat the following changes as already made.
 raftpb::Snapshot applied_snapshot(const Context& context) {
   const VolatileState& run = context.run;
   // After a restart the rows may be newer than what is applied.

@@ -1,9 +1,7 @@
-// Snapshot lane: Raft's snapshot of what is applied, in its storage and on disk; then the log may become shorter.
-//   used by: member.h (holds it), the apply lane (hands it jobs)
-//   ideas:   Raft's own snapshot says how far, and who belongs to the cluster; the keys come as the store's file beside
-//            it (snapshot_send.h). A receiver keeps that file as INDEX.snap.db (snapshot_receive.h) until the WAL says
-//            that the snapshot counts, and only then installs it (../snapshot_install.h). So a crash at any place finds
-//            either the old state or the whole new one.
+// The snapshot lane takes a Raft snapshot at the applied index and saves it, after which the log can be compacted.
+// The Raft snapshot holds only the position and membership; the keys travel in the backend file (snapshot_send.h). A
+// receiver keeps that file as INDEX.snap.db (snapshot_receive.h) and installs it (../snapshot_install.h) only after
+// the WAL records the snapshot, so a crash leaves either the old state or the complete new one.
 //   from: etcd server/etcdserver/server.go (triggerSnapshot, snapshot, compactRaftLog), storage/storage.go (SaveSnap,
 //         Release)
 #pragma once

@@ -1,7 +1,6 @@
-// Snap-receive lane: a snapshot that the leader posts becomes a file, and only then a message of Raft's.
-//   used by: member.h (holds it)    uses: packet.h
+// The snapshot receive lane saves a snapshot from the leader to a file, and only then passes its message to Raft.
+//   differs: snapshots are received one at a time.
 //   from: etcd server/etcdserver/api/rafthttp/http.go (snapshotHandler), api/snap/db.go (SaveDBFrom)
-//   differs: snapshots are received one after the other.
 #pragma once
 
 #include <cstdint>

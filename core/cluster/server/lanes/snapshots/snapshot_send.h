@@ -1,8 +1,8 @@
-// Snap-send lane: a follower whose entries are gone gets the store's file as it is, and Raft hears how that went.
-//   used by: member.h (holds it), the raft lane (asks), the apply lane (sends)
+// The snapshot send lane sends the backend file to a follower that needs compacted entries, and reports the outcome
+// to Raft.
+//   differs: the read transaction of a snapshot's sender does not pin pages in its backend file.
 //   from: etcd server/etcdserver/snapshot_merge.go, server.go (sendMergedSnap), api/rafthttp/snapshot_sender.go,
 //         peer.go (ReportUnreachable)
-//   differs: the sender's read transaction pins no pages of its file.
 #pragma once
 
 #include <cstdint>

@@ -17,7 +17,7 @@ watch::StreamContext stream_context(const Context& context) {
   return {.header = header(context, context.run.store.current_revision())};
 }
 
-// A watch may be opened by whoever may read its keys; looked at when it is opened, and then no more.
+// A watch requires read permission on its keys, which is checked only when it is created.
 std::string permission_error(Context& context, const StreamLane& lane) {
   auth::AuthStore& auth = context.run.auth;
   const auto* create = get_if<rpc::WatchCreateRequest>(&lane.inbox.front());
@@ -40,7 +40,7 @@ std::string permission_error(Context& context, const StreamLane& lane) {
   return text("rpc error: code = PermissionDenied desc = {}", wire_text(Errc::PermissionDenied));
 }
 
-// The next tick, once somebody wants one: they come at whole intervals since the stream was opened.
+// Arms the progress timer on demand. Ticks fall at whole intervals after the stream was opened.
 void arm_progress(StreamLane& lane, Nanos now) {
   if (lane.progress_every == Nanos(0) || lane.next_progress != Nanos(0)) return;
   const std::int64_t passed =

@@ -1,5 +1,4 @@
-// Stream lanes: two for each watch stream of a client: one takes its requests, one sends its responses.
-//   used by: member.h (holds them)    uses: watch/stream.h
+// Each watch stream has two lanes: a receive loop for the client's requests and a send loop for the responses.
 //   from: etcd server/etcdserver/api/v3rpc/watch.go (serverWatchStream: recvLoop, sendLoop)
 #pragma once
 

@@ -1,5 +1,4 @@
-// Sync-watchers lane: watchers that are behind catch up, from the store's history.
-//   used by: member.h (holds it)    uses: watch/notify_rounds.h
+// The sync-watchers lane lets unsynced watchers catch up from the store's history.
 //   from: etcd server/storage/mvcc/watchable_store.go (syncWatchersLoop)
 #pragma once
 

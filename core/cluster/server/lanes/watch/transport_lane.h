@@ -1,6 +1,5 @@
-// Transport lanes: one for each client's connection; it writes one HTTP/2 frame at a time, as the client's credit
-// allows. What it remembers is a Connection of server/http2.h; its number is the client's.
-//   used by: the stream lanes (write), member.cc (credit arrives)
+// A transport lane writes the HTTP/2 frames of one client connection, one at a time, as flow control allows. Its
+// state is a Connection (server/http2.h), and its number is the client's.
 //   from: grpc-go internal/transport controlbuf.go (loopyWriter.run, processData)
 #pragma once
 

@@ -1,4 +1,4 @@
-// The v2 side of a member: long polls arrive, events of ended transactions answer those that wait.
+// Serves the v2 watch API: it accepts long polls and answers them with the events of finished transactions.
 // from: etcd v2store watcher_hub.go
 #include "base/text.h"
 #include "server/context.h"

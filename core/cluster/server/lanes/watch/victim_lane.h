@@ -1,5 +1,4 @@
-// Sync-victims lane: what could not be sent to a watcher whose channel was full is tried again.
-//   used by: member.h (holds it)    uses: watch/notify_rounds.h
+// The sync-victims lane retries sending events to watchers whose channel was full.
 //   from: etcd server/storage/mvcc/watchable_store.go (syncVictimsLoop)
 #pragma once
 

@@ -76,6 +76,17 @@ void show(MainWindow& window, const RenderOrder& order) {
   settle_events();
 }
 
+// Replays the last command, so that the views highlight what it touched rather than everything that the script did.
+void highlight_last_command(Session& session) {
+  const std::size_t end = session.position();
+  std::size_t start = 0;
+  for (const sim::CommandMark& command : session.branch().commands) {
+    if (command.at < end) start = command.at;
+  }
+  session.scrub(start);
+  session.scrub(end);
+}
+
 // Opens and shows what the order asks for, then lets `take` capture it.
 Result<void> show_to(const RenderOrder& order, const std::function<void(QWidget&)>& take) {
   Session session;
@@ -86,6 +97,7 @@ Result<void> show_to(const RenderOrder& order, const std::function<void(QWidget&
     play_scenario(session, order);
   }
   if (order.at) session.scrub(*order.at);
+  if (order.view == WindowView::Debugger) highlight_last_command(session);
   select(session, order.select);
   const Theme theme(order.mode, order.scale);
   apply_theme(theme);

@@ -13,13 +13,12 @@
 namespace orrery::cli {
 
 struct PlayOptions {
-  std::string what;  // a script's file, or a lab's number, name or folder
-  std::size_t part =
-      0;             // as `orrery lab`: that part's world and the prompt; 0 = all of it is played
-  std::string save;  // a file for the run; empty = none
+  std::string what;      // a script's file, or a lab's number, name or folder
+  std::size_t part = 0;  // open this part at the prompt, as `orrery lab` does; 0 = play all
+  std::string save;      // a file for the run; empty = none
   bool json = false;
   bool quiet = false;    // only what clients print
-  bool rewrite = false;  // write what was printed into the script, in place of what it expects
+  bool rewrite = false;  // replace the script's expected output with the actual output
   bool strict = false;   // fail even if an expected block differs only in prose
 };
 
@@ -29,11 +28,11 @@ struct LabOptions {
   std::string what;      // a lab's number, name or folder, or a script; empty = the labs are listed
   std::size_t part = 1;  // whose world is built
   std::string save;      // a file for the run at the end; empty = none
-  std::string record;    // a file for what is typed; empty = the usual one, of what a person types
+  std::string record;    // record file; empty = the default, in interactive sessions
   std::size_t step =
       0;  // of what the record has of this part: it is played, and this step looked at
-  std::string student;      // whose worlds; empty = as the record has it, or the lab's own
-  std::size_t attempt = 0;  // that is looked at, from 1; 0 = the latest
+  std::string student;      // whose variant; empty = the record's, or the unvaried lab
+  std::size_t attempt = 0;  // attempt to show, from 1; 0 = the latest
 };
 
 // Runs a part of a lab interactively.
@@ -44,7 +43,7 @@ struct CheckLabOptions {
   bool all = false;
 };
 
-// Plays the labs, solves them by their own way, tries wrong answers, and says how long that took.
+// Plays the labs, grades their reference solutions and wrong answers, and reports the time taken.
 int check_labs(const CheckLabOptions& options);
 
 int new_lab(const std::string& name);
@@ -53,38 +52,37 @@ struct HandOutOptions {
   std::string what;  // a lab's number, name or folder
   std::string to;    // a folder, or a *.zip
   std::string student;
-  std::string language;  // of the program that is written in it; empty = the lab itself
+  std::string language;  // language of the starter code; empty = the lab itself
 };
 
 int hand_out(const HandOutOptions& options);
 
-// Serves the window to browsers, for a class. `words` stand behind the command. Comes back only if it can't begin.
+// Serves the debugger to a class's browsers. `words` are the remaining arguments. Returns only if it fails to start.
 int classroom(const std::vector<std::string>& words);
 
-// A question about etcd, answered by a cluster that plays. `words`: its number, name or words; none = they are listed
+// Answers a question about etcd by playing a scenario. `words` is its number, name or keywords. Empty lists them all.
 int ask(const std::vector<std::string>& words);
 
 struct GradeOptions {
   std::string what;                // a lab's number, name or folder
-  std::vector<std::string> files;  // records; none = the usual one. Or one function: vote.cc
+  std::vector<std::string> files;  // records (none = the default), or a function such as vote.cc
   bool json = false;
-  std::string student;  // whose worlds; empty = as each record has it
-  std::string folder;   // of records: a table of all
+  std::string student;  // whose variant; empty = each record's own
+  std::string folder;   // a folder of records to tabulate
   std::string csv;      // where the table goes; neither = to the terminal
   std::string html;
-  std::string moodle;  // the same points as these two import them
+  std::string moodle;  // grade files in the import formats of Moodle and Canvas
   std::string canvas;
-  std::string feedback;  // pages for the students: a folder, or a *.zip
-  bool whole = false;    // each run in them is a page that needs no other
-  std::size_t see = 0;   // of a function's lost points: opens the run that shows it
-  std::string save;      // a folder for these runs; empty = the usual one
-  std::string
-      build;         // the folder of the build that a function is linked to; empty = this program's
-  std::string page;  // the folder of the page's build: its core is linked with the function, too
-  std::string program = {};  // the words behind `--`: a member of the student's own
+  std::string feedback;      // pages for the students: a folder, or a *.zip
+  bool whole = false;        // make each feedback page self-contained
+  std::size_t see = 0;       // open the run that shows this lost point of a function
+  std::string save;          // folder for those runs; empty = the default
+  std::string build;         // build folder to link the function against; empty = this program's
+  std::string page;          // the web app's build folder, to link the function there too
+  std::string program = {};  // the words after `--`: the command that starts the student's node
 };
 
-// What was done in a lab, in points, and what is missing.
+// Grades a lab and explains the lost points.
 int grade(const GradeOptions& options);
 
 // `what`: a script or a lab to begin with, or a saved run (*.orrery); empty = three members.
@@ -112,7 +110,7 @@ struct SweepCommand {
   bool json = false;
 };
 
-// A script's run, crashed after each of its steps.
+// Simulates a crash after each step of a script's run.
 int sweep(const SweepCommand& options);
 
 struct BugsOptions {

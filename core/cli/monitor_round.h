@@ -13,16 +13,16 @@ namespace orrery::cli {
 struct MemberSample {
   std::string endpoint;
   std::string trouble;       // empty = it has answered
-  bool is_connected = true;  // what it has answered may be an error
+  bool is_connected = true;  // it responded, possibly with an error
   std::string version;
   std::uint64_t member = 0;
   std::uint64_t leader = 0;
   std::int64_t revision = 0;
   std::uint64_t applied = 0;  // entries of the log
   std::int64_t keys = 0;
-  std::optional<std::uint64_t> auth_revision;  // none = a release that does not tell
+  std::optional<std::uint64_t> auth_revision;  // none = this release does not report it
   std::int64_t compacted = 0;
-  std::int64_t hash_revision = 0;  // 0 = no hash was had
+  std::int64_t hash_revision = 0;  // 0 = no hash available
   std::uint32_t hash = 0;
   std::int64_t late_rounds = 0;
 };
@@ -31,13 +31,14 @@ struct Round {
   std::vector<MemberSample> samples;
   std::vector<std::string> alerts;
   bool diverged = false;
-  // Members whose hashes could be held against each other.
+  // The number of members whose hashes were comparable.
   std::size_t compared = 0;
 };
 
-// Whether all were held against each other.
+// Whether all members could be compared.
 bool is_whole(const Round& round);
-// Who is late, whose hashes differ. requires: `late_rounds` as the round before has left them
+// Determines which members lag and whose hashes differ.
+// requires: `late_rounds` is carried over from the previous round
 void judge(Round& round, const MonitorOptions& options);
 void count_compared(Round& round);
 

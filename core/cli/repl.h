@@ -17,7 +17,7 @@
 
 namespace orrery::cli {
 
-// False = Ctrl-C was pressed: an Interpreter::LookUp.
+// An Interpreter::LookUp that returns false once Ctrl-C has been pressed.
 bool goes_on(void* whose);
 
 class Conversation {
@@ -25,26 +25,26 @@ class Conversation {
   // requires: the session lives longer
   Conversation(lab::FileSession& session, lab::Style style);
 
-  // What `again`, `show me` and `continue` do (and their exit status), and what follows each line that was typed and
-  // could be read. Only in a lab.
+  // Sets a lab's callbacks. `guide` handles `again`, `show me` and `continue` and returns their exit status. The
+  // other runs after each typed line that parses.
   void set_guide(std::function<int(lang::Guidance)> guide,
                  std::function<void(const lang::Command&)> after);
 
   Result<void> open(std::unique_ptr<net::SteppedServer> api_server);
-  // A line that is a whole command. False = an error.
+  // Executes a line that is a complete command. Returns false on an error.
   bool take(const std::string& line);
-  // A script's commands, as if they had been typed. False = the first error.
+  // Executes a script's commands as if they were typed. Returns false at the first error.
   bool take(const lang::Script& script);
-  // Until the reader ends or the input does. Gives the exit status.
+  // Runs until the user quits or the input ends, and returns the exit status.
   int converse(const std::string& greeting);
 
   int status() const { return status_; }
 
-  // The reader has said so at a question: converse() asks for no more lines.
+  // Makes converse() stop, because the user quit at a question.
   void leave() { is_left_ = true; }
   bool is_left() const { return is_left_; }
 
-  // The only one there may be.
+  // The console. Only one may exist.
   platform::Console& reader() { return reader_; }
 
  private:

@@ -15,16 +15,16 @@ struct ServeOptions {
   std::uint32_t members = 1;
   std::uint64_t seed = 0;  // 0 = unpredictable, because auth tokens derive from it
   std::string host = "127.0.0.1";
-  std::vector<std::uint16_t> ports;          // one a member; empty = 2379, 22379, 32379, ...
+  std::vector<std::uint16_t> ports;          // one per member; empty = 2379, 22379, 32379, ...
   std::vector<std::uint16_t> metrics_ports;  // likewise, for HTTP alone; empty = none
-  bool listen_any = false;                   // may others than this machine connect?
-  // Mirrors what is durable; several members: a folder each below it; empty = in memory
+  bool listen_any = false;                   // accept connections from other hosts
+  // Where durable state is mirrored, with a subfolder per member if there are several. Empty keeps it in memory.
   std::string data_dir;
   etcd::GrpcFlags grpc;
   net::TlsOptions tls;
   std::string auth_token = "simple";
   bool paused = false;  // open a console; the cluster advances only when stepped there
-  // Lines on standard input are carried out, terminal or not (etcd::LiveConsole)
+  // Executes commands from stdin even if it is not a terminal (etcd::LiveConsole).
   bool console = false;
   std::string record;  // a file for the session; empty = none
 };

@@ -11,7 +11,7 @@
 
 namespace orrery::cli {
 
-// Colour and width of the terminal that stands at the output; plain where there is none.
+// The color support and width of the terminal on stdout, or a plain style if there is none.
 lab::Style terminal_style();
 
 // The user's response to a question.
@@ -27,8 +27,8 @@ struct Heard {
 Heard show_scene(const lab::LabScene& scene, const lab::Style& style,
                  platform::Console* reader = nullptr, const std::string& became = {});
 
-// The last scene of the play, and in plain sentences what became true by it. An answer goes to the play, which knows
-// who is right. False = the reader wants to end.
+// Prints the script's latest scene and narrates its effects. An answer is passed to `play`, which checks it. Returns
+// false if the user quits.
 bool tell_scene(const lab::LabScene& scene, lab::Play& play, const lab::Style& style,
                 narration::Reasons& reasons);
 

@@ -23,7 +23,7 @@ namespace orrery::lab {
 
 struct SweepOptions {
   std::size_t from = 0;                  // the first position to crash at
-  std::size_t every = 1;                 // and then each so many steps
+  std::size_t every = 1;                 // steps between crash points
   bool each_alone = false;               // one member after the other instead of all together
   std::uint64_t budget_steps = 300'000;  // for one recovery
 };
@@ -42,14 +42,15 @@ struct SweepReport {
   std::vector<SweepFinding> findings;
 };
 
-// Says how far it is, after each position: passed down, never a member.
+// Progress callback, called after each position. Passed down, never a member.
 using SweepProgress = std::function<void(std::size_t step, std::size_t steps)>;
 
-// The actions of the timeline's current branch. Errors: one of them cannot be performed again.
+// Sweeps the timeline's current branch. Errors: an action cannot be replayed.
 Result<SweepReport> sweep(const sim::Timeline& timeline, const SweepOptions& options,
                           const SweepProgress& progress = {});
 
-// None, all, and torn after the first piece, in the middle, and before the last of the fullest file.
+// The policies for unsynced writes: lose all, keep all, or tear the file with the most of them after its first piece,
+// in the middle or before its last.
 std::vector<disk::Survivors> sweep_policies(const sim::World& world);
 
 }  // namespace orrery::lab

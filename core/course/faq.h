@@ -18,10 +18,10 @@ struct Question {
   std::string file;
 };
 
-// By number; none when there is no folder labs/questions.
+// Sorted by number. Empty if there is no labs/questions folder.
 std::vector<Question> all_questions();
 
-// By number, name, or words that occur in it. Errors: WrongUse, when there is none or more than one.
+// Finds a question by number, name or keywords. Errors: WrongUse, unless exactly one matches.
 Result<Question> find_question(std::string_view wanted, const std::vector<Question>& questions);
 
 }  // namespace orrery::lab

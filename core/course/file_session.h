@@ -22,10 +22,10 @@ class FileSession {
  public:
   FileSession() { interpreter_.set_programs(node_pool_->programs()); }
 
-  // What it still demands (a question, the end) is the caller's.
+  // Any remaining demand, such as a question or quitting, is left to the caller.
   lang::Outcome execute(const lang::Command& command, std::string line);
 
-  // `is_private`: for its owner alone, as always where a data directory was opened.
+  // `is_private` makes the file readable only by its owner, which is always done if a data directory was opened.
   Result<void> save(const std::string& file, bool is_private = false) const;
 
   const lang::Interpreter& interpreter() const { return interpreter_; }
@@ -33,7 +33,7 @@ class FileSession {
   // For callers that also serve external clients.
   lang::Interpreter& interpreter() { return interpreter_; }
 
-  // Scripts that are read from here on have these words and seeds.
+  // Applies this variant's words and seeds to the scripts read from here on.
   void vary(Variation variation) { variation_ = std::move(variation); }
 
   // Reports progress and allows cancellation during file I/O. Commands use the interpreter's own callback.
@@ -41,8 +41,7 @@ class FileSession {
     progress_callback_ = progress_callback;
   }
 
-  // From here on `again`, `show me` and `continue` are demands of the caller's; before, there is no lab to guide
-  // through.
+  // Enables `again`, `show me` and `continue`, which are returned to the caller as demands.
   void let_guide() { interpreter_.enter_lab(); }
 
   // A strict session fails an expected block that differs only in prose. Otherwise the block passes and is listed.
@@ -65,8 +64,8 @@ class FileSession {
   static Result<void> snapshot_status(const lang::InspectSnapshot& asked, const std::string& file,
                                       lang::Outcome& outcome);
 
-  // Of members that are programs. Copies share it: it tells each process what that must know.
-  // It is never compared.
+  // Runs external nodes. Copies of the session share it, since it catches up each process as needed. It is never
+  // compared.
   std::shared_ptr<programs::NodeProcessPool> node_pool_ =
       std::make_shared<programs::NodeProcessPool>();
   lang::Interpreter interpreter_;
@@ -80,7 +79,7 @@ class FileSession {
 
 // Errors name file, line and column.
 Result<lang::Script> script_in(const std::string& file, const Variation& variation = {});
-// Of all its blocks. They are good as long as the script is.
+// The commands of all blocks. The pointers are valid as long as the script is.
 std::vector<const lang::Command*> commands_of(const lang::Script& script);
 // Is it a command of one of these names?
 bool is_command(const lang::CommandBody& body, std::initializer_list<std::string_view> names);

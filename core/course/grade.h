@@ -26,9 +26,9 @@ struct PartGrade {
   std::size_t points = 0;
   std::size_t most = 0;
   std::vector<LostPoint> lost;
-  std::size_t attempt = 0;  // of the record's, from 1; 0 = the latest, or there is none
-  std::string end = {};     // where the lines have led, as end_of() says it
-  bool is_changed = false;  // by hand, so that it counts for nothing
+  std::size_t attempt = 0;  // index in the record, from 1; 0 = the latest, or none
+  std::string end = {};     // the final state, as given by end_of()
+  bool is_changed = false;  // edited by hand, so it earns nothing
 };
 
 struct Grade {
@@ -38,15 +38,14 @@ struct Grade {
   std::size_t most() const;
 };
 
-// Each attempt is played in the worlds that the record names for it; one that names none in the course's. Errors: the
-// lab's own script does not play.
+// Replays each attempt in the variant that the record names, or else in the course's. Errors: the lab's script fails.
 Result<Grade> grade(Course course, const LabRecord& record);
 
 // The points available for the current part's task at the moment that the student takes control.
 std::size_t task_worth(Course& course);
 
-// Plays a part's lines again where the part begins, as long as `look_up` lets it (Interpreter::set_look_up). False =
-// `show me` was among them.
+// Replays a part's commands from its start until `look_up` cancels (Interpreter::set_look_up). Returns false if they
+// include `show me`.
 bool play_again(Course& course, const std::vector<lang::Command>& commands,
                 lang::Interpreter::LookUp look_up = nullptr, void* whose = nullptr);
 

@@ -23,8 +23,7 @@ struct Lab {
   friend bool operator==(const Lab&, const Lab&) = default;
 };
 
-// The nearest folder `labs` with a lab in it, from the working directory upwards, else the one that came with the
-// program.
+// The nearest `labs` folder that contains a lab, from the working directory upward, or else the installed one.
 std::string labs_folder();
 // Of this folder, by number.
 std::vector<Lab> labs_in(const std::string& parent);
@@ -33,7 +32,7 @@ std::vector<Lab> all_labs();
 // By folder ("labs/01-first-watch"), number ("1", "01") or name ("first-watch"). Errors: WrongUse, listing the labs.
 Result<Lab> find_lab(std::string_view wanted);
 Result<Lab> find_lab(std::string_view wanted, const std::vector<Lab>& labs);
-// What to play: a script's path, or a lab's.
+// Resolves a script's path or a lab's name to the script to play.
 Result<std::string> find_script(std::string_view wanted);
 
 }  // namespace orrery::lab

@@ -21,18 +21,18 @@ namespace orrery::lab {
 
 struct Lab;
 
-// What was done from a part's beginning on.
+// One attempt at a part, from its start.
 struct Attempt {
   std::vector<lang::Command> commands = {};
-  // The student whose worlds they were; empty = the lab's own. None = a record of the first format, which doesn't say.
+  // The student whose variant was used, or empty for the unvaried lab. Absent in the first record format.
   std::optional<std::string> worlds = {};
-  std::string release = {};  // of the Orrery in which it was done
+  std::string release = {};  // the Orrery release that recorded it
   bool is_reached = false;   // the task was done
   // The final state as given by end_of(), followed by a digest of the lines. Empty if it was not recorded.
   std::string end = {};
 
   bool led_to(std::string_view there) const { return end.starts_with(there); }
-  // They are those of which `end` was kept.
+  // Whether the lines match the digest in `end`.
   bool has_its_lines() const;
 
   friend bool operator==(const Attempt&, const Attempt&) = default;
@@ -40,7 +40,7 @@ struct Attempt {
 
 struct PartRecord {
   std::vector<Attempt> attempts = {};  // the latest is the last; empty = nothing was done
-  std::uint32_t tried = 0;             // how often it was begun and something was done
+  std::uint32_t tried = 0;             // the number of non-empty attempts
   std::uint32_t hints = 0;             // `show me`
 
   bool is_reached() const { return std::ranges::any_of(attempts, &Attempt::is_reached); }
@@ -48,32 +48,32 @@ struct PartRecord {
 
 using PartRecords = std::map<std::size_t, PartRecord>;  // from 0
 
-// The run's last step and its world, for who plays the lines again.
+// Identifies the run's last step and world, so that a replay can be verified.
 std::string end_of(const sim::Timeline& run);
 
-// The line that keeps an answer: of a choice its words, too, since its number is another in another world.
+// The line that records an answer. It includes a choice's text, because the numbering differs between variants.
 std::string answer_line(const lang::Ask& ask, std::string_view answer);
 
 class LabRecord {
  public:
   LabRecord() = default;
 
-  // What the file holds so far of this lab; a missing file holds nothing.
+  // Reads this lab's record from the file. A missing file gives an empty record.
   static Result<LabRecord> open(std::string file, std::string lab = {});
-  // The same of bytes that were read already; `file` is how they are called.
+  // The same for bytes that were already read. `file` is their name.
   static Result<LabRecord> read(std::string file, std::string_view bytes, std::string lab);
   // The same, for writing. A damaged record is backed up and a new one is started, which `told` reports.
   static Result<LabRecord> open_own(std::string file, std::string lab, std::string& told);
-  // What lies where records usually do, be it from the time when each lab had a file of its own.
+  // Opens the record at the default location, including the older one-file-per-lab layout.
   static Result<LabRecord> open_usual(const std::string& lab, std::string& told);
 
-  // From here on lines are of this part, counted from 0, in the worlds of a student (Course::worlds).
+  // Attributes the following lines to this part, counted from 0, in a student's variant (Course::worlds).
   void begin(std::size_t part, std::string worlds = {});
   void add(std::string line);
   void reach();
-  // Where the lines have led by now; empty = they will lead elsewhere when they are played again.
+  // Records the state that the lines have reached. Empty means that a replay would end elsewhere.
   void note_end(const std::string& end);
-  // With all parts and labs, old and new; its folders are made. Nothing is written when nothing was added.
+  // Writes all labs and parts, creating folders as needed. Writes nothing if nothing was added.
   Result<void> save() const;
 
   const std::string& file() const { return file_; }
@@ -82,19 +82,19 @@ class LabRecord {
   const std::string& student() const { return student_; }
   void set_student(std::string id) { student_ = std::move(id); }
 
-  // In whose worlds it was done first; of the first format the student's own.
+  // The variant of the first attempt. For the first record format, it is the student's own.
   std::string worlds() const;
-  // What the same person has done elsewhere: as attempts before the latest.
+  // Merges another record of the same student, as attempts before the latest.
   void join(const LabRecord& other);
 
   PartRecord part(std::size_t part) const;
   bool is_empty() const { return parts_.empty(); }
-  // Counted from 1; 0 = the latest. An empty one where there is none.
+  // `number` counts from 1, and 0 is the latest. Returns an empty attempt if there is none.
   Attempt attempt(std::size_t part, std::size_t number = 0) const;
   std::vector<lang::Command> commands_of(std::size_t part, std::size_t attempt = 0) const {
     return this->attempt(part, attempt).commands;
   }
-  // Where nothing is of this lab: "It is a record of timed-out and reads."; otherwise empty.
+  // If the file has nothing for this lab, a sentence that names the labs that it does have. Otherwise empty.
   std::string what_instead() const;
   // If this lab has no entries, adopts those stored under a name that matches no lab. The first record format named a
   // starter package after the student's folder.
@@ -110,7 +110,7 @@ class LabRecord {
   std::map<std::string, PartRecords> others_;
   std::size_t part_ = 0;
   std::string worlds_;
-  bool is_fresh_ = true;  // the part's old lines still stand
+  bool is_fresh_ = true;  // no line was added to the part yet
   bool is_changed_ = false;
 };
 

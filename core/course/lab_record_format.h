@@ -14,12 +14,11 @@ namespace orrery::lab {
 
 struct RecordText {
   std::string student = {};
-  std::map<std::string, PartRecords> labs =
-      {};  // by name; of a script that doesn't say it, under an empty one
-  std::map<std::string, std::string> more = {};  // what a later release may have added, as JSON
+  std::map<std::string, PartRecords> labs = {};  // by name; a script without one uses ""
+  std::map<std::string, std::string> more = {};  // unknown keys from later releases, as JSON
 };
 
-// Either form, as people save it: with a byte-order mark, in UTF-16, with any line ends. Errors: Syntax.
+// Parses either form, accepting a byte-order mark, UTF-16 and any line endings. Errors: Syntax.
 Result<RecordText> read_record(const std::string& file, std::string_view bytes);
 std::string to_json(const RecordText& record);
 // Of one lab.

@@ -16,18 +16,18 @@ namespace orrery::lab {
 struct Style {
   bool colour = false;
   std::uint32_t width = 80;
-  bool is_terminal = false;  // which breaks a longer line wherever it ends
+  bool is_terminal = false;  // a terminal would break long lines mid-word
 };
 
-// The command, and what came of it.
+// Formats the command and its result.
 std::string narrate(const LabScene& scene, const Style& style);
 std::string narrate(const lang::Outcome& outcome, const Style& style);
 std::string narrate(const lang::CommandBody& command, const lang::Outcome& outcome,
                     const Style& style);
-// What became true by a scene, as the story says it: its last landmarks, each kind's reason the first two times.
+// Narrates a scene's last notable events. Each kind of event is explained the first two times that it occurs.
 std::string narrate(const std::vector<narration::Told>& landmarks, narration::Reasons& reasons,
                     const Style& style);
-// Sentences and lists for a reader: on a terminal long lines are broken between words, and go on below their text.
+// On a terminal, wraps long lines at word boundaries with a hanging indent.
 std::string fitted(std::string_view lines, const Style& style);
 // Formats a question with its choices, and the correct answer compared with the reader's, if one was given.
 std::string question_text(const lang::Ask& ask, const Style& style);

@@ -26,8 +26,8 @@ struct LabScene {
 // A built-in invariant that was violated in one of the script's worlds.
 struct ViolatedInvariant {
   Violation what;
-  std::size_t step = 0;        // the first after which it was found broken
-  std::uint32_t ended_by = 0;  // the line that began another world; 0 = it is the last one
+  std::size_t step = 0;        // the first step that violated it
+  std::uint32_t ended_by = 0;  // the line that replaced this world; 0 = the last world
 };
 
 class Play {
@@ -39,11 +39,12 @@ class Play {
 
   bool done() const { return ended_ || block_ == script_.blocks.size(); }
 
-  // Performs the next command, and compares the output where its block ends. A question comes with its answer, although
-  // the world shows it only at `reveal`. requires: !done()
+  // Executes the next command, and compares the output at the end of its block. A question is returned with its
+  // answer, even though the simulation shows it only at `reveal`.
+  // requires: !done()
   LabScene next();
 
-  // All scenes that are left, unseen. Errors: the one that ends it.
+  // Plays the remaining scenes without showing them. Errors: the first one.
   Result<void> to_end();
 
   const lang::Script& script() const { return script_; }
@@ -62,11 +63,11 @@ class Play {
   // requires: look_at_invariants() was called
   std::vector<ViolatedInvariant> violated_invariants();
 
-  // What became true by this scene, and what was done to members and links: the last landmarks, at most so many.
-  // requires: it is the last one
+  // The last `most` notable events of this scene, including faults.
+  // requires: it is the latest scene
   std::vector<narration::Told> landmarks(const LabScene& scene, std::size_t most) const;
 
-  // Commands like expect and always that have held so far.
+  // The number of checks, such as `expect` and `always`, that have passed so far.
   std::size_t held() const { return held_; }
 
  private:
@@ -83,11 +84,11 @@ class Play {
   std::size_t held_ = 0;
   std::vector<ViolatedInvariant> broken_;  // in worlds that have ended
   bool looks_at_invariants_ = false;
-  bool is_ahead_ = false;  // played only to see how it goes on
+  bool is_ahead_ = false;  // a look-ahead copy
   bool ended_ = false;
 };
 
-// Plays a whole script and gives it back with what it printed in place of what it expected.
+// Plays a whole script and returns it with the actual output in place of the expected output.
 Result<lang::Script> rewrite(lang::Script script);
 
 }  // namespace orrery::lab

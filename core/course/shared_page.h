@@ -13,16 +13,17 @@
 
 namespace orrery::lab {
 
-// As text, up to the timeline's cursor. `title`: what the run is called.
+// A text-only page of the run, up to the timeline's cursor.
 std::string shared_page(const std::string& title, const sim::Timeline& timeline);
 
-// What such a page tells, for one that tells of several runs. `level`: of its headlines, 2 = <h2>.
+// The body for one run, for a page that shows several. `level` is the heading level, with 2 for <h2>.
 std::string told_run(const sim::Timeline& timeline, int level);
-// Around a body of HTML. `more_style`: behind that of shared pages.
+// Wraps an HTML body in a full page. `more_style` is appended to the default CSS.
 std::string whole_page(const std::string& title, const std::string& body,
                        std::string_view more_style = {});
 
-// `shell`: gui/browser's page. It opens at the step `at`. Errors: this is no such shell.
+// An interactive page that opens at step `at`. `shell` is the built web app (gui/browser). Errors: `shell` is not
+// valid.
 Result<std::string> living_page(std::string_view shell, const std::string& title,
                                 const sim::Timeline& timeline, std::size_t at);
 

@@ -22,7 +22,7 @@ struct KeyTrial {
 
 struct TrialResult {
   KeyTrial trial;
-  std::string invariant;   // the first that broke; empty = all held
+  std::string invariant;   // the first one violated; empty = all held
   std::uint64_t step = 0;  // after which it broke
 
   bool is_just() const { return trial.is_bad == !invariant.empty(); }

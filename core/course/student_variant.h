@@ -18,14 +18,13 @@
 namespace orrery::lab {
 
 struct Variation {
-  std::uint64_t seed = 0;  // 0 = each cluster has its own
-  std::vector<std::pair<std::string, std::string>>
-      words;  // what is written, and what stands there instead
+  std::uint64_t seed = 0;                                  // 0 = keep each cluster's own seed
+  std::vector<std::pair<std::string, std::string>> words;  // original word -> replacement
 
   friend bool operator==(const Variation&, const Variation&) = default;
 };
 
-// A text or a script with the words and seeds of the variation.
+// Applies the variant's words and seeds to a text or script.
 std::string varied(std::string_view text, const Variation& variation);
 
 // Varies nothing for an empty ID, for a starter package (already varied), or for a script that works in no other

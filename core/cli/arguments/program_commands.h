@@ -21,7 +21,7 @@ class ProgramCommands {
 
   CLI::App& app() { return app_; }
 
-  // The command, and what its options are to be read into. `above`: null = it stands behind `orrery` itself
+  // Adds a subcommand and returns the options object to parse into. A null `above` makes it a top-level subcommand.
   template <class Options>
   std::pair<CLI::App*, Options&> add(const std::string& name, int (*act)(const Options&),
                                      const std::string& help, CLI::App* above = nullptr) {
@@ -31,7 +31,7 @@ class ProgramCommands {
     return {command, *options};
   }
 
-  // After parsing: does what was named, and gives its exit status. Of `lab check` that is `check`: it was added later.
+  // Runs the parsed subcommand and returns its exit status. For `lab check`, `check` wins because it was added later.
   int run() const {
     for (auto one = acts_.rbegin(); one != acts_.rend(); ++one) {
       if (one->first->parsed()) return one->second();

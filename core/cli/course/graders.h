@@ -7,11 +7,13 @@
 
 namespace orrery::cli {
 
-// A function of the core that a student has written. requires: one file
+// Grades a student's implementation of a core function.
+// requires: one file
 int grade_code(const GradeOptions& options, const lab::Lab& lab);
-// A member of the student's own. requires: a program, or one folder with a file `start`
+// Grades a student's Raft node.
+// requires: a program, or one folder with a `start` file
 int grade_program(const GradeOptions& options, const lab::Lab& lab);
-// Its points as tables, and pages for the students.
+// Grades a class, and writes grade tables and feedback pages.
 int grade_class(const GradeOptions& options, const lab::Lab& lab);
 
 }  // namespace orrery::cli

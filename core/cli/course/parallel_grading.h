@@ -11,7 +11,7 @@
 
 namespace orrery::cli {
 
-// A row for each owner, who are numbered from 0. A terminal shows how many are done.
+// Returns one row per owner, numbered from 0. Shows progress on a terminal.
 std::vector<lab::CohortRow> rows_apart(const std::vector<lab::Owner>& owners,
                                        const std::function<lab::CohortRow(std::size_t)>& row_of);
 

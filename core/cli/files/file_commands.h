@@ -24,12 +24,11 @@ struct CheckHistoryOptions {
   bool json = false;
 };
 
-// Can what clients were told be put in an order? Exit status: 0 every history has one; 1 one has none; 3 the budget
-// ran out before that was known.
+// Checks histories for linearizability. Exit status: 0 if all are linearizable, 1 if one is not, 3 if the budget ran
+// out.
 int check_history(const CheckHistoryOptions& options);
 
-// A saved run, or a script or lab, which is played to its end: what it expects may fail, and the run is there all the
-// same.
+// Loads a saved run, or plays a script or lab to its end. The run is returned even if an expectation fails.
 Result<sim::Timeline> run_of(const std::string& what);
 
 struct ExportOptions {
@@ -38,7 +37,7 @@ struct ExportOptions {
   std::string to;      // a file; empty = stdout
 };
 
-// A run in the words of another tool, or a table of it.
+// Converts a run to another tool's format or to a table.
 int export_run(const ExportOptions& options);
 // "shiviz: a log for ShiViz ...", a line each.
 std::string format_list();
@@ -48,7 +47,7 @@ struct JoinOptions {
   std::string to;
 };
 
-// The records of a cluster's members, each a process of its own, as one run.
+// Merges the recordings of members that ran as separate processes into one run.
 int join_records(const JoinOptions& options);
 
 struct ShareOptions {
@@ -56,15 +55,15 @@ struct ShareOptions {
   std::string page =
       {};  // the file to write; empty = in the working directory, named after the run
   std::string title = {};              // empty = the run's name
-  std::optional<std::size_t> at = {};  // the step at which it opens; none = the one that matters
-  bool text = false;                   // without a cluster that lives in it
-  bool without_values = false;         // other keys, values and names of the same length and order
+  std::optional<std::size_t> at = {};  // initial step; none = the most relevant one
+  bool text = false;                   // text only, without the web app
+  bool without_values = false;         // anonymize keys, values and names, keeping length and order
 };
 
-// A run as one page that anybody can open.
+// Exports a run as a self-contained HTML page.
 int share(const ShareOptions& options);
 
-// The page that labs/page has left, in a checkout or where Orrery is installed; empty = there is none.
+// The web app built by labs/page, from a checkout or an installation. Empty if there is none.
 std::string empty_page();
 
 }  // namespace orrery::cli

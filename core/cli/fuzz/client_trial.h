@@ -19,12 +19,12 @@ struct TriedClient {
   std::vector<std::pair<std::string, std::string>> puts =
       {};                   // keys and values, in the store's order
   lang::SavedRun run = {};  // of the cluster
-  bool has_ended = true;    // false: it was ended after kMostSeconds
+  bool has_ended = true;    // false = killed after kMostSeconds
 };
 
 inline constexpr int kMostSeconds = 60;  // for one run of the program
 
-// `lines`: of the command `when`. Errors: a line, an address, a program that can't be started.
+// `lines` are `when` commands. Errors: an invalid line, an unusable address, or a program that fails to start.
 Result<TriedClient> try_client(const std::string& program, const sim::WorldConfig& config,
                                const std::vector<std::string>& lines);
 

@@ -11,14 +11,14 @@ namespace orrery::cli {
 
 struct FuzzCommand {
   fuzz::FuzzOptions options;
-  std::string only;  // "crashes,leases": nothing else; empty = a choice that changes
-  std::vector<std::string> invariants;  // the user's own, as `always` takes them, without names
+  std::string only;                     // swarm features, e.g. "crashes,leases"; empty = varying
+  std::vector<std::string> invariants;  // unnamed user invariants, in the syntax of `always`
   std::string seeds = "1..200";         // A..B, or one
   std::uint32_t workers = 1;            // processes that share the seeds
   std::string save;                     // folder for runs that violate an invariant; empty = none
-  bool shrink = false;            // a shorter run, as a script: beside the saved run, or printed
-  std::uint32_t time_limit = 26;  // for it, in all. units: seconds
-  bool all = false;               // go on with the next seed after a violation
+  bool shrink = false;                  // shrink to a script, saved next to the run or printed
+  std::uint32_t time_limit = 26;        // total time for shrinking. units: seconds
+  bool all = false;                     // go on with the next seed after a violation
   bool json = false;
   std::string shard;   // "2/8": only these seeds; empty = all
   std::string client;  // a program from outside (fuzz_client.h); empty = random schedules

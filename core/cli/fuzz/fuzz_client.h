@@ -7,7 +7,7 @@
 
 namespace orrery::cli {
 
-// 0 each history has an order; 1 one has none; 2 wrong use.
+// Exit status: 0 if every history is linearizable, 1 if one is not, 2 for wrong usage.
 int fuzz_with_client(const FuzzCommand& command);
 
 }  // namespace orrery::cli

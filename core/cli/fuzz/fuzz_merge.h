@@ -10,8 +10,7 @@
 
 namespace orrery::cli {
 
-// One of several programs that share a campaign's seeds: number `no` of `of`, from 1 on. They take turns, so that each
-// gets small and large seeds.
+// Shard `no` of `of`, counted from 1. Seeds are assigned round-robin, so that each shard gets small and large ones.
 struct Shard {
   std::uint64_t no = 1;
   std::uint64_t of = 1;

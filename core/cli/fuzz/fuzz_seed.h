@@ -14,20 +14,20 @@ namespace orrery::cli {
 struct SeedReport {
   std::uint64_t steps = 0;
   std::optional<double> seconds;  // time until a violation; none = no violation
-  std::string words;              // for stdout, as the command wants them
+  std::string words;              // the report for stdout, in the requested format
   std::string trouble;            // what could not be done, such as saving the run
 };
 
-// Who wants to know how far it is.
+// Progress callback.
 using SeedProgress = void (*)(void* whose, std::uint64_t steps);
 
-// requires: the command's options are right
+// requires: the command's options are valid
 SeedReport fuzz_seed(const FuzzCommand& command, std::uint64_t seed,
                      SeedProgress progress = nullptr, void* whose = nullptr);
 
 // From one process to another.
 std::string to_bytes(const SeedReport& report);
-// None = they are not whole.
+// Returns nothing if the bytes are truncated.
 std::optional<SeedReport> report_from(std::string_view bytes);
 
 }  // namespace orrery::cli

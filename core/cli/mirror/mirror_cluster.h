@@ -30,13 +30,13 @@ class MirroredCluster {
   // "3.4.23"
   const std::string& version() const { return version_; }
 
-  // What the model's n1, n2, ... are called there.
+  // Pairs the simulated members' IDs with the real cluster's.
   void pair_members(const std::vector<std::uint64_t>& model_ids);
 
-  // The answer of member `via` to a request of the model's, and of its model's answer.
+  // Sends a simulated client's request to the real member `via` and returns its response.
   net::Lines ask(std::uint32_t via, const client::Login& login, rpc::Request request,
                  const rpc::Response* model);
-  // A watch stream that has its first response; null = refused, and `refusal` says how.
+  // A watch stream after its first response. Null if it was refused, with the reason in `refusal`.
   struct Stream {
     std::unique_ptr<net::GrpcClientStream> stream;
     net::Lines refusal;
@@ -50,7 +50,7 @@ class MirroredCluster {
   std::size_t endpoint_of(std::uint32_t via) const { return (via - 1) % endpoints_.size(); }
   struct Ticket {
     std::string token;
-    net::Lines refusal;  // empty = it was let in
+    net::Lines refusal;  // empty = accepted
   };
   Ticket log_in(std::size_t endpoint, const client::Login& login);
   net::GrpcClient::Reply send(std::size_t endpoint, const rpc::Request& request,
@@ -69,7 +69,7 @@ class MirroredCluster {
   std::vector<std::uint64_t> ids_;        // likewise: who answers there
   client::Login login_;
   std::string version_;
-  std::map<std::uint64_t, std::uint64_t> members_;  // by the model's id: the cluster's
+  std::map<std::uint64_t, std::uint64_t> members_;  // simulated ID -> real ID
 };
 
 }  // namespace orrery::cli

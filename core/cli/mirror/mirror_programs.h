@@ -15,7 +15,7 @@
 
 namespace orrery::cli {
 
-// Crashes members, which a cluster outside cannot be asked for.
+// Whether the program crashes members, which cannot be mirrored on a real cluster.
 inline bool is_beyond_calls(const client::Work& work) {
   return holds_alternative<client::Monkey>(work);
 }
@@ -27,7 +27,7 @@ class ProgramCalls {
     client::Call call;
   };
 
-  // Those that were answered by then, and are new.
+  // Returns the calls answered up to `until` that were not returned before.
   std::vector<Asked> take(const sim::World& world, Nanos until);
 
  private:

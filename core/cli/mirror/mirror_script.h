@@ -20,11 +20,11 @@ struct MirrorOptions {
   std::string file;
   std::vector<std::string> endpoints;
   std::string user;    // NAME:PASSWORD, for calls that the script makes without a user
-  bool quiet = false;  // only what differs, what is left out, and the sum
+  bool quiet = false;  // print only differences, skipped lines and the summary
 };
 
 int mirror_script(const MirrorOptions& options);
-// Nothing in it is left out on both sides, and it has one cluster at most: whatever differs is a difference.
+// Whether the script skips nothing and creates at most one cluster, so that every difference is a real one.
 bool is_of_clients_alone(const lang::Script& script);
 
 }  // namespace orrery::cli

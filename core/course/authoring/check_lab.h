@@ -15,10 +15,10 @@ namespace orrery::lab {
 
 struct LabReport {
   std::size_t parts = 0;
-  std::size_t points = 0;             // of all parts, and each of them reached by the lab's own way
+  std::size_t points = 0;             // total, all earned by the reference solutions
   std::size_t wrong = 0;              // wrong answers that were tried and lost points
   std::vector<std::string> mistakes;  // "labs/01-first-watch/scenario.crank:12:1: ..."
-  std::vector<std::string> notes;     // what a good lab has otherwise
+  std::vector<std::string> notes;     // suggestions for the author
 };
 
 LabReport check_lab(const Lab& lab);

@@ -13,7 +13,7 @@
 
 namespace orrery::lab {
 
-// A part's own way, as a student types it.
+// A part's reference solution, as a student would type it.
 struct Way {
   std::vector<std::string> right = {};  // answers
   std::vector<std::string> wrong = {};
@@ -22,12 +22,13 @@ struct Way {
 
 struct Mistake {
   std::size_t part = 0;
-  const lang::Command* forgotten = nullptr;  // null = nothing but time has passed
+  const lang::Command* forgotten = nullptr;  // null = the student only waited
   std::size_t points = 0;
   std::size_t most = 0;
 };
 
-// Those that are worth something: all points for a forgotten line, any for waiting. Errors: the lab's own script.
+// Returns the mistakes that are rewarded: full points despite an omitted line, or any points for waiting. Errors:
+// those of the lab's script.
 Result<std::vector<Mistake>> mistakes_worth_points(const Course& course,
                                                    const std::vector<Way>& ways);
 

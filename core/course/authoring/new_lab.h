@@ -7,7 +7,7 @@
 
 namespace orrery::lab {
 
-// In the nearest folder `labs`, with the next number; where there is none, in a folder `labs` here. Gives its path.
+// Creates the lab with the next free number in the nearest `labs` folder, or in a new ./labs. Returns its path.
 Result<std::string> make_lab(const std::string& name);
 
 }  // namespace orrery::lab

@@ -14,11 +14,11 @@
 
 namespace orrery::lab {
 
-// In the worlds of this student; empty = the lab's own. Errors name the line that forbids it.
+// Builds this student's variant, or the unvaried lab for an empty ID. Errors name the line that prevents packaging.
 Result<NamedFiles> hand_out_of(const Lab& lab, const std::string& student);
 
-// Of a lab in which students write a program: what it begins with in this language, the page that leads on, and the
-// protocol. Errors: which languages there are.
+// For a programming lab, returns the starter code in this language, the instructions and the protocol. Errors: an
+// unknown language, listing the known ones.
 Result<NamedFiles> hand_out_for(const Lab& lab, const std::string& language);
 
 }  // namespace orrery::lab

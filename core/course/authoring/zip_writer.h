@@ -11,11 +11,11 @@
 
 namespace orrery::lab {
 
-// Name (with folders before it) and bytes.
+// Pairs of relative path and contents.
 using NamedFiles = std::vector<std::pair<std::string, std::string>>;
 
 std::string zip_of(const NamedFiles& files);
-// Into a folder; or into an archive, where `to` ends with .zip.
+// Writes to a folder, or to an archive if `to` ends in .zip.
 Result<void> write_files(const std::string& to, const NamedFiles& files);
 
 }  // namespace orrery::lab

@@ -7,7 +7,7 @@
 
 namespace orrery::lab::code {
 
-// Whatever the function does, short of what ends the program.
+// Returns a verdict whatever the function does, unless it terminates the process.
 Verdict try_point(const GradedPoint& point);
 
 }  // namespace orrery::lab::code

@@ -10,7 +10,7 @@ namespace orrery::lab::code {
 
 struct Sources {
   std::string file;      // the student's
-  std::string name;      // of the core's file whose place it takes: "vote.cc"
+  std::string name;      // the core file that it replaces: "vote.cc"
   std::string function;  // that it must have
   std::string build;     // the folder of a finished build
   std::string program;   // to be made
@@ -19,11 +19,12 @@ struct Sources {
 // Errors: one sentence for the student. An error in the student's code starts with its file and line.
 Result<void> compile(const Sources& sources);
 
-// The same for a browser: the page's core with the function in it. `build` is that of the page, and compile() has said
-// that the file is good. Errors: this build, or its compiler, isn't there.
+// The same for the browser: links the function into the web app's WebAssembly module. `build` is the web app's build,
+// and compile() must have accepted the file. Errors: that build or its compiler is missing.
 Result<void> compile_for_page(const Sources& sources);
 
-// What a compiler says first of the file `name`: "12: expected ';' before 'return'", and below it the line itself.
+// The compiler's first error in the file `name`, such as "12: expected ';' before 'return'", followed by the source
+// line.
 std::string first_error(std::string_view report, std::string_view name, std::string_view source);
 
 }  // namespace orrery::lab::code

@@ -12,23 +12,24 @@
 
 namespace orrery::lab::code {
 
-// In a point's story, and in the saved run.
+// Ends the setup, both in a point's scenario and in the saved run.
 inline constexpr std::string_view kBegin = "mark begin";
-// No story takes longer. units: presses of Step
+// The maximum length of a scenario after its setup.
+// units: presses of Step
 inline constexpr std::size_t kMostPresses = 30;
 
 // Returns the run up to `step`, with its command lines. The interesting part starts at `begin`. If `begin` is not
 // before `step`, as in a fuzzed run, the last few steps are used.
 sim::Timeline shown_up_to(const sim::Timeline& run, std::size_t step, std::size_t begin = 0);
 
-// How often a student presses Step from where the story begins to its end.
+// The number of presses of Step from the end of the setup to the end of the run.
 std::size_t presses_of(const sim::Timeline& shown);
 
 // Records a digest after every step, so that a replay elsewhere shows exactly where it diverges.
 lang::SavedRun step_by_step(const sim::Timeline& run);
 
-// As far as the core's own function decides the same: behind its last step the student's decides otherwise. `file`: how
-// the run is called. Errors: it can't be read.
+// The prefix of the run on which the student's function agrees with the core's. `file` names the run in errors.
+// Errors: the run cannot be parsed.
 Result<lang::SavedRun> agreed_part(std::string_view file, std::string_view run);
 
 }  // namespace orrery::lab::code

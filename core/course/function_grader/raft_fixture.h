@@ -15,17 +15,17 @@ namespace orrery::lab::code {
 using Terms = std::vector<std::uint64_t>;
 
 raft::Log log_of(const Terms& terms);
-// n1 of the members 1 to `members`, with this log, all of it on its disk.
+// The state of n1 in a cluster of `members` nodes, with this log fully persisted.
 raft::State member_with(const Terms& terms, std::uint64_t term, std::uint64_t vote = 0,
                         std::uint64_t members = 3);
-// The entries behind `before`, as a leader sends them.
+// The entries after index `before`, as a leader would send them.
 std::vector<raftpb::Entry> entries_behind(const Terms& terms, std::uint64_t before);
 Terms terms_of(const raft::Log& log);
 
 // "1 1 4 4"; "nothing" for an empty log.
 std::string text_of(const Terms& terms);
 
-// A story for three members, which goes on with these lines once n1 leads.
+// A three-member scenario that elects n1 and then runs these lines.
 std::string led_by_n1(std::string_view lines);
 
 }  // namespace orrery::lab::code

@@ -16,11 +16,11 @@ namespace orrery::lab::code {
 
 struct LostRule {
   std::string rule = {};    // what should hold
-  std::string why = {};     // one sentence: what does not, with its numbers
-  std::string run = {};     // saved, up to the step that shows it; empty = there is none
+  std::string why = {};     // one sentence on what failed, with the values
+  std::string run = {};     // saved run that ends at the failure; empty = none
   std::size_t presses = 0;  // of Step, until it shows
   std::size_t points = 1;
-  std::string name = {};  // of a member's rule, as stories mark it
+  std::string name = {};  // a Raft rule's name, as scenarios mark it
 
   friend bool operator==(const LostRule&, const LostRule&) = default;
 };
@@ -29,30 +29,29 @@ struct CodeGrade {
   std::size_t points = 0;
   std::size_t most = 0;
   std::vector<LostRule> lost;
-  std::string printed;  // by the function, the first time that it printed
+  std::string printed;  // the function's first output
 
   friend bool operator==(const CodeGrade&, const CodeGrade&) = default;
 };
 
 struct SubmissionOptions {
   std::string build = {};  // the folder of a finished build; empty = host::build_folder()
-  std::string given =
-      {};  // the file that was handed out: who has written nothing into it has no points
+  std::string given = {};  // the starter code; an unmodified copy earns no points
 };
 
-// The functions that a lab's folder hands out, and the file that students get for one.
+// The programming tasks in a lab's folder, and the starter file for one.
 std::vector<const Task*> tasks_in(const std::string& lab_folder);
 std::string given_file(const std::string& lab_folder, const Task& task);
 
-// The program for one file. Gone with its folder.
+// The checker program built for one file. It is deleted with its folder.
 class Executable {
  public:
-  // Errors: no compiler; what the compiler says first, with the student's line; no build.
+  // Errors: no compiler, no build to link against, or the compiler's first error with the student's line.
   static Result<Executable> make(const Task& task, const std::string& file,
                                  const std::string& folder, const SubmissionOptions& options);
 
   CodeGrade grade() const;
-  // At the prompt, with the function in the cluster. Gives the exit status.
+  // Opens the run in the console with the student's function in the cluster. Returns the exit status.
   Result<int> open(const std::string& run) const;
 
  private:

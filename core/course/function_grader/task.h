@@ -23,14 +23,14 @@ struct Seen {
 
 struct GradedPoint {
   std::string_view rule;  // what holds
-  // The first case in which it does not, in a sentence; empty = none.
+  // Describes the first failing unit case, or returns an empty string.
   std::string (*cases)() = nullptr;
-  // A run that needs the rule, in the command language. It shows what comes of a wrong case; without cases it decides
-  // itself. Empty = there is none.
+  // A script that depends on the rule, or empty. It shows the consequence of a failing case. Without cases, it
+  // decides the point itself.
   std::string_view story = {};
   // An optional check of the run, beyond the invariants.
   std::optional<Seen> (*look)(const sim::Timeline& run) = nullptr;
-  // Of random schedules; 0 = none.
+  // Steps of random schedules to run, or 0 for none.
   std::uint64_t steps = 0;
 };
 
@@ -39,7 +39,7 @@ inline constexpr GradedPoint kRandomSchedules{.rule = "No random schedule breaks
                                               .steps = 8'000};
 
 struct Task {
-  std::string_view name;      // of the file without its ending: "vote"
+  std::string_view name;      // the file name without its extension: "vote"
   std::string_view function;  // as a student knows it: "on_vote_request"
   std::span<const GradedPoint> points;
 

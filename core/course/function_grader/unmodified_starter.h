@@ -5,7 +5,7 @@
 
 namespace orrery::lab::code {
 
-// Comments, blanks and line ends say nothing.
+// Ignores comments, whitespace and line endings.
 bool is_untouched(std::string_view source, std::string_view handed_out);
 
 }  // namespace orrery::lab::code

@@ -12,7 +12,7 @@ namespace orrery::lab::code {
 struct Verdict {
   std::string why = {};  // empty = the point is won
   std::string run = {};  // a saved run that ends with the step that shows it; empty = there is none
-  std::size_t presses = 0;  // of Step, from its beginning to that step
+  std::size_t presses = 0;  // presses of Step needed to reach that step
 
   bool is_won() const { return why.empty(); }
 
@@ -20,7 +20,7 @@ struct Verdict {
 };
 
 std::string to_text(const Verdict& verdict);
-// Errors: it is none; the function has ended the program.
+// Errors: the text is not a verdict, because the function terminated the process.
 Result<Verdict> read_verdict(std::string_view said);
 
 }  // namespace orrery::lab::code

@@ -26,9 +26,9 @@ struct CohortPart {
 
 struct CohortRow {
   std::string name;          // of the submission's file
-  std::string student = {};  // the id whose worlds it has; empty = none
-  std::string trouble = {};  // why it has no points; empty = it has
-  std::string notes = {};    // what else was handed in and why it doesn't count, a sentence a line
+  std::string student = {};  // the ID that selected the variant; empty = none
+  std::string trouble = {};  // why it earned no points; empty = it was graded
+  std::string notes = {};    // other submitted files and why they were ignored, one per line
   std::vector<CohortPart> parts = {};
 
   std::size_t points() const;
@@ -37,12 +37,12 @@ struct CohortRow {
 
 CohortRow row_of(std::string name, const Grade& grade, const LabRecord& record);
 
-// Between processes: one line, and back. None = it is no such line.
+// Serializes a row as one line for another process, and parses it back. An invalid line gives nothing.
 std::string to_line(const CohortRow& row);
 std::optional<CohortRow> row_in(std::string_view line);
 
 std::string csv_of(const std::vector<CohortRow>& rows);
-// `more`: of its end, as HTML.
+// `more` is HTML to append.
 std::string html_of(const std::string& title, const std::vector<CohortRow>& rows,
                     const std::string& more = {});
 // For a terminal.

@@ -13,13 +13,13 @@
 
 namespace orrery::lab {
 
-// From where the clusters come that live in a student's page; neither = the runs are told as text alone.
+// Where a feedback page gets the web app from. If both fields are empty, runs are shown as text only.
 struct Living {
-  std::string core = {};   // where, seen from it, the one page lies that all students' pages use
-  std::string whole = {};  // or that page itself: each student gets a copy
+  std::string core = {};   // relative URL of a copy that all pages share
+  std::string whole = {};  // or the web app itself, copied into each page
 };
 
-// `row`: what a teacher sees of the student; `grade`: of the record, empty where there is none.
+// `row` is the student's row in the class table. `grade` is the lab record's grade, empty if there is no record.
 std::string feedback_page(const Course& course, const CohortRow& row, const Grade& grade,
                           const LabRecord& record, const Living& living = {});
 

@@ -24,7 +24,7 @@ struct Gradebook {
 
 // requires: an owner for each row
 Gradebook moodle_gradebook(const std::vector<CohortRow>& rows, const std::vector<Owner>& owners);
-// `title`: of the assignment; one that Canvas doesn't know it offers to make.
+// `title` is the assignment's name. Canvas offers to create an assignment that it does not know.
 Gradebook canvas_gradebook(const std::string& title, const std::vector<CohortRow>& rows,
                            const std::vector<Owner>& owners);
 

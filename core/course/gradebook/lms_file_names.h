@@ -23,10 +23,10 @@ struct Owner {
   friend bool operator==(const Owner&, const Owner&) = default;
 };
 
-// Of a path in what was handed out. None = it is no name of a platform's.
+// Parses a path in a platform's download. Returns nothing if it follows no platform's naming scheme.
 std::optional<Owner> owner_of(std::string_view path);
 
-// A file's name as its student gave it: without what Moodle and Canvas have put before it.
+// The file name that the student chose, without the prefix that Moodle or Canvas added.
 std::string own_name(std::string_view path);
 
 }  // namespace orrery::lab

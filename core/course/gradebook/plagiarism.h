@@ -19,15 +19,15 @@ namespace orrery::lab {
 struct Alike {
   std::size_t one = 0;  // of the rows
   std::size_t other = 0;
-  std::vector<std::string> shared = {};  // that few others have typed, the rarest first
-  bool is_same = false;      // in a class too small to say what is rare: all that they have typed
-  std::string student = {};  // both records say that they are this one's; empty = they don't
+  std::vector<std::string> shared = {};  // rare shared lines, the rarest first
+  bool is_same = false;                  // identical input, in a class too small for statistics
+  std::string student = {};              // the student that both records name; empty = none
 };
 
-// `lab`: its script and its page, whose lines anybody may type.
+// `lab` is the lab's script and text, whose lines are ignored.
 std::vector<Alike> alike_in(const std::vector<CohortRow>& rows, const std::string& lab);
 
-// For a terminal, and as a part of a page.
+// Formats the pairs for a terminal, and as an HTML fragment.
 std::string words_of(const std::vector<Alike>& pairs, const std::vector<CohortRow>& rows);
 std::string html_of(const std::vector<Alike>& pairs, const std::vector<CohortRow>& rows);
 

@@ -26,8 +26,8 @@ struct StudentSubmission {
       {};  // "report.pdf: it's neither a record nor vote.cc", a sentence each
 };
 
-// `function`: the name of the file in which the lab's students write one, "vote.cc"; empty = they write none. By name.
-// Errors: there is no such folder or file.
+// Returns the submissions sorted by name. `function` is the file that students write ("vote.cc"), or empty if there
+// is none. Errors: no such folder or file.
 Result<std::vector<StudentSubmission>> hand_ins_of(const std::string& place,
                                                    const std::string& function);
 

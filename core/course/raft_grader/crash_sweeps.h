@@ -10,7 +10,8 @@
 
 namespace orrery::lab::raft_grader {
 
-// The run that shows something; nothing = none does. `puts`: before the power fails; `room`: of each disk, in bytes.
+// Returns a failing run, if any. `puts` is the number of writes before the power fails, and `room` is each disk's
+// size in bytes.
 std::optional<TestCluster> cut_power_everywhere(const std::string& program, sim::Programs programs,
                                                 std::uint64_t puts, std::int64_t room);
 

@@ -9,12 +9,13 @@
 namespace orrery::lab::raft_grader {
 
 struct Said {
-  std::string in_new_process = {};  // what was different there; empty = nothing
-  std::string behind_a_start = {};  // likewise in one that has run before
-  std::size_t step = 0;             // of the answer that was asked for again
+  std::string in_new_process = {};  // the difference in a new process; empty = none
+  std::string behind_a_start = {};  // the same for a reused process
+  std::size_t step = 0;             // the step whose reply was requested again
 };
 
-// Of what was said up to this step. requires: the run's members are a program
+// Repeats the events up to this step.
+// requires: the run's members are external programs
 Said say_again(sim::Timeline run, std::size_t end);
 
 }  // namespace orrery::lab::raft_grader

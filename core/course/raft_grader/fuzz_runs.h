@@ -11,25 +11,25 @@
 
 namespace orrery::lab::raft_grader {
 
-// units: of 100, where nothing else is said
+// units: percent, unless stated otherwise
 struct FuzzPlan {
   std::uint32_t members = 3;
   std::uint64_t runs = 0;
-  std::uint64_t answers = 0;  // of the programs, in each run
+  std::uint64_t answers = 0;  // program replies per run
   std::uint64_t lost_from_leader = 0;
   std::uint64_t late = 0;  // others' messages
   std::uint64_t doubled = 0;
   std::uint64_t meeting_timers = 0;
-  std::uint64_t power_cuts = 0;  // of who is saving, or has just done so
-  std::uint64_t cuts = 0;        // of the network, of 1000 steps
-  std::uint32_t clients = 0;     // how many; each waits for its answer
-  bool only_puts = false;        // what they read isn't looked at before lab 27
+  std::uint64_t power_cuts = 0;  // for a node that is saving or has just saved
+  std::uint64_t cuts = 0;        // network cuts per 1000 steps
+  std::uint32_t clients = 0;     // a count; each has one request at a time
+  bool only_puts = false;        // reads are not checked before lab 27
   std::int64_t room = 0;         // units: bytes; 0 = enough
   bool asks_twice = false;       // some requests come twice
 };
 
 struct FuzzResult {
-  std::optional<TestCluster> found;  // the first run that shows something
+  std::optional<TestCluster> found;  // the first failing run
   // Some run elected a leader and, if there were clients, answered one. Otherwise an idle program would pass.
   bool says_something = false;
 };

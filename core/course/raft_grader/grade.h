@@ -11,8 +11,8 @@
 
 namespace orrery::lab::raft_grader {
 
-// `program`: the words that start it. What is lost stands as the lab's text has the rules.
-// Errors: there is no such program; a story can't be read.
+// `program` is the command that starts a node. Lost rules are worded as in the lab's text. Errors: the program does
+// not exist, or a scenario cannot be read.
 Result<code::CodeGrade> grade_program(const Lab& lab, const Stage& stage,
                                       const std::string& program);
 

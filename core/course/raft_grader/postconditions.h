@@ -13,8 +13,8 @@ namespace orrery::lab::raft_grader {
 // Between members, ever.
 std::uint64_t messages_in(const sim::World& world);
 
-// What is wrong at the run's end, in a sentence; empty = nothing, or there is nothing to look at for this rule.
-// `begin`: the step where the rule's section begins
+// Describes what is wrong at the end of the run. Empty if nothing is, or if the rule has no postcondition. `begin` is
+// the first step of the rule's section.
 std::string look_at_section(std::string_view rule, sim::Timeline run, std::size_t begin);
 
 }  // namespace orrery::lab::raft_grader

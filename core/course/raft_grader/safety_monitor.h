@@ -17,15 +17,15 @@
 namespace orrery::lab::raft_grader {
 
 enum class Sight : std::uint8_t {
-  Stopped,        // it did what the protocol forbids, or ended
+  Stopped,        // it violated the node protocol or exited
   TwoLeaders,     // in one term
   VoteForgotten,  // the same, because a node voted again after a power failure
-  VoteUnsaved,    // likewise, and the first vote was not on the disk when others heard of it
-  OtherEntry,     // at a place where another one was applied
-  KeptEntry,      // likewise, and the first one is of a later term: this one should have given way
-  OldTermEntry,  // likewise, and the first one was of an earlier term than the leader who called it certain
-  NoOrder,  // clients were told what no order of their requests explains
-  Silence,  // no fault is active, yet no node answers
+  VoteUnsaved,    // the same, and the first vote was sent before it was persisted
+  OtherEntry,     // applied at an index where a different entry was applied
+  KeptEntry,      // the same, and this entry should have been overwritten by a later term's
+  OldTermEntry,   // the same, and the first was committed by a leader of a later term
+  NoOrder,        // the client history is not linearizable
+  Silence,        // no fault is active, yet no node answers
 };
 
 struct Sighting {
@@ -36,7 +36,7 @@ struct Sighting {
 
 class SafetyMonitor {
  public:
-  // The world after its next action.
+  // Checks the world after each action.
   std::optional<Sighting> look(const sim::World& world);
 
   bool has_seen_leader() const { return !leaders_.empty(); }
@@ -52,13 +52,13 @@ class SafetyMonitor {
     std::string value = {};
     std::uint32_t member = 0;
     std::size_t step = 0;
-    bool is_old = false;  // of an earlier term than its leader's
-    Term term;            // as its log is shown; 0 = it isn't
+    bool is_old = false;  // from an earlier term than its leader's
+    Term term;            // as reported in its log; 0 = not reported
   };
   struct Seen {
     std::uint64_t life = 0;
     std::size_t applied = 0;
-    bool has_promised = false;  // a vote of this life that isn't known to be kept
+    bool has_promised = false;  // has voted since its start, and the vote may not be persisted
   };
 
   std::optional<Sighting> look_at(const sim::World& world, std::uint32_t no);

@@ -24,7 +24,7 @@ struct PlayedStory {
   sim::Timeline run;
   std::vector<Section> sections;  // those that were begun
   std::optional<Sighting> found;  // in the last of them
-  bool is_seen = false;           // by the witness, who knows what it means
+  bool is_seen = false;           // reported by the safety monitor
 };
 
 // Errors: it can't be read.

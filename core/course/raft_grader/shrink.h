@@ -10,11 +10,12 @@
 
 namespace orrery::lab::raft_grader {
 
-// A world of so many members that are this program. `room`: of each disk, in bytes; 0 = enough
+// Configures a cluster of `members` copies of this program. `room` is each disk's size in bytes, or 0 for no limit.
 sim::WorldConfig config_for(const std::string& program, std::uint32_t members, std::uint64_t seed,
                             std::int64_t room = 0);
 
-// requires: found.found(). The same thing is seen in it.
+// Returns a shorter run with the same failure.
+// requires: found.found()
 TestCluster shorter(const TestCluster& found, sim::Programs programs);
 
 }  // namespace orrery::lab::raft_grader

@@ -19,24 +19,24 @@ struct StageRule {
   std::string_view says;  // as lab.md has it
 };
 
-// What is seen tells which rule is broken, wherever it is seen.
+// Maps a kind of violation to the rule that it fails, in whichever run it occurs.
 struct Meaning {
   Sight what;
   std::string_view rule;
 };
 
-// Many short runs. What they find without another meaning breaks this rule.
+// A search of many short runs. A violation with no Meaning of its own fails this rule.
 struct Search {
   std::string_view rule;
   FuzzPlan aim;
-  std::string_view unless = {};  // where this rule is broken, the search would only find that again
+  std::string_view unless = {};  // skip if this rule failed, since it would find the same
 };
 
-// The power fails everywhere behind each step of a run with so many puts.
+// A cluster-wide power failure after each step of a run with this many puts.
 struct Darkness {
   std::string_view rule = {};  // empty = it doesn't
   std::uint64_t puts = 0;
-  std::int64_t room = 0;  // of each disk, in bytes; 0 = enough
+  std::int64_t room = 0;  // each disk's size in bytes; 0 = no limit
 };
 
 struct Stage {
@@ -47,7 +47,7 @@ struct Stage {
   Darkness dark = {};
 };
 
-// Null = this lab has no program to write.
+// Null if the lab is not a Raft programming lab.
 const Stage* find_stage(int lab);
 
 }  // namespace orrery::lab::raft_grader

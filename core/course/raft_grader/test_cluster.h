@@ -17,16 +17,16 @@ inline constexpr std::int64_t kMillisecond = 1'000'000;  // units: ns
 
 class TestCluster {
  public:
-  // `programs`: none = what is repeated has its answers.
+  // `programs` may be empty if the cluster only repeats actions that include the replies.
   TestCluster(const sim::WorldConfig& config, sim::Programs programs);
 
-  // False = that may not happen now, or something was found.
+  // Returns false if the action is not enabled or a violation was found.
   bool perform(const sim::Action& action);
-  // So much virtual time by the default schedule, as long as nothing is found.
+  // Runs the default schedule for this much simulated time, or until a violation.
   void run(Nanos time);
   // Repeats an action of a run that already contains the replies, without calling the programs.
   bool repeat(const sim::Action& action);
-  // A client's command: "c1 put k1 7". What can't be asked now is left out.
+  // Submits a client command such as "c1 put k1 7". A command that is impossible now is skipped.
   bool ask(std::string_view line);
 
   const sim::World& world() const { return world_; }
@@ -36,7 +36,7 @@ class TestCluster {
   const std::optional<Sighting>& found() const { return found_; }
   void find(Sighting finding) { found_ = std::move(finding); }
 
-  // All of it, to be saved and opened.
+  // The whole run, for saving and replay.
   sim::Timeline timeline() const;
 
  private:

@@ -8,8 +8,8 @@
 
 namespace orrery::lab {
 
-// "this wasn't reached: n1 leads. Leader is none." Of a line that waits for nothing, or expects nothing, the error
-// itself. `world`: where the line stopped
+// Says which condition the line waited for or expected, and what was true instead. For any other line, returns the
+// error itself. `world` is the state in which the line stopped.
 std::string missed_words(const lang::Command& command, const std::string& error,
                          const sim::World& world);
 

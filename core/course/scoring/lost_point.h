@@ -8,12 +8,12 @@
 
 namespace orrery::lab {
 
-// Stands behind `answer` where a question was left open.
+// The argument of `answer` for a question that was skipped.
 inline constexpr std::string_view kNoAnswer = "?";
 
 struct LostPoint {
   std::string why;
-  std::size_t step = 0;  // of the student's run; 0 = there is nothing to look at
+  std::size_t step = 0;  // in the student's run; 0 = no step to show
 };
 
 }  // namespace orrery::lab

@@ -20,7 +20,7 @@ struct SeenQuestion {
   std::vector<std::string> as_written;
 };
 
-// `body`: the script's own, before the world has filled it in.
+// `body` is the command as written, before values from the world were filled in.
 SeenQuestion seen_question(const lang::Ask& ask, const lang::CommandBody& body,
                            lang::Interpreter& run);
 
@@ -30,7 +30,7 @@ struct AskedGrade {
   std::vector<LostPoint> lost = {};
 };
 
-// One for each question. `as_written`: its answers are numbers, of choices in the script's order.
+// Returns one grade per question. `as_written` means that answers are choice numbers in script order.
 std::vector<AskedGrade> grade_answers(const std::vector<SeenQuestion>& questions,
                                       const std::vector<lang::Command>& commands, bool as_written);
 

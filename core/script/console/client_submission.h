@@ -13,16 +13,16 @@
 
 namespace orrery::lang {
 
-// Is it a command of a client's: put, ..., watch, poll, cancel, pause, ...?
+// Whether this is a client command (put, watch, poll, cancel, pause, ...).
 bool is_submission(const CommandBody& body);
-// Of a flag's "a,b". Unlike split_list(), with an empty part between two commas, so that it can be refused.
+// Splits a flag's "a,b". Unlike split_list(), it keeps empty parts so that they can be rejected.
 std::vector<std::string> comma_parts(std::string_view list);
 // What -w, --hex and --print-value-only ask for.
 client::PrintStyle style_of(const Arguments& arguments);
-// For a watch without a name one is chosen. Errors: no such member, no such watch, a client that is none.
+// An unnamed watch is given a name. Errors: an unknown member, watch or client.
 // requires: is_submission(body)
 Result<sim::Submit> submission_of(const CommandBody& body, const sim::World& world);
-// "c1 put hello world1", as a saved run has it.
+// Parses a line of a saved run, such as "c1 put hello world1".
 Result<sim::Submit> parse_submission(std::string_view text, const sim::World& world);
 // Any action's line, submissions included.
 Result<sim::Action> parse_any_action(std::string_view text, const sim::World& world);

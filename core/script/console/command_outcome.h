@@ -35,7 +35,7 @@ struct Piece {
   friend bool operator==(const Piece&, const Piece&) = default;
 };
 
-// The run into a file, or out of one.
+// Requests to save the run to a file or to load one.
 struct Save {
   std::string file;
 };
@@ -44,23 +44,23 @@ struct Load {
   std::string file;
 };
 
-// Members' data directories or a snapshot in place of the run, as one cluster; or whatever `load` takes.
+// Replaces the run with a cluster built from data directories or a snapshot, or with anything that `load` accepts.
 struct Open {
   std::vector<std::string> paths;
 };
 
-// The lines of another script, as if they stood here.
+// Runs another script's lines in place.
 struct Include {
   std::string file;
 };
 
-// Writes a member's disk as a data directory of the host's.
+// Writes a member's disk to a data directory on the host.
 struct Eject {
   std::string member;
   std::string folder;
 };
 
-// Gives a member the disk that a data directory of the host's holds, and starts it from there.
+// Replaces a member's disk with a data directory from the host, and starts the member.
 struct LoadMember {
   std::string member;
   std::string folder;
@@ -72,20 +72,20 @@ struct WriteFile {
   Blob bytes;
 };
 
-// Looks into such a file: no world is asked.
+// Inspects a snapshot file without involving the world.
 struct InspectSnapshot {
   std::string file;
   client::PrintStyle style;
 };
 
-// Real clients, let in beside the commands: opens at the live line's endpoints, moves there, or closes.
+// Starts, moves or stops the API server through which real clients reach the live branch.
 struct Listen {
   enum class Kind : std::uint8_t { Open, Here, Close };
   Kind kind = Kind::Open;
-  std::uint16_t port = 0;  // of n1; the others' follow. 0 = ports that are free
+  std::uint16_t port = 0;  // n1's port, followed by the others'; 0 = any free ports
 };
 
-// What the student of a lab's part wants: its first moment again, to see one way to do it, or the next part.
+// A student's request in a lab: restart the part, show its solution, or go to the next part.
 enum class Guidance : std::uint8_t { Again, ShowMe, Continue };
 
 // Asks the caller to stop reading commands.
@@ -97,8 +97,8 @@ using Demand = OneOf<std::monostate, Save, Load, Eject, LoadMember, Ask, Quit, W
 struct Outcome {
   std::vector<Piece> pieces;
   Demand demand;
-  std::optional<Error> error;  // why the command stopped; the pieces before it stand
-  int exit_status = 0;         // of the last etcdctl that ended
+  std::optional<Error> error;  // why the command stopped; earlier pieces remain valid
+  int exit_status = 0;         // exit status of the last etcdctl command to finish
   bool quiet = false;          // only its errors are shown
 
   void add(Piece::Kind kind, std::string lines, Piece::Wording wording = Piece::Wording::Data) {

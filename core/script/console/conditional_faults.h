@@ -24,7 +24,7 @@ struct Condition {
   Nanos lasting = {};
 };
 
-// `when` with its arguments. Errors: the fault's own; one that can't be undone has no `for`.
+// Parses the arguments of `when`. Errors: those of the fault, or `for` on a fault that cannot be undone.
 Result<Condition> condition_of(const Arguments& arguments);
 
 // What is to happen now.
@@ -38,7 +38,7 @@ class Conditions {
   void add(Condition condition) { waiting_.push_back(std::move(condition)); }
   void clear() { *this = {}; }
   bool empty() const { return waiting_.empty() && ending_.empty(); }
-  // Whose moment has come; they are forgotten.
+  // Removes and returns the faults that are due.
   std::vector<DueFault> due(const sim::World& world);
 
  private:

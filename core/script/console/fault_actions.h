@@ -9,11 +9,11 @@
 
 namespace orrery::lang {
 
-// In the order in which they are to happen; none when it is so already.
+// The actions in execution order. Empty if the world is already in the requested state.
 struct Actions {
   std::vector<sim::Action> all;
   std::string told = {};     // what they aren't quite: "there is no v3.5.99 here; ..."
-  std::string already = {};  // what to say when there are none: "nothing of that is cut"
+  std::string already = {};  // the message to print if there are no actions
 };
 
 }  // namespace orrery::lang

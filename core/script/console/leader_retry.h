@@ -16,7 +16,7 @@ struct LeaderRetry {
   std::string instead_of;  // what was answered too early
 };
 
-// What to carry out next, after this command; none = it is done.
+// The command to run after this one, or nothing if no retry is needed.
 std::optional<LeaderRetry> once_more(const Interpreter& on, const CommandBody& done);
 
 }  // namespace orrery::lang

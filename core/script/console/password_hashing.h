@@ -13,7 +13,7 @@
 
 namespace orrery::lang {
 
-// False = without_passwords() would leave it as it is.
+// False if without_passwords() would not change the command.
 bool may_hold_password(const CommandBody& body);
 // Errors: bcrypt's own (a password over 72 bytes).
 Result<CommandBody> without_passwords(const CommandBody& body, const sim::World& world);

@@ -14,8 +14,8 @@ namespace orrery::lang {
 
 struct PasswordPrompt {
   std::string ask;    // "Password of bob: "
-  std::string again;  // a new one is asked for twice; empty = once
-  // Where the answer goes: [begin, end) of the line becomes lead and then, as one word, owner and password.
+  std::string again;  // confirmation prompt for a new password; empty = ask once
+  // The answer replaces [begin, end) of the line with `lead`, followed by the owner and the password as one word.
   std::size_t begin = 0;
   std::size_t end = 0;
   std::string lead;

@@ -16,7 +16,7 @@ namespace orrery::lang {
 struct ReleaseOptions {
   server::Release release;
   std::vector<server::BugSet> bugs;  // n1 first; empty = no member has bugs
-  std::string told;  // which release stands for the one that was asked for; empty = that one
+  std::string told;                  // names the substitute release; empty = no substitution
 };
 
 // Each argument may be empty. Errors: an unknown name, mutually exclusive bugs, or a release that never had the bug.

@@ -20,28 +20,28 @@ namespace orrery::lang {
 // Heals all links and releases everything that is held.
 void set_free(sim::World& world);
 
-// The step that decided: from the one before, it would still have ended without `bad`. Errors: Expectation, when it
-// does not end so, or would have from every line of the run on.
+// Finds the step after which `bad` was unavoidable. Errors: Expectation, if the run does not end in `bad`, or would
+// have from every line.
 Result<std::size_t> deciding_step(sim::Timeline timeline, const Expression& bad,
                                   const ProgressCallback& progress_callback = {});
 
-// What a power cut of all machines after a step of this kind leaves, once they are back.
+// The outcome of a cluster-wide power failure and restart after one kind of step.
 struct CrashKind {
   std::string name;  // "raft (wal-sync)"
   std::size_t step =
       0;  // the first of them after which the condition is false; none: the first of them
-  bool is_lost = false;  // after at least one of them it is false
+  bool is_lost = false;  // the condition is false after at least one such step
 };
 
-// Of the steps behind `from`, up to the cursor, in the order in which they came first.
+// Covers the steps from `from` to the cursor, ordered by first occurrence.
 Result<std::vector<CrashKind>> crash_kinds(sim::Timeline timeline, std::size_t from,
                                            const Expression& wanted,
                                            const ProgressCallback& progress_callback = {});
 
-// How the futures of one step end.
+// The outcomes of the continuations from one step.
 struct FaultOutcome {
   std::size_t step = 0;
-  std::uint64_t ends_so = 0;  // of so many as were asked for
+  std::uint64_t ends_so = 0;  // out of the requested number
 };
 
 // From a number of positions between the first step and the cursor, heals all faults and continues `count` times,

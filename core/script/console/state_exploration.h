@@ -17,16 +17,16 @@
 namespace orrery::lang {
 
 struct Reach {
-  std::uint64_t states = 20'000;  // the most different ones to look at
-  Nanos moment = millis(2);       // what is due so long after the first is tried before it, too
-  std::uint32_t crashes = 0;      // members may die so often, at any place
+  std::uint64_t states = 20'000;  // maximum number of distinct states
+  Nanos moment = millis(2);       // events due within this window may be reordered
+  std::uint32_t crashes = 0;      // maximum number of crashes, at any step
 };
 
 struct Explored {
   bool is_found = false;
-  bool is_whole = false;             // there was nothing left to try
+  bool is_whole = false;             // the search space was exhausted
   std::uint64_t states = 0;          // different ones
-  std::vector<sim::Action> actions;  // from the beginning to the moment. requires: is_found
+  std::vector<sim::Action> actions;  // the path to the state; requires is_found
 };
 
 // The term `violations` refers to the invariants violated on each path. Errors: Budget, if the caller cancels.

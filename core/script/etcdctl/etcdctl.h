@@ -19,15 +19,14 @@ using client::WriteOut;
 struct Printed {
   std::string out = {};  // standard output, whole lines
   std::string err = {};  // standard error, whole lines
-  int exit_status = 0;   // etcdctl's: 0, 1 an error, 5 a watch the server ended
+  int exit_status = 0;   // 0 = success, 1 = error, 5 = watch canceled by the server
 
   friend bool operator==(const Printed&, const Printed&) = default;
 };
 
 // What etcdctl prints and returns for a call's answer. An error's detail is etcd's own words. requires: call.answer
 Printed print_call(const client::Call& call);
-// What a running `watch` prints for one response. A created one prints nothing; a canceled one ends the command with
-// exit status 5.
+// What `watch` prints for one response. A creation response prints nothing, and a cancellation exits with status 5.
 Printed print_response(const client::Watch& watch, const rpc::WatchResponse& response);
 // What `snapshot status` prints for a file's bytes.
 Printed print_snapshot_status(BytesView bytes, const PrintStyle& style);

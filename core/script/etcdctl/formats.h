@@ -13,30 +13,31 @@
 
 namespace orrery::lang {
 
-// Is the call's request this message of this service?
+// Whether the call is this request type of this service.
 template <class Service, class Request>
 bool asks_for(const client::Call& call) {
   const auto* service = get_if<Service>(&call.request);
   return service != nullptr && holds_alternative<Request>(*service);
 }
 
-// -w simple, whole lines: of any answer, and of those about keys, for which the question does not matter.
+// Formats a response for -w simple. Key-value responses can be formatted without their request.
 std::string simple_text(const client::Call& call, const rpc::Response& response);
 std::string simple_text(const rpc::Response& response, const PrintStyle& style);
 std::string simple_text(const rpc::WatchResponse& response, const PrintStyle& style);
-// -w json, without the end of its line.
+// Formats a response for -w json, without a trailing newline.
 std::string json_text(const rpc::Response& response);
 std::string json_text(const rpc::WatchResponse& response);
-// -w fields. Nothing, where etcdctl has no such format.
+// Formats a response for -w fields. Returns nothing if etcdctl does not support that.
 std::optional<std::string> fields_text(const client::Call& call, const rpc::Response& response);
 std::string fields_text(const rpc::WatchResponse& response);
-// -w table, which `endpoint status`, `endpoint hashkv` and `member list` have; no rows for others.
+// Only `endpoint status`, `endpoint hashkv` and `member list` support -w table. Other calls have no rows.
 TableRow headings_of(const client::Call& call);
 std::vector<TableRow> table_rows(const client::Call& call, const rpc::Response& response);
 
-// What is printed where every endpoint was asked for itself. requires: call.each
+// Prints a call that was sent to each endpoint separately.
+// requires: call.each
 Printed print_parts(const client::Call& call);
-// The server refused to create the watch; the client then makes up the response itself.
+// Whether the server refused to create the watch, in which case the client synthesizes the response.
 bool is_refused_create(const rpc::WatchResponse& response);
 // "127.0.0.1:2379": where clients reach n1.
 std::string endpoint_text(std::uint32_t member);

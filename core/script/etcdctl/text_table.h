@@ -12,7 +12,7 @@ namespace orrery::lang {
 using TableRow = std::vector<std::string>;
 
 std::string table_text(const TableRow& headings, const std::vector<TableRow>& rows);
-// In thousands, one digit behind the point below ten: "20 kB".
+// Formats a size in decimal units, with one decimal place below ten: "20 kB".
 std::string size_text(std::int64_t bytes);
 
 }  // namespace orrery::lang

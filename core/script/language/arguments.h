@@ -16,7 +16,7 @@
 namespace orrery::lang {
 
 struct Capture {
-  std::string name;  // of the placeholder, the fixed word or the flag ("--prefix")
+  std::string name;  // the placeholder, keyword or flag ("--prefix")
   std::string text;  // what stood there
   TextPlace place;
   Expression expression;  // EXPR only
@@ -41,26 +41,26 @@ class Arguments {
 
   bool has(std::string_view name) const { return find(name) != nullptr; }
 
-  // Null when the line did not say it. The last one wins, as it does for etcdctl's flags.
+  // Null if absent. As with etcdctl's flags, the last occurrence wins.
   const Capture* find(std::string_view name) const;
-  // Empty when the line did not say it.
+  // Empty if absent.
   std::string text(std::string_view name) const;
   // Every one, in order.
   std::vector<std::string> texts(std::string_view name) const;
-  // A switch: said, and not said to be false.
+  // Whether a boolean flag is present and not set to false.
   bool is_on(std::string_view flag) const;
-  // requires: the placeholder is a number's
+  // requires: the placeholder is numeric
   std::int64_t integer(std::string_view name, std::int64_t otherwise) const;
   std::uint64_t count(std::string_view name, std::uint64_t otherwise) const;
   std::int64_t hexadecimal(std::string_view name, std::int64_t otherwise) const;
   std::optional<Nanos> duration(std::string_view name) const;
-  // requires: the usage line requires it
+  // requires: the argument is mandatory in the usage line
   Expression expression(std::string_view name) const;
 
-  // As if the line had said so, or had not.
+  // Adds or removes an argument, as if the line had been written that way.
   void set(std::string_view name, std::string text);
   void leave_out(std::string_view name);
-  // Each word becomes what `other` makes of its name and text.
+  // Replaces each argument with the result of `other` on its name and text.
   template <class Other>
   void change(Other&& other) {
     for (Capture& one : captures_) one.text = other(one.name, one.text);

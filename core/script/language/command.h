@@ -21,7 +21,7 @@ namespace orrery::lang {
 struct CommandRow;
 
 struct PlainCommand {
-  const CommandRow* row = nullptr;  // of command_table(); null only before it is parsed
+  const CommandRow* row = nullptr;  // points into command_table(); null only before parsing
   Arguments arguments;
 
   // They say the same.
@@ -34,10 +34,10 @@ struct Cluster {
   std::uint64_t seed = 1;
   std::string version;  // "v3.6.0"; empty = the default
   std::string preset;   // "v3.4.23", "mixed-3.2-3.3": a release with its bugs; empty = none
-  std::string bugs;     // names with commas between; empty = none
-  bool exact = false;   // that very patch release, not its line alone
+  std::string bugs;     // comma-separated names; empty = none
+  bool exact = false;   // use the exact patch release, not just the minor version
 
-  // etcd's own flags; 0 = as etcd has it.
+  // etcd's own flags. 0 selects etcd's default.
   std::int64_t quota_bytes = 0;
   std::uint64_t snapshot_count = 0;
   std::uint64_t catch_up_entries = 0;
@@ -57,8 +57,8 @@ struct Say {
   friend bool operator==(const Say&, const Say&) = default;
 };
 
-// A prediction question: asked before the world shows what is so. `+` marks the right choice; where `*` and `?` stand
-// instead, the command `reveal` finds it in the world.
+// A prediction question, asked before the simulation shows the answer. `+` marks the correct choice. With `*` or `?`
+// instead, the `reveal` command computes the answer from the world.
 struct Ask {
   std::string question;
   std::vector<std::string> choices;
@@ -103,17 +103,16 @@ struct Command {
   TextPlace place;  // of its first word
   CommandBody body;
 
-  // The place is no part of the meaning.
+  // The source location is not part of the value.
   friend bool operator==(const Command& a, const Command& b) { return a.body == b.body; }
 };
 
-// What a plain command of this name says; null = it is another command.
+// The arguments if this is a plain command with this name, or else null.
 const Arguments* arguments_of(const CommandBody& body, std::string_view name);
 
 // The line (for txn, ask and expect output: lines) that parses to this body.
 std::string to_text(const CommandBody& body);
-// Each argument in its usual form ("007" is 7, "1000ms" is 1s), then flags in the row's order. What is usual is left
-// out.
+// Normalizes each argument ("007" becomes 7, "1000ms" becomes 1s), orders flags as the row does, and omits defaults.
 std::string to_text(const PlainCommand& command);
 
 }  // namespace orrery::lang

@@ -42,13 +42,13 @@ std::string_view to_text(Group group);
 struct FlagRow {
   std::string_view name;     // without its dashes
   char letter;               // '\0' = none
-  std::string_view value;    // the placeholder of its value; empty = a switch
-  std::string_view choices;  // instead: the words it may have, separated by blanks
+  std::string_view value;    // placeholder for its value; empty = boolean flag
+  std::string_view choices;  // or else its allowed values, space-separated
   std::string_view help;
-  std::string_view usual = {};  // the value that says nothing new
-  // The words of the usage line that it belongs to: beside others it says nothing, nor beside a --FLAG named !--FLAG.
+  std::string_view usual = {};  // the default value
+  // The usage keywords that the flag applies to. It is ignored with others, and with a flag listed as !--FLAG.
   std::string_view of = {};
-  int place = 0;  // in the written line: -1 before all words, 1 behind the other flags
+  int place = 0;  // when formatted: -1 = before the arguments, 1 = after the other flags
   std::string_view old_name = {};  // an undocumented spelling that earlier releases used
 
   bool is_switch() const { return value.empty() && choices.empty(); }
@@ -71,9 +71,9 @@ struct CommandRow {
   Block block = Block::None;
   std::string_view help;
   std::string_view example;     // may have several lines
-  std::string_view usual = {};  // what says nothing new when it is said, with | between: "phase|1"
+  std::string_view usual = {};  // default arguments, separated by |: "phase|1"
 
-  // One of these four carries it out.
+  // Exactly one of the next four functions implements the command.
   Result<void> (*act)(Interpreter& on, const Arguments& arguments) = nullptr;
   // Computes the command's actions for any world, including a live one (orrery serve).
   Result<Actions> (*actions)(const sim::World& world, const Arguments& arguments) = nullptr;
@@ -83,7 +83,7 @@ struct CommandRow {
   // Makes the struct of a command that has one (command.h).
   Result<CommandBody> (*build)(const Arguments& arguments) = nullptr;
 
-  // What the usage line cannot say of the arguments; asked when the line is read.
+  // Validates what the usage line cannot express. It is called during parsing.
   Result<void> (*check)(const Arguments& arguments) = nullptr;
   bool is_call = false;  // takes client_flags() too
 };
@@ -96,9 +96,9 @@ std::span<const CommandRow> legacy_command_table();
 // By name or alias; null when there is none.
 const CommandRow* find_command(std::string_view name);
 
-// Flags that every call has: who calls whom, and how the answer is printed.
+// The flags common to all client calls: the client, the endpoint and the output format.
 std::span<const FlagRow> client_flags();
-// All that a command takes: its own, then those.
+// All flags of a command: its own, followed by the common ones.
 std::vector<FlagRow> flags_of(const CommandRow& row);
 
 }  // namespace orrery::lang

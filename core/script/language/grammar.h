@@ -23,7 +23,7 @@ struct UsageElement {
 
 using Pattern = std::vector<UsageElement>;
 
-// requires: a well-formed usage (a broken one is a fault of the table: check() throws)
+// requires: a well-formed usage line. A malformed one is a bug in the table, and check() throws.
 Pattern parse_usage(std::string_view usage);
 
 }  // namespace orrery::lang

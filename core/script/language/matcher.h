@@ -17,7 +17,7 @@
 
 namespace orrery::lang {
 
-// What could stand at the furthest place the matcher reached.
+// What would have been accepted at the furthest position that the matcher reached.
 struct Expected {
   std::vector<std::string> words;         // fixed words
   std::vector<std::string> placeholders;  // names of placeholders
@@ -25,7 +25,7 @@ struct Expected {
 
 class Matcher {
  public:
-  // requires: the scanner stands behind the command's name and outlives the matcher
+  // requires: the scanner is positioned after the command's name and outlives the matcher
   Matcher(Scanner& scanner, const CommandRow& row);
 
   // The captures of the whole line, or an error at the first word that does not fit.
@@ -49,7 +49,7 @@ class Matcher {
   Result<void> flag(const Word& word);
   Result<void> flag_value(const FlagRow& row, const Word& word, std::size_t value_at);
 
-  // Can the element begin with the word that stands next?
+  // Whether the next word can start this element.
   bool starts(const UsageElement& element) const;
   void note(const UsageElement& element);
   void capture(std::string name, std::string text, TextPlace place, Expression expression = {});

@@ -12,15 +12,15 @@
 
 namespace orrery::lang {
 
-// Nothing but blanks or a comment.
+// Whether the line has only whitespace or a comment.
 bool is_empty_line(const SourceLine& line);
 
 // The row of the line's command; null where there is none.
 const CommandRow* row_of(const SourceLine& line);
-// The block that the line's command owns; None for a line that cannot be read.
+// The kind of block that follows the line's command. None if the line does not parse.
 Block block_of(const SourceLine& line);
 
-// The lines behind the command's own, as they come, until the block is whole.
+// Collects the lines that follow a command until its block is complete.
 class OwnLines {
  public:
   explicit OwnLines(Block block) : block_(block) {}
@@ -32,13 +32,13 @@ class OwnLines {
 
  private:
   Block block_;
-  std::size_t section_ = 0;  // in which the next line stands
+  std::size_t section_ = 0;  // the section of the next line
   std::vector<SourceLine> all_;
 };
 
 // requires: not is_empty_line(line); the block is whole, or the file ended
 Result<Command> parse_command(const SourceLine& line, const std::vector<SourceLine>& block = {});
-// One command alone in a text, block and all: what a button or a lab holds.
+// Parses a string that holds one command and its block, as buttons and labs supply.
 Result<Command> parse_command_text(std::string_view file, std::string_view text);
 
 }  // namespace orrery::lang

@@ -41,16 +41,17 @@ struct Script {
   friend bool operator==(const Script&, const Script&) = default;
 };
 
-// Each line of it takes a hundred times its length of memory. units: bytes
+// A parsed script takes about a hundred times its size in memory.
+// units: bytes
 inline constexpr std::size_t kLongestScript = 10'000'000;
 
-// From a file's bytes, as any editor writes them (text/encoding.h). The first error, with its place.
+// Parses a file's bytes in any supported encoding (text/encoding.h). Errors: the first one, with its location.
 Result<Script> read_script(std::string_view file, std::string_view bytes);
 // The script as a file.
 std::string to_text(const Script& script);
 
-// Nothing when the output is what the block expects, or it expects nothing; otherwise an error of code
-// Expectation with the place of the first line that differs, and both lines.
+// Succeeds if the output matches or the block expects nothing. Errors: Expectation, with the location and both
+// versions of the first differing line.
 Result<void> compare_output(std::string_view file, const ScriptBlock& block,
                             std::string_view output);
 
@@ -60,8 +61,8 @@ tl::unexpected<Error> output_mismatch(std::string_view file, const ScriptBlock& 
 
 enum class PlayMode : std::uint8_t { Compare, Rewrite };
 
-// Performs every command and compares, or takes over, what each block prints. perform(command) gives
-// Result<std::string>: what the command printed, in whole lines. Returns the script as played.
+// Runs every command, and compares or records each block's output. perform(command) returns the output as a
+// Result<std::string> of complete lines. Returns the script as played.
 template <class Perform, class Compare = decltype(&compare_output)>
 Result<Script> play_script(Script script, PlayMode mode, Perform&& perform,
                            Compare compare = compare_output) {

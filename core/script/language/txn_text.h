@@ -29,10 +29,10 @@ struct TxnParts {
 };
 
 constexpr std::size_t kTxnSections = 3;
-// The section in which the line after this one stands. An empty line ends one; what etcdctl prints above each of them
-// ("compares:") begins it, so that a whole conversation can be pasted.
+// The section of the line after this one. A blank line ends a section, and etcdctl's prompts ("compares:") start one,
+// so that a whole terminal session can be pasted.
 std::size_t section_behind(std::size_t section, const SourceLine& line);
-// Of the command txn, in either form.
+// Parses the arguments of `txn`, in either form.
 Result<TxnParts> parse_txn(const Arguments& arguments);
 // What follows the word "if".
 std::string to_text(const TxnParts& parts);

@@ -24,9 +24,9 @@ struct KeyRange {
   Blob range_end;
 };
 
-// KEY and RANGE_END, --prefix or --from-key. An empty key with one of these is every key.
+// The range given by KEY with RANGE_END, --prefix or --from-key. With one of those, an empty key means all keys.
 KeyRange range_of(const Arguments& arguments);
-// The same, where only one way to say it is allowed. Errors: Syntax.
+// The same, but rejects a combination of those options. Errors: Syntax.
 Result<KeyRange> keys_of(const Arguments& arguments);
 
 }  // namespace orrery::lang

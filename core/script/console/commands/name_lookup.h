@@ -16,7 +16,7 @@ struct Link {
   bool both_ways = false;
 };
 
-// requires: the placeholder LINK has tested the word
+// requires: the word matched the LINK placeholder
 Link link_of(std::string_view word);
 
 struct Ends {

@@ -8,11 +8,11 @@
 
 namespace orrery::lang {
 
-// What a page shows as these words, whatever they are.
+// Escapes text for HTML.
 std::string html_text(std::string_view words);
-// The element with the run's text. Under another id it's there for the page's own scripts alone.
+// Builds the element that holds the run. With a different id, only the page's own scripts use it.
 std::string embed_run(std::string_view run, std::string_view id = "orrery-run");
-// The run's text out of a page; bytes that are no page are a run themselves.
+// Extracts the run from a page. Input that is not a page is returned unchanged.
 std::string run_within(std::string_view bytes);
 
 }  // namespace orrery::lang

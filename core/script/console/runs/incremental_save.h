@@ -16,13 +16,13 @@ namespace orrery::lang {
 class RunFollower {
  public:
   RunFollower() = default;
-  // Ends before a step that brings a larger disk.
+  // Recording stops before a step that loads a disk larger than this.
   explicit RunFollower(std::uint64_t largest_disk) : largest_disk_(largest_disk) {}
 
-  // Looks at up to `most` more steps of the current branch. True = there are no more.
+  // Processes up to `most` more steps of the current branch. Returns true if it has caught up.
   bool follow(const sim::Timeline& timeline, std::size_t most);
   std::size_t position() const { return position_; }
-  // A disk was larger than it may be: the run ends before it.
+  // Whether recording stopped at a disk that was too large.
   bool has_given_up() const { return has_given_up_; }
   // All that was looked at.
   SavedRun run() const;
@@ -30,7 +30,7 @@ class RunFollower {
  private:
   void begin(const sim::Timeline& timeline);
 
-  std::optional<sim::World> world_;  // none = nothing was looked at yet
+  std::optional<sim::World> world_;  // none = no step processed yet
   sim::BranchNo branch_ = 0;
   std::size_t position_ = 0;
   std::uint64_t largest_disk_ = std::numeric_limits<std::uint64_t>::max();  // units: bytes

@@ -16,11 +16,11 @@ namespace orrery::lang {
 
 struct JoinedRuns {
   sim::Timeline timeline;
-  // n1 first: the member's name and the files of its records
+  // each member's name and recording files, n1 first
   std::vector<std::string> members;
-  // Sentences: what is missing in the records.
+  // Describes what the recordings are missing.
   std::vector<std::string> gaps;
-  // Sentences: where a member isn't what its record came to. Empty = all are.
+  // Describes where a member's state differs from its recording. Empty if all match.
   std::vector<std::string> differences;
 };
 

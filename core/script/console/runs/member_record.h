@@ -16,15 +16,15 @@
 
 namespace orrery::lang {
 
-// A message between members: the step in which it was sent, or arrived.
+// A peer message, with the step in which it was sent or received.
 struct Passage {
   std::size_t step = 0;
   Nanos time;
-  // 0 = it isn't said: over HTTP a question doesn't tell who asks, and an answer doesn't tell whom it is for
+  // 0 = unknown. Over HTTP, a request does not identify its sender, nor a response its receiver.
   NodeId from;
   NodeId to;
   server::Channel channel = server::Channel::General;
-  Digest words = 0;  // equal for what was sent and for what has come of it
+  Digest words = 0;  // equal for a sent message and its delivery
 };
 
 struct RecordedMember {
@@ -35,18 +35,18 @@ struct RecordedMember {
   std::vector<Passage> sent = {};
   std::vector<Passage> arrived = {};
   sim::World end;           // what it came to
-  std::string broken = {};  // why it isn't the whole run; empty = it is
+  std::string broken = {};  // why the recording is incomplete; empty = complete
 
   NodeId member() const { return end.member(1).id(); }
   std::uint64_t cluster() const { return end.member(1).plan().cluster_id; }
-  // When its process began to work: before, it has no time of its own.
+  // The time at which the member's process started. It has no local time before that.
   Nanos begin() const;
 };
 
-// Equal for what was sent and for what has come of it. 0 = nothing that is sent.
+// A digest that is equal for a sent message and its delivery. Returns 0 for a payload that is never sent.
 Digest words_of(const server::Payload& payload);
 
-// Errors: it is the run of something else, or its first line departs already.
+// Errors: the run is not a member's recording, or it diverges at its first line.
 Result<RecordedMember> read_member_record(const std::string& file, const SavedRun& run);
 
 }  // namespace orrery::lang

@@ -22,14 +22,15 @@ struct RecordStep {
 };
 
 struct Passages {
-  std::map<RecordStep, RecordStep> sent_at;  // where what arrives in this step was sent
+  std::map<RecordStep, RecordStep> sent_at;  // maps each delivery to its send
   // What a step has sent and what never came, though the addressee's record goes on; and to whom something came
   std::map<RecordStep, std::vector<Passage>> lost;
   std::set<std::pair<RecordStep, NodeId>> came;
-  std::size_t from_nobody = 0;  // arrived, and the sender's record doesn't have it
+  std::size_t from_nobody = 0;  // deliveries missing from the sender's recording
 };
 
-// By how much each record's clock has to be put forward for messages to arrive after they were sent. n1's stays.
+// The offset to add to each recording's clock so that messages arrive after they were sent. n1's clock is the
+// reference.
 std::vector<Nanos> clock_differences(const std::vector<RecordedMember>& records);
 
 Passages match(const std::vector<RecordedMember>& records, const std::vector<Nanos>& ahead);

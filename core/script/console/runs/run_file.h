@@ -14,10 +14,11 @@
 
 namespace orrery::lang {
 
-// Of the default schedule's order; a run of another one still replays, since every action is named or checked.
+// The version of the default schedule's order. Runs of other versions still replay, since every action is named or
+// checked.
 inline constexpr std::uint32_t kScheduleVersion = 1;
 
-// What the line stands for in this world: the action that it names, or the next one.
+// The action that the line names, or else the default schedule's next action.
 Result<sim::Action> recorded_action(const RecordedAction& line, const sim::World& world);
 // A run of this configuration, without its commands.
 SavedRun run_head(const sim::WorldConfig& config);

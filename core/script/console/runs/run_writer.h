@@ -14,13 +14,14 @@ class RunWriter {
  public:
   RunWriter(const sim::WorldConfig& config, const std::string& command);
 
-  // One that the default schedule has taken.
+  // Counts a step of the default schedule.
   void step(const sim::World& after);
-  // The steps so far, up to this world: before an action from outside.
+  // Writes the counted steps up to this world. Call it before an external action.
   void say_steps(const sim::World& now);
-  // An action from outside, after which the world is this. requires: say_steps
+  // Writes an external action, given the world after it.
+  // requires: say_steps() was called
   void action(const sim::Action& action, const sim::World& after);
-  // What there is to say since the last time, up to this world.
+  // Returns the text produced since the last call, up to this world.
   std::string take(const sim::World& now);
   // The last line.
   std::string end() const;

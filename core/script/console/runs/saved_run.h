@@ -44,8 +44,8 @@ struct Setting {
 struct RecordedAction {
   std::string text;          // empty = `times` actions of the default schedule
   std::uint64_t times = 1;   // 1 for an action with a text
-  std::uint32_t digest = 0;  // low 32 bits of the world's, after the last of them
-  std::uint32_t line = 0;    // in the file it was read from; no part of its meaning
+  std::uint32_t digest = 0;  // low 32 bits of the world's digest afterward
+  std::uint32_t line = 0;    // source line; not part of the value
 
   friend bool operator==(const RecordedAction& a, const RecordedAction& b) {
     return a.text == b.text && a.times == b.times && a.digest == b.digest;
@@ -68,7 +68,7 @@ struct SavedRun {
   std::vector<Setting> configuration;
   std::vector<RecordedCommand> commands;
   bool growing = false;   // written while it went on (run_writer.h)
-  bool has_ended = true;  // false: a growing one that was broken off
+  bool has_ended = true;  // false for a growing run that was interrupted
 
   friend bool operator==(const SavedRun&, const SavedRun&) = default;
 };
@@ -82,7 +82,7 @@ std::string to_text(const SavedRun& run);
 // The first error, as "file:line:column: expected ...".
 Result<SavedRun> read_run(std::string_view file, std::string_view bytes);
 
-// Gathers a run as it happens and folds long stretches of default actions.
+// Records a run as it happens, folding long sequences of default actions into one line.
 class RunRecorder {
  public:
   RunRecorder() = default;

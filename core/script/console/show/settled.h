@@ -15,14 +15,14 @@ namespace orrery::lang {
 using HeldParts = std::vector<OneOf<sim::ChannelId, sim::RunLane>>;
 HeldParts all_held(const sim::World& world);
 
-// What the world still has to do, as a sentence; none = it is settled.
+// Describes the work that remains, or returns nothing if the world has settled.
 std::optional<std::string> why_unsettled(const sim::World& world);
 
 // Names a candidate that may still win votes, if any. Even a settled world can have one that has not sent its
 // requests.
 std::optional<std::string> why_electing(const sim::World& world);
 
-// Is there a member that reaches a majority, so that there is a leader or soon will be?
+// Whether some member can reach a majority, so that there is or soon will be a leader.
 bool may_elect(const sim::World& world);
 
 // A member that has applied less than this index may still catch up, so data missing there does not count as lost.

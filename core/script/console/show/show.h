@@ -14,11 +14,11 @@ struct ShowTarget {
   std::string aspect;  // "raft", "log", "wal", "watch", ...; empty = a summary
 };
 
-// From the command's arguments. One word alone is a party when it looks like one: "show n2", "show raft".
+// Parses the arguments. A single word is a member or client if it looks like one ("show n2"), else an aspect.
 ShowTarget what_to_show(const Arguments& arguments);
 
-// Errors: WrongUse, when there is no such member, client or aspect. requires: not the cluster's `violations`, which are
-// a timeline's
+// Errors: WrongUse, for an unknown member, client or aspect.
+// requires: the aspect is not `violations`, which needs a timeline
 Result<std::string> shown(const sim::World& world, const ShowTarget& wanted);
 
 }  // namespace orrery::lang

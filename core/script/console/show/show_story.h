@@ -9,10 +9,10 @@
 
 namespace orrery::lang {
 
-// "    41 1.204567s  n3 leads term 2: 2 of 3 voted for it.", and what became true besides below it.
+// Formats a narrated step with its number and time, followed by its consequences.
 std::string story_lines(const narration::Told& told);
 
-// The last so many things that are worth a stop, up to the cursor.
+// The last `count` notable events up to the cursor.
 std::string show_story(const sim::Timeline& timeline, std::size_t count);
 
 }  // namespace orrery::lang

@@ -22,7 +22,7 @@ class WorldTerms {
   explicit WorldTerms(const sim::World& world, std::vector<std::string> broken = {})
       : world_(world), broken_(std::move(broken)) {}
 
-  // requires: a term of the table with arguments that the checker has passed
+  // requires: a term from the table, with type-checked arguments
   Result<Value> operator()(std::string_view name, const std::vector<Value>& arguments) const;
 
  private:
@@ -30,9 +30,9 @@ class WorldTerms {
   std::vector<std::string> broken_;
 };
 
-// "n2" -> 2; 0 = no name of a member of this world.
+// "n2" -> 2. Returns 0 if the world has no such member.
 std::uint32_t member_number(const sim::World& world, std::string_view name);
-// "c1" -> 1; 0 = no name of a client.
+// "c1" -> 1. Returns 0 if this is not a client name.
 std::uint32_t client_number(std::string_view name);
 // The leader of the highest term; 0 = none.
 std::uint32_t leader_number(const sim::World& world);
@@ -61,7 +61,7 @@ FoundProgram find_program(const sim::World& world, std::string_view name);
 // The client that owns the watch, poll or program with this name, or 0 if there is none.
 std::uint32_t client_of_watch(const sim::World& world, std::string_view name);
 
-// Where the server keeps a watch: "synced", "unsynced", "victim", ...; empty = it knows no such watch.
+// The watch's group on the server ("synced", "unsynced", "victim", ...), or empty if the server does not know it.
 std::string pool_of(const sim::World& world, std::string_view watch);
 
 }  // namespace orrery::lang

@@ -25,9 +25,9 @@ Result<Value> list_function(std::string_view name, const Value& list);
 Result<Value> apply_unary(UnaryOp op, const Value& operand);
 // requires: op is neither Or nor And
 Result<Value> apply_binary(BinaryOp op, const Value& left, const Value& right);
-// Errors: there is none, or another.
+// Errors: there is not exactly one value.
 Result<Value> the_only(const std::vector<Value>& found);
-// requires: the checker has passed it as a condition
+// requires: the value was type-checked as a condition
 bool truth(const Value& value);
 
 namespace evaluate_detail {
@@ -102,7 +102,7 @@ class Evaluator {
       bound_.emplace_back(quantified.variable, item);
       const auto body = at(quantified.body);
       bound_.pop_back();
-      // Of who can't be asked now, it is not true.
+      // The body counts as false for an element that cannot be evaluated now.
       if (!body && !stops) continue;
       if (!body) return body;
       if (stops && truth(*body) != (quantified.quantity == Quantity::All)) return body;
@@ -114,10 +114,10 @@ class Evaluator {
     return the_only(found);
   }
 
-  // Once the task has begun as_begun() has put a value in its place.
+  // Once the task has started, as_begun() has replaced this node with a value.
   Result<Value> value(const AtStart& start) { return at(start.of); }
 
-  // What must hold in the end; the waiting is the caller's.
+  // Evaluates only the body. The caller does the waiting.
   Result<Value> value(const Eventually& eventually) { return at(eventually.body); }
 
   const Expression& expression_;
@@ -133,7 +133,7 @@ Result<Value> evaluate(const Expression& expression, const Lookup& lookup) {
   return evaluate_detail::Evaluator<Lookup>(expression, lookup).at(expression.root());
 }
 
-// With the values that its parts in braces have for this lookup.
+// Replaces the parts in braces with their values under this lookup.
 template <class Lookup>
 Result<Expression> as_begun(const Expression& expression, const Lookup& lookup) {
   Expression out = expression;

@@ -39,7 +39,7 @@ enum class BinaryOp : std::uint8_t {
 // "==", "and"
 std::string_view symbol_of(BinaryOp op);
 
-// 5, true, "text", 3s; also a name the checker took as itself: n2, w1, follower.
+// A literal such as 5, true, "text" or 3s, or a bare name such as n2, w1 or follower.
 struct Literal {
   Value value;
   bool is_duration = false;  // print as 3s
@@ -61,7 +61,7 @@ struct Variable {
   friend bool operator==(const Variable&, const Variable&) = default;
 };
 
-// A fact of the world, or one of the few functions of lists (count, min, max).
+// A query of the world's state, or a list function (count, min, max).
 struct StateTerm {
   std::string name;
   std::vector<NodeIndex> arguments;
@@ -84,10 +84,10 @@ struct Binary {
   friend bool operator==(const Binary&, const Binary&) = default;
 };
 
-// What is asked of all that a variable may stand for.
+// The kind of quantifier.
 enum class Quantity : std::uint8_t { All, Any, Count, One };
 
-// all m: ..., any m: ...; how many there are for which the body holds, count(m.up), and which one, member(m.up).
+// A quantified expression: `all m: ...`, `any m: ...`, count(m.up), or member(m.up) for the one that matches.
 struct Quantified {
   Quantity quantity = Quantity::All;
   std::string variable;
@@ -105,7 +105,7 @@ struct Eventually {
   friend bool operator==(const Eventually&, const Eventually&) = default;
 };
 
-// {leader.commit + 2}: what it came to when the task began (as_begun() puts it in).
+// {leader.commit + 2} is the value at the start of the task, which as_begun() substitutes.
 struct AtStart {
   NodeIndex of = 0;
   bool is_duration = false;  // as in Literal
@@ -116,7 +116,7 @@ struct AtStart {
 
 struct ExpressionNode {
   OneOf<Literal, ListOf, Variable, StateTerm, Unary, Binary, Quantified, Eventually, AtStart> what;
-  std::uint32_t column = 1;  // where it begins in its line; no part of its meaning
+  std::uint32_t column = 1;  // source column; not part of the value
 
   friend bool operator==(const ExpressionNode& a, const ExpressionNode& b) {
     return a.what == b.what;
@@ -135,25 +135,24 @@ struct Expression {
 
 enum class Temporal : std::uint8_t { Forbidden, AllowedAtRoot };
 
-// Reads and checks the longest expression at the scanner, and leaves the scanner behind it. Its type is
-// boolean.
+// Parses and type-checks the longest boolean expression at the scanner's position, and advances past it.
 Result<Expression> parse_invariant(Scanner& scanner, Temporal temporal = Temporal::Forbidden);
 // The same for an expression of any type, as "show EXPR" takes it.
 Result<Expression> parse_any(Scanner& scanner);
-// Over a whole text, for callers with no script: labs, breakpoints, search goals.
+// Parses a whole string, for callers without a script, such as labs, breakpoints and searches.
 Result<Expression> parse_invariant(std::string_view text, Temporal temporal = Temporal::Forbidden);
 
 // In canonical form: subjects before a dot, parentheses only where they are needed.
 std::string to_text(const Expression& expression);
 
-// An expression of a whole text, and whether it comes to a duration.
+// An expression parsed from a whole string, and whether its value is a duration.
 struct Filling {
   Expression expression;
   bool is_duration = false;
 };
 Result<Filling> parse_filling(std::string_view text);
 
-// Does it ask for the term of this name anywhere?
+// Whether the expression uses the term with this name.
 bool has_term(const Expression& expression, std::string_view name);
 // The time limit of "eventually within 3s: ..."; none for other expressions.
 std::optional<Nanos> eventually_within(const Expression& expression);

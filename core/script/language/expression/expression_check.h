@@ -10,7 +10,7 @@
 
 namespace orrery::lang {
 
-// Rewrites the words of the expression to literals and variables; the line is for the places of errors.
+// Resolves bare words to literals and variables. `line` is used for error locations.
 Result<Type> check_expression(Expression& expression, const SourceLine& line,
                               std::optional<Type> wanted, Temporal temporal);
 

@@ -13,13 +13,13 @@ enum class TokenKind : std::uint8_t { End, Name, Number, Duration, Text, Link, S
 
 struct Token {
   TokenKind kind = TokenKind::End;
-  std::string text;        // a Text's content; otherwise as it stands
+  std::string text;        // unquoted for a Text token, otherwise verbatim
   std::size_t offset = 0;  // of its first character in the line
   std::size_t end = 0;     // behind its last
 };
 
-// The token that begins at or after the offset; a comment is the end. A Bad one holds the character, or, for
-// a text that is not closed, the error's words.
+// Returns the token at or after the offset, treating a comment as the end. A Bad token holds the offending character,
+// or the error message for an unclosed string.
 Token next_token(const SourceLine& line, std::size_t offset);
 
 }  // namespace orrery::lang

@@ -31,7 +31,7 @@ enum class Kind : std::uint8_t {
 
 struct Type {
   Kind kind = Kind::None;
-  Kind element = Kind::None;  // of a List; None = of an empty one
+  Kind element = Kind::None;  // element type of a List; None = empty list
 
   friend bool operator==(const Type&, const Type&) = default;
 };
@@ -51,7 +51,7 @@ struct TermRow {
 std::span<const TermRow> term_table();
 // Null when there is none.
 const TermRow* find_term(std::string_view name);
-// A fact of a key at a member, as value.
+// Whether the term, like `value`, queries a key on a member.
 bool is_of_key(std::string_view name);
 std::size_t parameter_count(const TermRow& row);
 

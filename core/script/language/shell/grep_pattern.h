@@ -14,16 +14,16 @@ namespace orrery::lang {
 
 class LinePattern {
  public:
-  // None: it has a sign that is not known here: ( ) { } |
+  // Returns nothing if the pattern uses an unsupported character: ( ) { } |
   static std::optional<LinePattern> parse(std::string_view text);
 
-  // Begin and length of the first match at or behind `from`.
+  // The offset and length of the first match at or after `from`.
   std::optional<std::pair<std::size_t, std::size_t>> find(std::string_view line,
                                                           std::size_t from = 0) const;
 
  private:
   struct Part {
-    std::string characters;  // that fit; or, of [^...], that don't
+    std::string characters;  // the matching set, or the excluded set for [^...]
     bool is_negated = false;
     bool may_be_none = false;
     bool may_repeat = false;

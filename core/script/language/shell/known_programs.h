@@ -18,18 +18,18 @@ namespace orrery::lang {
 using Variables = std::map<std::string, std::string, std::less<>>;
 
 struct Understood {
-  std::vector<SourceLine> lines;  // of the command language, in order; none = nothing is to be done
+  std::vector<SourceLine> lines;   // the resulting commands; empty = nothing to do
   std::vector<std::string> notes;  // tell the user how the line was interpreted
 };
 
-// The members that the machines of a page stand for.
+// Maps the example hosts in etcd's documentation to members.
 class Machines {
  public:
   explicit Machines(std::uint32_t members) : members_(members) {}
 
   // Replaces each unknown host in `endpoints` with the next member that the list does not already name.
   std::string here(const std::string& endpoints, std::vector<std::string>& notes);
-  // A proxy that listens there passes everything on: n1 might as well.
+  // A proxy forwards every request, so its address maps to n1.
   void add_proxy(const std::string& address);
 
  private:

@@ -19,12 +19,12 @@ struct Inner {
   SourceLine command;
   bool is_quoted = false;  // it stands between "..."
 };
-// The first one; none = there is none.
+// The first command substitution in the line, if any.
 std::optional<Inner> inner_command(const SourceLine& line);
 
-// Of "a | b | c": the command, and the programs that its answer goes through.
+// Splits "a | b | c" into the command and its filters.
 std::vector<SourceLine> pipeline_of(const SourceLine& line);
-// The answer behind grep (-o, -v), cut (-d, -f), head or tail (-n), or awk '{print $2}'.
+// Applies one filter: grep (-o, -v), cut (-d, -f), head or tail (-n), or awk '{print $2}'.
 Result<std::string> filtered(const std::string& answer, const SourceLine& program);
 
 }  // namespace orrery::lang

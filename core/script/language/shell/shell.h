@@ -17,14 +17,15 @@ namespace orrery::lang {
 
 class Shell {
  public:
-  // Begins it with a prompt, a variable or a program? Otherwise it is the language's own.
+  // Whether the line starts with a shell prompt, a variable or a program, and so needs translation.
   static bool is_for_shell(const SourceLine& line);
-  // One that ends in "\", or within quotes, goes on in the next.
+  // A line that ends in "\" or inside quotes continues on the next one.
   static bool is_whole(const SourceLine& line);
 
-  // `members`: how many there are. requires: the line is whole, or the input is over
+  // `members` is the cluster size.
+  // requires: the line is complete, or the input has ended
   Result<Understood> read(const SourceLine& line, std::uint32_t members);
-  // The last answer: a page shows the same, and no line of it is a command.
+  // Remembers the last output, so that the same lines in pasted documentation are not taken for commands.
   void take_printed(std::string_view output);
 
  private:
@@ -37,8 +38,7 @@ class Shell {
   Machines machines_{0};
   std::vector<std::string> printed_;  // the last answer, line by line
   std::uint32_t members_ = 0;
-  bool after_prompt_ =
-      false;  // the last command stood behind "$ ": what follows may be what it printed
+  bool after_prompt_ = false;  // the last command followed "$ ", so sample output may come next
 };
 
 }  // namespace orrery::lang

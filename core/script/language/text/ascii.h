@@ -18,7 +18,7 @@ constexpr bool is_letter(char c) {
   return lower_case(c) >= 'a' && lower_case(c) <= 'z';
 }
 
-// Of the name at the front, as expressions and shells have them: letters, "_" and, but for the first, digits.
+// The length of the leading identifier: letters, "_" and, after the first character, digits.
 constexpr std::size_t name_length(std::string_view text) {
   std::size_t end = 0;
   while (end < text.size() &&

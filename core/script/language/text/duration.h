@@ -10,11 +10,11 @@
 
 namespace orrery::lang {
 
-// None when the text is no duration or does not fit 64 bits of nanoseconds.
+// Returns nothing if the text is not a duration or overflows 64 bits of nanoseconds.
 std::optional<Nanos> parse_duration(std::string_view text);
 // The shortest text that parse_duration reads back: "1m30s", "150ms", "0s".
 std::string duration_text(Nanos duration);
-// A moment, as every line prints it: "1.054208s" since the beginning.
+// Formats a simulated time since the start of the run: "1.054208s".
 std::string clock_text(Nanos moment);
 
 }  // namespace orrery::lang

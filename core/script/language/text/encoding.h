@@ -10,9 +10,9 @@
 
 namespace orrery::lang {
 
-// Without its mark; lines end in \n, also where each ended in a carriage return alone.
+// Strips the byte-order mark and converts lone carriage returns to \n.
 std::string utf8_text(std::string_view bytes);
-// The offset of the first byte that is no part of UTF-8 text; none = all is text.
+// The offset of the first byte that is not valid UTF-8 text, if any.
 std::optional<std::size_t> foreign_byte(std::string_view text);
 
 }  // namespace orrery::lang

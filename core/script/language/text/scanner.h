@@ -17,7 +17,7 @@ struct Word {
   std::string text;        // without its quotes
   std::size_t offset = 0;  // of its first character in the line
   std::size_t end = 0;     // behind its last
-  bool quoted = false;     // any part of it stood in quotes
+  bool quoted = false;     // some part of it was quoted
 };
 
 class Scanner {
@@ -35,19 +35,19 @@ class Scanner {
   // Nothing but blanks or a comment is left.
   bool at_end() const { return offset_ >= end(); }
 
-  // What stands next, up to a blank, quotes and all; empty at the end.
+  // The raw text up to the next space, including quotes. Empty at the end of the line.
   std::string_view peek() const;
-  // The same for an error: "abc", or the end of the line.
+  // The same for an error message: "abc", or "the end of the line".
   std::string found() const;
   // Takes what peek() shows.
   std::string_view skip();
-  // Takes it if it is this word.
+  // Consumes the next word if it equals `word`.
   bool take(std::string_view word);
   // Takes the next word. An unclosed quote or a bad escape is an error.
   Result<Word> word();
-  // Takes everything to the end of the line as it stands, '#' included.
+  // Consumes the rest of the line verbatim, including '#'.
   std::string rest();
-  // Goes to an offset, and over the blanks there.
+  // Moves to an offset and skips the spaces there.
   void jump(std::size_t offset);
 
  private:
@@ -59,15 +59,16 @@ class Scanner {
 
 // All words of a line, or the first error.
 Result<std::vector<Word>> all_words(const SourceLine& line);
-// As the scanner reads it back; in quotes where it would not be read as one plain word.
+// Quotes a word if the scanner would not otherwise read it back as one word.
 std::string word_text(std::string_view raw);
 
 inline bool is_quote(char c) {
   return c == '"' || c == '\'';
 }
-// The first quote from this offset on that closes what such a one has opened; the text's size = none does.
+// The offset of the closing `quote` at or after `from`, or the text's size if there is none.
 std::size_t closing_quote(std::string_view text, std::size_t from, char quote);
-// Of both, requires: a quote stands at `at`. Behind the closing one, or the end of the text; and what stands between.
+// Return the offset after the closing quote (or the end of the text), and the text between the quotes.
+// requires: there is a quote at `at`
 std::size_t behind_quotes(std::string_view text, std::size_t at);
 Result<std::string> quoted_part(const SourceLine& line, std::size_t at);
 

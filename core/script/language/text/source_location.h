@@ -31,14 +31,14 @@ struct SourceLine {
 
   // The place of the character with this offset.
   TextPlace place(std::size_t offset) const;
-  // With blanks in the place of what stands before it, so that errors name the right column.
+  // A substring, padded with leading spaces so that errors report the original column.
   SourceLine part(std::size_t begin, std::size_t length = std::string::npos) const;
   bool is_blank() const { return text.find_first_not_of(" \t") == std::string::npos; }
 
   friend bool operator==(const SourceLine&, const SourceLine&) = default;
 };
 
-// A line that stands within another one at this place: its errors name the column where it really is.
+// Makes a line nested in another at this location, so that its errors report the real column.
 SourceLine line_at(const TextPlace& place, std::string_view text);
 // Cuts a text into lines; a carriage return before the newline is dropped.
 std::vector<SourceLine> lines_of(std::string_view file, std::string_view text);
@@ -47,7 +47,7 @@ std::vector<std::string> line_texts(std::string_view text);
 tl::unexpected<Error> fail_at(const TextPlace& place, std::string_view message,
                               Errc code = Errc::Syntax);
 
-// Where the error says it happened; none when its text names no place.
+// The location at the start of the error's text, if there is one.
 std::optional<TextPlace> place_of(const Error& error);
 
 // The exit status for this error: 1 if an expectation or invariant failed, 2 for wrong usage or unreadable input, 3

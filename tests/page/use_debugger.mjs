@@ -85,7 +85,8 @@ async function refuseBadLinks() {
 }
 
 try {
-  await page.driver.resize(1440, 900);
+  // The narrowest window that shows all panels.
+  await page.driver.resize(1280, 800);
   await useForms();
   await stopAtBreakpoint();
   await reloadAndGoBack();

@@ -25,7 +25,8 @@ class Look {
     const { classList, clientWidth } = document.documentElement;
     const letter = parseFloat(getComputedStyle(document.documentElement).fontSize);
     const width = clientWidth / letter;
-    classList.toggle('roomy', width >= kRoomy);
+    // The start page's scroll bar is not part of clientWidth, and it disappears without a resize event.
+    classList.toggle('roomy', innerWidth / letter >= kRoomy);
     classList.toggle('wide', width >= kWide);
     classList.toggle('narrow', width < kNarrow);
     classList.toggle('tiny', width < kTiny);

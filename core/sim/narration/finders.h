@@ -2,6 +2,7 @@
 // inspects a step and fills in the placeholders.
 // The placeholders are used only if the finder returns true, so a specific finder can call a general one and then add
 // its own condition.
+//   in: sentences/*.cc
 #pragma once
 
 #include "sim/look_up.h"

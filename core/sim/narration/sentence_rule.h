@@ -1,6 +1,7 @@
 // Defines a row of the sentence tables: a condition, the sentence, its answer to "Why?" and a gloss of its key term.
 // The condition is a finder, which inspects the step and fills in placeholders such as {m} and {rev}. The acting
 // member {n}, its {term} and the client {c} are always available. The first matching row provides the main sentence.
+//   in: narration.cc
 #pragma once
 
 #include <array>

@@ -1,4 +1,5 @@
 // Provides the web app's in-memory file system, which holds labs, scripts, runs and the files that commands write.
+//   in: platform_stubs.cc
 #pragma once
 
 #include <map>

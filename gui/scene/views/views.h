@@ -1,4 +1,5 @@
 // Declares the views. Each is a pure function from a Scene to a Picture, with no state and no widget.
+//   in: the source file of each view, view_registry.cc
 #pragma once
 
 #include <vector>

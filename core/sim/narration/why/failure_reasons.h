@@ -1,5 +1,6 @@
 // Declares the finders that explain why a request was rejected or got no response.
 // Unless noted otherwise, each sets {reason-why} to a whole sentence, and returns false if the step shows no reason.
+//   in: error_explanations.cc, obstacles.cc
 #pragma once
 
 #include <cstdint>

@@ -56,7 +56,7 @@ constexpr std::array kRules{
             {26, 9, 0, 0},
             V3_5,
             "#15814 #15815",
-            "Whoever asks for a lease's keys may read them."},
+            "Listing a lease's keys requires permission to read them."},
     RuleRow{Rule::RootEndsAnyLease,
             {27, 10, 0, 0},
             {},

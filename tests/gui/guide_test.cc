@@ -495,10 +495,10 @@ TEST(GuideOfAScript, IsNamedAfterItsOwnFirstLine) {
 
 TEST(NowWords, SayWhoLeadsAndHowSafeTheNewestEntryIs) {
   Session session;
-  EXPECT_EQ(now_words(session.world()), "Nobody leads.");
+  EXPECT_EQ(now_words(session.world()), "There is no leader.");
   session.execute(u"until leader != none within 5s"_s);
   session.execute(u"settle"_s);
-  EXPECT_TRUE(q(now_words(session.world())).contains(u"leads term 2. All up to entry"_s))
+  EXPECT_TRUE(q(now_words(session.world())).contains(u"is the leader of term 2. Entries up to"_s))
       << now_words(session.world());
   session.execute(u"put hello world1 &"_s);
   session.execute(u"until leader.last > leader.commit within 1s"_s);
@@ -604,7 +604,7 @@ TEST(Traffic, IsOpenedFromTheRowBelowAndZoomed) {
   EXPECT_TRUE(page.shows_cluster());
 }
 
-// -- a broken promise
+// -- an invariant violation
 
 constexpr const char* kForgetful = R"(until leader != none within 10s
 settle
@@ -663,7 +663,7 @@ TEST(AViolation, IsNotGivenAwayInALabBeforeItsTaskIsDone) {
   Student hands;
   hands.open_lab("17-lost-delete");
   const ViolationBanner* banner = hands.window().story().banner();
-  EXPECT_FALSE(is_seen(banner)) << "it opens with a broken promise, and asks which";
+  EXPECT_FALSE(is_seen(banner)) << "it opens with an invariant violation, and asks which";
   hands.go_on_to_task();
   EXPECT_FALSE(is_seen(banner));
   hands.session().execute(u"watch k1 --rev=7 --name mine"_s);

@@ -122,7 +122,7 @@ TEST_F(ServiceViews, LeasesShowTheirTimeTheirKeysAndWhoMayEndThem) {
   EXPECT_TRUE(names(primary, u"is the primary lessor"_s));
   EXPECT_TRUE(names(primary, u"granted 30 s"_s));
   EXPECT_TRUE(names(primary, u"keys k"_s));
-  EXPECT_TRUE(names(other, u"for ever here"_s));
+  EXPECT_TRUE(names(other, u"no expiry here"_s));
 }
 
 TEST_F(ServiceViews, AuthShowsRevisionsRolesAndTheRangesTheyComeTo) {
@@ -145,7 +145,7 @@ TEST_F(ServiceViews, AuthShowsRevisionsRolesAndTheRangesTheyComeTo) {
 
 TEST_F(ServiceViews, ClientsShowCallsFromInvocationToReturn) {
   elect();
-  EXPECT_TRUE(names(drawn(draw_clients), u"Nobody has called yet"_s));
+  EXPECT_TRUE(names(drawn(draw_clients), u"No requests yet"_s));
   type({u"put hello world1"_s, u"watch hello --name=w1"_s, u"put hello world2 &"_s});
 
   const Picture picture = drawn(draw_clients);

@@ -189,7 +189,7 @@ TEST(Stage, VotesAreCountedWhereTheyAreGiven) {
   ASSERT_TRUE(run_until(
       world, [](const World& w) { return has_message(w, raftpb::MessageType::VoteResp); }));
   const Picture asked = draw_stage(scene_at(world, world));
-  EXPECT_TRUE(names(asked, u"asks for votes in term 2"_s)) << asked.text_twin();
+  EXPECT_TRUE(names(asked, u"candidate in term 2"_s)) << asked.text_twin();
   EXPECT_TRUE(names(asked, u"1 of 3 votes"_s));
   EXPECT_TRUE(names(asked, u"hasn't voted for"_s));
   ASSERT_TRUE(run_until(world, [](const World& w) { return leader_of(w) != 0; }));
@@ -225,7 +225,7 @@ TEST(Stage, AWatchSaysWhatItHasHeard) {
     return client != nullptr && (*client)->watches().begin()->second.events == 2;
   }));
   const Picture picture = draw_stage(scene_at(world, world));
-  EXPECT_TRUE(names(picture, u"c2, client of n1, watches hello, heard 3, 2; expects what comes"_s))
+  EXPECT_TRUE(names(picture, u"c2, client of n1, watches hello, heard 3, 2; awaits new events"_s))
       << picture.text_twin();
 }
 
@@ -243,10 +243,10 @@ TEST(Stage, AMessageInHandSaysWhatComesOfEachChoice) {
     scene.selected = message->ref;
     const Picture hand = draw_hand(scene);
     testing::expect_whole(hand, percent);
-    EXPECT_TRUE(names(hand, u"Let it arrive. n"_s)) << hand.text_twin();
+    EXPECT_TRUE(names(hand, u"Deliver it. n"_s)) << hand.text_twin();
     EXPECT_TRUE(names(hand, u"entry 6"_s));
-    EXPECT_TRUE(names(hand, u"Lose it. "_s));
-    EXPECT_TRUE(names(hand, u"What it says"_s));
+    EXPECT_TRUE(names(hand, u"Drop it. "_s));
+    EXPECT_TRUE(names(hand, u"Inspect it"_s));
   }
   EXPECT_TRUE(draw_hand(scene_at(world, world)).items.empty());
 }

@@ -226,11 +226,11 @@ TEST(StoragePicture, TheSwitchSaysWhatARestartMakesOfTheRest) {
   const AfterCrash after = ask_after_crash(world, leader, kMostShown);
   const Picture picture = draw_storage(storage_scene(world, leader), &after);
   EXPECT_TRUE(says(picture, u"Memory: all of it would be gone"_s));
-  EXPECT_TRUE(says(picture, u"n%1 would lack entry %2. Nobody else has it yet."_s.arg(
+  EXPECT_TRUE(says(picture, u"n%1 would lack entry %2. No other member has it yet."_s.arg(
                                 QString::number(leader), QString::number(last))))
       << log_outlook(world, leader, after).first;
   EXPECT_TRUE(q(store_outlook(leader, after).rest)
-                  .contains(u"Then it takes entry %1 from its log"_s.arg(last - 1)))
+                  .contains(u"Then it replays entry %1 from its log"_s.arg(last - 1)))
       << store_outlook(leader, after).rest;
   EXPECT_FALSE(says(picture, u"is next"_s)) << "nothing moves in what is gone";
 }

@@ -69,7 +69,7 @@ TEST(DiskView, ShowsEveryRecordOfTheLogAndThatItStays) {
   ASSERT_NE(record, nullptr);
   EXPECT_TRUE(record->name.ends_with("fits, durable")) << record->name;
   EXPECT_EQ(record->ref.kind, Ref::Kind::Record);
-  EXPECT_TRUE(names(picture, u"of zeros, set aside for records"_s));
+  EXPECT_TRUE(names(picture, u"of zeros, preallocated for records"_s));
 }
 
 TEST(DiskView, ARecordThatIsNotSyncedMayBeLostAndACrashCanTearIt) {
@@ -182,7 +182,7 @@ TEST(PagesView, ShowsBucketsTheirTreesAndEveryPage) {
   EXPECT_EQ(in_key, 60U);
   const Picture picture = draw_pages(tall_scene_of(world, world));
   EXPECT_TRUE(names(picture, u"key, 60 rows"_s)) << picture.text_twin();
-  EXPECT_TRUE(names(picture, u"in force"_s));
+  EXPECT_TRUE(names(picture, u", active"_s));
   for (std::size_t id = 0; id < rows.found.pages.size(); ++id) {
     EXPECT_TRUE(names(picture, u"page %1: "_s.arg(id))) << id;
   }

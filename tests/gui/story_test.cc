@@ -72,7 +72,7 @@ TEST(Tales, APutIsLostWithItsLeaderAndTheNextOneIsNot) {
 
   hands.press(Qt::Key_C);
   hands.press(Qt::Key_Return);
-  run_to(hands, u"an answer for a client"_s);
+  run_to(hands, u"a response to a client"_s);
   EXPECT_LE(hands.acts(), kMostActs);
   ASSERT_TRUE(has_answer(hands.world(), 2));
   const client::Client& second = **hands.world().clients().find(1);
@@ -86,7 +86,7 @@ TEST(Tales, AnAnsweredPutOutlivesItsLeader) {
   const std::uint32_t leader = leader_of(hands.world());
   hands.press(Qt::Key_C);
   hands.press(Qt::Key_Return);
-  run_to(hands, u"an answer for a client"_s);
+  run_to(hands, u"a response to a client"_s);
   hands.click_on_stage(member_ref(leader));
   hands.press(Qt::Key_X);
   run_to(hands, u"a new leader"_s);
@@ -121,7 +121,7 @@ TEST(Tales, AWatchFromThePastIsBehindAndCatchesUp) {
   begin_with_leader(hands);
   hands.press(Qt::Key_C);
   hands.press(Qt::Key_Return);
-  run_to(hands, u"an answer for a client"_s);
+  run_to(hands, u"a response to a client"_s);
   hands.press(Qt::Key_W);
   hands.press(Qt::Key_Return);
   const auto pool = [&](auto&& of) {

@@ -18,7 +18,7 @@ async function loseWrite(page) {
   await page.click('#ways button', 'Explore a cluster');
   await page.click('#to-story');
   await page.click('#stage button', 'n3, leader');
-  await page.click('#menu button', 'Ask n3 something');
+  await page.click('#menu button', 'Send a request to n3');
   await page.press('Enter');
   await page.clickUntil(says('#matters', 'only in memory'), '#step');
   await page.click('#stage button', 'n3, leader');

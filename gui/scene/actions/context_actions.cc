@@ -30,85 +30,83 @@ struct Row {
 
 constexpr std::array kRows{
     // -- a member
-    Row{Kind::Member, is_cut_off, Icon::Hand, "Connect {n} with the others again", "", "K",
-        "heal {n}"},
-    Row{Kind::Member, can_be_cut_off, Icon::Scissors, "Cut {n} off from the others",
-        "It hears nobody, and nobody hears it.", "K", "partition {n}"},
+    Row{Kind::Member, is_cut_off, Icon::Hand, "Reconnect {n} to the others", "", "K", "heal {n}"},
+    Row{Kind::Member, can_be_cut_off, Icon::Scissors, "Partition {n} from the others",
+        "It cannot reach any other member.", "K", "partition {n}"},
     Row{Kind::Member, is_running, Icon::Bolt, "Crash {n}: its memory is lost",
-        "Its disk keeps what was made safe.", "X", "crash {n}"},
-    Row{Kind::Member, can_restart, Icon::Restart, "Start {n} again from its disk", "", "R",
+        "Its disk keeps what was fsynced.", "X", "crash {n}"},
+    Row{Kind::Member, can_restart, Icon::Restart, "Restart {n} from its disk", "", "R",
         "restart {n}"},
-    Row{Kind::Member, is_running, Icon::Client, "Ask {n} something", "", "C",
+    Row{Kind::Member, is_running, Icon::Client, "Send a request to {n}", "", "C",
         "put hello world1 --via {n} &", true},
-    Row{Kind::Member, can_stand, Icon::Flag, "{n}'s time runs out: it asks for votes", "", "T",
+    Row{Kind::Member, can_stand, Icon::Flag, "Fire {n}'s election timeout", "", "T",
         "campaign {n}"},
-    Row{Kind::Member, stands, Icon::Flag, "{n}'s time runs out: it asks anew", "", "T",
+    Row{Kind::Member, stands, Icon::Flag, "Fire {n}'s election timeout again", "", "T",
         "repeat {ticks} fire {n} tick"},
     Row{Kind::Member, is_running, Icon::Eye, "Watch a key at {n}", "", "W",
         "watch hello --via {n} &", true},
     Row{Kind::Member, always, Icon::Panels, "Look inside {n}", "", "", "", false, "logs"},
     // -- a message
-    Row{Kind::Message, can_arrive, Icon::Hand, "Let it arrive", "{arrival}", "Enter",
+    Row{Kind::Message, can_arrive, Icon::Hand, "Deliver it", "{arrival}", "Enter",
         "perform deliver {message}"},
-    Row{Kind::Message, waits_behind, Icon::Hand, "Let the one before it arrive",
+    Row{Kind::Message, waits_behind, Icon::Hand, "Deliver the message ahead of it",
         "Messages of one connection keep their order.", "Enter", "perform deliver {head}"},
-    Row{Kind::Message, is_behind_a_cut, Icon::Hand, "Let the link carry again",
-        "Until then it waits.", "K", "heal {link}"},
-    Row{Kind::Message, always, Icon::Cross, "Lose it", "{loss}", "D", "perform drop {message}"},
-    Row{Kind::Message, always, Icon::Copy, "Let it arrive twice", "{again}", "U",
+    Row{Kind::Message, is_behind_a_cut, Icon::Hand, "Heal the link", "Until then it waits.", "K",
+        "heal {link}"},
+    Row{Kind::Message, always, Icon::Cross, "Drop it", "{loss}", "D", "perform drop {message}"},
+    Row{Kind::Message, always, Icon::Copy, "Duplicate it", "{again}", "U",
         "perform duplicate {message}"},
-    Row{Kind::Message, is_free, Icon::Hold, "Hold it", "It waits until you let it go.", "H",
+    Row{Kind::Message, is_free, Icon::Hold, "Hold it", "It waits until you release it.", "H",
         "perform hold {channel}"},
     Row{Kind::Message, is_held, Icon::Play, "Let it go", "It travels on.", "H",
         "perform release {channel}"},
     Row{Kind::Message, is_running, Icon::Bolt, "Crash {n} first",
-        "Then nobody is there to take it.", "X", "crash {n}"},
-    Row{Kind::Message, always, Icon::Clock, "Let it take 200 ms longer", "", "",
+        "The message then has no receiver.", "X", "crash {n}"},
+    Row{Kind::Message, always, Icon::Clock, "Delay it by 200 ms", "", "",
         "perform delay {message} 200000000ns"},
-    Row{Kind::Message, always, Icon::Search, "What it says", "", "", "", false, "inspector"},
+    Row{Kind::Message, always, Icon::Search, "Inspect it", "", "", "", false, "inspector"},
     // -- a link
-    Row{Kind::Link, carries_no_way, Icon::Hand, "Let it carry again", "", "K", "heal {link}"},
-    Row{Kind::Link, carries_one_way, Icon::Hand, "Let it carry both ways again", "", "K",
+    Row{Kind::Link, carries_no_way, Icon::Hand, "Heal it", "", "K", "heal {link}"},
+    Row{Kind::Link, carries_one_way, Icon::Hand, "Heal it in both directions", "", "K",
         "heal {link}"},
     Row{Kind::Link, carries_both_ways, Icon::Scissors, "Cut it both ways",
-        "What is on its way waits; what is sent meanwhile is lost.", "K", "cut {link}"},
+        "Messages in flight wait; new messages are dropped.", "K", "cut {link}"},
     Row{Kind::Link, carries_there, Icon::Scissors, "Cut it from {a} to {b} only", "", "",
         "cut {a}->{b}"},
     Row{Kind::Link, carries_back, Icon::Scissors, "Cut it from {b} to {a} only", "", "",
         "cut {b}->{a}"},
     // -- a client
-    Row{Kind::Client, always, Icon::Client, "Ask something as {c}", "", "C",
+    Row{Kind::Client, always, Icon::Client, "Send a request as {c}", "", "C",
         "put hello world2 --client {c} &", true},
     Row{Kind::Client, always, Icon::Eye, "Watch a key as {c}", "", "W",
         "watch hello --client {c} &", true},
-    Row{Kind::Client, carries_both_ways, Icon::Scissors, "Cut {c} off from {b}", "", "K",
+    Row{Kind::Client, carries_both_ways, Icon::Scissors, "Disconnect {c} from {b}", "", "K",
         "cut {link}"},
-    Row{Kind::Client, carries_no_way, Icon::Hand, "Connect {c} with {b} again", "", "K",
-        "heal {link}"},
-    Row{Kind::Client, carries_one_way, Icon::Hand, "Connect {c} with {b} again", "", "K",
-        "heal {link}"},
-    Row{Kind::Client, waits_for_answer, Icon::Clock, "{c}'s time runs out", "It stops waiting.",
+    Row{Kind::Client, carries_no_way, Icon::Hand, "Reconnect {c} to {b}", "", "K", "heal {link}"},
+    Row{Kind::Client, carries_one_way, Icon::Hand, "Reconnect {c} to {b}", "", "K", "heal {link}"},
+    Row{Kind::Client, waits_for_answer, Icon::Clock, "Time out {c}'s request", "It stops waiting.",
         "T", "perform timeout {c} call#{call}"},
-    Row{Kind::Client, always, Icon::Panels, "Everything {c} has asked and heard", "", "", "", false,
+    Row{Kind::Client, always, Icon::Panels, "Show {c}'s requests and responses", "", "", "", false,
         "clients"},
     // -- a watch
-    Row{Kind::Watcher, reads, Icon::Hold, "{c} stops reading", "Its queue fills up.", "H",
+    Row{Kind::Watcher, reads, Icon::Hold, "{c} stops reading", "Its channel fills up.", "H",
         "pause {w}"},
     Row{Kind::Watcher, is_watching, Icon::Warn, "Make it a victim",
         "Pauses its reader and puts keys until its channel is full.", "", "stall {w}"},
     Row{Kind::Watcher, reads_not, Icon::Play, "{c} reads again", "", "H", "resume {w}"},
-    Row{Kind::Watcher, is_watching, Icon::Question, "Ask how far it is", "", "", "progress {w}"},
-    Row{Kind::Watcher, is_watching, Icon::Cross, "End the watch", "", "D", "cancel {w}"},
+    Row{Kind::Watcher, is_watching, Icon::Question, "Request a progress notification", "", "",
+        "progress {w}"},
+    Row{Kind::Watcher, is_watching, Icon::Cross, "Cancel the watch", "", "D", "cancel {w}"},
     Row{Kind::Watcher, always, Icon::Panels, "All watchers of {n}", "", "", "", false, "watchers"},
     // -- an entry of a log
     Row{Kind::Entry, would_be_lost, Icon::Bolt, "Crash {n}: it forgets entry {e}", "", "X",
         "crash {n}"},
     Row{Kind::Entry, is_uncommitted, Icon::Goal, "Run until {n} knows that {e} is committed", "",
         "G", "until {n}.commit >= {e} within 10s"},
-    Row{Kind::Entry, is_unapplied, Icon::Goal, "Run until {n}'s store has it", "", "",
+    Row{Kind::Entry, is_unapplied, Icon::Goal, "Run until {n} applies it", "", "",
         "until {n}.applied >= {e} within 10s"},
-    Row{Kind::Entry, always, Icon::Search, "What it says", "", "", "", false, "inspector"},
-    Row{Kind::Entry, always, Icon::Logs, "Who has it", "", "", "", false, "logs"},
+    Row{Kind::Entry, always, Icon::Search, "Inspect it", "", "", "", false, "inspector"},
+    Row{Kind::Entry, always, Icon::Logs, "Compare the logs", "", "", "", false, "logs"},
     Row{Kind::Entry, always, Icon::Clock, "Go to the step that made it", "", "", "", false,
         "origin"},
     // -- a key at a revision
@@ -117,7 +115,7 @@ constexpr std::array kRows{
         "watch {k} --rev={r} &", true},
     Row{Kind::Revision, always, Icon::Clock, "Go to the step that made revision {r}", "", "", "",
         false, "origin"},
-    Row{Kind::Revision, always, Icon::Search, "What it says", "", "", "", false, "inspector"},
+    Row{Kind::Revision, always, Icon::Search, "Inspect it", "", "", "", false, "inspector"},
 };
 
 struct Pace {
@@ -125,9 +123,9 @@ struct Pace {
   const char* words;
 };
 
-constexpr std::array kPaces{
-    Pace{50, "{n}'s clock at half speed"}, Pace{0, "{n}'s clock stands still"},
-    Pace{200, "{n}'s clock at double speed"}, Pace{100, "{n}'s clock goes right again"}};
+constexpr std::array kPaces{Pace{50, "{n}'s clock at half speed"}, Pace{0, "{n}'s clock stops"},
+                            Pace{200, "{n}'s clock at double speed"},
+                            Pace{100, "{n}'s clock at normal speed"}};
 
 Choice choice_of(const Row& row, const Chosen& chosen) {
   return {.icon = row.icon,
@@ -156,9 +154,9 @@ struct Fault {
   Icon icon;
 };
 
-constexpr std::array kFaults{
-    Fault{"Crash", "X", Icon::Bolt}, Fault{"Start again", "R", Icon::Restart},
-    Fault{"Cut off, connect again", "K", Icon::Scissors}, Fault{"Clock", "", Icon::Clock}};
+constexpr std::array kFaults{Fault{"Crash", "X", Icon::Bolt}, Fault{"Restart", "R", Icon::Restart},
+                             Fault{"Partition or heal", "K", Icon::Scissors},
+                             Fault{"Clock", "", Icon::Clock}};
 
 // What this fault would be for that member; nothing = it can't be done to it now.
 void add_fault(const Fault& fault, const Choices& member, std::vector<Choice>& out) {

@@ -27,19 +27,19 @@ std::string loss_words(const sim::World& world, const sim::MessageId& id) {
     const server::VolatileState* run = sim::find_running(world, id.from.no);
     if (run == nullptr) return text("{} is down: it can't send it again.", sender);
     return run->raft.is_leader() && run->raft.term() == message->term
-               ? text("{} will notice and send it again.", sender)
-               : text("{} leads no longer: it won't send it again.", sender);
+               ? text("{} will retransmit it.", sender)
+               : text("{} is no longer the leader: it won't resend it.", sender);
   }
   if (type == raftpb::MessageType::Vote || type == raftpb::MessageType::PreVote) {
-    return text("{} isn't asked.", to_text(id.to));
+    return text("{} gets no request.", to_text(id.to));
   }
-  return text("{} never hears it.", to_text(id.to));
+  return text("{} never receives it.", to_text(id.to));
 }
 
 std::string repetition_words(const server::Payload& payload) {
   const auto* message = get_if<raftpb::Message>(&payload);
   const bool is_new_each_time = message == nullptr || message->type == raftpb::MessageType::Prop;
-  return is_new_each_time ? "Each is taken for itself." : "The second one changes nothing.";
+  return is_new_each_time ? "Each copy is handled separately." : "The second one changes nothing.";
 }
 
 }  // namespace orrery::scene

@@ -69,14 +69,14 @@ std::string violated_invariant(const sim::World&, std::uint32_t /*member*/) {
 }
 
 constexpr std::array kGoals{
-    Goal{"an answer for a client", Icon::Client, next_answer},
+    Goal{"a response to a client", Icon::Client, next_answer},
     Goal{"a new leader", Icon::Flag, new_leader},
     Goal{"the next watch event", Icon::Eye, watch_event, true},
     Goal{"the next commit", Icon::Check, next_commit},
     Goal{"the next change of the shown member's store", Icon::Store, change_of_store},
-    Goal{"a watcher whose queue is full", Icon::Hold, full_queue},
+    Goal{"a watcher becomes a victim", Icon::Hold, full_queue},
     Goal{"the next compaction", Icon::Scissors, next_compaction},
-    Goal{"a broken promise", Icon::Warn, violated_invariant, true},
+    Goal{"an invariant violation", Icon::Warn, violated_invariant, true},
 };
 
 }  // namespace

@@ -14,69 +14,73 @@ struct PartRow {
 };
 
 constexpr std::array kParts{
-    PartRow{
-        "invitations",
-        "Three ways in: a lab that leads you, a cluster to play with, and what you or others have "
-        "saved."},
-    PartRow{"election",
-            "A cluster that elects its leader, again and again. It is a real one, in slow motion."},
+    PartRow{"invitations", "Start a guided lab, explore a cluster, or open a saved run."},
+    PartRow{"election", "A live simulation of repeated leader elections, in slow motion."},
     PartRow{"labs",
             "All labs. The bars below a name are its parts, green when done. Type a lab's "
             "number to open it."},
-    PartRow{"ways", "For who has a defect to find, or a program to try."},
+    PartRow{"ways", "Tools for reproducing a bug or testing your own program."},
     PartRow{"symptoms",
-            "Six questions about a cluster of yours, and the defects of etcd's that fit your "
-            "answers. Each plays at a click."},
+            "Answer six questions about your cluster to list the etcd bugs that match. Click a bug "
+            "to replay it."},
     PartRow{"tools",
-            "The crank. Step lets the next thing happen that one would tell, Back takes it back. "
-            "Right of it are the three views, and the search."},
+            "The toolbar. Step runs the next event and Back undoes it. The three views and the "
+            "search box are on the right."},
     PartRow{"stage",
-            "The stage. A circle is a member, its colour its term; the ring is the time left until "
-            "it asks for votes. Its log stands beside it. Pills on the links are messages. Click "
-            "anything to see what can be done with it."},
-    PartRow{
-        "story-line",
-        "What has just happened, and why it matters. \"Why?\" lists the steps that led there, and "
-        "how it would be without a crash or a cut."},
+            "The cluster. Each circle is a member, colored by term, with its log beside it. The "
+            "ring is its election timeout. Pills on the links are messages. Click anything to see "
+            "its actions."},
+    PartRow{"story-line",
+            "The last event and why it matters. \"Why?\" lists its causes, and shows what would "
+            "happen without a crash or a partition."},
     PartRow{"landmarks",
-            "The story so far: who was elected, calls from question to answer, faults below. Drag "
-            "along it to go to any time."},
-    PartRow{"inside-bar", "One member's inside, in the stage's place. Escape leads back."},
+            "The timeline: leaders, client requests and faults. Drag along it to go to any time."},
+    PartRow{"inside-bar",
+            "The internal state of one member. Press Escape to return to the cluster."},
     PartRow{"guide",
-            "The lab: its current part, one question at a time. Below it what is in your "
-            "hand."},
+            "The current part of the lab, one question at a time. The actions for your selection "
+            "are below it."},
+    PartRow{"history",
+            "A client history, with one row per client. Operations that are not linearizable are "
+            "framed and explained. Enter goes to the next violation."},
+    PartRow{"parted",
+            "The logs of the opened members, side by side. Entries that diverge have a red "
+            "background."},
+    PartRow{"cluster", "Every member with its indexes, its links and the messages in flight."},
+    PartRow{"raft-logs", "Each member's Raft log, aligned by index to show where the logs match."},
+    PartRow{"revisions",
+            "One member's MVCC history, with a row per key and a column per revision."},
+    PartRow{"watchers",
+            "One member's watchers in their three groups: synced, unsynced and victims."},
+    PartRow{"interval-tree", "The interval tree that finds the range watchers for a key."},
+    PartRow{"key-index",
+            "One member's key index: the generations of each key and their revisions."},
+    PartRow{"frames",
+            "One member's HTTP/2 connections: streams, flow-control windows and frames in flight."},
+    PartRow{"old-watch",
+            "The event history of etcd v2 (a ring buffer) and the clients that poll it."},
     PartRow{
-        "history",
-        "What clients asked of some store, from call to answer, a lane each. What fits no order "
-        "is framed and says why. Enter goes to the next one."},
-    PartRow{
-        "parted",
-        "The logs of the members that you have opened, side by side. On the red ground lies what "
-        "they don't have in common."},
-    PartRow{"cluster", "All members with their counts, their links, and what is on its way."},
-    PartRow{"raft-logs",
-            "Each member's log, rows aligned by index: what they agree on, and what not yet."},
-    PartRow{"revisions", "Keys down, revisions across: every version that one member's store has."},
-    PartRow{"watchers", "Who watches, and in which of three groups: up to date, behind, aside."},
-    PartRow{"interval-tree", "The ranges that watchers want, as the tree in which they are found."},
-    PartRow{"key-index", "Every key of one member with its lives, each a box of revisions."},
-    PartRow{"frames", "One member's connections: streams, windows, and frames on their way."},
-    PartRow{"old-watch", "etcd v2's ring of events, and who polls it."},
-    PartRow{"members", "The members' figures side by side, what differs marked; below, over time."},
-    PartRow{"leases", "Leases by the time they have left, with their keys."},
-    PartRow{"auth", "Users, roles, and the ranges of keys that they come to."},
-    PartRow{"clients", "Every call from question to answer, client by client."},
-    PartRow{"evidence", "Who has which promised write, and what settles each hypothesis."},
-    PartRow{"disk", "The files of one member's disk: what is synced, and what a crash may take."},
-    PartRow{"pages", "The store's file, page by page, beside the batch that is not yet in it."},
-    PartRow{"partition", "Who can send to whom. Drag over cells to cut; with Shift both ways."},
-    PartRow{"programs", "What your own program heard as a member, and what it answered."},
-    PartRow{"timeline", "Every step in the lane of whoever took it. Drag to go to any of them."},
-    PartRow{"next-steps", "All that may happen now. Enter performs the chosen one."},
-    PartRow{"console", "Every act is a line here, whoever caused it. Type help for all commands."},
-    PartRow{"lab", "The lab's words, questions and text."},
-    PartRow{"inspector", "The chosen thing as a tree and as bytes, and why the last step went so."},
-    PartRow{"source", "The lines of the program that decided the last step."},
+        "members",
+        "The members' metrics side by side with differences marked, and charted over time below."},
+    PartRow{"leases", "Leases by remaining TTL, with their attached keys."},
+    PartRow{"auth", "Users, roles and the key ranges that they may access."},
+    PartRow{"clients", "Every request from invocation to response, grouped by client."},
+    PartRow{"evidence",
+            "Which members have each acknowledged write, and the evidence for each hypothesis."},
+    PartRow{"disk", "One member's files: what is fsynced, and what a crash may lose."},
+    PartRow{"pages",
+            "The pages of the backend file, beside the batch that is not yet committed to it."},
+    PartRow{"partition",
+            "The connectivity matrix. Drag over cells to cut links; hold Shift to cut both "
+            "directions."},
+    PartRow{"programs", "The events that your program received as a member, and its responses."},
+    PartRow{"timeline", "Every step, in the lane (goroutine) that ran it. Drag to go to any step."},
+    PartRow{"next-steps", "Every step that can run next. Enter runs the selected one."},
+    PartRow{"console", "Every action appears here as a command. Type help to list the commands."},
+    PartRow{"lab", "The lab's instructions, questions and text."},
+    PartRow{"inspector",
+            "The selection as a tree and as bytes, and the conditions that decided the last step."},
+    PartRow{"source", "The source lines that decided the last step."},
     PartRow{"breakpoints",
             "Continue, Reverse continue and Play stop at these. The number counts hits."},
     PartRow{
@@ -84,7 +88,7 @@ constexpr std::array kParts{
         "Expressions that are evaluated at every step. Double-click one to go to its last change."},
     PartRow{"server-log",
             "What etcd would have logged on this member. Double-click a line to go to its step."},
-    PartRow{"checks", "A light for each promise that etcd makes."},
+    PartRow{"checks", "The status of each invariant."},
 };
 
 }  // namespace

@@ -50,7 +50,7 @@ std::string others_words(const sim::World& world, std::uint32_t no, raft::EntryI
     others.push_back(text("n{}", other));
   }
   if (others.empty()) {
-    return one ? "Nobody else has it yet." : "Nobody else has all of them yet.";
+    return one ? "No other member has it yet." : "No other member has all of them yet.";
   }
   return text("{} {} {}.", narration::list_words(others), others.size() == 1 ? "has" : "have",
               one ? "it" : "them");
@@ -87,15 +87,15 @@ Outlook store_outlook(std::uint32_t no, const AfterCrash& after) {
   const std::uint64_t known = after.log.committed;
   const std::uint64_t unsure = std::max(next, known + 1);
   const std::uint64_t last = after.log.last;
-  const char* once = unsure == last ? " once it hears again that it is committed"
-                                    : " once it hears again that they are committed";
+  const char* once = unsure == last ? " once it learns that it is committed"
+                                    : " once it learns that they are committed";
   std::string rest = text("After a restart n{} begins with this file.", no);
   if (next <= known) {
-    rest += text(" Then it takes {} from its log", span_of_entries(next, known));
+    rest += text(" Then it replays {} from its log", span_of_entries(next, known));
     if (unsure <= last) rest += text(", and {}", span_of_entries(unsure, last)) + once;
     rest += '.';
   } else if (unsure <= last) {
-    rest += text(" Then it takes {} from its log,", span_of_entries(unsure, last)) + once + '.';
+    rest += text(" Then it replays {} from its log,", span_of_entries(unsure, last)) + once + '.';
   }
   return {{}, rest};
 }

@@ -23,9 +23,9 @@ std::string commit_words(const CommitFrame& commit) {
   switch (commit.phase) {
     case CommitFrame::Phase::Hook: return "is being saved";
     case CommitFrame::Phase::WritePages: return pages + " to write";
-    case CommitFrame::Phase::SyncPages: return pages + " not yet safe";
+    case CommitFrame::Phase::SyncPages: return pages + " not fsynced";
     case CommitFrame::Phase::WriteMeta: return pages + " not yet in use";
-    case CommitFrame::Phase::SyncMeta: return "first page not yet safe";
+    case CommitFrame::Phase::SyncMeta: return "meta page not fsynced";
   }
   return {};
 }

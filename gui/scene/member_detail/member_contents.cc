@@ -34,8 +34,8 @@ std::uint64_t entry_with(const server::VolatileState& run, std::uint64_t request
 
 std::string waits_words(const server::HandlerLane& handler, std::uint64_t entry, std::uint32_t no) {
   switch (handler.phase) {
-    case HandlerPhase::Admit: return "has just come";
-    case HandlerPhase::Propose: return "is to become an entry";
+    case HandlerPhase::Admit: return "just arrived";
+    case HandlerPhase::Propose: return "is being proposed";
     case HandlerPhase::WaitApply:
       return entry == 0 ? "waits for its entry" : text("waits for entry {}", entry);
     case HandlerPhase::WaitRead: return text("waits until n{} may answer", no);
@@ -51,7 +51,7 @@ std::string waits_words(const server::HandlerLane& handler, std::uint64_t entry,
     case HandlerPhase::Refresh:
     case HandlerPhase::Defrag:
     case HandlerPhase::SnapshotCommit:
-    case HandlerPhase::SnapshotSend: return text("n{} is at work on it", no);
+    case HandlerPhase::SnapshotSend: return text("n{} is processing it", no);
   }
   return {};
 }

@@ -96,7 +96,7 @@ class StorageArtist {
     const bool is_lost = run_ == nullptr || is_ghost();
     brush_.write({x, plan_.px(22)}, title, Face::BodyStrong, is_lost ? Color::Bad : Color::Text);
     if (run_ == nullptr) {
-      brush_.note({x, plan_.px(52)}, "Start it again: R");
+      brush_.note({x, plan_.px(52)}, "Restart it: R");
     }
     brush_.write({x, plan_.disk.top() + plan_.px(22)}, "Disk", Face::BodyStrong);
   }
@@ -183,7 +183,7 @@ class StorageArtist {
 
   void draw_log_file() {
     const double label = plan_.file_top - plan_.px(20);
-    brush_.write({plan_.log, label}, "Log file", Face::BodyMedium);
+    brush_.write({plan_.log, label}, "WAL", Face::BodyMedium);
     if (!held_.log_file.is_known) {
       brush_.note({plan_.log, plan_.file_top + plan_.px(16)}, "too long to be read here",
                   plan_.store);
@@ -253,7 +253,7 @@ class StorageArtist {
   }
 
   void draw_store_file() {
-    brush_.write({plan_.store, plan_.file_top - plan_.px(20)}, "Store file", Face::BodyMedium);
+    brush_.write({plan_.store, plan_.file_top - plan_.px(20)}, "Backend", Face::BodyMedium);
     Rect at(plan_.store, plan_.file_top, plan_.store_width, plan_.px(32));
     if (held_.saved.empty() && (run_ != nullptr || starts_again())) {
       brush_.note({at.left(), at.centre().y()}, "no key yet");
@@ -309,7 +309,7 @@ class StorageArtist {
   void draw_save_flow() {
     const std::string words = save_flow(scene_.now, scene_.member);
     const double right = plan_.store + plan_.store_width;
-    const double label = plan_.store + brush_.width("Store file", Face::BodyMedium);
+    const double label = plan_.store + brush_.width("Backend", Face::BodyMedium);
     const double x = std::max(std::min(plan_.store + plan_.store_width / 2,
                                        right - brush_.width(words, Face::Label) - plan_.px(16)),
                               label + plan_.px(12));
@@ -323,7 +323,7 @@ class StorageArtist {
     const std::string words = log_flow(*run_, held_.log);
     if (words.empty()) return;
     const auto first = std::ranges::find(held_.log.cells, false, &LogCell::on_disk);
-    const double label = plan_.log + brush_.width("Log file", Face::BodyMedium);
+    const double label = plan_.log + brush_.width("WAL", Face::BodyMedium);
     const double x =
         std::max(cell_at(std::max(first->index, first_), 0).centre().x(), label + plan_.px(12));
     brush_.arrow({x, plan_.log_top + plan_.px(44)}, {x, plan_.file_top - plan_.px(6)});

@@ -122,7 +122,7 @@ std::optional<std::uint32_t> HashCache::hash(const sim::World& world, std::uint3
 CheckLight invariant_light(const lang::WatchedInvariant& invariant) {
   using State = CheckLight::State;
   CheckLight out{.name = "always " + invariant.name + ": " + lang::to_text(invariant.invariant),
-                 .meaning = "Your own claim, looked at after every step.",
+                 .meaning = "Your own invariant, checked after every step.",
                  .state = !invariant.light   ? State::Unknown
                           : *invariant.light ? State::Holds
                                              : State::Broken,

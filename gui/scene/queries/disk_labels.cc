@@ -57,7 +57,7 @@ std::string entry_payload_words(const raftpb::Entry& entry, const server::Cluste
     }
   }
   const bool plain = entry.type == raftpb::EntryType::Normal;
-  if (plain && entry.data.empty()) return "empty: a new leader's first";
+  if (plain && entry.data.empty()) return "a new leader's no-op entry";
   if (plain && datadir::decode_payload(entry.data)) return entry_words(entry);
   return members_of(datadir::describe_payload(entry));
 }
@@ -130,7 +130,7 @@ RecordWords record_words(const walpb::Record& record, const server::ClusterPlan&
     case walpb::RecordType::State: return state_record(record, plan);
     case walpb::RecordType::Snapshot: return snapshot_record(record);
     case walpb::RecordType::Crc:
-      return {.type = "crc", .says = "the chain of the segment before ends in this"};
+      return {.type = "crc", .says = "the final CRC of the previous segment"};
     case walpb::RecordType::Metadata:
       return {.type = "metadata", .says = members_of(datadir::describe(record))};
   }
@@ -141,7 +141,7 @@ std::string ending_words(const wal::Segment& segment, std::uint64_t file_size) {
   switch (segment.ending) {
     case wal::Ending::EndOfFile: return "end of the file";
     case wal::Ending::Zeros:
-      return bytes_grouped(file_size - segment.end) + " of zeros, set aside for records";
+      return bytes_grouped(file_size - segment.end) + " of zeros, preallocated for records";
     case wal::Ending::Torn: return "torn: " + segment.reason;
     case wal::Ending::Damaged: return "damaged: " + segment.reason;
   }

@@ -154,7 +154,7 @@ InspectorNode inspect_page(const disk::File& file, const Ref& ref) {
     const auto& meta = pages.metas[ref.number];
     if (!meta) return {.name = out.name, .value = meta.error().detail};
     InspectorNode all = reflect(out.name, *meta);
-    all.value = pages.meta_in_force() == ref.number ? "meta, in force" : out.value;
+    all.value = pages.meta_in_force() == ref.number ? "meta, active" : out.value;
     return all;
   }
   out.children = {{"bucket", info.bucket.empty() ? "the root bucket" : info.bucket},

@@ -91,8 +91,8 @@ void judge_kept(CheckLight& light, const sim::World& world) {
   if (light.state != State::Broken || !every_write_is_kept(world)) return;
   light.state = State::Healed;
   light.sentence =
-      "every acknowledged write is on every member; some stand at another revision than "
-      "their clients were told";
+      "every acknowledged write is on every member, but some have a different revision than their "
+      "clients were told";
 }
 
 CheckLight light_named(std::string_view invariant) {

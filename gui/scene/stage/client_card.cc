@@ -29,7 +29,7 @@ std::string asked_line(const std::string& line) {
 // As the story has it.
 std::string refusal_words(const Error& error) {
   const bool is_own = error.detail == "context deadline exceeded";  // no member has said that
-  return is_own ? "gave up waiting" : narration::error_words(error);
+  return is_own ? "timed out" : narration::error_words(error);
 }
 
 CardLine outcome(const client::Call& call) {
@@ -146,13 +146,13 @@ void add_external_client(const client::Client& client, ClientCard& out) {
   const auto* row = client.external_clients().calls().last();
   if (row == nullptr) {
     const bool watches = !client.external_clients().streams().empty();
-    out.lines.push_back({.words = "a program outside", .is_strong = true});
+    out.lines.push_back({.words = "external client", .is_strong = true});
     out.lines.push_back({.icon = watches ? Icon::Eye : Icon::Check,
-                         .words = watches ? "watches" : "waits for nothing"});
+                         .words = watches ? "watches" : "no pending request"});
     return;
   }
   out.lines.push_back({.words = narration::request_words(row->second.request), .is_strong = true});
-  out.lines.push_back({.icon = Icon::Clock, .words = "waits outside for an answer"});
+  out.lines.push_back({.icon = Icon::Clock, .words = "waiting for a response"});
 }
 
 // The newest first.
@@ -171,7 +171,7 @@ std::vector<std::string> heard_revisions(const client::Watch& watch) {
 std::string ended_words(const client::Watch& watch) {
   if (watch.responses.empty()) return "has ended";
   const rpc::WatchResponse& last = watch.responses[watch.responses.size() - 1];
-  if (last.compact_revision > 0) return "has ended: its past is compacted away";
+  if (last.compact_revision > 0) return "canceled: its revision is compacted";
   return last.cancel_reason.empty()
              ? "has ended"
              : text("has ended: {}", narration::error_words({Errc::Canceled, last.cancel_reason}));
@@ -182,7 +182,7 @@ std::string ended_words(const client::Watch& watch) {
 std::string awaited_words(const sim::World& world, std::uint32_t client,
                           const client::Watch& watch) {
   if (has_ended(watch)) return ended_words(watch);
-  if (watch.canceling || watch.state == client::Watch::State::Leaving) return "is being ended";
+  if (watch.canceling || watch.state == client::Watch::State::Leaving) return "being canceled";
   const std::uint64_t unread = unread_events(watch);
   if (unread > 0) return text("{} sent, unread", unread);
   const std::uint64_t coming = events_under_way(world, client, watch);
@@ -190,12 +190,12 @@ std::string awaited_words(const sim::World& world, std::uint32_t client,
   const watch::Watcher* watcher = watcher_of(world, client, watch);
   if (watcher == nullptr) {
     const bool is_new = watch.state == client::Watch::State::Opening;
-    return is_new ? "hasn't begun yet" : "asks to go on";
+    return is_new ? "hasn't begun yet" : "resuming";
   }
   const bool is_told_at_once = watcher->place == watch::Place::Synced;
   const std::int64_t next =
       watch.next_revision != 0 ? watch.next_revision : watch.request.start_revision;
-  return next == 0 || is_told_at_once ? "expects what comes" : text("next {}", next);
+  return next == 0 || is_told_at_once ? "awaits new events" : text("next {}", next);
 }
 
 std::string words_of_heard(const client::Watch& watch, std::vector<std::string> heard,

@@ -21,10 +21,10 @@ const StageMember* newest_leader(const std::vector<StageMember>& members) {
 }
 
 std::string leads_words(const std::vector<StageMember>& members, const StageMember* leader) {
-  if (leader != nullptr) return text("n{} leads term {}.", leader->no, leader->term);
+  if (leader != nullptr) return text("n{} is the leader of term {}.", leader->no, leader->term);
   const auto asks = std::ranges::find(members, Role::Candidate, &StageMember::role);
-  if (asks == members.end()) return "Nobody leads.";
-  return text("Nobody leads; n{} asks for votes.", asks->no);
+  if (asks == members.end()) return "There is no leader.";
+  return text("There is no leader; n{} is a candidate.", asks->no);
 }
 
 std::string who_is_down(const std::vector<StageMember>& members) {
@@ -46,7 +46,7 @@ std::string newest_entry_words(const std::vector<StageMember>& members, const St
   if (leader.log.cells.empty()) return {};
   const LogCell& last = leader.log.cells.back();
   if (last.index <= leader.log.committed) {
-    return text("All up to entry {} is committed.", last.index);
+    return text("Entries up to {} are committed.", last.index);
   }
   const auto disks = std::ranges::count_if(
       members, [&](const StageMember& one) { return has_on_disk(one, last); });

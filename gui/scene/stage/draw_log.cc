@@ -72,10 +72,9 @@ class LogArtist {
   }
 
   void draw_words() {
-    const std::string words = !member_.log.is_known ? "its log is on its disk"
-                              : member_.log.last == 0
-                                  ? "an empty log"
-                                  : text("all up to {} is in its store", member_.log.last);
+    const std::string words = !member_.log.is_known   ? "its log is on its disk"
+                              : member_.log.last == 0 ? "an empty log"
+                                                      : text("applied up to {}", member_.log.last);
     begin("words");
     draw_context_.write(Point(seat_.log.left(), seat_.log.centre().y()), words,
                         draw_context_.small(), Color::Muted);

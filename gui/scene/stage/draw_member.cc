@@ -18,7 +18,7 @@ std::string entries_words(std::uint64_t count) {
   return count == 1 ? "1 entry" : text("{} entries", count);
 }
 
-// "leader of term 2", "follows n3 in term 2"
+// "leader of term 2", "follower of n3 in term 2"
 std::string role_in_term(const StageMember& member) {
   if (member.role == Role::Down) return member.words;
   return text("{} {} term {}", member.words, member.role == Role::Leader ? "of" : "in",

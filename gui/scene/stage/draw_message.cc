@@ -156,7 +156,7 @@ class MessageArtist {
     const std::string entry =
         message.carries.entry == 0 ? std::string() : text(", entry {}", message.carries.entry);
     const std::string when =
-        message.is_held   ? "held until you let it go"
+        message.is_held   ? "held until you release it"
         : message.is_next ? "arrives " + due_words(draw_context_.scene.now.now(), message.due)
                           : "waits";
     return text("{} to {}: {}{}, {}", to_text(message.id.from), to_text(message.id.to),
@@ -167,8 +167,8 @@ class MessageArtist {
     const std::string state =
         is_cut(message) ? "the link is cut"
         : message.is_next
-            ? "next of its channel, due " + due_words(draw_context_.scene.now.now(), message.due)
-            : "waits behind others of its channel";
+            ? "next in its channel, due " + due_words(draw_context_.scene.now.now(), message.due)
+            : "queued behind others in its channel";
     return text("{}: {}; {}{}", sim::to_text(message.id), payload_words(payload_of(message)), state,
                 message.is_held ? ", held" : "");
   }

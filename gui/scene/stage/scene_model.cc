@@ -45,18 +45,18 @@ std::string role_says(const sim::World& world, const raft::Raft& raft, Role role
   if (role == Role::Learner) return "learner";
   if (role == Role::Candidate) {
     const bool asks_first = raft.role() == raft::RoleName::PreCandidate;
-    return asks_first ? "could it win?" : "asks for votes";
+    return asks_first ? "pre-candidate" : "candidate";
   }
   if (role == Role::Leader) {
     const Term newest = world.member(lang::leader_number(world)).running().raft.term();
-    return newest > raft.term() ? "still leads" : "leader";
+    return newest > raft.term() ? "stale leader" : "leader";
   }
   const std::uint32_t leader = world.number_of(raft.leader());
   const std::uint32_t voted_for = world.number_of(raft.vote());
   // Who writes a member looks for its votes.
   if (leader == 0 && voted_for != 0 && !world.config().program.empty())
     return text("voted for n{}", voted_for);
-  return leader == 0 ? "follows nobody" : text("follows n{}", leader);
+  return leader == 0 ? "follower" : text("follower of n{}", leader);
 }
 
 Vote::Mark mark_of_vote(const bool* granted) {
@@ -141,7 +141,7 @@ StageMember member_on_stage(const sim::World& world, std::uint32_t no, bool is_l
   if (!member.up()) {
     out.role = Role::Down;
     const bool panicked = member.status() == server::Status::Panicked;
-    out.words = panicked ? "stopped by itself" : "down";
+    out.words = panicked ? "panicked" : "down";
     return out;
   }
   const raft::Raft& raft = member.running().raft;

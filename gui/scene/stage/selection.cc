@@ -24,7 +24,7 @@ class HandArtist {
     picture_.add(
         {.kind = Shape::Kind::Round, .fill = Color::Card, .pen = Color::Accent, .width = 2});
     y_ = 12 * scale_;
-    paragraph(text("In your hand: {}", choices.title), Face::LabelStrong, Color::Accent,
+    paragraph(text("Selected: {}", choices.title), Face::LabelStrong, Color::Accent,
               wide_ - 2 * pad());
     y_ += 8 * scale_;
     for (const Choice& row : choices.rows) draw_row(row);

@@ -59,7 +59,7 @@ class VotesArtist {
 
   void explain_rings(double top) {
     const std::string words =
-        "The ring around a member is its patience. When it runs out, it asks for votes.";
+        "The ring around a member is its election timeout. When it fires, an election starts.";
     for (const std::string& line : wrapped(measurer_, words, Face::Label, picture_.size.width())) {
       write({0, top}, line, Color::Muted, Face::Label);
       top += measurer_.height(Face::Label);
@@ -80,7 +80,7 @@ std::string result_of(const Ballot& ballot) {
   if (!ballot.won) return text("{}, it needs {}", count, needed);
   const bool has_more = ballot.yes() > needed;
   if (has_more) return text("{}, and {} were enough", count, needed);
-  return count + (ballot.leads ? ": it leads" : ": it led");
+  return count + (ballot.leads ? ": elected" : ": was elected");
 }
 
 double votes_height(const Metrics& metrics) {

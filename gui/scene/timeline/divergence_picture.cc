@@ -144,7 +144,7 @@ class DivergencePainter {
                                 cell.term.value(), cell.words.empty() ? "" : " ", cell.words)});
   }
 
-  static constexpr const char* kTitle = "from here on they differ";
+  static constexpr const char* kTitle = "the logs diverge here";
 
   const datadir::Strips& logs_;
   Picture picture_;

@@ -241,8 +241,8 @@ double readable_moment(const Metrics& metrics) {
 }
 
 std::string history_legend() {
-  return "r read, w write, + append, 1\u21922 swap if it is 1, \u2260 it was not; dashed: no "
-         "answer, so it may come into force at any later time, or never";
+  return "r read, w write, + append, 1\u21922 compare-and-swap, \u2260 comparison failed; dashed: "
+         "no response, so it may take effect at any later time, or never";
 }
 
 std::string operation_words(const HistoryLayout& plan, const PlacedOperation& one) {

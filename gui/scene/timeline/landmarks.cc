@@ -192,7 +192,7 @@ class LandmarkPainter {
     const Rect words(left, below - height - 1, width, height);
     if (has_words_) picture_.words(words, name, Color::Accent, Face::Label);
     picture_.item({.area = words.adjusted(-4, 0, 4, 4),
-                   .name = text("the branch {}: where it parts from this one", name),
+                   .name = text("the branch {}: where it diverges from this one", name),
                    .command = "switch " + name});
   }
 

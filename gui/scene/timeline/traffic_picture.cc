@@ -160,9 +160,9 @@ class TrafficArtist {
                      color_of_tie(tie), Face::Label);
       x += 38 + width + 32;
     };
-    entry(text("led to it: {} steps", traffic_.causes), Tie::Cause);
-    entry(text("came of it: {} steps", traffic_.effects), Tie::Effect);
-    entry("had no part in it", Tie::None);
+    entry(text("causes: {} steps", traffic_.causes), Tie::Cause);
+    entry(text("effects: {} steps", traffic_.effects), Tie::Effect);
+    entry("unrelated", Tie::None);
   }
 
   const Traffic& traffic_;

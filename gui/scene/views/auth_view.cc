@@ -114,7 +114,7 @@ Picture draw_auth(const Scene& scene) {
   sheet.gap();
   const auto* run = scene.running(scene.member);
   if (run == nullptr) {
-    sheet.line(text("n{} is down: its users stand in its file", scene.member), Color::Bad,
+    sheet.line(text("n{} is down: its users are in its backend file", scene.member), Color::Bad,
                Face::Bold);
   } else if (run->auth.users().empty() && run->auth.roles().empty()) {
     sheet.hint(
@@ -126,8 +126,8 @@ Picture draw_auth(const Scene& scene) {
     draw_roles(scene, run->auth, sheet);
     sheet.gap();
     sheet.paragraph(
-        "What a user may do is what all its roles allow together: ranges that touch "
-        "or overlap are one. Every change here moves the auth revision by one.",
+        "A user has the union of its roles' permissions: adjacent or overlapping ranges are "
+        "merged. Every change here increments the auth revision.",
         Color::Muted, 0);
   }
   return sheet.finish();

@@ -78,7 +78,7 @@ class ClientsPainter {
   Picture draw() {
     const Metrics& m = scene_.metrics;
     if (scene_.now.clients().empty()) {
-      words("Nobody has called yet. Try: put hello world1", Color::Muted, Face::Small);
+      words("No requests yet. Try: put hello world1", Color::Muted, Face::Small);
     } else {
       draw_axis();
     }

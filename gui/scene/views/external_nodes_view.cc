@@ -13,9 +13,9 @@ constexpr std::size_t kExchanges = 12;  // of a member, the newest
 
 std::string event_words(const std::string& event) {
   const external_node::ToldEvent told = external_node::told_event(event);
-  if (told.on == "start") return "starts with what its disk holds";
-  if (told.on == "timer") return "its time is over: " + told.what;
-  if (told.on == "ask") return "a client asks: " + told.what;
+  if (told.on == "start") return "starts from its saved state";
+  if (told.on == "timer") return "timer fires: " + told.what;
+  if (told.on == "ask") return "client request: " + told.what;
   return told.who + ": " + told.what;
 }
 
@@ -56,10 +56,10 @@ Picture draw_programs(const Scene& scene) {
   TableLayout sheet(scene);
   if (scene.now.config().program.empty()) {
     sheet.hint(
-        "These members are etcd's. With `cluster 3 --program \"python3 node.py\"` a program of "
-        "yours plays them.");
+        "These members run etcd. To run your own program instead, use `cluster 3 --program "
+        "\"python3 node.py\"`.");
   } else {
-    sheet.hint("What your program heard, and what it answered: " + scene.now.config().program);
+    sheet.hint("Your program's events and responses: " + scene.now.config().program);
     for (std::uint32_t no = 1; no <= scene.now.member_count(); ++no) draw_program(scene, no, sheet);
   }
   return sheet.finish();

@@ -42,7 +42,7 @@ class KeyIndexPainter {
     if (store_ == nullptr) {
       const double high = writer_.write(
           {m.gap, m.gap}, wide_head(),
-          text("n{} is down: its index is memory, and lost", scene_.member), Color::Muted);
+          text("n{} is down: its in-memory index is lost", scene_.member), Color::Muted);
       picture_.size = Size(wide_head(), high + 2 * m.gap);
       return std::move(picture_);
     }
@@ -64,8 +64,8 @@ class KeyIndexPainter {
 
  private:
   static std::string meaning() {
-    return "A box is one life of the key, from a put to its deletion. The index has no "
-           "values: they stand in the rows of these revisions.";
+    return "A box is one generation of a key, from its creation to its tombstone. The index holds "
+           "only revisions; the values are in the backend.";
   }
 
   double wide_head() const {

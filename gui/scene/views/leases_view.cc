@@ -24,8 +24,8 @@ std::string bar_words(double share) {
 }
 
 std::string left_words(const Lease& lease, Nanos now) {
-  if (!lease.expiry) return "for ever here";
-  if (*lease.expiry <= now) return "over, not yet revoked";
+  if (!lease.expiry) return "no expiry here";
+  if (*lease.expiry <= now) return "expired, not yet revoked";
   return text("{:.1f} s", static_cast<double>((*lease.expiry - now.value()).value()) / 1e9);
 }
 
@@ -85,12 +85,12 @@ Picture draw_leases(const Scene& scene) {
   TableLayout sheet(scene);
   const auto* run = scene.running(scene.member);
   if (run == nullptr) {
-    sheet.line(text("n{} is down: its leases stand in its file", scene.member), Color::Bad,
+    sheet.line(text("n{} is down: its leases are in its backend file", scene.member), Color::Bad,
                Face::Bold);
   } else {
     const std::string who = run->lessor.is_primary()
-                                ? "is the primary lessor: what ends here is revoked for all"
-                                : "is not the primary: nothing ends here by itself";
+                                ? "is the primary lessor: it revokes expired leases"
+                                : "is not the primary: leases do not expire here";
     sheet.line(text("n{} {}. {} leases", scene.member, who, run->lessor.leases().size()),
                Color::Text, Face::Bold);
     if (run->lessor.leases().empty()) {

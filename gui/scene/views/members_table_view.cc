@@ -101,8 +101,8 @@ Picture draw_members_table(const Scene& scene, const Series& series) {
   }
   sheet.gap();
   sheet.hint(
-      "\u2260: the members do not have the same. Indexes and revisions differ while a "
-      "write is on its way; at equal applied indexes all else must be equal.");
+      "\u2260: the members differ. Indexes and revisions differ while a write is in flight; at "
+      "equal applied indexes everything else must be equal.");
   sheet.gap();
   sheet.line("Sampled each " + time_words(series.distance), Color::Text, Face::Bold);
   sheet.hint("Tolerance " + std::to_string(kTolerance) + ": a greater difference counts; in " +

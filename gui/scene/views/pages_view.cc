@@ -171,7 +171,7 @@ class PagePainter {
 
   std::string meta_line(std::uint64_t id, bool in_force, bool lost) const {
     const auto& meta = pages_.metas[id];
-    const std::string head = text("meta {}{}{}: ", id, in_force ? ", in force" : std::string(),
+    const std::string head = text("meta {}{}{}: ", id, in_force ? ", active" : std::string(),
                                   lost ? ", not synced" : std::string());
     return head + (meta ? meta_words(*meta) : meta.error().detail);
   }

@@ -42,7 +42,7 @@ void draw_cell(Picture& picture, const Scene& scene, const Grid& grid, std::uint
       Color::Text, Face::Small, Align::Centre);
   const std::string link = text("n{}->n{}", from, to);
   picture.item({.area = at,
-                .name = link + (cut ? " is cut; press to mend it" : " is open; press to cut it"),
+                .name = link + (cut ? " is cut; press to heal it" : " is open; press to cut it"),
                 .ref = {.kind = Ref::Kind::Link, .text = link},
                 .command = (cut ? "heal " : "cut ") + link,
                 .with_shift = (cut ? "heal " : "cut ") + text("n{}<->n{}", from, to),
@@ -54,7 +54,7 @@ void draw_cell(Picture& picture, const Scene& scene, const Grid& grid, std::uint
 Picture draw_partition(const Scene& scene) {
   const Metrics& m = scene.metrics;
   const std::uint32_t count = scene.now.member_count();
-  const std::string hint = "A row sends to a column. Press: cut, mend. Shift: both ways.";
+  const std::string hint = "A row sends to a column. Press: cut, heal. Shift: both ways.";
   const double wide = std::max(scene.room.width() - 2 * m.gap, m.ch * 20);
   Picture picture;
   Writer writer(picture, m);

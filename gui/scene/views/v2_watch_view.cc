@@ -110,10 +110,10 @@ Picture draw_old_watch(const Scene& scene) {
   TableLayout sheet(scene, 44);
   const auto* run = scene.running(scene.member);
   if (run == nullptr) {
-    sheet.line(text("n{} is down: its ring was memory, and is lost", scene.member), Color::Bad,
+    sheet.line(text("n{} is down: its in-memory ring is lost", scene.member), Color::Bad,
                Face::Bold);
   } else if (!run->old_watches.open()) {
-    sheet.line("No ring yet: it begins to remember with the first poll. Try: poll hello",
+    sheet.line("No event history yet: it starts with the first poll. Try: poll hello",
                Color::Muted);
   } else {
     draw_ring(scene, run->old_watches.history(), sheet);

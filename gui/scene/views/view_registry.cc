@@ -36,7 +36,7 @@ constexpr std::array kRows{
     fitting_row<draw_cluster_overview>("cluster-overview", "Cluster", false),
     PictureRow{"key-index", "Key index", of_scene<draw_key_index>, Follow::Nothing, true},
     PictureRow{"frames", "Frames", of_scene<draw_frames>, Follow::Nothing, true},
-    PictureRow{"old-watch", "Old watch", of_scene<draw_old_watch>, Follow::Nothing, true},
+    PictureRow{"old-watch", "v2 watch", of_scene<draw_old_watch>, Follow::Nothing, true},
     PictureRow{"members", "Members", members_of},
     PictureRow{"leases", "Leases", of_scene<draw_leases>, Follow::Nothing, true},
     PictureRow{"auth", "Users", of_scene<draw_auth>, Follow::Nothing, true},

@@ -149,7 +149,7 @@ Cell state_verdict(const std::vector<const VolatileState*>& members, const char*
     }
   }
   if (!compared) {
-    return {.words = "no two members stand at one applied index now", .color = Color::Muted};
+    return {.words = "no two members have the same applied index", .color = Color::Muted};
   }
   return verdict(false, "equal at equal applied indexes");
 }
@@ -168,7 +168,7 @@ void draw_hypotheses(const Scene& scene, TableLayout& sheet) {
   const std::vector<const VolatileState*> members = sim::all_running(scene.now);
   if (members.empty()) return;
   sheet.gap();
-  sheet.line("Hypotheses, and the artefact that settles each", Color::Text, Face::Bold);
+  sheet.line("Hypotheses, and the evidence that decides each", Color::Text, Face::Bold);
   sheet.head({{"hypothesis", 45}, {"now", 38}});
   const auto row = [&](const char* invariant, const char* artefact, const Cell& now) {
     sheet.row({{.words = invariant}, now});
@@ -182,7 +182,7 @@ void draw_hypotheses(const Scene& scene, TableLayout& sheet) {
   row("An auth change is on one member alone", "auth revisions: endpoint status",
       state_verdict(members, "auth revision",
                     [](const VolatileState& run) { return run.auth.revision(); }));
-  row("The rows differ at one revision", "bucket diff: orrery diff-db, endpoint hashkv",
+  row("The records differ at one revision", "bucket diff: orrery diff-db, endpoint hashkv",
       state_verdict(members, "keys", key_count));
   row("Entries were skipped after a restart", "the consistent index: orrery dump-db",
       replay_verdict(members));
@@ -199,12 +199,12 @@ void draw_invariants(TableLayout& sheet, std::vector<CheckLight> lights) {
   std::ranges::stable_sort(lights, {}, [](const CheckLight& light) {
     return light.since.value_or(std::numeric_limits<std::size_t>::max());
   });
-  sheet.line("Claims that broke, the first one first", Color::Text, Face::Bold);
+  sheet.line("Violated invariants, earliest first", Color::Text, Face::Bold);
   sheet.head({{"step", 6, true}, {"now", 15}, {"claim", 34}});
   for (const CheckLight& light : lights) {
     const bool broken = light.state == CheckLight::State::Broken;
     sheet.row({{.words = light.since ? std::to_string(*light.since) : "now"},
-               {.words = broken ? "\u2717 broken" : "! holds again",
+               {.words = broken ? "\u2717 violated" : "! holds again",
                 .color = broken ? Color::Bad : Color::Warn},
                {.words = light.name, .face = Face::Bold}},
               {.command = light.since ? "jump " + std::to_string(*light.since) : std::string()});

@@ -60,7 +60,7 @@ TEST(Articles, ADeletionThatAWatchNeverHearsOf) {
   EXPECT_FALSE(hands.world().member(1).up());
   hands.press(Qt::Key_R);
   hands.press(Qt::Key_G);
-  hands.choose(u"a broken promise"_s);
+  hands.choose(u"an invariant violation"_s);
 
   EXPECT_TRUE(hands.window().story().banner()->witness().contains(u"the compaction at 7"_s));
   follow_promise(hands, u"WatchResumable"_s, folder.filePath(u"lost-delete.crank"_s));
@@ -113,7 +113,7 @@ TEST(Articles, MembersThatDivergedYearsAgoFromTheirDirectories) {
   EXPECT_EQ(hands.window().story().inside()->shown(), u"members"_s);
   hands.press(Qt::Key_Escape);
   hands.press(Qt::Key_G);
-  hands.choose(u"a broken promise"_s);
+  hands.choose(u"an invariant violation"_s);
   follow_promise(hands, u"StateEq"_s, folder.filePath(u"three-years.crank"_s));
 }
 

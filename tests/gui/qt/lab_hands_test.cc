@@ -152,7 +152,7 @@ class LabByHands : public ::testing::TestWithParam<const char*> {
 
   void expect_the_violation() {
     EXPECT_TRUE(is_seen(u"checks"_s) && is_seen(u"evidence"_s));
-    EXPECT_TRUE(evidence_says().contains(u"Claims that broke"_s));
+    EXPECT_TRUE(evidence_says().contains(u"Violated invariants"_s));
     for (const CheckLight& light : session_->checks()) {
       if (light.state != CheckLight::State::Broken) continue;
       EXPECT_FALSE(light.sentence.empty());

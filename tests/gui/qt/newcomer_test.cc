@@ -152,7 +152,7 @@ TEST_F(JoiningMember, HearsThatNoLabIsOpen) {
 TEST_F(JoiningMember, SeesWhichMessagesAreHeld) {
   const auto held = [this] {
     return std::ranges::count_if(page().stage()->picture().items, [](const Item& item) {
-      return item.name.ends_with("held until you let it go");
+      return item.name.ends_with("held until you release it");
     });
   };
   type({"campaign n1", "settle", "hold n1->n2 MsgApp", "put hello world1 --via=n1"});

@@ -56,7 +56,7 @@ TEST(Menus, AreFiveAndHoldWhatTheirNamesPromise) {
        {u"New cluster"_s, u"Recent"_s, u"Save run\u2026"_s, u"Save as script\u2026"_s,
         u"Save picture\u2026"_s, u"Share: copy the run"_s, u"Quit"_s}},
       {u"Run"_s, {u"Step"_s, u"Back"_s, u"Play and pause"_s, u"Run to"_s, u"a new leader"_s}},
-      {u"Faults"_s, {u"Crash"_s, u"Cut off, connect again"_s, u"Clock"_s, u"Heal all links"_s}},
+      {u"Faults"_s, {u"Crash"_s, u"Partition or heal"_s, u"Clock"_s, u"Heal all links"_s}},
       {u"View"_s, {u"Story"_s, u"Storage"_s, u"Debugger"_s, u"Lecture"_s, u"Panels"_s, u"Dark"_s}},
       {u"Help"_s,
        {u"First lab"_s, u"Keyboard shortcuts"_s, u"Tour of the window"_s, u"About Orrery"_s}}};

@@ -169,7 +169,7 @@ TEST(StartPage, HelpNamesItsParts) {
   ProgramApi hands;
   hands.press(Qt::Key_F1);
   EXPECT_TRUE(hands.window().tour().isVisible());
-  EXPECT_TRUE(hands.window().tour().words().startsWith(u"Three ways in"_s));
+  EXPECT_TRUE(hands.window().tour().words().startsWith(u"Start a guided lab"_s));
   hands.press(Qt::Key_Escape);
   EXPECT_FALSE(hands.window().tour().isVisible());
 }

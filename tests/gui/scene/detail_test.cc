@@ -138,8 +138,8 @@ TEST(ClusterInDetail, ChipsOfOneQueueDoNotOverlapAndFoldBeyondSix) {
 TEST(ClusterInDetail, TheNextToArriveStandsNearestToItsAddressee) {
   const Picture picture = draw_cluster(seen_in(with_a_queue(3), Size(1200, 500)));
   const Point n1 = areas_of(picture, Ref::Kind::Member, "n1, ").front().centre();
-  const Rect next = areas_of(picture, Ref::Kind::Message, "next of its channel").front();
-  const std::vector<Rect> others = areas_of(picture, Ref::Kind::Message, "waits behind");
+  const Rect next = areas_of(picture, Ref::Kind::Message, "next in its channel").front();
+  const std::vector<Rect> others = areas_of(picture, Ref::Kind::Message, "queued behind");
   ASSERT_EQ(others.size(), 2U);
   for (const Rect& other : others) {
     EXPECT_LT(Line(next.centre(), n1).length(), Line(other.centre(), n1).length());

@@ -30,7 +30,7 @@ TEST(DivergencePicture, SaysOfTheFirstEntryThatDiffersWhatItAsksFor) {
                                .members = {log_in("/var/lib/infra1", "puts \"a\""),
                                            log_in("/var/lib/infra2", "puts \"b\"")}});
 
-  for (const char* one : {"from here on they differ", "puts \"a\"", "puts \"b\"", "2"}) {
+  for (const char* one : {"the logs diverge here", "puts \"a\"", "puts \"b\"", "2"}) {
     EXPECT_THAT(words, Contains(one));
   }
 }

@@ -76,7 +76,7 @@ TEST(Drawing, EveryViewOfAWorldIsMade) {
     EXPECT_FALSE(picture.text_twin().empty()) << row.name;
   }
   EXPECT_FALSE(draw_cluster(scene).text_twin().empty());
-  EXPECT_TRUE(writes(draw_storage(scene, nullptr), "Log file"));
+  EXPECT_TRUE(writes(draw_storage(scene, nullptr), "WAL"));
 }
 
 TEST(Drawing, VotesSayWhomTheyAreForAndWhatTheyComeTo) {
@@ -86,16 +86,16 @@ TEST(Drawing, VotesSayWhomTheyAreForAndWhatTheyComeTo) {
                           {.member = 2, .mark = Mark::Yes},
                           {.member = 3, .mark = Mark::Waiting}}};
   const Picture open = draw_votes(ballot, {}, {232, 216}, VotesPlace::BesideMembers);
-  for (const char* words : {"Votes for n2", "1 of 3, it needs 2", "n3", "patience"}) {
+  for (const char* words : {"Votes for n2", "1 of 3, it needs 2", "n3", "timeout"}) {
     EXPECT_TRUE(writes(open, words)) << words;
   }
   ballot.votes[2].mark = Mark::Yes;
   ballot.won = ballot.leads = true;
   const Picture won = draw_votes(ballot, {}, {600, 80}, VotesPlace::BelowMembers);
-  EXPECT_TRUE(writes(won, "2 of 3: it leads"));
-  EXPECT_FALSE(writes(won, "patience")) << "there is no room for it";
+  EXPECT_TRUE(writes(won, "2 of 3: elected"));
+  EXPECT_FALSE(writes(won, "timeout")) << "there is no room for it";
   ballot.leads = false;
-  EXPECT_EQ(result_of(ballot), "2 of 3: it led") << "it has crashed since";
+  EXPECT_EQ(result_of(ballot), "2 of 3: was elected") << "it has crashed since";
 }
 
 TEST(Drawing, APlaceOnTheOverviewIsAPositionOfTheBranch) {

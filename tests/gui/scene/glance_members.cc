@@ -51,11 +51,11 @@ void hear_stage(const Item& item, Statements& said) {
   }
   const std::vector<std::string> parts = split(name, ", ");
   if (item.ref.kind != Ref::Kind::Member || parts.size() < 4 || !parts[0].starts_with('n')) return;
-  const bool is_up = parts[1] != "down" && parts[1] != "stopped by itself";
+  const bool is_up = parts[1] != "down" && parts[1] != "panicked";
   said.say("stage", parts[0] + " up", is_up);
   if (!is_up) return;
   said.say("stage", parts[0] + " term", part(parts[1], " term ", ""));
-  const bool leads = parts[1].starts_with("leader") || parts[1].starts_with("still leads");
+  const bool leads = parts[1].starts_with("leader") || parts[1].starts_with("stale leader");
   said.say("stage", parts[0] + " leads", leads);
   said.say("stage", parts[0] + " last", split(parts[2], " ").front());
   said.say("stage", parts[0] + " commit", split(parts[3], " ").front());
@@ -149,18 +149,18 @@ void hear_state(const std::string& name, const std::string& value, Statements& s
   if (what == "rev") said.say("state", words[0] + " revision", value);
 }
 
-// "n3 leads term 2. n1 is down."
+// "n3 is the leader of term 2. n1 is down."
 void hear_now(const sim::World& world, Statements& said) {
   const std::string now = now_words(world);
-  const std::string leader = part(now, "", " leads term ");
-  if (now.starts_with("Nobody leads")) {
+  const std::string leader = part(now, "", " is the leader of term ");
+  if (now.starts_with("There is no leader")) {
     for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
       if (said.value(text("n{} leads", no)) == "yes") said.object(text("{} n{} does", now, no));
     }
     return;
   }
   said.say("now", leader + " leads", true);
-  said.say("now", leader + " term", part(now, " leads term ", "."));
+  said.say("now", leader + " term", part(now, " is the leader of term ", "."));
 }
 
 void hear_inspector(const InspectorNode& node, const std::string& who, Statements& said) {
@@ -212,7 +212,7 @@ void ask_message(const sim::World& world, const Ref& ref, Statements& said) {
         said.object(text("{} But it has {}.", one.then, said.value(who + " last")));
       }
     }
-    if (one.then.ends_with(" will notice and send it again.") &&
+    if (one.then.ends_with(" will retransmit it.") &&
         (said.value(who + " up") == "no" || said.value(who + " leads") != "yes")) {
       said.object(one.then + " But it's down, or leads no longer.");
     }

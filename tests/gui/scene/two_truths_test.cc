@@ -94,14 +94,13 @@ TEST(TwoTruths, AMessageOnItsWayBringsWhatIsntThereYet) {
 TEST(TwoTruths, WhoIsDownNoticesNothing) {
   Waiting waiting;
   const std::string sender = text("n{}", waiting.leader);
-  EXPECT_NE(
-      outlooks(waiting.world(), waiting.follower).find(sender + " will notice and send it again."),
-      std::string::npos);
+  EXPECT_NE(outlooks(waiting.world(), waiting.follower).find(sender + " will retransmit it."),
+            std::string::npos);
   waiting.stepping.run("crash " + sender);
 
   const std::string said = outlooks(waiting.world(), waiting.follower);
 
-  EXPECT_EQ(said.find(" will notice"), std::string::npos) << said;
+  EXPECT_EQ(said.find(" will retransmit"), std::string::npos) << said;
   EXPECT_NE(said.find(sender + " is down: it can't send it again."), std::string::npos) << said;
 }
 
@@ -127,9 +126,8 @@ TEST(TwoTruths, ANewWatchWaitsForOneThing) {
   Stepping stepping = lang::elected();
   stepping.run("put a 1\nput a 2\nput a 3\nwatch hello --via n1 --name w1 &\nsettle");
   const Picture stage = draw_stage(whole_scene(stepping.interpreter.world()));
-  EXPECT_TRUE(is_said(stage, "expects what comes")) << stage.text_twin();
-  EXPECT_TRUE(is_said(groups(stepping, 1), "expects what comes"))
-      << groups(stepping, 1).text_twin();
+  EXPECT_TRUE(is_said(stage, "awaits new events")) << stage.text_twin();
+  EXPECT_TRUE(is_said(groups(stepping, 1), "awaits new events")) << groups(stepping, 1).text_twin();
   EXPECT_FALSE(is_said(groups(stepping, 1), "next ")) << groups(stepping, 1).text_twin();
 }
 
@@ -214,12 +212,12 @@ TEST(TwoTruths, WhatComesIsOnItsWay) {
     const Picture stage = draw_stage(whole_scene(world));
     const bool is_sent = is_said(stage, "hello = world1, revision 2") &&
                          !messages_to(world, server::client_address(5)).empty();
-    EXPECT_FALSE(is_sent && is_said(stage, "expects what comes")) << stage.text_twin();
+    EXPECT_FALSE(is_sent && is_said(stage, "awaits new events")) << stage.text_twin();
     was_under_way = was_under_way || is_said(stage, "1 on its way");
   }
   EXPECT_TRUE(was_under_way);
-  EXPECT_TRUE(is_said(draw_stage(whole_scene(stepping.interpreter.world())),
-                      "heard 2; expects what comes"));
+  EXPECT_TRUE(
+      is_said(draw_stage(whole_scene(stepping.interpreter.world())), "heard 2; awaits new events"));
 }
 
 TEST(TwoTruths, AWatchThatHasEndedIsOnItsClientsCard) {
@@ -256,9 +254,9 @@ TEST(TwoTruths, WhoHasCrashedLedAndLeadsNoMore) {
                           {.member = 2}},
                 .won = true,
                 .leads = true};
-  EXPECT_EQ(result_of(ballot), "2 of 3: it leads");
+  EXPECT_EQ(result_of(ballot), "2 of 3: elected");
   ballot.leads = false;
-  EXPECT_EQ(result_of(ballot), "2 of 3: it led");
+  EXPECT_EQ(result_of(ballot), "2 of 3: was elected");
 }
 
 }  // namespace

@@ -344,15 +344,14 @@ void MainWindow::watch_function(const QString& run, const QString& why) {
   const auto begin = std::ranges::find(lines, lab::code::kBegin, &sim::CommandMark::line);
   if (begin != lines.end()) session_->scrub(begin->at);
   watched_run_ = session_->runs();
-  notices_->tell(
-      {.topic = Notice::Topic::Watched,
-       .words = phrase("Where it stops, your function decides otherwise. Step shows what is "
-                       "right.") +
-                u'\n' + why,
-       .act = phrase("Back to your points"),
-       .on_act = [this, lab] {
-         if (session_->open(lab, Stepping::Reader)) show_view(WindowView::Result);
-       }});
+  notices_->tell({.topic = Notice::Topic::Watched,
+                  .words = phrase("The replay stops where your function decides differently. Step "
+                                  "shows the correct behavior.") +
+                           u'\n' + why,
+                  .act = phrase("Back to your points"),
+                  .on_act = [this, lab] {
+                    if (session_->open(lab, Stepping::Reader)) show_view(WindowView::Result);
+                  }});
   player_->play_until(session_->steps().marks().size());
 }
 
@@ -361,9 +360,8 @@ void MainWindow::take_way(const QString& way) {
   if (way == u"defect"_s) return open_lab(u"17"_s, 0);
   if (way == u"symptoms"_s) return show_view(WindowView::Symptoms);
   if (way == u"terminal"_s) {
-    notices_->tell(
-        {.words = phrase("In a terminal: orrery console is this cluster without a window, "
-                         "orrery help lists everything else.")});
+    notices_->tell({.words = phrase("In a terminal, orrery console runs this cluster without the "
+                                    "GUI, and orrery help lists the other commands.")});
     return;
   }
   show_view(way == u"door"_s ? WindowView::Story : WindowView::Debugger);

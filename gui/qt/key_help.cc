@@ -19,13 +19,13 @@ struct KeyWords {
 
 // Those that are no command of a menu.
 constexpr std::array kBesideMenus{
-    KeyWords{"Enter", "do what is chosen"},
-    KeyWords{"1 to 9", "choose a next thing"},
+    KeyWords{"Enter", "run the selected action"},
+    KeyWords{"1 to 9", "select a next step"},
     KeyWords{"X, R, T, K",
-             "crash, start again, let its time run out, cut or mend: the chosen member or link"},
-    KeyWords{"D, U, H", "lose, send twice, hold the chosen message"},
-    KeyWords{"A, B, C \u2026", "answer, while a question has the keyboard"},
-    KeyWords{"Up, Down", "choose on the stage; in a panel all four arrows"},
+             "crash, restart, fire the election timeout, cut or heal: the selected member or link"},
+    KeyWords{"D, U, H", "drop, duplicate or hold the selected message"},
+    KeyWords{"A, B, C \u2026", "answer the focused question"},
+    KeyWords{"Up, Down", "select on the stage; in a panel, use all four arrows"},
     KeyWords{"Page Down, Page Up, B", "in a lecture: step, back, a black screen"},
     KeyWords{"Ctrl+C", "in a panel: copy it as text"},
     KeyWords{"Escape", "stop, leave, back to the cluster"}};
@@ -38,10 +38,10 @@ struct MovedKey {
 
 constexpr std::array kMoved{
     MovedKey{"G", "Run to now: a condition typed in the console",
-             "G, then \u201ca condition of your own\u201d"},
+             "G, then \u201ca custom condition\u201d"},
     MovedKey{"W", "Why?", "Y"}, MovedKey{"1 to 9", "did a next step at once", "1 to 9, then Enter"},
     MovedKey{"T", "one tick of the member's clock", "Ctrl+G, then fire n1 tick"},
-    MovedKey{"F6", "the next panel gets the keyboard", "Ctrl+F6"}};
+    MovedKey{"F6", "focus the next panel", "Ctrl+F6"}};
 
 QString table_row(const QString& keys, const QString& words) {
   return u"<tr><td><b>%1</b>&nbsp;&nbsp;</td><td>%2</td></tr>"_s.arg(keys.toHtmlEscaped(),

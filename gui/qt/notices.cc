@@ -54,10 +54,12 @@ void MainWindow::follow_callers() {
   const bool waits = !player_->is_playing() && !session_->api_endpoints().isEmpty() &&
                      external_client_waits(session_->world());
   if (!waits) return notices_->dismiss(Notice::Topic::Waiting);
-  notices_->tell({.topic = Notice::Topic::Waiting,
-                  .words = phrase("etcdctl waits for its answer. Play, or step it through."),
-                  .act = phrase("Play"),
-                  .on_act = [this] { player_->toggle(); }});
+  notices_->tell(
+      {.topic = Notice::Topic::Waiting,
+       .words =
+           phrase("etcdctl is waiting for a response. Press Play, or step through the request."),
+       .act = phrase("Play"),
+       .on_act = [this] { player_->toggle(); }});
 }
 
 }  // namespace orrery::gui

@@ -70,7 +70,7 @@ CodeCard::CodeCard(const Theme* theme, const QString& lab_folder, const QString&
   connect(&process_, &QProcess::errorOccurred, this, [this](QProcess::ProcessError error) {
     if (error != QProcess::FailedToStart) return;
     check_->set_words(Icon::Check, phrase("Check it"));
-    state_->setText(phrase("%1 can't be started; it does the checking.").arg(program_));
+    state_->setText(phrase("%1, which runs the checks, can't be started.").arg(program_));
   });
 }
 
@@ -92,8 +92,7 @@ QString CodeCard::file() {
       (QFile::exists(file) ||
        (QDir().mkpath(folder) && QFile::copy(lab_ + u"/hand-out/"_s + name_, file)));
   if (!is_there) {
-    state_->setText(
-        phrase("There is no place for your file: HOME names none that can be written."));
+    state_->setText(phrase("Your file can't be saved: HOME is not a writable directory."));
     return {};
   }
   QFile::setPermissions(file, QFile::permissions(file) | QFile::WriteOwner);
@@ -121,7 +120,7 @@ void CodeCard::check() {
   if (written.isEmpty()) return;
   clear_reasons();
   points_->setText({});
-  state_->setText(phrase("It is compiled and run. This takes some seconds."));
+  state_->setText(phrase("Compiling and running. This takes a few seconds."));
   check_->set_words(Icon::Pause, phrase("Stop"));
   process_.start(program_, {u"grade"_s, lab_, written, u"--json"_s});
 }
@@ -169,7 +168,7 @@ void CodeCard::add_reason(const QString& said, const QString& run, const QString
   }
   if (see.isEmpty()) return;
   auto* way = new Button(theme_, Button::Kind::Link, Icon::Copy,
-                         phrase("Copy the line that shows it"), this);
+                         phrase("Copy the command that reproduces it"), this);
   way->setToolTip(see);
   connect(way, &QAbstractButton::clicked, this, [this, see] {
     QApplication::clipboard()->setText(see);

@@ -18,11 +18,10 @@ struct Related {
 
 constexpr std::array kRelated{
     Related{"watchers", "interval-tree"},
-    Related{
-        "interval-tree", "watchers",
-        "A box is a range of keys. Below it: the greatest end in what hangs beneath (\u2264), how "
-        "many watch it, red or black (R, B). Green: the last change is in it. Yellow: looked "
-        "at, not in it. Blue: the way through the tree."},
+    Related{"interval-tree", "watchers",
+            "A box is a key range. Below it: the largest range end in its subtree (\u2264), its "
+            "number of watchers, and its color (R, B). Green: contains the last changed key. "
+            "Yellow: visited, but no match. Blue: the search path."},
     Related{"revisions", "key-index"},
     Related{"key-index", "revisions"},
     Related{"disk", "pages"},

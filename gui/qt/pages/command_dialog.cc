@@ -40,7 +40,7 @@ DraftDialog::DraftDialog(Session* session, const Theme* theme, QWidget* parent)
   column->addWidget(line_);
   auto* foot = new QHBoxLayout;
   auto* hint = new Label(theme, Face::Label, Color::Muted, this,
-                         phrase("Change what you like. Tab completes, Escape leaves it."));
+                         phrase("Edit the command. Tab completes, Escape cancels."));
   act_->set_key(phrase("Enter"));
   foot->addWidget(hint, 1);
   foot->addWidget(act_);

@@ -182,8 +182,7 @@ void ResultPage::show_grade(const lab::Grade& grade) {
   show_next();
   save_->setVisible(grade.most() > 0);
   note_->setText(
-      phrase("The same deeds give the same points, whoever checks them: orrery grade "
-             "says so in a terminal."));
+      phrase("Grading is deterministic: orrery grade gives the same points in a terminal."));
   note_->setVisible(grade.most() > 0);
   bar_->update();
 }

@@ -59,10 +59,11 @@ QRect PartsTour::frame() const {
 void PartsTour::show_part() {
   words_->setText(parts_[at_].words);
   setAccessibleName(parts_[at_].words);
-  hint_->setText(
-      at_ + 1 < parts_.size()
-          ? phrase("%1 of %2. Enter goes on, Escape ends it.").arg(at_ + 1).arg(parts_.size())
-          : phrase("Escape or Enter ends it."));
+  hint_->setText(at_ + 1 < parts_.size()
+                     ? phrase("%1 of %2. Enter continues, Escape ends the tour.")
+                           .arg(at_ + 1)
+                           .arg(parts_.size())
+                     : phrase("Escape or Enter ends it."));
   // So high as its words need at this width.
   const int wide = std::min(whole(*theme_, kCardWidth), width() - 16);
   card_->layout()->invalidate();

@@ -21,8 +21,9 @@ Result<std::string> beginning_of(const sim::WorldConfig& config) {
         config.bugs.size() == config.members &&
         std::ranges::all_of(config.bugs, [&](const auto& one) { return one == first; });
     if (!all_alike) {
-      return fail(Errc::WrongUse,
-                  "a script can't begin with members of different defects; save the run instead");
+      return fail(
+          Errc::WrongUse,
+          "a script can't start with members that have different bugs; save the run instead");
     }
     options.bugs = server::to_text(first);
   }
@@ -37,7 +38,7 @@ Result<fuzz::FuzzScenario> broken_story(const sim::Timeline& timeline, std::size
     trial.perform(timeline.action_before(at));
   }
   if (!trial.found()) trial.come_to_rest();
-  if (!trial.found()) return fail(Errc::WrongUse, "no promise is broken up to this step");
+  if (!trial.found()) return fail(Errc::WrongUse, "no invariant is violated up to this step");
   return fuzz::story_of(trial, progress_callback);
 }
 

@@ -22,42 +22,54 @@ struct KnownWord {
 };
 
 constexpr std::array kKnownWords{
-    KnownWord{"member", "members", "A member is one of the computers that hold the same data."},
-    KnownWord{"cluster", "clusters", "A cluster is all the computers that hold the same data."},
-    KnownWord{"leader", "leaders",
-              "The leader decides in which order changes happen. The others do as it says."},
-    KnownWord{"term", "terms",
-              "A term is the time of one leader at most. Each election begins a new one, with the "
-              "next number."},
+    KnownWord{
+        "member", "members",
+        "A member is one etcd server in the cluster. Every member holds a replica of the data."},
+    KnownWord{"cluster", "clusters",
+              "A cluster is the set of members that replicate the same data."},
+    KnownWord{
+        "leader", "leaders",
+        "The leader orders all writes and replicates them to the followers with AppendEntries."},
+    KnownWord{
+        "term", "terms",
+        "A term is a numbered period with at most one leader. Each election starts a new term."},
     KnownWord{"candidate", "candidates",
-              "A candidate asks the others for their votes, to become the leader."},
+              "A candidate is a member that sends RequestVote to the others to become the leader."},
     KnownWord{"vote", "votes",
-              "Each member has one vote in a term. Whoever gets more than half of them leads."},
-    KnownWord{"majority", "majorities", "A majority is more than half: two of three."},
+              "Each member has one vote per term. A candidate with a majority of the votes becomes "
+              "the leader."},
+    KnownWord{"majority", "majorities",
+              "A majority (quorum) is more than half of the voting members: two of three."},
     KnownWord{"log", "logs",
-              "The log is the list of all changes. Each member has one on its disk, and does what "
-              "stands in it, in the same order."},
-    KnownWord{"entry", "entries", "An entry is one change in the log. It has a number."},
+              "The Raft log is the ordered list of all changes. Each member stores a copy on disk "
+              "and applies its committed entries in order."},
+    KnownWord{"entry", "entries", "An entry is one change in the log. It has an index and a term."},
     KnownWord{"committed", "commit",
-              "Committed: more than half of the disks have the entry, so that it can't be lost any "
-              "more."},
-    KnownWord{"memory", "memory",
-              "What is only in a computer's memory is gone when it crashes. What is on its disk "
-              "stays."},
-    KnownWord{"client", "clients", "A client is a program that asks the cluster."},
-    KnownWord{"store", "stores", "The store is the keys with their values, as they are by now."},
+              "An entry is committed once the leader has replicated it, or a later entry, from its "
+              "current term to a majority. It can then never be lost."},
+    KnownWord{
+        "memory", "memory",
+        "State in memory is volatile: a crash loses it. Data that was fsynced to disk survives."},
+    KnownWord{"client", "clients", "A client is a program that sends requests to the cluster."},
+    KnownWord{"store", "stores",
+              "The store is the MVCC key-value state that results from applying the log."},
     KnownWord{"revision", "revisions",
-              "Each change of the store gets the next number: its revision."},
-    KnownWord{"watch", "watches", "A watch tells a client whenever a key changes."},
-    KnownWord{"synced", "synced", "Synced, or up to date: the watch has heard everything."},
-    KnownWord{"unsynced", "unsynced",
-              "Unsynced, or behind: the watch has missed something, and is told of it next."},
+              "A revision is the store's logical clock: every change increments it."},
+    KnownWord{"watch", "watches", "A watch sends a client an event whenever a key changes."},
+    KnownWord{"synced", "synced",
+              "A synced watcher has caught up with the current revision and gets new events as "
+              "they happen."},
+    KnownWord{
+        "unsynced", "unsynced",
+        "An unsynced watcher is behind the current revision and catches up from the history."},
     KnownWord{"crank", "cranks",
-              "Nothing here happens by itself. You turn the crank: Step does the next thing, Play "
-              "goes on by itself, Back takes a step back."},
-    KnownWord{"lease", "leases", "A lease is a time limit: when it is over, its keys are deleted."},
+              "The simulation advances only when you ask: Step runs the next event, Play runs "
+              "continuously, and Back undoes a step."},
+    KnownWord{"lease", "leases",
+              "A lease has a time to live (TTL). When it expires, its keys are deleted."},
     KnownWord{"transaction", "transactions",
-              "A transaction compares first, and writes only if the comparison holds, in one go."},
+              "A transaction evaluates comparisons and then runs its success or failure operations "
+              "atomically."},
 };
 
 struct KnownThing {
@@ -67,13 +79,13 @@ struct KnownThing {
 
 constexpr std::array kThings{
     KnownThing{scene::Ref::Kind::Member,
-               "A member of the cluster. The ring around it is its patience: when it runs out, it "
-               "asks for votes. Its colour is its term."},
+               "A member of the cluster, colored by term. The ring is its election timeout: when "
+               "it fires, the member becomes a candidate."},
     KnownThing{scene::Ref::Kind::Entry,
                "An entry of the log: one change. Pale: not on disk yet. Green line: committed, so "
-               "that it can't be lost any more."},
-    KnownThing{scene::Ref::Kind::Message, "A message on its way. Step lets the next one arrive."},
-    KnownThing{scene::Ref::Kind::Link, "The connection between two. It can be cut, and mended."},
+               "it can never be lost."},
+    KnownThing{scene::Ref::Kind::Message, "A message in flight. Step delivers the next one."},
+    KnownThing{scene::Ref::Kind::Link, "A network link. It can be cut and healed."},
     KnownThing{scene::Ref::Kind::Client, "A client: a program that reads and writes keys."},
 };
 

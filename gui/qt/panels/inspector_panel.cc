@@ -26,7 +26,7 @@ constexpr int kBytesShown = 6;                 // lines
 
 // One sentence from the guard that decided.
 QString sentence(const Why& why) {
-  if (why.action.isEmpty()) return phrase("This is the beginning: nothing has happened yet.");
+  if (why.action.isEmpty()) return phrase("This is the initial state: nothing has happened yet.");
   if (why.deciding < 0) return why.action + phrase(": nothing had to be decided.");
   const GuardRecord& guard = why.guards[static_cast<std::size_t>(why.deciding)];
   return why.action + u"\n"_s + phrase("decided by: ") + q(guard_words(guard));

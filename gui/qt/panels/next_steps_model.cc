@@ -39,7 +39,7 @@ Doing doing_of(const sim::World& world, const sim::Action& action) {
             flying == nullptr ? QString() : q(payload_words(flying->payload))};
   }
   if (const auto* timeout = get_if<sim::ClientTimeout>(&action)) {
-    return {u"c"_s + q(timeout->client), phrase("its time is up: call %1").arg(timeout->call)};
+    return {u"c"_s + q(timeout->client), phrase("deadline expires: call %1").arg(timeout->call)};
   }
   return {phrase("cluster"), q(sim::to_text(action))};
 }
@@ -101,8 +101,8 @@ std::vector<NextGroup> next_groups(const sim::World& world, const sim::World& be
     old.insert(sim::to_text(enabled.action));
   }
   const auto next = world.next();
-  std::vector<NextGroup> out{{.title = phrase("What may happen")}};
-  NextGroup left_out{.title = phrase("Beats, ticks, deadlines"), .rows = {}, .folded = true};
+  std::vector<NextGroup> out{{.title = phrase("Possible next steps")}};
+  NextGroup left_out{.title = phrase("Heartbeats, ticks, deadlines"), .rows = {}, .folded = true};
   for (const sim::EnabledAction& one : world.enabled()) {
     NextRow row = row_of(world, one);
     row.is_default = next && one.action == *next;

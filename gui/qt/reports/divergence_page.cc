@@ -36,12 +36,12 @@ DivergencePage::DivergencePage(Session* session, const Theme* theme, QWidget* pa
       left_(new_column(nullptr, 12)),
       beside_(new QWidget(page_)),
       right_(new_column(beside_, 12)),
-      cluster_(new Button(theme, Button::Kind::Primary, Icon::Play, phrase("Let them run on here"),
-                          beside_)),
+      cluster_(new Button(theme, Button::Kind::Primary, Icon::Play,
+                          phrase("Run them in the simulator"), beside_)),
       copy_(new Button(theme, Button::Kind::Plain, Icon::Copy, phrase("Copy the commands"),
                        beside_)) {
   let_scroll(*this, page_);
-  setAccessibleName(phrase("how the members have parted"));
+  setAccessibleName(phrase("how the members have diverged"));
   lay_out();
   connect(cluster_, &QAbstractButton::clicked, this, &DivergencePage::cluster_wanted);
   connect(copy_, &QAbstractButton::clicked, this,
@@ -115,7 +115,7 @@ void DivergencePage::show_advice(const datadir::Account& account) {
     say(column, Face::LabelStrong, Color::Muted, phrase("What to do"));
     say(column, Face::Body, Color::Text, q(advice.what));
     say(column, Face::MonoSmall, Color::Text, commands_.trimmed());
-    say(column, Face::Label, Color::Muted, phrase("This rests on: ") + q(advice.rests_on));
+    say(column, Face::Label, Color::Muted, phrase("Evidence: ") + q(advice.rests_on));
     say(column, Face::Label, Color::Muted, phrase("It would be wrong if ") + q(advice.wrong_if));
     say(column, Face::Label, Color::Muted, phrase("To undo it: ") + q(advice.undo));
   }

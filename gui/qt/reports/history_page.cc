@@ -32,8 +32,8 @@ HistoryPage::HistoryPage(Session* session, const Theme* theme, QWidget* parent)
       title_(new Label(theme, Face::Name, Color::Text, this)),
       verdict_(new WrappedLabel(theme, Face::Body, Color::Text, this)),
       next_(new Button(theme, Button::Kind::Primary, Icon::Forward, {}, this)),
-      farther_(new Button(theme, Button::Kind::Plain, Icon::Minus, phrase("See more of it"), this)),
-      nearer_(new Button(theme, Button::Kind::Plain, Icon::Plus, phrase("See it larger"), this)),
+      farther_(new Button(theme, Button::Kind::Plain, Icon::Minus, phrase("Zoom out"), this)),
+      nearer_(new Button(theme, Button::Kind::Plain, Icon::Plus, phrase("Zoom in"), this)),
       panel_(new PicturePanel(
           session, theme,
           [this](const Session&, const Scene& scene) {
@@ -55,7 +55,7 @@ HistoryPage::HistoryPage(Session* session, const Theme* theme, QWidget* parent)
 }
 
 void HistoryPage::lay_out() {
-  panel_->setAccessibleName(phrase("what each client asked and was told"));
+  panel_->setAccessibleName(phrase("each client's requests and responses"));
   auto* column = new_column(this, 12, {32, 16, 32, 16});
   auto* head = new_row(nullptr, 12);
   head->addWidget(back_);
@@ -80,13 +80,13 @@ Result<void> HistoryPage::open(const QString& file) {
   title_->setText(name_);
   moment_ = readable_moment(theme_->metrics());
   show_plan({});
-  verdict_->setText(phrase("An order that fits every answer is looked for."));
+  verdict_->setText(phrase("Checking the history for linearizability."));
   return {};
 }
 
 void HistoryPage::judge() {
   checks::HistoryVerdict verdict;
-  session_->work(phrase("An order that fits every answer is looked for."),
+  session_->work(phrase("Checking the history for linearizability."),
                  [&](ProgressCallback progress_callback) {
                    const auto go_on = [](void* whose) {
                      return static_cast<const ProgressCallback*>(whose)->lasts(0, 0);
@@ -103,8 +103,8 @@ void HistoryPage::show_plan(checks::HistoryVerdict verdict) {
   shown_ = -1;
   next_->setVisible(!plan_.misfits.empty());
   next_->set_words(Icon::Forward, plan_.misfits.size() == 1
-                                      ? phrase("To the misfit")
-                                      : phrase("Next of %1 misfits").arg(plan_.misfits.size()));
+                                      ? phrase("Go to the violation")
+                                      : phrase("Next of %1 violations").arg(plan_.misfits.size()));
   words_->setText(q(history_legend()));
   panel_->stale();
 }

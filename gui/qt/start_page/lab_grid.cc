@@ -24,12 +24,10 @@ struct LabGroup {
   const char* words;
 };
 
-constexpr std::array kGroups{LabGroup{1, "First steps"},
-                             LabGroup{3, "How members agree"},
-                             LabGroup{8, "How a watch works"},
-                             LabGroup{12, "What clients rely on"},
-                             LabGroup{17, "Defects that etcd had"},
-                             LabGroup{kFirstOwn, "Your own Raft"}};
+constexpr std::array kGroups{
+    LabGroup{1, "First steps"},           LabGroup{3, "Raft consensus"},
+    LabGroup{8, "MVCC and watches"},      LabGroup{12, "Client guarantees"},
+    LabGroup{17, "Historical etcd bugs"}, LabGroup{kFirstOwn, "Your own Raft"}};
 
 const LabGroup& group_of(int lab) {
   const auto next =

@@ -25,9 +25,9 @@ struct Way {
 constexpr const char* kOwnRaft = "own-raft";
 
 constexpr std::array kWays{Way{"script", "Reproduce a bug from a script"},
-                           Way{"defect", "Play a historic defect"},
-                           Way{"symptoms", "Find a defect by its symptoms"},
-                           Way{"door", "Let etcdctl in"},
+                           Way{"defect", "Replay a historical bug"},
+                           Way{"symptoms", "Find a bug by its symptoms"},
+                           Way{"door", "Connect etcdctl"},
                            Way{"console", "Console"},
                            Way{"terminal", "Command line"},
                            Way{kOwnRaft, "Your own Raft"}};
@@ -76,10 +76,10 @@ StartPage::StartPage(const Theme* theme, QWidget* parent)
 void StartPage::build() {
   column_->setSpacing(4);
   auto* title = new WrappedLabel(theme_, Face::Headline, Color::Text, page_,
-                                 phrase("See how etcd keeps its word"));
+                                 phrase("See how Raft and etcd work"));
   auto* below = new WrappedLabel(theme_, Face::Lead, Color::Muted, page_,
-                                 phrase("A database on three computers, one step at a time, "
-                                        "forwards and backwards. You decide what happens next."));
+                                 phrase("A simulated etcd cluster that you step forward and "
+                                        "backward. You decide what happens next."));
   column_->addWidget(title);
   column_->addWidget(below);
   column_->addSpacing(18);
@@ -200,7 +200,7 @@ void StartPage::invite(const Bookmarks& record) {
     if (at == labs.end()) at = labs.begin();
   }
   goal_ = {.lab = at->path, .part = part};
-  invitations_[0]->set_words(phrase("Go on: lab %1, part %2").arg(at->number).arg(part + 1),
+  invitations_[0]->set_words(phrase("Continue: lab %1, part %2").arg(at->number).arg(part + 1),
                              at->name);
 }
 

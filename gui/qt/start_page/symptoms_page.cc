@@ -88,7 +88,7 @@ KnownBugCard::KnownBugCard(const Theme* theme, const lab::SuspectedBug& known_bu
   auto* what =
       new WrappedLabel(theme, Face::BodyMedium, Color::Text, this, q(known_bug.row->sentence));
   auto* where = new WrappedLabel(theme, Face::Label, Color::Muted, this,
-                                 phrase("%1: etcd %2, issue %3, mended by %4")
+                                 phrase("%1: etcd %2, issue %3, fixed by %4")
                                      .arg(q(known_bug.row->card), q(known_bug.row->affected),
                                           q(known_bug.row->issue), q(known_bug.row->fix)));
   column->addWidget(what);
@@ -118,10 +118,10 @@ void SymptomsPage::lay_out() {
   connect(back, &QAbstractButton::clicked, this, &SymptomsPage::left);
   column_->addWidget(back, 0, Qt::AlignLeft);
   column_->addWidget(new WrappedLabel(theme_, Face::Headline, Color::Text, page_,
-                                      phrase("What does your cluster suffer from?")));
+                                      phrase("What symptoms does your cluster have?")));
   column_->addWidget(new WrappedLabel(
       theme_, Face::Lead, Color::Muted, page_,
-      phrase("Say what you know and leave the rest open. Each answer leaves fewer defects.")));
+      phrase("Answer what you know and skip the rest. Each answer narrows the list of bugs.")));
   column_->addSpacing(12);
   row_->setSpacing(32);
   row_->addWidget(make_questions(), 1);
@@ -221,10 +221,10 @@ void SymptomsPage::look() {
         *fitting, [card](const lab::SuspectedBug& one) { return one.row->bug == card->bug(); }));
   }
   const std::size_t count = fitting->size();
-  headline_->setText(count == 0   ? phrase("No known defect looks like this. In a terminal, orrery "
-                                             "hunt looks for others.")
-                     : count == 1 ? phrase("One defect of etcd's looks like this")
-                                  : phrase("%1 defects of etcd's look like this").arg(count));
+  headline_->setText(
+      count == 0   ? phrase("No known bug matches. In a terminal, orrery fuzz searches for others.")
+      : count == 1 ? phrase("One etcd bug matches")
+                   : phrase("%1 etcd bugs match").arg(count));
 }
 
 std::vector<KnownBugCard*> SymptomsPage::known_bugs() const {

@@ -67,7 +67,7 @@ void ForkView::refresh() {
   if (own_ == other_ || std::ranges::none_of(timeline.branches(), is_other)) return Q_EMIT left();
   discard_all(cards_);
   const Fork fork = fork_between(timeline, other_.toStdString());
-  title_->setText(phrase("After step %1 they part").arg(fork.shared));
+  title_->setText(phrase("They diverge after step %1").arg(fork.shared));
   go_->set_words(Icon::None, phrase("Go to %1").arg(other_));
   cards_ = {make_side(phrase("%1, where you are").arg(own_), fork.own),
             make_side(other_, fork.other)};
@@ -92,7 +92,7 @@ QWidget* ForkView::make_side(const QString& title, const std::vector<ForkLine>& 
   }
   if (lines.empty()) {
     auto* nothing = new WrappedLabel(theme_, Face::Body, Color::Muted, side,
-                                     phrase("Nothing that would be told has happened here yet."));
+                                     phrase("No notable event has happened here yet."));
     nothing->setContentsMargins(16, 0, 16, 0);
     column->addWidget(nothing);
   }
@@ -109,7 +109,8 @@ QWidget* ForkView::make_line(const ForkLine& line, bool is_first, QWidget* side)
   parts->addWidget(place, 0, Qt::AlignTop);
   parts->addWidget(words, 1);
   if (is_first) {
-    auto* sign = new Label(theme_, Face::LabelStrong, Color::Muted, row, phrase("here they part"));
+    auto* sign =
+        new Label(theme_, Face::LabelStrong, Color::Muted, row, phrase("they diverge here"));
     parts->addWidget(sign, 0, Qt::AlignTop);
   }
   return row;

@@ -111,7 +111,8 @@ TEST_F(ApiServerTest, ARealPutHangsUntilItIsCrankedAndThePastStaysOpen) {
   EXPECT_NE(find(u"clients"_s, u"put hello world1, waits"_s), nullptr);
   EXPECT_NE(find(u"cluster"_s, u"put hello"_s), nullptr);
   take_picture("2-hangs");
-  const QString notice = u"etcdctl waits for its answer. Play, or step it through."_s;
+  const QString notice =
+      u"etcdctl is waiting for a response. Press Play, or step through the request."_s;
   EXPECT_EQ(window_->notices().words(), notice);
   EXPECT_FALSE(wait_until([&] { return has_ended(*put); }, 300));
 

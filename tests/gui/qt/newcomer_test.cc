@@ -192,7 +192,7 @@ TEST_F(JoiningMember, WatchesOnTheStageWhereAFunctionDecidesOtherwise) {
   Q_EMIT hands_.window().result().run_wanted(run, u"Asked by n2, it said no."_s);
   ProgramApi::settle();
   EXPECT_EQ(hands_.window().view(), WindowView::Story);
-  EXPECT_TRUE(notice().startsWith(u"Where it stops"_s)) << notice().toStdString();
+  EXPECT_TRUE(notice().startsWith(u"The replay stops"_s)) << notice().toStdString();
   EXPECT_TRUE(notice().endsWith(u"it said no."_s)) << notice().toStdString();
 }
 

@@ -241,7 +241,7 @@ TEST_F(Remembered, WhereALabWasLeftIsKeptThoughTheWindowNeverCloses) {
     ASSERT_TRUE(session_.continue_lab());
   }
   first.reset();
-  EXPECT_EQ(start()->start().invitations()[0]->text(), u"Go on: lab 2, part 2"_s);
+  EXPECT_EQ(start()->start().invitations()[0]->text(), u"Continue: lab 2, part 2"_s);
 }
 
 TEST_F(Remembered, ThemeTextAndLabsAreKept) {
@@ -257,7 +257,7 @@ TEST_F(Remembered, ThemeTextAndLabsAreKept) {
   const auto second = start();
   EXPECT_EQ(second->theme().mode(), Theme::Mode::Dark);
   EXPECT_EQ(second->theme().scale(), 130);
-  EXPECT_EQ(second->start().invitations()[0]->text(), u"Go on: lab 2, part 2"_s);
+  EXPECT_EQ(second->start().invitations()[0]->text(), u"Continue: lab 2, part 2"_s);
   apply_theme(Theme());
 }
 

@@ -107,7 +107,7 @@ TEST(StartPage, GoesOnWhereTheLabWasLeft) {
   StartPage& page = hands.window().start();
   EXPECT_EQ(page.invitations()[0]->text(), u"Start the first lab"_s);
   page.show_record({.lab = u"01-first-watch"_s, .done = {{u"01-first-watch"_s, 2}}, .files = {}});
-  EXPECT_EQ(page.invitations()[0]->text(), u"Go on: lab 1, part 3"_s);
+  EXPECT_EQ(page.invitations()[0]->text(), u"Continue: lab 1, part 3"_s);
   hands.press(Qt::Key_Return);
   EXPECT_EQ(hands.window().view(), WindowView::Story);
   EXPECT_EQ(hands.session().lab().title, u"01-first-watch"_s);
@@ -120,7 +120,7 @@ TEST(StartPage, AfterALabComesTheNext) {
   const std::size_t parts = shelf_labs()[0].parts;
   page.show_record(
       {.lab = shelf_labs()[0].folder, .done = {{shelf_labs()[0].folder, parts}}, .files = {}});
-  EXPECT_EQ(page.invitations()[0]->text(), u"Go on: lab 2, part 1"_s);
+  EXPECT_EQ(page.invitations()[0]->text(), u"Continue: lab 2, part 1"_s);
 }
 
 TEST(StartPage, ALabIsOpenedByTheNumberOnItsCard) {

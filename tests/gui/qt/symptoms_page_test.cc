@@ -47,7 +47,7 @@ TEST_F(SymptomsPageTest, EachAnswerLeavesFewerKnownBugs) {
   hands_.click(page().facts()[2]->part(1));  // no users
   hands_.click(page().facts()[3]->part(1));  // never compacted
   EXPECT_EQ(names(), std::vector<std::string>{"raft_emits_unstable_committed"});
-  EXPECT_TRUE(page().headline().startsWith(u"One defect"_s)) << page().headline().toStdString();
+  EXPECT_TRUE(page().headline().startsWith(u"One etcd bug"_s)) << page().headline().toStdString();
 }
 
 TEST_F(SymptomsPageTest, AKnownBugPlaysAtAClickAndItsPromiseBreaks) {
@@ -99,7 +99,7 @@ TEST_F(SymptomsPageTest, WhereNothingFitsItSaysWhatElseThereIs) {
   hands_.click(page().seen()[4]);  // old values read
   hands_.click(page().facts()[0]->part(0));
   EXPECT_TRUE(page().known_bugs().empty());
-  EXPECT_TRUE(page().headline().contains(u"orrery hunt"_s)) << page().headline().toStdString();
+  EXPECT_TRUE(page().headline().contains(u"orrery fuzz"_s)) << page().headline().toStdString();
 }
 
 }  // namespace

@@ -1,6 +1,6 @@
 enable_language(C)
 
-# The core as a module for browsers: docs/page.md says what it can be asked.
+# The core as a module for browsers: docs/web-app.md says what it can be asked.
 set(lab ${PROJECT_SOURCE_DIR}/core/course)
 add_library(orrery_page_lab STATIC
   ${lab}/lab_progress.cc ${lab}/grade.cc ${lab}/lab_catalog.cc ${lab}/task_limits.cc ${lab}/scene_output.cc ${lab}/script_player.cc

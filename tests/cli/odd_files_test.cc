@@ -94,7 +94,7 @@ TEST_F(OddFiles, WhatIsTooLongIsRefusedBeforeItIsRead) {
   const Ran script = orrery("play " + file("b.crank", std::string(10'000'001, '\n')));
   EXPECT_EQ(script.status, 2);
   EXPECT_THAT(script.err, EndsWith(": longer than 10 MB, the most that a script may have\n"));
-  const auto page = platform::read_file(std::string(ORRERY_SOURCE_DIR) + "/docs/desk.md");
+  const auto page = platform::read_file(std::string(ORRERY_SOURCE_DIR) + "/docs/diagnose.md");
   EXPECT_THAT(page.value_or(""),
               HasSubstr(text("histories | {} MB |", platform::kMostRead / 1'000'000)));
   EXPECT_THAT(orrery("check-history /dev/zero").err, HasSubstr("/dev/zero: longer than 200 MB"));

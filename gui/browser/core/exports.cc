@@ -35,7 +35,7 @@ __attribute__((export_name("room"))) char* room(std::size_t size) {
   return question().data();
 }
 
-// Its answer, up to a NUL. Both are JSON, and docs/page.md has a list of them.
+// Its answer, up to a NUL. Both are JSON, and docs/web-app.md has a list of them.
 __attribute__((export_name("ask"))) const char* ask() {
   static std::string answer;
   answer = answer_to(question());

@@ -1,0 +1,149 @@
+#!/usr/bin/env python3
+"""Regenerates the manual's screenshots and its animation from the real debugger.
+
+usage: docs/make_pictures.py [PATH_TO_ORRERY_GUI]
+
+Needs Pillow 10.1 or later. The animation also needs Xvfb and xdotool, because `--render` cannot press "Why?".
+"""
+
+import os
+import subprocess
+import sys
+import tempfile
+import time
+from collections.abc import Iterator
+from contextlib import contextmanager
+from pathlib import Path
+
+from PIL import Image, ImageDraw, ImageFont, ImageGrab
+
+DOCS = Path(__file__).resolve().parent
+WIDTH, HEIGHT = 1100, 700
+CAPTION_HEIGHT = 44
+# Where Story view draws n3, the first leader, at that size.
+LEADER_POSITION = ("191", "318")
+
+WORKSPACE = """
+cluster 5
+settle
+workload
+stall w1
+partition n1 n2 n3 | n4 n5
+put /registry/services/svc-7 a
+del /registry/pods/web-3
+put /registry/configmaps/config-0 b
+put /registry/services/svc-7 c
+break victims > 0
+break violation
+break key /registry/pods/web-4 on n1
+pin n1.rev
+pin n1.consistent_index
+pin leader
+put /registry/pods/web-4 running &
+continue
+"""
+
+LOST_DELETE = """
+cluster 1 --bug mvcc_restore_ignores_lone_tombstone
+until leader != none within 10s
+repeat 5 put k% v%
+del k1
+compact 7 --batch-limit 5 --crash n1
+break violation
+restart n1
+continue
+back
+"""
+
+# Creates a cluster, switches to Story view, and runs until it has a leader.
+SETUP_KEYS = ["ctrl+n", "F5", "s"]
+
+# Each frame's caption, xdotool arguments, and duration in milliseconds.
+FRAMES = [
+    ("Select the leader", ["mousemove", *LEADER_POSITION, "click", "1", "mousemove", "0", "0"], 1600),
+    ("X: crash it", ["key", "x"], 1800),
+    *[("Right: step", ["key", "Right"], 1100)] * 8,
+    ("Left: step back", ["key", "Left"], 1800),
+    ("Y: why?", ["key", "y"], 5000),
+]
+
+
+def render(gui: str, folder: Path, name: str, script: str, options: list[str]) -> None:
+    """Renders the last step of a script to docs/NAME.png."""
+    scenario = folder / f"{name}.crank"
+    scenario.write_text(script)
+    subprocess.run([gui, "--render", str(DOCS / f"{name}.png"), "--scenario", str(scenario), *options], check=True)
+
+
+@contextmanager
+def running(command: list[str], env: dict[str, str] | None = None) -> Iterator[subprocess.Popen[str]]:
+    with subprocess.Popen(command, env=env, stdout=subprocess.PIPE, text=True) as process:
+        try:
+            yield process
+        finally:
+            process.terminate()
+
+
+def stable_screenshot(display: str) -> Image.Image:
+    """Waits for animations to end, then returns the screen."""
+    previous = b""
+    for _ in range(30):
+        time.sleep(0.8)
+        image = ImageGrab.grab(xdisplay=display)
+        if image.tobytes() == previous:
+            return image
+        previous = image.tobytes()
+    raise TimeoutError("the debugger's window did not stop changing")
+
+
+def with_caption(image: Image.Image, caption: str) -> Image.Image:
+    frame = Image.new("RGB", (WIDTH, HEIGHT + CAPTION_HEIGHT), "#1b1f24")
+    frame.paste(image)
+    center = (WIDTH / 2, HEIGHT + CAPTION_HEIGHT / 2)
+    ImageDraw.Draw(frame).text(center, caption, fill="white", font=ImageFont.load_default(22), anchor="mm")
+    return frame
+
+
+def record(gui: str, folder: Path, display: str) -> list[Image.Image]:
+    """Operates the debugger on an X display and returns one image for each of FRAMES."""
+    # Temporary XDG folders keep the user's settings and autosaved runs out of the recording.
+    env = os.environ | {"DISPLAY": display, "QT_QPA_PLATFORM": "xcb"}
+    env |= {"XDG_CONFIG_HOME": str(folder), "XDG_DATA_HOME": str(folder)}
+
+    def xdotool(arguments: list[str]) -> None:
+        subprocess.run(["xdotool", *arguments], env=env, check=True, timeout=60)
+
+    frames = []
+    with running([gui, "--size", f"{WIDTH}x{HEIGHT}"], env):
+        xdotool(["search", "--sync", "--onlyvisible", "--class", "orrery", "windowfocus"])
+        for key in SETUP_KEYS:
+            xdotool(["key", key])
+            stable_screenshot(display)
+        for caption, arguments, _ in FRAMES:
+            xdotool(arguments)
+            frames.append(with_caption(stable_screenshot(display), caption))
+    return frames
+
+
+def animate(gui: str, folder: Path) -> None:
+    # With -displayfd, Xvfb picks a free display and prints its number once it is ready.
+    with running(["Xvfb", "-displayfd", "1", "-nolisten", "tcp", "-screen", "0", f"{WIDTH}x{HEIGHT}x24"]) as server:
+        number = server.stdout.readline().strip() if server.stdout else ""
+        if not number:
+            raise RuntimeError("Xvfb did not start")
+        first, *rest = record(gui, folder, f":{number}")
+    durations = [duration for _, _, duration in FRAMES]
+    first.save(DOCS / "time-travel.gif", save_all=True, append_images=rest, duration=durations, loop=0)
+
+
+def main() -> None:
+    gui = sys.argv[1] if len(sys.argv) > 1 else str(DOCS.parent / "build/bin/orrery-gui")
+    with tempfile.TemporaryDirectory() as name:
+        folder = Path(name)
+        render(gui, folder, "debugger", WORKSPACE, ["--view", "debugger", "--size", "1440x900", "--select", "n1"])
+        render(gui, folder, "lost-delete", LOST_DELETE, ["--panel", "revisions", "--size", "720x280"])
+        animate(gui, folder)
+
+
+if __name__ == "__main__":
+    main()

@@ -16,21 +16,21 @@
 
 namespace orrery::gui {
 
-// The folder behind --seat; empty = it isn't among the words. Qt reads them too late for `enclose`.
+// The argument of --seat, or empty. It is parsed here because enclose() must run before Qt starts.
 std::string seat_in(int argc, char** argv);
-// requires: nothing of Qt's has begun. From here on the program reads and writes in that folder alone, beside what it
-// needs to run.
+// Confines the process to this folder, plus the files that it needs to run.
+// requires: Qt has not been initialized
 Result<void> enclose(const std::string& folder);
 
 class ClassroomClient : public QObject {
  public:
-  // `folder`: the reader's own. `input`: where the class speaks.
+  // `folder` is the student's, and `input` is the descriptor on which the classroom server sends commands.
   ClassroomClient(MainWindow* window, Session* session, QString folder, int input);
 
-  // Opens what was open, and fills the screen from here on.
+  // Restores the previous session and goes full screen.
   void begin();
   void do_line(const QString& line);
-  // What the class is told now.
+  // The state that is reported to the classroom server.
   QJsonObject shown() const;
   // Saves the student's position, to restore it next time.
   void keep();
@@ -51,7 +51,7 @@ class ClassroomClient : public QObject {
   QSocketNotifier input_;
   QByteArray heard_;
   QJsonObject told_;
-  QTimer soon_;   // the class hears of a change
+  QTimer soon_;   // delays the report of a change
   QTimer later_;  // what changed is kept
   bool is_visiting_ = false;
   bool is_opening_ = false;

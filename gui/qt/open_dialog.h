@@ -15,14 +15,14 @@ class OpenDialog : public QFileDialog {
   explicit OpenDialog(QWidget* parent);
 
   QPushButton* folder_button() { return folder_button_; }
-  // What the button opens: the folders that are chosen, or the one that is looked at.
+  // The folders that the button opens: the selected ones, or else the current one.
   QStringList folders() const;
 
  Q_SIGNALS:
   void chosen(const QStringList& paths);
 
  protected:
-  // A folder whose whole path was typed is what is meant, not one to look into.
+  // A folder whose full path was typed is opened instead of entered.
   void accept() override;
 
  private:

@@ -13,13 +13,11 @@
 namespace orrery::gui {
 
 struct RenderOrder {
-  QString out;  // a *.png, or a *.svg
-  QString
-      scenario;  // whatever can be opened: a lab, a script, a run, data directories (a line each), a history
+  QString out;                    // a *.png, or a *.svg
+  QString scenario;               // a lab, script, run, history, or data directories (one per line)
   std::optional<std::size_t> at;  // a step; unset = the end of the scenario
-  std::optional<std::size_t>
-      stop;       // play only so many of the lab's parts, to the last one's end; unset = all
-  QString panel;  // empty = the window
+  std::optional<std::size_t> stop;  // play this many parts of the lab; unset = all
+  QString panel;                    // empty = the window
   QSize size{1280, 800};
   Theme::Mode mode = Theme::Mode::Light;
   int scale = 100;
@@ -29,15 +27,15 @@ struct RenderOrder {
   QString select;                     // "n2": what is selected; empty = nothing
 };
 
-// A lab that is open, as far as the order wants it; its questions are answered.
+// Plays the open lab as far as `order` says, answering its questions.
 void play_scenario(Session& session, const RenderOrder& order);
 
 Result<QImage> render(const RenderOrder& order);
-// The same as a drawing: SVG.
+// The same as SVG.
 Result<QByteArray> render_drawing(const RenderOrder& order);
 
-// A picture of the window after each part of the order's scenario: "01.png", "02.png", ... in an existing folder.
-// Gives how many there are.
+// Saves a screenshot after each part of the scenario as "01.png", "02.png", ... in an existing folder, and returns
+// their number.
 Result<std::size_t> render_parts(const RenderOrder& order, const QString& folder);
 
 }  // namespace orrery::gui

@@ -9,13 +9,13 @@
 
 namespace orrery::browser {
 
-// {"size": [width, height], "shapes": [[...], ...], "items": [{...}, ...]}; page/painter.js reads it
-// `moves`: there is a way to it from the picture before, which page/stage.js asks for.
+// Produces {"size": [width, height], "shapes": [[...], ...], "items": [{...}, ...]} for page/painter.js. `moves`
+// means that page/stage.js can request an animation from the previous picture.
 std::string json_of(const scene::Picture& picture, bool moves = false);
 
-// [kind, member, number, text]; numbers beyond 2^53 would lose digits in a browser, so they stand as text
+// Produces [kind, member, number, text]. Numbers above 2^53 are strings, because JavaScript would round them.
 nlohmann::json json_of(const scene::Ref& ref);
-// Anything else is a ref to nothing.
+// Invalid input gives a Ref to nothing.
 scene::Ref ref_of(const nlohmann::json& value);
 
 }  // namespace orrery::browser

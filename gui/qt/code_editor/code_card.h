@@ -13,7 +13,7 @@
 
 namespace orrery::gui {
 
-// The files that the lab's folder hands out: "vote.cc".
+// The starter files in the lab's folder, such as "vote.cc".
 QStringList files_to_write(const QString& lab_folder);
 
 class CodeCard : public Surface {
@@ -24,17 +24,17 @@ class CodeCard : public Surface {
   CodeCard(const Theme* theme, const QString& lab_folder, const QString& name, QWidget* parent);
   ~CodeCard() override;
 
-  // Made when first asked for. Empty = there is no place for it, and the card says why.
+  // The student's copy, created on first use. Empty if it cannot be created, and the card then says why.
   QString file();
   QString state() const { return state_->text(); }
   const QStringList& reasons() const { return reasons_; }
   Button* open_button() { return open_; }
   Button* check_button() { return check_; }
-  // In a window of our own, beside the task.
+  // Opens the built-in editor next to the task.
   void edit();
   const std::vector<Button*>& watch_buttons() const { return watch_; }
   bool is_checking() const { return process_.state() != QProcess::NotRunning; }
-  // Instead of the one beside this program.
+  // Overrides the grader program, which by default is next to this executable.
   void set_program(const QString& program) { program_ = program; }
 
  Q_SIGNALS:

@@ -14,12 +14,12 @@ class CodeEditor : public QDialog {
   Q_OBJECT
 
  public:
-  // `task`: Markdown, what the lab says of the function.
+  // `task` is the lab's description of the function, in Markdown.
   CodeEditor(const Theme* theme, const QString& file, const QString& task, QWidget* parent);
 
   QPlainTextEdit* text() { return text_; }
   Button* check_button() { return check_; }
-  // False = it can't be written, and the window says why.
+  // Returns false and shows the reason if the file cannot be written.
   bool save();
 
  Q_SIGNALS:
@@ -33,7 +33,7 @@ class CodeEditor : public QDialog {
   Button* check_;
 };
 
-// What a lab's page says behind its last part: the function to write.
+// The programming task that follows the last part of a lab's text.
 QString code_task_of(const QString& lab_text);
 
 }  // namespace orrery::gui

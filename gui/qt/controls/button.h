@@ -13,7 +13,7 @@
 
 namespace orrery::gui {
 
-// What all buttons of the window have in common; each paints itself.
+// The base class of all buttons. Each subclass paints itself.
 class Pressable : public QAbstractButton {
  protected:
   Pressable(const Theme* theme, QWidget* parent);
@@ -28,8 +28,8 @@ class Pressable : public QAbstractButton {
 
 class Button : public Pressable {
  public:
-  // Primary: the one to press next. Dim: it can be pressed, but something else comes first. Chip: small, one of a row.
-  // Link: words alone. Part: of a switch.
+  // Primary is the suggested next action. Dim is enabled but not yet the next action. Chip is a small button in a
+  // row, Link is text only, and Part is a segment of a switch.
   enum class Kind : std::uint8_t { Plain, Primary, Dim, Link, Chip, Part };
 
   Button(const Theme* theme, Kind kind, Icon icon, const QString& words, QWidget* parent);
@@ -38,11 +38,12 @@ class Button : public Pressable {
   void set_kind(Kind kind);
   // The shortcut shown as a keycap at the right edge. Empty shows none.
   void set_key(const QString& key);
-  // An arrow says that it opens something.
+  // Adds an arrow to show that the button opens something.
   void set_opens(bool opens);
-  // Its icon alone, where there is no room for words.
+  // Shows only the icon, to save space.
   void set_bare(bool bare);
-  // Words that need more than this go on in a second line. units: pixels; 0 = they have the room they need
+  // Wraps the label onto a second line beyond this width. 0 means no limit.
+  // units: pixels
   void set_room(int room);
 
   // Uses smaller text and margins, for toolbars and panel headers.
@@ -80,7 +81,7 @@ class Button : public Pressable {
   int room_ = 0;
 };
 
-// A key's cap, its right edge and middle given; returns its left edge.
+// Paints a keycap given the middle of its right edge, and returns its left edge.
 double paint_key(QPainter& painter, const Theme& theme, QPointF right, const QString& key,
                  const QColor& color);
 double key_width(const Theme& theme, const QString& key);
@@ -97,7 +98,7 @@ class Switch : public Surface {
   int count() const { return static_cast<int>(parts_.size()); }
 
  Q_SIGNALS:
-  // By a hand, not by choose().
+  // Emitted for user input, not for choose().
   void changed(int part);
 
  private:

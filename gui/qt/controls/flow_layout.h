@@ -10,7 +10,8 @@ namespace orrery::gui {
 
 class Flow : public QLayout {
  public:
-  // Between two widgets, and between two lines. units: pixels
+  // `across` is the gap between widgets, and `down` the gap between lines.
+  // units: pixels
   Flow(QWidget* parent, int across, int down);
   ~Flow() override;
 
@@ -24,7 +25,7 @@ class Flow : public QLayout {
   bool hasHeightForWidth() const override { return true; }
   int heightForWidth(int width) const override { return arrange(QRect(0, 0, width, 0), false); }
   QSize sizeHint() const override;
-  // The widest one: what is narrower is broken into lines.
+  // The size of the widest child, since everything else can wrap.
   QSize minimumSize() const override;
   void setGeometry(const QRect& area) override;
 

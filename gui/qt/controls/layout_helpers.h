@@ -14,12 +14,13 @@ class QScrollArea;
 
 namespace orrery::gui {
 
-// `on`: null = it goes into another layout. units: pixels
+// Pass a null `on` for a layout that will be nested in another.
+// units: pixels
 QVBoxLayout* new_column(QWidget* on, int spacing = 0, QMargins margins = {});
 QHBoxLayout* new_row(QWidget* on, int spacing = 0, QMargins margins = {});
 void add_all(QLayout* layout, std::initializer_list<QWidget*> widgets);
 
-// Out of sight now, deleted later: one of them may be the button whose click this is.
+// Hides the widgets now and deletes them later, because one may be the button whose click is being handled.
 template <class Widget>
 void discard_all(std::vector<Widget*>& widgets) {
   for (Widget* one : widgets) {
@@ -29,18 +30,18 @@ void discard_all(std::vector<Widget*>& widgets) {
   widgets.clear();
 }
 
-// Up and down only, without a frame; the page is as wide as the area.
+// Sets up frameless vertical scrolling, with the page as wide as the area.
 void let_scroll(QScrollArea& area, QWidget* page);
-// The same, and what lies behind both is seen.
+// The same, with a transparent background.
 void let_scroll_on_ground(QScrollArea& area, QWidget* page);
-// Thin bars without arrows, for all that scrolls in the widget.
+// Uses thin scroll bars without arrows throughout the widget.
 void make_bars_thin(QWidget& widget);
 
 // Creates a menu for one use. It is deleted when the parent's next popup is created.
 QMenu* new_popup(QWidget* parent);
-// For who listens: its words are read now.
+// Makes a screen reader announce the widget's text.
 void announce(QWidget* widget);
-// Colours or the size of the text are other ones.
+// Whether the event signals a change of colors or text size.
 bool is_new_look(const QEvent* event);
 // `act` is called whenever the widget gets one of these, before it handles it. A new theme is a PaletteChange.
 void on_events(QWidget* widget, std::vector<QEvent::Type> types, std::function<void()> act);

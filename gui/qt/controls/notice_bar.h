@@ -14,7 +14,7 @@
 namespace orrery::gui {
 
 struct Notice {
-  // Of equal topics the newer one takes the older one's place; a lower topic waits until a higher one is gone.
+  // A notice replaces an older one with the same topic. A lower topic stays hidden while a higher one is shown.
   enum class Topic : std::uint8_t { Visit, Watched, Hint, Waiting, Trouble, Busy };
   Topic topic = Topic::Hint;
   QString words = {};
@@ -27,12 +27,12 @@ class NoticeBar : public QWidget {
   NoticeBar(const Theme* theme, QWidget* parent);
 
   void tell(Notice notice);
-  // What went wrong, behind a sentence on what was tried.
+  // Shows an error, after an optional sentence about what was attempted.
   void complain(const Error& error, const QString& before = {});
   void dismiss(Notice::Topic topic);
   QString words() const { return notices_.empty() ? QString() : notices_.back().words; }
   Button* act_button() { return act_; }
-  // Into this area of that widget.
+  // Positions the bar in this area of `place`.
   void stand_in(QWidget* place, const QRect& area);
 
  protected:
@@ -45,7 +45,7 @@ class NoticeBar : public QWidget {
   const Theme* theme_;
   std::vector<Notice> notices_;  // the one to be shown last
   QString said_;                 // to screen readers
-  Label* words_;                 // as much of them as there is room for
+  Label* words_;                 // elided to fit
   Button* more_;
   Button* act_;
   Button* close_;

@@ -7,7 +7,7 @@
 
 namespace orrery::gui {
 
-// `flags`: as QPainter::drawText takes them. The painter keeps pen and font.
+// `flags` are those of QPainter::drawText. The painter's pen and font stay changed.
 inline void paint_text(QPainter& painter, const Theme& theme, Face face, Color color,
                        const QRectF& area, int flags, const QString& words) {
   painter.setPen(theme.color(color));
@@ -15,7 +15,7 @@ inline void paint_text(QPainter& painter, const Theme& theme, Face face, Color c
   painter.drawText(area, flags, words);
 }
 
-// The painter keeps pen and brush, and smooths from here on.
+// The painter's pen and brush stay changed, and antialiasing stays on.
 inline void paint_circle(QPainter& painter, QPointF centre, double radius, const QBrush& fill,
                          const QPen& edge = Qt::NoPen) {
   painter.setRenderHint(QPainter::Antialiasing);

@@ -11,7 +11,7 @@ namespace orrery::gui {
 
 struct SaveWish {
   QString title;
-  QString name;  // proposed; its ending is given to names without one
+  QString name;  // suggested name; its extension is the default
   QString kind;  // "Runs (*.orrery)"
 };
 

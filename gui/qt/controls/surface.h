@@ -10,16 +10,16 @@
 
 namespace orrery::gui {
 
-// With round corners. The painter keeps pen and brush, and smooths from here on.
+// Paints a rounded box. The painter's pen and brush stay changed, and antialiasing stays on.
 void paint_box(QPainter& painter, const QRectF& area, double corner, const QBrush& fill,
                const QPen& edge = Qt::NoPen);
-// So that a line around it is whole: half of its width.
+// The widget's rectangle, inset by half a pen width so that an outline is not clipped.
 QRectF inside_of(const QWidget* widget, double by);
 
 struct Ground {
   Color fill = Color::Card;
   Color edge = Color::None;
-  double corner = 0;  // 0 = it fills the widget, and has no edge
+  double corner = 0;  // 0 = fills the widget, without a border
   Qt::PenStyle line = Qt::SolidLine;
 };
 
@@ -41,7 +41,8 @@ class Surface : public QWidget {
 
 class ScrollPage : public QScrollArea {
  protected:
-  // Of what is on the page, and above and below it. units: pixels
+  // The content width, and the margins above and below.
+  // units: pixels
   struct Room {
     double widest = 0;
     int top = 0;
@@ -50,9 +51,10 @@ class ScrollPage : public QScrollArea {
 
   ScrollPage(const Theme* theme, Room room, QWidget* parent);
 
-  // To the size of the window and the theme.
+  // Adapts to the window's size and the theme.
   virtual void fit();
-  // What is on the page has at least this width. units: pixels at 100 %
+  // Whether the content is at least this wide.
+  // units: pixels at 100% text size
   bool has_room(double width) const;
   void resizeEvent(QResizeEvent* event) override;
   void changeEvent(QEvent* event) override;

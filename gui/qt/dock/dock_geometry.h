@@ -13,9 +13,9 @@ struct PlacedStack {
   QRect at;
 };
 
-// Between two parts of a row or column.
+// A splitter between two children of a row or column.
 struct Seam {
-  std::vector<int> way;  // from the root to the row or column: which part of each
+  std::vector<int> way;  // child indexes from the root to that row or column
   int before = 0;        // the part on its left or above it
   bool is_upright = true;
   QRect at;
@@ -26,11 +26,11 @@ struct DockGeometry {
   std::vector<Seam> seams;
 };
 
-// What a stack needs, to be of use.
+// Returns the minimum usable size of a stack.
 using Least = std::function<QSize(const Area& stack)>;
 
 DockGeometry lay_out_plan(const Area& root, const QRect& room, int gap, const Least& least);
-// The seam moves by so many pixels, as far as its neighbours can give way.
+// Moves the splitter by `by` pixels, within its neighbors' minimum sizes.
 void move_seam(Area& root, const Seam& seam, int by, const QRect& room, int gap,
                const Least& least);
 

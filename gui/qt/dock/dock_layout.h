@@ -20,9 +20,9 @@ namespace orrery::gui {
 struct Area {
   enum class Kind : std::uint8_t { Stack, Row, Column };
   Kind kind = Kind::Stack;
-  double share = 1;              // of the room, beside the shares of its neighbours
+  double share = 1;              // size relative to its siblings
   QStringList panels = {};       // Stack: in the order of their tabs
-  QString front = {};            // Stack: the one that is seen
+  QString front = {};            // Stack: the visible panel
   std::vector<Area> parts = {};  // Row: from the left; Column: from the top
 };
 
@@ -30,7 +30,7 @@ Area stack_of(QStringList panels, double share = 1);
 Area row_of(std::vector<Area> parts, double share = 1);
 Area column_of(std::vector<Area> parts, double share = 1);
 
-// Behind, Before: among the tabs of the same stack. The others: beside it.
+// Behind and Before insert a tab into the same stack. The others split next to it.
 enum class Side : std::uint8_t { Behind, Before, Left, Right, Above, Below };
 
 constexpr bool is_in_stack(Side side) {
@@ -42,25 +42,25 @@ struct Spot {
   QString panel;
   Side side = Side::Behind;
   int up = 0;        // 0 = beside the stack itself, 1 = beside the row or column that it is part of
-  double ratio = 0;  // of its share to the neighbour's; 0 = the neighbour gives it half of its room
+  double ratio = 0;  // size relative to the neighbor; 0 = half of its space
 
   friend bool operator==(const Spot&, const Spot&) = default;
 };
 
 struct DockLayout {
   Area root;
-  std::map<QString, QRect> windows = {};  // panels in windows of their own, by place on the screen
+  std::map<QString, QRect> windows = {};  // floating panels and their screen positions
   std::map<QString, Spot> homes = {};     // last positions of the panels that are not in `root`
 };
 
 // The stack that holds the panel, or null if there is none.
 const Area* find_stack(const Area& root, const QString& panel);
-// Empty stacks go, and rows and columns of one.
+// Removes empty stacks, and collapses rows and columns with one child.
 void drop_what_is_empty(Area& area);
-// In the order in which they are read.
+// All stacks in reading order.
 std::vector<const Area*> stacks_in(const Area& root);
 
-// The panel is gone from wherever it stood; its home is noted.
+// Removes the panel and remembers its position.
 void take_out(DockLayout& plan, const QString& panel);
 // requires: the spot refers to a different panel, which is in a stack
 void put(DockLayout& plan, const QString& panel, const Spot& spot);
@@ -69,7 +69,7 @@ void bring(DockLayout& plan, const QString& panel, const QString& host);
 void float_away(DockLayout& plan, const QString& panel, const QRect& place);
 
 QByteArray to_bytes(const DockLayout& plan);
-// Nothing: it is no plan. Panels that are not `known` are left out.
+// Returns nothing if the bytes are not a valid layout. Panels that are not `known` are dropped.
 std::optional<DockLayout> read_plan(const QByteArray& bytes, const QStringList& known);
 
 }  // namespace orrery::gui

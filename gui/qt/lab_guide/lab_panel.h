@@ -20,7 +20,7 @@ class LabPanel : public QWidget {
   Button* text_button() { return to_text_; }
   Button* back_button() { return to_guide_; }
 
-  // The list of labs, with the keyboard's focus. The lab that is open stays open until another is chosen.
+  // Shows and focuses the list of labs. The current lab stays open until another is chosen.
   void show_labs();
 
  private:

@@ -13,11 +13,11 @@ class SelectionPanel : public PicturePanel {
   SelectionPanel(Session* session, const Theme* theme, QWidget* parent);
 
   bool is_empty() const { return is_empty_; }
-  // As a click on the row. False = there is no such row.
+  // Acts as a click on the row. Returns false if there is no such row.
   bool act_on(int row) override;
 
  Q_SIGNALS:
-  // There is something in it, or no more.
+  // Emitted when the panel becomes empty or non-empty.
   void changed();
 
  protected:

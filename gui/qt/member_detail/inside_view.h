@@ -14,10 +14,10 @@ class InsideView : public Surface {
  public:
   InsideView(Session* session, const Theme* theme, QWidget* parent);
 
-  // By its name (inside_panels.h); made when it is first wanted.
+  // Shows the panel with this name (inside_panels.h), creating it on first use.
   void show_panel(const QString& name);
   QString shown() const { return shown_; }
-  // To the panel that shows more of the same; hidden where there is none.
+  // The button that opens a related panel. It is hidden if there is none.
   Button* related() { return related_; }
   QWidget* panel() { return panels_.at(shown_); }
   MemberHead* head() { return head_; }

@@ -23,7 +23,7 @@ class StorageView : public Surface {
   Toggle* crash_switch() { return switch_; }
 
  private:
-  // Asked once for each state of the member.
+  // The crash preview, cached for each state of the member.
   struct Asked {
     sim::World world;
     std::uint32_t member = 0;

@@ -15,9 +15,9 @@ class DraftDialog : public QDialog {
  public:
   DraftDialog(Session* session, const Theme* theme, QWidget* parent);
 
-  // Where it opens, so that what it was taken from can still be read and clicked.
+  // Sets where the dialog opens, so that the text that the command came from stays readable and clickable.
   void open_over(const QWidget* place) { place_ = place; }
-  // Opens with what may be changed selected: what stands between the first word and the flags.
+  // Opens the dialog with the arguments between the command's name and its flags selected.
   void begin(const QString& words, const QString& line);
   CommandLine* line() { return line_; }
   Button* act() { return act_; }

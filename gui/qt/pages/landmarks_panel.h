@@ -12,7 +12,7 @@ class LandmarksPanel : public PicturePanel {
  public:
   LandmarksPanel(Session* session, const Theme* theme, QWidget* parent);
 
-  // Marks without words, where there is little room.
+  // Hides the labels to save space.
   void set_slim(bool is_slim);
   // units: pixels at 100 %
   void set_height(double height);

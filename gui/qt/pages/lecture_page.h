@@ -14,7 +14,7 @@ class LecturePage : public QWidget {
   LecturePage(Session* session, const Theme& theme, QWidget* parent);
 
   void set_theme(const Theme& theme);
-  // Nothing but black, so that all look at who speaks; and back.
+  // Blanks the screen, or restores it.
   void blank(bool is_blank);
   bool is_blank() const { return is_blank_; }
   PicturePanel* stage() { return stage_; }

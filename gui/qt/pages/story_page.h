@@ -20,8 +20,7 @@
 
 namespace orrery::gui {
 
-// The stage as a panel: in the story, and large for a lecture.
-// `marks`: where the causes are that are listed beside it.
+// Creates the cluster diagram panel for the Story or lecture view. `marks` locates the causes listed next to it.
 PicturePanel* make_stage(Session* session, const Theme* theme, bool is_lecture, QWidget* parent,
                          std::function<std::vector<StageMark>()> marks = {});
 
@@ -46,15 +45,15 @@ class StoryPage : public QWidget {
   void show_inside(const QString& panel);
   void show_storage();
   void show_traffic();
-  // Of the stage, and of what takes its place.
+  // Applies to the cluster diagram and to the panels that replace it.
   void set_motion(Motion motion);
-  // This branch beside the other one.
+  // Shows the current branch next to `other`.
   void show_fork(const QString& other);
-  // The answer beside the stage; again = it is hidden.
+  // Toggles the "Why?" panel next to the cluster diagram.
   void show_why();
   WhyPanel* why() { return why_; }
   bool shows_cluster() const { return place_->currentWidget() == stage_; }
-  // What has the keyboard when nothing else has.
+  // The widget that has the keyboard focus by default.
   QWidget* main_part();
 
  Q_SIGNALS:

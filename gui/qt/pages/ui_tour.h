@@ -20,7 +20,7 @@ class PartsTour : public QWidget {
  public:
   PartsTour(const Theme* theme, QWidget* window);
 
-  // Parts that can't be seen are left out.
+  // Hidden parts are skipped.
   void begin(std::vector<ScreenPart> parts);
   void go_on();
   void end();

@@ -27,7 +27,7 @@ class FontMeasurer : public scene::TextMeasurer {
   mutable std::array<std::optional<QFont>, scene::kFaces> fonts_;
 };
 
-// With the text at so many percent; there as long as the program.
+// The measurer for this text size. It lives until the program exits.
 const FontMeasurer& font_measurer(int percent);
 
 }  // namespace orrery::gui

@@ -9,14 +9,14 @@
 
 namespace orrery::gui {
 
-// Of a word as it is written, "entries" or "log"; empty = it needs no explanation.
+// The definition of a word as written ("entries", "log"), or empty if it needs none.
 QString meaning_of(const QString& word);
-// Of a thing on the stage.
+// The definition for an item in the cluster diagram.
 QString meaning_of(const scene::Ref& ref);
-// Of what is written there: at "term 2" what a term is.
+// The definition for the text at this point, such as "term" for "term 2".
 QString meaning_of_written(const scene::Picture& picture, scene::Point at);
 
-// What a link to a word begins with.
+// The prefix of a glossary link.
 inline constexpr char16_t kWordMark = u'?';
 
 // Turns the first occurrence of each glossary term into a link of this color. Text inside tags and existing links is

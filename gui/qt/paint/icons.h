@@ -18,7 +18,7 @@ const QPainterPath& icon_path(Icon icon);
 void paint_icon(QPainter& painter, Icon icon, const QRectF& square, const QColor& color,
                 double width = 1.6);
 
-// For buttons and menus; 32 by 32, so that it is sharp where a screen has two pixels a point.
+// An icon for buttons and menus, rendered at 32 by 32 so that it is sharp on high-DPI screens.
 QIcon widget_icon(Icon icon, const QColor& color);
 
 }  // namespace orrery::gui

@@ -6,14 +6,14 @@
 
 namespace orrery::gui {
 
-// One line of code, without its marks, as HTML.
+// Converts one code span, without its backticks, to HTML.
 using ShowCode = QString (*)(const QString& line);
 
 // In the type for code.
 QString as_code(const QString& line);
-// HTML with each line shown so. A mark that lacks its second one is text.
+// Converts text to HTML, formatting each code span with `show`. An unmatched backtick is literal.
 QString as_html(const QString& words, ShowCode show = as_code);
-// For what has no second type.
+// Strips the backticks, for widgets that have only one font.
 QString without_marks(const QString& words);
 
 }  // namespace orrery::gui

@@ -16,7 +16,7 @@ namespace orrery::scene {}
 
 namespace orrery::gui {
 
-// What the window shows are pictures and what they are made of.
+// The Qt code uses the scene's types throughout.
 using namespace scene;
 
 inline QString q(std::string_view words) {
@@ -62,7 +62,7 @@ inline QString with_capital(QString words) {
   return words;
 }
 
-// A sentence or label for people; the literal is what translators see.
+// Marks a user-visible literal for translation.
 inline QString phrase(const char* words) {
   return QCoreApplication::translate("orrery", words);
 }

@@ -15,11 +15,11 @@ namespace orrery::gui {
 
 class ShapedWords {
  public:
-  // One for all that is painted.
+  // The process-wide cache.
   static ShapedWords& shared();
 
   double width(const QFont& font, const QString& words);
-  // In one line, with the painter's font and pen; what doesn't fit is cut, with a sign.
+  // Draws one line with the painter's font and pen, elided to fit.
   void draw(QPainter& painter, const QRectF& at, Qt::Alignment align, Qt::TextElideMode elide,
             const QString& words);
 

@@ -32,7 +32,7 @@ class Theme {
   int scale_;  // percent of the text size, 80 to 200
 };
 
-// The whole application: Fusion, the palette, the font.
+// Applies the Fusion style, the palette and the font to the whole application.
 void apply_theme(const Theme& theme);
 
 }  // namespace orrery::gui

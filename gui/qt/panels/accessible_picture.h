@@ -4,7 +4,7 @@
 
 namespace orrery::gui {
 
-// For all panels of this process; again is no harm.
+// Enables accessibility for all picture panels. It is safe to call more than once.
 void make_pictures_accessible();
 
 }  // namespace orrery::gui

@@ -21,7 +21,7 @@ class ChecksPanel : public QTableView {
   Session* session_;
   const Theme* theme_;
   ChecksModel* model_;
-  int measured_at_ = 0;  // the text's size when rows were made as high as their words
+  int measured_at_ = 0;  // the text size at which row heights were computed
 };
 
 }  // namespace orrery::gui

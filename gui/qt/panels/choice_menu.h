@@ -11,7 +11,7 @@
 
 namespace orrery::gui {
 
-// Adds a row for each choice, at most kMenuRows of them and then "More"; `act` gets the one that was taken.
+// Adds up to kMenuRows actions and then a "More" submenu. `act` receives the chosen one.
 void add_choices(QMenu& menu, const std::vector<scene::Choice>& rows, const Theme& theme,
                  const std::function<void(const scene::Choice&)>& act);
 

@@ -27,7 +27,7 @@ class InspectorModel : public QAbstractItemModel {
   QVariant data(const QModelIndex& index, int role) const override;
 
  private:
-  // A node's place: which child of whom. Flat, so that an index can name it by a number.
+  // A node's parent and row. Nodes are kept in a flat list, so that a model index can refer to one by number.
   struct Spot {
     const InspectorNode* node = nullptr;
     std::size_t parent = 0;

@@ -14,9 +14,9 @@ class NextStepsPanel : public QWidget {
  public:
   NextStepsPanel(Session* session, const Theme* theme, QWidget* parent);
 
-  // The digit keys. False = there is no such row.
+  // Handles a digit key. Returns false if there is no such row.
   bool choose_numbered(int number);
-  // What Enter performs; empty = nothing is chosen that can be.
+  // The command that Enter would run, or empty if no enabled action is selected.
   QString chosen_command() const;
   const NextRow* chosen() const;
   QTreeView* view() { return view_; }

@@ -15,7 +15,7 @@ class Session;
 
 class RefreshCoalescer : public QObject {
  public:
-  // The widget owns it. Each of these signals of the session marks it.
+  // The widget owns this object. Each of the given session signals marks it dirty.
   RefreshCoalescer(QWidget* widget, const Session* session,
                    std::initializer_list<void (Session::*)()> changes,
                    std::function<void()> refresh);

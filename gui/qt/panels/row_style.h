@@ -40,7 +40,7 @@ class RowTree : public QTreeView {
   const Theme* theme_;
 };
 
-// Neither frame nor grid; the row paints its own ground.
+// Removes the frame and grid. Each row paints its own background.
 void make_calm(QAbstractItemView& view, const Theme* theme);
 
 }  // namespace orrery::gui

@@ -24,11 +24,11 @@ class DivergencePage : public QScrollArea {
   Button* cluster() { return cluster_; }
   Button* copy() { return copy_; }
   QString headline() const { return headline_->text(); }
-  // All that stands beside the picture and the keys.
+  // The report's text, apart from the picture and the keys.
   QString advice() const;
 
  Q_SIGNALS:
-  // The members are to run on here.
+  // The user asked to run the members in the simulator.
   void cluster_wanted();
 
  protected:

@@ -22,13 +22,13 @@ class HistoryPage : public Surface {
  public:
   HistoryPage(Session* session, const Theme* theme, QWidget* parent);
 
-  // Errors: the first line that is none of a history. What was open before stays.
+  // Errors: the first line that is not part of a history. The previous history then stays open.
   Result<void> open(const QString& file);
   // Long work of the session's.
   void judge();
   // Goes to the next operation that is not linearizable.
   void show_next();
-  // By itself, for a file: all of it, with name, verdict and legend.
+  // A standalone picture for export, with the name, verdict and legend.
   Picture whole() const;
 
   const HistoryLayout& plan() const { return plan_; }

@@ -12,8 +12,7 @@
 
 namespace orrery::gui {
 
-// A button of many words: it has the keyboard's focus by Tab, and Enter presses it. That it has the focus is shown to
-// who came by key.
+// A large button with a description. It supports Tab and Enter, and shows its focus only after keyboard navigation.
 class Card : public Pressable {
  public:
   Card(const Theme* theme, QWidget* parent) : Pressable(theme, parent) {}
@@ -21,7 +20,7 @@ class Card : public Pressable {
  protected:
   void focusInEvent(QFocusEvent* event) override;
   void focusOutEvent(QFocusEvent* event) override;
-  // Pointed at, pressed, or chosen by key.
+  // Whether it is hovered, pressed or has keyboard focus.
   bool is_marked() const;
   void paint_frame(QPainter& painter, Color fill);
 
@@ -37,7 +36,7 @@ class Invitation : public Card {
   void set_words(const QString& title, const QString& more);
   const QString& more() const { return more_; }
   QSize sizeHint() const override;
-  // Its words go on in a second line where they must.
+  // Allows the text to wrap onto a second line.
   QSize minimumSizeHint() const override;
 
  protected:
@@ -51,7 +50,7 @@ class Invitation : public Card {
   QString more_;
 };
 
-// What was open last, each a click away; and a new cluster.
+// Lists the recently opened files, and offers a new cluster.
 class RecentCard : public Surface {
   Q_OBJECT
 
@@ -83,7 +82,7 @@ struct LabCardWords {
   std::size_t done = 0;  // of them
 };
 
-// Its number, its name, and a segment for each part: one of several on a board.
+// Shows a lab's number and name, with one progress segment per part.
 class LabCard : public Card {
  public:
   LabCard(const Theme* theme, LabCardWords words, QWidget* parent);
@@ -91,7 +90,7 @@ class LabCard : public Card {
   const LabCardWords& words() const { return words_; }
   void show_done(std::size_t parts);
   QSize sizeHint() const override;
-  // As high as its name needs at the width that it has.
+  // Tall enough for the name at the current width.
   QSize minimumSizeHint() const override;
   bool hasHeightForWidth() const override { return true; }
   int heightForWidth(int width) const override;

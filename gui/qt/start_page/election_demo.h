@@ -15,7 +15,8 @@ class Election : public QWidget {
  public:
   Election(const Theme* theme, QWidget* parent);
 
-  // Moves on by so much of the reader's time. units: milliseconds
+  // Advances by this much real time.
+  // units: milliseconds
   void go_on(int millis);
   void set_playing(bool playing);
   bool is_playing() const { return plays_; }
@@ -35,7 +36,7 @@ class Election : public QWidget {
   void hideEvent(QHideEvent* event) override;
 
  private:
-  // Where the room is narrow the votes stand below the members.
+  // In a narrow layout, the votes go below the members.
   bool is_narrow(int width) const;
   void paint_stage(QPainter& painter, const QRectF& room) const;
   void paint_votes(QPainter& painter, const QRectF& room) const;

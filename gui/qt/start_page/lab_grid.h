@@ -9,7 +9,7 @@
 
 namespace orrery::gui {
 
-// What the start page tells of a lab.
+// What the start page shows about a lab.
 struct ShelfLab {
   QString path;
   QString folder;  // its name
@@ -19,7 +19,7 @@ struct ShelfLab {
   std::size_t parts = 1;
 };
 
-// In the order of their numbers; read once.
+// The labs by number, read once.
 const std::vector<ShelfLab>& shelf_labs();
 
 class LabGrid : public QWidget {
@@ -28,13 +28,13 @@ class LabGrid : public QWidget {
  public:
   LabGrid(const Theme* theme, QWidget* parent);
 
-  // Labs by their folder's name, and parts that are done.
+  // Takes each lab's folder name and its number of completed parts.
   void show_done(const std::vector<std::pair<QString, std::size_t>>& done);
   const std::vector<LabCard*>& cards() const { return cards_; }
   // The group of labs in which students write their own program is collapsed until it is opened or one of them is
   // begun.
   void unfold() { own_->show(); }
-  // The lab with this number, as the card says it; null = there is none.
+  // The card with this lab number, or null.
   LabCard* card(int number) const;
 
  Q_SIGNALS:

@@ -40,7 +40,7 @@ class StartPage : public ScrollPage {
   RecentCard& recent() { return *recent_; }
   const std::vector<LabCard*>& labs() const { return shelf_->cards(); }
   const std::vector<Button*>& ways() const { return ways_; }
-  // What there is to say something about, by its object's name.
+  // The widgets that have a description, identified by their object names.
   std::vector<QWidget*> parts() const;
 
  Q_SIGNALS:
@@ -77,7 +77,7 @@ class StartPage : public ScrollPage {
   LabGrid* shelf_;
   std::vector<Button*> ways_;
   Goal goal_;
-  int number_ = 0;  // of a lab, as far as it is typed
+  int number_ = 0;  // the lab number typed so far
   QTimer number_ends_;
 };
 

@@ -15,7 +15,7 @@
 
 namespace orrery::gui {
 
-// One of several answers, as many lines high as it needs. A second click takes it back.
+// One answer to a question, with wrapped text. A second click deselects it.
 class AnswerCard : public Card {
  public:
   AnswerCard(const Theme* theme, const QString& words, QWidget* parent);
@@ -54,10 +54,10 @@ class SymptomsPage : public ScrollPage {
   // "What do you see?", in the order of lab::symptom_table().
   const std::vector<AnswerCard*>& seen() const { return seen_; }
   QLineEdit* release() { return release_; }
-  // How many members; then whether one was restarted, users have to authenticate, the store is compacted.
+  // The cluster size, and whether a member was restarted, auth is enabled and the store is compacted.
   const std::vector<Switch*>& facts() const { return facts_; }
   QString headline() const { return headline_->text(); }
-  // What is wrong with the release as it is typed; empty = nothing.
+  // The error in the typed release, or empty.
   QString trouble() const { return trouble_->text(); }
   // Those that fit.
   std::vector<KnownBugCard*> known_bugs() const;

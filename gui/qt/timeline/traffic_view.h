@@ -29,7 +29,7 @@ class TrafficView : public Surface {
   void left();
 
  protected:
-  // Nearer and farther; from farthest back to the cluster and its landmarks.
+  // Handles zooming. Zooming out past the widest level returns to the cluster diagram.
   bool eventFilter(QObject* watched, QEvent* event) override;
 
  private:

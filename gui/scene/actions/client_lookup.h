@@ -10,22 +10,22 @@
 
 namespace orrery::scene {
 
-// The member that it last asked, or hears from; 0 = none yet.
+// The member that the client last called or is receiving from, or 0 if there is none yet.
 std::uint32_t talks_to(const client::Client& client);
-// That one, and all at which it has a call or a watch open; ascending.
+// That member and every member at which the client has an open call or watch, in ascending order.
 std::vector<std::uint32_t> peers_of(const client::Client& client);
 
 // The watch behind a Ref::Kind::Watcher.
 lang::FoundWatch find_watch(const sim::World& world, const Ref& ref);
-// Changes that have come and that its program hasn't read.
+// The number of events that the client has received but not yet read.
 std::uint64_t unread_events(const client::Watch& watch);
-// Changes that its member has ready for it, or has sent, and that have yet to come.
+// The number of events that the member has queued or sent and the client has not yet received.
 std::uint64_t events_under_way(const sim::World& world, std::uint32_t client,
                                const client::Watch& watch);
-// What its member has for it; null = nothing yet, or no more.
+// The server-side watcher for this watch, or null if it does not exist yet or any longer.
 const watch::Watcher* watcher_of(const sim::World& world, std::uint32_t client,
                                  const client::Watch& watch);
-// The other way round; Nothing = the member doesn't know it yet, or no more.
+// The Ref of that watcher, or a Ref to nothing if it does not exist.
 Ref watcher_ref(const sim::World& world, std::uint32_t client, const client::Watch& watch);
 
 }  // namespace orrery::scene

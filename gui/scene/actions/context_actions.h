@@ -14,12 +14,12 @@ namespace orrery::scene {
 struct Choice {
   Icon icon = Icon::None;
   std::string words;              // "Crash n2: its memory is lost"
-  std::string then = {};          // what comes of it; may be empty
+  std::string then = {};          // its effect; may be empty
   std::string key = {};           // "X", "Enter"; empty = none
-  std::string command = {};       // a line of the console; empty = it leads to `look` or `more`
-  bool is_draft = false;          // the reader may want to change the line before it is done
+  std::string command = {};       // a console command; empty = use `look` or `more`
+  bool is_draft = false;          // let the user edit the command before it runs
   std::string look = {};          // the panel that shows more: "inspector", "logs", ...
-  std::vector<Choice> more = {};  // opens as a menu of its own
+  std::vector<Choice> more = {};  // a submenu
 };
 
 struct Choices {
@@ -27,17 +27,17 @@ struct Choices {
   std::vector<Choice> rows = {};
 };
 
-// No rows: the thing is gone, or nothing can be done with it.
+// Returns no rows if the item no longer exists or has no actions.
 Choices choices_for(const sim::World& world, const Ref& ref);
 
-// At most so many rows are shown at once; the others stand behind a last one, "More".
+// Further rows go into a final "More" submenu.
 inline constexpr std::size_t kMenuRows = 8;
 std::vector<Choice> menu_rows(std::vector<Choice> rows);
 
-// The one with this key, also among `more`; null = none.
+// Finds the action with this shortcut key, including in submenus. Null if there is none.
 const Choice* find_choice(const std::vector<Choice>& rows, const std::string& key);
 
-// Crash, start again, cut off, clock: each opens a choice of whom.
+// The fault actions (crash, restart, partition, clock), each with a submenu of targets.
 std::vector<Choice> fault_choices(const sim::World& world);
 
 }  // namespace orrery::scene

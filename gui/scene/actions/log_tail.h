@@ -19,10 +19,10 @@ struct LogCell {
 };
 
 struct LogEnd {
-  std::vector<LogCell> cells = {};  // the newest, the oldest of them first
+  std::vector<LogCell> cells = {};  // the latest entries, in index order
   std::uint64_t last = 0;           // index of the last entry; 0 = the log is empty
   std::uint64_t committed = 0;      // as far as this member knows
-  bool is_known = true;  // false: it is down, and its disk too long to be read for a picture
+  bool is_known = true;             // false = down, with a log too long to read for a picture
 };
 
 // At most so many cells.

@@ -12,7 +12,7 @@ namespace orrery::scene {
 inline constexpr std::size_t kCarriedCharacters = 18;
 
 struct Carried {
-  // Beat: nothing that would be told; it is drawn as a dot.
+  // Beat is a message that is not narrated, such as a heartbeat. It is drawn as a dot.
   enum class Tone : std::uint8_t { Plain, Yes, No, Beat };
   std::string words;  // "RequestVote", "AppendEntries 6", "matchIndex 6"
   Tone tone = Tone::Plain;

@@ -24,7 +24,7 @@ struct Goal {
 
 std::span<const Goal> goals();
 
-// To be changed by its reader.
+// The template for a condition that the user edits.
 inline constexpr const char* kOwnGoal = "until leader != none within 10s";
 
 }  // namespace orrery::scene

@@ -35,7 +35,7 @@ struct Chosen {
   std::string fill(std::string words) const;
 };
 
-// Nothing: it isn't there any more, or it is a thing without choices.
+// Returns nothing if the item no longer exists or has no actions.
 std::optional<Chosen> find_chosen(const sim::World& world, const Ref& ref);
 
 // -- does the row fit?
@@ -44,9 +44,9 @@ bool always(const Chosen& chosen);
 // A member.
 bool is_running(const Chosen& chosen);
 bool can_restart(const Chosen& chosen);
-bool is_cut_off(const Chosen& chosen);  // from one of the others at least
+bool is_cut_off(const Chosen& chosen);  // from at least one other member
 bool can_be_cut_off(const Chosen& chosen);
-bool can_stand(const Chosen& chosen);  // for election, once it has applied what is committed
+bool can_stand(const Chosen& chosen);  // can campaign, once it has applied its committed entries
 bool stands(const Chosen& chosen);     // and may again
 // A message.
 bool can_arrive(const Chosen& chosen);

@@ -10,13 +10,13 @@ namespace orrery::scene {
 inline constexpr int kMotionMillis = 280;
 inline constexpr int kRingMillis = 1'000;
 
-// 0 = as before, 1 = now; its items are those of now at any time.
+// `share` goes from 0 (`before`) to 1 (`now`). The items are always those of `now`.
 Picture between(const Picture& before, const Picture& now, double share);
 
 // Is there anything to move?
 bool differs(const Picture& before, const Picture& now);
 
-// For who wants nothing to move: `now`, with a ring around each part that is new or has changed.
+// For reduced motion: `now`, with a ring around each new or changed part.
 Picture ringed(const Picture& before, const Picture& now);
 
 }  // namespace orrery::scene

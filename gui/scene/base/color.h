@@ -19,18 +19,18 @@ enum class Color : std::uint8_t {
   Wire,    // what joins members
   Faint,   // grids, gauge grounds
   Text,    // words and strong lines
-  Muted,   // words that matter less, 4.5:1 all the same
+  Muted,   // secondary text, still with 4.5:1 contrast
   Accent,  // what can be acted on
   OnAccent,
   Warn,
-  Good,  // what is safe, and nothing else
+  Good,  // reserved for what is safe
   Bad,
   AddedTint,     // also behind what is good
   ChangedTint,   // also where a light falls
   RemovedTint,   // also behind what is bad
   SelectedTint,  // also behind what can be acted on
   OnTerm,        // words on a term's fill
-  Term0,         // before the first election; then one a term, round and round
+  Term0,         // before the first election; the term colors that follow repeat
   Term1,
   Term2,
   Term3,
@@ -40,7 +40,7 @@ enum class Color : std::uint8_t {
 inline constexpr std::size_t kColors = static_cast<std::size_t>(Color::Term4) + 1;
 inline constexpr std::uint64_t kTermColors = 4;
 
-// Hue means term in Raft views; the number is always printed beside it. No term is green: green means safe.
+// In Raft views, color shows the term, whose number is always printed too. Green is reserved for "safe".
 constexpr Color term_color(std::uint64_t term) {
   const std::uint64_t turn = term == 0 ? 0 : 1 + (term - 1) % kTermColors;
   return static_cast<Color>(static_cast<std::uint64_t>(Color::Term0) + turn);
@@ -59,7 +59,7 @@ enum class Face : std::uint8_t {
   Title,
   Mono,
   MonoSmall,
-  // Of the story, the guide and the lecture, from the smallest up.
+  // The styles of the Story view, the guide and the lecture view, from smallest to largest.
   Label,
   LabelStrong,
   Body,

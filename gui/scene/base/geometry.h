@@ -57,7 +57,7 @@ class Size {
   double height_ = 0;
 };
 
-// Of a line that is kept as one, width and height may be negative.
+// A rectangle. When it stores a line, its width and height may be negative.
 class Rect {
  public:
   constexpr Rect() = default;
@@ -86,11 +86,11 @@ class Rect {
   constexpr Point bottom_left() const { return {left(), bottom()}; }
   constexpr Point bottom_right() const { return {right(), bottom()}; }
   constexpr Point centre() const { return {x_ + width_ / 2, y_ + height_ / 2}; }
-  // Nothing at all; a line that is level or upright isn't.
+  // Whether both sides are zero. A horizontal or vertical line is not null.
   constexpr bool is_null() const { return width_ == 0 && height_ == 0; }
   constexpr bool empty() const { return width_ <= 0 || height_ <= 0; }
 
-  // One side goes there, the others stay.
+  // Moves one edge and keeps the others.
   constexpr void set_right(double x) { width_ = x - x_; }
   constexpr void set_bottom(double y) { height_ = y - y_; }
   constexpr void set_width(double width) { width_ = width; }
@@ -103,11 +103,11 @@ class Rect {
 
   constexpr Rect translated(double x, double y) const { return {x_ + x, y_ + y, width_, height_}; }
   constexpr Rect translated(Point by) const { return translated(by.x(), by.y()); }
-  // Each side by so much: right and down are positive.
+  // Moves each edge by an offset, with right and down positive.
   constexpr Rect adjusted(double left, double top, double right, double bottom) const {
     return {x_ + left, y_ + top, width_ + right - left, height_ + bottom - top};
   }
-  // The same place with no size below 0.
+  // The same area with a non-negative width and height.
   constexpr Rect normalized() const {
     return {std::min(left(), right()), std::min(top(), bottom()), std::max(width_, -width_),
             std::max(height_, -height_)};
@@ -118,9 +118,9 @@ class Rect {
   bool contains(const Rect& other) const;
   // Do they share more than an edge?
   bool intersects(const Rect& other) const;
-  // What lies around both; what is null adds nothing.
+  // The bounding rectangle of both. A null rectangle is ignored.
   Rect united(const Rect& other) const;
-  // What lies in both; null = nothing does.
+  // The overlap, or a null rectangle if there is none.
   Rect intersected(const Rect& other) const;
 
   friend constexpr bool operator==(const Rect&, const Rect&) = default;
@@ -182,9 +182,10 @@ class Line {
   // 0 = its beginning, 1 = its end.
   constexpr Point point_at(double share) const { return from_ + (to_ - from_) * share; }
   constexpr Line translated(Point by) const { return {from_ + by, to_ + by}; }
-  // Clockwise from one that goes to the right. units: degrees
+  // The angle, clockwise from the positive x axis.
+  // units: degrees
   double turn() const { return std::atan2(dy(), dx()) * 180 / std::numbers::pi; }
-  // Where both cross each other between their ends.
+  // The point at which the two segments intersect, if any.
   std::optional<Point> crossing(const Line& other) const;
 
   friend constexpr bool operator==(const Line&, const Line&) = default;

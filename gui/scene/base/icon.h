@@ -56,11 +56,10 @@ enum class Icon : std::uint8_t {
 
 inline constexpr std::size_t kIcons = static_cast<std::size_t>(Icon::Arrow) + 1;
 
-// Its outline, words between blanks: M x y = go to, L x y = line to, Q and C = curves to, each with its points as in
-// SVG; E x y rx ry = an ellipse by its centre and radii; Z = close.
+// The icon's path as space-separated tokens. M, L, Q, C and Z are as in SVG, and "E x y rx ry" is an ellipse.
 std::string_view outline(Icon icon);
 
-// An area is filled, others are drawn along their outline, with round ends and corners.
+// Solid icons are filled. The others are stroked with round caps and joins.
 constexpr bool is_solid(Icon icon) {
   return icon >= Icon::Play;
 }

@@ -5,7 +5,7 @@
 
 namespace orrery::scene {
 
-// By the part's name: "stage", "raft-logs", ...; empty = there is nothing to say.
+// The help text for a panel name such as "stage" or "raft-logs". Empty if there is none.
 std::string_view part_words(std::string_view name);
 
 }  // namespace orrery::scene

@@ -18,7 +18,7 @@
 
 namespace orrery::scene {
 
-// What a thing on the screen stands for; what the inspector shows.
+// Identifies the object in the world that an item represents, for selection and for the inspector.
 struct Ref {
   enum class Kind : std::uint8_t {
     Nothing,
@@ -46,10 +46,10 @@ struct Ref {
 };
 
 enum class Align : std::uint8_t { Left, Centre, Right };
-// Where words that do not fit are cut.
+// Where text that does not fit is elided.
 enum class Elision : std::uint8_t { Right, Middle };
 
-// What is painted; shapes lie over those before them.
+// A drawing primitive. Later shapes are painted over earlier ones.
 struct Shape {
   enum class Kind : std::uint8_t { Box, Round, Ellipse, Line, Words, Arc, Icon };
   Kind kind = Kind::Box;
@@ -59,8 +59,7 @@ struct Shape {
   double width = 1;          // of the pen
   bool dashed = false;       // the pen
   bool hatched = false;      // over the fill
-  std::string words =
-      {};  // one line in the middle of its height, cut to fit; a line's end in it is a blank
+  std::string words = {};    // one vertically centered line, elided to fit; newlines become spaces
   Face face = Face::Normal;
   Align align = Align::Left;
   Elision cut = Elision::Right;
@@ -70,30 +69,30 @@ struct Shape {
   Icon icon = Icon::None;
   double angle = 0;        // Icon: turned clockwise. units: degrees
   double alpha = 1;        // 0 = not seen
-  bool drains = false;     // in motion, what it takes the place of empties from the top
+  bool drains = false;     // when animated, the shape that it replaces drains from the top
   double drained = 0;      // how much of it is empty, from the top
-  std::int32_t part = -1;  // of Picture::parts; -1 = of none
+  std::int32_t part = -1;  // index into Picture::parts; -1 = none
 
   friend bool operator==(const Shape&, const Shape&) = default;
 };
 
-// Shapes that are one thing from one picture to the next.
+// A group of shapes that keeps its identity from one picture to the next.
 struct ShapeGroup {
   std::string name;
-  // Where it comes from, if it is new; where it has gone, if nothing is drawn of it any more.
+  // Where the group enters from when it is new, or leaves to when it has no shapes left.
   std::optional<Point> elsewhere = {};
   bool quiet = false;  // changes constantly, so changes are not announced
 };
 
-// Something that can be pointed at.
+// A region that the user can point at and select.
 struct Item {
   Rect area = {};
   std::string name = {};  // a full sentence: tool tip, accessible name, text twin
   Ref ref = {};
   std::string command = {};      // what Enter and a double click do; empty = nothing
-  std::string with_shift = {};   // with on_press: instead of it while Shift is held
-  bool on_press = false;         // painting: a press, or dragging over it, does it
-  Line along = {};               // a thing that is long and thin can be pointed at everywhere
+  std::string with_shift = {};   // with on_press: the command to use while Shift is held
+  bool on_press = false;         // run on press or drag-over, as when painting cells
+  Line along = {};               // for a long thin item, the line to hit-test along
   std::string view_action = {};  // for apply_view_action(), on a single click or Enter
   bool is_button = false;        // a single click runs `command`
 };
@@ -108,7 +107,7 @@ struct TextField {
 };
 
 struct Picture {
-  Size size;  // of the whole, not only of what was made
+  Size size;  // of the whole picture, not only the visible part
   std::vector<Shape> shapes = {};
   std::vector<Item> items = {};
   std::vector<ShapeGroup> parts = {};
@@ -126,24 +125,24 @@ struct Picture {
   void line(Point from, Point to, Color pen, double width = 1, bool dashed = false);
   void words(const Rect& at, const std::string& words, Color pen = Color::Text,
              Face face = Face::Normal, Align align = Align::Left);
-  // Words that are a thing to point at, too.
+  // Adds text that is also an item.
   void say(const Rect& at, const std::string& said, Color pen, Face face = Face::Normal);
   void icon(Icon icon, Point centre, double side, Color pen, double width = 1.6);
   void add(Shape shape);
   void item(Item item) { items.push_back(std::move(item)); }
-  // What is added from here on belongs to it.
+  // Starts a group. The shapes added next belong to it.
   void begin(ShapeGroup part) { parts.push_back(std::move(part)); }
 
-  // The last item whose area holds the point, else the last that passes by it; -1 = none.
+  // The last item that contains the point, or else the last whose line passes near it. Returns -1 if there is none.
   int item_at(Point point) const;
-  // Every item's name, a line each: what Ctrl-C copies and what a screen reader reads.
+  // The picture as text, one item name per line, for copying and for screen readers.
   std::string text_twin() const;
 };
 
 // What changed between two worlds: a glyph and a tint, the same in every view.
 enum class Change : std::uint8_t { Same, Added, Changed, Removed };
 std::string glyph(Change change);
-// "+ hello"; what is the same has none.
+// Prefixes the change's glyph, as in "+ hello". Unchanged text gets none.
 std::string with_glyph(Change change, const std::string& words);
 Color tint(Change change);
 

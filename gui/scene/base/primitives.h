@@ -40,7 +40,7 @@ class Primitives {
     picture_.item({.area = at, .name = name, .ref = ref});
   }
 
-  // Around the height of `from`; gives where they end.
+  // Draws text vertically centered on `from`, and returns its right edge.
   double write(Point from, const std::string& words, Face face, Color color = Color::Text,
                double right = 1e9);
   // Small and muted.

@@ -12,7 +12,7 @@ namespace orrery::scene {
 
 struct Column {
   std::string title;
-  double chars = 8;  // its width, or more where its title needs that
+  double chars = 8;  // width in characters, widened for the title
   bool right = false;
 };
 
@@ -25,28 +25,29 @@ struct Cell {
 
 class TableLayout {
  public:
-  // Sentences are broken where the room ends, but have room for so many characters at least.
+  // Text wraps at the available width, but at no fewer than `least_chars` characters.
   explicit TableLayout(const Scene& scene, double least_chars = 24);
 
-  // Words over the whole width, in as many lines as they need.
+  // Adds a full-width line of text, wrapped as needed.
   void line(const std::string& words, Color color = Color::Text, Face face = Face::Normal);
-  // Small and muted: what a reader should know.
+  // Adds a hint in small muted text.
   void hint(const std::string& words) { line(words, Color::Muted, Face::Small); }
-  // So many characters from the left.
+  // `indent` is in characters.
   void paragraph(const std::string& words, Color color, double indent);
   void gap() { y_ += scene_.metrics.gap * 2; }
   void head(std::vector<Column> columns);
-  // requires: as many cells as columns, or fewer. `item.area` is set here; without a name the cells are it.
+  // Sets `item.area`. An item without a name is named after its cells.
+  // requires: no more cells than columns
   void row(const std::vector<Cell>& cells, Item item = {});
 
-  // For what is drawn by hand: from y() down, over room() from the left margin on; then skip() it.
+  // For custom drawing: draw below y(), within room() of the left margin, and then call skip().
   Picture& picture() { return picture_; }
   Writer writer() { return {picture_, scene_.metrics}; }
   double y() const { return y_; }
   double room() const { return room_; }
   void skip(double height) { y_ += height; }
 
-  // As large as what was written, or as wide as that.
+  // Returns the picture, sized to its contents and at least `least_width` wide.
   Picture finish(double least_width = 0);
 
  private:
@@ -61,11 +62,11 @@ class TableLayout {
   double width_ = 0;
 };
 
-// A member's number: it is marked where it has changed, as in every view, and where members don't have the same.
+// A cell for one of a member's values, highlighted if it changed or if members disagree.
 // requires: the member is up
 Cell figure_cell(const Scene& scene, std::uint32_t member,
                  std::uint64_t (*of)(const server::VolatileState& run));
-// The name of a row that may be new, or have changed.
+// A row's name, marked if the row is new or changed.
 Cell name_cell(const std::string& name, Change change);
 
 }  // namespace orrery::scene

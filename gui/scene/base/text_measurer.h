@@ -12,9 +12,9 @@ class TextMeasurer {
  public:
   virtual ~TextMeasurer() = default;
 
-  // In one line. The words are UTF-8.
+  // The width of UTF-8 text on one line.
   virtual double width(std::string_view words, Face face) const = 0;
-  // Of a line, without a space to the next.
+  // The line height, without leading.
   virtual double height(Face face) const = 0;
 };
 

@@ -12,13 +12,13 @@
 namespace orrery::scene {
 
 std::size_t letters(std::string_view words);
-// The first so many, or all.
+// The first `count` characters, or the whole text if it is shorter.
 std::string_view first_letters(std::string_view words, std::size_t count);
-// All if there are so few, else the first ones with three dots at the end.
+// Truncates the text with an ellipsis if it is longer than `most` characters.
 std::string cut_words(std::string_view words, std::size_t most);
-// What stands before the sign, or all.
+// The text before `sign`, or all of it if there is none.
 std::string_view until(std::string_view words, std::string_view sign);
-// What stands behind the last one, or all.
+// The text after the last `sign`, or all of it if there is none.
 std::string_view behind_last(std::string_view words, std::string_view sign);
 // What stands between blanks.
 std::vector<std::string> single_words(std::string_view words);

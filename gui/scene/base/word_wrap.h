@@ -10,7 +10,7 @@
 
 namespace orrery::scene {
 
-// Lines that are no wider than that; a single word that is wider is broken too.
+// Wraps text to the width. A single word that is too wide is broken too.
 std::vector<std::string> wrapped(const TextMeasurer& measurer, std::string_view words, Face face,
                                  double width);
 
@@ -24,7 +24,7 @@ class Writer {
   double height(const std::string& words, Face face, double width) const {
     return line_height(face) * static_cast<double>(wrapped(measurer_, words, face, width).size());
   }
-  // From its top left corner down, one thing to point at; gives the height that it took.
+  // Draws a wrapped paragraph as one item below `corner`, and returns its height.
   double write(Point corner, double width, const std::string& words, Color color = Color::Text,
                Face face = Face::Normal);
 

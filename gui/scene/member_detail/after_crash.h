@@ -10,24 +10,26 @@
 namespace orrery::scene {
 
 struct AfterCrash {
-  std::string refusal = {};            // why it doesn't start again; empty = it does
-  LogEnd log = {};                     // as far as it would know then
-  std::uint64_t store_has = 0;         // the entry up to which its store would begin
-  std::vector<HeldChange> saved = {};  // the newest of its store, ascending
+  std::string refusal = {};            // why it fails to restart; empty = it restarts
+  LogEnd log = {};                     // the log that it would recover
+  std::uint64_t store_has = 0;         // the last entry reflected in the recovered store
+  std::vector<HeldChange> saved = {};  // the store's latest changes, ascending
 };
 
-// Of a member that is down: what it would have if it started now. At most so many of each kind.
+// Returns at most `most` records of each kind. For a member that is down, reports what it would have if it started
+// now.
 AfterCrash ask_after_crash(const sim::World& world, std::uint32_t no, std::size_t most);
 
-// What matters most stands first and is strong.
+// A sentence whose most important part comes first, in bold.
 struct Outlook {
   std::string first;
   std::string rest;
 };
 
-// What its log would lack, and who has that. requires: it is up
+// Says which entries its log would lose, and which members have them.
+// requires: the member is up
 Outlook log_outlook(const sim::World& world, std::uint32_t no, const AfterCrash& after);
-// What its store would begin with, and what it would take from its log.
+// Says what its store would contain at startup, and what it would reapply from the log.
 Outlook store_outlook(std::uint32_t no, const AfterCrash& after);
 
 }  // namespace orrery::scene

@@ -9,11 +9,11 @@
 
 namespace orrery::scene {
 
-// Beside the arrow from the log to its file: "9 is being written"; empty = all of it is there.
+// Labels the arrow from the log to the WAL: "9 is being written". Empty if everything is written.
 std::string log_flow(const server::VolatileState& run, const LogEnd& log);
-// From the log to the store: "8 is next"; empty = the store has all of it.
+// Labels the arrow from the log to the store: "8 is next". Empty if everything is applied.
 std::string apply_flow(const server::VolatileState& run);
-// From the store to its file: what a commit is about, or when the next one comes.
+// Labels the arrow from the store to its file with the current backend commit, or the time of the next one.
 std::string save_flow(const sim::World& world, std::uint32_t no);
 
 }  // namespace orrery::scene

@@ -29,7 +29,7 @@ struct HeldChange {
   Blob value = {};
   bool is_deletion = false;
   std::string words = {};   // "hello = world2", and whether there is more
-  std::uint64_t entry = 0;  // that made it; 0 = the log doesn't prove which
+  std::uint64_t entry = 0;  // the entry that created it; 0 = unknown
 };
 
 struct MemberContents {
@@ -41,10 +41,11 @@ struct MemberContents {
   std::vector<HeldChange> saved = {};    // the newest in the store's file, ascending
 };
 
-// The newest so many of each kind. requires: the member is up
+// Returns the latest `most` items of each kind.
+// requires: the member is up
 MemberContents read_holdings(const sim::World& world, std::uint32_t no, std::size_t most);
 
-// The newest so many revisions in the store's file, ascending; `newest` is the last that may be there.
+// The latest revisions in the backend file, ascending, up to `newest`.
 std::vector<HeldChange> saved_changes(const server::VolatileState& run, std::int64_t newest,
                                       std::size_t most);
 

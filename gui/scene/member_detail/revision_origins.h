@@ -10,7 +10,8 @@
 
 namespace orrery::scene {
 
-// Fills in HeldChange::entry. requires: `among` holds all entries that made one of the changes, which ascend
+// Fills in HeldChange::entry.
+// requires: the changes are ascending, and `among` contains every entry that created one of them
 void find_makers(const server::VolatileState& run, std::span<HeldChange> changes,
                  narration::Span among);
 

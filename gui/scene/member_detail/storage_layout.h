@@ -24,7 +24,7 @@ struct StorageLayout {
   double log_top = 0;       // of the cells in memory
   double changes_top = 0;   // of the first row in memory
   std::size_t unsaved = 2;  // rows that fit there
-  double flow = 0;          // height at which words say what goes down
+  double flow = 0;          // y of the labels between memory and disk
   double file_top = 0;      // of the cells and the first row on disk
   std::size_t saved = 1;    // rows that fit there
 

@@ -8,10 +8,11 @@
 
 namespace orrery::scene {
 
-// More of a kind is never shown.
+// The maximum number of items shown of each kind.
 inline constexpr std::size_t kMostShown = 32;
 
-// Of scene.member. requires: `after` is given when that is down
+// Draws scene.member.
+// requires: `after` is given if that member is down
 Picture draw_storage(const Scene& scene, const AfterCrash* after);
 
 }  // namespace orrery::scene

@@ -15,7 +15,7 @@ struct PromisedWrite {
   std::uint32_t client = 0;
 };
 
-// By revision; the newest, if there are more than `most`.
+// The latest `most` acknowledged writes, ordered by revision.
 std::vector<PromisedWrite> newest_writes(const sim::World& world, std::size_t most);
 
 enum class WriteState : std::uint8_t {
@@ -34,7 +34,8 @@ struct KeptAt {
 
 KeptAt find_write(const sim::World& world, std::uint32_t member, const PromisedWrite& write);
 
-// Every acknowledged write is on every member that is up, if perhaps at another revision than its client was told.
+// Whether every running member has every acknowledged write, possibly at a different revision than the client was
+// told.
 bool every_write_is_kept(const sim::World& world);
 
 }  // namespace orrery::scene

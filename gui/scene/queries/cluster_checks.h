@@ -19,8 +19,8 @@ struct CheckLight {
   std::string meaning;  // what the invariant states
   State state = State::Holds;
   std::string sentence;                   // what is the case
-  std::string invariant = {};             // as the command language names it; empty = not by a name
-  std::optional<std::size_t> since = {};  // the first step that broke it
+  std::string invariant = {};             // its name in the command language; may be empty
+  std::optional<std::size_t> since = {};  // the first step that violated it
   std::string check_command = {};         // checks an invariant whose state is Unknown
 
   friend bool operator==(const CheckLight&, const CheckLight&) = default;
@@ -28,7 +28,7 @@ struct CheckLight {
 
 class HashCache {
  public:
-  // Nothing: the member is down, or holds too many keys.
+  // Returns nothing if the member is down or has too many keys.
   std::optional<std::uint32_t> hash(const sim::World& world, std::uint32_t member);
 
  private:

@@ -30,9 +30,9 @@ struct RecordWords {
   std::string says = {};
 };
 
-// Members are called by their numbers where the plan knows them.
+// Members that the cluster plan knows are shown by number.
 RecordWords record_words(const walpb::Record& record, const server::ClusterPlan& plan);
-// What stands behind the last record of a segment.
+// Describes what follows the last record of a WAL segment.
 std::string ending_words(const wal::Segment& segment, std::uint64_t file_size);
 
 struct Note {
@@ -40,9 +40,9 @@ struct Note {
   bool bad = false;
 };
 
-// What a .snap file says, or why it cannot be read.
+// Summarizes a .snap file, or says why it cannot be read.
 Note snap_words(const disk::File& file);
-// Which transaction is in force by the store's two meta pages.
+// Says which transaction is current according to the backend's two meta pages.
 Note meta_words(const disk::File& file);
 
 // "transaction 4, root page 8, high water 9, no freelist stored"
@@ -54,13 +54,13 @@ std::string bucket_row_words(const TreeRow& row);
 // "leaf 7: 12 rows, 88 %: 2_0 ... 13_0"; a bucket's name.
 std::string tree_row_words(const PageFileRows& pages, const TreeRow& row);
 
-// A row's key as people read it: revisions as 12_0, other keys as text.
+// Formats a record's key: revisions as 12_0, other keys as text.
 std::string row_key_words(const std::string& bucket, BytesView key);
-// "put hello = world1" and the like, of any bucket's row.
+// Describes a record of any bucket, such as "put hello = world1".
 std::string row_words(const std::string& bucket, BytesView key, BytesView value);
 
-// What a restart would find in the store's durable file: rows, marks of compaction, consistent index, auth revision.
-// Empty where that is too long to be read, or to be made at every step.
+// What a restart would find in the durable backend file: records, compaction marks, consistent index and auth
+// revision. Empty if that is too long to read or too slow to compute at every step.
 std::string restart_words(const sim::World& world, std::uint32_t member);
 
 }  // namespace orrery::scene

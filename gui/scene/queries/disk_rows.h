@@ -13,7 +13,7 @@
 
 namespace orrery::scene {
 
-// A segment of the write-ahead log, decoded behind the ones before it.
+// A WAL segment, decoded in sequence with the earlier ones.
 struct WalFile {
   std::string path;
   Bytes stored;  // the cached bytes up to the zeros at the end
@@ -29,7 +29,7 @@ struct DiskRow {
     Ending,    // how the segment ends
     Snapshot,  // what a .snap file says
     Database,  // what the store's meta pages say
-    Returns,   // a name that is gone but that a crash may bring back
+    Returns,   // a deleted file that a crash may bring back
     Gone,      // a file that was there before
   };
   Kind kind = Kind::File;
@@ -46,15 +46,15 @@ struct DiskRows {
 DiskRows read_disk(const disk::Disk& now, const disk::Disk& before);
 std::vector<WalFile> read_segments(const disk::Disk& disk);
 
-// Would a crash leave these bytes as they are?
+// Whether these bytes would survive a crash.
 bool is_durable(const disk::File& file, std::uint64_t offset, BytesView bytes);
-// Is the file's name on the medium?
+// Whether the file's directory entry has been synced.
 bool name_is_durable(const disk::Disk& disk, const std::string& path);
-// What became of these bytes since `before`: written, overwritten, or made durable (Changed).
+// How these bytes changed since `before`: written, overwritten, or made durable (Changed).
 Change change_of_bytes(const disk::File* before, const disk::File& now, std::uint64_t offset,
                        BytesView bytes);
 
-// The file in blocks of a page, as a program sees it.
+// The file in page-sized blocks, including unsynced writes.
 Sequence<Blob> cached_blocks(const disk::File& file);
 
 }  // namespace orrery::scene

@@ -14,7 +14,8 @@ struct Found {
   Ref ref;
 };
 
-// At most so many, what is asked for most often first. `member`: whose log and store are looked through.
+// Returns a limited number of matches, the most commonly sought kinds first. `member` selects the log and store to
+// search.
 std::vector<Found> find_things(const sim::World& world, std::uint32_t member,
                                const std::string& wanted, std::size_t most);
 

@@ -8,15 +8,15 @@
 
 namespace orrery::scene {
 
-// False: it has arrived, ended, or has not begun yet.
+// Whether the object currently exists. A delivered message or a finished call does not.
 bool is_there(const sim::World& world, const Ref& ref);
-// Empty children: the world has no such thing.
+// Returns a node without children if the object does not exist.
 InspectorNode inspect(const sim::World& world, const Ref& ref);
-// Marks in `now` what differs from `before`, and adds what went away.
+// Marks in `now` what differs from `before`, and adds what was removed.
 void mark_changes(InspectorNode& now, const InspectorNode& before);
-// "0000  0a 05 68 65 ...  ..he", so many bytes a line.
+// Formats a hex dump with `a_line` bytes per line.
 std::string hex_dump(BytesView bytes, std::size_t a_line = 16);
-// The bytes of the thing: an entry's payload, a message's entries; empty when it has none.
+// The object's bytes, such as an entry's payload or a message's entries. Empty if it has none.
 Bytes bytes_of(const sim::World& world, const Ref& ref);
 
 }  // namespace orrery::scene

@@ -6,7 +6,8 @@
 
 namespace orrery::scene {
 
-// requires: ref.kind is File, Record or Page. Empty children: the world has no such thing.
+// Returns a node without children if the object does not exist.
+// requires: ref.kind is File, Record or Page
 InspectorNode inspect_disk(const sim::World& world, const Ref& ref);
 // The record's frame, the page with its overflow, a small file; empty when there is none.
 Bytes disk_bytes(const sim::World& world, const Ref& ref);

@@ -16,7 +16,7 @@ namespace orrery::scene {
 // requires: the invariant is in base/invariant_catalog.h
 CheckLight unlit(std::string_view invariant);
 
-// `report` unset = too much has happened since anybody looked: so many steps.
+// `report` is empty if too many steps remain to be checked, and their number is shown instead.
 std::vector<CheckLight> invariant_lights(const std::optional<lang::Report>& report,
                                          std::size_t unseen, const sim::World& world);
 
@@ -24,7 +24,7 @@ std::vector<CheckLight> invariant_lights(const std::optional<lang::Report>& repo
 // external node, is known only to the report; this function marks it in `lights`.
 void add_earlier_violations(std::vector<CheckLight>& lights, const lang::Report& report);
 
-// All lights: of the moment, of the run, and the reader's own.
+// All lights: for the current world, for the whole run, and for the user's own invariants.
 std::vector<CheckLight> lights_of(lang::Interpreter& run, HashCache& hashes);
 
 }  // namespace orrery::scene

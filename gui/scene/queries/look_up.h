@@ -10,7 +10,7 @@
 
 namespace orrery::scene {
 
-// Null = the member is down (`run` is null), or its log doesn't reach there.
+// Null if the member is down (`run` is null) or its log does not contain the index.
 const raftpb::Entry* entry_at(const server::VolatileState* run, std::uint64_t index);
 
 struct Flying {
@@ -19,7 +19,7 @@ struct Flying {
   bool is_first = false;  // of its channel
 };
 
-// Channel by channel, each in its order.
+// All messages in flight, by channel and in channel order.
 std::vector<Flying> all_flying(const sim::World& world);
 
 Ref message_ref(const sim::MessageId& id);

@@ -14,7 +14,7 @@ namespace orrery::scene {
 
 inline constexpr std::uint64_t kTolerance = 2;   // a greater difference counts
 inline constexpr std::size_t kAlertAfter = 3;    // samples in a row
-inline constexpr std::size_t kMostSamples = 48;  // of a series; beyond, the distance doubles
+inline constexpr std::size_t kMostSamples = 48;  // beyond this, the interval doubles
 
 struct Figures {
   std::uint64_t keys = 0;
@@ -42,10 +42,10 @@ std::uint64_t key_count(const server::VolatileState& run);
 Figures figures_of(const server::VolatileState& run);
 // The greatest difference between the members that answered.
 std::uint64_t spread(const Sample& sample, std::uint64_t Figures::* figure);
-// alert[i]: the figure has differed by more than the tolerance in the last kAlertAfter samples up to i.
+// Element i is true if the metric differed by more than the tolerance in the kAlertAfter samples up to i.
 std::vector<bool> alerts(const Series& series, std::uint64_t Figures::* figure);
 
-// The series of the current branch up to the cursor; what was sampled before is not sampled again.
+// Samples the current branch up to the cursor, reusing earlier samples.
 class Sampler {
  public:
   const Series& update(const sim::Timeline& timeline);

@@ -18,7 +18,7 @@ struct TreeRow {
     Bucket,
     Branch,
     Leaf,
-    Empty,  // all buckets without a row, in one line at the end
+    Empty,  // one final line for all empty buckets
   };
   Kind kind = Kind::Bucket;
   std::string bucket;       // Empty: their names, with commas
@@ -35,15 +35,16 @@ struct PageFileRows {
   std::vector<TreeRow> tree;  // empty when the file cannot be read
 
   bool readable() const;
-  // The number of the meta page that is in force.
+  // The number of the current meta page.
   std::uint64_t meta_in_force() const;
 };
 
 PageFileRows read_pages(const disk::File& file);
 
-// How much of a page and its overflow its elements take, in percent. requires: a branch or a leaf of a readable file
+// How full a page and its overflow pages are, in percent.
+// requires: a branch or leaf page of a readable file
 std::uint32_t fill_percent(const PageFileRows& rows, backend::PageId page);
-// The rows of a bucket's whole tree; 0 also where there is no such bucket.
+// The number of records in a bucket, or 0 if it does not exist.
 std::uint32_t rows_of(const PageFileRows& rows, const std::string& bucket);
 
 }  // namespace orrery::scene

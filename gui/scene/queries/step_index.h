@@ -22,7 +22,7 @@ struct StepMark {
 
 StepMark mark_of(const sim::Action& action);
 
-// A member was down from a position to another.
+// A range of positions during which a member was down.
 struct DownSpan {
   std::uint32_t member = 0;
   std::size_t from = 0;
@@ -33,7 +33,7 @@ struct DownSpan {
 
 class StepIndex {
  public:
-  // Makes marks() those of the timeline's current branch, whole.
+  // Updates marks() to cover the timeline's whole current branch.
   void update(const sim::Timeline& timeline);
 
   // marks()[i] is the step from position i to i + 1.

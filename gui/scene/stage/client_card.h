@@ -16,27 +16,27 @@ struct CardLine {
   Color color = Color::Muted;  // of the icon
   std::string words;
   bool is_strong = false;
-  Ref watcher = {};                       // of a watch: it can be pointed at by itself
-  std::vector<std::string> shorter = {};  // what to say where there is less room, from the longest
+  Ref watcher = {};                       // makes a watch's line separately selectable
+  std::vector<std::string> shorter = {};  // shorter alternatives, longest first
 };
 
 struct ClientCard {
   std::string name;                  // "c1"
   std::string of = {};               // "client of n1"
-  std::vector<CardLine> lines = {};  // two at most, but in detail
-  std::string full = {};             // a sentence with all of it
+  std::vector<CardLine> lines = {};  // at most two, except in the detailed view
+  std::string full = {};             // everything, as one sentence
 };
 
 ClientCard card_of_client(const sim::World& world, std::uint32_t no);
-// A line for its last call, for each open call of a program outside, and for each of its watches.
+// One line for the last call, for each open call of an external client, and for each watch.
 ClientCard client_in_detail(const sim::World& world, std::uint32_t no);
 
-// "heard 5, 3; next 6": the newest events first, and what it waits for. Its member knows whether there is a next one.
+// The newest events and the next expected revision: "heard 5, 3; next 6". Whether there is one comes from the member.
 std::string heard_words(const sim::World& world, std::uint32_t client, const client::Watch& watch);
-// The same with fewer events, from the longest.
+// Alternatives with fewer events, longest first.
 std::vector<std::string> shorter_heard_words(const sim::World& world, std::uint32_t client,
                                              const client::Watch& watch);
-// The first that fits, else the last: it will end with three dots.
+// The first alternative that fits, or else the last, which will be elided.
 std::string fitting_words(const std::string& words, const std::vector<std::string>& shorter,
                           double room, Face face, const TextMeasurer& measurer);
 // "hello", "all below /task/", "every key"

@@ -10,21 +10,21 @@
 
 namespace orrery::scene {
 
-inline constexpr double kEdge = 24;       // between the room's sides and the first thing
+inline constexpr double kEdge = 24;       // margin at the sides
 inline constexpr double kBesideGap = 11;  // between a member's halo and its log
 
 StageLayout plan_columns(const Headcount& node_pool, Size room, const StageSizes& sizes);
 
-// How many cells a log of this width has room for: `least` to kMostCells.
+// The number of cells that fit a log of this width, between `least` and kMostCells.
 std::size_t slots_in(double width, std::size_t least, const StageSizes& sizes);
-// Of what a member is, with its log.
+// The height of a member's role label plus its log.
 double height_beside(const StageSizes& sizes);
 
-// What a member is, its log, and its votes where `room` is high enough: below each other, beside it from x = left on.
-// is_free_below: no link leads away there.
+// Stacks a member's role label, its log and, if `room` is tall enough, its votes next to it, starting at x = left.
+// `is_free_below` means that no link runs below it.
 void seat_beside(StageSeat& seat, double left, Size room, const StageSizes& sizes,
                  bool is_free_below);
-// Of the same size, from the left, as many rows as it takes; they begin at the top of `area`, whose height is ignored.
+// Arranges equal cards in rows from the top left of `area`, ignoring its height.
 std::vector<Rect> cards_in_rows(const Rect& area, Size size, std::size_t count);
 
 }  // namespace orrery::scene

@@ -28,7 +28,7 @@ struct DrawnLink {
   Rect sign = {};  // where it is cut
 };
 
-// From a vote's circle to the next.
+// The distance between adjacent vote circles.
 constexpr double vote_pitch(double scale) {
   return 32 * scale;
 }
@@ -48,21 +48,21 @@ struct DrawContext {
   std::vector<VoteMark> marks = {};
   std::vector<DrawnLink> links = {};
 
-  // In a lecture nothing is small.
+  // The lecture view has no small text.
   Face small() const { return view.is_lecture ? Face::Body : Face::Label; }
   Face small_strong() const { return view.is_lecture ? Face::BodyStrong : Face::LabelStrong; }
 
-  // Null = it isn't on the stage.
+  // Null if the member is not shown.
   const StageSeat* seat_of(std::uint32_t member) const;
   const Rect* card_of(std::uint32_t client) const;
   // The path between a client and its endpoint. Any other pair has none.
   std::optional<Line> way_of_client(const server::Address& from, const server::Address& to) const;
-  // The end of a link: a member's centre or a card's.
+  // The endpoint of a link: the center of a member or of a client's card.
   std::optional<Point> place_of(const server::Address& address) const;
   bool is_selected(const Ref& ref) const { return scene.selected == ref; }
 
   Primitives brush() { return {picture, scene.metrics}; }
-  // Words from x on, around the height y; gives where they end.
+  // Draws text starting at x and centered on y, and returns its right edge.
   double write(Point from, const std::string& words, Face face, Color color = Color::Text);
 };
 
@@ -70,14 +70,14 @@ struct DrawContext {
 
 void draw_member(DrawContext& draw_context, std::size_t member);
 void draw_log(DrawContext& draw_context, const StageMember& member, const StageSeat& seat);
-// In detail, where the log stands: the member's card, and its log above it where both have room.
+// In the detailed view, enlarges the log's area for the member's card, with the log above it if both fit.
 void make_room_for_figures(const DrawContext& draw_context, StageSizes& sizes);
 void draw_figures(DrawContext& draw_context, const StageMember& member, StageSeat seat);
 void draw_client(DrawContext& draw_context, std::size_t client);
 void draw_messages(DrawContext& draw_context);
 void draw_links(DrawContext& draw_context);
 void draw_cause_marks(DrawContext& draw_context);
-// Last of all, so that they are told last; they are pointed at where nothing else is.
+// Call this last, so that links come last in reading order. They are selectable only where nothing else is.
 void add_link_items(DrawContext& draw_context);
 
 }  // namespace orrery::scene

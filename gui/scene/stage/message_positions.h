@@ -10,16 +10,16 @@
 
 namespace orrery::scene {
 
-// Nothing: there is no free place near by.
+// Returns nothing if there is no free place nearby.
 std::optional<Rect> find_place(const Line& way, double share, Size size,
                                const std::vector<Rect>& taken, Size room);
 
 struct ClientReach {
   Line line;
-  bool is_free = true;  // false: there is no way past everything, so this is the straight one
+  bool is_free = true;  // false = no clear route, so this is the straight line
 };
 
-// From a box to a ring, a little away from both.
+// Routes a line from a box to a ring, leaving a small gap at both ends.
 ClientReach reach_for(const Rect& box, Point centre, double ring, const std::vector<Rect>& taken);
 
 }  // namespace orrery::scene

@@ -6,7 +6,7 @@
 
 namespace orrery::scene {
 
-// Nothing is chosen, or it is gone: an empty picture.
+// Returns an empty picture if nothing is selected or the item no longer exists.
 Picture draw_hand(const Scene& scene);
 
 }  // namespace orrery::scene

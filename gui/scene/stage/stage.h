@@ -14,7 +14,7 @@
 
 namespace orrery::scene {
 
-// A step of an answer to "Why?", at whom it happened.
+// One cause in the answer to "Why?", and the member or client at which it happened.
 struct StageMark {
   server::Address at;
   std::size_t number = 0;  // in the list of causes
@@ -24,19 +24,20 @@ struct StageMark {
 };
 
 struct StageView {
-  bool is_lecture = false;  // large: for the last row of a room; to be drawn with the text at 200 %
+  bool is_lecture = false;  // for a projector; draw with text at 200%
   bool has_votes = true;    // false: they are counted elsewhere
-  Ref spotlight = {};       // a member that the sentence is about; only in a lecture
+  Ref spotlight = {};       // the member being narrated; lecture view only
   std::vector<StageMark> marks = {};
   bool is_detailed = false;
 };
 
 Picture draw_stage(const Scene& scene, const StageView& view = {});
 
-// Where the causes of an answer are, numbered as they are listed.
+// The markers for an answer's causes, numbered in list order.
 std::vector<StageMark> marks_of(const narration::Answer& answer, std::size_t position);
 
-// Of a stage that shows three members whole, with the text at so many percent. units: pixels
+// The minimum height that shows three members in full at the measurer's text size.
+// units: pixels
 double least_stage_height(const TextMeasurer& measurer);
 
 }  // namespace orrery::scene

@@ -15,22 +15,23 @@
 
 namespace orrery::scene {
 
-// Measured words and the sizes that follow from them. units: pixels
+// Text measurements and the sizes derived from them.
+// units: pixels
 struct StageSizes {
   double radius = 32;        // of a member, without its rings
   double least_radius = 24;  // that still holds a name
   double cell = 32;          // of an entry: wide enough for its number
   double cell_height = 32;
   double least_cell_height = 24;
-  double least_log = 0;        // width, however few cells it has room for
+  double least_log = 0;        // minimum width of a log
   double gap = 4;              // between cells
   double label = 16;           // height of small words
   double body = 18;            // height of usual words
-  double role = 110;           // width of what a member is
+  double role = 110;           // width of the role label
   double pill = 150;           // width of a message
   double title = 0;            // height of a panel's title
   double vote = 11;            // radius of a vote's circle
-  Size votes = Size(180, 40);  // a circle for each who votes, with its name, and how many agree
+  Size votes = Size(180, 40);  // a named circle per voter, and the tally
   Size card = Size(212, 88);   // of a client
   Size slim = Size(212, 48);   // the same in two lines
   Size legend = Size(170, 76);
@@ -38,29 +39,29 @@ struct StageSizes {
 
 // What is drawn below a member that has no other member below it.
 enum class Below : std::uint8_t {
-  Log,    // or its votes, where logs aren't shown; what it is stands at its outer side
-  Card,   // in detail: its figures, in a place like a log's but much higher
+  Log,    // or its votes if logs are hidden; the role label goes on the outer side
+  Card,   // detailed view: its card, placed like a log but much taller
   Words,  // what it is
 };
 
 struct Headcount {
   std::size_t members = 1;
   Below below = Below::Log;
-  // Indexes of members on the other side of a network that is cut in two; empty = it is whole.
+  // The indexes of the members on the other side of a two-way partition. Empty if there is none.
   std::vector<std::size_t> other_side = {};
   // For each client the index of the member that it talks to.
   std::vector<std::size_t> clients = {};
 };
 
 struct StageSeat {
-  // Where what it is stands: in one line above its log, or line by line at a side of the circle.
+  // Where the role label goes: on one line above the log, or on several lines next to the circle.
   enum class Words : std::uint8_t { InALine, Right, Left, Below };
   Point centre;
   double radius = 32;
   Rect words = {};
   Words side = Words::InALine;
   Rect log = {};    // its cells
-  Rect votes = {};  // below them; empty = there is no room: they stand beside what it is
+  Rect votes = {};  // empty = no room, so they go next to the role label
 
   double ring() const { return radius * 39 / 32; }
   double halo() const { return radius * 47 / 32; }
@@ -71,7 +72,7 @@ struct StageSeat {
 
 struct StageLayout {
   Size size;
-  StageSizes sizes;  // as asked for, or smaller where the room is low
+  StageSizes sizes;  // as requested, or reduced to fit the height
   std::vector<StageSeat> seats;
   std::size_t slots = 8;  // cells that a log has room for
   std::vector<Rect> clients;

@@ -11,7 +11,7 @@
 
 namespace orrery::scene {
 
-// The last election that there was.
+// The most recent election.
 struct Ballot {
   std::uint32_t candidate = 0;
   std::uint64_t term = 0;
@@ -26,7 +26,8 @@ class Show {
  public:
   Show() { begin(); }
 
-  // By so much of the reader's time; after a while another one begins. units: milliseconds
+  // Advances by this much real time. The demo restarts after a while.
+  // units: milliseconds
   void go_on(int millis);
 
   const sim::World& world() const { return world_; }

@@ -12,10 +12,10 @@ namespace orrery::scene {
 // "2 of 3: it leads"
 std::string result_of(const Ballot& ballot);
 
-// Below the members the result stands beside the circles; else below them, and what the members' rings mean.
+// Below the members, the result is next to the vote circles. Beside the members, it is below them with a legend.
 enum class VotesPlace : std::uint8_t { BesideMembers, BelowMembers };
 
-// What they need below the members.
+// The height that the votes need below the members.
 double votes_height(const Metrics& metrics);
 Picture draw_votes(const Ballot& ballot, const Metrics& metrics, Size room, VotesPlace place);
 

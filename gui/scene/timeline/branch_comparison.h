@@ -20,7 +20,7 @@ struct ForkLine {
   friend bool operator==(const ForkLine&, const ForkLine&) = default;
 };
 
-// A change, as the store's file has it, or hasn't.
+// A change that a branch's backend file has or lacks.
 struct ForkChange {
   std::int64_t revision = 0;
   std::string words;  // "k1", "k1 deleted"
@@ -32,8 +32,8 @@ struct ForkChange {
 struct Fork {
   std::size_t shared = 0;       // the last position that both have
   std::vector<ForkLine> own;    // of the branch with the cursor
-  std::vector<ForkLine> other;  // the first few steps that are told, then landmarks alone
-  // The first member whose stores differ, and their newest changes, one below the other; 0 = all are equal.
+  std::vector<ForkLine> other;  // the first few narrated steps, then only main events
+  // The first member whose store differs between the branches (0 if none does), and its latest changes on each.
   std::uint32_t member = 0;
   std::vector<ForkChange> own_store;
   std::vector<ForkChange> other_store;

@@ -15,7 +15,7 @@ struct PlacedOperation {
   checks::Operation operation = {};
   std::size_t lane = 0;      // of HistoryLayout::clients
   std::size_t from = 0;      // the moment of its call, from 0
-  std::size_t to = 0;        // of its answer; behind the last one when there was none
+  std::size_t to = 0;        // of its response; past the end if there was none
   int order_violation = -1;  // of HistoryLayout::misfits; -1 = it has its place in the order
 
   friend bool operator==(const PlacedOperation&, const PlacedOperation&) = default;
@@ -31,7 +31,7 @@ struct HistoryLayout {
 
 HistoryLayout plan_history(const checks::History& history, checks::HistoryVerdict verdict);
 
-// Do these first bytes of a file look like operations of clients? Logs and scripts of other kinds don't.
+// Whether the first bytes of a file look like a client history, as opposed to a log or a script.
 bool looks_like_history(std::string_view bytes);
 
 }  // namespace orrery::scene

@@ -12,19 +12,18 @@ namespace orrery::scene {
 
 struct HistoryFrame {
   Metrics metrics = {};
-  Size room = {};     // the viewport
-  Rect visible = {};  // the part of the picture that is seen
-  double moment = 0;  // how wide one is, in pixels; 0 = the whole history fits into the room
-  std::string title =
-      {};  // of a picture that stands by itself: with verdict and legend; empty = it doesn't
+  Size room = {};          // the viewport
+  Rect visible = {};       // the part of the picture that is seen
+  double moment = 0;       // pixels per event; 0 = fit the whole history
+  std::string title = {};  // for a standalone picture with verdict and legend; else empty
 };
 
-// An item an operation, in the plan's order, also of those out of sight.
+// Creates one item per operation in layout order, including those outside the viewport.
 Picture draw_history(const HistoryLayout& plan, const HistoryFrame& frame);
 
-// In which every operation has room for a word.
+// The event width at which every operation has room for a label.
 double readable_moment(const Metrics& metrics);
-// What the bars' words and lines mean.
+// Explains the bars' labels and line styles.
 std::string history_legend();
 // Describes the operation and why it is not linearizable.
 std::string operation_words(const HistoryLayout& plan, const PlacedOperation& one);

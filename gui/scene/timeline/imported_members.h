@@ -9,7 +9,7 @@
 
 namespace orrery::scene {
 
-// None = it didn't begin with any.
+// Returns nothing if the run did not start from data directories.
 std::optional<datadir::Account> opened_in(const sim::Timeline& timeline);
 
 }  // namespace orrery::scene

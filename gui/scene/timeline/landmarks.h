@@ -14,7 +14,8 @@ namespace orrery::scene {
 
 class LandmarkScale {
  public:
-  // Points are positions; the line takes `width` pixels from `left` on, what is still to come included.
+  // `points` are timeline positions. The whole branch, including steps after the cursor, spans `width` pixels from
+  // `left`.
   LandmarkScale(std::vector<std::size_t> points, std::size_t length, double left, double width);
 
   double x_of(std::size_t position) const;

@@ -7,7 +7,8 @@
 
 namespace orrery::scene {
 
-// Where positions stand on the strip. requires: length > 0
+// Maps timeline positions to x coordinates on the strip.
+// requires: length > 0
 struct OverviewScale {
   std::size_t length = 1;  // of the branch
   double width = 0;        // of the strip

@@ -13,7 +13,7 @@
 
 namespace orrery::scene {
 
-// Seen from the step at the cursor.
+// The causal relation to the step at the cursor.
 enum class Tie : std::uint8_t { Cause, Effect, None };
 
 struct Letter {
@@ -27,7 +27,7 @@ struct Letter {
   friend bool operator==(const Letter&, const Letter&) = default;
 };
 
-// What a member did by itself and is worth telling.
+// A notable local event at a member.
 struct TrafficEvent {
   std::uint32_t member = 0;
   std::string words;  // "to disk"; empty = it has no short name
@@ -46,7 +46,7 @@ struct Traffic {
   std::size_t effects = 0;
 };
 
-// Of the steps behind `from` up to `to`, of the current branch.
+// Collects the steps after `from` and up to `to` on the current branch.
 Traffic traffic_between(const sim::Timeline& timeline, std::size_t from, std::size_t to);
 
 }  // namespace orrery::scene

@@ -15,7 +15,7 @@ struct Stretch {
   std::size_t to = 0;
 };
 
-// With so many told steps, two thirds of them before the cursor.
+// An interval with a given number of narrated steps, two thirds of them before the cursor.
 Stretch stretch_around(const narration::BranchSummary& branch_summary, std::size_t position,
                        std::size_t told);
 

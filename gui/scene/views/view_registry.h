@@ -11,7 +11,7 @@
 
 namespace orrery::scene {
 
-// What is known of the whole run: worked out when a view asks, and few do.
+// Facts about the whole run. They are computed on demand, because few views need them.
 class RunFacts {
  public:
   virtual ~RunFacts() = default;
@@ -20,7 +20,7 @@ class RunFacts {
   virtual const std::vector<CheckLight>& checks() const = 0;
 };
 
-// After each step the end of the picture is brought into sight, as logs want it.
+// Which edge to scroll into view after each step, as a growing log needs.
 enum class Follow : std::uint8_t { Nothing, Bottom, Right };
 
 struct PictureRow {
@@ -28,8 +28,8 @@ struct PictureRow {
   const char* title;  // "Raft logs"
   Picture (*draw)(const RunFacts& run, const Scene& scene);
   Follow follow = Follow::Nothing;
-  bool of_one = false;  // member, the one that is shown
-  // In the stage's place, where that is another picture: then always of one member.
+  bool of_one = false;  // shows only the selected member
+  // An alternative picture for use in place of the cluster diagram. It always shows one member.
   Picture (*inside)(const RunFacts& run, const Scene& scene) = nullptr;
   // The picture is exactly as large as Scene::room and scrolls through its ViewState, so the panel
   // needs no scroll bars.
@@ -37,7 +37,7 @@ struct PictureRow {
 };
 
 std::span<const PictureRow> picture_rows();
-// requires: a row of this name
+// requires: a view with this name exists
 const PictureRow& picture_row(std::string_view name);
 
 }  // namespace orrery::scene

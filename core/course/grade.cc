@@ -90,9 +90,9 @@ void grade_goals(Course& course, std::size_t from, const Wanted& wanted, bool is
     if (!done) done = last_time(run, same_run ? from : 0, wanted.all);
     const std::string late =
         *done == 0 ? "" : text(" At step {} it was so, but the run went on at once.", *done);
-    out.lost.push_back(
-        {text("Not reached: {}. {}{}", wish_of(one), facts_behind(one, run.world()), late),
-         *done == 0 ? run.timeline().position() : *done});
+    out.lost.push_back({text("Expected that {}, but that is not the case. {}{}", wish_of(one),
+                             facts_behind(one, run.world()), late),
+                        *done == 0 ? run.timeline().position() : *done});
   }
 }
 
@@ -101,7 +101,7 @@ void grade_limits(const Course& course, const std::optional<Done>& done, PartGra
   out.most += limits;
   if (limits == 0) return;
   if (!done) {
-    out.lost.push_back({"That the task allows only so much counts once it is done.", 0});
+    out.lost.push_back({"The task's limit is checked once the task is done.", 0});
     return;
   }
   out.points += limits - done->over.size();
@@ -124,11 +124,13 @@ Result<void> grade_trials(Course& course, PartGrade& out) {
     caught += one.trial.is_bad && one.is_just() ? 1U : 0U;
     accused += one.trial.is_bad || one.is_just() ? 0U : 1U;
     if (one.is_just()) continue;
-    out.lost.push_back({one.trial.is_bad
-                            ? text("No claim broke in a run in which {}.", one.trial.what)
-                            : text("{} accuses a run in which nothing is wrong, at step {}: {}.",
-                                   one.invariant, one.step, one.trial.what),
-                        0});
+    out.lost.push_back(
+        {one.trial.is_bad
+             ? text("Expected an invariant to be violated in a run in which {}, but none was.",
+                    one.trial.what)
+             : text("{} reports a violation in a correct run, at step {}: {}.", one.invariant,
+                    one.step, one.trial.what),
+         0});
   }
   out.points += caught > accused ? caught - accused : 0;
   return {};
@@ -187,9 +189,7 @@ Result<AttemptGrade> grade_lines(Course& course, std::size_t part,
   if (looks > kMostLooks) {
     task.most = wanted.open.size() + course.parts()[part].limits.size();
     task.lost.push_back(
-        {"Stopped: these lines go on for ever, or nearly so. What they would have "
-         "led to was not looked at.",
-         0});
+        {"Stopped: these commands exceed the time limit, so their result was not checked.", 0});
     return out;
   }
   task.end = end_of(run.timeline());

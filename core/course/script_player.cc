@@ -52,8 +52,8 @@ LabScene Play::next() {
   if (begins_again(scene.command.body)) scene.from = timeline.position();
   if (holds_alternative<lang::Listen>(scene.outcome.demand)) {
     scene.outcome.error = lang::fail_at(scene.command.place,
-                                        "a script lets nobody in: `orrery console` and the "
-                                        "debugger have a door")
+                                        "a script accepts no external clients: `orrery console` "
+                                        "and the debugger have an API server")
                               .value();
   }
   std::ranges::copy(scene.outcome.pieces, std::back_inserter(output_.pieces));

@@ -52,12 +52,12 @@ std::pair<std::string, std::string_view> condition_of(const server::Member& memb
   if (!member.up()) return {std::string(server::to_text(member.status())), "#c9c9c9"};
   const raft::Raft& raft = member.running().raft;
   switch (raft.role()) {
-    case raft::RoleName::Leader: return {text("leads term {}", raft.term().value()), "#8fc79a"};
+    case raft::RoleName::Leader: return {text("leader of term {}", raft.term().value()), "#8fc79a"};
     case raft::RoleName::Candidate:
-    case raft::RoleName::PreCandidate: return {"asks for votes", "#f0c36d"};
+    case raft::RoleName::PreCandidate: return {"candidate", "#f0c36d"};
     case raft::RoleName::Follower: break;
   }
-  return {"follows", "#cfe0f1"};
+  return {"follower", "#cfe0f1"};
 }
 
 std::vector<Span> spans_of(const sim::Timeline& timeline) {
@@ -107,8 +107,8 @@ std::string picture_of(const sim::Timeline& timeline, const std::vector<std::siz
   }
   for (const std::size_t at : broken) {
     out += text(
-        "<rect x=\"{}\" y=\"0\" width=\"2\" height=\"{}\" fill=\"#a40000\"><title>a claim "
-        "is broken at step {}</title></rect>\n",
+        "<rect x=\"{}\" y=\"0\" width=\"2\" height=\"{}\" fill=\"#a40000\"><title>an invariant is "
+        "violated at step {}</title></rect>\n",
         place(at), rows * kRow, at);
   }
   return out + text(
@@ -167,7 +167,7 @@ std::string remarks_in(const lang::SavedRun& run) {
     if (is_remark(one))
       out += text("<li class=\"broken\">{}</li>\n", html_text(one.text.substr(2)));
   }
-  return out.empty() ? "<p>All claims hold.</p>\n" : "<ul>\n" + out + "</ul>\n";
+  return out.empty() ? "<p>All invariants hold.</p>\n" : "<ul>\n" + out + "</ul>\n";
 }
 
 std::string invariants_of(const lang::Report& report, const Violations& all) {
@@ -203,7 +203,7 @@ std::string told(const lang::SavedRun& run, const sim::Timeline& timeline, int l
       text("<p>A run of an etcd cluster in Orrery {}: {} steps, {} of virtual time; {}.</p>\n",
            html_text(run.release), timeline.position(), lang::clock_text(timeline.world().now()),
            settings_text(run));
-  out += headline("What is broken");
+  out += headline("Violated invariants");
   out += all.empty() ? remarks_in(run) : invariants_of(report, all);
   out += headline("The members") + picture_of(timeline, broken);
   out += headline("What happened") + story_of(run, timeline);
@@ -296,7 +296,7 @@ std::string data_within(const sim::Timeline& timeline) {
   const std::string_view whence = !has_external_clients ? "an opened data directory"
                                   : !has_disk           ? "programs that talked to the cluster"
                                               : "an opened data directory and from programs";
-  return text("This run holds {} from {}: whoever gets the page can read them.",
+  return text("This run holds {} from {}: anyone who gets the page can read them.",
               in_store(timeline.world()), whence);
 }
 

@@ -102,8 +102,8 @@ std::string score_of(const std::vector<TrialResult>& verdicts) {
     });
   };
   return text(
-      "Your claims catch {} of {} runs in which something is wrong, and accuse {} of {} in which "
-      "nothing is.",
+      "Your invariants catch {} of {} faulty runs, and report a violation in {} of {} correct "
+      "runs.",
       count(true, true), count(true, false), count(false, true), count(false, false));
 }
 

@@ -101,8 +101,9 @@ TEST_F(Author, AGoalThatDoesNotNeedItsLineIsNamed) {
   const LabReport report = check_lab(lab_);
 
   ASSERT_EQ(report.notes.size(), 1U) << all_of(report.notes);
-  EXPECT_NE(report.notes.front().find("part 2: whoever forgets this line has all points, too"),
-            std::string::npos)
+  EXPECT_NE(
+      report.notes.front().find("part 2: a student who omits this line still gets all points"),
+      std::string::npos)
       << report.notes.front();
 }
 

@@ -92,9 +92,10 @@ TEST(Judge, SaysWhichInvariantBrokeWhereAndCallsMembersByTheirNames) {
   ASSERT_TRUE(shown) << shown.error().detail;
   EXPECT_EQ(
       lost.why,
-      text("\"A leader of a later term has every entry that is committed\" was broken at step {}: "
-           "n3: n3 was elected in term 3 without the committed 2/9.",
-           shown->position()));
+      text(
+          "\"A leader of a later term has every entry that is committed\" was violated at step {}: "
+          "n3: n3 was elected in term 3 without the committed 2/9.",
+          shown->position()));
   EXPECT_EQ(lost.presses, presses_of(*shown));
 }
 
@@ -103,17 +104,19 @@ TEST(Judge, SaysInWordsWhatWasntReached) {
   const auto why = [](std::string line) {
     return try_point({.rule = "Somebody leads", .story = "cluster 3 --seed 1\n" + line + "\n"}).why;
   };
-  EXPECT_EQ(why("until leader == n1 within 1ms"),
-            "At step 27: this wasn't reached: n1 leads. Leader is none.");
+  EXPECT_EQ(
+      why("until leader == n1 within 1ms"),
+      "At step 27: expected that n1 is the leader, but that is not the case. Leader is none.");
   EXPECT_EQ(why("expect n2.last == 9"),
-            "At step 0: this wasn't reached: n2's log ends at entry 9. Entries in the log: up to 3 "
+            "At step 0: expected that n2's log ends at entry 9, but that is not the case. Entries "
+            "in the log: up to 3 "
             "at n1, n2 and n3.");
   EXPECT_EQ(why("crash n9"), "At step 0: there is no member n9.");
 }
 
 TEST(Judge, ARandomScheduleInWhichNobodyCanCommitIsLost) {
   const std::string why = try_point({.rule = "Somebody leads", .steps = 8}).why;
-  EXPECT_TRUE(why.ends_with("of a random schedule nobody led who could commit anything.")) << why;
+  EXPECT_TRUE(why.ends_with("of a random schedule, but no leader committed an entry.")) << why;
 }
 
 // While it lives, a file stands in the place of one of the program's streams.

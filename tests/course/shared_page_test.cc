@@ -33,7 +33,7 @@ TEST(SharedPage, FetchesNothing) {
     EXPECT_EQ(page.find(word), std::string::npos) << word;
   }
   EXPECT_NE(page.find("becomes leader of term 2"), std::string::npos);
-  EXPECT_NE(page.find("All claims hold."), std::string::npos);
+  EXPECT_NE(page.find("All invariants hold."), std::string::npos);
 }
 
 TEST(SharedPage, NamesWhatIsBroken) {
@@ -55,7 +55,7 @@ TEST(SharedPage, TellsWhatIsWrongWhereNoInvariantDoes) {
   const std::string page = shared_page("run", run);
 
   EXPECT_NE(page.find("<li class=\"broken\">No order fits &lt;this&gt;</li>"), std::string::npos);
-  EXPECT_EQ(page.find("All claims hold."), std::string::npos);
+  EXPECT_EQ(page.find("All invariants hold."), std::string::npos);
   EXPECT_EQ(moment_that_matters(run), fault);
 }
 

@@ -83,8 +83,8 @@ TEST(Trials, TheScoreSaysWhatWasCaughtAndWhoWasAccused) {
   const TrialResult accused{.trial = {.file = {}, .is_bad = false, .what = {}},
                             .invariant = "mine"};
   EXPECT_EQ(score_of({caught, missed, accused}),
-            "Your claims catch 1 of 2 runs in which something is wrong, and accuse 1 of 1 in which "
-            "nothing is.");
+            "Your invariants catch 1 of 2 faulty runs, and report a violation in 1 of 1 "
+            "correct runs.");
 }
 
 TEST(Trials, APartWithoutRunsAsksForNoInvariants) {

@@ -122,9 +122,10 @@ class Checker {
                 text("part {}: the way that the script shows loses a point: {}", i + 1, lost.why));
       }
       if (bad.points > 0) {
-        mistake(place,
-                text("part {}: whoever answers wrongly and takes one step gets {} of {} points",
-                     i + 1, bad.points, bad.most));
+        mistake(
+            place,
+            text("part {}: a student who answers wrongly and takes one step gets {} of {} points",
+                 i + 1, bad.points, bad.most));
       }
     }
   }
@@ -132,14 +133,16 @@ class Checker {
   // Time alone must earn nothing. A line that may be missing is its author's to judge: there are several ways.
   void tell(const Course& course, const Mistake& one) {
     if (one.forgotten == nullptr) {
-      mistake(place_of(course.parts()[one.part]),
-              text("part {}: whoever answers wrongly and only lets time pass gets {} of {} points",
-                   one.part + 1, one.points, one.most));
+      mistake(
+          place_of(course.parts()[one.part]),
+          text(
+              "part {}: a student who answers wrongly and only lets time pass gets {} of {} points",
+              one.part + 1, one.points, one.most));
       return;
     }
     const lang::TextPlace& place = one.forgotten->place;
     const std::string what =
-        text("part {}: whoever forgets this line has all points, too", one.part + 1);
+        text("part {}: a student who omits this line still gets all points", one.part + 1);
     report_.notes.push_back(lang::fail_at(place, what).value().detail);
   }
 

@@ -77,9 +77,8 @@ std::string missed_events() {
   const std::string told = tower.told();
   if (told == "3, 4, 5, 6") return "";
   return text(
-      "A watcher wants key a from revision 3 on, which was put at 2 to 6. It was told of {}, where "
-      "3, 4, 5, 6 "
-      "is right.",
+      "A watcher watches key a from revision 3, and a was put at revisions 2 to 6. Expected events "
+      "3, 4, 5, 6, but it received {}.",
       told);
 }
 
@@ -90,9 +89,8 @@ std::string in_sync() {
   const Watcher& watcher = *tower.store.find(who);
   if (watcher.place == Place::Synced && watcher.min_revision == kNow + 1) return "";
   return text(
-      "At revision 6 a watcher had been told of everything. It is {} and waits for revision {}, "
-      "where synced "
-      "and 7 are right.",
+      "A watcher has caught up at revision 6. Expected it to be synced and wait for revision 7, "
+      "but it is {} and waits for revision {}.",
       to_text(watcher.place), watcher.min_revision);
 }
 
@@ -103,7 +101,8 @@ std::string cut_batch() {
   const std::string told = tower.told();
   if (told == "2, 3, 4, 5, 6") return "";
   return text(
-      "A batch holds two revisions, and a watcher wants those from 2 to 6. It was told of {}.",
+      "A batch holds two revisions. Expected the watcher to receive revisions 2 to 6, but it "
+      "received {}.",
       told);
 }
 
@@ -117,9 +116,8 @@ std::string full_channel() {
       !tower.store.victims().empty() && tower.store.victims().back().contains(second);
   if (watcher.place == Place::Victim && waits) return "";
   return text(
-      "The channel to the client was full when a watcher's events 5 and 6 were due. The watcher is "
-      "{}, and "
-      "its events {}; it should be a victim, and they should wait.",
+      "The channel was full when events 5 and 6 were due. Expected a victim whose events wait, but "
+      "the watcher is {} and its events {}.",
       to_text(watcher.place), waits ? "wait" : "are lost");
 }
 
@@ -132,8 +130,8 @@ std::string future_watcher() {
   const Watcher& watcher = *tower.store.find(who);
   if (watcher.min_revision == 10) return "";
   return text(
-      "A watcher wants what comes from revision 10 on; the store is at 6. After its turn it waits "
-      "for revision {}.",
+      "A watcher starts at revision 10 and the store is at 6. Expected it to keep waiting for "
+      "revision 10, but it waits for revision {}.",
       watcher.min_revision);
 }
 
@@ -147,8 +145,8 @@ std::string gone_watcher() {
   const std::string told = tower.told();
   if (round.done() && told == "4, 5, 6") return "";
   return text(
-      "Of two watchers the first was cancelled before its turn. The other should hear of 4, 5, 6; "
-      "told was {}.",
+      "The first of two watchers was canceled. Expected the other to receive 4, 5, 6, but it "
+      "received {}.",
       told);
 }
 

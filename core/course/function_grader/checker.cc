@@ -73,7 +73,7 @@ sim::Timeline timeline_of(const fuzz::FuzzScenario& story) {
 }
 
 std::string broken_at(const Violation& found, std::size_t step, const sim::World& world) {
-  return text("\"{}\" was broken at step {}: {}.", words_of_invariant(found.invariant), step,
+  return text("\"{}\" was violated at step {}: {}.", words_of_invariant(found.invariant), step,
               with_names(found.sentence, world));
 }
 
@@ -145,7 +145,8 @@ Verdict roam(const GradedPoint& point) {
     fuzzer.play(point.steps / kSeeds);
     if (fuzzer.found()) return shortest(point, fuzzer.trial());
     if (seed == 1 && !has_committed(fuzzer.world())) {
-      return lost(text("In {} steps of a random schedule nobody led who could commit anything.",
+      return lost(text("Expected progress in {} steps of a random schedule, but no leader "
+                       "committed an entry.",
                        fuzzer.steps()),
                   shown_up_to(fuzzer.timeline(), fuzzer.timeline().position()));
     }
@@ -173,11 +174,11 @@ Verdict try_point(const GradedPoint& point) {
   try {
     return try_all(point);
   } catch (const raft::Panic& panic) {
-    return {.why = text("The member gave up: {}.", panic.text)};
+    return {.why = text("The member panicked: {}.", panic.text)};
   } catch (const std::bad_alloc&) {
-    return {.why = "It took all the memory that there is for it."};
+    return {.why = "It exceeded its memory limit."};
   } catch (const std::exception& error) {
-    return {.why = text("It broke a promise of the core's: {}.", error.what())};
+    return {.why = text("It failed an internal assertion: {}.", error.what())};
   }
 }
 

@@ -39,8 +39,8 @@ std::string words_of(const Count& count) {
     matches += text("{}{}", matches.empty() ? "" : ", ", match);
   }
   return text(
-      "n1 leads term {}; the terms in its log are {}; the members have it up to {}; {} was "
-      "committed",
+      "n1 is the leader of term {}; the terms in its log are {}; the members' matchIndex values "
+      "are {}; commitIndex was {}",
       count.term, text_of(count.log), matches, count.committed);
 }
 
@@ -50,8 +50,8 @@ std::string first_wrong(std::initializer_list<Count> counts) {
     const bool says = raft::maybe_commit(leader, raft::Io{});
     const std::uint64_t committed = leader.log.committed().value();
     if (committed != count.right) {
-      return text("{}. It now has committed up to {}, where {} is right.", words_of(count),
-                  committed, count.right);
+      return text("{}. It set commitIndex to {}, but {} was expected.", words_of(count), committed,
+                  count.right);
     }
     if (says == (committed != count.committed)) continue;
     return text("{}. It says that this has {}, and it has{}.", words_of(count),

@@ -58,8 +58,8 @@ std::string first_with(Flaw flaw, const KeyIndex& key, std::initializer_list<Row
     key.survivors(at, {}, kept);
     if (flaw == Flaw::Missing ? has_all(kept, right) : has_all(right, kept)) continue;
     return text(
-        "A key's history is {} (t: deleted; each life in brackets). A compaction at {} kept {}, "
-        "where {} is right.",
+        "A key's history is {} (t: tombstone; each generation in brackets). A compaction at {} "
+        "kept {}, but {} was expected.",
         to_text(key), at, revisions_text(kept), revisions_text(right));
   }
   return "";
@@ -134,7 +134,7 @@ std::optional<Seen> keeps_too_much(const sim::Timeline& run) {
   run.world().member(1).running().backend.range(backend::View::Batch, backend::Bucket::Key, "", "",
                                                 0, [&](BytesView, BytesView) { ++rows; });
   if (rows <= 1) return std::nullopt;
-  return Seen{text("n1 still has {} revisions after the compaction, where one can be asked for: "
+  return Seen{text("Expected one revision to remain after the compaction, but n1 still has {}: "
                    "`show n1 bucket` lists them.",
                    rows),
               run.position()};

@@ -91,7 +91,7 @@ std::string first_line_with_error(std::string_view report) {
   for (const std::string_view line : lines_in(report)) {
     if (line.find("error: ") != std::string_view::npos) return std::string(line.substr(0, 200));
   }
-  return "it came to no end";
+  return "it timed out";
 }
 
 // Returns the file that this error line refers to if the student may not include it, because it is unreadable or is
@@ -266,7 +266,7 @@ Result<void> compile(const Sources& sources) {
   }
   const bool is_endless = done->printed.find("CPU time limit") != std::string::npos;
   if (done->how != platform::ProcessEnd::Exited || is_endless) {
-    return refuse("the compiler came to no end with it");
+    return refuse("the compiler timed out");
   }
   if (done->status != 0 && has_run_out(done->printed)) {
     return refuse(text("to compile it takes more than {} GB of memory, or {} MB of disk",
@@ -279,8 +279,9 @@ Result<void> compile(const Sources& sources) {
                                      rest.substr(0, rest.find_first_of(": \n"))));
   }
   if (lacks_function(done->printed, sources.name + ".o")) {
-    return refuse(text("the function {} is not in it, or has other parameters than in the hand-out",
-                       sources.function));
+    return refuse(
+        text("the function {} is not in it, or its parameters differ from the starter code",
+             sources.function));
   }
   const auto refuse_include = [&](const std::string& foreign) {
     return refuse(

@@ -31,7 +31,7 @@ std::string words_of(const Append& append) {
                            : append.last == append.before + 1
                                ? text("entry {}", append.last)
                                : text("the entries {} to {}", append.before + 1, append.last);
-  return text("The leader's log is {}; it sends {}, behind entry {} of term {}",
+  return text("The leader's log is {}; it sends {}, after entry {} of term {}",
               text_of(append.leader), what, append.before,
               append.before == 0 ? 0 : append.leader[append.before - 1]);
 }
@@ -67,8 +67,8 @@ std::string first_wrong_log(std::initializer_list<LogCase> cases) {
   for (const auto& [own, append, right] : cases) {
     const Terms log = do_append(own, 0, append).log;
     if (log == right) continue;
-    return text("{}. The follower's log was {} and is {}, where {} is right.", words_of(append),
-                text_of(own), text_of(log), text_of(right));
+    return text("{}. The follower's log was {} and is now {}, but {} was expected.",
+                words_of(append), text_of(own), text_of(log), text_of(right));
   }
   return "";
 }
@@ -80,12 +80,16 @@ std::string refusals() {
                                                        {kVeryOther, {kLeader, 9, 10}}}) {
     const Appended result = do_append(own, 0, append);
     if (result.answer) {
-      return text("{}. The follower, whose log is {}, has no such entry there, and took them.",
-                  words_of(append), text_of(own));
+      return text(
+          "{}. Expected the follower to reject them, since its log {} has no such entry, but it "
+          "accepted them.",
+          words_of(append), text_of(own));
     }
     if (result.log != own) {
-      return text("{}. The follower refused them, and yet its log went from {} to {}.",
-                  words_of(append), text_of(own), text_of(result.log));
+      return text(
+          "{}. Expected a rejection to leave the follower's log unchanged, but it went from {} to "
+          "{}.",
+          words_of(append), text_of(own), text_of(result.log));
     }
   }
   return "";
@@ -125,8 +129,8 @@ std::string commits() {
     const Appended result = do_append(one.own, 2, one.append);
     if (result.committed == one.right) continue;
     return text(
-        "{}, and has committed {}. The follower, whose log was {}, has committed {}, where {} is "
-        "right.",
+        "{}, and has committed {}. The follower, whose log was {}, has committed {}, but {} was "
+        "expected.",
         words_of(one.append), one.append.commit, text_of(one.own), result.committed, one.right);
   }
   return "";
@@ -137,11 +141,11 @@ std::string answers() {
            {kShort, {kLeader, 9, 10}}, {kLonger, {kLeader, 8, 9}}, {kOther, {kLeader, 5, 5}}}) {
     const Appended result = do_append(own, 0, append);
     if (!result.answer)
-      return text("{}. The follower, whose log is {}, refused.", words_of(append), text_of(own));
+      return text("{}. Expected the follower, whose log is {}, to accept them, but it refused.",
+                  words_of(append), text_of(own));
     if (result.answer->value() == append.last) continue;
     return text(
-        "{}. The follower, whose log is {}, answered that it agrees up to {}; it knows that up to "
-        "{}.",
+        "{}. The follower, whose log is {}, replied that it matches up to {}, but {} was expected.",
         words_of(append), text_of(own), result.answer->value(), append.last);
   }
   return "";

@@ -31,18 +31,16 @@ bool took_too_long(const platform::Ended& ended) {
 std::string stopped_because(const platform::Ended& ended, const platform::Limits& limits) {
   switch (ended.how) {
     case platform::ProcessEnd::OutOfTime:
-      return text("It was stopped: it had not come back after {} s of computing.",
+      return text("It was stopped: it had not returned after {} s of CPU time.",
                   limits.cpu_ms / 1000);
-    case platform::ProcessEnd::Waited:
-      return "It was stopped: it waited for something that does not come.";
+    case platform::ProcessEnd::Waited: return "It was stopped: it blocked indefinitely.";
     case platform::ProcessEnd::Talked:
       return text("It was stopped: it printed more than {} KB.", limits.printed / 1024);
     case platform::ProcessEnd::Overstepped:
       return text("It was stopped: it tried to {}.", ended.told);
     case platform::ProcessEnd::Crashed:
-      return text(
-          "It crashed (signal {}): a wrong index or pointer, or a recursion without an end.",
-          ended.status);
+      return text("It crashed (signal {}): a bad index or pointer, or infinite recursion.",
+                  ended.status);
     case platform::ProcessEnd::Exited: break;
   }
   return "It ended the program before it answered.";
@@ -75,8 +73,8 @@ Result<Executable> Executable::make(const Task& task, const std::string& file,
                                     const std::string& folder, const SubmissionOptions& options) {
   const std::string why_not = platform::why_not_sandboxed();
   if (!why_not.empty()) {
-    return fail(Errc::WrongUse, text("{}: it is not run, since nothing here would hold it back: {}",
-                                     file, why_not));
+    return fail(Errc::WrongUse,
+                text("{}: it is not run, because no sandbox is available here: {}", file, why_not));
   }
   const std::string path = folder + "/judge";
   Executable out(task, path);
@@ -109,7 +107,8 @@ CodeGrade Executable::grade() const {
     const std::string rule(task_->points[i].rule);
     ++out.most;
     if (endless == kTimeLimit) {
-      out.lost.push_back({.rule = rule, .why = "It was not asked: it had not come back before."});
+      out.lost.push_back(
+          {.rule = rule, .why = "It was not run, because an earlier call did not return."});
       continue;
     }
     const platform::Limits limits = limits_of(task_->points[i]);

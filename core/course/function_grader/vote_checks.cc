@@ -33,11 +33,11 @@ std::string ask(State& voter, const Message& m, bool is_right) {
   voter.messages.clear();
   raft::on_vote_request(voter, raft::Io{}, m);
   const std::size_t answers = voter.after_append.size() + voter.messages.size();
-  if (answers != 1) return text("it sent {} answers, where one is due", answers);
+  if (answers != 1) return text("expected one reply, but it sent {}", answers);
   const Message& answer =
       voter.after_append.empty() ? voter.messages.front() : voter.after_append.front();
   if (answer.reject != is_right) return "";
-  return text("it said {}, where {} is right", answer.reject ? "no" : "yes",
+  return text("it said {}, but {} was expected", answer.reject ? "no" : "yes",
               is_right ? "yes" : "no");
 }
 

@@ -53,13 +53,11 @@ void expect_answer(TestCluster& test_cluster) {
     if (test_cluster.world().now() == before && !test_cluster.world().next()) break;
   }
   if (test_cluster.found()) return;
-  test_cluster.find(
-      {.what = Sight::Silence,
-       .why = text(
-           "c{} has asked for a for 10 seconds: a majority runs, the network is whole, and nobody "
-           "answers.",
-           kReader),
-       .step = test_cluster.actions().size()});
+  test_cluster.find({.what = Sight::Silence,
+                     .why = text("Expected c{} to get a response for key a within 10 seconds, but "
+                                 "none came, although a majority is up and connected.",
+                                 kReader),
+                     .step = test_cluster.actions().size()});
 }
 
 // Any majority must know what was certain: one after the other doesn't come back, and now and then all do.

@@ -136,7 +136,7 @@ class Grader {
         out.points += rule.points;
         continue;
       }
-      LostRule lost{.why = "It didn't come to that: mend the others first."};
+      LostRule lost{.why = "Not checked: fix the other failures first."};
       if (found != lost_.end()) lost = std::move(found->second);
       lost.rule = rule.says;
       lost.name = name;

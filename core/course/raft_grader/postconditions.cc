@@ -37,8 +37,9 @@ std::string applied_alike(Stretch& section) {
     const std::uint64_t theirs = last_applied(after.member(first));
     const std::uint64_t own = last_applied(member);
     if (own == theirs) continue;
-    return text("n{} has applied the entries up to {}, and n{} up to {}: time enough has passed.",
-                first, theirs, no, own);
+    return text(
+        "Expected all members to catch up, but n{} has applied entries up to {} and n{} up to {}.",
+        first, theirs, no, own);
   }
   return "";
 }
@@ -46,7 +47,7 @@ std::string applied_alike(Stretch& section) {
 std::string at_most(std::uint64_t most, const sim::World& before, const sim::World& after) {
   const std::uint64_t sent = messages_in(after) - messages_in(before);
   if (sent <= most) return "";
-  return text("The members have sent each other {} messages meanwhile; {} are enough.", sent, most);
+  return text("Expected fewer messages, but the members sent {}; the limit is {}.", sent, most);
 }
 
 // Runs until the member that has applied least applies more, by which time its conflicting entries have been found.
@@ -73,7 +74,7 @@ std::optional<sim::World> first_news(Stretch& section) {
 std::string has_talked(Stretch& section) {
   return messages_in(section.after) > messages_in(section.before)
              ? ""
-             : "In all that time no member has sent another one anything.";
+             : "Expected the members to exchange messages, but none was sent.";
 }
 
 struct Look {

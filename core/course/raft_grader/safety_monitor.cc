@@ -91,7 +91,8 @@ std::optional<Sighting> SafetyMonitor::lead(const sim::World& world, std::uint32
 Sighting SafetyMonitor::two_leaders(std::uint64_t term, std::uint32_t first,
                                     std::uint32_t second) const {
   Sighting out{.what = Sight::TwoLeaders,
-               .why = text("n{} and n{} both led term {}.", first, second, term),
+               .why = text("Expected one leader per term, but n{} and n{} both led term {}.", first,
+                           second, term),
                .step = step_};
   const auto votes_for = [&](std::uint32_t leader) {
     return std::ranges::count_if(votes_, [&](const auto& one) {

@@ -8,17 +8,18 @@ namespace orrery::lab::raft_grader {
 namespace {
 
 constexpr std::array kAnswers{
-    StageRule{"answers", 2, "Every event has an answer, and the members talk"},
-    StageRule{"forgets", 1, "A start forgets all that was before"},
-    StageRule{"repeats", 2, "A new process answers the same"},
+    StageRule{"answers", 2,
+              "The program responds to every event, and the members exchange messages"},
+    StageRule{"forgets", 1, "A start event resets all volatile state"},
+    StageRule{"repeats", 2, "A new process gives the same responses to the same events"},
 };
 
 constexpr std::array kLeader{
-    StageRule{"found", 3, "A leader is found"},
-    StageRule{"stays", 2, "It stays as long as nothing happens to it"},
+    StageRule{"found", 3, "A leader is elected"},
+    StageRule{"stays", 2, "The leader is stable while there are no faults"},
     StageRule{"another", 4,
-              "Another one comes when it dies or is cut off, and the old one gives way"},
-    StageRule{"majority", 2, "Nobody leads without a majority"},
+              "A crashed or partitioned leader is replaced, and the old leader steps down"},
+    StageRule{"majority", 2, "No member becomes leader without a majority"},
     StageRule{"single", 4, "No term has two leaders"},
 };
 constexpr std::array kLeaderMeanings{
@@ -35,9 +36,11 @@ constexpr FuzzPlan kElections{.members = 3,
 constexpr std::array kLeaderSearches{Search{"single", kElections}};
 
 constexpr std::array kVote{
-    StageRule{"vote", 4, "Who has voted, and lost power, votes for nobody else in that term"},
-    StageRule{"saved", 3, "Nothing is said before it is saved"},
-    StageRule{"single", 3, "No term has two leaders, whoever loses power"},
+    StageRule{
+        "vote", 4,
+        "A member that has voted and crashed does not vote for another candidate in that term"},
+    StageRule{"saved", 3, "State is saved before any message that depends on it is sent"},
+    StageRule{"single", 3, "No term has two leaders, regardless of crashes"},
 };
 constexpr std::array kVoteMeanings{
     Meaning{Sight::TwoLeaders, "single"},
@@ -54,19 +57,19 @@ constexpr FuzzPlan kPowerCuts{.members = 3,
 constexpr std::array kVoteSearches{Search{"single", kPowerCuts}};
 
 constexpr std::array kEntries{
-    StageRule{"order", 4, "What clients ask of the leader is applied everywhere, in one order"},
-    StageRule{"away", 3, "Also while one of three is gone"},
-    StageRule{"majority", 3, "Nothing is applied without a majority"},
-    StageRule{"redirect", 2, "A follower says who leads"},
-    StageRule{"few", 3, "Ten entries take few messages, and none take hardly any"},
+    StageRule{"order", 4, "Every member applies the clients' requests in the same order"},
+    StageRule{"away", 3, "Requests succeed while one of three members is down"},
+    StageRule{"majority", 3, "No entry is applied without a majority"},
+    StageRule{"redirect", 2, "A follower redirects clients to the leader"},
+    StageRule{"few", 3, "Ten entries need few messages, and an idle cluster needs very few"},
 };
 
 constexpr std::array kLogs{
-    StageRule{"catch-up", 3, "Who was away gets what it lacks"},
-    StageRule{"give-way", 3, "Entries that were never certain give way"},
-    StageRule{"quick", 3, "Fifty wrong entries are found in a few messages"},
-    StageRule{"old-term", 3, "An earlier term's entry isn't certain by counting"},
-    StageRule{"safety", 3, "What was applied once stands at that place for ever"},
+    StageRule{"catch-up", 3, "A lagging follower catches up"},
+    StageRule{"give-way", 3, "Conflicting uncommitted entries are overwritten"},
+    StageRule{"quick", 3, "Fifty conflicting entries are repaired in a few messages"},
+    StageRule{"old-term", 3, "An entry from an earlier term is not committed by counting replicas"},
+    StageRule{"safety", 3, "An applied entry never changes"},
 };
 constexpr std::array kLogMeanings{
     Meaning{Sight::OldTermEntry, "old-term"},
@@ -85,9 +88,9 @@ constexpr FuzzPlan kHalfSent{.members = 5,
 constexpr std::array kLogSearches{Search{"safety", kHalfSent}};
 
 constexpr std::array kPower{
-    StageRule{"dark", 4, "All go dark, and what was certain is still there"},
-    StageRule{"one-by-one", 3, "Also when one after the other loses power"},
-    StageRule{"network", 3, "Also when messages are lost, late and doubled"},
+    StageRule{"dark", 4, "Committed entries survive when all members crash at once"},
+    StageRule{"one-by-one", 3, "They survive when members crash one after another"},
+    StageRule{"network", 3, "They survive when messages are lost, delayed and duplicated"},
 };
 constexpr FuzzPlan kBadNetwork{.members = 3,
                                .runs = 150,
@@ -101,10 +104,10 @@ constexpr FuzzPlan kBadNetwork{.members = 3,
 constexpr std::array kPowerSearches{Search{"network", kBadNetwork}};
 
 constexpr std::array kStore{
-    StageRule{"one-order", 5, "All answers fit one order"},
-    StageRule{"once", 4, "A request that comes twice is done once"},
-    StageRule{"nothing-old", 3, "A leader that was cut off tells nothing old"},
-    StageRule{"answered", 3, "Whoever asks a majority gets an answer"},
+    StageRule{"one-order", 5, "The client history is linearizable"},
+    StageRule{"once", 4, "A duplicate request is applied only once"},
+    StageRule{"nothing-old", 3, "A partitioned leader serves no stale reads"},
+    StageRule{"answered", 3, "A client that can reach a majority gets a response"},
 };
 constexpr FuzzPlan kClients{.members = 3, .runs = 50, .answers = 500, .late = 10, .clients = 3};
 constexpr FuzzPlan kAskingTwice{
@@ -115,10 +118,10 @@ constexpr std::array kStoreSearches{Search{"one-order", kClients},
 constexpr std::int64_t kRoom =
     6'000;  // units: bytes; thirty entries as this language's words make them, and the store
 constexpr std::array kShort{
-    StageRule{"room", 4, "A disk with room for 30 entries is enough for 1,000"},
-    StageRule{"store-sent", 4, "Who was away for long gets the store"},
-    StageRule{"power", 3, "A power cut anywhere in that does no harm"},
-    StageRule{"same", 4, "All of lab 27, on such disks"},
+    StageRule{"room", 4, "A disk with space for 30 entries is enough for 1,000 writes"},
+    StageRule{"store-sent", 4, "A follower that is far behind receives a snapshot"},
+    StageRule{"power", 3, "A crash at any step of this is safe"},
+    StageRule{"same", 4, "All requirements of lab 27 hold on such disks"},
 };
 constexpr FuzzPlan kSmallDisks{.members = 3,
                                .runs = 100,

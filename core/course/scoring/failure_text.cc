@@ -45,7 +45,8 @@ std::string missed_words(const lang::Command& command, const std::string& error,
     goal_texts.push_back(wish_of(one));
     facts.push_back(facts_behind(one, world));
   }
-  return text("this wasn't reached: {}. {}", joined(goal_texts, " and "), joined(facts, " "));
+  return text("expected that {}, but that is not the case. {}", joined(goal_texts, " and "),
+              joined(facts, " "));
 }
 
 }  // namespace orrery::lab

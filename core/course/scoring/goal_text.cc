@@ -30,18 +30,18 @@ struct FactWords {
 };
 
 constexpr std::array kFactWords{
-    FactWords{"leader", "the leader", "{v} leads", "somebody other than {v} leads"},
+    FactWords{"leader", "the leader", "{v} is the leader", "a member other than {v} is the leader"},
     FactWords{"members", "the members"},
     FactWords{"clients", "the clients"},
     FactWords{"watches", "the watches"},
     FactWords{"now", "the time since the beginning"},
     FactWords{"steps", "the number of steps"},
     FactWords{"settled", "all is quiet", "all is quiet"},
-    FactWords{"violations", "the number of broken promises"},
+    FactWords{"violations", "the number of invariant violations"},
     FactWords{"messages", "the number of messages under way on {s}"},
     FactWords{"role", "{p} part in the cluster"},
     FactWords{"status", "{p} state", "{s} is {v}", "{s} isn't {v}"},
-    FactWords{"quirks", "the defects of {s}"},
+    FactWords{"quirks", "the bugs of {s}"},
     FactWords{"term", "{p} term", "{s} is in term {v}"},
     FactWords{"vote", "{p} vote", "{s} has voted for {v}", "{s} hasn't voted for {v}"},
     FactWords{"lead", "the leader that {s} follows", "{s} follows {v}", "{s} doesn't follow {v}"},
@@ -118,7 +118,7 @@ class Teller {
  public:
   explicit Teller(const lang::Expression& wish) : wish_(wish) {}
 
-  // "n3 leads"
+  // "n3 is the leader"
   std::string clause(NodeIndex at, bool is_so = true) {
     const auto& what = wish_.nodes[at].what;
     if (const auto* one = get_if<lang::Unary>(&what)) return clause(one->operand, !is_so);
@@ -304,10 +304,10 @@ class Teller {
   std::string own_words(const lang::StateTerm& fact, const std::string& value, bool is_so) {
     const bool is_none = value == "\"\"";
     const std::string is = is_so ? " is " : " isn't ";
-    if (fact.name == "leader" && is_none) return is_so ? "nobody leads" : "somebody leads";
+    if (fact.name == "leader" && is_none) return is_so ? "there is no leader" : "there is a leader";
     if (fact.name == "role") {
       const std::string who = name(fact.arguments[0]);
-      if (value == "leader") return who + (is_so ? " thinks that it leads" : " doesn't lead");
+      if (value == "leader") return who + (is_so ? " is in the leader role" : " is not the leader");
       return who + is + "a " + value;
     }
     if (fact.name == "error" && is_none) {
@@ -315,10 +315,10 @@ class Teller {
       return who + (is_so ? " has heard OK" : " has heard an error");
     }
     if (fact.name == "violations" && value == "0") {
-      return is_so ? "no promise is broken" : "a promise is broken";
+      return is_so ? "no invariant is violated" : "an invariant is violated";
     }
     if (fact.name == "pool" && value == "victim") {
-      return name(fact.arguments[0]) + is + "among the slow ones (victims)";
+      return name(fact.arguments[0]) + is + "among the victims";
     }
     if (fact.name == "value" && is_none) {
       const std::string who = name(fact.arguments[0]);

@@ -1,5 +1,5 @@
 // Turns a goal condition into an English sentence that tells the student what the task requires. Common comparisons
-// have their own wording ("n3 leads"), and the rest are built from the names of their operands. `all` and `any`
+// have their own wording ("n3 is the leader"), and the rest are built from the names of their operands. `all` and `any`
 // become "every member" or "some watch".
 #pragma once
 

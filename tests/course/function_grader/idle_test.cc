@@ -55,16 +55,16 @@ struct Lost {
 
 constexpr std::array kLost{
     Lost{"vote", "A free vote goes to whoever asks with a good log",
-         "Asked by n2 for its free vote, it sent 0 answers, where one is due."},
+         "Asked by n2 for its free vote, expected one reply, but it sent 0."},
     Lost{"repair", "What is missing is appended",
-         "The follower's log was 1 1 1 4 4 5 5 6 6 and is 1 1 1 4 4 5 5 6 6, where "
-         "1 1 1 4 4 5 5 6 6 6 is right."},
+         "The follower's log was 1 1 1 4 4 5 5 6 6 and is now 1 1 1 4 4 5 5 6 6, but "
+         "1 1 1 4 4 5 5 6 6 6 was expected."},
     Lost{"repair", "The answer says how far both logs agree",
-         "The follower, whose log is 1 1 1 4 4 5 5 6 6, refused."},
+         "Expected the follower, whose log is 1 1 1 4 4 5 5 6 6, to accept them, but it refused."},
     Lost{"commit", "What a majority has of the leader's own term is committed",
-         "It now has committed up to 1, where 3 is right."},
+         "It set commitIndex to 1, but 3 was expected."},
     Lost{"survivors", "Values that were replaced by then go",
-         "A compaction at 3 kept 3, where 2 is right."},
+         "A compaction at 3 kept 3, but 2 was expected."},
     Lost{
         "search", "Ranges that begin before the node's are found",
         "Ranges go from a to z, b to z and c to d. For key m the search found none; a to z belongs "

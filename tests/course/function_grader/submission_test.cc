@@ -217,10 +217,10 @@ INSTANTIATE_TEST_SUITE_P(
     Submission, BadOperation,
     testing::Values(
         TrafficEvent{"LoopsForEver", "for (volatile int i = 0;; i = i + 1) {}", kNothing,
-                     "had not come back"},
+                     "had not returned"},
         TrafficEvent{"TakesAllMemory",
                      "std::vector<char*> all; while (true) all.push_back(new char[1 << 24]());",
-                     "#include <vector>\n", "all the memory"},
+                     "#include <vector>\n", "its memory limit"},
         TrafficEvent{"WritesAFile", "std::ofstream(\"/tmp/orrery-was-here\") << 1;",
                      "#include <fstream>\n", "tried to open or change a file"},
         TrafficEvent{"OpensASocket",

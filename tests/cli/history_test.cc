@@ -105,7 +105,8 @@ TEST(CheckHistory, AFileOfWindowsIsRead) {
 
 TEST(CheckHistory, WhatIsNoHistoryIsRefusedWithItsPlace) {
   EXPECT_EQ(judged("1 :ok :read 4\n").status, 2);
-  EXPECT_THAT(judged("1 :ok :read 4\n").err, HasSubstr(":1: process 1 is answered and has asked"));
+  EXPECT_THAT(judged("1 :ok :read 4\n").err,
+              HasSubstr(":1: process 1 has a response without an invocation"));
   const Ran other = orrery("check-history README.md");
   EXPECT_EQ(other.status, 2);
   EXPECT_THAT(other.err, HasSubstr("no history of clients' operations"));

@@ -138,7 +138,7 @@ TEST(OpenMembers, WhoHasAppliedOtherThingsHasDiverged) {
 
   const Ran ran = orrery("console", text("open {}\n", found.all()));
 
-  EXPECT_THAT(ran.out, StartsWith("n3 has parted from n1 and n2 at entry "));
+  EXPECT_THAT(ran.out, StartsWith("n3 has diverged from n1 and n2 at entry "));
   EXPECT_THAT(ran.out, HasSubstr("two leaders in one term"));
   EXPECT_THAT(ran.out, HasSubstr("| \"b\" | \"2\" at 3 | \"2\" at 3 | \"two\" at 3 |"));
 }

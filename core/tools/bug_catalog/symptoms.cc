@@ -16,13 +16,14 @@ using server::BugRow;
 
 constexpr std::array kSymptoms{
     SymptomRow{Symptom::Differ, "differ", "members answer differently, or are at other revisions"},
-    SymptomRow{Symptom::Lost, "lost", "a key or a write is gone, though it was answered with OK"},
+    SymptomRow{Symptom::Lost, "lost", "an acknowledged write or a key is lost"},
     SymptomRow{Symptom::Back, "back", "something that was deleted is there again"},
-    SymptomRow{Symptom::Watch, "watch", "a watch misses events, repeats them, or hears wrong ones"},
-    SymptomRow{Symptom::Stale, "stale", "a read gives an old value"},
-    SymptomRow{Symptom::Lease, "lease", "a lease ends too early, or never"},
-    SymptomRow{Symptom::Stops, "stops", "a member ends by itself, or does not start"},
-    SymptomRow{Symptom::Stuck, "stuck", "nobody leads, or calls hang until their time is over"},
+    SymptomRow{Symptom::Watch, "watch",
+               "a watch misses events, repeats them, or delivers wrong ones"},
+    SymptomRow{Symptom::Stale, "stale", "a read returns a stale value"},
+    SymptomRow{Symptom::Lease, "lease", "a lease expires too early, or never"},
+    SymptomRow{Symptom::Stops, "stops", "a member panics or does not start"},
+    SymptomRow{Symptom::Stuck, "stuck", "there is no leader, or requests time out"},
     SymptomRow{Symptom::Members, "members", "the list of members is wrong, or a learner stays one"},
     SymptomRow{Symptom::Alarm, "alarm", "an alarm says that data are corrupt"},
 };

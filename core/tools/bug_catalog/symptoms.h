@@ -43,10 +43,10 @@ Result<Symptom> parse_symptom(std::string_view word);
 inline constexpr std::array kComplaintQuestions{
     "What do you see?",
     "Which release of etcd?",
-    "How many members has the cluster?",
+    "How many members does the cluster have?",
     "Was a member restarted, or did one crash, before it began?",
     "Is authentication on?",
-    "Is the store compacted now and then? Kubernetes does so."};
+    "Is the store compacted periodically? Kubernetes does this."};
 
 // The user's answers. An empty field means unknown.
 struct Complaint {

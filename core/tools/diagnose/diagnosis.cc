@@ -63,8 +63,7 @@ class Finder {
     }
     if (one.log.is_damaged) {
       say(Weight::Unusable, text("{}'s log has {}", one.name, one.log.end),
-          text("It was right once. What stands behind it is lost to {}, and etcd won't start with "
-               "it.",
+          text("The entries after that point are lost to {}, and etcd won't start with this log.",
                one.name));
       suspect(who, text("its log has {}", one.log.end));
     }
@@ -267,8 +266,8 @@ class Finder {
       say(Weight::Diverged,
           text("{} has auth revision {}, and {} has {}", one.name, one.store.auth_revision,
                first.name, first.store.auth_revision),
-          "Members that judge requests by different users and roles give different answers, and "
-          "their stores part.");
+          "Members with different users and roles authorize requests differently, so their stores "
+          "diverge.");
     }
     constexpr std::array<std::pair<Bucket, const char*>, 4> kWhat{{{Bucket::Lease, "leases"},
                                                                    {Bucket::AuthUsers, "users"},

@@ -15,15 +15,15 @@ std::string sides_words(std::span<const DirectoryScan> members,
   if (agreement_groups.sides.size() == 2) {
     const Which& a = agreement_groups.sides[0];
     const Which& b = agreement_groups.sides[1];
-    if (a.size() == 1 && b.size() == 1) return names_of(members, {a[0], b[0]}) + " have parted";
+    if (a.size() == 1 && b.size() == 1) return names_of(members, {a[0], b[0]}) + " have diverged";
     const bool is_first_alone = a.size() <= b.size();
     const Which& fewer = is_first_alone ? a : b;
-    return text("{} {} parted from {}", names_of(members, fewer),
+    return text("{} {} diverged from {}", names_of(members, fewer),
                 fewer.size() == 1 ? "has" : "have", names_of(members, is_first_alone ? b : a));
   }
   Which all;
   for (const Which& side : agreement_groups.sides) all.push_back(side.front());
-  return names_of(members, all) + " have parted from each other";
+  return names_of(members, all) + " have diverged from each other";
 }
 
 // Who was made a cluster of its own, by the trace in its log.
@@ -53,9 +53,8 @@ std::string cause_in_logs(std::span<const DirectoryScan> members,
   const Index at = agreement_groups.parting.entry;
   if (agreement_groups.parting.is_in_one_term) {
     return text(
-        "Both are of term {}: two leaders in one term, which no healthy cluster has. A "
-        "member that had voted no longer knew it, as after a start from an older copy of "
-        "its directory.",
+        "Both are of term {}: two leaders in one term, which a healthy cluster never has. A member "
+        "forgot its vote, for example after a restart from an older copy of its directory.",
         a.log.mark(at).term.value());
   }
   return text(
@@ -91,16 +90,15 @@ std::string why_of_stores(std::span<const DirectoryScan> members,
           ? "Their logs have no entry in common that could tell why. "
           : text("Their logs are the same, entries {} to {}. ", from.value(), to.value());
   if (witness) {
-    return out +
-           text(
-               "{}'s store is the wrong one: {}. Something else than the log has changed it: a "
-               "bit that flipped, a file of another time, a defect of etcd's.",
-               members[agreement_groups.sides[witness->wrong].front()].name, witness->words);
+    return out + text(
+                     "{}'s store is the wrong one: {}. Something other than the log has changed "
+                     "it: a flipped bit, a file from another time, or an etcd bug.",
+                     members[agreement_groups.sides[witness->wrong].front()].name, witness->words);
   }
   return out +
-         "A store was changed by something else than the log, or has missed some of it: a bit "
-         "that flipped, a file of another time, a defect of etcd's. Which of them is wrong "
-         "can't be told from the logs.";
+         "A store was changed by something other than the log, or has skipped entries: a flipped "
+         "bit, a file from another time, or an etcd bug. The logs do not show which store is "
+         "wrong.";
 }
 
 }  // namespace

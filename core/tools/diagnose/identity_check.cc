@@ -54,9 +54,9 @@ Strangers copies(std::span<const DirectoryScan> members, std::size_t a, std::siz
                     as_far_as(older), as_far_as(is_first_older ? other : one));
   }
   out.advice.what =
-      "Start only one of them, and never both: etcd would take them for one member that forgets "
-      "what it has confirmed. If one stands where another member's directory was, that member has "
-      "no data of its own: remove it from the cluster and add it anew, with an empty directory.";
+      "Start only one of them, and never both: etcd would treat them as one member that loses "
+      "acknowledged entries. If one has replaced another member's directory, that member has no "
+      "data of its own: remove it from the cluster and add it again, with an empty directory.";
   out.advice.rests_on = text("both logs name member {:x}.", one.identity.node.value());
   out.advice.wrong_if = "one of them was only copied to be looked at: then leave it where it is.";
   return out;
@@ -86,8 +86,8 @@ Strangers clusters(std::span<const DirectoryScan> members, std::size_t a, std::s
   out.agreement_groups = {.sides = {{a}, {b}}, .parting = {.revision = differs}};
   out.advice = keep_copies_of(members);
   out.advice.what =
-      "Keep both, and let clients write to one of them alone. Choose it with those who wrote the "
-      "keys that differ; what only the other has is to be written anew there.";
+      "Keep both, and let clients write to only one of them. Choose it with the owners of the keys "
+      "that differ, and rewrite there what only the other has.";
   out.advice.rests_on =
       "both stores begin in the same way, and no log says which of them was meant.";
   out.advice.wrong_if = "one of them is only a trial: then nothing in it is missed.";

@@ -61,7 +61,7 @@ std::vector<LogChange> changes_in(std::span<const raftpb::Entry> entries) {
 
 std::string words_of(const raftpb::Entry& entry) {
   if (entry.type != raftpb::EntryType::Normal) return change_words(entry);
-  if (entry.data.view().empty()) return "is a new leader's first";
+  if (entry.data.view().empty()) return "is a new leader's no-op";
   const auto payload = decode_payload(entry.data.view());
   if (!payload) return "can't be read";
   if (const auto* put = get_if<rpc::PutRequest>(&payload->request))

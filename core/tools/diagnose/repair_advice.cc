@@ -146,8 +146,8 @@ class Adviser {
   Advice leave_out(const Suspect& suspect) const {
     const std::string& name = members_[suspect.who].name;
     Advice out =
-        begin_with(text("Leave {} out: etcd wouldn't let it in with this directory. To have it "
-                        "back, add it anew.",
+        begin_with(text("Leave {} out: etcd would reject it with this directory. To bring it back, "
+                        "add it again as a new member.",
                         name));
     add_again(out, suspect.who, rest_);
     out.rests_on = text("{} {}.", name, suspect.why);
@@ -165,11 +165,10 @@ class Adviser {
       if (&one != &side) others.insert(others.end(), one.begin(), one.end());
     }
     const bool is_in_logs = agreement_groups_.parting.entry != Index(0);
-    Advice out = begin_with(
-        text("{} can go on: they are a majority and hold the same. Leave {} stopped, look "
-             "through the keys that differ with those who wrote them, and write anew "
-             "what only {} has. Only then replace it.",
-             names_of(members_, side), names_of(members_, others), names_of(members_, others)));
+    Advice out = begin_with(text(
+        "{} can go on: they are a majority and hold the same. Leave {} stopped, review the keys "
+        "that differ with their owners, and rewrite what only {} has. Only then replace it.",
+        names_of(members_, side), names_of(members_, others), names_of(members_, others)));
     out.commands.emplace_back("# once the keys that differ have been looked through:");
     for (const std::size_t who : others) replace(out, who, side);
     out.rests_on = text(
@@ -180,8 +179,8 @@ class Adviser {
                           names_of(members_, side), names_of(members_, others))
                    : "; no log says which store is right");
     out.wrong_if = text(
-        "{} got their data from one faulty copy, or {} has what must not be lost: "
-        "then its directory is the one to begin anew from.",
+        "{} got their data from one faulty copy, or {} has what must not be lost: then rebuild the "
+        "cluster from its directory.",
         names_of(members_, side), names_of(members_, others));
     return out;
   }
@@ -192,13 +191,11 @@ class Adviser {
       names += (names.empty() ? "" : " or ") + members_[side.front()].name;
     }
     const bool are_all_here = members_.size() >= voters({});
-    Advice out = begin_with(
-        text("Keep all copies, and start none of them beside another. Nobody can tell "
-             "from these directories whether {} is right: ask those who wrote the "
-             "keys that differ{}. Then start the one that is chosen, alone if need be "
-             "with --force-new-cluster, and add the others anew, with empty "
-             "directories.",
-             names, are_all_here ? "" : ", and open the other members' directories, too"));
+    Advice out = begin_with(text(
+        "Keep all copies, and start none of them beside another. These directories do not show "
+        "whether {} is right: ask the owners of the keys that differ{}. Then start the chosen one, "
+        "with --force-new-cluster if necessary, and add the others again, with empty directories.",
+        names, are_all_here ? "" : ", and open the other members' directories, too"));
     out.rests_on = "each side has what the other lacks, and none is a majority.";
     out.wrong_if = are_all_here ? "one of them was only tried out, and no client has used it."
                                 : "a further member's directory agrees with one of them.";
@@ -248,7 +245,7 @@ std::string to_text(const Advice& advice) {
   if (advice.what.empty()) return {};
   std::string out = text("What to do: {}\n", advice.what);
   for (const std::string& command : advice.commands) out += text("    {}\n", command);
-  out += text("  This rests on: {}\n", advice.rests_on);
+  out += text("  Evidence: {}\n", advice.rests_on);
   out += text("  It would be wrong if {}\n", advice.wrong_if);
   return out + text("  To undo it: {}\n", advice.undo);
 }

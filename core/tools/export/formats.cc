@@ -58,8 +58,7 @@ std::optional<std::string> of_world(const sim::Timeline& timeline,
 }
 
 constexpr std::array kFormats{
-    Format{"shiviz", "log", "a log for ShiViz: what each member knew of the others",
-           of_trace<to_shiviz>},
+    Format{"shiviz", "log", "a log with vector clocks for ShiViz", of_trace<to_shiviz>},
     Format{"perfetto", "json", "a trace for ui.perfetto.dev or chrome://tracing",
            of_trace<to_perfetto>},
     Format{"mermaid", "mmd", "a sequence diagram for Mermaid: the end of the run",
@@ -67,13 +66,13 @@ constexpr std::array kFormats{
     Format{"jsonl", "jsonl", "JSON lines, an object a step", of_trace<to_json_lines>},
     Format{"svg", "svg", "a picture of the messages over time", of_trace<to_svg>},
     Format{"steps", "csv", "a table of the steps", of_trace<steps_table>},
-    Format{"members", "csv", "a table of the members' figures", of_world<members_table>},
+    Format{"members", "csv", "a table of the members' metrics", of_world<members_table>},
     Format{"keys", "csv", "a table of the keys and their values", of_world<keys_table>},
     Format{"changes", "csv", "a table of every change that the store has", of_world<changes_table>},
     Format{"calls", "csv", "a table of the clients' calls", of_world<calls_table>},
-    Format{"requests", "csv", "a table of what programs outside have asked for",
+    Format{"requests", "csv", "a table of the external clients' requests",
            of_world<requests_table>},
-    Format{"answers", "csv", "a table of what they have asked and were told, and when",
+    Format{"answers", "csv", "a table of their requests and responses, with times",
            of_world<answers_table>},
 };
 

@@ -153,7 +153,7 @@ Result<std::vector<Edn>> EdnReader::read_until(char closing, int depth) {
 Result<Edn> EdnReader::read_one(int depth) {
   const char first = peek();
   if (first == '\0') return ends_early("expected a value");
-  if (depth == kDeepest) return wrong("too many brackets in each other");
+  if (depth == kDeepest) return wrong("brackets are nested too deeply");
   if (first == '"') return read_text();
   if (first == '#') return read_marked(depth);
   if (kBrackets.find(first) == std::string_view::npos) return read_word();
@@ -218,7 +218,7 @@ Result<Edn> EdnReader::read_text() {
       out.text += c;
     }
   }
-  return ends_early("a text without its end");
+  return ends_early("unterminated string");
 }
 
 std::string to_text(const Edn& value) {

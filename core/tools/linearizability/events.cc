@@ -144,8 +144,8 @@ Result<void> append_timed(std::vector<TimedEvent>& all, const Edn& operation) {
   const std::int64_t end = number_at(operation, "return", kNever);
   if (op == nullptr || call == kNever) {
     return fail(Errc::Corrupt,
-                "an operation of porcupine's can be judged if its Input has an Op (get, put, "
-                "append or 0, 1, 2), a Key and a Value, and its Output a Value");
+                "a Porcupine operation can be checked if its Input has an Op (get, put, append or "
+                "0, 1, 2), a Key and a Value, and its Output a Value");
   }
   ClientEvent event{.process = number_at(operation, "clientid", 0), .what = name_of_op(*op)};
   if (const Edn* const key = input->find("key")) event.key = to_text(*key);

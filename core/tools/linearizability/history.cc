@@ -38,7 +38,7 @@ class Reader {
       // An :info event without an invocation comes from the fault injector (Jepsen's nemesis).
       if (event.type == ClientEvent::Type::Info) return {};
       return fail(Errc::Corrupt,
-                  text("process {} is answered and has asked nothing", event.process));
+                  text("process {} has a response without an invocation", event.process));
     }
     const std::size_t at = open->second;
     open_.erase(open);
@@ -103,10 +103,10 @@ class Reader {
       const bool is_whole = step.kind == Edn::Kind::List && step.items.size() >= 2;
       const Edn value = is_whole && step.items.size() > 2 ? step.items[2] : Edn();
       if (!is_whole || !fill(one, step.items[0].text, value)) {
-        return fail(Errc::Corrupt, text("a transaction can be judged if its steps are like "
-                                        "[:r KEY VALUE], [:w KEY VALUE] or [:append KEY VALUE], "
-                                        "found {}",
-                                        excerpt(to_text(step))));
+        return fail(Errc::Corrupt,
+                    text("a transaction can be checked if its steps are like [:r KEY VALUE], [:w "
+                         "KEY VALUE] or [:append KEY VALUE], found {}",
+                         excerpt(to_text(step))));
       }
       one.key = to_text(step.items[1]);
       if (one.kind == Kind::Read) one.value = value_of(value);
@@ -118,8 +118,9 @@ class Reader {
 
   Result<void> begin(const ClientEvent& event, std::size_t moment) {
     if (open_.contains(event.process)) {
-      return fail(Errc::Corrupt,
-                  text("process {} asks again before it was answered", event.process));
+      return fail(
+          Errc::Corrupt,
+          text("process {} invokes an operation while its previous one is pending", event.process));
     }
     const Parts parts = parts_of(event, shape_);
     Operation one{.key = parts.key, .process = event.process, .invoked = moment};
@@ -133,10 +134,9 @@ class Reader {
       one.expected = value_of(parts.value.items[0]);
       one.value = value_of(parts.value.items[1]);
     } else if (!fill(one, event.what, parts.value)) {
-      return fail(Errc::Corrupt,
-                  text("can't judge {}: expected read, write, cas, get, put, append, delete, "
-                       "acquire, release or txn",
-                       excerpt(event.what)));
+      return fail(Errc::Corrupt, text("can't check {}: expected read, write, cas, get, put, "
+                                      "append, delete, acquire, release or txn",
+                                      excerpt(event.what)));
     }
     open_.emplace(event.process, all_.size());
     all_.push_back(std::move(one));
@@ -220,7 +220,7 @@ Result<History> read_history(std::string_view file, std::string_view bytes) {
   if (overview->shape.is_odd) {
     return fail_in(
         file, overview->shape.odd_line,
-        {Errc::WrongUse, "can't judge this: many values are read where single ones are written"});
+        {Errc::WrongUse, "can't check this: many values are read where single ones are written"});
   }
   Reader reader(overview->shape);
   EventReader events(bytes);

@@ -67,15 +67,14 @@ Json without_numbers(const Json& value) {
 // Suggests the usual cause of this kind of nondeterminism.
 std::string usual_cause(const Json& before, const Json& now) {
   if (sorted(before) == sorted(now)) {
-    return "It's the same in another order: a set or a map was gone through. Sort what comes out "
-           "of it";
+    return "Only the order differs, which suggests iteration over a set or a map. Sort its "
+           "elements";
   }
   if (without_numbers(before) == without_numbers(now)) {
     return "Only a number has changed: a random one, one from another clock than `now`, or one "
            "that was counted on from before `start`";
   }
-  return "What has changed? A random number, a clock, a set that is gone through, or something "
-         "from before `start`";
+  return "Look for a random number, a clock, iteration over a set, or state from before `start`";
 }
 
 std::string shown(const Json& effects, std::size_t at) {

@@ -19,22 +19,22 @@ from sets import SETS
 # What was done, as the headline, the story and the advice must say it; "-" stands before what none may say.
 EXPECTED = {
     "restored_from_an_old_copy": [
-        "n1 has parted from n2 and n3 at entry", "two leaders in one term", "older copy", '"201" at entry',
+        "n1 has diverged from n2 and n3 at entry", "two leaders in one term", "older copy", '"201" at entry',
         "n2 and n3 can go on"],
     "flipped_byte_in_store": [
-        "n2 has parted from n1 and n3 at revision 3", "n2's store is the wrong one", '"10.0.0.5" at 3', "Replace n2"],
+        "n2 has diverged from n1 and n3 at revision 3", "n2's store is the wrong one", '"10.0.0.5" at 3', "Replace n2"],
     "flipped_byte_in_log": ["n2's log has a damaged record", "Replace n2"],
     "cut_log": ["n3's log has lost its end", "-stopped while it wrote", "Replace n3"],
     "removed_member_is_back": ["n3 was removed from the cluster", "Leave n3 out", "-member remove"],
     "forced_new_cluster_on_two": [
-        "n1 and n2 have parted at entry", "with --force-new-cluster", "n3 is only behind", '"of infra0"', '"of infra1"',
+        "n1 and n2 have diverged at entry", "with --force-new-cluster", "n3 is only behind", '"of infra0"', '"of infra1"',
         "Keep all copies", "-member remove"],
     "clock_far_off": ["n1, n2 and n3 are sound and hold the same", "-What to do"],
     "disk_that_lied": [
-        "n1 has parted from n2 and n3 at entry", "of terms", "didn't keep what it had confirmed", '"lost-2"', '"later"',
+        "n1 has diverged from n2 and n3 at entry", "of terms", "didn't keep what it had confirmed", '"lost-2"', '"later"',
         "can go on"],
     "merely_behind": ["n3 misses revisions 4 to 33", "only behind", "-What to do"],
-    "compacted_since": ["n1 has parted from n2 and n3 at entry", "two leaders in one term", '"/svc/node1"'],
+    "compacted_since": ["n1 has diverged from n2 and n3 at entry", "two leaders in one term", '"/svc/node1"'],
     "log_of_an_older_copy": ["n2's log has lost its end", "older copy", "Replace n2"],
     "another_clusters_member": ["different clusters", "Open them one at a time", "-the same keys"],
     "snapshot_restored_twice": [

@@ -90,7 +90,8 @@ TEST(Differences, ACompactionBeyondHidesNeitherTheStretchNorTheDifference) {
   EXPECT_EQ(words_of(members), Words{"n3 misses revisions 3 to 8"});
 
   members.push_back(member(4, {{2, "x"}, {8, "h"}}));
-  EXPECT_TRUE(words_of(members).front().starts_with("n4 has parted from ")) << words_of(members)[0];
+  EXPECT_TRUE(words_of(members).front().starts_with("n4 has diverged from "))
+      << words_of(members)[0];
 }
 
 TEST(Differences, OfTwoNeitherIsTheWrongOne) {
@@ -99,7 +100,7 @@ TEST(Differences, OfTwoNeitherIsTheWrongOne) {
   const Account account = account_of(std::vector{member(1, kAll), member(2, other)});
 
   ASSERT_EQ(account.findings.size(), 1U);
-  EXPECT_EQ(account.findings[0].words, "n1 and n2 have parted at revision 8");
+  EXPECT_EQ(account.findings[0].words, "n1 and n2 have diverged at revision 8");
   EXPECT_TRUE(account.advice.what.starts_with("Keep all copies")) << account.advice.what;
   for (const std::string& command : account.advice.commands) {
     EXPECT_EQ(command.find("member remove"), command.npos) << command;
@@ -112,7 +113,7 @@ TEST(Differences, AMajorityGoesOnAndTheKeysOfTheOtherAreShown) {
   std::vector<DirectoryScan> members{member(1, kAll), member(2, kAll), member(3, other)};
   const Account account = account_of(members);
 
-  EXPECT_EQ(account.headline, "n3 has parted from n1 and n2 at revision 8.");
+  EXPECT_EQ(account.headline, "n3 has diverged from n1 and n2 at revision 8.");
   ASSERT_EQ(account.keys.rows.size(), 1U);
   EXPECT_EQ(account.keys.rows[0].key, "k");
   EXPECT_EQ(account.keys.rows[0].cells, (Words{"\"g\" at 8", "\"g\" at 8", "\"x\" at 8"}));
@@ -134,7 +135,7 @@ TEST(Differences, TwoEntriesOfOneTermAreTwoLeadersAndAThirdIsOnlyBehind) {
 
   const Account account = account_of(members);
 
-  EXPECT_TRUE(account.headline.starts_with("n1 and n2 have parted at entry 2; n3 is only behind"))
+  EXPECT_TRUE(account.headline.starts_with("n1 and n2 have diverged at entry 2; n3 is only behind"))
       << account.headline;
   EXPECT_NE(account.findings[0].why.find("two leaders in one term"), std::string::npos);
 }

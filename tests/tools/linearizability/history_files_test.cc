@@ -195,17 +195,17 @@ TEST(HistoryFiles, WhatCannotBeJudgedIsSaid) {
   const std::string read = "0, :type :invoke, :f :read, :value nil";
 
   EXPECT_THAT(verdict_on(maps({"0, :type :invoke, :f :transfer, :value {:from 1, :to 2}"})),
-              HasSubstr("h:1: can't judge \"transfer\""));
+              HasSubstr("h:1: can't check \"transfer\""));
   EXPECT_THAT(
       verdict_on(maps({read, "0, :type :ok, :f :read, :value {0 97, 1 3}"})),
-      HasSubstr("h:2: can't judge this: many values are read where single ones are written"));
+      HasSubstr("h:2: can't check this: many values are read where single ones are written"));
   EXPECT_THAT(verdict_on(maps({"0, :type :invoke, :f :txn, :value [[:rp [:= 1] nil]]"})),
-              HasSubstr("h:1: a transaction can be judged if its steps are like"));
+              HasSubstr("h:1: a transaction can be checked if its steps are like"));
   EXPECT_THAT(verdict_on(maps({"\"c1\", :type :invoke, :f :read"})),
               HasSubstr("h:1: expected the number of a process, found \"c1\""));
   EXPECT_THAT(
       verdict_on(R"({"ClientId":0,"Input":{"Type":"range"},"Call":1,"Output":{},"Return":2})"),
-      HasSubstr("h:1: an operation of porcupine's can be judged if its Input has an Op"));
+      HasSubstr("h:1: a Porcupine operation can be checked if its Input has an Op"));
   EXPECT_THAT(verdict_on("\n{:process 0,\n :type :odd,\n :f :read}\n"),
               HasSubstr("h:2: expected :invoke, :ok, :fail or :info, found :odd"));
   EXPECT_EQ(verdict_on(std::string(100, '\0')), "h: no text: byte 1 is zero");

@@ -59,8 +59,8 @@ TEST(Edn, WhatIsNoneIsRefusedWithItsColumn) {
   EXPECT_EQ(error("[1"), "column 3: expected ]");
   EXPECT_EQ(error("1 )"), "column 3: unexpected )");
   EXPECT_EQ(error("{:a}"), "column 5: a key without a value");
-  EXPECT_EQ(error("\"a"), "column 3: a text without its end");
-  EXPECT_THAT(error(std::string(1000, '[')), HasSubstr("too many brackets"));
+  EXPECT_EQ(error("\"a"), "column 3: unterminated string");
+  EXPECT_THAT(error(std::string(1000, '[')), HasSubstr("nested too deeply"));
 }
 
 // ---- files
@@ -140,14 +140,15 @@ TEST(History, OfIndependentRegistersEachValueNamesItsKey) {
 TEST(History, ALineThatCannotBeIsRefusedWithItsPlace) {
   const std::string asked = "{:process 3, :type :invoke, :f :read, :value nil}\n";
 
-  EXPECT_EQ(error_of(asked + asked), "h:2: process 3 asks again before it was answered");
+  EXPECT_EQ(error_of(asked + asked),
+            "h:2: process 3 invokes an operation while its previous one is pending");
   EXPECT_EQ(error_of(asked + "{:process 4, :type :ok, :f :read, :value 1}\n"),
-            "h:2: process 4 is answered and has asked nothing");
+            "h:2: process 4 has a response without an invocation");
   EXPECT_EQ(error_of(asked + "{:process 3, :type :odd, :f :read, :value 1}\n"),
             "h:2: expected :invoke, :ok, :fail or :info, found :odd");
   EXPECT_EQ(
       error_of("{:process 3, :type :invoke, :f :sum, :value 1}\n"),
-      "h:1: can't judge \"sum\": expected read, write, cas, get, put, append, delete, acquire, "
+      "h:1: can't check \"sum\": expected read, write, cas, get, put, append, delete, acquire, "
       "release or txn");
   EXPECT_EQ(error_of("\n{:process\n"), "h:2: column 10: expected }");
   EXPECT_THAT(error_of("nothing of the kind\n"), HasSubstr("h: no history of clients' operations"));

@@ -114,8 +114,8 @@ TEST(Answers, DifferForAReasonThatCanOftenBeSeen) {
   constexpr std::array<std::array<const char*, 3>, 3> kDifferent{{
       {R"([{"send": ["n1", "n2"], "to": "n3"}])", R"([{"send": ["n2", "n1"], "to": "n3"}])",
        R"(first it said {"send":["n1","n2"],"to":"n3"}, now {"send":["n2","n1"],"to":"n3"}. )"
-       "It's the same in another order: a set or a map was gone through. Sort what comes out of "
-       "it"},
+       "Only the order differs, which suggests iteration over a set or a map. Sort its "
+       "elements"},
       {R"([{"set": "a", "ms": 151}])", R"([{"set": "a", "ms": 170}])",
        R"(first it said {"ms":151,"set":"a"}, now {"ms":170,"set":"a"}. )"
        "Only a number has changed: a random one, one from another clock than `now`, or one that "
@@ -123,7 +123,7 @@ TEST(Answers, DifferForAReasonThatCanOftenBeSeen) {
        "counted on from before `start`"},
       {R"([{"note": "a"}])", "[]",
        R"(first it said {"note":"a"}, now nothing more. )"
-       "What has changed? A random number, a clock, a set that is gone through, or something from "
+       "Look for a random number, a clock, iteration over a set, or state from "
        "before `start`"},
   }};
   for (const auto& [before, now, words] : kDifferent) EXPECT_EQ(difference(before, now), words);

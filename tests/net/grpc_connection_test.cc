@@ -403,7 +403,7 @@ TEST(ServerConnection, ThreadsMeetOnlyInTheMailbox) {
     });
   }
   for (std::thread& caller : callers) caller.join();
-  fixture.server().fail_calls({.code = Errc::Unavailable, .detail = "the door was moved"});
+  fixture.server().fail_calls({.code = Errc::Unavailable, .detail = "the API server was moved"});
   over = true;
   fixture.server().wake();
   reader.join();

@@ -125,7 +125,7 @@ TEST_F(Paused, TheApiMovesAndWhoeverWaitedIsSentAway) {
   ASSERT_TRUE(console.shows("whoever waited was sent away")) << console.shown();
   const Output sent = put.end();
   EXPECT_NE(sent.status, 0);
-  EXPECT_NE(sent.words.find("the door was moved"), std::string::npos) << sent.words;
+  EXPECT_NE(sent.words.find("the API server was moved"), std::string::npos) << sent.words;
   Background again(ctl(endpoints, "--command-timeout=10m put a 2"));
   ASSERT_TRUE(console.shows("put a 2")) << console.shown();
   console.type("settle");
@@ -182,7 +182,7 @@ TEST_F(Paused, AConsoleOpensAndClosesAApi) {
   Terminal console(std::string("'") + ORRERY_PROGRAM + "' console");
   console.type("settle");
   console.type("door close");
-  EXPECT_TRUE(console.shows("no door is open")) << console.shown();
+  EXPECT_TRUE(console.shows("the API server is not running")) << console.shown();
   console.type("door open");
   const std::string endpoints = endpoints_of(console);
   Background put(ctl(endpoints, "--command-timeout=10m put a 1"));
@@ -190,7 +190,7 @@ TEST_F(Paused, AConsoleOpensAndClosesAApi) {
   console.type("settle");
   EXPECT_EQ(put.end().words, "OK\n");
   console.type("cluster 1");
-  EXPECT_TRUE(console.shows("the door is closed")) << console.shown();
+  EXPECT_TRUE(console.shows("the API server has stopped")) << console.shown();
 }
 
 TEST(PausedServe, KeepsNoFilesOfTheHosts) {

@@ -191,7 +191,7 @@ Result<lang::SavedRun> LiveWorld::saved() const {
   }
   default_steps(defaults_);
   if (world.digest() != world_.digest()) {
-    return fail(Errc::Expectation, "performed anew, the session ends in another world");
+    return fail(Errc::Expectation, "replaying the session ends in a different state");
   }
   return recorder.take();
 }

@@ -152,7 +152,7 @@ Dispatcher SteppedServer::new_dispatcher() {
 }
 
 void SteppedServer::drop_callers() {
-  const Error moved{.code = Errc::Unavailable, .detail = "the door was moved"};
+  const Error moved{.code = Errc::Unavailable, .detail = "the API server was moved"};
   endpoints_.fail_calls(moved);
   (void)endpoints_.mailbox().take(Nanos(0));
   dispatcher_ = new_dispatcher();
@@ -163,7 +163,8 @@ namespace {
 
 Result<std::string> open_at(const lang::Listen& command, std::unique_ptr<SteppedServer>& api_server,
                             lang::Interpreter& interpreter) {
-  if (api_server) return fail(Errc::WrongUse, "the door is open: `door here` moves it");
+  if (api_server)
+    return fail(Errc::WrongUse, "the API server is already running: `listen here` moves it");
   std::vector<MemberAddresses> addresses;
   for (std::uint32_t no = 0; no < interpreter.world().member_count(); ++no) {
     const auto port = static_cast<std::uint16_t>(command.port == 0 ? 0 : command.port + no);
@@ -174,7 +175,7 @@ Result<std::string> open_at(const lang::Listen& command, std::unique_ptr<Stepped
   const auto opened = (*listening)->open(interpreter);
   if (!opened) return fail(opened.error());
   api_server = std::move(*listening);
-  return "the door is open: " + environment_of(api_server->endpoints());
+  return "the API server is listening: " + environment_of(api_server->endpoints());
 }
 
 }  // namespace
@@ -187,15 +188,15 @@ Result<std::string> run_listen_command(const lang::Listen& command,
                                        std::unique_ptr<SteppedServer>& api_server,
                                        lang::Interpreter& interpreter) {
   if (command.kind == lang::Listen::Kind::Open) return open_at(command, api_server, interpreter);
-  if (!api_server) return fail(Errc::WrongUse, "no door is open: `door open` opens it");
+  if (!api_server) return fail(Errc::WrongUse, "the API server is not running: `listen` starts it");
   if (command.kind == lang::Listen::Kind::Close) {
     api_server->end(interpreter);
     api_server.reset();
-    return "the door is closed";
+    return "the API server has stopped";
   }
   const auto moved = api_server->move_here(interpreter);
   if (!moved) return fail(moved.error());
-  return "the door is at this line now: whoever waited was sent away";
+  return "the API server now serves from this step; pending requests have failed";
 }
 
 std::vector<std::string> poll(std::unique_ptr<SteppedServer>& api_server,
@@ -204,7 +205,7 @@ std::vector<std::string> poll(std::unique_ptr<SteppedServer>& api_server,
   if (interpreter.live_line()) return api_server->poll(interpreter);
   api_server->end(interpreter);
   api_server.reset();
-  return {"the door is closed: the world that it led to is gone"};
+  return {"the API server has stopped: its cluster was replaced"};
 }
 
 Result<void> SteppedServer::move_here(lang::Interpreter& interpreter) {

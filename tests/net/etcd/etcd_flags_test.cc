@@ -174,7 +174,8 @@ TEST(EtcdServerOptions, ComplainsAsEtcdDoes) {
       {{{"--listen-peer-urls", "http://example.com:1"},
         "expected IP in URL for binding (http://example.com:1)"},
        {{"--listen-client-urls", "http://0.0.0.0:2379", "--advertise-client-urls", "http://h:1"},
-        "--listen-client-urls http://0.0.0.0:2379: whoever can reach that address could read and "
+        "--listen-client-urls http://0.0.0.0:2379: anyone who can reach that address could read "
+        "and "
         "change everything here; --listen-any or ORRERY_LISTEN_ANY=1 says that this is meant"}});
 }
 

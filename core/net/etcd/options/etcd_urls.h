@@ -38,7 +38,7 @@ GoFlags::Read origins_into(std::string& field);
 
 // Said of an address that others can reach.
 inline constexpr std::string_view kReachable =
-    "whoever can reach that address could read and change everything here; --listen-any or "
+    "anyone who can reach that address could read and change everything here; --listen-any or "
     "ORRERY_LISTEN_ANY=1 says that this is meant";
 
 // Of "n1=http://...,n2=http://...": each name with its URLs, in the order of the names.

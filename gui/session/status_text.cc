@@ -13,9 +13,10 @@ constexpr std::string_view kTyped = "console";
 narration::Telling beginning(const sim::World& world) {
   const std::size_t members = world.member_count();
   narration::Telling out;
-  out.said.text = members == 1 ? "One member has been started."
-                               : text("{} members have been started. Nobody leads yet.", members);
-  out.said.why = "Whoever's time runs out first asks the others for their votes.";
+  out.said.text = members == 1
+                      ? "One member has been started."
+                      : text("{} members have been started. There is no leader yet.", members);
+  out.said.why = "The member whose election timeout fires first becomes a candidate.";
   return out;
 }
 

@@ -15,7 +15,7 @@ namespace orrery::cli {
 
 namespace {
 
-// A lab's console begins where its first world begins: with its `cluster` line alone.
+// For a lab, the console runs only the first `cluster` line.
 Result<lang::Script> beginning(const std::string& what) {
   lang::Script out;
   if (what.empty()) return out;
@@ -37,7 +37,7 @@ Result<lang::Script> beginning(const std::string& what) {
   return out;
 }
 
-// What the reader finds: how many members, and whether one leads.
+// Tells the user the number of members and whether there is a leader.
 std::string greeting_of(const sim::World& world) {
   constexpr std::array<std::string_view, 10> kNumbers{"No",   "One", "Two",   "Three", "Four",
                                                       "Five", "Six", "Seven", "Eight", "Nine"};

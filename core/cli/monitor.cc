@@ -30,7 +30,7 @@ struct Asking {
   bool is_connected = true;
 };
 
-// Members say themselves that they are unavailable, too.
+// A member can also report by itself that it is unavailable.
 template <class Response>
 Result<Response> ask(Asking& asking, std::string_view method, BytesView request = {}) {
   constexpr int kUnavailable = 14;  // gRPC's
@@ -180,7 +180,7 @@ Round ask_round(std::vector<Asking>& callers, const MonitorOptions& options, con
   return round;
 }
 
-// /metrics while the rounds go on.
+// Serves /metrics between rounds.
 class MetricsPort {
  public:
   explicit MetricsPort(std::unique_ptr<net::Acceptor> acceptor)
@@ -190,7 +190,7 @@ class MetricsPort {
 
   std::uint16_t port() const { return acceptor_->port(); }
 
-  // Answers who asks until the time is over.
+  // Answers requests until the time is up.
   void serve(const Round& round, Nanos time) {
     const auto end = std::chrono::steady_clock::now() + std::chrono::nanoseconds(time.value());
     while (std::chrono::steady_clock::now() < end) {
@@ -216,7 +216,7 @@ class MetricsPort {
   std::unique_ptr<net::Acceptor> acceptor_;
 };
 
-// None = plain, unless an endpoint says https://.
+// Returns nothing for plaintext, which is used unless an endpoint says https://.
 Result<std::optional<net::ClientTls>> tls_of(const MonitorOptions& options) {
   std::optional<net::ClientTls> out;
   for (const auto& [file, field] : {std::pair(&options.cacert, &net::ClientTls::authorities),
@@ -231,7 +231,7 @@ Result<std::optional<net::ClientTls>> tls_of(const MonitorOptions& options) {
   return out;
 }
 
-// A compaction comes to one member after the other: a moment later they may be comparable.
+// Members compact at slightly different times, so their hashes may be comparable a moment later.
 Round ask_until_comparable(std::vector<Asking>& callers, const MonitorOptions& options) {
   constexpr int kTries = 4;
   constexpr useconds_t kPause = 300'000;

@@ -13,7 +13,7 @@ namespace {
 
 constexpr int kNotCompared = 3;
 
-// Hashes can be compared where they were made at one revision behind one compaction.
+// Hashes are comparable only at the same revision and the same compaction revision.
 bool is_comparable(const MemberSample& a, const MemberSample& b) {
   return a.hash_revision != 0 && a.hash_revision == b.hash_revision && a.compacted == b.compacted;
 }
@@ -32,7 +32,7 @@ bool is_whole(const Round& round) {
   return round.compared == round.samples.size();
 }
 
-// Of the answers the most that can be held against each other.
+// Counts the largest group of mutually comparable responses.
 void count_compared(Round& round) {
   for (const MemberSample& one : round.samples) {
     if (!one.trouble.empty()) continue;
@@ -69,7 +69,7 @@ void judge(Round& round, const MonitorOptions& options) {
   }
 }
 
-// What gRPC says of a connection is too long for a column: the alert has it.
+// A gRPC connection error is too long for a column, so it appears in the alert instead.
 std::string table_of(const Round& round) {
   std::vector<std::vector<std::string>> rows;
   for (const MemberSample& one : round.samples) {

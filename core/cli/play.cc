@@ -36,7 +36,7 @@ bool show(const LabScene& scene, Play& play, const PlayOptions& options, const S
   return tell_scene(scene, play, style, reasons);
 }
 
-// Who types `play` for a lab may want to do it himself.
+// A user who plays a lab may have wanted to do it interactively, so say how.
 void tell_who_controls(const PlayOptions& options) {
   const bool is_read =
       platform::is_terminal(platform::StandardStream::Out) && !options.json && !options.quiet;

@@ -24,13 +24,13 @@ namespace {
 
 constexpr std::string_view kMore = "  ... ";
 
-// So often may a line be asked again while members elect a leader.
+// The maximum number of retries during an election.
 constexpr int kTurns = 20;
 
-// A line that goes on in others has no more of them.
+// The maximum number of continuation lines.
 constexpr int kLinesMost = 1000;
 
-// Lines of a command that owns some, until its block is whole or the input ends.
+// Reads the lines of a multi-line command until its block is complete or the input ends.
 std::vector<lang::SourceLine> own_lines(platform::Console& reader, lang::Block block,
                                         std::uint32_t& number) {
   lang::OwnLines out(block);
@@ -53,7 +53,7 @@ std::string prompt_of(const lang::Interpreter& interpreter) {
   return text("{}{}{}> ", name, timeline.position(), where);
 }
 
-// What the line lacks is asked for. False = not given, or not twice the same.
+// Prompts for missing passwords. Returns false if one is not given or its confirmation differs.
 bool ask_passwords(lang::SourceLine& source) {
   while (const auto prompt = lang::missing_password(source)) {
     const auto password = platform::read_hidden(prompt->ask);
@@ -127,7 +127,7 @@ std::string Conversation::poll_server() {
   return out;
 }
 
-// False = the reader wants to end.
+// Returns false if the user quits.
 bool Conversation::take_typed(const std::string& line) {
   if (line.size() > platform::kLongestLine) {
     status_ = stopped(Error{.code = Errc::WrongUse,
@@ -177,7 +177,7 @@ Result<lang::SourceLine> Conversation::answered(lang::SourceLine line) {
   return line;
 }
 
-// What a command prints, behind the programs that it goes through.
+// A command's output after its pipeline filters.
 Result<std::string> Conversation::answer_of(const lang::SourceLine& line) {
   const std::vector<lang::SourceLine> parts = lang::pipeline_of(line);
   const auto understood = read(parts.front());

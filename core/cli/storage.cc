@@ -18,7 +18,7 @@ datadir::Sink printer(bool json) {
   };
 }
 
-// Says the error with the file in front. What is damaged does not hold; what cannot be found is wrong use.
+// Prints the error after the file name. A damaged file is a failed check, and a missing one is wrong usage.
 int status_of(const std::string& file, const Error& error) {
   const bool has_file = error.detail.starts_with(file);
   const int status =

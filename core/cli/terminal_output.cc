@@ -15,7 +15,7 @@ bool is_command(const std::string& line, std::string_view name) {
   return command && lang::arguments_of(command->body, name) != nullptr;
 }
 
-// Any word may be the answer to a question without choices, but for a cry for help.
+// A question without choices accepts any text except a request for help.
 bool is_answer(const lang::Ask& ask, const std::string& line) {
   return ask.sought.empty() ? lang::choice_of(ask, line) != 0 : !is_command(line, "help");
 }
@@ -38,7 +38,7 @@ Heard hear(platform::Console& reader, const lang::Ask& ask) {
   return {};
 }
 
-// `is_shown`: the world will show who is right, and `reveal` tells it then.
+// `is_shown` means that the simulation will show the answer, which `reveal` then reports.
 Heard ask(const lang::Ask& question, bool is_shown, const lab::Style& style,
           platform::Console* reader) {
   out(lab::question_text(question, style));
@@ -67,7 +67,7 @@ Heard show_scene(const lab::LabScene& scene, const lab::Style& style, platform::
   out(lab::narrate(scene, style) + became);
   const auto* question = get_if<lang::Ask>(&scene.outcome.demand);
   if (question == nullptr) return {};
-  // What `blame` and `sweep` ask is found at once.
+  // The answers to `blame` and `sweep` questions are computed immediately.
   const auto* written = get_if<lang::Ask>(&scene.command.body);
   return ask(*question, written != nullptr && !written->is_revealed(), style, reader);
 }

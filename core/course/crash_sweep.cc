@@ -16,7 +16,7 @@ std::string first_of(const Violations& broken) {
   return broken.empty() ? "" : broken.front().invariant + ": " + broken.front().sentence;
 }
 
-// A world and what has been seen of it.
+// A world and the state of its invariant checks.
 struct Watched {
   sim::World world;
   checks::WorldChecks seen;
@@ -29,7 +29,7 @@ struct Watched {
     return first_of(seen.observe(before, world));
   }
 
-  // The same, or why it can't be performed.
+  // The same, but also reports an action that cannot be performed.
   std::string trouble_with(const sim::Action& action) {
     const auto done = perform(action);
     return done ? *done : done.error().detail;
@@ -69,7 +69,7 @@ std::string settle(Watched& run, std::uint64_t budget) {
               lang::why_unsettled(run.world).value_or("there is no leader"));
 }
 
-// What is wrong with the recovery from this crash; empty = nothing.
+// Describes what is wrong with the recovery from this crash, or returns an empty string.
 std::string recover(Watched run, std::uint32_t member, const disk::Survivors& survivors,
                     std::uint64_t budget) {
   if (auto broken = crash_members(run, member, survivors); !broken.empty()) return broken;
@@ -80,7 +80,7 @@ std::string recover(Watched run, std::uint32_t member, const disk::Survivors& su
   return first_of(whole.empty() ? checks::state_violations(run.world) : whole);
 }
 
-// Who crashes at this step: 0 = all at once.
+// The members to crash at this step. 0 means all at once.
 std::vector<std::uint32_t> whom(const sim::World& world, bool each_alone) {
   if (!each_alone) return {0};
   std::vector<std::uint32_t> out;

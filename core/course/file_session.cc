@@ -33,7 +33,7 @@ Result<sim::Timeline> replay(const std::string& file, std::string_view bytes,
   return lang::replay(file, *run, progress_callback);
 }
 
-// A saved run says so in its first word; anything else is a script.
+// A saved run is recognized by its first word. Anything else is a script.
 bool is_run(std::string_view bytes, std::string_view file) {
   return lang::utf8_text(bytes.substr(0, 64)).starts_with("orrery ") || !file.ends_with(".crank");
 }
@@ -79,7 +79,7 @@ lang::Outcome FileSession::execute(const lang::Command& command, std::string lin
             ? done.error()
             : lang::fail_at(command.place, done.error().detail, done.error().code).value();
   }
-  // Of what an included script tells nothing is left.
+  // Discard the output of an included script.
   if (outcome.quiet) outcome.pieces = own;
   return outcome;
 }
@@ -93,7 +93,7 @@ Result<void> FileSession::compare(std::string_view file, const lang::ScriptBlock
   return data;
 }
 
-// What needs files is done and is no demand any more.
+// Carries out and clears the demands that need files.
 Result<void> FileSession::do_demand(lang::Outcome& outcome, const lang::TextPlace& from) {
   const lang::Demand demand = std::exchange(outcome.demand, {});
   const auto written = [&](const std::string& name, Result<void> done) {
@@ -138,7 +138,7 @@ Result<void> FileSession::do_demand(lang::Outcome& outcome, const lang::TextPlac
       demand);
 }
 
-// Beside the script that names it; otherwise as the caller's folder has it.
+// Looks next to the script that names the file, and otherwise in the working directory.
 std::string FileSession::find(const std::string& named, const lang::TextPlace& from) const {
   const std::string beside = platform::folder_of(from.file) + named;
   const bool is_whole = named.starts_with('/') || written_.contains(named);
@@ -181,7 +181,7 @@ Result<void> FileSession::load_member(const lang::LoadMember& load, const std::s
   return {};
 }
 
-// The members get their disks in turn; no time passes before the last of them runs.
+// Installs the members' disks one by one, without advancing time until all are running.
 Result<void> FileSession::open(const std::vector<std::string>& paths, lang::Outcome& outcome) {
   const std::string& first = paths.front();
   const bool is_file = platform::file_exists(first) && !platform::folder_exists(first);
@@ -215,7 +215,7 @@ Result<void> FileSession::load(const std::string& file, lang::Outcome& outcome) 
   return {};
 }
 
-// What the script's own lines would print and expect; a question or an end is for the one who reads, not for a file.
+// Runs the script's commands and expectations. Questions and quitting are interactive, so they do not apply here.
 Result<void> FileSession::include(const lang::Script& script, lang::Outcome& outcome) {
   if (depth_ == kDeepest) {
     return fail(Errc::WrongUse, text("{}: {} scripts deep; does one of them include itself?",

@@ -20,7 +20,7 @@ namespace {
 
 constexpr std::size_t kMostAttempts = 16;
 
-// Of the earlier ones goes who has done least: not one that has reached what the task asks for, while there are others.
+// Drops the earlier attempt with the least work, sparing those that completed the task while others remain.
 void forget_one(std::vector<Attempt>& attempts) {
   const auto worth = [](const Attempt& one) {
     return std::pair(one.is_reached, one.commands.size());
@@ -28,7 +28,7 @@ void forget_one(std::vector<Attempt>& attempts) {
   attempts.erase(std::ranges::min_element(attempts.begin(), attempts.end() - 1, {}, worth));
 }
 
-// Nothing is written over that could not be read. Gives its new place.
+// An unreadable record is never overwritten. Moves it away and returns its new path.
 Result<std::string> put_aside(const std::string& file) {
   const auto bytes = platform::read_file(file);
   if (!bytes) return fail(bytes.error());
@@ -74,7 +74,7 @@ Result<LabRecord> LabRecord::read(std::string file, std::string_view bytes, std:
   if (!read) return fail(read.error());
   out.student_ = std::move(read->student);
   out.others_ = std::move(read->labs);
-  // A script of the first format doesn't say which lab's it is.
+  // A script in the first format does not name its lab.
   for (const std::string& name : {out.lab_, std::string()}) {
     if (!out.parts_.empty()) break;
     auto own = out.others_.extract(name);
@@ -150,7 +150,7 @@ Result<void> LabRecord::save() const {
   }
   if (!file_.ends_with(".json"))
     return platform::write_file(file_, to_script(lab_, student_, parts_));
-  // What the file has of other labs stays: another terminal may have written it meanwhile.
+  // Keeps the file's other labs, which another terminal may have written in the meantime.
   const auto bytes =
       platform::file_exists(file_) ? platform::read_file(file_) : Result<std::string>("{}");
   if (!bytes) return fail(bytes.error());

@@ -24,11 +24,11 @@ constexpr std::string_view kRelease = "# Release:";
 constexpr std::string_view kEnd = "# End:";
 constexpr std::string_view kBefore = " before ";
 
-// Of the first format there is no number.
+// The first format has no version number.
 constexpr std::uint64_t kFormat = 2;
 const std::string kFormatName = "format";
 
-// Lines that belong to a command end at an empty one.
+// A multi-line command ends at a blank line.
 std::string command_lines(const std::vector<lang::Command>& commands) {
   std::string out;
   for (const lang::Command& command : commands) {
@@ -75,7 +75,7 @@ std::optional<RecordFact> record_fact(std::string_view name) {
   return out;
 }
 
-// Without what editors and web pages put around and between words: blanks, some of which don't break.
+// Normalizes the spaces, including non-breaking ones, that editors and web pages insert.
 std::string plain_fact(std::string_view words) {
   constexpr std::string_view kHard = "\u00a0";
   std::string out;
@@ -87,7 +87,7 @@ std::string plain_fact(std::string_view words) {
   return std::string(trimmed(out));
 }
 
-// "57 1f3a9c02 7be4d015"; whatever else stands there says nothing.
+// Accepts only the form "57 1f3a9c02 7be4d015", and ignores anything else.
 std::string end_in(std::string_view words) {
   const std::string out = plain_fact(words);
   const bool is_one = !out.empty() && out.find(' ') != std::string::npos &&
@@ -105,7 +105,7 @@ Result<std::vector<lang::Command>> commands_in(const std::string& place, const s
   return out;
 }
 
-// An attempt's own facts. Errors: lines that can't be read.
+// Reads one field of an attempt. Errors: command lines that do not parse.
 Result<void> take_fact(const RecordFact& fact, const Json& object, const std::string& name,
                        const std::string& file, Attempt& out) {
   if (fact.what == "reached") out.is_reached = json_count(object, name) != 0;

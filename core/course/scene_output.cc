@@ -62,7 +62,7 @@ std::string json_of(std::string_view printed) {
   return json_string(valid_utf8(printed));
 }
 
-// Where the text of "  crash        stops a member dead" begins; of any other line a little behind its first word.
+// The hanging indent: the description's column in a help line, or else a little after the first word.
 std::size_t text_column(std::string_view line, std::size_t room) {
   const std::size_t first = std::min(line.find_first_not_of(' '), line.size());
   const std::size_t gap = line.find("  ", first);
@@ -96,7 +96,7 @@ std::string fitted(std::string_view lines, const Style& style) {
 
 std::string narrate(const lang::CommandBody& command, const lang::Outcome& outcome,
                     const Style& style) {
-  // Their output is sentences, not what a client prints.
+  // These commands print prose, not client output.
   if (!style.is_terminal || !is_command(command, {"why", "help"})) return narrate(outcome, style);
   lang::Outcome explained = outcome;
   for (lang::Piece& piece : explained.pieces) {

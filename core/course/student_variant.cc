@@ -27,7 +27,7 @@ bool is_word_letter(char c) {
   return lang::is_letter(c) || lang::is_digit(c) || c == '_';
 }
 
-// What the line tells to begin a cluster with; none = it begins no cluster.
+// The arguments of a `cluster` line, or nothing for any other line.
 std::optional<std::string_view> cluster_in(std::string_view line) {
   const std::vector<std::string_view> words = words_in(line, kBlanks);
   const std::size_t at = !words.empty() && words.front() == "quietly" ? 1 : 0;
@@ -35,7 +35,7 @@ std::optional<std::string_view> cluster_in(std::string_view line) {
   return at + 1 < words.size() ? words[at + 1] : std::string_view();
 }
 
-// "cluster 3 --seed 1" with another seed, which follows from the one that stood there.
+// Replaces the seed of a line such as "cluster 3 --seed 1" with one derived from it.
 std::string with_seed(std::string line, std::uint64_t seed) {
   const auto other = [&](std::uint64_t old) {
     return std::to_string(1 + below(combine(seed, old), 1'000'000));
@@ -62,7 +62,7 @@ std::string with_words(std::string_view line, const Variation& variation) {
   return out;
 }
 
-// Draws that follow from the id.
+// Random values seeded by the student's ID.
 class Dice {
  public:
   explicit Dice(std::uint64_t seed) : seed_(seed) {}
@@ -80,7 +80,7 @@ class Dice {
   std::uint64_t count_ = 0;
 };
 
-// Of a question whose right choice is marked. Where the world marks it, the interpreter does the same.
+// Shuffles a question whose correct choice is marked. The interpreter shuffles those that the simulation answers.
 void shuffle_choices(std::vector<std::string>& lines, std::size_t question, std::uint64_t seed) {
   const auto is_choice = [](const std::string& line) {
     return line.starts_with("- ") || line.starts_with("+ ");
@@ -101,7 +101,7 @@ void shuffle_choices(std::vector<std::string>& lines, std::size_t question, std:
   lines[end] = "~ " + joined(original, " | ");
 }
 
-// As many members as every cluster of the script has.
+// Permutes only the members that every cluster in the script has.
 void exchange_members(const std::vector<lang::SourceLine>& lines, Dice& dice, Variation& out) {
   std::uint64_t members = 9;
   for (const lang::SourceLine& line : lines) {

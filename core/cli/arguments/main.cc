@@ -241,7 +241,7 @@ void add_fuzz(ProgramCommands& all) {
   command->footer("example: orrery fuzz --bug auth_ops_skip_ci_save --seeds 1..5 --save found");
 }
 
-// Started under the name `etcd` the program is the command.
+// When invoked as `etcd`, the program runs that subcommand.
 std::vector<std::string> words_of(int argc, char** argv) {
   std::vector<std::string> out(argv, argv + argc);
   const std::string program = out.empty() ? "" : out.front().substr(out.front().rfind('/') + 1);
@@ -250,7 +250,7 @@ std::vector<std::string> words_of(int argc, char** argv) {
   return out;
 }
 
-// Is the lab among these words of `grade`? Each option but the flags has a value behind it.
+// Whether these arguments of `grade` include the lab. Every option except the boolean flags takes a value.
 bool names_lab(std::span<const std::string> words) {
   for (std::size_t i = 1; i < words.size(); ++i) {
     if (!words[i].starts_with("-")) return true;
@@ -260,7 +260,8 @@ bool names_lab(std::span<const std::string> words) {
   return false;
 }
 
-// What stands behind `--` starts a program: grade 22 -- python3 node.py. Without a lab before it, it's the lab.
+// The words after `--` start a program, as in `grade 22 -- python3 node.py`. With no lab before it, they name the
+// lab.
 std::string take_program(std::vector<std::string>& words) {
   const auto dashes = std::ranges::find(words, "--");
   if (words.empty() || words.front() != "grade" || dashes == words.end()) return {};
@@ -275,9 +276,9 @@ std::string take_program(std::vector<std::string>& words) {
 
 int run(int argc, char** argv) {
   std::vector<std::string> words = words_of(argc, argv);
-  // Its flags are Go's, which CLI11 cannot read.
+  // `etcd` takes Go-style flags, which CLI11 cannot parse.
   if (!words.empty() && words.front() == "etcd") return etcd::run({words.begin() + 1, words.end()});
-  // Its words are those of the program that it becomes.
+  // `classroom` passes its arguments on to the program that it executes.
   if (!words.empty() && words.front() == "classroom")
     return classroom({words.begin() + 1, words.end()});
   CLI::App app{

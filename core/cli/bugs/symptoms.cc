@@ -52,7 +52,7 @@ Result<void> take_release(Complaint& out, const std::string& word) {
   return fail(known.error());
 }
 
-// The six questions, in the order in which their answers tell most.
+// The six questions, the most informative first.
 struct Question {
   std::string words;
   std::string SymptomsOptions::* option;
@@ -88,7 +88,7 @@ const std::vector<Question>& questions() {
   return all;
 }
 
-// Until it is one. False = the input has ended.
+// Repeats the question until the answer is valid. Returns false at the end of input.
 bool ask(platform::Console& console, const Question& question, Complaint& complaint) {
   out(question.words);
   while (true) {
@@ -150,7 +150,7 @@ int symptoms(const SymptomsOptions& options) {
     const auto taken = question.take(complaint, word);
     if (!taken) return stopped(taken.error());
   }
-  // Who gives flags in a script is not asked for more.
+  // A script that passes flags is not prompted for the rest.
   const bool asks =
       !options.json && (platform::is_terminal(platform::StandardStream::In) || !says_something);
   std::optional<platform::Console> console;

@@ -19,7 +19,7 @@ namespace {
 
 namespace fs = std::filesystem;
 
-// Some answers write a member's disk and load it again. They do so in a folder that is gone afterwards, not in yours.
+// Some answers write a member's disk and load it again. They use a temporary folder, not the working directory.
 class OwnFolder {
  public:
   OwnFolder() : before_(fs::current_path()) {

@@ -16,10 +16,10 @@ namespace orrery::cli {
 
 namespace {
 
-// The system's own, which has the libraries that packages install.
+// The system Python, which sees the libraries that distribution packages install.
 constexpr const char* kPython = "/usr/bin/python3";
 
-// Students have clusters in their browsers where labs/page has made a page for them.
+// Students run clusters in their own browsers if labs/page has built the web app.
 bool wants_window(const std::vector<std::string>& words) {
   const bool has_page = std::ranges::any_of(
       std::array{"/site/index.html", "/build/site/index.html"},
@@ -41,7 +41,7 @@ int classroom(const std::vector<std::string>& words) {
                                          "makes, no window is needed",
                                          window)});
   }
-  // -B: nothing is written beside the program.
+  // -B keeps Python from writing bytecode next to the program.
   std::vector<std::string> all{kPython,     "-B",   platform::share_folder() + "/gui/classroom",
                                "--window",  window, "--orrery",
                                own.string()};

@@ -20,7 +20,7 @@ namespace orrery::cli {
 
 namespace {
 
-// One command opens the run at the step; a question is seen where its part begins.
+// The command that opens the run at the relevant step. For a question, that is the start of its part.
 std::string how_to_see(const lab::LostPoint& lost, const std::string& lab, std::size_t part,
                        std::size_t attempt, const std::string& record) {
   std::string out = text("orrery lab {} --part {}", lab, part + 1);

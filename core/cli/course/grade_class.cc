@@ -34,8 +34,9 @@ std::string left_out_of(const std::string& file, const lab::Gradebook& book) {
   return out;
 }
 
-// In the files that were asked for: for a spreadsheet, a browser and learning platforms; and on the terminal.
-// `pages`: for the students. requires: an owner for each row
+// Writes the requested grade files (spreadsheet, HTML, learning platforms) and prints the table. `pages` are the
+// students' feedback pages.
+// requires: an owner for each row
 int tell_points(const GradeOptions& options, const std::string& title,
                 const std::vector<lab::CohortRow>& rows, const std::vector<lab::Owner>& owners,
                 const std::vector<lab::Alike>& alike, const Result<lab::NamedFiles>& pages) {
@@ -58,7 +59,7 @@ int tell_points(const GradeOptions& options, const std::string& title,
   return kHolds;
 }
 
-// -- members of their own: a folder each, with a file `start`
+// -- Raft submissions: one folder per student, with a `start` file
 
 lab::CohortPart graded_member(const lab::Lab& lab, const lab::raft_grader::Stage& stage,
                               const std::string& folder) {
@@ -108,7 +109,7 @@ int grade_programs(const GradeOptions& options, const lab::Lab& lab,
   }
   const std::vector<lab::CohortRow> rows = rows_apart(owners, [&](std::size_t at) {
     const std::string folder = text("{}/{}", place, names[at]);
-    // Whose it is, a record beside the program says.
+    // A lab record next to the program identifies the student.
     const auto record = lab::LabRecord::open(folder + "/course.json");
     return lab::CohortRow{.name = owners[at].name,
                           .student = record ? record->student() : "",
@@ -126,10 +127,10 @@ const lab::code::Task* function_of(const lab::Lab& lab) {
   return tasks.empty() ? nullptr : tasks.front();
 }
 
-// All that one student has handed in as records, in one.
+// All of one student's submitted records, merged.
 struct Recorded {
   lab::LabRecord record = {};
-  std::string trouble = {};  // empty = one at least could be read
+  std::string trouble = {};  // empty = at least one was readable
   std::string notes = {};
 };
 
@@ -159,7 +160,7 @@ Recorded recorded_in(const lab::StudentSubmission& one, const lab::Lab& lab) {
   return out;
 }
 
-// Of several versions the best one counts. `folder`: for what the compiler makes.
+// The best of several versions counts. `folder` receives the compiler's output.
 lab::CohortPart graded_function(const lab::Lab& lab, const lab::code::Task& task,
                                 const std::vector<lab::SubmittedFile>& versions) {
   lab::CohortPart out{.function = task.file(), .most = task.points.size()};
@@ -178,7 +179,7 @@ lab::CohortPart graded_function(const lab::Lab& lab, const lab::code::Task& task
     out.points = points;
     out.lost.clear();
     if (!grade) {
-      // It has another name there than its student has given it.
+      // The compiler saw the file under a different name than the student gave it.
       std::string why = grade.error().detail;
       if (why.starts_with(file)) why = one.path + why.substr(file.size());
       out.lost = why + "\n";
@@ -200,7 +201,7 @@ class Class {
     if (!options.feedback.empty()) core_ = empty_page();
   }
 
-  // In a process of its own.
+  // Runs in a separate process.
   lab::CohortRow row_of(std::size_t at) const {
     const lab::StudentSubmission& one = all_[at];
     const Recorded done = recorded_in(one, lab_);
@@ -208,7 +209,7 @@ class Class {
     const std::string worlds = options_.student.empty() ? done.record.worlds() : options_.student;
     auto course = lab::Course::open(options_.what, worlds);
     if (!course) row.trouble = course.error().detail;
-    // Who has handed in a record that can't be read has no parts that could be looked at.
+    // A student whose record is unreadable has no parts to show.
     const bool is_unread = !done.trouble.empty() && done.record.file().empty();
     const bool has_nothing = one.records.empty() && one.functions.empty();
     lab::Grade graded;
@@ -234,7 +235,7 @@ class Class {
     return row;
   }
 
-  // What each student gets back, where their platform wants it.
+  // The feedback files, at the paths that each student's platform expects.
   lab::NamedFiles feedback() const {
     lab::NamedFiles out;
     for (std::size_t i = 0; i < all_.size(); ++i) {
@@ -266,7 +267,8 @@ class Class {
 
   std::string page_of(std::size_t at) const { return text("{}/{}.html", pages_.folder(), at); }
 
-  // All pages lie in one folder. A platform takes an archive apart, and gives each student their own alone.
+  // Pages can share files only if they stay in one folder. A platform unpacks the archive and gives each student one
+  // page.
   bool has_common_core() const {
     return !core_.empty() && !options_.whole && !options_.feedback.ends_with(".zip");
   }

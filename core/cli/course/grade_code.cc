@@ -32,17 +32,17 @@ using lab::code::Executable;
 using lab::code::LostRule;
 using lab::code::Task;
 
-// The runs that show lost points, as files. They are numbered as the points are, from 1.
+// Saves the runs that show lost points, numbered like the points from 1.
 class LostRuns {
  public:
-  // `name`: with which those of the files begin
+  // `name` is the prefix of the file names.
   LostRuns(const GradeOptions& options, const lab::Lab& lab, std::string_view name)
       : name_(name), folder_(options.save), is_wanted_(!options.save.empty()) {
     const std::string home = platform::data_home();
     if (!is_wanted_ && !home.empty()) folder_ = text("{}/orrery/graded/{}", home, lab.name);
   }
 
-  // Without a home there is no usual place.
+  // There is no default location without a home directory.
   bool has_place() const { return !folder_.empty(); }
   std::string file(std::size_t number) const {
     return text("{}/{}-{}.orrery", folder_, name_, number);
@@ -76,7 +76,7 @@ std::string whose_program(const GradeOptions& options) {
   return options.program.empty() ? lang::word_text(options.files.front()) : "-- " + options.program;
 }
 
-// A function's rules have no names. Empty = there is nothing to see.
+// A function's rules have no names. Returns an empty string if there is no run to show.
 std::string how_to_see(const GradeOptions& options, const LostRule& lost, std::size_t number) {
   if (lost.run.empty()) return "";
   std::string flags = text("--see {}", number);
@@ -87,7 +87,7 @@ std::string how_to_see(const GradeOptions& options, const LostRule& lost, std::s
   return text("orrery grade {} {} {}", options.what, lang::word_text(options.files.front()), flags);
 }
 
-// What students print may hold anything, also what a terminal would obey.
+// Student output may contain anything, including terminal escape sequences.
 std::string harmless(std::string_view printed) {
   constexpr std::size_t kMost = 2'000;
   std::string out;
@@ -148,7 +148,7 @@ std::string json_of_function(const GradeOptions& options, const lab::Lab& lab, c
               lost, json_string(harmless(grade.printed)));
 }
 
-// For a browser that shows what was lost.
+// Saves the WebAssembly module with which a browser replays the lost points.
 Result<void> save_page_core(const GradeOptions& options, const Task& task,
                             const std::string& scratch) {
   const std::string module = scratch + "/orrery.wasm";
@@ -179,11 +179,11 @@ std::string json_of_program(const GradeOptions& options, const lab::Lab& lab,
               grade.points, grade.most, lost);
 }
 
-// The prompt behind the step that decided, with the program in its members from there on.
+// Opens the console after the deciding step, with the student's program as the members from there on.
 int see_program(const GradeOptions& options, const std::string& file) {
   auto run = lab::read_and_replay(file);
   if (!run) return stopped(run.error());
-  // There it is started from here on.
+  // The program is started in that directory from here on.
   std::error_code stays;
   if (options.program.empty()) std::filesystem::current_path(options.files.front(), stays);
   lab::FileSession session;

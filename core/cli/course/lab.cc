@@ -41,7 +41,7 @@ int list_labs() {
 
 class Lesson {
  public:
-  // `grade`: the command that tells what all of it is worth; empty = there is none.
+  // `grade` is the command that grades the work, or empty if there is none.
   Lesson(lab::Course& course, lab::LabRecord& record, std::string grade)
       : course_(course),
         record_(record),
@@ -52,7 +52,7 @@ class Lesson {
                             [this](const lang::Command& command) { follow(command); });
   }
 
-  // `step` above 0: a run of the record's is looked at, and nothing is added to it.
+  // With `step` above 0, a recorded run is only viewed and nothing is added to the record.
   int run(std::size_t part, std::size_t step, std::size_t attempt) {
     looks_back_ = step > 0;
     attempt_ = attempt;
@@ -109,7 +109,7 @@ class Lesson {
     course_.answer(*heard.answer);
   }
 
-  // Who only looks leaves what the record has. Answers are told apart by their order, so those left out stand there
+  // Viewing alone does not change the record. Answers are identified by their order, so skipped ones are recorded
   // too.
   void keep_line(const std::string& line) {
     if (looks_back_) return;
@@ -117,7 +117,7 @@ class Lesson {
     record_.add(line);
   }
 
-  // The world may have shown it already.
+  // The simulation may already have revealed the answer.
   void tell_answer() {
     const auto& asked = course_.session().interpreter().asked();
     if (!open_question_ || !asked || asked->ask.is_revealed()) return;
@@ -125,14 +125,14 @@ class Lesson {
     open_question_.reset();
   }
 
-  // A power cut costs no more than a part.
+  // Saves the record, so that a crash loses at most one part.
   void keep() {
     const auto kept = record_.file().empty() ? Result<void>() : record_.save();
     if (!kept && !is_warned_) err(kept.error().detail + "\n");
     is_warned_ = is_warned_ || !kept;
   }
 
-  // Where a grade says that there is something to see.
+  // Opens the step that a grade report refers to.
   int look_back(std::size_t step) {
     lab::play_again(course_, record_.commands_of(course_.part(), attempt_));
     course_.set_look_up(goes_on);
@@ -171,7 +171,7 @@ class Lesson {
     return kHolds;
   }
 
-  // Keeps the line, and says when the task is done.
+  // Records the line, and announces when the task is done.
   void follow(const lang::Command& command) {
     // With arguments, `continue` runs the cluster and belongs in the record.
     const lang::Arguments* onward = lang::arguments_of(command.body, "continue");
@@ -201,8 +201,7 @@ class Lesson {
     if (!grade_.empty()) out(text("`{}` counts the points of the whole lab.\n", grade_));
   }
 
-  // What was stopped goes on when it is played again, files are not read then, and another password makes another
-  // world.
+  // A replay can end elsewhere: an interrupted command runs on, files are not read, and a password changes the world.
   void note_end(const lang::CommandBody& body, const std::string& kept) {
     const lang::Arguments* show = lang::arguments_of(body, "show");
     const bool is_other = platform::Interrupt::came() || kept != lang::to_text(body) ||
@@ -213,7 +212,7 @@ class Lesson {
     record_.note_end(leads_there_ ? lab::end_of(course_.session().interpreter().timeline()) : "");
   }
 
-  // What was answered is kept in words.
+  // Answers are recorded as text, not as numbers.
   std::string line_of(const lang::CommandBody& body) const {
     const lang::Arguments* answer = lang::arguments_of(body, "answer");
     const auto& asked = course_.session().interpreter().asked();
@@ -245,8 +244,8 @@ class Lesson {
   lab::LabRecord& record_;
   Conversation conversation_;
   std::string grade_;
-  std::optional<lang::Ask> open_question_;  // the world has not shown its answer
-  std::size_t skipped_ = 0;                 // questions that were left open, and are not kept yet
+  std::optional<lang::Ask> open_question_;  // its answer has not been revealed yet
+  std::size_t skipped_ = 0;                 // skipped questions that are not recorded yet
   bool looks_back_ = false;
   std::size_t attempt_ = 0;   // that is looked at
   bool has_control_ = false;  // the task has been told
@@ -254,7 +253,7 @@ class Lesson {
   bool is_done_ = false;      // and said
   bool was_done_ = false;     // before `again`, too
   bool is_warned_ = false;
-  bool leads_there_ = true;  // the part's lines lead to the same place when they are played again
+  bool leads_there_ = true;  // replaying the part's lines reaches the same state
 };
 
 // A record is kept in a terminal session, or when the user names a file.
@@ -299,7 +298,7 @@ int lab(const LabOptions& options) {
   const int status = Lesson(*course, *record, grade_command(options, *record))
                          .run(options.part - 1, options.step, options.attempt);
   const auto kept = record->file().empty() ? Result<void>() : record->save();
-  // Who has no place for the usual one has not asked for it either.
+  // Failing to open the record is an error only if the user named the file.
   if (!kept && !options.record.empty()) return stopped(kept.error());
   if (options.save.empty()) return status;
   const auto saved = course->session().save(options.save);

@@ -14,7 +14,7 @@ namespace orrery::cli {
 
 namespace {
 
-constexpr rlim_t kCpuSecondsPerStudent = 60;  // of one student, on the processor
+constexpr rlim_t kCpuSecondsPerStudent = 60;  // CPU time, not wall time
 constexpr rlim_t kMostBytes = 4'000'000'000;
 
 void limit_itself() {

@@ -30,15 +30,16 @@ std::vector<std::string> lines_that_say(const std::string& bytes) {
   return out;
 }
 
-// "/opt/go/bin/go" -> "/opt/go"; the program alone, where people keep their own things there, too.
+// The installation to allow: "/opt/go/bin/go" -> "/opt/go". Only the program itself if that folder has personal files
+// too.
 std::string home_of(const std::string& language) {
   const fs::path home = fs::path(language).parent_path().parent_path();
   const std::string below = home == "/" ? "/" : home.string() + "/";
   return (platform::data_home() + "/").starts_with(below) ? language : home.string();
 }
 
-// Compilers and interpreters, found where they are: the ways to them that pyenv and rustup lay lead through files that
-// a student's program is not to read.
+// Resolves compilers and interpreters to their real paths, because the shims of pyenv and rustup go through files
+// that a student's program must not read.
 class Languages {
  public:
   void need(const std::string& line) {
@@ -58,7 +59,7 @@ class Languages {
   std::vector<std::string> runnable_{"/usr", "/bin", "/lib", "/lib64"};
 };
 
-// What a compiler has to say, or why it was stopped; empty = it has done its work.
+// Returns the compiler's errors or the reason why it was stopped, or an empty string on success.
 std::string make_program(const std::string& line, const std::string& folder,
                          const Languages& languages) {
   constexpr platform::Limits kLimits{
@@ -71,7 +72,7 @@ std::string make_program(const std::string& line, const std::string& folder,
   return text("{} didn't work: {}\n", line, ended->printed.substr(0, 2'000));
 }
 
-// Nothing in there is a person's own, or another student's.
+// These paths contain no personal files and no other student's work.
 platform::SandboxPaths rooms_of_member(const std::string& folder, const std::string& stories,
                                        const Languages& languages) {
   platform::SandboxPaths out{
@@ -84,7 +85,7 @@ platform::SandboxPaths rooms_of_member(const std::string& folder, const std::str
   return out;
 }
 
-// Of each process from here on, and for all its life.
+// Applies lifetime limits to every process started from here on.
 void take_whole_limits() {
   constexpr rlimit kSeconds{.rlim_cur = 120, .rlim_max = 120};
   constexpr rlim_t kMemory = rlim_t{2} << 30U;
@@ -95,7 +96,7 @@ void take_whole_limits() {
 
 Result<lab::code::CodeGrade> grade_here(const lab::Lab& lab, const lab::raft_grader::Stage& stage,
                                         const std::string& folder) {
-  // Where compilers may write: Go keeps what it has compiled.
+  // Compilers need a writable location, such as Go's build cache.
   ::setenv("GOCACHE", (folder + "/.cache").c_str(), 1);
   ::setenv("TMPDIR", folder.c_str(), 1);
   std::vector<std::string> lines =

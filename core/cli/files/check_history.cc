@@ -33,7 +33,7 @@ std::string key_words(const KeyVerdict& one) {
   return one.key.empty() ? std::string() : text("key {}: ", quoted(one.key));
 }
 
-// What there was too little of.
+// Names the limit that was exhausted.
 std::string limit_of(const HistoryVerdict& verdict, const CheckHistoryOptions& options) {
   const auto lacks_memory = [](const KeyVerdict& one) {
     return one.shortage == checks::Shortage::Memory;

@@ -17,7 +17,7 @@ std::string bare_name(const std::string& file) {
   return name.substr(0, name.rfind('.'));
 }
 
-// As text alone where that is wanted, or where nothing else can be had.
+// Produces a text-only page if that was requested or the web app is unavailable.
 Result<std::string> page_of(const std::string& title, const sim::Timeline& timeline,
                             const ShareOptions& options) {
   const std::string shell = options.text ? "" : empty_page();

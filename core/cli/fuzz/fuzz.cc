@@ -26,7 +26,7 @@ namespace {
 using Clock = std::chrono::steady_clock;
 
 constexpr std::uint32_t kMostWorkers = 256;
-constexpr int kSignOfLife = 500;  // units: milliseconds, between two signs of life
+constexpr int kSignOfLife = 500;  // milliseconds between progress updates
 
 // Every `stride`th from the first on.
 struct Seeds {
@@ -52,7 +52,7 @@ double at_share(std::vector<double> times, double share) {
   return times[static_cast<std::size_t>(std::lround(last * share))];
 }
 
-// What the seeds are seeds of, in the words of the command line.
+// The campaign's configuration, as command-line options.
 std::string world_of(const FuzzCommand& command) {
   const fuzz::FuzzOptions& options = command.options;
   std::string out;
@@ -68,7 +68,7 @@ std::string world_of(const FuzzCommand& command) {
   return out;
 }
 
-// In a process of its own, which can't share the members' processes with others.
+// Runs in a worker process, which cannot share node processes with the others.
 SeedReport fuzz_in_workers(FuzzCommand command, std::uint64_t seed) {
   const programs::NodeProcessPool node_pool;
   command.options.invariants.programs = node_pool.programs();
@@ -133,7 +133,7 @@ class Fuzz {
     lose(done.job, done.trouble.empty() ? "its report is not whole" : done.trouble);
   }
 
-  // What the others have found counts all the same.
+  // The other workers' findings still count.
   void lose(std::uint64_t seed, const std::string& how) {
     ++lost_;
     err(text("{}seed {} gave no result: its process {}; orrery fuzz --seeds {} runs it alone\n",
@@ -205,9 +205,9 @@ int merge(const FuzzCommand& command) {
   return merged->violations.empty() ? kHolds : kDoesNotHold;
 }
 
-// What the words of the command line say beyond themselves.
+// Validates and interprets the command's options.
 Result<void> read_words(FuzzCommand& command) {
-  // Long runs find little in programs: what goes wrong goes wrong at an election.
+  // Long runs find little in student programs, whose bugs show up around elections.
   constexpr std::uint64_t kOfPrograms = 600;
   const bool is_usual = command.options.budget == fuzz::FuzzOptions().budget;
   if (!command.options.program.empty() && is_usual) command.options.budget = kOfPrograms;

@@ -18,7 +18,7 @@ namespace orrery::cli {
 namespace {
 
 constexpr std::size_t kMostMoments = 12;
-constexpr std::size_t kMostValue = 40;  // longer ones are no moment that anybody could read
+constexpr std::size_t kMostValue = 40;  // longer values make unreadable conditions
 constexpr std::uint64_t kMostTries = 20'000'000;
 
 // Ordered by how often they break programs. A partitioned member's leases expire without its clients being told.
@@ -32,7 +32,7 @@ bool is_easily_read(const std::string& words) {
   });
 }
 
-// Each state that the store comes to, and a fault there; one fault after the other, as the first are the likeliest.
+// Pairs each state that the store reaches with each fault, ordered by fault because the first ones are the likeliest.
 std::vector<std::string> lines_to_try(const TriedClient& first, std::uint32_t members) {
   std::vector<std::string> moments;
   for (const auto& [key, value] : first.puts) {
@@ -40,7 +40,7 @@ std::vector<std::string> lines_to_try(const TriedClient& first, std::uint32_t me
     std::string moment = text(R"(value("{}") == "{}")", key, value);
     if (std::ranges::find(moments, moment) == moments.end()) moments.push_back(std::move(moment));
   }
-  // Values that are new each time say nothing of the next run; the number of changes does.
+  // Values that change on every run cannot be triggers, but the number of writes can.
   for (std::size_t i = 1; moments.empty() && i <= std::min(first.puts.size(), kMostMoments); ++i) {
     moments.push_back(text("rev(n1) >= {}", i + 1));
   }
@@ -87,7 +87,7 @@ bool is_fault(const lang::RecordedAction& action) {
   return action.text.starts_with("cut ") || action.text.starts_with("crash ");
 }
 
-// With two remarks: where the fault comes, and what is wrong in the end.
+// Adds two remarks to the run: where the fault is injected, and the final violation.
 lang::SavedRun explained(lang::SavedRun run, const std::string& line,
                          const std::string& order_violation) {
   if (run.commands.empty()) return run;
@@ -98,7 +98,7 @@ lang::SavedRun explained(lang::SavedRun run, const std::string& line,
     before.erase(fault, before.end());
     run.commands.push_back(std::move(rest));
   }
-  // A remark belongs to the step behind it.
+  // A remark belongs to the step after it.
   std::vector<lang::RecordedAction>& last = run.commands.back().actions;
   if (last.empty()) return run;
   lang::RecordedCommand end{
@@ -165,7 +165,7 @@ int fuzz_with_client(const FuzzCommand& asked) {
     err(text("{} of {}: {}\n", i + 1, lines.size(), lines[i]));
     const auto tried = try_client(command.client, config, {lines[i]});
     if (!tried) return stopped(tried.error());
-    // Who was ended in the middle of a line has told the rest all the same.
+    // A program that was killed in the middle of a line still produced a usable history.
     const auto judged =
         judge_printed(tried->printed.substr(0, tried->printed.find_last_of('\n') + 1));
     if (!judged || judged->order != checks::Order::None || tried->faults.empty()) continue;

@@ -35,7 +35,7 @@ struct Merge {
   MergedFuzzReport out;
   std::multimap<std::uint64_t, std::string> violations;  // by seed
   std::optional<Campaign> campaign;
-  std::string first;                           // the file that said which campaign it is
+  std::string first;                           // the first file, which defined the campaign
   std::map<std::uint64_t, std::string> parts;  // by number: the file
 };
 

@@ -22,10 +22,10 @@ namespace {
 
 using Clock = std::chrono::steady_clock;
 
-constexpr std::uint64_t kStretch = 1'000;           // units: steps, between two signs of life
+constexpr std::uint64_t kStretch = 1'000;           // steps between progress updates
 constexpr std::uint64_t kShrinkBudget = 3'000'000;  // units: steps
 constexpr std::uint64_t kScriptWriterBudget = 1'000'000;
-// Of the time for a shorter run, how much goes into leaving things out; the rest finds the words.
+// The part of the time limit spent on shrinking. The rest goes into writing the script.
 constexpr std::chrono::milliseconds shrinking(const FuzzCommand& command) {
   return std::chrono::seconds(command.time_limit) * 2 / 3;
 }
@@ -88,7 +88,7 @@ struct Shrunk {
   std::uint64_t to = 0;
   std::uint64_t lines = 0;
   std::string script;
-  std::string file;  // where it stands; empty = nowhere yet
+  std::string file;  // where it was saved; empty = not saved
 };
 
 // The shorter run as a script: in a file beside the saved run, or to be printed.

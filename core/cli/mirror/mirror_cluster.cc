@@ -17,7 +17,7 @@ constexpr Nanos kTimeLimit = seconds(10);
 constexpr Nanos kFirstResponse = seconds(5);
 constexpr std::string_view kNoAuth = "etcdserver: authentication is not enabled";
 
-// A request of one of the services, inside the closed sets; null = another one.
+// Extracts a specific request from the nested variants, or returns null.
 template <class Outer, class Inner>
 Inner* request_in(rpc::Request& request) {
   auto* outer = get_if<Outer>(&request);
@@ -108,7 +108,7 @@ Reply MirroredCluster::enable_auth(std::size_t endpoint, const rpc::Request& req
   return send(endpoint, request, token);
 }
 
-// The list, and then each of it; the last answer counts.
+// Lists the alarms and disarms each. The last response is the result.
 Reply MirroredCluster::disarm(std::size_t endpoint, const rpc::Request& request,
                               const std::string& token) {
   Reply reply = send(endpoint, rpc::MaintenanceRequest(rpc::AlarmRequest{}), token);
@@ -123,7 +123,7 @@ Reply MirroredCluster::disarm(std::size_t endpoint, const rpc::Request& request,
   return reply;
 }
 
-// etcdctl looks for it before it moves a leader.
+// etcdctl finds the leader's endpoint before it transfers leadership.
 std::size_t MirroredCluster::leaders_endpoint() {
   for (std::size_t i = 0; i < callers_.size(); ++i) {
     const auto status = status_at(callers_[i]);

@@ -39,7 +39,7 @@ constexpr Nanos kLongestWait = seconds(60);
 constexpr Nanos kEventTimeout = seconds(3);
 constexpr Nanos kSurplusTimeout = millis(200);
 
-// Answered before the next command, whatever the script says.
+// Makes the call complete before the next command, even if the script runs it in the background.
 lang::Command in_foreground(lang::Command command) {
   if (auto* plain = get_if<lang::PlainCommand>(&command.body)) {
     plain->arguments.leave_out("--background");
@@ -47,7 +47,7 @@ lang::Command in_foreground(lang::Command command) {
   return command;
 }
 
-// A watch that the model has and the cluster, too.
+// A watch that exists both in the simulator and on the real cluster.
 struct Pair {
   std::uint32_t line = 0;
   std::string words;
@@ -108,7 +108,7 @@ class Mirror {
              why));
   }
 
-  // Of the cluster's line of releases. A preset names its own; nothing is said of it.
+  // Whether it is the real cluster's minor version. A preset names its own release and is not reported.
   bool is_as_new(const std::string& version) const {
     const auto wanted = etcd::version_of(version);
     const auto here = etcd::version_of(cluster_.version());
@@ -148,7 +148,7 @@ class Mirror {
 
   // -- before a client's command
 
-  // A script that says nothing of a cluster has the usual one.
+  // A script without a `cluster` line gets the default cluster.
   void begin() {
     if (began_) return;
     if (!is_made_) {
@@ -170,7 +170,7 @@ class Mirror {
     base_ = Clock::now();
   }
 
-  // The cluster gets the time that has passed in the model, and is asked what programs have asked there.
+  // Waits as long as the simulation did, and sends the real cluster the requests that client programs made meanwhile.
   void wait_for_model() {
     follow_programs(world().now());
     wait_until(world().now());
@@ -301,7 +301,7 @@ class Mirror {
     return out;
   }
 
-  // Until it has heard so much, or nothing comes any more.
+  // Reads until `wanted` events have arrived or the time limit passes.
   static void listen(Pair& pair, std::size_t wanted, Nanos time_limit) {
     if (pair.stream == nullptr) return;
     while (pair.heard.size() < wanted) {
@@ -311,7 +311,7 @@ class Mirror {
     }
   }
 
-  // As much as the model has heard; and, a moment later, what came besides.
+  // Waits for as many events as the simulated watch received, and briefly for any extra ones.
   void end_watches(const std::vector<std::string>& names) {
     for (const std::string& name : names) {
       listen(pairs_.at(name), model_heard(name).size(), kEventTimeout);
@@ -351,9 +351,9 @@ class Mirror {
   const MirrorOptions& options_;
   MirroredCluster cluster_;
   lang::Interpreter model_;
-  bool is_made_ = false;  // the script has said of what kind the cluster is
+  bool is_made_ = false;  // the script has created its cluster
   bool began_ = false;    // a client has asked something
-  Nanos model_base_;      // what the model's clock showed when `base_` was
+  Nanos model_base_;      // the simulated time at `base_`
   Clock::time_point base_;
   std::map<std::string, Pair> pairs_;  // by the watch's name
   ProgramCalls programs_;

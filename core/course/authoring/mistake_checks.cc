@@ -11,7 +11,7 @@ namespace orrery::lab {
 
 namespace {
 
-// It looks, or lets the world go on by itself: who leaves it out has done the same.
+// Whether the command only inspects or lets time pass, so that omitting it changes nothing.
 bool is_idle(const lang::Command& command) {
   return is_one_of(first_word(lang::to_text(command.body)),
                    {"step", "run", "settle", "until", "print", "show", "why", "get", "watch", "log",
@@ -48,7 +48,7 @@ Result<std::vector<Mistake>> mistakes_worth_points(const Course& course,
     const PartGrade& one = waited->parts[part];
     if (one.points > 0) out.push_back({.part = part, .points = one.points, .most = one.most});
   }
-  // In each part another line is forgotten at once.
+  // Each round omits one line from every part.
   for (std::size_t turn = 0; turn < most; ++turn) {
     LabRecord record;
     for (std::size_t part = 0; part < ways.size(); ++part) {

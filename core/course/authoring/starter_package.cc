@@ -32,7 +32,7 @@ bool is_shown(const Commands& commands, std::size_t at, std::size_t turn) {
   return false;
 }
 
-// Who hears another's number has another choice with it.
+// Shuffles the choices per student, so that copying a choice's number does not help.
 void shuffle_for(const std::string& student, lang::Ask& ask) {
   const Digest whose = digest_bytes(student);
   for (std::size_t i = ask.choices.size(); i > 1; --i) {
@@ -89,7 +89,7 @@ Result<std::string> script_for(const Course& course, const lang::Script& script,
   return out;
 }
 
-// The answers that readers of the web fold away.
+// Removes the answers that the web version shows collapsed.
 std::string without_answers(std::string text) {
   constexpr std::string_view kEnd = "</details>";
   for (std::size_t at = text.find("<details>"); at != std::string::npos;

@@ -25,7 +25,7 @@ std::uint32_t crc32_of(std::string_view bytes) {
   return ~crc;
 }
 
-// What both headers of a file have in common: version 1.0, UTF-8 names, stored, 1 January 1980.
+// The fields shared by a file's two headers: version 1.0, UTF-8 names, no compression, dated January 1, 1980.
 void put_facts(std::string& out, const std::pair<std::string, std::string>& file) {
   const auto size = static_cast<std::uint32_t>(file.second.size());
   put_number(out, 10, 2);
@@ -53,7 +53,7 @@ std::string zip_of(const NamedFiles& files) {
     put_number(directory, 0x0201'4b50, 4);
     put_number(directory, 10, 2);
     put_facts(directory, file);
-    put_number(directory, 0, 2);  // no comment, first disk, bytes, no rights
+    put_number(directory, 0, 2);  // no comment, disk 0, binary, no permissions
     put_number(directory, 0, 2);
     put_number(directory, 0, 2);
     put_number(directory, 0, 4);

@@ -27,7 +27,7 @@ using platform::write_all;
 int tell_point(std::string_view task_name, std::size_t number) {
   const Task* task = find_task(task_name);
   if (task == nullptr || number >= task->points.size()) return 1;
-  // A line that the function prints is out at once, however its process ends.
+  // Line buffering preserves the function's output however the process ends.
   std::setvbuf(stdout, nullptr, _IOLBF, BUFSIZ);
   platform::shut_in();
   write_all(platform::kTells, to_text(try_point(task->points[number])));

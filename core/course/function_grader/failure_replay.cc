@@ -17,7 +17,7 @@ const std::vector<sim::CommandMark>& lines_of_run(const sim::Timeline& run) {
   return run.branches()[run.branch()].commands;
 }
 
-// Where Step stops behind `begin`, up to `end`.
+// The positions at which Step stops between `begin` and `end`.
 std::vector<std::size_t> stops_between(const sim::Timeline& run, std::size_t begin,
                                        std::size_t end) {
   std::vector<std::size_t> out;
@@ -30,11 +30,11 @@ std::vector<std::size_t> stops_between(const sim::Timeline& run, std::size_t beg
     if (narration::tell(before, action, world).said.rank <= narration::Rank::Story)
       out.push_back(at);
   }
-  out.push_back(end);  // the last step, whatever it tells
+  out.push_back(end);  // always include the last step
   return out;
 }
 
-// 0 = the whole run is no longer than a story may be.
+// Returns 0 if the whole run is within the limit on presses.
 std::size_t last_presses(const sim::Timeline& run, std::size_t step) {
   const std::vector<std::size_t> stops = stops_between(run, 0, step);
   return stops.size() > kMostPresses ? stops[stops.size() - kMostPresses - 1] : 0;
@@ -52,7 +52,7 @@ sim::Timeline shown_up_to(const sim::Timeline& run, std::size_t step, std::size_
     if (begins) out.begin_command(std::string(kBegin));
     const auto first = line;
     for (; line != lines.end() && line->at <= at; ++line) out.begin_command(line->line);
-    // What goes on across the beginning has no line of its own there.
+    // A command that spans the start has no line of its own there.
     if (begins && line == first) out.begin_command("step");
     if (!out.perform(run.action_before(at + 1))) break;
   }

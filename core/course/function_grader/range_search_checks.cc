@@ -24,7 +24,8 @@ std::string words_of(const Ranges& ranges) {
   return all.empty() ? "none" : narration::list_words(all);
 }
 
-// What a search for m finds. Their tree has the middle one at its top. requires: three ranges, ascending
+// The ranges that a search for m finds. The middle range is the root of the tree.
+// requires: three ranges, ascending
 Ranges found_in(const Ranges& ranges) {
   IntervalTree<int> tree;
   for (const std::string& range : ranges) {
@@ -71,10 +72,10 @@ std::string not_begun() {
   return search_must_not_find("nz", {"az", "nz", "oz"});
 }
 
-// A thousand neighbours, each with a range of its own: "0000" to "0001", and so on.
+// Builds a thousand adjacent ranges: "0000" to "0001", and so on.
 std::string looks_for(std::string_view key, std::string_view where) {
   constexpr std::uint64_t kRanges = 1'000;
-  constexpr std::uint64_t kEnough = 40;  // twice the height of the highest tree of so many
+  constexpr std::uint64_t kEnough = 40;  // twice the maximum height of such a tree
   IntervalTree<int> tree;
   for (std::uint64_t i = 0; i < kRanges; ++i) {
     tree.put({Blob(text("{:04}", i)), Blob(text("{:04}", i + 1))}, 0);
@@ -96,7 +97,7 @@ std::string near_the_beginning() {
   return looks_for("0010", "near the beginning");
 }
 
-// `show n1 matches` counts what the search has looked at.
+// `show n1 matches` counts the nodes that the search visited.
 const std::string kManyRanges = R"(cluster 1
 until leader != none within 5s
 repeat 9 watch a% --prefix

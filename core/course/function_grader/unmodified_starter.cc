@@ -7,7 +7,7 @@ namespace orrery::lab::code {
 
 namespace {
 
-// Up to the quote that ends it: blanks count in there.
+// The literal up to its closing quote. Whitespace is significant inside it.
 std::string_view quoted_in(std::string_view source) {
   std::size_t at = 1;
   while (at < source.size() && source[at] != source.front() && source[at] != '\n') {

@@ -30,14 +30,14 @@ std::size_t most_parts(const std::vector<CohortRow>& rows) {
   return out;
 }
 
-// The question, or the first sentence: what stands behind it is each student's own.
+// The question or the first sentence. The rest differs per student.
 std::string_view gist_of(std::string_view lost) {
   const bool is_question = lost.starts_with('"');
   const std::size_t end = lost.find(is_question ? "\" " : ". ");
   return lost.substr(0, end == std::string_view::npos || !is_question ? end : end + 1);
 }
 
-// What was missing, and to how many.
+// Each lost point, and the number of students who lost it.
 std::vector<std::pair<std::string, std::size_t>> losses(const std::vector<CohortRow>& rows,
                                                         std::size_t part) {
   std::map<std::string, std::size_t> counts;
@@ -59,7 +59,7 @@ constexpr std::string_view kStyle =
     "td.all{background:#dff2df}td.some{background:#fff3cd}td.none{background:#f8dada}"
     "pre{margin:.3em 0;white-space:pre-wrap}td.lines{white-space:pre-line;overflow-wrap:anywhere}";
 
-// So many letters has a terminal to show.
+// The display width of the text, in characters.
 std::size_t letters_in(std::string_view words) {
   return static_cast<std::size_t>(std::ranges::count_if(
       words, [](char c) { return (static_cast<unsigned char>(c) & 0xc0U) != 0x80U; }));

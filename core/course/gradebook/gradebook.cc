@@ -26,7 +26,7 @@ std::size_t most_points(const std::vector<CohortRow>& rows) {
   return out;
 }
 
-// Moodle takes a quote behind a backslash for a letter, and then the whole file for damaged.
+// Moodle treats a quote after a backslash as escaped, and then rejects the whole file.
 std::string without_backslashes(std::string_view words, std::string_view instead) {
   std::string out;
   for (const char c : words) out += c == '\\' ? instead : std::string_view(&c, 1);
@@ -51,7 +51,7 @@ std::string name_cell(const CohortRow& row) {
   return csv_cell(without_backslashes(row.name, "/"));
 }
 
-// For the assignment's own import, which knows whom it has given a number.
+// For the assignment's grading worksheet, which identifies students by Moodle's own numbers.
 Gradebook moodle_worksheet(const std::vector<CohortRow>& rows, const std::vector<Owner>& owners) {
   Gradebook out{.csv = csv_line({"Identifier", "Full name", "Grade", "Maximum Grade",
                                  "Last modified (grade)", "Feedback comments"})};
@@ -61,7 +61,7 @@ Gradebook moodle_worksheet(const std::vector<CohortRow>& rows, const std::vector
       out.left_out.push_back(row.name + ": the files have no number of Moodle's");
       continue;
     }
-    // Without points there is a comment all the same, and earlier points stay.
+    // An empty grade still imports the comment, and keeps any earlier points.
     const std::string points = row.trouble.empty() ? std::to_string(row.points()) : "";
     out.csv += csv_line({"Participant " + owners[i].id, name_cell(row), points,
                          std::to_string(most_points(rows)), "-", csv_cell(comment_of(row))});

@@ -40,7 +40,7 @@ std::string in_a_row(const std::vector<std::string_view>& words, std::size_t beg
   return out;
 }
 
-// "Anna Smith_12_assignsubmission_file", a folder, or the same before the name of a file. Some put an account's name
+// Parses "Anna Smith_12_assignsubmission_file", as a folder or as a file name prefix. Some sites put the account name
 // first.
 std::optional<Owner> of_moodle(std::string_view part, std::string* rest) {
   const std::vector<std::string_view> words = parts_of(part, '_');
@@ -59,7 +59,7 @@ std::optional<Owner> of_moodle(std::string_view part, std::string* rest) {
 // "smithanna_LATE_12_345_vote.cc"; "anon_x1y2z_345_vote.cc" where names are hidden.
 std::optional<Owner> of_canvas(std::string_view file, std::string* rest) {
   const std::vector<std::string_view> words = parts_of(file, '_');
-  // Who was late is told behind the name, or first of all where that is hidden.
+  // LATE follows the name, or comes first if names are hidden.
   const bool is_late = words.size() > 1 && (words[0] == "LATE" || words[1] == "LATE");
   const std::size_t id = is_late ? 2 : 1;
   const bool is_hidden = id < words.size() && words[id - 1] == "anon";
@@ -94,7 +94,7 @@ std::optional<Owner> owner_of(std::string_view path) {
   for (std::size_t i = 0; i + 1 < parts.size(); ++i) {
     if (auto owner = of_ilias(parts[i])) return owner;
   }
-  // An archive has the platform's name, and what lies in it has its student's.
+  // The platform names the archive, but the student named the files in it.
   for (const std::string_view part : parts) {
     const bool is_file = part.data() == parts.back().data() || is_archive(part);
     auto owner = is_file ? of_canvas(part, nullptr) : std::nullopt;

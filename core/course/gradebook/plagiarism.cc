@@ -20,10 +20,9 @@ using lang::html_text;
 
 constexpr std::size_t kFewest =
     5;  // smallest class in which common lines can be told from copied ones
-constexpr std::size_t kShortest =
-    8;  // lines of their own, for two who have typed the same and nothing else
+constexpr std::size_t kShortest = 8;  // fewest original lines for reporting two identical records
 
-// Blanks say nothing, nor does the number of a choice whose words follow.
+// Ignores whitespace, and a choice's number if its text follows.
 std::string plain(std::string_view line) {
   std::string out;
   for (const char c : line) {
@@ -44,7 +43,7 @@ std::string all_typed(const CohortRow& row) {
   return out;
 }
 
-// What the lab doesn't say itself. A right answer is right for everybody.
+// The lines that are not in the lab itself. Correct answers are excluded, since everyone shares them.
 std::set<std::string> own_lines(const CohortRow& row, const std::string& lab) {
   std::set<std::string> out;
   for (std::string& line : plain_lines(all_typed(row))) {
@@ -54,7 +53,7 @@ std::set<std::string> own_lines(const CohortRow& row, const std::string& lab) {
   return out;
 }
 
-// How often something happens by chance, as a power of two: 3 = one time in eight.
+// The rarity in bits: 3 means one time in eight.
 std::size_t rarity_of(std::size_t who, std::size_t all) {
   return static_cast<std::size_t>(std::bit_width(all / who)) - 1;
 }
@@ -75,7 +74,7 @@ std::optional<Alike> compare(const std::vector<std::set<std::string>>& lines, co
   }
   std::size_t rarity = 0;
   for (const std::string& line : out.shared) rarity += rarity_in_class(line);
-  // So many pairs are there, and one time in sixteen may be chance.
+  // Corrects for the number of pairs, allowing a false positive one time in sixteen.
   const auto pairs = static_cast<std::size_t>(std::bit_width(lines.size() * lines.size() / 2));
   const bool is_rare = !is_small && rarity >= pairs + 4;
   if (!is_rare && !out.is_same) return std::nullopt;

@@ -22,18 +22,18 @@ namespace orrery::lab {
 
 namespace {
 
-constexpr std::uint64_t kMostOfOne = 1'000'000'000;  // of one person's archive, with those in it
+constexpr std::uint64_t kMostOfOne = 1'000'000'000;  // per student's archive, including nested ones
 constexpr std::uint64_t kLargest = 16'000'000;       // that is looked into
 constexpr int kMostNested = 6;                       // archives in each other
 
-// What systems leave in folders and archives.
+// Metadata files that operating systems leave in folders and archives.
 bool is_litter(std::string_view path) {
   const std::string_view name = path.substr(path.rfind('/') + 1);
   return name.starts_with('.') || name == "Thumbs.db" || name == "desktop.ini" ||
          path.starts_with("__MACOSX/") || path.find("/__MACOSX/") != std::string_view::npos;
 }
 
-// Where a path leads when all its links are followed; empty = nowhere.
+// The path with all symbolic links resolved, or empty if it does not exist.
 std::string real_path(const std::string& path) {
   const std::unique_ptr<char, decltype(&std::free)> real(::realpath(path.c_str(), nullptr),
                                                          &std::free);
@@ -49,7 +49,7 @@ struct Found {
 class Finder {
  public:
   void add_folder(const std::string& folder, const std::string& shown) {
-    // A link may lead back to where it lies.
+    // A symbolic link may form a cycle.
     const std::string real = real_path(folder);
     if (real.empty() || !around_.insert(real).second) return;
     for (const std::string& name : platform::names_in(folder)) {
@@ -63,12 +63,12 @@ class Finder {
     around_.erase(real);
   }
 
-  // Errors: nothing of it can be had.
+  // Errors: nothing could be extracted.
   Result<void> add_archive(const std::string& path, const std::string& shown) {
     if (depth_ == kMostNested) {
       return fail(Errc::WrongUse, "there are too many archives in each other");
     }
-    // The first may be a whole class's.
+    // The outermost archive may hold a whole class.
     std::uint64_t all = platform::kMostStored;
     std::uint64_t own = kMostOfOne;
     std::uint64_t* const before = room_;
@@ -118,8 +118,8 @@ class Finder {
   }
 
   std::vector<Found> found_;
-  std::set<std::string> around_;   // the folders in which it is
-  std::uint64_t* room_ = nullptr;  // of the archive that is read
+  std::set<std::string> around_;   // the enclosing folders, to detect cycles
+  std::uint64_t* room_ = nullptr;  // remaining size budget of the current archive
   int depth_ = 0;                  // archives around it
 };
 
@@ -140,7 +140,7 @@ std::string stem_of(std::string_view name) {
   return out.empty() ? std::string(name) : out;
 }
 
-// Of a file that no platform has named: the folder in which it lies, an archive too, or its own name.
+// For a file that no platform named, the owner is the enclosing folder or archive, or else the file's own name.
 Owner owner_by_place(std::string_view path) {
   const std::size_t slash = path.find('/');
   const std::string first(path.substr(0, slash));
@@ -166,7 +166,7 @@ std::string common_folder(const std::vector<Found>& found, const std::string& fu
 
 enum class Kind : std::uint8_t { Record, Function, Neither };
 
-// C++ that has the function, or says at least that it is C++.
+// Whether the text defines the function, or the file is at least named as C++.
 bool is_function(const std::string& words, const std::string& name, const std::string& function) {
   if (function.empty()) return false;
   if (is_one_of(ending_of(name), {"cc", "cpp", "cxx", "h"})) return true;
@@ -177,7 +177,7 @@ bool has_parts(const RecordText& record) {
   return std::ranges::any_of(record.labs, [](const auto& lab) { return !lab.second.empty(); });
 }
 
-// Lines of any script can be read; a record's name says that they are one, or its heads do.
+// Any script would parse as a record, so rely on the file's name or its headings.
 bool is_record(const SubmittedFile& file, const std::string& words) {
   if (is_one_of(ending_of(file.path), {"json", "crank", "record"})) return true;
   if (words.find("\n# Part ") == std::string::npos && !words.starts_with("# Part ") &&
@@ -188,7 +188,7 @@ bool is_record(const SubmittedFile& file, const std::string& words) {
   return record && has_parts(*record);
 }
 
-// What an editor on a web page makes of lines that were pasted into it.
+// Recovers lines that were pasted into a web page's rich-text editor.
 std::string text_of_html(std::string_view page) {
   constexpr std::array<std::pair<std::string_view, std::string_view>, 7> kMarks{{{"&lt;", "<"},
                                                                                  {"&gt;", ">"},

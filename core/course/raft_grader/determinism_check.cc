@@ -9,7 +9,7 @@ namespace orrery::lab::raft_grader {
 
 namespace {
 
-// Behind these steps the member's program has answered.
+// The steps at which the member's program replied.
 std::vector<std::size_t> answers_of(const sim::Timeline& run, std::uint32_t no, std::size_t end) {
   std::vector<std::size_t> out;
   for (std::size_t at = 1; at <= end; ++at) {
@@ -30,7 +30,7 @@ std::string trouble_at(sim::Timeline& run, std::size_t step, std::uint32_t no,
 }  // namespace
 
 Said say_again(sim::Timeline run, std::size_t end) {
-  constexpr int kProcesses = 3;  // each with another seed for its hashes, as languages have it
+  constexpr int kProcesses = 3;  // each gets a different hash seed in many languages
   Said out;
   for (std::uint32_t no = 1; no <= run.world().member_count(); ++no) {
     const std::vector<std::size_t> answers = answers_of(run, no, end);
@@ -40,7 +40,7 @@ Said say_again(sim::Timeline run, std::size_t end) {
       out.step = answers.back();
       out.in_new_process = trouble_at(run, answers.back(), no, fresh);
       if (!out.in_new_process.empty()) return out;
-      // It has run to the end, and is to forget that.
+      // This process has run to the end, and `start` must reset it.
       out.behind_a_start = trouble_at(run, answers[answers.size() / 2], no, fresh);
       if (!out.behind_a_start.empty()) return out;
     }

@@ -74,7 +74,7 @@ class Schedule {
     }
   }
 
-  // Each message once. True = it isn't delivered now.
+  // Considers each message once. Returns true if it is not delivered now.
   bool disturbs(const sim::MessageId& message) {
     std::uint64_t& known = judged_[{message.from, message.to, message.channel}];
     if (message.number <= known) return false;
@@ -88,7 +88,7 @@ class Schedule {
            test_cluster_.perform(sim::Delay{.message = message, .by = Nanos(wait)});
   }
 
-  // Whose timer runs would run out soon lets it do so now.
+  // Fires the other timers that are about to expire.
   void wake_others(std::uint32_t first) {
     for (const sim::EnabledAction& one : world().enabled()) {
       const auto* lane = get_if<sim::RunLane>(&one.action);
@@ -99,7 +99,7 @@ class Schedule {
     }
   }
 
-  // Of who is about to save something, or has just done so and told others.
+  // Cuts the power of a node that is about to save, or has just saved and told others.
   void cut_power(std::uint32_t no) {
     if (test_cluster_.found() || !world().member(no).up() || !chance(aim_.power_cuts)) return;
     if (!test_cluster_.perform(sim::Crash{.member = no, .survivors = {}})) return;

@@ -20,7 +20,7 @@ class Teller {
     player_.set_programs(programs);
   }
 
-  // False = the story ends here.
+  // Returns false if the scenario ends here.
   bool tell(lang::Command command) {
     if (const auto* cluster = get_if<lang::Cluster>(&command.body)) {
       lang::Cluster own = *cluster;
@@ -64,7 +64,7 @@ class Teller {
     return wrong.empty();
   }
 
-  // What the witness sees in it comes before whatever the script misses later.
+  // A violation that the safety monitor finds takes precedence over a later failure of the script.
   void look_again(PlayedStory& out) const {
     TestCluster test_cluster(out.run.config(), {});
     for (std::size_t at = 1; at <= out.run.position(); ++at) {

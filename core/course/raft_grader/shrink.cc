@@ -14,7 +14,7 @@ namespace {
 
 constexpr std::size_t kMostAnswers = 20'000;  // that are spent on it
 
-// Nothing = what the default schedule does next.
+// An empty element is the default schedule's next step.
 using Moves = std::vector<std::optional<sim::Action>>;
 
 Moves moves_of(const TestCluster& run) {

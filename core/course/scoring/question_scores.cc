@@ -22,7 +22,7 @@ bool is_choice_of(const lang::Ask& ask, std::string_view answer) {
   return between != std::string_view::npos && ask.choice_with(answer.substr(between + 2)) != 0;
 }
 
-// The question has heard it: what is no choice it has refused.
+// Whether the question accepted the answer. One that is not a choice was rejected.
 bool is_taken(const lang::Ask& ask, std::string_view answer) {
   return !ask.sought.empty() || answer == kNoAnswer || lang::choice_of(ask, answer) != 0;
 }

@@ -18,7 +18,7 @@ namespace {
 using lang::Expression;
 using lang::Value;
 
-// Nodes stand before their parents, so a cut leaves a whole expression.
+// Children precede their parents, so truncating the node list leaves a complete expression.
 void add_conditions(const Expression& goal, lang::NodeIndex root, std::vector<Expression>& out) {
   const auto* both = get_if<lang::Binary>(&goal.nodes[root].what);
   if (both != nullptr && both->op == lang::BinaryOp::And) {
@@ -31,7 +31,7 @@ void add_conditions(const Expression& goal, lang::NodeIndex root, std::vector<Ex
   out.push_back(std::move(one));
 }
 
-// How a fact about members reads: "entries on disk: up to 6 at n2".
+// The wording of a term about members: "entries on disk: up to 6 at n2".
 struct Words {
   std::string_view term;
   std::string_view about;
@@ -47,7 +47,7 @@ constexpr std::array kWords{Words{"durable", "entries on disk", "up to "},
                             Words{"lead", "whom they take for the leader"},
                             Words{"compacted", "compacted at revision"}};
 
-// A fact that is asked of something: "value of hello: 3 at n1".
+// Terms that take an argument: "value of hello: 3 at n1".
 constexpr std::array kAskedOf{Words{"value", "value of "},
                               Words{"exists", "is there a key "},
                               Words{"version", "version of "},
@@ -63,7 +63,7 @@ struct Fact {
   std::vector<Value> arguments;
 };
 
-// Texts stand without quotes where they are one word, as names do.
+// One-word strings are written without quotes, like names.
 std::string words_of(std::string_view term, const Value& value) {
   const lang::TermRow* row = lang::find_term(term);
   if (const auto* truth = get_if<bool>(&value.held)) return *truth ? "yes" : "no";
@@ -85,7 +85,7 @@ std::string asked_of(const Fact& fact, std::size_t from) {
   return fact.term + (more.empty() ? "" : "(" + more + ")");
 }
 
-// Of every member, those who say the same together.
+// Reports the term for every member, grouping those with the same value.
 std::string of_members(const Fact& fact, const sim::World& world) {
   std::vector<std::pair<std::string, std::vector<std::string>>> values;
   for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
@@ -145,7 +145,7 @@ std::string facts_behind(const Expression& condition, const sim::World& world) {
   (void)lang::evaluate(condition, listen);
   if (facts.size() > kMost) facts.erase(facts.begin(), facts.end() - kMost);
   std::string out = joined(facts, "; ");
-  // A name keeps its small letter.
+  // Do not capitalize a name.
   const bool is_sentence = out.find(' ') != std::string::npos && out.find('.') > out.find(' ');
   if (is_sentence && out.front() >= 'a' && out.front() <= 'z' && out.find('(') > out.find(' ')) {
     out.front() = static_cast<char>(out.front() - 'a' + 'A');

@@ -28,7 +28,7 @@ Result<std::uint32_t> client_of(const Arguments& arguments) {
   return number;
 }
 
-// "127.0.0.1:2379", however this machine is called: "https://localhost:2379/", ":2379".
+// Normalizes any spelling of a local address ("https://localhost:2379/", ":2379") to "127.0.0.1:2379".
 std::string plain_address(std::string_view endpoint) {
   constexpr std::array<std::string_view, 4> kThisMachine{"localhost", "[::1]", "0.0.0.0", ""};
   endpoint = host_of(endpoint);
@@ -77,7 +77,7 @@ Result<Endpoints> endpoints_of(const Arguments& arguments, const sim::World& wor
   return out;
 }
 
-// The number behind the stem, 0 = the name is none of this kind.
+// The number after the stem, or 0 if the name has another form.
 std::size_t number_behind(std::string_view stem, std::string_view name) {
   if (!name.starts_with(stem)) return 0;
   const std::string_view digits = name.substr(stem.size());
@@ -112,7 +112,7 @@ client::Login login_of(const Arguments& arguments) {
   return {.name = user.substr(0, colon), .password = user.substr(colon + 1)};
 }
 
-// The one endpoint that is meant, or 0: the client chooses.
+// The single endpoint that was named, or 0 to let the client choose.
 std::uint32_t only(const Endpoints& endpoints) {
   return endpoints.size() == 1 ? endpoints.front() : 0;
 }
@@ -122,7 +122,7 @@ bool asks_for_leader(const rpc::Request& request) {
   return asked != nullptr && holds_alternative<rpc::MoveLeaderRequest>(*asked);
 }
 
-// etcdctl asks every endpoint who leads, and then the leader alone.
+// etcdctl asks every endpoint for the leader, and then talks only to the leader.
 std::uint32_t leader_among(const sim::World& world, const Endpoints& endpoints) {
   const std::uint32_t leader = leader_number(world);
   const bool listed = std::ranges::find(endpoints, leader) != endpoints.end();
@@ -142,7 +142,7 @@ Result<Whom> whom_of(const Arguments& arguments, const sim::World& world) {
   return Whom{.client = *client, .endpoints = std::move(*endpoints)};
 }
 
-// -- What a row's function has begun lacks whom it asks, as whom, and its name. Whose it is, is returned.
+// -- These fill in a request's endpoint, user and name, and return the client that owns it.
 
 Result<std::uint32_t> complete(client::BeginCall& call, PlainCommand& typed,
                                const sim::World& world) {
@@ -160,7 +160,7 @@ Result<std::uint32_t> complete(client::BeginCall& call, PlainCommand& typed,
   return whom->client;
 }
 
-// A watch, a poll or a program. For one without a name the first free of w1, w2, ... is chosen.
+// Handles a watch, a poll or a program. An unnamed one gets the first free name of w1, w2, ...
 template <class Named>
   requires requires(Named& one) { one.name, one.via; }
 Result<std::uint32_t> complete(Named& one, PlainCommand& typed, const sim::World& world) {
@@ -190,7 +190,7 @@ std::string last_watch(const sim::World& world) {
   return out;
 }
 
-// What is done to one of them by its name: by the client that has it.
+// An operation on one of them by name is submitted by the client that owns it.
 template <class OfNamed>
 Result<std::uint32_t> complete(OfNamed& one, PlainCommand& typed, const sim::World& world) {
   if (one.name.empty()) one.name = last_watch(world);
@@ -201,14 +201,14 @@ Result<std::uint32_t> complete(OfNamed& one, PlainCommand& typed, const sim::Wor
   return client;
 }
 
-// The line without what belongs to the act and not to the question.
+// The command line without the parts that say how to submit the request.
 std::string line_of(PlainCommand typed) {
   typed.arguments.leave_out("--client");
   typed.arguments.leave_out("--background");
   return to_text(typed);
 }
 
-// None = it is no command of a client's.
+// Returns nothing if this is not a client command.
 std::optional<client::ClientCommand> begun_by(const CommandBody& body) {
   const auto* typed = get_if<PlainCommand>(&body);
   if (typed == nullptr || typed->row->begin == nullptr) return std::nullopt;

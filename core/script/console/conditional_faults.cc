@@ -15,11 +15,11 @@
 namespace orrery::lang {
 namespace {
 
-// What takes back a fault of the same arguments.
+// Maps each fault to the command that undoes it.
 constexpr std::array<std::pair<std::string_view, std::string_view>, 4> kUndone{
     {{"hold", "release"}, {"cut", "heal"}, {"partition", "heal"}, {"crash", "restart"}}};
 
-// "hold n1->n3 for 3s" without its end, which goes to `lasting`.
+// Strips the duration from a line such as "hold n1->n3 for 3s" and stores it in `lasting`.
 std::string without_duration(const std::string& line, std::optional<Nanos>& lasting) {
   const std::size_t last = line.find_last_of(' ');
   if (last == line.npos || !line.substr(0, last).ends_with(" for")) return line;
@@ -36,7 +36,7 @@ Result<PlainCommand> fault_in(const TextPlace& place, const std::string& line) {
       place, text("expected a fault, as hold, cut, partition or crash, found {}", quoted(line)));
 }
 
-// "partition n1 | n2" is healed whole; the others name what they were about.
+// A partition is undone by healing everything. Other faults are undone with their own arguments.
 std::string undoing(std::string_view name, std::string_view undone_by, const std::string& line) {
   std::string rest = line.substr(std::min(line.size(), line.find(name) + name.size()));
   if (name == "partition") rest.clear();
@@ -80,7 +80,7 @@ std::vector<DueFault> Conditions::due(const sim::World& world) {
     return true;
   });
   std::erase_if(waiting_, [&](const Condition& one) {
-    // What can't be said yet isn't so yet.
+    // A condition that cannot be evaluated yet counts as false.
     const auto is_so = holds(one.when, WorldTerms(world));
     if (!is_so || !*is_so) return false;
     take(one.fault);

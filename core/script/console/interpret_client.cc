@@ -43,7 +43,7 @@ void Interpreter::remember(const sim::Submit& submit) {
         submit.command);
 }
 
-// What a person would wait for.
+// Runs until the point at which a real client command would return.
 Result<void> Interpreter::await(const client::ClientCommand& command) {
   const auto until = [&](const Goal& goal, std::int64_t progress_callback,
                          const std::string& failed) {

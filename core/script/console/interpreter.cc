@@ -22,12 +22,12 @@ namespace orrery::lang {
 
 namespace {
 
-// The most actions that one command makes happen.
+// The maximum number of actions per command.
 constexpr std::uint64_t kBudget = 2'000'000;
-// So many actions between two looks up.
+// The number of actions between two checks for cancellation.
 constexpr std::uint64_t kUnseen = 16;
 
-// Has it come to what it waits for?
+// Whether the program has reached the state that it waits in.
 bool rests(const client::Client& client, const client::Program& program) {
   const auto is_open = [&](std::uint64_t watch) {
     const client::Watch* found = client.watches().find(watch);
@@ -125,7 +125,7 @@ void Interpreter::mark_line(sim::BranchNo before) {
 
 Result<void> Interpreter::perform(const sim::Action& action, std::vector<std::string>* notes) {
   if (look_up_ != nullptr && world().steps() % kUnseen == 0 && !look_up_(whose_)) return stopped();
-  // The client that it may tell something. So may its own command: reading again hands over what had arrived.
+  // The client that this action may deliver to. A client's own command counts, since resuming reads buffered events.
   const server::Address party = place_of_action(action);
   const std::uint32_t told = party.kind == server::Address::Kind::Client ? party.no : 0;
   const auto* found = told == 0 ? nullptr : sim::find_client(world(), told);
@@ -172,7 +172,7 @@ void Interpreter::print_panics(const std::vector<server::Status>& before) {
   for (std::uint32_t no = 1; no <= world().member_count(); ++no) {
     const server::Member& member = world().member(no);
     if (member.status() != server::Status::Panicked || before[no - 1] == member.status()) continue;
-    // What a program did wrong is a sentence of its own.
+    // An external node's failure is already a complete sentence.
     const std::string head = member.program() == nullptr ? text("n{} panicked: ", no) : "";
     say(Piece::Kind::Error, text("{}{}\n", head, member.panic_text()));
   }
@@ -252,7 +252,7 @@ bool Interpreter::reached(const Goal& goal) {
   return false;
 }
 
-// etcdctl's own programs print bare lines, as on a terminal of their own; the others say who speaks.
+// etcdctl's own programs print bare lines, as in their own terminal. The others prefix their name.
 void Interpreter::print_program(const client::Program& program, std::size_t known) {
   const bool bare = holds_alternative<client::LockHold>(program.work) ||
                     holds_alternative<client::Observe>(program.work) ||
@@ -290,7 +290,7 @@ tl::unexpected<Error> Interpreter::out_of_budget(std::string_view what) const {
                                  clock_text(world().now())));
 }
 
-// "   123 1.204567s  run n1 raft (wal-sync)", what it did below it.
+// Prints the step's number, time and action, followed by its effects.
 Result<void> Interpreter::perform_aloud(const sim::Action& action) {
   const std::string what = describe(world(), action);
   std::vector<std::string> notes;
@@ -298,7 +298,7 @@ Result<void> Interpreter::perform_aloud(const sim::Action& action) {
   const auto done = perform(action, &notes);
   std::string lines = text("{:>6} {}  {}\n", timeline_.position(), clock_text(world().now()), what);
   for (const std::string& one : notes) lines += text("{:>18}- {}\n", "", one);
-  // Before what it made clients print.
+  // This goes before any client output that the action caused.
   const bool happened = done || break_met_ || outcome_.pieces.size() > at;
   if (happened) {
     outcome_.pieces.insert(outcome_.pieces.begin() + static_cast<std::ptrdiff_t>(at),

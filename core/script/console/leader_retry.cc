@@ -11,7 +11,7 @@ namespace {
 
 constexpr int kGrpcUnavailable = 14;
 
-// Each endpoint is asked once. One that had no leader, or lost it, says so.
+// Each endpoint is asked once, and reports an error if it had no leader or lost it.
 bool lacked_leader(const client::CallPart& part) {
   if (part.answer.error) return grpc_code(part.answer.error->code) == kGrpcUnavailable;
   const auto* answer = get_if<rpc::MaintenanceResponse>(&part.answer.response);

@@ -13,7 +13,7 @@ namespace orrery::lang {
 
 namespace {
 
-// The hash that some member holds for this user, if the password is the one behind it.
+// The hash that some member stores for this user, if the password matches it.
 std::string stored_hash(const sim::World& world, const std::string& user,
                         const std::string& password) {
   for (const server::VolatileState* run : sim::all_running(world)) {
@@ -85,7 +85,7 @@ Result<rpc::Request> without_passwords(const rpc::Request& request, const sim::W
 
 namespace {
 
-// "name:password": the name, and what stands behind the colon.
+// Splits "name:password".
 std::optional<client::Login> login_in(const Arguments& arguments, std::string_view place) {
   const std::string word = arguments.text(place);
   const std::size_t colon = word.find(':');
@@ -93,7 +93,7 @@ std::optional<client::Login> login_in(const Arguments& arguments, std::string_vi
   return client::Login{.name = word.substr(0, colon), .password = word.substr(colon + 1)};
 }
 
-// The place of the password that `user add` and `user passwd` are told, and whose it is.
+// The password argument of `user add` or `user passwd`, and its user.
 struct Chosen {
   std::string name;
   std::string_view place;

@@ -37,7 +37,7 @@ std::optional<PasswordPrompt> of_login(const std::vector<Word>& all) {
   return std::nullopt;
 }
 
-// The words after `user add` or `user passwd`; flags are none of them.
+// The words after `user add` or `user passwd`, without flags.
 std::vector<const Word*> plain_words(const std::vector<Word>& all) {
   std::vector<const Word*> out;
   bool is_value = false;

@@ -26,10 +26,10 @@ Result<NamedRelease> release_named(const std::string& release, const std::string
   return NamedRelease{.release = {.line = *version}, .told = {}};
 }
 
-// Of what is not wanted exactly, the line.
+// Reduces a release to its minor version, when the exact one was not requested.
 NamedRelease whole_line(NamedRelease named) {
   const server::Release line{.line = named.release.line, .patch = {}};
-  // "v3.6.0" is what people call the line.
+  // "v3.6.0" commonly means the minor version.
   const bool is_line = named.release.patch.value_or(0) == 0;
   if (!is_line && named.told.empty() &&
       server::release_of(named.release) != server::release_of(line)) {

@@ -24,7 +24,7 @@ void restart_all(sim::World& world) {
   }
 }
 
-// By the default schedule; in another future something that is due a little later may go first.
+// Follows the default schedule, except that another future may first run an event that is due slightly later.
 std::optional<sim::Action> next_in(const sim::World& world, std::uint64_t future, std::uint64_t i) {
   constexpr std::uint64_t kNear = 4;
   const std::uint64_t dice = draw(future, Purpose::Schedule, 1, i);
@@ -102,7 +102,7 @@ void set_free(sim::World& world) {
   for (const auto& what : all_held(world)) (void)world.perform(sim::ReleaseHold{what});
 }
 
-// The lines of the run are looked at from the last one backwards; what decided lies between two of them.
+// Scans the run's command lines backward to find the two between which the deciding step lies.
 Result<std::size_t> deciding_step(sim::Timeline timeline, const Expression& bad,
                                   const ProgressCallback& progress_callback) {
   std::size_t lost = timeline.position();

@@ -16,7 +16,7 @@
 namespace orrery::lang {
 namespace {
 
-// How a state was reached: by this action from that one.
+// The parent state and the action that led to a state.
 struct Origin {
   std::size_t from = 0;
   sim::Action action;
@@ -65,7 +65,7 @@ class Explorer {
   }
 
  private:
-  // What may be next, the default schedule's choice first.
+  // The enabled actions, with the default schedule's choice first.
   std::vector<sim::Action> choices(const Frontier& here) const {
     std::vector<sim::Action> out;
     const auto first = here.world.next_due();
@@ -85,7 +85,7 @@ class Explorer {
     return holds(wanted_, WorldTerms(here.world, here.broken)).value_or(false);
   }
 
-  // The number of the state, if it is the wanted one.
+  // Returns the new state's number if it satisfies the condition.
   std::optional<std::size_t> follow(const Frontier& here, const sim::Action& action) {
     sim::World world = here.world;
     if (!world.perform(action)) return std::nullopt;
@@ -127,7 +127,7 @@ class Explorer {
   const ProgressCallback& progress_callback_;
   bool looks_at_invariants_;
   std::set<Digest> seen_;
-  std::vector<Origin> origins_;  // by the state's number; the first is the beginning
+  std::vector<Origin> origins_;  // indexed by state; 0 is the initial state
   std::deque<Frontier> frontier_;
 };
 

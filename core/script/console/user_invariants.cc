@@ -9,7 +9,7 @@ namespace orrery::lang {
 
 namespace {
 
-// None = it cannot be said now.
+// Returns nothing if the invariant cannot be evaluated now.
 std::optional<bool> light_of(const Expression& invariant, const WorldTerms& terms) {
   const auto truth = holds(invariant, terms);
   return truth ? std::optional(*truth) : std::nullopt;
@@ -92,7 +92,7 @@ Result<void> Interpreter::watch_invariants() {
   return out;
 }
 
-// What one of them does may bring the next one's moment.
+// One fault may make the next one's condition true.
 Result<void> Interpreter::carry_out_conditions(Result<void> before) {
   if (!before || conditions_.empty()) return before;
   for (const DueFault& one : conditions_.due(world())) {

@@ -13,10 +13,10 @@ namespace orrery::lang {
 
 namespace {
 
-// A state is kept every so many steps, and at the place last asked about.
+// A checkpoint is kept at this interval, and at the last position queried.
 constexpr std::size_t kEvery = 128;
 
-// But for those that are members no more.
+// Ignores removed members.
 bool all_up(const sim::World& world) {
   for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
     if (!world.member(no).up() && !checks::was_removed(world.member(no))) return false;
@@ -26,7 +26,7 @@ bool all_up(const sim::World& world) {
 
 }  // namespace
 
-// What was seen of actions that are not this branch's is no state of it; what lies behind the cursor stays one.
+// Checkpoints from other branches are invalid here, but those after the cursor on this branch stay valid.
 std::map<std::size_t, ViolationLog::State>::const_iterator ViolationLog::nearest(
     const sim::Timeline& timeline, std::size_t position) const {
   const std::size_t common =

@@ -9,7 +9,7 @@ namespace orrery::lang {
 
 namespace {
 
-// The exit status of a call that was never made, and of an ended lease.
+// The exit status for a call that was never sent, and for an expired lease.
 constexpr int kBadConnection = 2;
 
 Printed failure(std::string_view words, int exit_status) {
@@ -20,7 +20,7 @@ Printed no_format(std::string_view name) {
   return failure(text("{} not supported as output format", name), 4);
 }
 
-// What etcdctl's lease commands put around a refusal.
+// The text in which etcdctl's lease commands wrap an error.
 std::string refusal(const client::Call& call) {
   const std::string& detail = call.answer->error->detail;
   if (asks_for<rpc::LeaseRequest, rpc::LeaseGrantRequest>(call)) {
@@ -52,7 +52,7 @@ Printed formatted(const client::Call& call, const rpc::Response& response) {
     }
     case WriteOut::Table: break;
   }
-  // etcdctl draws tables of members and endpoints alone.
+  // etcdctl supports tables only for members and endpoints.
   if (!asks_for<rpc::ClusterRequest, rpc::MemberListRequest>(call)) return no_format("table");
   return {.out = table_text(headings_of(call), table_rows(call, response))};
 }

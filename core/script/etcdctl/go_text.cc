@@ -8,7 +8,7 @@
 
 namespace orrery::lang {
 
-// Single bytes are escaped as quoted() does it; what is printable beyond ASCII, Go's table says.
+// Escapes single bytes as quoted() does, and uses Go's table of printable characters beyond ASCII.
 std::string go_quoted(std::string_view bytes) {
   std::string out = "\"";
   while (!bytes.empty()) {

@@ -27,7 +27,7 @@ std::string duration_of(Nanos took) {
   return text("{}{}{}{}", nanos / unit, fraction.empty() ? "" : ".", fraction, name);
 }
 
-// Permission denied is as good as an answer: the proposal went through.
+// "Permission denied" counts as healthy, because the request went through consensus.
 bool is_healthy(const client::CallPart& part) {
   return !part.answer.error || part.answer.error->code == Errc::PermissionDenied;
 }

@@ -161,7 +161,7 @@ struct MaintenanceLines {
     return header_fields(r.header) + endpoint() +
            text("\"Hash\" : {}\n\"HashRevision\" : {}\n\n", r.hash, r.hash_revision);
   }
-  // Without a header, as 3.4 answers, etcdctl itself gives up.
+  // etcd 3.4 responds without a header, which etcdctl cannot print.
   Lines operator()(const rpc::AlarmResponse& r) const {
     constexpr std::array<std::string_view, 3> kNames{"NONE", "NOSPACE", "CORRUPT"};
     std::string out = r.header ? header_fields(*r.header) : "";

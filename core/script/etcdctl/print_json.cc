@@ -24,7 +24,7 @@ std::string json_of(const rpc::ResponseOp& op);
 // An object under construction.
 class JsonFields {
  public:
-  // With omitempty, as every field but a struct has it.
+  // Applies omitempty, which every non-struct field has.
   template <class T>
   void operator()(const char* name, const T& value) {
     if constexpr (IsNumber<T>) {
@@ -62,7 +62,7 @@ std::string json_of(std::monostate /*nothing*/) {
   return "null";
 }
 
-// clientv3's own structs: the header's fields stand among the others, and nothing is left out.
+// clientv3 uses its own structs here, which inline the header's fields and omit nothing.
 std::string json_of(const rpc::LeaseGrantResponse& r) {
   return json_fields(r.header)
       .add("ID", json_of(r.id))

@@ -94,7 +94,7 @@ std::string added_text(const client::Call& call, const rpc::MemberAddResponse& r
               quoted(peer_urls));
 }
 
-// What a request whose answer is but a header prints.
+// The output of requests whose response has only a header.
 struct DoneText {
   std::string operator()(const rpc::AuthEnableRequest&) const { return "Authentication Enabled\n"; }
 

@@ -88,7 +88,7 @@ std::string size_text(std::int64_t bytes) {
   }
   if (unit == 0) return text("{} B", bytes);
   if (tenths < 100) return text("{}.{} {}", tenths / 10, tenths % 10, kUnits.at(unit));
-  // Halves go to the even number, as Go prints them.
+  // Rounds half to even, as Go does.
   const bool up = tenths % 10 > 5 || (tenths % 10 == 5 && tenths / 10 % 2 == 1);
   return text("{} {}", tenths / 10 + (up ? 1 : 0), kUnits.at(unit));
 }

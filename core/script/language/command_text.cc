@@ -16,7 +16,7 @@ namespace {
 
 // -- a row and its arguments
 
-// Takes " phase" or " 1" out of " phase 1", as the row's usual words "phase|1" have it.
+// Removes default arguments: " phase" and " 1" from " phase 1" if the row's defaults are "phase|1".
 void leave_out(std::string& words, std::string_view usual) {
   for (const std::string_view word : words_in(usual, "|")) {
     const std::string one = " " + std::string(word);
@@ -25,17 +25,17 @@ void leave_out(std::string& words, std::string_view usual) {
   }
 }
 
-// Is it a placeholder's, or a fixed word that stands for itself?
+// Formats a placeholder's value, or a keyword as itself.
 std::string argument_text(const Capture& one) {
   if (!one.expression.empty()) return to_text(one.expression);
   if (one.name == one.text) return one.text;
   const auto written = placeholder(one.name).written;
   if (written == nullptr) return one.text;
   const std::string out = written(one.text);
-  return out.starts_with('-') ? quoted(out) : out;  // a number below zero is no flag
+  return out.starts_with('-') ? quoted(out) : out;  // keep a negative number from parsing as a flag
 }
 
-// What is behind all flags, since it has the rest of the line: what a lock does while it is held.
+// Whether the argument takes the rest of the line and so must follow all flags, like the command that a lock runs.
 bool stands_last(const CommandRow& row, const Capture& one) {
   return row.is_call && one.name == "TEXT";
 }
@@ -83,7 +83,7 @@ std::string flags_text(const CommandRow& row, const Arguments& arguments, int pl
   return out;
 }
 
-// What every call may say besides, and at its end a text, what a transaction does, and "&".
+// Adds the common client flags, followed by any trailing text, transaction body and "&".
 std::string call_text(const CommandRow& row, const Arguments& arguments) {
   std::string out;
   const std::string format = arguments.text("--write-out");

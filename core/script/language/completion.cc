@@ -96,7 +96,7 @@ Words expression_words(const CompletionNames& names) {
   return out;
 }
 
-// Keeps what the word under the cursor begins, sorted.
+// Keeps the candidates that start with the word under the cursor, sorted.
 Completion finish(std::string_view line, std::size_t begin, Words words, std::string hint) {
   const std::string_view typed = line.substr(begin);
   std::erase_if(words, [&](const std::string& one) { return !one.starts_with(typed); });
@@ -106,7 +106,7 @@ Completion finish(std::string_view line, std::size_t begin, Words words, std::st
   return {.begin = begin, .words = std::move(words), .hint = std::move(hint)};
 }
 
-// requires: the row's name stands before `offset`
+// requires: the command's name ends before `offset`
 Completion complete_arguments(std::string_view line, const CommandRow& row, std::size_t offset,
                               const CompletionNames& names) {
   const std::size_t begin = word_begin(line, " \t");
@@ -114,7 +114,7 @@ Completion complete_arguments(std::string_view line, const CommandRow& row, std:
   Scanner scanner(before, offset);
   Matcher matcher(scanner, row);
   if (line.substr(begin).starts_with('-')) return finish(line, begin, matcher.flag_names(), "");
-  // Whether it matches does not matter: what could have come next does.
+  // Only the set of expected words matters, not whether the line matches.
   (void)matcher.match();
   const Expected& expected = matcher.expected();
   Words words = expected.words;

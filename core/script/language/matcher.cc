@@ -28,12 +28,12 @@ std::string either(const std::vector<std::string>& parts) {
   return out;
 }
 
-// etcdctl takes the words of its flags in any case.
+// etcdctl's flag values are case-insensitive.
 bool is_same_word(std::string_view a, std::string_view b) {
   return std::ranges::equal(a, b, {}, lower_case, lower_case);
 }
 
-// Can the flag have this value? A fixed word takes the table's spelling.
+// Validates a flag's value, and normalizes a keyword to the table's spelling.
 bool take_form(const FlagRow& row, const Expected& wanted, std::string& value) {
   if (!row.value.empty()) return placeholder(row.value).fits(value);
   for (const std::string& one : wanted.words) {
@@ -89,7 +89,8 @@ Result<void> Matcher::sequence(const Pattern& pattern) {
   return {};
 }
 
-// Whichever comes next on the line. Their captures stand as the usage line has them, so both orders are one command.
+// Matches optional parts in any order. Captures are stored in usage order, so that every order gives the same
+// command.
 Result<void> Matcher::options(std::span<const UsageElement> row) {
   std::vector<std::vector<Capture>> found(row.size());
   std::vector<bool> is_taken(row.size());
@@ -174,7 +175,7 @@ Result<void> Matcher::whole_rest(const UsageElement& element) {
   return {};
 }
 
-// Names and bars to the end of the line.
+// Matches names separated by "|", up to the end of the line.
 Result<void> Matcher::groups(const UsageElement& element) {
   const TextPlace place = scanner_.place();
   std::string all;

@@ -92,7 +92,7 @@ bool is_switch(std::string_view word) {
          });
 }
 
-// As etcdctl takes them: its own name first, and flags before the command. Both are moved out of the way.
+// Accepts etcdctl's syntax, with the program name first and flags before the command, by reordering the line.
 SourceLine in_order(const SourceLine& line) {
   Scanner scanner(line);
   scanner.take("etcdctl");
@@ -118,7 +118,7 @@ bool is_as_etcdctl(const SourceLine& line) {
   return scanner.peek() == "etcdctl" || scanner.peek().starts_with("--");
 }
 
-// What is left begins with no flag and is not called etcdctl, or the line is an error as it stands.
+// Afterward the line starts with neither a flag nor "etcdctl", unless it is invalid anyway.
 SourceLine ordered(const SourceLine& line) {
   const SourceLine out = is_as_etcdctl(line) ? in_order(line) : line;
   return is_as_etcdctl(out) ? line : out;

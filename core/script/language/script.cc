@@ -89,7 +89,7 @@ class ScriptReader {
     const Block kind = block_of(line);
     OwnLines own(kind);
     while (!at_end() && !is_divider(here()) && !own.is_whole()) {
-      // The empty line that ends ask and expect output also ends the script's block: it stays.
+      // The blank line that ends `ask` or `expect output` also ends the script's block, so do not consume it.
       if (kind != Block::Txn && here().is_blank()) break;
       block.source.push_back(here().text);
       own.take(take());
@@ -98,7 +98,7 @@ class ScriptReader {
     return command ? command : as_pasted(line, own.all(), std::move(command));
   }
 
-  // A line from a web page or a PDF, whose blanks and quotes only look like a keyboard's.
+  // Parses a line pasted from a web page or PDF, with Unicode lookalikes for spaces and quotes.
   static Result<Command> as_pasted(SourceLine line, const std::vector<SourceLine>& own,
                                    Result<Command> otherwise) {
     line.text = as_it_looks(line.text).text;
@@ -136,7 +136,7 @@ void add_line(std::string& out, std::string_view line) {
   out += '\n';
 }
 
-// Which letter a byte of an old code page means is anybody's guess.
+// A byte in a legacy code page cannot be decoded reliably, so it is an error.
 tl::unexpected<Error> no_text(std::string_view file, std::string_view text, std::size_t at) {
   const std::string_view before = text.substr(0, at);
   const std::size_t line_begin = before.rfind('\n') + 1;

@@ -45,7 +45,7 @@ tl::unexpected<Error> no_comparison(const TextPlace& place, const std::string& f
   return fail_at(place, R"(expected a comparison like value("key") = "text", found )" + found);
 }
 
-// The line's text with the parenthesis as a blank, so that the scanner's quoting applies to the key.
+// Replaces the parenthesis with a space, so that the scanner's quoting rules apply to the key.
 SourceLine opened(const SourceLine& line, std::size_t open) {
   SourceLine out = line;
   out.text[open] = ' ';
@@ -57,7 +57,7 @@ SourceLine opened(const SourceLine& line, std::size_t open) {
   return out;
 }
 
-// The words of ("key") op "value", found before they are judged.
+// Splits ("key") op "value" into words, without validating them.
 Result<std::array<Word, 3>> compare_words(const SourceLine& line, std::size_t open) {
   const SourceLine plain = opened(line, open);
   Scanner scanner(plain, open);
@@ -111,13 +111,13 @@ Result<rpc::Compare> parse_compare(const SourceLine& line) {
   return compare;
 }
 
-// Only these are read at all: a line within a line within a line ... would fill the stack.
+// Only these commands are parsed, because arbitrarily nested lines would overflow the stack.
 bool may_be_op(const SourceLine& line) {
   const CommandRow* row = row_of(line);
   return row == nullptr || row->name == "put" || row->name == "get" || row->name == "del";
 }
 
-// Who asks whom, and how the answer is printed, is the transaction's own affair.
+// The client, endpoint and output format belong to the transaction, not to its operations.
 bool says_how(const Arguments& arguments) {
   return std::ranges::any_of(client_flags(), [&](const FlagRow& flag) {
     const std::string said = arguments.text("--" + std::string(flag.name));
@@ -138,20 +138,20 @@ Result<PlainCommand> parse_op(const SourceLine& line) {
   return std::move(op);
 }
 
-// A piece of a line. Its errors are to name their column, which only one that cannot be read needs: blanks in the place
-// of all that stands before each piece would take the square of the line's length.
+// A piece of a line. It is padded to its column only if it fails to parse, because padding every piece would take
+// quadratic time.
 struct Part {
   std::size_t begin = 0;  // in the whole line
   SourceLine line;
 };
 
-// Sections of the one-line form: words in quotes never divide.
+// The sections of the one-line form. Quoted words are never separators.
 struct Divided {
   std::vector<Part> parts;
-  std::optional<std::size_t> stop;  // behind the word that ended the last part; none = the line did
+  std::optional<std::size_t> stop;  // after the word that ended the last part; none = end of line
 };
 
-// requires: separators are words between blanks, except ";", which also ends a word
+// requires: separators are whole words, except ";", which also ends a word
 Divided divide(const SourceLine& line, std::size_t offset, std::string_view separator,
                std::string_view stop_word) {
   Divided out;

@@ -21,7 +21,7 @@ enum class Look : std::uint8_t {
   Quote,
   Apostrophe,
   Hyphen,  // as wide as "-"
-  Dash,    // longer: what "--" becomes in a text processor
+  Dash,    // the long dash that a word processor makes of "--"
 };
 
 Look look_of(std::uint32_t code) {
@@ -87,7 +87,7 @@ std::string plain_letters(std::string_view word) {
   return out;
 }
 
-// Commands whose arguments are a text for people.
+// Commands whose arguments are prose.
 bool is_prose(const CommandRow& row) {
   return row.name == "say" || row.name == "ask" || row.name == "task";
 }
@@ -122,7 +122,7 @@ class Reader {
     return at == line_.size() || letter_at(line_, at).look == Look::Blank;
   }
 
-  // Where a closing quote may be followed by something: value(“k”) = “v”.
+  // Whether this character may follow a closing quote, as in value(“k”) = “v”.
   bool is_behind_quote(std::size_t at) const {
     constexpr std::string_view kClosing = ")]},;:";
     return at_word_end(at) || kClosing.find(line_[at]) != std::string_view::npos;
@@ -168,7 +168,7 @@ class Reader {
     at_ = at;
   }
 
-  // "w json", "wtable": a long dash can't say how long it was.
+  // A long dash may have been "-" or "--", so look for a one-letter flag, as in "w json" or "wtable".
   bool begins_with_letter_flag(std::string_view name) const {
     const std::span<const FlagRow> own = row_ == nullptr ? std::span<const FlagRow>() : row_->flags;
     bool is_short = false;
@@ -181,7 +181,7 @@ class Reader {
     return is_short;
   }
 
-  // A part in quotes of whatever kind. False = here is none.
+  // Consumes a part in any kind of quotes. Returns false if there is none here.
   bool quoted_part() {
     const Letter letter = letter_at(line_, at_);
     const char ascii = line_[at_];
@@ -207,7 +207,7 @@ class Reader {
     return true;
   }
 
-  // The closing quote of a keyboard's; the line's size = there is none, nor for any that comes later.
+  // The position of the closing ASCII quote, or the line's size if neither this nor any later quote is closed.
   std::size_t typed_end(std::size_t at, char quote) {
     bool& is_missing = quote == '"' ? no_typed_.first : no_typed_.second;
     if (is_missing) return line_.size();
@@ -228,7 +228,7 @@ class Reader {
     return line_.size();
   }
 
-  // Of “say "hi"”: the inner quotes are the value's.
+  // In “say "hi"”, the inner quotes are part of the value.
   static std::string in_double_quotes(std::string_view inside, bool has_escapes) {
     std::string out = "\"";
     for (std::size_t i = 0; i < inside.size(); ++i) {
@@ -239,7 +239,7 @@ class Reader {
     return out + '"';
   }
 
-  // A command's own words have hyphens of the keyboard and nothing hidden; of other words only the edges are cut.
+  // Keywords are fully normalized. Other words are only trimmed at their edges.
   void end_plain_word() {
     const std::string raw = out_.text.substr(begin_);
     const std::string plain = plain_letters(raw);
@@ -257,7 +257,7 @@ class Reader {
     if (has_hidden(raw.substr(0, seen_end))) out_.hidden = raw.substr(0, seen_end);
   }
 
-  // A joiner between letters of other scripts, or in an emoji, belongs there.
+  // A joiner is legitimate between letters of other scripts and inside emoji.
   static bool has_hidden(std::string_view word) {
     for (std::size_t at = 0; at < word.size(); at += letter_at(word, at).size) {
       if (letter_at(word, at).look != Look::Hidden) continue;
@@ -270,11 +270,11 @@ class Reader {
   std::string_view line_;
   std::size_t at_ = 0;
   Looks out_;
-  std::size_t begin_ = 0;            // of the word at hand, in the text written
+  std::size_t begin_ = 0;            // start of the current word in the output
   bool is_quoted_ = false;           // part of the word is quoted
-  std::pair<bool, bool> no_typed_;   // no more " or ' closes anything
-  std::pair<bool, bool> no_shown_;   // the same of those that look so
-  const CommandRow* row_ = nullptr;  // of the line's command, once it was there
+  std::pair<bool, bool> no_typed_;   // no closing " or ' remains
+  std::pair<bool, bool> no_shown_;   // the same for their lookalikes
+  const CommandRow* row_ = nullptr;  // the line's command, once known
 };
 
 }  // namespace

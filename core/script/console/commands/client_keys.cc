@@ -36,7 +36,7 @@ rpc::SortTarget sort_target(const std::string& word) {
   return rpc::SortTarget::Key;
 }
 
-// Upwards by key is not asked for: answers come so anyway.
+// Ascending key order is the default, so it is not requested.
 rpc::SortOrder sort_order(const std::string& word, rpc::SortTarget target) {
   if (word == "DESCEND") return rpc::SortOrder::Descend;
   const bool is_asked = word == "ASCEND" && target != rpc::SortTarget::Key;

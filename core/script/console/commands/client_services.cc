@@ -127,7 +127,7 @@ Result<client::ClientCommand> begin_alarm(const Arguments& arguments) {
   return asks(MaintenanceRequest(request));
 }
 
-// Every endpoint is asked for itself.
+// Sends the request to each endpoint separately.
 client::ClientCommand asks_each(rpc::Request request) {
   return client::BeginCall{
       .line = {}, .via = 0, .request = std::move(request), .login = {}, .among = {}, .each = true};

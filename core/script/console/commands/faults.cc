@@ -86,7 +86,7 @@ Result<void> crash_at(Interpreter& on, const Arguments& arguments) {
   return fail(Errc::Budget, text("{} did not come to {} within 30s", name, wanted));
 }
 
-// What the flags say of the member's binary; what they leave out stays.
+// The flags change the member's release and bugs. Anything that they omit stays as it was.
 Result<Actions> restart(const sim::World& world, const Arguments& arguments) {
   const auto no = member_of(world, arguments.text("MEMBER"));
   if (!no) return fail(no.error());
@@ -121,7 +121,7 @@ Result<Actions> join(const sim::World& /*world*/, const Arguments& arguments) {
   return one_action(sim::Join{static_cast<std::uint32_t>(std::stoul(name.substr(1)))});
 }
 
-// "150", "150%"; what no clock can do is the world's to refuse.
+// Accepts "150" or "150%". The simulator rejects impossible rates.
 std::uint32_t percent_of(std::string_view word) {
   return whole_number<std::uint32_t>(word.substr(0, word.find('%'))).value_or(UINT32_MAX);
 }
@@ -138,12 +138,12 @@ Result<Actions> clock(const sim::World& world, const Arguments& arguments) {
   return one_action(sim::SetClock{.member = *member, .pace = pace});
 }
 
-// Votes are asked for, or were won at once.
+// Whether the member is campaigning or has already won.
 bool campaigns(const server::Member& member) {
   return member.up() && member.running().raft.role() != raft::RoleName::Follower;
 }
 
-// Its ticks, fired until its election timeout has run out. False = it doesn't ask for votes, however long it waits.
+// Fires the member's ticks until its election timeout expires. Returns false if it never campaigns.
 Result<bool> time_out(sim::World& attempt, std::uint32_t no, std::vector<sim::Action>& done) {
   const int most = 3 * attempt.config().settings.raft.election_ticks;
   for (int ticks = 0; ticks < most && !campaigns(attempt.member(no)); ++ticks) {
@@ -154,7 +154,7 @@ Result<bool> time_out(sim::World& attempt, std::uint32_t no, std::vector<sim::Ac
   return campaigns(attempt.member(no));
 }
 
-// Its own work, until it has applied what it knows to be committed; the others stand still meanwhile.
+// Runs only this member until it has applied its committed entries.
 Result<void> apply_committed(sim::World& attempt, std::uint32_t no,
                              std::vector<sim::Action>& done) {
   constexpr std::size_t kMost = 200;  // steps
@@ -178,7 +178,7 @@ Result<void> apply_committed(sim::World& attempt, std::uint32_t no,
   return {};
 }
 
-// A member that has just begun first applies the entries that made the cluster: only then may it stand.
+// A new member must apply the bootstrap entries before it can campaign.
 Result<Actions> campaign(const sim::World& world, const Arguments& arguments) {
   const std::string name = arguments.text("MEMBER");
   const auto no = member_of(world, name);
@@ -203,7 +203,7 @@ Result<Actions> campaign(const sim::World& world, const Arguments& arguments) {
                                    name));
 }
 
-// The last tick is the one that tells something.
+// Only the last tick is worth narrating.
 Result<void> campaign_now(Interpreter& on, const Arguments& arguments) {
   const auto actions = campaign(on.world(), arguments);
   if (!actions || actions->all.empty()) return on.perform_aloud(actions);
@@ -238,7 +238,7 @@ Result<void> has_each_once(const Arguments& arguments) {
   return {};
 }
 
-// Members and clients that the groups name; a group alone stands against all members it does not name.
+// The members and clients of each group. A single group is partitioned from all other members.
 std::vector<std::vector<Address>> sides_of(const sim::World& world,
                                            std::vector<std::vector<Address>> groups) {
   if (groups.size() > 1) return groups;
@@ -251,7 +251,7 @@ std::vector<std::vector<Address>> sides_of(const sim::World& world,
   return groups;
 }
 
-// The links between different sides that are not cut yet; clients do not talk to each other.
+// The links between different sides that are not cut yet. There are no links between clients.
 std::vector<sim::Cut> cuts_between(const sim::World& world,
                                    const std::vector<std::vector<Address>>& sides,
                                    bool is_one_way) {
@@ -303,7 +303,7 @@ Result<Actions> cut(const sim::World& world, const Arguments& arguments) {
   return out;
 }
 
-// Do the words mean this direction of a link?
+// Whether the arguments select this direction of a link.
 bool is_meant(const Arguments& arguments, const Address& from, const Address& to) {
   const std::string forth = server::to_text(from);
   const std::string back = server::to_text(to);

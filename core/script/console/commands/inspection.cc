@@ -20,7 +20,7 @@ namespace orrery::lang {
 
 namespace {
 
-// It decides more than all else about a message: a leader steps down for it.
+// A higher term overrides every other check on a message, since even a leader steps down for it.
 bool is_higher_term(const GuardRecord& guard) {
   return guard.description.starts_with("term ") &&
          guard.description.find(" is higher than ") != std::string::npos;
@@ -67,7 +67,7 @@ Result<void> why_step(Interpreter& on, std::size_t step) {
   return {};
 }
 
-// An action by its text, or a lane by its name: what it would do, or what it waits for.
+// Explains an action or a lane, given by name: what it would do, or what it is waiting for.
 Result<void> why_action(Interpreter& on, const std::string& wanted) {
   const std::string line = action_text(wanted);
   for (const sim::BlockedAction& one : on.world().blocked()) {

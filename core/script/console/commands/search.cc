@@ -16,7 +16,7 @@ namespace orrery::lang {
 
 namespace {
 
-// The run that there is stays as it was: the moment lies on a branch of its own.
+// The result goes on a new branch, so the current run is unchanged.
 Result<void> find(Interpreter& on, const Arguments& arguments) {
   Reach reach;
   reach.states = arguments.count("COUNT", reach.states);
@@ -42,14 +42,14 @@ Result<void> find(Interpreter& on, const Arguments& arguments) {
 constexpr std::uint64_t kFutures = 20;
 constexpr std::size_t kPlaces = 24;
 
-// How many futures of a place end so, as a bar.
+// Prints a bar for each position that shows how many of its futures end in the condition.
 Result<void> futures(Interpreter& on, const Arguments& arguments) {
   const Expression bad = arguments.expression("CONDITION");
   const std::uint64_t count = arguments.count("N", kFutures);
   const auto found = fates_of(on.timeline(), bad, kPlaces, count, on.progress_callback());
   if (!found) return fail(found.error());
   const std::vector<FaultOutcome>& fates = *found;
-  // Where most was lost since the place before.
+  // The position with the largest change from the previous one.
   std::size_t steepest = 0;
   for (std::size_t i = 1; i < fates.size(); ++i) {
     const auto fall = [&](std::size_t at) {
@@ -67,7 +67,7 @@ Result<void> futures(Interpreter& on, const Arguments& arguments) {
   return {};
 }
 
-// The same moment as it would have been: what was done by hand since then is done again as far as it can be.
+// Replays to the same moment without the fault, repeating the user's later actions where possible.
 Result<void> without(Interpreter& on, const Arguments& arguments) {
   const std::size_t position = on.timeline().position();
   const std::size_t step = arguments.count("N", position);
@@ -81,7 +81,7 @@ Result<void> without(Interpreter& on, const Arguments& arguments) {
     return fail(Errc::WrongUse, text("step {} is no fault that could be left out: {}", step,
                                      describe(before, left_out)));
   }
-  // Who has gone back asks about the moment of the fault.
+  // If the cursor is before the fault, use the moment of the fault.
   if (step > position) {
     const auto there = on.go_to(step);
     if (!there) return there;
@@ -100,7 +100,7 @@ Result<void> without(Interpreter& on, const Arguments& arguments) {
     if (!done) return done;
   }
   if (!actions.empty()) return {};
-  // Nothing has happened since the fault: on to what comes instead of it.
+  // Nothing has happened since the fault, so advance to what happens instead of it.
   for (std::size_t left = narration::look_ahead(on.world(), narration::Rank::Story, on.programs(),
                                                 narration::Press::CrashWindows::Pass)
                               .steps();

@@ -20,10 +20,10 @@ namespace orrery::lang {
 
 namespace {
 
-// How long settle waits: beyond a client's deadline and some elections.
+// The time limit of `settle`, which covers a client's deadline and several elections.
 constexpr Nanos kSettleTime = seconds(30);
 
-// How long until waits where it is not told: longer than any lease or pause that a script has a use for.
+// The default time limit of `until`, longer than any lease or pause that a script needs.
 constexpr Nanos kUntilTime = seconds(3600);
 
 bool is_tick(const sim::Action& action) {
@@ -31,7 +31,7 @@ bool is_tick(const sim::Action& action) {
   return lane != nullptr && lane->lane.kind == server::LaneKind::Node;
 }
 
-// The first action of this party's own that needs no time and is no tick.
+// The first action of this member or client that is due now and is not a tick.
 std::optional<sim::Action> next_at(const sim::World& world, const server::Address& party) {
   for (const sim::EnabledAction& enabled : world.enabled()) {
     if (enabled.due > world.now()) break;
@@ -42,7 +42,7 @@ std::optional<sim::Action> next_at(const sim::World& world, const server::Addres
   return std::nullopt;
 }
 
-// What still belongs to an event in this party, or to a round; to a phase nothing does.
+// The next action of the current event or round. A phase is always a single action.
 std::optional<sim::Action> what_follows(const sim::World& world, const Arguments& arguments,
                                         const server::Address& party) {
   if (arguments.has("event")) return next_at(world, party);
@@ -50,7 +50,7 @@ std::optional<sim::Action> what_follows(const sim::World& world, const Arguments
   return is_due ? world.next() : std::nullopt;
 }
 
-// Of both: false = nothing will happen by itself.
+// This and step_story() return false if no action is pending.
 Result<bool> step_aloud(Interpreter& on, const Arguments& arguments) {
   auto next = on.world().next();
   if (!next) return false;
@@ -63,7 +63,7 @@ Result<bool> step_aloud(Interpreter& on, const Arguments& arguments) {
   return true;
 }
 
-// On to the next thing that a person would tell; the smaller steps before it are not printed.
+// Advances to the next narrated event, without printing the steps before it.
 Result<bool> step_story(Interpreter& on) {
   const narration::Press press = narration::look_ahead(
       on.world(), narration::Rank::Story, on.programs(), narration::Press::CrashWindows::Pass);
@@ -164,7 +164,7 @@ int lines_within(const std::string& line) {
   return lines;
 }
 
-// The line inside this one, in its place.
+// Checks that the nested command line parses.
 Result<void> is_a_line(const Arguments& arguments) {
   constexpr int kMost = 20;
   const Capture& line = *arguments.find("TEXT");

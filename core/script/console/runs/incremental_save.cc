@@ -8,14 +8,14 @@
 namespace orrery::lang {
 namespace {
 
-// The branch whose own part holds the step behind this position: the current one, or one that it came from.
+// The branch that owns the step after this position: the current branch or one of its ancestors.
 const sim::Branch& owner_of(const sim::Timeline& timeline, std::size_t position) {
   sim::BranchNo branch = timeline.branch();
   while (timeline.branches()[branch].fork > position) branch = timeline.branches()[branch].parent;
   return timeline.branches()[branch];
 }
 
-// About as much as it takes in the run.
+// The approximate size of the action's disk in the saved run.
 std::uint64_t bytes_of_disk(const sim::Action& action) {
   const auto* install = get_if<sim::Install>(&action);
   if (install == nullptr) return 0;

@@ -13,14 +13,14 @@ namespace orrery::lang {
 
 namespace {
 
-// A member that runs has something to do several times a second.
+// A running member takes a step several times per second.
 constexpr Nanos kSilence = seconds(1);
 
 bool is_same(const RecordedMember& a, const RecordedMember& b) {
   return a.member() == b.member() && a.config == b.config && a.begin() == b.begin();
 }
 
-// The first starts of the members, in the order in which they were named, and behind them the later ones.
+// Orders the recordings: each member's first start in the order given, followed by the restarts.
 std::vector<RecordedMember> in_order(std::vector<RecordedMember> records) {
   std::vector<NodeId> members;
   for (const RecordedMember& one : records) {
@@ -115,7 +115,7 @@ class Joiner {
     return static_cast<std::uint32_t>(std::ranges::find(ids_, id) - ids_.begin()) + 1;
   }
 
-  // By the common clock. What a process does before it has a time belongs to its begin.
+  // The step's time on the common clock. Steps before a process's clock started get its start time.
   Nanos time_of(std::size_t record, std::size_t step) const {
     const RecordedMember& one = records_[record];
     return std::max(one.times[step], one.begin()) + ahead_[record].value();
@@ -128,7 +128,7 @@ class Joiner {
     return std::nullopt;
   }
 
-  // The member's next step; none = all of its records are through.
+  // The member's next step, or nothing once all of its recordings are consumed.
   std::optional<RecordStep> next_of(std::uint32_t no) const {
     const std::size_t record = current_[no - 1];
     if (done_[record] < records_[record].actions.size()) return RecordStep{record, done_[record]};
@@ -136,14 +136,14 @@ class Joiner {
     return later ? std::optional(RecordStep{*later, 0}) : std::nullopt;
   }
 
-  // Does it wait for something that wasn't sent yet?
+  // Whether the step receives a message that has not been sent yet.
   bool is_early(const RecordStep& at) const {
     if (!holds_alternative<sim::Arrive>(records_[at.record].actions[at.step])) return false;
     const auto sent = passages_.sent_at.find(at);
     return sent != passages_.sent_at.end() && done_[sent->second.record] <= sent->second.step;
   }
 
-  // Whose step is the earliest by the common clock, among those that can be.
+  // The member whose next enabled step is earliest on the common clock.
   std::optional<std::uint32_t> next_member() const {
     std::optional<std::uint32_t> out;
     std::pair<bool, Nanos> least;
@@ -187,7 +187,7 @@ class Joiner {
     done_[at.record] = record.actions.size();
   }
 
-  // A link carries when something sent over it comes, and does not when all of it is lost.
+  // Heals a link if some message sent over it arrives, and cuts it if all are lost.
   void set_links(std::uint32_t no, const RecordStep& at) {
     for (std::uint32_t other = 1; other <= ids_.size(); ++other) {
       const server::Address from = server::member_address(no);
@@ -204,7 +204,7 @@ class Joiner {
     }
   }
 
-  // What was lost though other words of the same step came through.
+  // Drops the messages that were lost although others from the same step arrived.
   void lose(std::uint32_t no, const RecordStep& at) {
     const auto lost = passages_.lost.find(at);
     if (lost == passages_.lost.end()) return;
@@ -232,7 +232,7 @@ class Joiner {
     if (goes_on && world().member(no).up()) act(sim::Crash{.member = no, .survivors = {}});
   }
 
-  // The first thing that is not as in the record.
+  // Reports the first difference from the recording.
   void compare(std::uint32_t no, const RecordedMember& record) {
     const server::Member& is = world().member(no);
     const server::Member& was = record.end.member(1);

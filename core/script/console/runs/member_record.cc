@@ -9,7 +9,7 @@
 
 namespace orrery::lang {
 
-// A transport leaves out what its connection says: such fields don't count.
+// Ignores the fields that a transport omits because its connection implies them.
 Digest words_of(const server::Payload& payload) {
   const auto* post = get_if<Shared<server::SnapshotPost>>(&payload);
   const auto* message = post != nullptr ? &(*post)->message : get_if<raftpb::Message>(&payload);
@@ -55,7 +55,7 @@ class Reader {
     return go_back(good, before, line, "the member's world is another than the recorded");
   }
 
-  // Of a line that is not good nothing counts.
+  // Discards all effects of an invalid line.
   Result<void> go_back(std::size_t good, const sim::World& before, const RecordedAction& line,
                        const std::string& why) {
     record_.actions.resize(good);

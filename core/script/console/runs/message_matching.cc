@@ -18,13 +18,13 @@ struct Occasion {
 
 using Many = std::map<Route, std::vector<Occasion>>;
 
-// A process that works late has its clock behind the host's.
+// How far a busy process's clock may lag the host's.
 constexpr Nanos kLate = millis(50);
 
-// So long after a message's sending it may still be on its way.
+// How long a message may be in flight.
 constexpr Nanos kOnWay = millis(200);
 
-// Each kind in the order of time.
+// Groups messages by route, each group in time order.
 Many by_route(const std::vector<RecordedMember>& records, const std::vector<Nanos>& ahead,
               std::vector<Passage> RecordedMember::* which) {
   Many out;
@@ -38,7 +38,7 @@ Many by_route(const std::vector<RecordedMember>& records, const std::vector<Nano
   return out;
 }
 
-// The shortest time from the one record to the other, by messages that are unlike all others.
+// The minimum delay from one recording to the other, measured with unique messages.
 std::optional<std::int64_t> shortest(const Many& sent, const Many& arrived, std::size_t from,
                                      std::size_t to) {
   std::optional<std::int64_t> out;
@@ -66,7 +66,7 @@ std::vector<Nanos> clock_differences(const std::vector<RecordedMember>& records)
       if (!there || !back) continue;
       const std::int64_t base = out[known].value();
       const bool agrees = *there - base >= -kLate.value() && *back + base >= -kLate.value();
-      // As NTP does it: the way there takes as long as the way back.
+      // As in NTP, assume that the delay is the same in both directions.
       out[i] = agrees ? Nanos(0) : Nanos(base + (*back - *there) / 2);
       break;
     }
@@ -89,14 +89,14 @@ Passages match(const std::vector<RecordedMember>& records, const std::vector<Nan
     std::vector<Occasion> lost;
     for (std::size_t i = many.size(); i > 0; --i) {
       if (left.empty()) {
-        // Some questions are answered by the process itself.
+        // The process answers some requests itself.
         if (!is_call) out.from_nobody += i;
         break;
       }
       const Occasion& arrival = many[i - 1];
       const Nanos latest = arrival.time + kLate.value();
       const auto behind = std::ranges::upper_bound(left, latest, {}, &Occasion::time);
-      // As many are left as arrived before it, whatever the clocks say.
+      // Leave enough sends for the earlier arrivals, whatever the clocks say.
       const auto by_time = std::max<std::ptrdiff_t>(behind - left.begin() - 1, 0);
       const auto least = static_cast<std::ptrdiff_t>(std::min(i, left.size())) - 1;
       const auto found = left.begin() + std::max(by_time, least);

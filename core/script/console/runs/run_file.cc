@@ -22,8 +22,8 @@ tl::unexpected<Error> departs(std::string_view file, const RecordedAction& line,
                  code);
 }
 
-// Until this version a program's member had something else than now beside what the program shows, from its first crash
-// on. What it showed, and all that happened, is the same.
+// Before this version, an external node's hidden state differed after its first crash, so the digests differ. Its
+// visible state and the events were the same.
 constexpr std::uint32_t kProgramsVersion = 2;
 
 bool all_run(const sim::World& world) {

@@ -52,7 +52,7 @@ class RunReader {
     ++number_;
   }
 
-  // Nothing stands behind this line, not even the end of a line.
+  // Whether the file ends in this line without a newline.
   bool is_cut_off() const {
     return number_ > 1 && !has_end_ && (at_end() || (rest_.empty() && !is_whole_));
   }
@@ -197,7 +197,7 @@ class RunReader {
   std::string_view line_;
   std::uint32_t number_ = 0;
   bool is_over_ = false;
-  bool is_whole_;  // the last line, too, has its end
+  bool is_whole_;  // the last line ends with a newline
   bool has_end_ = false;
   SavedRun run_;
 };

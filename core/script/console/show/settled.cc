@@ -29,7 +29,7 @@ bool goes_ahead(const sim::World& world, std::uint32_t member) {
   return world.member(member).up();
 }
 
-// The leader waits for a snapshot of its to come through.
+// Whether the leader is waiting for its snapshot to reach the follower.
 bool awaits_snapshot(const Member& leader, const Member& follower) {
   const raft::ProgressMap* progress = leader.running().raft.progress();
   const raft::Progress* known = progress == nullptr ? nullptr : progress->find(follower.id());
@@ -65,7 +65,7 @@ Reason open_call(const sim::World& world) {
   return std::nullopt;
 }
 
-// One whose member is there: it only waits for its time.
+// Finds a watch whose member is reachable and which is only waiting for its retry timer.
 Reason resuming_watch(const sim::World& world) {
   for (const auto& [no, client] : world.clients()) {
     for (const auto& [timer, due] : client->timers()) {
@@ -98,7 +98,7 @@ Reason message_on_its_way(const sim::World& world) {
   return std::nullopt;
 }
 
-// Who can commit will: the entries of an earlier term come with the first of the leader's own.
+// A leader with a majority will commit everything, since entries of earlier terms commit with its own first entry.
 bool has_majority(const sim::World& world, std::uint32_t leader) {
   const server::Membership& members = world.member(leader).running().membership;
   std::size_t voters = 0;

@@ -16,7 +16,7 @@ namespace {
 
 using server::VolatileState;
 
-// What the log holds of a password: the word itself in 3.4, its hash from 3.5 on.
+// The log contains the plaintext password in 3.4, and its hash from 3.5 on.
 std::string secret_about(const std::string& password, const std::string& hash) {
   if (!password.empty()) return " password " + quoted(password);
   return hash.empty() ? " without a password" : " hash " + hash.substr(0, 12) + "...";
@@ -68,7 +68,7 @@ std::string_view whereabouts(const VolatileState& run, Index at) {
   return at <= log.storage().last_index() ? "on disk" : "in memory";
 }
 
-// "3 applied"; what a snapshot has replaced has no term any more.
+// For example "3 applied". An entry that a snapshot replaced has no term.
 std::string cell_of(const VolatileState& run, Index at) {
   const raft::Log& log = run.raft.log();
   if (at > log.last_index()) return "-";
@@ -76,7 +76,7 @@ std::string cell_of(const VolatileState& run, Index at) {
   return text("{} {}", log.at(at).term.value(), whereabouts(run, at));
 }
 
-// What the members have at this index: once, or by its owners when they differ.
+// Describes the entry at this index once, or per member if they differ.
 std::string entries_about(const sim::World& world, const std::vector<std::uint32_t>& up, Index at) {
   std::map<Term, std::string> owners;
   std::map<Term, std::string> entries;

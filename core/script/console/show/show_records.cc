@@ -17,7 +17,7 @@ using backend::Backend;
 using backend::Bucket;
 using backend::View;
 
-// A revision of several rows says which of them.
+// Adds the sub-revision if a revision has several records.
 std::string bucket_row(const std::vector<mvcc::BucketKey>& rows, std::size_t i) {
   const mvcc::Revision at = rows[i].revision;
   const bool follows = i > 0 && rows[i - 1].revision.main == at.main;
@@ -49,7 +49,7 @@ std::uint64_t row_number(const Backend& backend, Bucket bucket, BytesView key,
   return value ? from_big_endian(value->view()).value_or(otherwise) : otherwise;
 }
 
-// The file as it is when the machine dies now.
+// The backend file as it would be after a power failure now.
 std::string disk_text(const server::Member& member) {
   disk::Disk disk = member.disk();
   disk.crash({});
@@ -109,7 +109,7 @@ std::string show_auth(const server::VolatileState& run) {
   return out;
 }
 
-// Only the leader counts a lease's time.
+// Only the leader tracks a lease's remaining time.
 std::string show_leases(const server::VolatileState& run, Nanos now) {
   std::string out;
   for (const auto& [id, lease] : run.lessor.leases()) {

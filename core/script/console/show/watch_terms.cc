@@ -70,7 +70,7 @@ Result<Follower> find_follower(const sim::World& world, std::string_view name) {
   return fail(Errc::WrongUse, text("there is no watch {}", name));
 }
 
-// What an answer says of a key; none = it isn't about that key's value.
+// The key's value according to a response, or nothing if the response does not cover it.
 std::optional<std::string> told_by(const rpc::RangeRequest& asked, const rpc::RangeResponse& answer,
                                    std::string_view key) {
   if (asked.keys_only || asked.count_only) return std::nullopt;
@@ -109,7 +109,7 @@ Value counted(std::uint64_t count) {
   return Value(static_cast<std::int64_t>(count));
 }
 
-// What the last answer about the key has said.
+// The key's value in the client's latest response about it.
 std::string told_to(const client::Client& client, std::string_view key) {
   std::string out;
   Nanos latest;
@@ -161,7 +161,7 @@ Result<Value> watch_term(const sim::World& world, std::string_view name, std::st
     if (watch != nullptr) return Value(pool_of(world, which));
     return fail(Errc::WrongUse, text("there is no watch {}", which));
   }
-  // Asked after each step of `until`: without a copy of what was heard.
+  // `until` evaluates this after every step, so avoid copying the events.
   if (name == "events" && watch != nullptr) return counted(watch->events);
   const auto follower = find_follower(world, which);
   if (!follower) return fail(follower.error());

@@ -191,7 +191,7 @@ Result<Value> member_term(const sim::World& world, std::string_view name, const 
 
 // -- the cluster
 
-// Is it of this type? "MsgApp" alone, not "MsgAppResp".
+// Matches the type exactly, so that "MsgApp" does not match "MsgAppResp".
 bool is_of_type(const server::Payload& payload, std::string_view type) {
   const auto* message = get_if<raftpb::Message>(&payload);
   return message != nullptr && raftpb::to_text(message->type) == type;
@@ -245,7 +245,7 @@ std::optional<Value> cluster_term(const sim::World& world, std::string_view name
   return std::nullopt;
 }
 
-// A misspelt name would never be broken.
+// Rejects unknown names, because a misspelled invariant would never be reported as violated.
 Result<Value> violations_of(std::string_view invariant, const std::vector<std::string>& broken) {
   if (invariant != "always" && find_invariant(invariant) == nullptr) {
     return fail(Errc::WrongUse, text("no invariant is named {}; docs/invariants.md lists them",

@@ -15,7 +15,7 @@ namespace {
 
 using Wanted = std::optional<Type>;
 
-// Kinds whose values are names; "" and another text may be compared with them.
+// Kinds whose values are names, which may be compared with strings.
 bool is_name_kind(Kind kind) {
   switch (kind) {
     case Kind::Text:
@@ -153,8 +153,8 @@ class Checker {
     return counts ? kInteger : Type{Kind::Member};
   }
 
-  // A name that stands alone: a bound one, else a word of the wanted kind, else a member or a watch that no
-  // term is called like. None = it is a term.
+  // Resolves a bare name as a bound variable, else a literal of the expected kind, else a member or watch whose name
+  // is not a term. Returns nothing for a term.
   std::optional<Type> bare_word(NodeIndex index, const std::string& name, const Wanted& wanted) {
     if (const Type* bound = find_bound(name)) {
       node(index).what = Variable{.name = name};
@@ -233,7 +233,7 @@ class Checker {
     return *left;
   }
 
-  // The side that can only be one thing tells what the other means.
+  // The unambiguous side determines the type of the other.
   Result<Type> comparison(const Binary& binary, bool needs_order) {
     const NodeIndex first =
         is_ambiguous(binary.left) && !is_ambiguous(binary.right) ? binary.right : binary.left;
@@ -288,7 +288,7 @@ class Checker {
   }
 
   Result<Type> check_node(NodeIndex index, const AtStart& start, const Wanted& wanted) {
-    // Nothing is bound when the task begins.
+    // No variable is bound at the start of the task.
     const auto outside = std::exchange(bound_, {});
     const auto type = check(start.of, wanted);
     bound_ = outside;

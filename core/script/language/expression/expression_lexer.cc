@@ -30,7 +30,7 @@ Token number_at(std::string_view line, std::size_t at) {
           .end = end};
 }
 
-// The scanner's quoting rules, for a text that a bracket or a comma may follow at once.
+// Applies the scanner's quoting rules to a string that a bracket or comma may directly follow.
 Token text_at(const SourceLine& line, std::size_t at) {
   const auto part = quoted_part(line, at);
   if (!part) return {.kind = TokenKind::Bad, .text = part.error().detail, .offset = at, .end = at};

@@ -16,7 +16,7 @@ namespace orrery::lang {
 
 namespace {
 
-// So that neither "((((..." nor "1 + 1 + ..." can fill the stack.
+// Keeps "((((..." and "1 + 1 + ..." from overflowing the stack.
 constexpr int kDepthMax = 100;
 constexpr std::size_t kNodesMax = 1000;
 
@@ -47,7 +47,7 @@ class ExpressionParser {
  private:
   void advance() { token_ = next_token(line_, token_.end); }
 
-  // A word of the grammar or a symbol; not a text that says the same.
+  // Matches a keyword or symbol, but not a string literal with the same text.
   bool is(std::string_view word) const {
     return (token_.kind == TokenKind::Name || token_.kind == TokenKind::Symbol) &&
            token_.text == word;
@@ -206,7 +206,7 @@ class ExpressionParser {
       return expected("@ only after a term (hashkv(n1)@7)");
     }
     advance();
-    // The term is the last node; it goes behind its new argument.
+    // The term is the last node, and must move after its new argument.
     ExpressionNode term = std::move(out_.nodes.back());
     out_.nodes.pop_back();
     const auto revision = primary();
@@ -222,7 +222,7 @@ class ExpressionParser {
     return items(")");
   }
 
-  // requires: the opening bracket is taken
+  // requires: the opening bracket was consumed
   Result<std::vector<NodeIndex>> items(std::string_view close) {
     std::vector<NodeIndex> out;
     if (take(close)) return out;
@@ -305,7 +305,7 @@ class ExpressionParser {
     return is_start ? add(AtStart{.of = *inner}, at) : inner;
   }
 
-  // Counts how deep the descent is.
+  // Tracks the recursion depth.
   class Deeper {
    public:
     explicit Deeper(int& depth) : depth_(++depth) {}

@@ -10,7 +10,7 @@ namespace orrery::lang {
 
 namespace {
 
-// How tightly a node binds: a child that binds less than its place wants needs parentheses.
+// Operator precedence. A child with lower precedence than its position requires gets parentheses.
 enum class Strength : std::uint8_t { Or, And, Not, Comparison, Sum, Operand };
 
 Strength strength(BinaryOp op) {
@@ -54,7 +54,7 @@ class Writer {
 
   std::string written(const Variable& variable, Strength) const { return variable.name; }
 
-  // Subjects that are parties or watches stand before the dot.
+  // A subject that is a member, client or watch is written before a dot.
   std::string written(const StateTerm& term, Strength) const {
     if (term.arguments.empty()) return term.name;
     const TermRow* row = find_term(term.name);

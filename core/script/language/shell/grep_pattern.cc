@@ -6,7 +6,7 @@ namespace orrery::lang {
 
 namespace {
 
-// "[0-9a-f]": its characters; steps behind the bracket. False = it is not closed.
+// Parses a class such as "[0-9a-f]" and advances past it. Returns false if it is not closed.
 bool take_class(std::string_view text, std::size_t& at, std::string& characters) {
   const std::size_t begin = at;
   while (at < text.size() && (text[at] != ']' || at == begin)) {
@@ -52,7 +52,7 @@ std::optional<LinePattern> LinePattern::parse(std::string_view text) {
   return out;
 }
 
-// Where the parts so far may end, for all ways at once.
+// Tracks all possible end positions at once, instead of backtracking.
 std::optional<std::size_t> LinePattern::longest_at(std::string_view line, std::size_t at) const {
   std::vector<bool> ends(line.size() - at + 1);
   ends[0] = true;

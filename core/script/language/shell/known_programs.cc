@@ -22,7 +22,7 @@ bool is_etcdctl(std::string_view word) {
   return without_folder(word) == "etcdctl";
 }
 
-// They run another program: `docker exec etcd etcdctl ...`.
+// Wrappers that run another program, as in `docker exec etcd etcdctl ...`.
 bool runs_others(std::string_view word) {
   return word == "sudo" || word == "docker" || word == "kubectl";
 }
@@ -46,7 +46,7 @@ constexpr std::array<LeftOut, 13> kLeftOut{{{"--cert", true},
                                             {"--keepalive-timeout", true},
                                             {"--debug", false}}};
 
-// A word of a line, and the characters that it is written with.
+// A word and its original spelling in the line.
 struct Written {
   std::string text;
   std::string raw;
@@ -58,7 +58,7 @@ struct Written {
   std::string_view name() const { return std::string_view(text).substr(0, text.find('=')); }
 };
 
-// What cannot be read, and all that follows it, is one word: the parser says what is wrong with it.
+// An unparsable remainder becomes one word, so that the parser reports the error.
 std::vector<Written> words_of(const SourceLine& line) {
   std::vector<Written> out;
   for (Scanner scanner(line); !scanner.at_end();) {
@@ -103,7 +103,7 @@ class EtcdctlLine {
     keep(flag);
   }
 
-  // Steps onto a value that is a word of its own.
+  // Advances to the flag's value if it is a separate word.
   static std::string value_of(const std::vector<Written>& words, std::size_t& at) {
     const std::size_t equals = words[at].text.find('=');
     if (equals != std::string::npos) return words[at].text.substr(equals + 1);
@@ -196,13 +196,12 @@ class EtcdctlLine {
   std::string user_;
   std::string user_raw_;
   std::string password_;
-  bool is_over_ = false;  // "--" stood there
-  bool is_changed_ =
-      false;  // otherwise the line stands as it was, and so do the columns of its errors
+  bool is_over_ = false;     // "--" stood there
+  bool is_changed_ = false;  // if false, the line and its error columns are kept as typed
   bool wants_help_ = false;
 };
 
-// `goreman run stop etcd2`: the member; 0 = it names none.
+// The member that a line such as `goreman run stop etcd2` names, or 0.
 std::uint32_t member_run(const std::vector<Written>& words) {
   constexpr std::string_view kStem = "etcd";
   if (words.size() != 4 || words[1].text != "run" || !words[3].text.starts_with(kStem)) return 0;
@@ -239,7 +238,7 @@ void take_members(const SourceLine& line, const std::vector<Written>& words, Und
 
 constexpr std::string_view kLocalhost = "localhost";
 
-// An address of this machine's is a member's or an error; any other is a page's.
+// A local address must belong to a member. Any other host is an example from the documentation.
 bool is_of_a_page(std::string_view host) {
   constexpr std::array<std::string_view, 5> kHere{":", "127.", "localhost", "[", "0.0.0.0"};
   return !host.empty() &&
@@ -305,7 +304,7 @@ Result<void> take_program(const SourceLine& line, const Variables& environment, 
   if (name == words.end()) {
     return fail_at(line.place(0), text("expected etcdctl behind {}, found none", program));
   }
-  // Its name stands where the program's did, so that errors name the right column.
+  // The command's name goes at the program's position, so that errors report the right column.
   constexpr std::string_view kName = "etcdctl";
   SourceLine own = line;
   own.text.replace(0, name->end, std::string(name->end - kName.size(), ' ') + std::string(kName));

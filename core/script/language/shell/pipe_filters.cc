@@ -15,7 +15,7 @@ namespace {
 
 constexpr std::size_t kLongestLine = 10'000;
 
-// A program's words: its flags, with what belongs to them, and the first word that is none.
+// A filter's flags with their values, and its first positional argument.
 struct Program {
   std::string name;
   std::string flags;  // each by its letter
@@ -58,7 +58,7 @@ Result<Program> program_of(const SourceLine& line) {
   return out;
 }
 
-// What the pattern takes of a line, each on a line of its own.
+// The pattern's matches in a line, one per output line.
 std::string matches(const LinePattern& pattern, const std::string& line) {
   std::string out;
   for (std::size_t at = 0; at <= line.size();) {
@@ -99,7 +99,7 @@ std::string field_of(std::string_view line, std::string_view divider, std::size_
   }
 }
 
-// awk's fields: blanks in a row divide once.
+// As in awk, a run of spaces is one separator.
 std::string word_number(const SourceLine& line, std::size_t number) {
   Scanner scanner(line);
   for (std::size_t i = 1; i < number && !scanner.at_end(); ++i) scanner.skip();

@@ -19,7 +19,8 @@ namespace {
 
 constexpr std::string_view kPrompt = "$";
 
-// No page shows more of an answer. units: bytes
+// The documentation never shows more sample output than this.
+// units: bytes
 constexpr std::size_t kShownMost = 10'000;
 
 // "mutex1/694d99fafea88404": the key of a lock or an election.
@@ -30,7 +31,7 @@ bool is_key_of_lease(std::string_view line) {
          line.find_first_not_of("0123456789abcdef", slash + 1) == std::string_view::npos;
 }
 
-// What etcdctl prints and no command is, where a page shows it without a prompt; or a page's own words above it.
+// Recognizes etcdctl output and surrounding prose that was pasted from documentation without a prompt.
 bool is_known_output(std::string_view line) {
   constexpr std::array<std::string_view, 7> kInside{
       " is healthy: ", " granted with TTL(", "Snapshot saved at ", "Error: ",
@@ -42,7 +43,7 @@ bool is_known_output(std::string_view line) {
          });
 }
 
-// "etcdctl del $KEY [$END_KEY]" says how a line is written.
+// Recognizes a synopsis such as "etcdctl del $KEY [$END_KEY]".
 bool is_synopsis(const SourceLine& line) {
   constexpr std::array<std::string_view, 4> kSigns{" [$", " [--", " (--", " [rev="};
   return is_program(Scanner(line).peek()) &&
@@ -51,9 +52,9 @@ bool is_synopsis(const SourceLine& line) {
          });
 }
 
-// What a "$" at the front of a text names.
+// The variable that a leading "$" refers to.
 struct Reference {
-  std::string_view name;   // empty = nothing: the "$" is a character
+  std::string_view name;   // empty = the "$" is literal
   std::size_t length = 1;  // with the "$" and its braces
 };
 
@@ -66,8 +67,8 @@ Reference reference_at(std::string_view text) {
   return {.name = text.substr(begin, length), .length = end + (in_braces ? 1 : 0)};
 }
 
-// A backslash and what stands behind it, as the command language has it: a shell takes one away before a character of
-// its own.
+// Translates a backslash escape to the command language. A shell drops the backslash before its own special
+// characters.
 std::string escaped(std::string_view pair, char quote) {
   constexpr std::string_view kOfShell = " \"'$&;()|<>*#`\\";
   const std::string_view last = pair.substr(1);
@@ -76,7 +77,7 @@ std::string escaped(std::string_view pair, char quote) {
   return last == "'" ? R"("'")" : text("'{}'", last);
 }
 
-// The quote in which the next character stands; '\0' = none.
+// The quote that is open after `c`, or '\0'.
 char quote_behind(char quote, char c) {
   if (c == quote) return '\0';
   return quote == '\0' && is_quote(c) ? c : quote;
@@ -106,7 +107,7 @@ Result<Understood> Shell::read(const SourceLine& typed, std::uint32_t members) {
   }
   if (is_empty_line(line)) return out;
   if (!is_for_shell(line)) {
-    // A value may well have a blank that is none of the keyboard's.
+    // A value may legitimately contain a Unicode space.
     if (!parse_command(line) && parse_command(typed)) line = typed;
     take_own(std::move(line), out);
     return out;
@@ -125,7 +126,7 @@ void Shell::take_printed(std::string_view output) {
   printed_ = line_texts(output.size() > kShownMost ? "" : output);
 }
 
-// A line of the language, or of what a page shows as printed.
+// Handles a line that is a plain command or pasted sample output.
 void Shell::take_own(SourceLine line, Understood& out) {
   const bool may_be_shown = after_prompt_ || is_known_output(line.text) ||
                             std::ranges::find(printed_, line.text) != printed_.end();
@@ -173,7 +174,7 @@ Result<void> Shell::take(const SourceLine& command, Understood& out) {
 std::optional<std::string> Shell::value_of(std::string_view name) const {
   const auto known = variables_.find(name);
   if (known != variables_.end()) return known->second;
-  // What the pages have set on an earlier one.
+  // Variables that the documentation defines on an earlier page.
   for (const std::string_view machine : {"HOST_", "NODE"}) {
     if (!name.starts_with(machine)) continue;
     std::string member = "n" + std::string(name.substr(machine.size()));

@@ -7,7 +7,7 @@ namespace orrery::lang {
 
 namespace {
 
-// Beyond it errors name no column.
+// Errors beyond this column are reported without one.
 constexpr std::size_t kColumns = 1000;
 
 bool is_space(char c) {
@@ -22,7 +22,7 @@ bool ends_word(std::string_view text, std::size_t at) {
   return at >= text.size() || is_space(text[at]);
 }
 
-// "txn if ... then ...; ...": the language's own form divides by itself.
+// The one-line form "txn if ... then ...; ..." uses ";" itself, so it must not be split.
 bool is_inline_txn(const SourceLine& line) {
   bool is_txn = false;
   for (Scanner scanner(line); !scanner.at_end();) {

@@ -25,7 +25,7 @@ bool is_low_half(std::uint32_t unit) {
   return unit >= 0xdc00 && unit < 0xe000;
 }
 
-// Half a letter alone becomes bytes that are no UTF-8, so that it is noticed.
+// An unpaired surrogate becomes invalid UTF-8, so that it is reported.
 std::string from_utf16(std::string_view bytes, bool is_big) {
   const auto unit = [&](std::size_t at) -> std::uint32_t {
     const std::uint32_t first = byte(bytes[at]);

@@ -22,7 +22,7 @@ bool is_duration(std::string_view word) {
   return parse_duration(word).has_value();
 }
 
-// "Msg:vote?" is what a member of one's own calls it.
+// External nodes name their own message types, as in "Msg:vote?".
 bool is_message_type(std::string_view word) {
   return word.starts_with("Msg:") || (word.starts_with("Msg") && is_name(word));
 }

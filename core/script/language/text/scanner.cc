@@ -18,13 +18,13 @@ bool is_blank(char c) {
   return c == ' ' || c == '\t';
 }
 
-// So many digits of the text; none unless all of them are there.
+// Parses a fixed number of hex digits, or returns nothing if any is missing.
 std::optional<std::uint32_t> hex_number(std::string_view text, std::size_t at, std::size_t digits) {
   if (text.size() < at + digits) return std::nullopt;
   return whole_number<std::uint32_t>(text.substr(at, digits), 16);
 }
 
-// "\u00a0" or "\U0001f600" as UTF-8, and `at` behind it; empty = none stands there.
+// Decodes "\u00a0" or "\U0001f600" to UTF-8 and advances `at`. Empty if there is no such escape.
 std::string code_point(std::string_view text, std::size_t& at) {
   const std::string_view kind = text.substr(at, 2);
   const std::size_t digits = kind == "\\u" ? 4 : kind == "\\U" ? 8 : 0;
@@ -37,7 +37,8 @@ std::string code_point(std::string_view text, std::size_t& at) {
   return out;
 }
 
-// requires: line.text[at] is the backslash; leaves `at` behind the escape
+// Advances `at` past the escape.
+// requires: line.text[at] is the backslash
 Result<char> escaped_byte(const SourceLine& line, std::size_t& at) {
   constexpr std::string_view kLetters = "abfnrtv\\\"";
   constexpr std::string_view kBytes = "\a\b\f\n\r\t\v\\\"";
@@ -65,7 +66,7 @@ void Scanner::jump(std::size_t offset) {
   while (offset_ < line_.text.size() && is_blank(line_.text[offset_])) ++offset_;
 }
 
-// A comment can only begin where a word can: the next word decides, so looking at it is enough.
+// A comment can start only where a word can, so it is enough to look at the next word.
 std::size_t Scanner::end() const {
   const std::string& text = line_.text;
   if (offset_ >= text.size() || text[offset_] != '#') return text.size();

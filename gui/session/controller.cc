@@ -284,13 +284,20 @@ std::uint32_t Controller::chosen_member() const {
 
 std::uint32_t Controller::shown_member() const {
   if (chosen_member() != 0) return chosen_member();
-  std::uint32_t shown = 0;
-  for (std::uint32_t no = world().member_count(); no >= 1; --no) {
+  std::uint32_t shown = 1;
+  int best = 0;
+  for (std::uint32_t no = 1; no <= world().member_count(); ++no) {
     if (!world().member(no).up()) continue;
-    const bool leads = shown != 0 && world().member(shown).running().raft.is_leader();
-    if (!leads) shown = no;
+    // Watchers live on one member, which is often a follower. On any other, two of the four views would be empty.
+    const server::VolatileState& state = world().member(no).running();
+    const int rank =
+        1 + (state.watches.watchers().size() > 0 ? 2 : 0) + (state.raft.is_leader() ? 1 : 0);
+    if (rank > best) {
+      shown = no;
+      best = rank;
+    }
   }
-  return shown == 0 ? 1 : shown;
+  return shown;
 }
 
 std::string Controller::hash_badge(std::uint32_t member) const {

@@ -148,7 +148,7 @@ class Controller : public scene::RunFacts {
   const scene::StepIndex& steps() const { return steps_; }
   // The member that was last selected, directly or through one of its items; 0 if none.
   std::uint32_t chosen_member() const;
-  // The member that single-member panels show: the chosen one, else the leader, else the first that is up.
+  // The member that single-member panels show: the chosen one, else one with watchers, else the leader.
   std::uint32_t shown_member() const;
   // Four hex digits of the hash of a member's keys; empty if it is down or hashing would be slow.
   std::string hash_badge(std::uint32_t member) const;

@@ -91,7 +91,7 @@ ClassroomClient::ClassroomClient(MainWindow* window, Session* session, QString f
   connect(&input_, &QSocketNotifier::activated, this, &ClassroomClient::hear);
   connect(session_, &Session::cursor_moved, this, &ClassroomClient::note_change);
   connect(session_, &Session::lab_changed, this, [this] {
-    // The reader has opened something else himself.
+    // The student opened something else.
     if (!is_opening_ && is_visiting_) {
       is_visiting_ = false;
       window_->notices().dismiss(Notice::Topic::Visit);
@@ -109,7 +109,7 @@ void ClassroomClient::begin() {
   tell();
 }
 
-// No window manager does it, nor gives the window the keyboard.
+// There is no window manager to maximize the window or give it the focus.
 void ClassroomClient::fill_screen() {
   window_->setGeometry(QGuiApplication::primaryScreen()->geometry());
 }
@@ -215,7 +215,7 @@ void ClassroomClient::keep() {
                           {u"run"_s, has_run},
                           {u"view"_s, static_cast<int>(window_->view())}};
   platform::write_file(path(kPlace).toStdString(), QJsonDocument(place).toJson().toStdString());
-  // A long run is written less often.
+  // A long run is saved less often.
   later_.setInterval(std::max(kKeepAfter, static_cast<int>(20 * taken.elapsed())));
 }
 

@@ -17,7 +17,7 @@ struct KeyWords {
   const char* words;
 };
 
-// Those that are no command of a menu.
+// The shortcuts that are not menu items.
 constexpr std::array kBesideMenus{
     KeyWords{"Enter", "run the selected action"},
     KeyWords{"1 to 9", "select a next step"},

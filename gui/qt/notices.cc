@@ -19,7 +19,7 @@ bool external_client_waits(const sim::World& world) {
 
 }  // namespace
 
-// Beside the menus, whose line is there anyway; where there are none, at the upper edge.
+// Uses the free space in the menu bar, or the top edge if there is no menu bar.
 void MainWindow::place_notices() {
   const bool has_menus = view_ != WindowView::Lecture;
   QWidget* line = has_menus ? static_cast<QWidget*>(menuBar()) : centralWidget();
@@ -39,7 +39,7 @@ void MainWindow::follow_console() {
   notices_->dismiss(Notice::Topic::Hint);
   if (watched_run_ != session_->runs()) notices_->dismiss(Notice::Topic::Watched);
   if (view_ == WindowView::Debugger || draft_->isVisible())
-    return;  // the console or the draft says it
+    return;  // the console or the command dialog shows it
   if (!session_->complaint().isEmpty()) {
     notices_->tell({.topic = Notice::Topic::Trouble, .words = session_->complaint()});
   } else if (session_->has_just_branched()) {

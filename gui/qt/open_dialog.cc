@@ -14,7 +14,7 @@ namespace orrery::gui {
 
 using namespace Qt::Literals::StringLiterals;
 
-// A desktop's own dialog takes either files or folders, and no button.
+// A native dialog accepts either files or folders and allows no extra button.
 OpenDialog::OpenDialog(QWidget* parent) : QFileDialog(parent, phrase("Open")) {
   setOption(QFileDialog::DontUseNativeDialog);
   setFileMode(QFileDialog::ExistingFiles);

@@ -13,7 +13,7 @@ namespace orrery::gui {
 
 namespace {
 
-constexpr int kSoon = 300;  // what takes longer says so. units: milliseconds
+constexpr int kSoon = 300;  // milliseconds before progress is shown
 
 }  // namespace
 
@@ -37,8 +37,8 @@ void MainWindow::rest() {
   notices_->dismiss(Notice::Topic::Busy);
 }
 
-// On another thread, for what touches no world and can't be cut into slices: a disk may take seconds for what was made
-// in a moment. True = it is done.
+// Runs `act` on another thread, for work such as a slow disk write that touches no world and cannot be split up.
+// Returns true on success.
 bool MainWindow::do_elsewhere(const QString& words, const std::function<Result<void>()>& act) {
   if (session_->is_busy()) return false;
   Result<void> done;

@@ -7,7 +7,7 @@
 namespace orrery::gui {
 namespace {
 
-// The file that lines by hand are from.
+// The source file name of typed commands.
 constexpr std::string_view kTyped = "console";
 
 narration::Telling beginning(const sim::World& world) {
@@ -37,7 +37,7 @@ Stand stand_of(const sim::Timeline& timeline) {
   return {.branch = branch_of(timeline).name, .position = timeline.position()};
 }
 
-// The timeline lends no world but the one at the cursor; a copy of it, which costs little, does.
+// A timeline exposes only the world at its cursor, so seek on a copy, which is cheap.
 sim::World world_before(const sim::Timeline& timeline) {
   sim::Timeline copy = timeline;
   return copy.world_at(timeline.position() == 0 ? 0 : timeline.position() - 1);

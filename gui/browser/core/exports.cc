@@ -29,7 +29,7 @@ std::string& question() {
 
 extern "C" {
 
-// Where the caller writes the next question: so many bytes of UTF-8.
+// Returns a buffer of `size` bytes into which the caller writes the next request as UTF-8.
 __attribute__((export_name("room"))) char* room(std::size_t size) {
   question().assign(size, '\0');
   return question().data();

@@ -12,7 +12,7 @@
 namespace orrery::browser {
 namespace {
 
-// A tenth of a pixel is as much as anybody sees.
+// Rounds to a tenth of a pixel, since more precision is invisible.
 void add_number(std::string& out, double value) {
   const auto tenths = static_cast<std::int64_t>(std::lround(value * 10));
   std::array<char, 24> digits{};
@@ -38,7 +38,7 @@ void add_area(std::string& out, const scene::Rect& at) {
 
 constexpr int kHundred = 100;
 
-// The last one is text, so that no comma is left over.
+// The last field is the text, so no trailing comma remains.
 void add_shape(std::string& out, const scene::Shape& one) {
   out += '[';
   add_numbers(out, static_cast<int>(one.kind));

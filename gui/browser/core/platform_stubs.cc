@@ -24,7 +24,7 @@ std::map<std::string, std::string>& page_files() {
 
 namespace {
 
-// Those of members that were written and may be loaded again.
+// The member disks that were written and can be loaded again.
 std::map<std::string, disk::Disk>& disks() {
   static std::map<std::string, disk::Disk> all;
   return all;
@@ -121,7 +121,7 @@ struct NodeProcessPool::Players {};
 
 NodeProcessPool::NodeProcessPool() = default;
 
-// A page starts none; what they once said is played again.
+// The web app cannot start processes. It only replays their recorded replies.
 sim::Programs NodeProcessPool::programs() const {
   return {};
 }

@@ -1,5 +1,4 @@
-// Facts: what a page can ask about its run, and what a thing of it can be asked to do.
-//   used by: requests.cc    uses: gui/scene/queries and things, story (why), page_session.h
+// Answers the web app's queries about the current run, and lists the actions available for an item.
 #pragma once
 
 #include <span>

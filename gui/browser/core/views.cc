@@ -65,7 +65,7 @@ constexpr std::array kViews{
     View{"after-crash", "Disk after a crash", crash_of, true},
 };
 
-// In the stage's place some panels have another picture than among others; there is a way to both.
+// Some panels have a different picture when they replace the cluster diagram. This prefix selects the other one.
 constexpr std::string_view kEach = "all-";
 
 std::optional<Picture> draw_view(PageSession& session, std::string_view name, const Scene& scene) {

@@ -1,5 +1,4 @@
-// Views: the pictures that a page can show of its run, by name.
-//   used by: requests.cc    uses: gui/scene, page_session.h, browser_text_measurer.h
+// Draws the views that the web app requests by name.
 #pragma once
 
 #include <string>

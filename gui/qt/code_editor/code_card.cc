@@ -74,7 +74,7 @@ CodeCard::CodeCard(const Theme* theme, const QString& lab_folder, const QString&
   });
 }
 
-// Who leaves does not wait for it.
+// Closing does not wait for grading to finish.
 CodeCard::~CodeCard() {
   process_.disconnect();
   if (!is_checking()) return;

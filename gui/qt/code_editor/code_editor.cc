@@ -14,7 +14,7 @@ namespace orrery::gui {
 
 using namespace Qt::Literals::StringLiterals;
 
-// Up to the lines for a terminal: here two buttons do the same.
+// Stops before the terminal commands, which two buttons replace here.
 QString code_task_of(const QString& lab_text) {
   const qsizetype last_part = lab_text.lastIndexOf(u"\n## Part "_s);
   const qsizetype behind = lab_text.indexOf(u"\n## "_s, last_part + 1);
@@ -32,7 +32,7 @@ CodeEditor::CodeEditor(const Theme* theme, const QString& file, const QString& t
       check_(
           new Button(theme, Button::Kind::Primary, Icon::Check, phrase("Save and check"), this)) {
   setWindowTitle(file.section(u'/', -1));
-  // Whole lines of code beside the task, where the screen has room for them.
+  // Wide enough for whole lines of code next to the task, if the screen allows.
   const QSize wanted(whole(*theme, 1200), whole(*theme, 680));
   resize(parent == nullptr ? wanted : wanted.boundedTo(parent->window()->size() - QSize(40, 60)));
   auto* words = new QTextBrowser(this);

@@ -150,7 +150,7 @@ double Button::words_width() const {
   if (icon_ != Icon::None) width += scaled(*theme_, bare_ ? 16 : kIconRoom);
   if (opens_ && !bare_) width += scaled(*theme_, kArrowRoom);
   if (bare_) return width;
-  // A part keeps its width when its words become strong.
+  // A segment keeps its width when its label becomes bold.
   const QFont font = kind_ == Kind::Part ? theme_->font(Face::BodyStrong) : words_font();
   return width + QFontMetricsF(font).horizontalAdvance(text());
 }

@@ -33,7 +33,7 @@ class PlanSurveyor {
     }
   }
 
-  // By their shares, but none gets less than it needs while another has more than that.
+  // Divides by share, but no child gets less than its minimum while another has more than its own.
   std::vector<int> lengths_of(const Area& area, int room) const {
     const bool is_row = area.kind == Area::Kind::Row;
     const std::size_t count = area.parts.size();
@@ -89,7 +89,7 @@ class PlanSurveyor {
   }
 
  private:
-  // They add up to the whole, wherever the fractions fall.
+  // Rounds so that the lengths add up to the total.
   static std::vector<int> whole_pixels(const std::vector<double>& lengths, int all) {
     std::vector<int> out;
     double end = 0;
@@ -141,7 +141,7 @@ void move_seam(Area& root, const Seam& seam, int by, const QRect& room, int gap,
   const int moved = std::clamp(by, least_by, most_by);
   lengths[before] += moved;
   lengths[before + 1] -= moved;
-  // All of them stand where they are seen now.
+  // Start from the sizes that are currently displayed.
   for (std::size_t i = 0; i < lengths.size(); ++i) {
     area->parts[i].share = std::max(1, lengths[i]);
   }

@@ -7,7 +7,7 @@ namespace {
 
 using Kind = Area::Kind;
 
-// From the root down to the stack that holds the panel; empty = none does.
+// The path from the root to the stack that holds the panel, or empty if none does.
 std::vector<Area*> way_to(Area& root, const QString& panel) {
   if (root.kind == Kind::Stack) {
     return root.panels.contains(panel) ? std::vector<Area*>{&root} : std::vector<Area*>{};
@@ -29,7 +29,7 @@ int depth_of_first(const Area& area) {
   return area.kind == Kind::Stack ? 0 : 1 + depth_of_first(area.parts.front());
 }
 
-// Of a panel that is alone in its stack: beside the neighbour before it, else the one behind it.
+// For a panel alone in its stack, the position next to the previous sibling, or else the next one.
 Spot home_beside(const Area& parent, const Area& stack) {
   const auto at = static_cast<std::size_t>(&stack - parent.parts.data());
   const bool is_first = at == 0;
@@ -89,7 +89,7 @@ void drop_what_is_empty(Area& area) {
   std::erase_if(area.parts,
                 [](const Area& part) { return part.kind == Kind::Stack && part.panels.isEmpty(); });
   if (area.parts.size() > 1) return;
-  // What has one part left is that part.
+  // An area with a single child is replaced by that child.
   Area only = area.parts.empty() ? Area{} : std::move(area.parts.front());
   only.share = area.share;
   area = std::move(only);
@@ -127,7 +127,7 @@ void take_out(DockLayout& plan, const QString& panel) {
 
 void put(DockLayout& plan, const QString& panel, const Spot& spot) {
   if (panel == spot.panel && find_stack(plan.root, panel) != nullptr) {
-    // Out of its own stack: another one of that stands for it.
+    // When a panel splits off its own stack, another panel of that stack serves as the anchor.
     const QStringList& stack = find_stack(plan.root, panel)->panels;
     if (stack.size() < 2 || is_in_stack(spot.side)) return;
     Spot other = spot;
@@ -137,7 +137,7 @@ void put(DockLayout& plan, const QString& panel, const Spot& spot) {
   take_out(plan, panel);
   const std::vector<Area*> way = way_to(plan.root, spot.panel);
   if (way.empty()) {
-    // Nothing is left to stand beside.
+    // There is no panel left to dock next to.
     plan.root = stack_of({panel});
   } else if (is_in_stack(spot.side)) {
     Area& stack = *way.back();

@@ -19,7 +19,7 @@ using Kind = Area::Kind;
 
 constexpr int kDeepest = 12;  // rows in columns in rows
 constexpr double kMostShare = 1e6;
-constexpr int kFarthest = 100'000;  // of a window on its screen. units: pixels
+constexpr int kFarthest = 100'000;  // largest window coordinate, in pixels
 
 constexpr std::array kSides{"behind", "before", "left", "right", "above", "below"};
 
@@ -50,7 +50,7 @@ class Reader {
     for (auto at = homes.begin(); at != homes.end(); ++at) {
       if (known_.contains(at.key())) out.homes[at.key()] = spot(at.value().toObject());
     }
-    // Emptied by panels that there are no more.
+    // Remove the areas that held only unknown panels.
     if (is_fine_) drop_what_is_empty(out.root);
     if (!is_fine_ || stacks_in(out.root).empty()) return std::nullopt;
     if (stacks_in(out.root).front()->panels.isEmpty()) return std::nullopt;

@@ -14,7 +14,7 @@ using namespace Qt::Literals::StringLiterals;
 
 namespace {
 
-// What a line does, with its first two arguments in it. Others stay lines to type.
+// The button label of a command, with slots for its first two arguments. Other commands must be typed.
 struct OperationWords {
   const char* name;
   int arguments;
@@ -34,7 +34,7 @@ constexpr std::array kOperationWords{
     OperationWords{"restart", 1, "Restart %1", Icon::Restart},
 };
 
-// "FROM" stands for something that the reader has to find out.
+// A word such as "FROM" is a value that the student has to find.
 bool is_placeholder(const QString& word) {
   return word == word.toUpper() && word != word.toLower();
 }
@@ -86,7 +86,7 @@ void ActionButtons::show_operations(const std::vector<OfferedAction>& operations
   setVisible(!operations.empty());
   if (shown_ == operations) return;
   shown_ = operations;
-  // One of them may be the button whose click this is.
+  // Delete later, because one of them may be the button whose click is being handled.
   for (QWidget* old : findChildren<QWidget*>(Qt::FindDirectChildrenOnly)) {
     column_->removeWidget(old);
     old->hide();

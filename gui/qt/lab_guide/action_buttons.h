@@ -1,6 +1,5 @@
-// ActionButtons: what can be done next, a button each, with the line of the console that does the same beside it.
-//   used by: TaskCard, FreePlay    uses: button.h, Session
-//   ideas:   whoever begins presses; whoever has pressed a few times has read the lines, and types them.
+// ActionButtons shows a button for each suggested action, next to the equivalent console command. A beginner clicks,
+// and learns the commands by seeing them.
 #pragma once
 
 #include <vector>
@@ -23,7 +22,7 @@ struct OfferedAction {
   friend bool operator==(const OfferedAction&, const OfferedAction&) = default;
 };
 
-// What a newcomer is asked to do in this text, in its order: the lines of code that have words of their own.
+// The actions that this text asks the student to take, in order: the code spans that have a button label.
 std::vector<OfferedAction> operations_in(const QString& text);
 
 class ActionButtons : public QWidget {
@@ -34,7 +33,7 @@ class ActionButtons : public QWidget {
   const std::vector<Button*>& buttons() const { return buttons_; }
 
  private:
-  // A line that has been sent has a tick; what turns the crank may be needed again.
+  // Checks off the commands that were sent. Stepping commands stay available, since they may be needed again.
   void mark_done();
 
   Session* session_;

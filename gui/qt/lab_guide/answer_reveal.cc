@@ -43,7 +43,7 @@ std::vector<std::size_t> stops_of_proof(const narration::BranchSummary& branch_s
   std::vector<std::size_t> out;
   for (const narration::Rank rank : {narration::Rank::Story, narration::Rank::Landmark}) {
     out.clear();
-    // A chronicle that isn't done yet ends before `to`, and stands still there.
+    // An incomplete branch summary ends before `to` and makes no progress there.
     for (std::size_t at = from; at < to;) {
       const std::size_t next = branch_summary.stop_after(at, rank);
       if (next == at || next >= to) break;
@@ -97,7 +97,7 @@ bool Proof::is_shown() const {
   return lab.part() == asked_in_ && (lab.shows_way || (lab.task && lab.task->is_settled()));
 }
 
-// The lab has gone on from there.
+// Whether the lab has moved on since the question.
 bool Proof::is_past() const {
   const OpenLab& lab = session_->lab();
   return waits_for_operation_ ? lab.part() != asked_in_ || lab.waits_for_answer()
@@ -159,7 +159,7 @@ void Proof::finish() {
   Q_EMIT changed();
 }
 
-// The press ends the show, and nothing else.
+// A key or click ends the animation and does nothing else.
 bool Proof::eventFilter(QObject* watched, QEvent* event) {
   if (event->type() != QEvent::KeyPress && event->type() != QEvent::MouseButtonPress) return false;
   // A window reports the second click of a double click as a press. Widgets get a different event for it.

@@ -1,8 +1,8 @@
-// Proof: after an answer the world shows what is so: the lab goes on, and what it did is seen step by step.
-//   used by: Guide    uses: Session (lab, scrub), story (chronicle)
-//   ideas:   the lab's commands are performed at once; then the cursor goes over what they did, from one thing that is
-//            told to the next, or over landmarks alone where there is much. The next press ends it. Where the reader's
-//            task comes next, his own deed is the proof: who was right is said when it is done, or left open.
+// Proof reveals the answer to a lab's prediction question by animating what the simulation does next.
+//
+// The lab's commands run at once, and the cursor then moves through their narrated steps, or only through the main
+// events if there are many. Any key or click ends the animation. If a task follows the question, the student's own
+// run is the demonstration, and the verdict appears once the task is done or skipped.
 #pragma once
 
 #include <optional>
@@ -33,7 +33,7 @@ class Proof : public QObject {
   Q_OBJECT
 
  public:
-  // It proves nothing while nobody sees the guide.
+  // Nothing is animated while the guide is hidden.
   Proof(Session* session, QWidget* guide);
 
   // The lab goes on, and what happens in its world until it speaks again is shown at the same pace.

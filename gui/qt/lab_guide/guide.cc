@@ -23,7 +23,7 @@ constexpr double kWideGuide = 400;   // wider than it ever is beside the stage
 constexpr double kWideFoot = 212;    // the button's place, where it stands beside
 constexpr double kTwoColumns = 460;  // what is told, and what there is to do beside it
 
-// All of them are seen whole, from the first line on; what comes before as far as there is room.
+// Scrolls these widgets into view from their first line, showing as much as fits of what precedes them.
 void scroll_to(QScrollArea& area, const QWidget& first, const QWidget& last) {
   const int top = first.mapTo(area.widget(), QPoint()).y() - 8;
   const int bottom = last.mapTo(area.widget(), QPoint(0, last.height())).y() + 8;
@@ -90,14 +90,14 @@ void Guide::lay_out() {
   continue_->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
 }
 
-// Below the stage it is wide and low.
+// Below the cluster diagram, the guide is wide and short.
 void Guide::fit() {
   const bool is_wide = !is_in_panel_ && width() > whole(*theme_, kWideGuide);
   const auto direction = [](bool is_row) {
     return is_row ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom;
   };
   whole_->setDirection(direction(is_wide));
-  // So wide that no words on the button move it.
+  // Wide enough that changing the button's label does not move it.
   const int foot = whole(*theme_, kWideFoot);
   const bool has_columns = is_wide && width() - foot >= whole(*theme_, kTwoColumns);
   parts_of_column_->setDirection(direction(has_columns));
@@ -150,7 +150,7 @@ void Guide::follow_lab() {
   if (lab.told == 0) focused_part_.clear();
   spoken_ = lab.told;
   was_done_ = is_done;
-  // Who has opened a lab wants to read, not to find out how it begins.
+  // Start a newly opened lab without waiting for a click.
   if (lab.number != 0 && lab.told == 0) {
     QMetaObject::invokeMethod(
         this,
@@ -206,7 +206,7 @@ void Guide::refresh() {
   show_review(lab);
   way_back_->hide();
   if (speaks) show_lab(lab);
-  // Its place is there from the beginning: what is clicked shall not move away.
+  // Its space is reserved from the start, so that controls do not move when clicked.
   free_play_->setVisible(!speaks && hand_->is_empty());
   const bool has_words = speaks || !hand_->is_empty();
   setVisible(wanted_ && (has_words || !is_below_));
@@ -226,7 +226,7 @@ void Guide::show_lab(const OpenLab& lab) {
   show_continue(lab);
 }
 
-// What comes first stands on it, where something does.
+// If something is still to be done first, the button's label says so.
 void Guide::show_continue(const OpenLab& lab) {
   using Kind = Button::Kind;
   const auto show = [this](Kind kind, const QString& words) {
@@ -251,7 +251,7 @@ void Guide::show_continue(const OpenLab& lab) {
   show(is_done ? Kind::Primary : Kind::Plain, is_done ? on : costs ? skip : next);
 }
 
-// The lab's own words where they were said, and beside their task; elsewhere how things stand there.
+// Shows the lab's text at its own position and during its task, and a cluster summary elsewhere.
 void Guide::show_words(const OpenLab& lab) {
   const bool is_elsewhere = lab.told != 0 && !lab.task && session_->stand() != spoke_at_;
   if (proof_->is_playing()) {
@@ -270,7 +270,7 @@ void Guide::show_words(const OpenLab& lab) {
   way_back_->setVisible(is_watched || (is_elsewhere && !proof_->is_playing() && !lab.is_over()));
 }
 
-// What was taken into the hand is to be seen, however long the text is.
+// Scrolls the selection's actions into view, however long the text is.
 void Guide::show_hand() {
   refresh();
   // The lab's own selection must not scroll the question away.

@@ -1,11 +1,9 @@
-// Guide: what stands at the reader's side: a lab's current part alone, its one question, and a button that never moves;
-// below it what is in the reader's hand. Without either it is not there, and the stage has its room.
-//   used by: MainWindow, LabPanel
-//   uses:    Session (lab), question.h, answer_reveal.h, task_card.h, parts_bar.h, cluster_summary.h, selection_panel.h
-//   ideas:   what it says holds: a lab's words are about the moment at which they were said, so elsewhere it says how
-//            the cluster stands there. Beside an open task they stay, for they say what it is about. What doesn't fit
-//            is scrolled, to where there is something to do. Where it is wide, as below the stage, its parts stand side
-//            by side. The button says what is missing, and goes on all the same.
+// Guide is the side panel that shows a lab's current part, its question and a button in a fixed position, with the
+// selected item's actions below. With no lab and no selection, it gives its space to the cluster diagram.
+//
+// A lab's text describes one moment, so at other positions the guide summarizes the cluster instead, unless a task is
+// open. It scrolls to whatever needs action, and uses columns when it is wide. The button names anything that is
+// unfinished, but still lets the student continue.
 #pragma once
 
 #include <QBoxLayout>
@@ -53,7 +51,7 @@ class Guide : public QWidget {
   void stand_in_panel(QLayout* more);
 
  Q_SIGNALS:
-  // The lab is over, and its reader wants to know his points.
+  // The lab is over, and the student asked for the grade.
   void result_wanted();
 
  protected:

@@ -1,6 +1,4 @@
-// LabList: the labs there are, to choose one from.
-//   used by: LabPanel    uses: lab (labs), Session
-//   ideas:   arrows and Enter, or a double click, or a click and the button: each opens the chosen lab.
+// LabList lists the available labs. Enter, a double click or the button opens the selected one.
 #pragma once
 
 #include <vector>

@@ -15,15 +15,15 @@ namespace {
 
 using namespace Qt::Literals::StringLiterals;
 
-// The answers of the printed text are folded away in HTML that Markdown readers of the web know and Qt does not: here
-// the questions are asked by the scenario, so the printed answers are left out.
+// Removes the answers, which the text folds away in HTML that Qt does not support. The scenario asks the questions
+// here.
 QString for_reading(QString markdown) {
   static const QRegularExpression details(u"<details>.*?</details>"_s,
                                           QRegularExpression::DotMatchesEverythingOption);
   return markdown.replace(details, phrase("*(The answer comes when the scenario asks.)*"));
 }
 
-// Qt's headings are made for pages; in a narrow column a step above the text is enough.
+// Qt's heading sizes suit full pages. In a narrow column, one size above the text is enough.
 void calm_headings(const QTextDocument& text) {
   for (QTextBlock block = text.begin(); block.isValid(); block = block.next()) {
     if (block.blockFormat().headingLevel() == 0) continue;
@@ -87,7 +87,7 @@ void LabPanel::follow_lab() {
   show_page(lab.has_guide() ? static_cast<QWidget*>(guide_) : labs_);
 }
 
-// The keyboard doesn't fall to another panel, where it could land in a text field.
+// Keeps the focus from passing to another panel, where it could land in a text field.
 void LabPanel::show_page(QWidget* page) {
   const QWidget* focus = QApplication::focusWidget();
   if (isAncestorOf(focus) && !page->isAncestorOf(focus)) setFocus();

@@ -1,6 +1,5 @@
-// LabText: what a lab says. Lines that its reader may type are links: a click holds one ready to be sent. Words that
-//          have a meaning of their own say it when somebody points at them.
-//   used by: Guide, TaskCard    uses: Session (take), glossary.h, code_label.h
+// LabText displays a lab's text. Commands are links that prepare the command for sending, and glossary terms show
+// their definition on hover.
 #pragma once
 
 #include "gui/qt/controls/code_label.h"

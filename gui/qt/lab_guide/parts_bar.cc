@@ -10,7 +10,7 @@ namespace orrery::gui {
 namespace {
 
 constexpr int kBarHeight = 6;
-constexpr int kPartHeight = 24;  // to be hit by a finger
+constexpr int kPartHeight = 24;  // large enough for touch
 
 class PartMark : public Pressable {
  public:

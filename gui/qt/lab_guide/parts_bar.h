@@ -1,5 +1,4 @@
-// PartsBar: a lab's parts in a row: done, at hand, to come. A click begins one anew.
-//   used by: Guide    uses: Session (lab)
+// PartsBar shows a lab's parts in a row as done, current or upcoming. Clicking a part starts it again.
 #pragma once
 
 #include <vector>

@@ -110,7 +110,7 @@ QuestionCard::QuestionCard(Session* session, const Theme* theme, QWidget* parent
   hide();
 }
 
-// Who wants to see it without a guess may, and knows what it costs.
+// The student may skip the question, and is told what that costs.
 void QuestionCard::show_skip(bool is_open) {
   const std::size_t worth = session_->lab().question_worth();
   skip_->set_words(Icon::None, worth == 0   ? phrase("Show me, without a guess")

@@ -1,7 +1,5 @@
-// QuestionCard: what a lab asks before the world shows it, answered by A, B, C or a click; and the verdict, once it
-// has.
-//   used by: Guide    uses: Session (lab), controls
-//   ideas:   while it has the keyboard, letters answer and do nothing else.
+// QuestionCard shows a lab's prediction question, and the verdict once the simulation has revealed the answer. The
+// student answers with a click or a letter. While the card has the focus, letters do nothing else.
 #pragma once
 
 #include <vector>
@@ -46,7 +44,7 @@ class QuestionCard : public QWidget {
  public:
   QuestionCard(Session* session, const Theme* theme, QWidget* parent);
 
-  // Anew from the lab, or what is being proven; hidden when nothing is asked.
+  // Updates from the lab or from the answer being revealed. The card is hidden if there is no question.
   void refresh(const Proof& proof);
   // It, or a choice of its, has the keyboard, and waits.
   bool has_keyboard() const;

@@ -19,7 +19,7 @@ SelectionPanel::SelectionPanel(Session* session, const Theme* theme, QWidget* pa
   connect(session, &Session::cursor_moved, this, &SelectionPanel::mark);
 }
 
-// Once for all signals of an act. It must be looked at while it is hidden, for it says whether to show itself.
+// Coalesces the signals of one action. It must update while hidden, because it decides its own visibility.
 void SelectionPanel::mark() {
   if (posted_) return;
   posted_ = true;

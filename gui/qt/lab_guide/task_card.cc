@@ -10,7 +10,7 @@
 namespace orrery::gui {
 namespace {
 
-// In the labs up to this one a task can be done by buttons.
+// Up to this lab, tasks can be done with buttons.
 constexpr int kFirstSteps = 3;
 
 }  // namespace

@@ -1,6 +1,5 @@
-// TaskCard: what a lab's part gives its reader to do, how that stands, and two ways out: to begin again, to be shown.
-//   used by: Guide    uses: Session (lab), controls
-//   ideas:   what it says holds where the cursor stands: a task that was done and isn't any more says where it was.
+// TaskCard shows a lab part's task and its status, with buttons to restart the part and to show the solution. The
+// status refers to the cursor's position. If the goal held earlier but no longer does, the card says where it held.
 #pragma once
 
 #include <QWidget>

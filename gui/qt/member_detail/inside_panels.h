@@ -1,5 +1,4 @@
-// InsidePanels: every panel that can take the stage's place, by name; pictures and lists alike.
-//   used by: inside_view.h, panel_list.h, tests    uses: view_registry.h, gui/qt/panels
+// Lists by name the panels, both pictures and lists, that can replace the cluster diagram.
 #pragma once
 
 #include <vector>

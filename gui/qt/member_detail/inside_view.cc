@@ -9,7 +9,7 @@
 namespace orrery::gui {
 namespace {
 
-// Two that show the same from two sides, and what their signs mean.
+// A pair of panels that show the same data in different ways, and their legend.
 struct Related {
   const char* panel;
   const char* other;

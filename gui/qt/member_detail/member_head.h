@@ -1,6 +1,5 @@
-// MemberHead: over a view of one member's inside: the way back, what is shown, and whose.
-//   used by: inside_view.h, storage_view.h    uses: Session, controls
-//   ideas:   where it is narrow, words go before what can be pressed.
+// MemberHead is the header of a member's detail view, with a back button, the view's title and the member. When it is
+// narrow, text is dropped before controls are.
 #pragma once
 
 #include <QHBoxLayout>

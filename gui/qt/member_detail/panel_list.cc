@@ -66,7 +66,7 @@ PanelList::PanelList(Session* session, const Theme* theme, QWidget* parent)
   }
 }
 
-// As many in a row as have room; those of a row are of one height.
+// Fits as many cards per row as possible, with equal heights in each row.
 void PanelList::lay_out() {
   const double width = viewport()->width();
   const double gap = scaled(*theme_, kBetweenCards);

@@ -1,5 +1,4 @@
-// PanelList: every panel there is, with what it shows; a click opens it in the stage's place.
-//   used by: inside_view.h    uses: cards.h, inside_panels.h, panel_help.h
+// PanelList lists all panels with their descriptions. A click opens one in place of the cluster diagram.
 #pragma once
 
 #include <vector>

@@ -27,7 +27,7 @@ StorageView::StorageView(Session* session, const Theme* theme, QWidget* parent)
   refresh();
 }
 
-// Of a member that is down there is nothing to ask: it has crashed.
+// A member that is down has already crashed, so the crash toggle does not apply.
 void StorageView::refresh() {
   const std::uint32_t no = session_->shown_member();
   switch_->set_words(phrase("If n%1 crashed now").arg(no));

@@ -13,7 +13,7 @@ using namespace Qt::Literals::StringLiterals;
 
 namespace {
 
-// A request that is made for its answer. That a write was done is seen behind the dialog.
+// Whether the request is made for its response. A write's effect is visible behind the dialog.
 bool asks_member(const QString& line) {
   const auto command = lang::parse_command_text("", line.toStdString());
   if (!command) return false;
@@ -52,7 +52,7 @@ DraftDialog::DraftDialog(Session* session, const Theme* theme, QWidget* parent)
   answer_->setLineWrapMode(QPlainTextEdit::NoWrap);
   line_->setFont(theme->font(Face::Mono));
   connect(line_, &QLineEdit::textChanged, this, &DraftDialog::name_act);
-  // The line itself performs what it holds; this is told behind it.
+  // The line edit runs its command itself, and this slot is called afterward.
   connect(line_, &QLineEdit::returnPressed, this, &DraftDialog::send);
   connect(act_, &QAbstractButton::clicked, line_, &QLineEdit::returnPressed);
   // Without a window manager, the focus would not return to the main window.
@@ -81,7 +81,7 @@ void DraftDialog::begin(const QString& words, const QString& line) {
   line_->setSelection(static_cast<int>(from), static_cast<int>(std::max(to - from, qsizetype{0})));
 }
 
-// All of a line is read before it is sent, where a window has room for it.
+// Widens the dialog to show the whole command, if the window allows.
 void DraftDialog::fit_line() {
   constexpr int kNarrowest = 460;
   constexpr int kWidest = 760;
@@ -89,13 +89,13 @@ void DraftDialog::fit_line() {
   line_->setMinimumWidth(std::clamp(wide, kNarrowest, kWidest));
 }
 
-// Who has read the answer sends nothing more.
+// Once the output is shown, the button no longer sends anything.
 void DraftDialog::name_act() {
   const bool closes = !answer_->isHidden() && line_->text().isEmpty();
   act_->set_words(Icon::None, closes ? phrase("Close") : phrase("Do it"));
 }
 
-// No larger than what it says, so that little of the cluster is covered.
+// Sized to its text, to cover as little of the cluster as possible.
 void DraftDialog::show_answer(const QString& words) {
   constexpr qsizetype kMostLines = 14;
   answer_->setPlainText(words);
@@ -108,7 +108,7 @@ void DraftDialog::show_answer(const QString& words) {
   adjustSize();
 }
 
-// By the last line, without its echo; all of it, or what a client printed.
+// The last command's output without its echo: all of it, or only what a client printed.
 QString DraftDialog::said(bool by_client) const {
   QStringList out;
   const std::vector<ConsoleLine>& console = session_->console();

@@ -43,7 +43,7 @@ void InsideBar::show_chosen(const QString& panel) {
   }
 }
 
-// Where it is narrow the words go and the signs stay, with their words as hints.
+// When narrow, shows only the icons, with their labels as tooltips.
 void InsideBar::fit() {
   int needs = 32 + 16 + 8 + words_->sizeHint().width();
   for (Button* one : buttons_) {

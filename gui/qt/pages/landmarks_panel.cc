@@ -83,7 +83,7 @@ void LandmarksPanel::mouseReleaseEvent(QMouseEvent* event) {
   dragging_ = false;
 }
 
-// Looked at from nearer, it is what happened between the landmarks.
+// Zooming in shows the messages between the main events.
 void LandmarksPanel::wheelEvent(QWheelEvent* event) {
   event->accept();
   if (event->angleDelta().y() > 0) Q_EMIT drawn_up();

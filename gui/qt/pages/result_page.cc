@@ -21,7 +21,7 @@ using namespace Qt::Literals::StringLiterals;
 
 constexpr int kSignRoom = 60;
 
-// How much of all points there is.
+// Shows the fraction of the points earned.
 class PointsBar : public QWidget {
  public:
   PointsBar(const Theme* theme, const lab::Grade* grade, QWidget* parent)
@@ -153,7 +153,7 @@ void ResultPage::look() {
   show_code(lab);
 }
 
-// What was said of a file stays as long as the lab does.
+// A file's grade is kept as long as the lab is open.
 void ResultPage::show_code(const OpenLab& lab) {
   if (shown_lab_ != lab.title) {
     discard_all(code_);

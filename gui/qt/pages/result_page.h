@@ -1,6 +1,5 @@
-// ResultPage: what a lab is worth so far: points for each part, and for each lost one why, and the way to that step.
-//   used by: MainWindow    uses: Session (grade_lab, look_back), lab (Grade)
-//   ideas:   it says what `orrery grade` says, word for word; a click on a lost point opens the reader's own run there.
+// ResultPage shows a lab's current grade, with the points per part and the reason for each lost point, in the same
+// words as `orrery grade`. Clicking a lost point opens the student's run at that step.
 #pragma once
 
 #include <vector>
@@ -51,7 +50,7 @@ class ResultPage : public ScrollPage {
  public:
   ResultPage(Session* session, const Theme* theme, QWidget* parent);
 
-  // Grades anew.
+  // Grades again.
   void look();
   QString headline() const { return headline_->text(); }
   const std::vector<PartResult*>& parts() const { return parts_; }

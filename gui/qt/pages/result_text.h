@@ -1,5 +1,4 @@
-// A lab's points as a page that can be sent: one file, nothing else.
-//   used by: ResultPage    uses: lab (Grade)
+// Formats a lab's grade as a self-contained page that the student can send.
 #pragma once
 
 #include "course/grade.h"

@@ -104,7 +104,7 @@ void StoryLine::refresh() {
   if (is_new && isVisible()) announce(sentence_);
 }
 
-// As long as it stands there it keeps its reason.
+// A sentence keeps its explanation for as long as it is displayed.
 bool StoryLine::has_new_reason(const ToldHere& told) {
   const narration::Sentence& said = told.telling.said;
   if (said.why.empty() || said.kind.empty()) return true;
@@ -115,7 +115,7 @@ bool StoryLine::has_new_reason(const ToldHere& told) {
   return is_reasoned_;
 }
 
-// What ran along, in order; each leads to its moment.
+// Lists the accompanying minor steps in order, each linked to its position.
 void StoryLine::show_smaller() {
   auto* menu = new_popup(this);
   const std::vector<SmallerStep> smaller = session_->smaller_steps();

@@ -1,7 +1,6 @@
-// StoryLine: the one sentence that says what has just happened, and below it why it matters.
-//   used by: every view of a cluster, Lecture    uses: Session (told), story
-//   ideas:   a sign for the eye and words for everyone: safe, lost or refused, otherwise. What ran along is one click
-//            away, and so is the reason. Why it matters stands there the first two times that a kind of step is seen.
+// StoryLine narrates the latest step in one sentence, with an icon that marks it as safe, lost or refused. Why it
+// matters is shown the first two times that a kind of step occurs, and is one click away after that, as are the minor
+// steps that accompanied it.
 #pragma once
 
 #include <QWidget>

@@ -15,7 +15,7 @@ namespace {
 constexpr double kLowPage = 480;
 constexpr double kLowestPage = 250;
 
-// Whom the sentence is about, for the light of a lecture.
+// The subject of the sentence, for the lecture view's spotlight.
 Ref spoken_of(const Session& session) {
   const auto& members = session.told().telling.said.about.members;
   return members.empty() ? Ref{} : Ref{.kind = Ref::Kind::Member, .member = members.front()};
@@ -67,7 +67,7 @@ StoryPage::StoryPage(Session* session, const Theme* theme, QWidget* parent)
   connect(landmarks_, &LandmarksPanel::branch_chosen, this, &StoryPage::show_fork);
 }
 
-// The button of what is shown leads back.
+// Pressing the current panel's button goes back.
 void StoryPage::on_inside_asked(const QString& panel) {
   if (panel.isEmpty()) return Q_EMIT all_panels_wanted();
   if (panel == QLatin1String(kTrafficPanel)) {
@@ -79,7 +79,7 @@ void StoryPage::on_inside_asked(const QString& panel) {
   show_inside(panel);
 }
 
-// The stage keeps its room as long as possible.
+// The cluster diagram is the last to give up space.
 void StoryPage::resizeEvent(QResizeEvent* event) {
   const bool is_low = height() < scaled(*theme_, kLowPage);
   bar_->setVisible(!is_low);

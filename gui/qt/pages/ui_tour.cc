@@ -35,7 +35,7 @@ PartsTour::PartsTour(const Theme* theme, QWidget* window)
 }
 
 void PartsTour::begin(std::vector<ScreenPart> parts) {
-  // A part that its own children cover is seen all the same.
+  // A part that is covered by its own children still counts as visible.
   std::erase_if(parts, [](const ScreenPart& part) {
     return part.widget == nullptr || part.words.isEmpty() || !part.widget->isVisible() ||
            part.widget->size().isEmpty();
@@ -64,11 +64,11 @@ void PartsTour::show_part() {
                            .arg(at_ + 1)
                            .arg(parts_.size())
                      : phrase("Escape or Enter ends it."));
-  // So high as its words need at this width.
+  // As tall as its text needs at this width.
   const int wide = std::min(whole(*theme_, kCardWidth), width() - 16);
   card_->layout()->invalidate();
   card_->setFixedSize(wide, card_->layout()->heightForWidth(wide));
-  // Beside the part, else upon it; always whole.
+  // Next to the part if possible, otherwise on top of it, and never clipped.
   const QRect around = frame();
   QPoint place(around.right() + 12, around.top() + 12);
   if (place.x() + card_->width() > width()) place.setX(around.left() - card_->width() - 12);

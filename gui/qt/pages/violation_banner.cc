@@ -60,7 +60,7 @@ void ViolationBanner::make_compact() {
   for (Button* button : {to_moment_, shorter_, save_}) button->set_kind(Button::Kind::Chip);
 }
 
-// Once for all signals of an act, and after what they changed has been painted.
+// Coalesces the signals of one action, and checks after the repaint.
 void ViolationBanner::mark() {
   if (posted_) return;
   posted_ = true;

@@ -1,7 +1,6 @@
-// ViolationBanner: a broken promise, over the page: which, by whom and with which numbers, and what can be done now.
-//   used by: StoryPage    uses: Session (checks), story (violated_invariant), violation_script.h
-//   ideas:   it looks after the picture has been painted, since some promises are about whole stores; while all hold it
-//            isn't there. Nor is it in a lab whose reader is still to find out what is broken.
+// ViolationBanner reports a violated invariant above the page, with the members and values involved and the possible
+// next actions. It checks after painting, because some invariants read whole stores. It is hidden while all
+// invariants hold, and in labs where the student must find the violation.
 #pragma once
 
 #include <QWidget>
@@ -25,7 +24,7 @@ class ViolationBanner : public QWidget {
   QString witness() const { return witness_->text(); }
   Button* to_moment() { return to_moment_; }
   Button* shorter() { return shorter_; }
-  // Writes what breaks the promise, and says so. False = it can't, and the banner says why.
+  // Saves a script that reproduces the violation. Returns false and shows the reason if that fails.
   bool save(const QString& file, bool shorter);
 
  protected:

@@ -11,7 +11,7 @@ namespace {
 
 constexpr std::uint64_t kShorteningBudget = 250'000;  // about a second. units: steps
 
-// The line that begins such a world.
+// The `cluster` command that creates this configuration.
 Result<std::string> beginning_of(const sim::WorldConfig& config) {
   fuzz::FuzzOptions options;
   options.release = std::string(server::to_text(config.version)) + ".0";

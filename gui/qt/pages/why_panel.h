@@ -1,7 +1,6 @@
-// WhyPanel: the answer to "Why?" beside the stage: a sentence, the steps that led there, and what would have been.
-//   used by: StoryPage    uses: story/why, Session
-//   ideas:   a click on a cause goes to its moment, and the answer stays while one walks from cause to cause. Anywhere
-//            else the question is asked anew, about what is told there.
+// WhyPanel shows the answer to "Why?" next to the cluster diagram: an explanation, the steps that caused it, and what
+// would have happened otherwise. Clicking a cause moves the cursor there and keeps the answer. Moving anywhere else
+// asks the question again for that step.
 #pragma once
 
 #include <vector>

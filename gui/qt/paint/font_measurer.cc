@@ -27,7 +27,7 @@ const QFont& FontMeasurer::font(Face face) const {
   return *known;
 }
 
-// They outlive the application, whose fonts must not be given back after it.
+// Leaked on purpose, because fonts must not be destroyed after the QApplication.
 const FontMeasurer& font_measurer(int percent) {
   static auto* const all = new std::map<int, FontMeasurer>;
   return all->try_emplace(percent, percent).first->second;

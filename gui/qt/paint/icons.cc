@@ -13,7 +13,7 @@ namespace {
 
 using namespace Qt::Literals::StringLiterals;
 
-// The words of one icon's row, from the left.
+// Parses the tokens of an icon's outline.
 class StrokeReader {
  public:
   explicit StrokeReader(std::string_view row) : words_(q(row).split(u' ')) {}

@@ -16,7 +16,7 @@ QString as_it_is(const QString& words) {
   return words;
 }
 
-// Every second stretch between marks is a line of code.
+// Every second segment between backticks is code.
 QString joined(const QString& words, ShowCode text, ShowCode code) {
   const QStringList parts = words.split(u'`');
   QString out;

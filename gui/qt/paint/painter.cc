@@ -109,7 +109,7 @@ void paint_shape(QPainter& painter, const Shape& shape, const Theme& theme,
   paint_hatch(painter, shape, theme);
 }
 
-// In the middle of a motion: pale, or emptied down to some height.
+// Paints a shape in mid-animation, faded or partly drained.
 void paint_passing(QPainter& painter, const Shape& shape, const Theme& theme,
                    const FontMeasurer& faces) {
   if (shape.alpha <= 0 || shape.drained >= 1) return;

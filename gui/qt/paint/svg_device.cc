@@ -117,7 +117,7 @@ class SvgEngine : public QPaintEngine {
   const QString& body() const { return body_; }
 
  private:
-  // XML has no place for control characters, not even escaped.
+  // XML does not allow control characters, even escaped.
   static QString legible(const QString& words) {
     QString out = words.toHtmlEscaped();
     for (QChar& one : out) {
@@ -146,7 +146,7 @@ class SvgEngine : public QPaintEngine {
     clip_ = {};
   }
 
-  // In the device's coordinates: what the widget may paint on, and what the painter was told.
+  // The intersection of the widget's and the painter's clip, in device coordinates.
   QRectF clip_now() const {
     QRectF out = systemClip().isEmpty() ? QRectF() : QRectF(systemClip().boundingRect());
     const QPainter* const by = painter();
@@ -213,7 +213,7 @@ QByteArray SvgDevice::svg() const {
 
 int SvgDevice::metric(PaintDeviceMetric metric) const {
   constexpr double kInch = 25.4;  // units: millimetres
-  // As a number: later releases of Qt ask for more, which its own class answers.
+  // Switch on an int, because later Qt versions add metrics, which the base class handles.
   switch (int{metric}) {
     case PdmWidth: return size_.width();
     case PdmHeight: return size_.height();

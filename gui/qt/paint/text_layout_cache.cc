@@ -10,7 +10,7 @@ constexpr qsizetype kMostShaped = 20'000;
 
 }  // namespace
 
-// It outlives the application, whose fonts must not be given back after it.
+// Leaked on purpose, because fonts must not be destroyed after the QApplication.
 ShapedWords& ShapedWords::shared() {
   static auto* const all = new ShapedWords;
   return *all;
@@ -37,7 +37,7 @@ void ShapedWords::draw(QPainter& painter, const QRectF& at, Qt::Alignment align,
   QString shown = fits ? words : QFontMetricsF(font).elidedText(words, elide, at.width());
   Shaped& one = find(font, shown);
   if (!one.text) {
-    // A line is a line, whatever it holds.
+    // The text stays on one line even if it contains newlines.
     one.text.emplace(shown.replace(QLatin1Char('\n'), QLatin1Char(' ')));
     one.text->setTextFormat(Qt::PlainText);
     one.text->prepare({}, font);

@@ -1,5 +1,4 @@
-// ChecksModel: a light per claim; the last row is for a claim of the reader's own.
-//   used by: the checks panel, tests    uses: Session
+// ChecksModel has one row with a status light per invariant, and a last row for adding the user's own.
 #pragma once
 
 #include <QAbstractTableModel>

@@ -11,7 +11,7 @@ void InspectorModel::show(InspectorNode root) {
   endResetModel();
 }
 
-// Breadth first: the children of a node stand together.
+// Breadth first, so that a node's children are contiguous.
 void InspectorModel::flatten() {
   spots_.assign(1, Spot{.node = &root_});
   for (std::size_t at = 0; at < spots_.size(); ++at) {

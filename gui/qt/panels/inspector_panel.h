@@ -1,5 +1,4 @@
-// InspectorPanel: the chosen thing as a tree, with its bytes below, and why the last step went as it did.
-//   used by: DebuggerView, inside_panels.h    uses: InspectorModel, Session, row_style.h
+// InspectorPanel shows the selected item as a tree with a hex dump below it, and explains the last step's outcome.
 #pragma once
 
 #include <QLabel>

@@ -44,7 +44,7 @@ Doing doing_of(const sim::World& world, const sim::Action& action) {
   return {phrase("cluster"), q(sim::to_text(action))};
 }
 
-// At a coarser level the lanes that only move bytes to disk are routine, and so is the beat of time.
+// At coarser levels, disk-writing lanes and ticks count as routine.
 bool is_left_out(const sim::World& world, const sim::Action& action, Detail detail) {
   if (detail == Detail::Engineer) return false;
   if (is_routine(world, action)) return true;

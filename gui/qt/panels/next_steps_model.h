@@ -1,7 +1,6 @@
-// NextStepsModel: what may happen next, in the order of time, and what may not and why.
-//   used by: the next-steps panel, tests    uses: Session
-//   ideas:   rows, and below them groups that are opened: what is left out at this level of detail, and what is
-//            blocked. Rebuilt when somebody looks, after the cursor has moved.
+// NextStepsModel lists the enabled actions in time order. Collapsible groups below them hold the actions that the
+// current level of detail hides, and the blocked ones with their reasons. It is rebuilt lazily after the cursor
+// moves.
 #pragma once
 
 #include <vector>

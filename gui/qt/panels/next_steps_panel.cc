@@ -73,7 +73,7 @@ void NextStepsPanel::connect_all() {
   connect(view_, &QTreeView::collapsed, this, [this](const QModelIndex& index) {
     if (const auto* group = model_->group_at(index)) open_.removeAll(group->title);
   });
-  // To have the keyboard chooses nothing.
+  // Gaining the focus does not select anything.
   connect(view_->selectionModel(), &QItemSelectionModel::selectionChanged, this, [this] {
     if (const NextRow* row = chosen()) session_->select(row->ref);
   });
@@ -99,7 +99,7 @@ void NextStepsPanel::refresh() {
   view_->verticalScrollBar()->setValue(scrolled);
 }
 
-// What it does gets what the others leave.
+// The description column gets the remaining width.
 void NextStepsPanel::fit_columns() {
   const bool is_long =
       model_->rowCount({}) > kFilteredFrom && height() >= scaled(*theme_, kFilterHeight);

@@ -90,7 +90,7 @@ PicturePanel::PicturePanel(Session* session, const Theme* theme, Draw draw, Foll
   });
   connect(session_, &Session::history_changed, this, &PicturePanel::stale);
   connect(session_, &Session::selection_changed, this, [this] {
-    // What has been laid down is nothing that Enter could act on.
+    // Once the selection is cleared, Enter has nothing to act on.
     if (is_stage_ && session_->selected().kind == Ref::Kind::Nothing) focused_ = -1;
     fresh_ = false;
     viewport()->update();
@@ -172,7 +172,7 @@ void PicturePanel::hide_bars() {
   setVerticalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
 }
 
-// Two passes at most: the first tells the size, the second, if bars moved, what is seen.
+// At most two passes: the first finds the size, and the second redraws if the scroll bars changed.
 void PicturePanel::refresh() {
   if (fresh_) return;
   if (cursor_moved_ && motion_ != Motion::None && !picture_.parts.empty()) before_ = picture_;
@@ -194,7 +194,7 @@ void PicturePanel::refresh() {
   if (picture_.subtitle != subtitle) Q_EMIT subtitle_changed(q(picture_.subtitle));
 }
 
-// Where the thing that has the focus stands now.
+// Finds the focused item in the new picture.
 void PicturePanel::find_focus() {
   if (focused_ < 0) return;
   const std::vector<Item>& items = picture_.items;
@@ -202,7 +202,7 @@ void PicturePanel::find_focus() {
     if (focused_ >= static_cast<int>(items.size())) focused_ = -1;
     return;
   }
-  // Several may stand for the same thing, as a member and its vote; their names change with what happens.
+  // Several items can refer to one object, such as a member and its vote, and their names change between steps.
   const auto distance = [&](const Item& one) {
     const Point way = one.area.centre() - focus_.area.centre();
     return one.ref != focus_.ref     ? std::numeric_limits<double>::infinity()
@@ -329,7 +329,7 @@ bool PicturePanel::act_on(int item) {
   return true;
 }
 
-// Painting: each item that the pointer comes to acts once.
+// While painting, each item that the pointer enters acts once.
 void PicturePanel::press(int item, Qt::KeyboardModifiers modifiers) {
   if (item < 0 || item == pressed_) return;
   const Item& one = picture_.items[static_cast<std::size_t>(item)];
@@ -402,7 +402,7 @@ bool PicturePanel::choose_by_key(int key) {
   const bool on = key == Qt::Key_Down || (key == Qt::Key_Right && !is_stage_);
   const bool back = key == Qt::Key_Up || (key == Qt::Key_Left && !is_stage_);
   if (count == 0 || (!on && !back)) return false;
-  // Where something is gone stands what came next.
+  // If the focused item is gone, the next one takes its place.
   came_by_key_ = true;
   const int from = focused_ >= 0 ? focused_ : std::min(place_, count) - (on ? 1 : 0);
   focus((from + (on ? 1 : count - 1)) % count);

@@ -14,7 +14,7 @@ QSize RowDelegate::sizeHint(const QStyleOptionViewItem& option, const QModelInde
   return {words.width(), std::max(words.height(), whole(*theme_, height_))};
 }
 
-// Words in one line need no layout of their own.
+// Single-line text needs no layout of its own.
 void RowDelegate::paint(QPainter* painter, const QStyleOptionViewItem& option,
                         const QModelIndex& index) const {
   QStyleOptionViewItem row = option;

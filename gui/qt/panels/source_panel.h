@@ -1,5 +1,4 @@
-// SourcePanel: the lines of core/ that decided the last step.
-//   used by: main window    uses: Session, host (files)
+// SourcePanel shows the source lines in core/ that decided the last step.
 #pragma once
 
 #include <QLabel>

@@ -119,7 +119,7 @@ void HistoryPage::show_next() {
   }
 }
 
-// The chosen one is brought into sight, with what came before it.
+// Scrolls the operation and its predecessors into view.
 void HistoryPage::look_at(int item) {
   if (item < 0) {
     words_->setText(q(history_legend()));
@@ -148,7 +148,7 @@ void HistoryPage::zoom(double by) {
   const double middle = bar->value() + room / 2;
   const double now = moment_ == 0 ? room / static_cast<double>(plan_.lines.size() + 1) : moment_;
   moment_ = std::min(now * by, kWidestMoment);
-  // From where all of it is seen one can't go farther away.
+  // Zooming out stops once everything is visible.
   if (by < 1 && before <= room) moment_ = 0;
   panel_->stale();
   const double after = panel_->picture().size.width();

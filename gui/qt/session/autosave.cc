@@ -19,7 +19,7 @@ namespace {
 constexpr int kPause = 1'000;  // after an act. units: milliseconds
 constexpr int kBetweenSlices = 20;
 constexpr std::size_t kStepsAtOnce = 200;
-// A run that carries so much, of loaded disks, say, is nothing to write every second.
+// A run this large, such as one with loaded disks, is too expensive to write every second.
 constexpr std::size_t kMostBytes = 20'000'000;
 
 const QString kEnding = u".orrery"_s;
@@ -68,7 +68,7 @@ void Autosave::begin_again() {
 
 void Autosave::follow() {
   if (has_ended_) return;
-  // While a command goes on, its steps are still to come.
+  // Wait until the running command has finished.
   if (session_->is_busy()) return timer_.start(kPause);
   begin_again();
   const bool is_all = follower_.follow(session_->timeline(), kStepsAtOnce);
@@ -83,13 +83,13 @@ void Autosave::write_now() {
   write();
 }
 
-// A crash while it is written leaves the one before.
+// A crash during the write leaves the previous file intact.
 void Autosave::write() {
   if (follower_.has_given_up()) return;
   const std::string text = lang::to_text(follower_.run());
   if (text.size() > kMostBytes || !QDir().mkpath(folder_)) return;
   const QString place = QDir(folder_).filePath(q(::getpid()) + kEnding);
-  // Who can't write there is not asked every second.
+  // Ignore errors, so that an unwritable location does not prompt the user every second.
   (void)platform::write_file(QFile::encodeName(place).toStdString(), text,
                              {.is_private = true, .is_synced = false});
 }

@@ -106,7 +106,7 @@ void Election::paint_stage(QPainter& painter, const QRectF& room) const {
   const Scene scene{
       .now = world, .before = world, .metrics = theme_->metrics(), .room = plain(room.size())};
   const Picture picture = draw_stage(scene, {.is_lecture = true, .has_votes = false});
-  // Where the room is too small for all words, everything is.
+  // If the text does not fit, scale everything down.
   const double share =
       std::min({1.0, room.width() / picture.size.width(), room.height() / picture.size.height()});
   painter.save();

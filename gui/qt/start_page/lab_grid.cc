@@ -17,7 +17,7 @@ namespace {
 
 using namespace Qt::Literals::StringLiterals;
 
-constexpr int kFirstOwn = 21;  // labs from here on need a program of one's own
+constexpr int kFirstOwn = 21;  // from this lab on, students write their own program
 
 struct LabGroup {
   int first;  // number of a lab
@@ -80,7 +80,7 @@ LabGrid::LabGrid(const Theme* theme, QWidget* parent) : QWidget(parent), theme_(
         theme_,
         {.number = one.number, .name = one.name, .minutes = one.minutes, .parts = one.parts},
         column->parentWidget()));
-    // Above the last stretch: boards are of one height.
+    // Insert before the final stretch, which keeps the boards equally tall.
     column->insertWidget(column->count() - 1, cards_.back());
     connect(cards_.back(), &QAbstractButton::clicked, this,
             [this, path = one.path] { Q_EMIT chosen(path); });

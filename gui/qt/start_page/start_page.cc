@@ -13,9 +13,9 @@ namespace {
 
 using namespace Qt::Literals::StringLiterals;
 
-constexpr double kBeside = 900;   // less than this, and the invitations stand above the show
+constexpr double kBeside = 900;   // below this width, the cards go above the demo
 constexpr double kHighest = 520;  // of the show
-constexpr int kNextDigit = 700;   // so long a second one is waited for. units: milliseconds
+constexpr int kNextDigit = 700;   // milliseconds to wait for a second digit
 
 struct Way {
   const char* name;
@@ -179,7 +179,7 @@ std::vector<QWidget*> StartPage::parts() const {
   return {invitations_[0]->parentWidget(), election_, shelf_, ways_.front()->parentWidget()};
 }
 
-// To go on where the last lab was left, or with the next one where it is done.
+// Offers to continue the last lab, or to start the next one if it is done.
 void StartPage::invite(const Bookmarks& record) {
   const std::vector<ShelfLab>& labs = shelf_labs();
   auto at = std::ranges::find(labs, record.lab, &ShelfLab::folder);

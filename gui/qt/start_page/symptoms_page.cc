@@ -208,7 +208,7 @@ lab::Complaint SymptomsPage::complaint() const {
   return out;
 }
 
-// A release that is none, or is typed only in part, says nothing.
+// An invalid or partly typed release is ignored.
 void SymptomsPage::look() {
   lab::Complaint known = complaint();
   auto fitting = lab::suspects_of(known);

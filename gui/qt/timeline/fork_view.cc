@@ -116,7 +116,7 @@ QWidget* ForkView::make_line(const ForkLine& line, bool is_first, QWidget* side)
   return row;
 }
 
-// What the member's file holds at the end of the branch, beside what it would hold on the other.
+// Shows the member's backend file at the end of this branch, compared with the other branch.
 QWidget* ForkView::make_store(std::uint32_t member, const std::vector<ForkChange>& changes,
                               QWidget* side) {
   auto* place = new QWidget(side);

@@ -1,5 +1,4 @@
-// ForkView: two branches side by side, from where they part.
-//   used by: StoryPage    uses: branch_comparison.h, controls
+// ForkView shows two branches side by side, starting where they diverge.
 #pragma once
 
 #include <vector>

@@ -1,6 +1,5 @@
-// Overview: a whole branch in one low strip: how much happened when, and which stretch of it is looked at.
-//   used by: TrafficView    uses: overview_picture.h, Session (chronicle, scrub)
-//   ideas:   a click or a drag goes to that time, as the landmarks below the story do.
+// Overview shows a whole branch as a thin strip with its activity over time and the interval being viewed. Clicking
+// or dragging moves the cursor.
 #pragma once
 
 #include <QWidget>

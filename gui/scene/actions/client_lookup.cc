@@ -9,7 +9,7 @@
 namespace orrery::scene {
 namespace {
 
-constexpr std::size_t kSearchedWatches = 200;  // of a client with more, none is looked for
+constexpr std::size_t kSearchedWatches = 200;  // clients with more watches are not searched
 
 std::optional<watch::WatcherKey> key_of(const sim::World& world, std::uint32_t client,
                                         const client::Watch& watch) {
@@ -30,7 +30,7 @@ std::uint64_t events_in(const Sequence<rpc::WatchResponse>& responses, watch::Wa
   return out;
 }
 
-// From the channel that the store fills to the frames of the connection.
+// Counts the events from the store's watch channel through to the connection's frames.
 std::uint64_t events_at_member(const server::VolatileState& run, std::uint32_t client,
                                const client::Watch& watch, const watch::WatcherKey& key) {
   std::uint64_t out = 0;

@@ -158,7 +158,7 @@ constexpr std::array kFaults{Fault{"Crash", "X", Icon::Bolt}, Fault{"Restart", "
                              Fault{"Partition or heal", "K", Icon::Scissors},
                              Fault{"Clock", "", Icon::Clock}};
 
-// What this fault would be for that member; nothing = it can't be done to it now.
+// Adds this fault's action for the member, if it is currently possible.
 void add_fault(const Fault& fault, const Choices& member, std::vector<Choice>& out) {
   for (const Choice& row : member.rows) {
     if (fault.key[0] == '\0') {

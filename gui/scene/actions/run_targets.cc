@@ -19,7 +19,7 @@ std::int64_t most_of(const sim::World& world, Of&& of) {
   return most;
 }
 
-// Of the first client that waits for one; who asks nothing gets none.
+// Waits for the first client that has a call in progress.
 std::string next_answer(const sim::World& world, std::uint32_t /*member*/) {
   for (const auto& [no, client] : world.clients()) {
     if (client->open_calls().empty()) continue;

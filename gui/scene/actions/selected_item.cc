@@ -154,7 +154,7 @@ bool is_cut(const Chosen& chosen, const Address& from, const Address& to) {
   return chosen.world.network().is_cut(from, to);
 }
 
-// Before a member stands it applies what is committed: that may give it a vote, or take it.
+// A member applies its committed entries before it campaigns, which may promote or remove it.
 bool will_vote(const raft::State& state) {
   bool out = state.is_promotable();
   const Index first = std::max(state.log.applied() + 1, state.log.first_index());
@@ -174,7 +174,7 @@ bool has_ends(const Chosen& chosen) {
 
 }  // namespace
 
-// What is put in is never looked through for names again: it may hold braces of a user's.
+// Substituted text is not scanned again, because user text may contain braces.
 std::string Chosen::fill(std::string words) const {
   std::string out;
   for (std::size_t at = 0; at < words.size();) {

@@ -33,7 +33,7 @@ std::map<std::string, Shapes> by_part(const Picture& picture) {
   return out;
 }
 
-// Wherever it stands: is it painted the same?
+// Whether the shapes look the same, ignoring position.
 bool same_look(const Shape& a, const Shape& b) {
   Shape moved = a;
   moved.at = b.at;
@@ -105,7 +105,7 @@ class Passage {
     }
   }
 
-  // From where the part is drawn to where it comes from, or has gone.
+  // The offset from the part's position to where it enters from or leaves to.
   Point way(const std::string& name, const Shapes& shapes) const {
     const auto found = elsewhere_.find(name);
     return found == elsewhere_.end() ? Point() : found->second - around(shapes).centre();
@@ -128,7 +128,7 @@ class Passage {
       out_.shapes.push_back(std::move(old));
       return;
     }
-    // What is filled covers the old; what is not must let it fade.
+    // A filled shape covers the old one. Otherwise the old one must fade out.
     if (to.fill == Color::None || to.alpha < 1) old.alpha *= 1 - share_;
     now.alpha *= share_;
     out_.shapes.push_back(std::move(old));

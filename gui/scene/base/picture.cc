@@ -7,7 +7,7 @@
 namespace orrery::scene {
 namespace {
 
-constexpr double kReach = 10;  // so near to a long thing is on it
+constexpr double kReach = 10;  // hit-test distance for thin items
 
 double distance(Point point, const Line& line) {
   const double length = line.length();

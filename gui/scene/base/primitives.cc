@@ -71,7 +71,7 @@ void Primitives::card(const Rect& at, bool is_ghost, bool is_chosen) {
                 .drains = true});
 }
 
-// Three layers whatever its look, so that one turns into the other.
+// Always three layers, so that any style can animate into any other.
 void Primitives::cell(const Rect& at, const std::string& words, std::uint64_t term, Look look,
                       Face face) {
   const bool is_there = look == Look::Solid || look == Look::Pale;

@@ -40,7 +40,7 @@ void TableLayout::head(std::vector<Column> columns) {
                                scene_.metrics.measurer->width(column.title, Face::Small) + 2));
     wide += widths_.back() + 2 * scene_.metrics.gap;
   }
-  // What is left over belongs to the last one, which holds lists.
+  // The last column, which holds lists, gets the spare width.
   const double spare = scene_.room.width() - wide - 2 * scene_.metrics.gap;
   if (spare > 0 && !columns_.back().right) {
     widths_.back() += spare;

@@ -11,7 +11,7 @@ bool begins_letter(char byte) {
   return (static_cast<unsigned char>(byte) & 0xC0U) != 0x80U;
 }
 
-// Of A to Z, and of the letters of Western Europe, whose second bytes are as far apart.
+// Lowercases A to Z and the Western European letters, whose second UTF-8 bytes have the same offset.
 std::string in_small_letters(std::string_view words) {
   std::string out(words);
   unsigned before = 0;

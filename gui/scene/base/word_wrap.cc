@@ -22,7 +22,7 @@ std::string_view fitting(const TextMeasurer& measurer, std::string_view words, F
   return first_letters(words, least);
 }
 
-// Where a line of these words ends that begins with what fits: before a word that doesn't, if there is a blank.
+// Breaks before the first word that does not fit, if there is a space to break at.
 std::size_t end_of_line(std::string_view words, std::string_view fits) {
   if (fits.size() == words.size()) return fits.size();
   const std::size_t blank = words.substr(0, fits.size() + 1).rfind(' ');

@@ -31,7 +31,7 @@ std::string span_of_entries(std::uint64_t first, std::uint64_t last) {
   return narration::span_words(Index(first), Index(last));
 }
 
-// The first entry that the log has now and wouldn't have then; 0 = there is none.
+// The first entry that the crash would lose, or 0.
 std::uint64_t first_lost(const raft::Log& log, const LogEnd& after) {
   for (Index at = log.first_index(); at <= log.last_index(); ++at) {
     if (at.value() > after.last) return at.value();
@@ -41,7 +41,7 @@ std::uint64_t first_lost(const raft::Log& log, const LogEnd& after) {
   return 0;
 }
 
-// Those that have the last of the lost entries have all of them: logs that agree there agree before it.
+// By Log Matching, a member that has the last lost entry has all of them.
 std::string others_words(const sim::World& world, std::uint32_t no, raft::EntryId last, bool one) {
   std::vector<std::string> others;
   for (std::uint32_t other = 1; other <= world.member_count(); ++other) {

@@ -66,7 +66,7 @@ std::vector<Candidate> requests_of(const raft::Log& log, narration::Span among) 
   return out;
 }
 
-// For each change the first entry that could have made it, behind that of the change before; 0 = none is left.
+// For each change, the first entry after the previous change's that could have made it, or 0 if none is left.
 template <class Changes, class Candidates>
 std::vector<std::uint64_t> match(const Changes& changes, const Candidates& candidates) {
   std::vector<std::uint64_t> out;

@@ -52,7 +52,7 @@ class StorageArtist {
   bool is_ghost() const { return run_ != nullptr && after_ != nullptr; }
   bool starts_again() const { return after_ != nullptr && after_->refusal.empty(); }
 
-  // -- the cells: both logs stand over one another, index by index
+  // -- the cells: both logs are aligned by index
 
   std::uint64_t last_index() const { return std::max(held_.log.last, held_.log_file.last); }
 
@@ -67,7 +67,7 @@ class StorageArtist {
     };
     const std::uint64_t known = run_ == nullptr ? oldest(held_.log_file) : oldest(held_.log);
     if (last <= fitting && known == 1) return;
-    first_ = last;  // its width is that of the most it may say
+    first_ = last;  // sized for its widest label
     fold_ = std::max(plan_.px(52), brush_.width(fold_words(), Face::Label) + plan_.px(14));
     const double left = std::max(plan_.cells - fold_ - plan_.px(4), step);
     first_ = std::max(known, last + 1 - std::min(last, static_cast<std::uint64_t>(left / step)));
@@ -190,7 +190,7 @@ class StorageArtist {
       return;
     }
     draw_fold(plan_.file_top, held_.log_file.last, false, "file");
-    // What is on its way has a place already.
+    // Entries that are being written already have their space.
     for (const LogCell& cell : held_.log.cells) {
       if (cell.index < first_ || cell.index <= held_.log_file.last) continue;
       brush_.begin(text("{} place {}", name_, cell.index));
@@ -341,7 +341,7 @@ class StorageArtist {
   Picture picture_;
   Primitives brush_;
   MemberContents held_;
-  std::uint64_t first_ = 1;  // entry that has a cell; those before it are folded into one
+  std::uint64_t first_ = 1;  // first entry with its own cell; earlier ones share one
   double fold_ = 0;          // width of that
   std::vector<Paragraph> outlooks_;
 };

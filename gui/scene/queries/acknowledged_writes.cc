@@ -39,7 +39,7 @@ std::optional<std::int64_t> elsewhere(const VolatileState& run, const mvccpb::Ev
   return std::nullopt;
 }
 
-// Still the key's value, so that no compaction took it away.
+// Whether the write is still the key's current value, so that compaction cannot have removed it.
 bool is_live(const VolatileState& run, const PromisedWrite& write) {
   const mvccpb::KeyValue& kv = write.event.kv;
   const auto found =

@@ -12,7 +12,7 @@
 namespace orrery::scene {
 namespace {
 
-// Of keys and of entries: a press of a key must not wait.
+// Limits the keys and entries searched, so that typing stays responsive.
 constexpr std::size_t kLookedThrough = 5'000;
 
 class Finder {
@@ -94,7 +94,7 @@ class Finder {
     }
   }
 
-  // Those that begin so, of however many; then some that have it elsewhere.
+  // Prefix matches among all keys come first, followed by a limited search for substring matches.
   void find_keys() {
     constexpr std::string_view kKey = "key ";
     const bool says_so = holds(std::string_view(wanted_).substr(0, kKey.size()), kKey);

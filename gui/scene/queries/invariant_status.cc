@@ -14,7 +14,7 @@ namespace {
 
 using State = CheckLight::State;
 
-// What a reader would not wait for is looked at when it is asked for: show violations.
+// Checking more steps would be a noticeable delay, so that waits for `show violations`.
 constexpr std::size_t kLookedAtAtOnce = 3'000;  // steps
 constexpr std::int64_t kSmallHistory = 1'000;   // revisions
 constexpr std::size_t kSmallCalls = 1'000;
@@ -31,7 +31,7 @@ bool is_small(const sim::World& world) {
 // The invariants that always have a status light.
 struct InvariantStatus {
   const char* name;
-  bool at_rest = false;  // looked at only when nothing is left to do
+  bool at_rest = false;  // checked only in a settled world
   bool mendable = true;  // it may hold again
 };
 
@@ -140,7 +140,7 @@ void add_others(const lang::Report& report, std::vector<CheckLight>& out) {
 
 }  // namespace
 
-// The table's words are literals, so each ends with a zero.
+// The table's strings are literals, so they are null-terminated.
 CheckLight unlit(std::string_view invariant) {
   const Invariant& words = *find_invariant(invariant);
   return {.name = (words.light.empty() ? words.name : words.light).data(),

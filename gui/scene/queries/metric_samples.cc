@@ -18,7 +18,8 @@ Sample sample_of(const sim::World& world, Nanos at, std::size_t position) {
   return out;
 }
 
-// The last position of [low, high] whose world's clock does not show more than `at`. requires: low's does not
+// The last position in [low, high] whose time is at most `at`.
+// requires: the time at `low` is at most `at`
 std::size_t position_at(sim::Timeline& timeline, std::size_t low, std::size_t high, Nanos at) {
   while (low < high) {
     const std::size_t middle = low + (high - low + 1) / 2;

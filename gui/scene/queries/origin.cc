@@ -9,7 +9,7 @@ namespace {
 
 struct Wanted {
   Ref ref;
-  Term term;  // of an entry: another leader's at this index is another entry
+  Term term;  // distinguishes entries at the same index
 };
 
 bool has(const server::VolatileState& run, const Wanted& wanted) {

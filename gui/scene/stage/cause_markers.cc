@@ -9,7 +9,7 @@
 namespace orrery::scene {
 namespace {
 
-// On a member's ring from the upper right on, clockwise; at a client's card from its corner to the left.
+// Markers go clockwise from the upper right of a member's ring, or leftward from the corner of a client's card.
 std::optional<Point> place_of_mark(const DrawContext& draw_context, const server::Address& at,
                                    std::size_t nth, double side) {
   if (at.kind == server::Address::Kind::Client) {

@@ -21,7 +21,7 @@ Icon icon_of_watch(const client::Watch& watch) {
   return has_ended(watch) ? Icon::Cross : watch.paused ? Icon::Pause : Icon::Eye;
 }
 
-// As typed, without what says who asks and how.
+// The command as typed, without the client and its flags.
 std::string asked_line(const std::string& line) {
   return std::string(until(until(line, " --"), " &"));
 }
@@ -89,7 +89,7 @@ void add_watch(const sim::World& world, std::uint32_t no, const client::Watch& w
                        .shorter = shorter_heard_words(world, no, watch)});
 }
 
-// A call beside a watch says its outcome by its sign alone.
+// Next to a watch, a call shows its outcome only as an icon.
 void add_call(const client::Call& call, bool alone, ClientCard& out) {
   CardLine result = outcome(call);
   const std::string line = asked_line(call.line);
@@ -102,7 +102,7 @@ void add_call(const client::Call& call, bool alone, ClientCard& out) {
   out.lines.push_back(std::move(result));
 }
 
-// What a lock or a candidate does, or what another one printed last.
+// The state of a lock or election, or the last output of any other program.
 CardLine work_of(const client::Program& program) {
   const Icon icon = program.over ? Icon::Check : Icon::Clock;
   if (const auto* hold = get_if<client::LockHold>(&program.work);
@@ -130,7 +130,7 @@ void add_program(const client::Client& client, ClientCard& out) {
   out.lines.push_back(work_of(program));
 }
 
-// Who asked the old way, one question for each event.
+// A v2 long poll, which makes one request per event.
 void add_poll(const client::Client& client, ClientCard& out) {
   const auto* row = client.polls().last();
   if (row == nullptr) return;
@@ -141,7 +141,7 @@ void add_poll(const client::Client& client, ClientCard& out) {
                        .words = text("heard {}; {}", poll.events, waits ? "waits" : "has ended")});
 }
 
-// Of a program outside only open questions are known.
+// For an external client, only the open calls are known.
 void add_external_client(const client::Client& client, ClientCard& out) {
   const auto* row = client.external_clients().calls().last();
   if (row == nullptr) {
@@ -167,7 +167,7 @@ std::vector<std::string> heard_revisions(const client::Watch& watch) {
   return heard;
 }
 
-// Its member ends a watch with a reason, if its client hasn't done so.
+// Unless the client canceled the watch, the member gave a reason for ending it.
 std::string ended_words(const client::Watch& watch) {
   if (watch.responses.empty()) return "has ended";
   const rpc::WatchResponse& last = watch.responses[watch.responses.size() - 1];
@@ -177,8 +177,8 @@ std::string ended_words(const client::Watch& watch) {
              : text("has ended: {}", narration::error_words({Errc::Canceled, last.cancel_reason}));
 }
 
-// What it waits for: what lies unread, else what is coming, else what its member has yet to look up, else whatever
-// happens.
+// The next event is an unread one, else one in flight, else one that the member has yet to look up, else a future
+// write.
 std::string awaited_words(const sim::World& world, std::uint32_t client,
                           const client::Watch& watch) {
   if (has_ended(watch)) return ended_words(watch);
@@ -255,7 +255,7 @@ ClientCard card_of_client(const sim::World& world, std::uint32_t no) {
   if (via != 0) out.of = text("client of n{}", via);
   const client::Watch* watch = last_watch(client);
   const client::Call* call = last_call(client);
-  // Beside a call only a watch that goes on has its place.
+  // Next to a call, only an active watch is shown.
   if (call != nullptr && watch != nullptr && has_ended(*watch)) watch = nullptr;
   if (call != nullptr) add_call(*call, watch == nullptr, out);
   if (watch != nullptr) add_watch(world, no, *watch, out);

@@ -16,12 +16,12 @@ constexpr std::size_t kLeastCells = 3;
 constexpr double kCutHeight = 44;  // between two panels above each other
 constexpr double kAir = 7;         // between what a member is and its log, where there is room
 
-// The height of a member with what stands beside it.
+// The height of a member together with its labels and log.
 double least_pitch(const StageSizes& sizes) {
   return std::max(height_beside(sizes) + 6, 2 * halo_of(sizes.least_radius) + 4);
 }
 
-// Of a cut network: 1 = the other side, else 0.
+// The member's side of a partition: 0 or 1.
 std::size_t side_of(const Headcount& node_pool, std::size_t member) {
   return std::ranges::find(node_pool.other_side, member) == node_pool.other_side.end() ? 0 : 1;
 }
@@ -90,7 +90,7 @@ class ColumnsPlanner {
     left_.insert(left_.end(), up.rbegin(), up.rend());
   }
 
-  // One client stands at the left of the member on top; beside a high card, two above each other.
+  // One client goes to the left of the top member, or two if that member has a tall card.
   bool is_client_on_top() const {
     const std::size_t most = node_pool_.below == Below::Card ? 2 : 1;
     return top_ && !node_pool_.clients.empty() && node_pool_.clients.size() <= most;
@@ -128,7 +128,7 @@ class ColumnsPlanner {
     radius_ = std::clamp((pitch_ - 4) / 2 * 32 / 47, sizes_.least_radius, sizes_.radius);
   }
 
-  // Of what stands beside a member: its log, and what it is.
+  // The width of a member's log and role label.
   double beside() const { return std::max(log_width(out_.slots, sizes_), sizes_.role); }
 
   void find_width() {
@@ -143,7 +143,7 @@ class ColumnsPlanner {
     const double on_top = is_client_on_top() ? kEdge + sizes_.card.width() + halo + 16 : 0;
     const double needed = std::max(columns, 2 * on_top);
     out_.size.set_width(std::max(room_.width(), needed));
-    // What is left goes to the links first, up to half of the width, then to the edges.
+    // Spare width goes to the links first, up to half of the total, and then to the margins.
     const double spare = out_.size.width() - needed;
     const double links = has_panels_ ? 0 : std::min(spare, out_.size.width() / 2 - middle);
     edge_ = kEdge + inner_edge + (spare - std::max(0.0, links)) / 2;
@@ -157,7 +157,7 @@ class ColumnsPlanner {
       seat.radius = radius_;
       seat.centre = Point(out_.size.width() / 2, top_edge_ + pitch_ / 2);
       double left = seat.centre.x() + seat.halo() + kBesideGap;
-      // A high card would hide the link to the first at the right: it stands above that one.
+      // A tall card would hide the link to the first member on the right, so it goes above that member.
       if (node_pool_.below == Below::Card && !right_.empty()) {
         left = std::max(left, out_.seats[right_.front()].centre.x());
       }
@@ -233,7 +233,7 @@ class ColumnsPlanner {
   double top_edge_ = 0;
   double pitch_ = 0;
   double radius_ = 32;
-  double bend_ = 0;  // how far a column's ends stand inside
+  double bend_ = 0;  // how far a column's ends are indented
   double edge_ = 0;  // from the room's side to the logs
   double strip_top_ = 0;
   StageLayout out_;

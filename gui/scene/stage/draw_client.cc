@@ -68,7 +68,7 @@ class ClientArtist {
     }
   }
 
-  // As many small lines as have room, on a low card the first one beside its name: its item has them all.
+  // Draws as many small lines as fit, starting next to the name on a short card. The item's name has all of them.
   void draw_in_detail() {
     const double high = draw_context_.scene.metrics.small;
     const double head = at_.top() + 4 + draw_context_.sizes.body / 2;
@@ -102,7 +102,7 @@ class ClientArtist {
                                 .ref = line.watcher});
   }
 
-  // What users typed may be of any length: it ends with the card.
+  // User text may be of any length, so it is elided at the card's edge.
   void fitting(double x, double y, const std::string& words, Face face, Color color) {
     const double high = draw_context_.measurer.height(face);
     draw_context_.picture.words(Rect(x, y - high / 2, at_.right() - 6 - x, high), words, color,

@@ -43,7 +43,7 @@ std::vector<Rect> obstacles(const DrawContext& draw_context, const StageSeat& se
   return out;
 }
 
-// Broken in its middle, with scissors; or with an arrow that shows which way it still carries.
+// Draws a gap with scissors, or an arrow for the direction that still works.
 void draw_cut(DrawContext& draw_context, const StageLink& link, const Line& line) {
   const double length = std::max(line.length(), 1.0);
   const double radius =
@@ -82,7 +82,7 @@ void draw_member_link(DrawContext& draw_context, const StageLink& link) {
   draw_context.links.push_back({link, line});
 }
 
-// Where there is no way past everything, the card alone says whom it talks to; in detail there may be several.
+// If there is no clear route, only the card names the endpoint. The detailed view may show several links.
 void draw_client_link(DrawContext& draw_context, std::uint32_t no, std::uint32_t via) {
   const StageSeat* seat = draw_context.seat_of(via);
   const Rect* card = draw_context.card_of(no);

@@ -54,14 +54,14 @@ class LogArtist {
                     draw_context_.measurer.width(fold_words(), draw_context_.small_strong()) + 12);
   }
 
-  // All of a short log; of a longer one the newest, beside a cell that stands for the others.
+  // Shows all of a short log. A longer one shows its newest entries and one cell for the rest.
   void choose_cells() {
     const std::vector<LogCell>& known = member_.log.cells;
     if (known.empty()) return;
     const bool whole = known.front().index == 1 && known.size() <= draw_context_.plan.slots;
     std::size_t count = known.size();
     if (!whole) {
-      folded_ = member_.log.last;  // its width is that of the most it may say
+      folded_ = member_.log.last;  // sized for its widest label
       const double left = seat_.log.width() - fold_width();
       const auto fitting = static_cast<std::size_t>(
           left / (draw_context_.sizes.cell + draw_context_.sizes.gap) + 0.01);
@@ -113,7 +113,7 @@ class LogArtist {
     return entry == nullptr ? std::string() : ": " + entry_words(draw_context_.scene.now, *entry);
   }
 
-  // Above the first cell of each; where two would meet, the earlier one says its number only, or nothing.
+  // Labels each term above its first cell. If two labels would overlap, the earlier is shortened or omitted.
   void draw_terms() {
     begin("terms");
     const Face face = draw_context_.small();

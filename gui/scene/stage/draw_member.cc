@@ -80,7 +80,7 @@ class MemberArtist {
     draw_context_.picture.circle(seat_.centre, seat_.halo(), Color::SelectedTint, Color::Accent, 2);
   }
 
-  // A leader has a second ring, the others the time that is left until they ask for votes.
+  // A leader has a second ring. For the others, the ring shows the remaining election timeout.
   void draw_ring() {
     begin("ring", true);
     if (member_.role == Role::Leader)
@@ -154,7 +154,7 @@ class MemberArtist {
     const double names = draw_context_.measurer.height(draw_context_.small());
     const double words = draw_context_.measurer.height(role_face()) + names;
     const bool votes = !member_.votes.empty();
-    // Beside a small circle there is room for their names only in the count, or for nothing but it.
+    // Next to a small circle, there may be room only for the tally.
     const double free = seat_.words.height() + 8 - words - 2 * radius - 4;
     const bool votes_here = votes && draw_context_.has_logs && free >= 0;
     const bool with_names = free >= names;
@@ -185,7 +185,7 @@ class MemberArtist {
 
   double line_radius() const { return std::min(8 * draw_context_.scale, seat_.words.height() / 2); }
 
-  // What it is comes first, then its votes, then its term, as far as there is room; in detail the term always.
+  // Draws the role, the votes and the term, as far as they fit. The detailed view always shows the term.
   void draw_words_in_a_line() {
     const double y = draw_context_.has_logs ? seat_.words.centre().y() : seat_.centre.y();
     const double right = seat_.words.right();

@@ -19,7 +19,7 @@ using Tone = Carried::Tone;
 constexpr std::size_t kShownOnALink = 2;
 constexpr std::size_t kShownInAQueue = 6;
 constexpr std::uint32_t kFoldsHeldFrom = 4;  // members
-// Messages stay clear of both ends: so much of the way is before the first place, and behind the last.
+// The fraction of a link kept free of messages at each end.
 constexpr double kFirstPlace = 0.36;
 constexpr double kLastPlace = 0.68;
 
@@ -105,7 +105,7 @@ class MessageArtist {
     return trimmed(Line(back.p2(), back.p1()), message.id.to);
   }
 
-  // Until the one who stands at its end.
+  // Trims the line at the member or client at its end.
   Line trimmed(const Line& line, const Address& end) const {
     if (end.kind == Address::Kind::Client) return until_box(line, *draw_context_.card_of(end.no));
     const double length = line.length();
@@ -117,7 +117,7 @@ class MessageArtist {
     return kFirstPlace + (kLastPlace - kFirstPlace) * message.share;
   }
 
-  // -- what became of those that were on their way before
+  // -- what happened to the messages that were in flight before
 
   bool has_arrived(const sim::MessageId& id) const {
     const sim::World& now = draw_context_.scene.now;
@@ -224,7 +224,8 @@ class MessageArtist {
     for (const auto& [link, messages] : queues) draw_queue(messages);
   }
 
-  // On the right of its way, so that it meets none that comes back; the next to arrive is nearest to its addressee.
+  // Queues keep to the right of the link, to avoid the opposite direction. The next to arrive is nearest the
+  // receiver.
   void draw_queue(const std::vector<const StageMessage*>& messages) {
     const auto way = way_of(*messages.front());
     if (!way) return;
@@ -311,7 +312,7 @@ class MessageArtist {
     add_item(message, *place);
   }
 
-  // Ahead of the pill, or behind it where it would cover something. What is held has two bars instead.
+  // The arrow goes ahead of the pill, or behind it to avoid covering something. A held message gets a pause sign.
   void draw_arrow(const Rect& pill, Point to, bool is_held) {
     const Point way = to - pill.centre();
     if (!draw_arrow(pill, way, 1, is_held)) draw_arrow(pill, way, -1, is_held);
@@ -360,7 +361,7 @@ class MessageArtist {
                                 draw_context_.small_strong(), Align::Centre);
   }
 
-  // Those behind the first so many.
+  // Draws the messages beyond the first `shown`.
   void draw_rest(const std::vector<const StageMessage*>& messages, std::size_t shown) {
     const auto way = way_of(*messages.front());
     if (!way) return;

@@ -15,7 +15,7 @@ constexpr int kAlongTries = 16;
 constexpr int kAsideTries = 8;
 constexpr double kFree = 4;  // around a message
 
-// So many paces along the way and beside it.
+// A candidate offset, in steps along the link and sideways.
 struct Try {
   int along = 0;
   int aside = 0;
@@ -64,7 +64,7 @@ std::vector<Attempt> attempts_from(const Rect& box, Point centre, double ring) {
         const double angle = towards + turn * std::numbers::pi / 180;
         const Line line(from, centre + Point(std::cos(angle), std::sin(angle)) * (ring + kOff));
         if (dot_product(line.p2() - line.p1(), side.out) <= 0) continue;
-        // The middle of a side, and straight at the ring's middle, unless it costs much.
+        // Prefers the middle of a side and a line straight to the ring's center.
         const double aside = std::abs(share - 0.5) * side.edge.length() * 0.6;
         out.push_back({line, line.length() + aside + std::abs(turn)});
       }

@@ -17,7 +17,7 @@ using Role = StageMember::Role;
 
 constexpr std::size_t kCellsRead = 8;
 
-// As the newest leader has it: who has just joined doesn't know yet what it is.
+// Uses the newest leader's configuration, because a member that has just joined does not know its own status yet.
 std::vector<std::uint32_t> learners_in(const sim::World& world) {
   std::uint32_t speaker = lang::leader_number(world);
   for (std::uint32_t no = 1; speaker == 0 && no <= world.member_count(); ++no) {
@@ -53,7 +53,7 @@ std::string role_says(const sim::World& world, const raft::Raft& raft, Role role
   }
   const std::uint32_t leader = world.number_of(raft.leader());
   const std::uint32_t voted_for = world.number_of(raft.vote());
-  // Who writes a member looks for its votes.
+  // Students who write their own node need to see its vote.
   if (leader == 0 && voted_for != 0 && !world.config().program.empty())
     return text("voted for n{}", voted_for);
   return leader == 0 ? "follower" : text("follower of n{}", leader);
@@ -68,7 +68,7 @@ bool brings_vote(const raftpb::Message& message, NodeId candidate) {
   return message.type == raftpb::MessageType::VoteResp && message.to == candidate;
 }
 
-// The voter's disk, or the network, still has it.
+// Whether the vote is still being persisted or is in flight.
 bool is_vote_under_way(const sim::World& world, std::uint32_t from, const raft::Raft& stands) {
   const std::uint32_t to = world.number_of(stands.id());
   if (from == to) return false;
@@ -83,7 +83,7 @@ bool is_vote_under_way(const sim::World& world, std::uint32_t from, const raft::
   });
 }
 
-// A leader's votes are gone with its candidacy; who gave them still knows. What is on its way isn't heard yet.
+// A leader discards its votes, but the voters still record them. A vote in flight does not count yet.
 Vote::Mark mark_by_voter(const sim::World& world, std::uint32_t voter, const raft::Raft& stands) {
   const server::Member& member = world.member(voter);
   if (!member.up()) return Vote::Mark::Waiting;
@@ -93,7 +93,7 @@ Vote::Mark mark_by_voter(const sim::World& world, std::uint32_t voter, const raf
   return raft.vote() == stands.id() ? Vote::Mark::Yes : Vote::Mark::No;
 }
 
-// Until its first entry is committed, a leader's votes are of interest.
+// A leader's votes are shown until its first entry is committed.
 bool has_just_won(const raft::Raft& raft) {
   return raft.is_leader() && raft.log().term_or_zero(raft.log().committed()) < raft.term();
 }
@@ -121,7 +121,7 @@ std::vector<Vote> votes_for(const sim::World& world, const raft::Raft& raft) {
                    .mark = votes == nullptr ? mark_by_voter(world, no, raft)
                                             : mark_of_vote(votes->find(id))});
   }
-  // Who stands votes for itself first.
+  // A candidate's own vote comes first.
   const std::uint32_t candidate = world.number_of(raft.id());
   std::ranges::sort(
       out, {}, [=](const Vote& vote) { return std::pair(vote.member != candidate, vote.member); });
@@ -162,7 +162,8 @@ std::vector<StageMember> every_member(const sim::World& world) {
   return out;
 }
 
-// How much of its way a message has behind it, by the time that it has left; one that was delayed is as if just sent.
+// The fraction of its path that a message has covered, from its remaining delay. A delayed message counts as just
+// sent.
 double share_of_way(const sim::World& world, const sim::MessageId& id, Nanos due) {
   const server::Settings& settings = world.config().settings;
   const bool is_call = id.channel == server::Channel::Calls;

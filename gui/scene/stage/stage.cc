@@ -66,7 +66,7 @@ StageSizes measure(const DrawContext& draw_context) {
   return out;
 }
 
-// Figures need the room: all else is small.
+// The members' cards need the space, so everything else is small.
 StageSizes measure_in_detail(const DrawContext& draw_context) {
   StageSizes out = measure(draw_context);
   const double line = draw_context.scene.metrics.small;
@@ -313,7 +313,7 @@ Picture draw_stage(const Scene& scene, const StageView& view) {
       .scale = scene.metrics.percent / 100.0,
       .members = view.is_detailed ? members_in_detail(scene.now) : members_on_stage(scene.now),
       .clients = clients_on_stage(scene.now, view.is_detailed)};
-  // In a lecture logs come on with the first who asks something.
+  // In the lecture view, logs appear with the first client.
   draw_context.has_logs = !view.is_lecture || !draw_context.clients.empty();
   if (!view.has_votes) {
     for (StageMember& member : draw_context.members) member.votes.clear();

@@ -63,8 +63,8 @@ class FewPlanner {
   bool has_top() const { return node_pool_.members == 3; }
   double above() const { return has_top() ? above_ : halo_; }
 
-  // The links from n1 go down steeply enough to pass what stands beside it, but a message must have room on each; where
-  // both can't be, what stands beside it moves away.
+  // n1's links must be steep enough to miss its labels, yet long enough for a message. If both are impossible, the
+  // labels move away.
   double find_aside() {
     const double usual = std::max(aside_, 0.22 * width());
     if (!has_top()) return usual;
@@ -91,7 +91,7 @@ class FewPlanner {
     out_.seats.push_back(seat);
   }
 
-  // Its log below it, what it is at its outer side; or that below it.
+  // The log goes below the member, and the role label on its outer side or below the log.
   void seat_below(double x, double y, bool words_right) {
     StageSeat seat{.centre = Point(x, y),
                    .radius = sizes_.radius,
@@ -205,7 +205,7 @@ class FewPlanner {
   StageLayout out_;
 };
 
-// Circles and cells of a size between what is wished for (0) and what their words need (1).
+// Interpolates circle and cell sizes between the preferred size (0) and the minimum for their text (1).
 StageSizes tightened(const StageSizes& sizes, double by) {
   const auto between = [by](double most, double least) {
     return most - std::max(0.0, most - least) * by;
@@ -271,7 +271,7 @@ StageLayout plan_stage(const Headcount& node_pool, Size room, const StageSizes& 
   }
   if (!are_few || node_pool.below == Below::Words) return least;
   StageLayout columns = plan_columns(node_pool, room, tightened(sizes, 1));
-  // A card that is cut at its side can't be read at all.
+  // A card that is clipped at its side is unreadable.
   if (node_pool.below == Below::Card && columns.size.width() > room.width()) return least;
   return columns.size.height() < least.size.height() ? columns : least;
 }

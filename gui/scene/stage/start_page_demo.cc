@@ -18,7 +18,7 @@ constexpr int kLeads = 9'000;       // so long, until the leader crashes
 constexpr std::int64_t kWaiting = 250'000'000;
 constexpr std::int64_t kVoting = 170'000;
 
-// Releases of then ask for votes at once; later ones ask first whether it would help.
+// Uses an older release, which campaigns directly instead of starting with PreVote.
 sim::WorldConfig election_of(std::uint64_t seed) {
   sim::WorldConfig config;
   config.seed = seed;
@@ -103,7 +103,7 @@ void Show::go_on(int millis) {
   shown_ = shown_ + (any_member_votes() ? kVoting : kWaiting) * millis / 1000;
   while (world_.next_due() && *world_.next_due() <= shown_) {
     if (!perform_next()) return;
-    // What has just been sent is seen to leave.
+    // Show a message that was just sent from the start of its path.
     if (any_member_votes()) shown_ = std::min(shown_, world_.now());
   }
   if (shown_ > world_.now()) (void)world_.perform(sim::Wait{.until = shown_});

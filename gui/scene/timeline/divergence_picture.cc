@@ -77,7 +77,7 @@ class DivergencePainter {
 
   double head() const { return logs_.parting == Index(0) ? 8 * factor_ : kHeadRoom * factor_; }
 
-  // The entry that differs has room for what it asks for.
+  // The differing entry's column is wide enough for its request.
   void place_columns() {
     double words = kCellSide * factor_;
     for (const datadir::Strip& one : logs_.members) {
@@ -119,7 +119,7 @@ class DivergencePainter {
     const double free = columns_.empty()
                             ? names_ + paths_
                             : columns_.rbegin()->second.left + columns_.rbegin()->second.width;
-    // Who has no room for it has it in the row's name.
+    // If it does not fit, it appears only in the row's item name.
     const double room = right_ - free - 2 * kMargin * factor_;
     if (measurer_.width(one.end, Face::Body) <= room) {
       picture_.words(Rect(free + kMargin * factor_, top, room, height), one.end, Color::Muted,

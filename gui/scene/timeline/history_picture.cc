@@ -90,7 +90,7 @@ class HistoryArtist {
     return names_ + (static_cast<double>(moment) + 0.5) * moment_;
   }
 
-  // Of one lane none lies on another.
+  // Explanations in the same row must not overlap.
   void place_reasons() {
     std::vector<std::vector<double>> ends(plan_.clients.size());  // by lane and row
     for (std::size_t i = 0; i < plan_.operations.size(); ++i) {
@@ -151,7 +151,7 @@ class HistoryArtist {
                   .width = fits ? 1.0 : 3.0,
                   .dashed = !is_answered});
     const Words words = words_on(one.operation);
-    // Of a long one its words stay in sight.
+    // A long bar's label stays in view.
     const Rect inside = bar.intersected(seen_.adjusted(names_, 0, 0, 0)).adjusted(2, 0, -2, 0);
     for (const std::string& some :
          {words.whole, words.brief, std::string(until(words.brief, " "))}) {
@@ -186,7 +186,7 @@ class HistoryArtist {
     }
   }
 
-  // As many as have room, so that each can be found in the file.
+  // Draws as many line numbers as fit, so that operations can be found in the file.
   void draw_lines() {
     const Rect head(seen_.left(), std::max(top_, seen_.top()), seen_.width(),
                     kHeadHeight * factor_);

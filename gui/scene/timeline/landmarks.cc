@@ -21,7 +21,7 @@ std::size_t length_of_branch(const sim::Timeline& timeline) {
   return timeline.branches()[timeline.branch()].length();
 }
 
-// What a call has come to is told by its bar.
+// A call's bar already shows its outcome.
 bool lies_in_a_call(const narration::BranchSummary& branch_summary,
                     const narration::Landmark& mark) {
   return mark.tone == narration::Tone::Safe &&
@@ -54,7 +54,7 @@ class LandmarkPainter {
     draw_line();
     for (const narration::Bar& bar : branch_summary_.calls()) draw_call(bar);
     for (const narration::Landmark& mark : branch_summary_.landmarks()) draw_mark(mark);
-    // The newest have their words first.
+    // The newest are labeled first.
     const std::vector<narration::Landmark> faults = branch_summary_.faults();
     for (const narration::Landmark& fault : faults | std::views::reverse) draw_fault(fault);
     draw_cursor();
@@ -74,7 +74,7 @@ class LandmarkPainter {
                   .dotted = true});
   }
 
-  // Above the line, the newest first: what doesn't fit beside those after it goes without.
+  // Labels go above the line, newest first. One that would overlap a later one is omitted.
   void draw_labels() {
     std::ranges::stable_sort(labels_, std::ranges::greater(), &LandmarkLabel::x);
     const double height = measurer_.height(Face::Label);
@@ -120,7 +120,7 @@ class LandmarkPainter {
     item(Rect(centre.x() - 10, middle_ - 10, 20, 20), mark.text, mark.position);
   }
 
-  // The row below the line: a place in it is had by one. False = it is taken, or outside.
+  // Reserves a span in the row below the line. Returns false if it is taken or out of bounds.
   bool take_below(double from, double to) {
     const auto meets = [&](const std::pair<double, double>& one) {
       return from < one.second && one.first < to;
@@ -130,7 +130,7 @@ class LandmarkPainter {
     return true;
   }
 
-  // What was made whole again is no fault any more.
+  // A recovery is not colored as a fault.
   static Color color_of(const narration::Landmark& fault) {
     if (fault.tone == narration::Tone::Lost) return Color::Bad;
     return fault.tone == narration::Tone::Safe ? Color::Good : Color::Muted;
@@ -162,7 +162,7 @@ class LandmarkPainter {
     }
   }
 
-  // Others that leave this one, or the one that this leaves: each goes down and on, under its name.
+  // Draws the child branches and the parent branch as named lines below this one.
   void draw_branches() {
     std::size_t shown = 0;
     const auto& branches = timeline_.branches();
@@ -241,7 +241,7 @@ LandmarkScale::LandmarkScale(std::vector<std::size_t> points, std::size_t length
     stretches.push_back(1 + std::log2(1 + static_cast<double>(points[i] - points[i - 1])) / 4);
     whole += stretches.back();
   }
-  // A short story leaves room for what is to come.
+  // A short run leaves room for later steps.
   const double used = width * std::min(0.84, 0.1 * whole);
   knots_.emplace_back(0, left);
   for (std::size_t i = 1; i < points.size(); ++i) {

@@ -12,7 +12,7 @@ constexpr double kOverviewEdge = 4;  // units: pixels
 constexpr double kOverviewBar = 6;   // with the gap behind it
 constexpr double kLeastStretch = 12;
 
-// Of each stretch as wide as a bar: how many steps one would tell.
+// Counts the narrated steps in each bar's interval.
 std::vector<int> told_in(const narration::BranchSummary& branch_summary, std::size_t length,
                          std::size_t bars) {
   std::vector<int> out(bars);
@@ -23,7 +23,7 @@ std::vector<int> told_in(const narration::BranchSummary& branch_summary, std::si
   return out;
 }
 
-// As high as there is much to tell.
+// A bar's height shows its number of narrated steps.
 void draw_bars(Picture& picture, const std::vector<int>& told) {
   const int most = std::max(1, *std::ranges::max_element(told));
   const double bottom = picture.size.height() - 4;

@@ -57,7 +57,7 @@ class TrafficReader {
     for (const TrafficEvent& one : out_.operations)
       parties_.insert(server::member_address(one.member));
     out_.parties.assign(parties_.begin(), parties_.end());
-    // Who asks stands above who answers.
+    // Clients go above members.
     std::ranges::stable_partition(
         out_.parties, [](const Address& one) { return one.kind == Address::Kind::Client; });
     return std::move(out_);
@@ -110,7 +110,7 @@ std::size_t moment_at(const std::map<Address, std::size_t>& moments, const Addre
   return found == moments.end() ? otherwise : found->second;
 }
 
-// Up to which moment each party's doings led to the step.
+// For each member and client, the last position that is a cause of the step.
 std::map<Address, std::size_t> causes_of(Traffic& traffic, const Address& place, std::size_t now) {
   std::map<Address, std::size_t> until{{place, now}};
   for (std::size_t i = traffic.letters.size(); i > 0; --i) {

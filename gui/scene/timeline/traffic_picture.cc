@@ -56,7 +56,7 @@ class TrafficArtist {
   }
 
  private:
-  // Steps stand at equal distances, however much ran along between them.
+  // Narrated steps are evenly spaced, however many minor steps lie between them.
   double x_of(std::size_t position) const {
     const auto at = std::ranges::lower_bound(places_, position) - places_.begin();
     const double most = std::max<double>(1, static_cast<double>(places_.size()) - 1);
@@ -89,7 +89,7 @@ class TrafficArtist {
                    .along = way});
   }
 
-  // On its way, where nothing else is written.
+  // Labels the message at a free place along its arrow.
   void write_letter(const Letter& letter) {
     if (letter.words.empty()) return;
     const Line way = way_of(letter);

@@ -15,7 +15,7 @@ using auth::AuthStore;
 
 std::string range_words(BytesView begin, BytesView end) {
   if (end.empty()) return "[" + bytes_words(begin, 24) + ", \u221e)";
-  // The key alone: its range ends with the next possible key.
+  // A single key is a range that ends at the next possible key.
   if (end.size() == begin.size() + 1 && end.starts_with(begin) && end.back() == '\0') {
     return bytes_words(begin, 24);
   }

@@ -34,7 +34,7 @@ std::vector<Shown> newest_calls(const Client& client) {
   return out;
 }
 
-// By client and call: the moment at which it may have taken effect; nothing inside = there is none.
+// Maps each client and call to its linearization point, which is empty if there is none.
 using Moments = std::map<std::pair<std::uint32_t, std::uint64_t>, std::optional<Nanos>>;
 
 Moments moments_of(const sim::World& world) {
@@ -178,7 +178,7 @@ class ClientsPainter {
     y_ += row_;
   }
 
-  // A dot on the call's bar where it took effect, in words for its name; a call that fits nowhere is crossed out.
+  // Marks the linearization point on the call's bar and returns its description. A call that has none is crossed out.
   std::string draw_moment(const std::pair<std::uint32_t, std::uint64_t>& whose) {
     const auto found = moments_.find(whose);
     if (found == moments_.end()) return {};
@@ -193,7 +193,7 @@ class ClientsPainter {
     return "; took effect at " + time_words(*found->second);
   }
 
-  // A caller from outside: its bar is open, since nothing stays of one that has its answer.
+  // An external client's bar is always open, because its completed calls are not kept.
   void draw_external_client(std::uint32_t no, client::Ticket ticket,
                             const client::ExternalClients::Call& call) {
     const Metrics& m = scene_.metrics;

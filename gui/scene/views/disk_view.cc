@@ -115,7 +115,7 @@ class DiskPainter {
     return out;
   }
 
-  // What a crash would keep of it, to be chosen by Enter or a double click.
+  // Offers the choices of what a crash keeps, activated by Enter or a double click.
   void draw_choices(double y) {
     const Metrics& m = scene_.metrics;
     const std::string lead = "crash now and keep of it:";
@@ -222,7 +222,7 @@ class DiskPainter {
     return named ? "synced" : "name not synced";
   }
 
-  // A box a piece, in the order of writing; each is a place where a crash can tear the writes.
+  // Draws one box per unsynced piece, in write order. A crash can tear the writes at any of them.
   void draw_pending(const DiskRow& row, double y) {
     const Metrics& m = scene_.metrics;
     const std::uint32_t pieces = disk_.find_file(row.path)->pieces();

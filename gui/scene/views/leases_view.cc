@@ -47,7 +47,7 @@ std::string keys_words(const Lease& lease) {
   return joined(out, ", ");
 }
 
-// In the order in which they end; without an end: by id.
+// Sorts by expiry, and by ID for leases that have none.
 std::vector<std::pair<LeaseId, const Lease*>> by_expiry(const Lessor& lessor) {
   std::vector<std::pair<LeaseId, const Lease*>> out;
   for (const auto& [id, lease] : lessor.leases()) out.emplace_back(id, &lease);

@@ -21,7 +21,7 @@ constexpr std::array<Strip, 3> kStrips{{
     {"auth rev", &Figures::auth_revision},
 }};
 
-// Members by colour; each is named beside the strip, and every sample in words.
+// Members are colored, but are also named next to the chart, and every sample has a text description.
 constexpr std::array kMemberColors{Color::Accent, Color::Good, Color::Warn, Color::Text,
                                    Color::Muted};
 
@@ -75,7 +75,7 @@ class SeriesPainter {
     y_ += high_ + m.gap;
   }
 
-  // A tint where the members are apart, a strong one where that is an alert.
+  // Shades the intervals in which members differ, more strongly where that raises an alert.
   void draw_differences(const Strip& strip) {
     const std::vector<bool> alarmed = alerts(series_, strip.figure);
     for (std::size_t i = 0; i < series_.samples.size(); ++i) {
@@ -99,7 +99,7 @@ class SeriesPainter {
     }
   }
 
-  // A step a sample; a gap while the member is down. Members are set off by a little, so that equal ones stay visible.
+  // Draws a step chart with gaps for downtime. Members are slightly offset, so that equal lines stay visible.
   void draw_member(const Strip& strip, std::size_t no, double scale) {
     const Color color = kMemberColors.at(no % kMemberColors.size());
     const double offset = 1.5 * static_cast<double>(no);

@@ -20,7 +20,7 @@ using backend::PageKind;
 constexpr std::size_t kManyPages = 400;  // from here on cells have no words
 constexpr double kSmallCell = 15;
 
-// A row of the open batch, not in the file yet.
+// A record in the uncommitted batch.
 struct BatchRow {
   std::string bucket;
   std::string key;

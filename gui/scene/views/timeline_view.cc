@@ -13,7 +13,7 @@ namespace {
 constexpr double kNarrowest = 0.02;  // pixels a step: 50,000 steps on 1,000 pixels
 constexpr double kWidest = 14;
 
-// Told by height too: a fault is the tallest, a tick the lowest.
+// A step's kind is shown by height as well as color: a fault is tallest and a tick shortest.
 struct Pip {
   Color color = Color::Text;
   double height = 0.5;
@@ -102,7 +102,7 @@ class TimelinePainter {
     }
   }
 
-  // At most one pip a pixel and lane: where steps are narrower, the tallest of them stands for all.
+  // Draws at most one mark per pixel and row. If steps share a pixel, the tallest is drawn.
   void draw_pips() {
     const auto& marks = steps_.marks();
     std::vector<double> next_free(lanes_, -1);
@@ -122,7 +122,7 @@ class TimelinePainter {
     }
   }
 
-  // Labels stand where there is room for their beginning, and reach to the next one.
+  // A label is drawn if its start fits, and extends to the next label.
   void draw_commands() {
     const Metrics& m = scene_.metrics;
     std::vector<const sim::CommandMark*> shown;

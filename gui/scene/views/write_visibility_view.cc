@@ -77,7 +77,7 @@ std::optional<Blob> reader_key(const Scene& scene) {
   return writes.back().event.kv.key;
 }
 
-// What a serializable read is answered by each member now.
+// Shows what each member would return for a serializable read now.
 void draw_reader(const Scene& scene, TableLayout& sheet) {
   const auto key = reader_key(scene);
   if (!key) return;
@@ -108,7 +108,7 @@ void draw_reader(const Scene& scene, TableLayout& sheet) {
   }
 }
 
-// -- hypotheses: each with the artefact that settles it
+// -- hypotheses, each with the evidence that decides it
 
 // The first committed index at which two logs differ; 0 = none that both still hold.
 std::uint64_t first_log_difference(const VolatileState& a, const VolatileState& b) {
@@ -135,7 +135,7 @@ Cell logs_verdict(const std::vector<const VolatileState*>& members) {
   return verdict(false, "equal as far as both are committed");
 }
 
-// At equal applied indexes, do all have the same?
+// Whether members with equal applied indexes have the same value.
 template <class Of>
 Cell state_verdict(const std::vector<const VolatileState*>& members, const char* what, Of&& of) {
   bool compared = false;
@@ -195,7 +195,7 @@ void draw_invariants(TableLayout& sheet, std::vector<CheckLight> lights) {
     return light.state != CheckLight::State::Broken && light.state != CheckLight::State::Healed;
   });
   if (lights.empty()) return;
-  // What only a world at rest shows has no first step, and comes last.
+  // Violations found only in a settled world have no first step, and come last.
   std::ranges::stable_sort(lights, {}, [](const CheckLight& light) {
     return light.since.value_or(std::numeric_limits<std::size_t>::max());
   });

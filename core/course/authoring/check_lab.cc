@@ -16,14 +16,14 @@ namespace {
 
 constexpr std::size_t kMostWords = 120;  // of a part's text
 
-// What a student would not type: it tells, asks or looks whether the way was right.
+// Whether the command narrates, asks or checks, which a student would not type.
 bool is_told(const lang::CommandBody& body) {
   return is_one_of(first_word(lang::to_text(body)),
                    {"say", "ask", "reveal", "task", "goal", "aim", "expect", "limit", "blame",
                     "sweep", "vary", "focus"});
 }
 
-// The answer's words as a student types them; the wrong ones where `is_right` is false.
+// The answer as a student would type it, or a wrong answer if `is_right` is false.
 std::string answer_to(const lang::Ask& ask, bool is_right) {
   if (!ask.sought.empty()) return is_right ? ask.found : "nobody-knows";
   const std::size_t other = ask.right % ask.choices.size() + 1;
@@ -55,7 +55,7 @@ class Checker {
     const auto common_mistakes = mistakes_worth_points(*course, ways_);
     if (!common_mistakes) return stopped(common_mistakes.error());
     for (const Mistake& one : *common_mistakes) tell(*course, one);
-    // What stands behind the last goal is told by `orrery play` alone, and must hold too.
+    // Only `orrery play` shows the lines after the last goal, but they must pass too.
     if (const auto played = play->to_end(); !played)
       report_.mistakes.push_back(played.error().detail);
     look_at_students();
@@ -130,7 +130,8 @@ class Checker {
     }
   }
 
-  // Time alone must earn nothing. A line that may be missing is its author's to judge: there are several ways.
+  // Waiting alone must earn nothing. An optional line is left to the author's judgment, since a task can have several
+  // solutions.
   void tell(const Course& course, const Mistake& one) {
     if (one.forgotten == nullptr) {
       mistake(

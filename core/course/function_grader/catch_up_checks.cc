@@ -121,7 +121,7 @@ std::string full_channel() {
       to_text(watcher.place), waits ? "wait" : "are lost");
 }
 
-// A snapshot makes every watcher compare itself with the new history, also those that begin later.
+// Restoring a snapshot resynchronizes every watcher, including those that start at a future revision.
 std::string future_watcher() {
   Tower tower;
   const WatcherKey who = tower.add(10);
@@ -172,7 +172,7 @@ run 200ms
 expect w1.revision == 1002
 )";
 
-// w1's reader has stopped, and w2 shares its channel: it is full when w2's turn comes.
+// w1's reader is paused and w2 shares its channel, so the channel is full when w2's turn comes.
 constexpr std::string_view kFullChannel = R"(cluster 1
 until leader != none within 5s
 put b 1
@@ -188,7 +188,7 @@ run 110ms
 expect w2.pool == victim
 )";
 
-// n3 gets the whole store from n1, and its watchers compare themselves with it. w1 has heard of a before.
+// n3 receives a snapshot from n1 and resynchronizes its watchers. w1 has already received an event for key a.
 constexpr std::string_view kNewStore =
     R"(cluster 3 --snapshot-count=10 --snapshot-catchup-entries=2 --election-timeout 500ms
 run 50ms
@@ -208,7 +208,7 @@ run 200ms
 expect w1.revisions == [2]
 )";
 
-// The same, and w1 wants to begin later.
+// The same, but w1 starts at a future revision.
 constexpr std::string_view kFuture =
     R"(cluster 3 --snapshot-count=10 --snapshot-catchup-entries=2 --election-timeout 500ms
 run 50ms

@@ -21,7 +21,7 @@ namespace orrery::lab::code {
 namespace {
 
 constexpr std::string_view kStory = "story";
-// A story with values as large as this is not played again and again to make it shorter.
+// A scenario with values this large is too slow to shrink.
 constexpr std::size_t kHeavy = 100'000;           // units: bytes
 constexpr std::uint64_t kShrinkBudget = 100'000;  // units: steps
 
@@ -35,7 +35,7 @@ std::string with_names(std::string sentence, const sim::World& world) {
       sentence.replace(at, id.size(), text("n{}", no));
     }
   }
-  // Two who have looked at the same member may both have said so.
+  // Two checks of the same member may both have added its name.
   const std::size_t colon = sentence.find(": ");
   if (colon == std::string::npos) return sentence;
   const std::string_view rest = std::string_view(sentence).substr(colon + 2);
@@ -54,7 +54,7 @@ std::string words_of_invariant(const std::string& name) {
                               : std::string(invariant->says.substr(0, invariant->says.size() - 1));
 }
 
-// The run that was found, made short; what follows the last item comes by itself.
+// Replays the shrunk scenario. The default schedule continues after its last item.
 sim::Timeline timeline_of(const fuzz::FuzzScenario& story) {
   sim::Timeline out(story.config);
   for (const fuzz::StoryItem& item : story.items) {
@@ -88,13 +88,13 @@ Verdict shortest(const GradedPoint& point, const fuzz::CheckedRun& trial) {
               shown_up_to(run, run.position()));
 }
 
-// Members that contradict each other without end would never let time pass.
+// Members that keep rejecting each other would never let time advance, so limit the steps.
 bool goes_on(void* player) {
-  constexpr std::size_t kMost = 20'000;  // units: steps; the longest story takes two thirds
+  constexpr std::size_t kMost = 20'000;  // steps; the longest scenario uses two thirds
   return static_cast<lang::Interpreter*>(player)->timeline().position() < kMost;
 }
 
-// A real cluster that needs the rule. The point is won where nothing in it goes wrong.
+// Plays a scenario that depends on the rule. The point is earned if nothing fails.
 Verdict play(const GradedPoint& point) {
   const auto script = lang::read_script(kStory, point.story);
   check(script.has_value(), "a story can be read");
@@ -127,7 +127,7 @@ Verdict play(const GradedPoint& point) {
               shown_up_to(run, run.position(), begin));
 }
 
-// Has anything become certain since the members were made?
+// Whether any entry has been committed since bootstrap.
 bool has_committed(const sim::World& world) {
   return std::ranges::any_of(sim::all_running(world), [&](const server::VolatileState* run) {
     return run->raft.log().committed() > Index(world.member_count());
@@ -156,7 +156,7 @@ Verdict roam(const GradedPoint& point) {
   return {};
 }
 
-// Where there are cases they decide, and the story shows what comes of it.
+// If there are unit cases, they decide the point and the scenario shows the consequence.
 Verdict try_all(const GradedPoint& point) {
   std::string wrong_case = point.cases != nullptr ? point.cases() : "";
   if (point.cases != nullptr && wrong_case.empty()) return {};

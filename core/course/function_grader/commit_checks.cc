@@ -13,8 +13,7 @@ namespace {
 struct Count {
   Terms log;
   std::uint64_t term = 0;
-  std::vector<std::uint64_t>
-      matches;  // up to where each member has the leader's log, n1 first: the leader
+  std::vector<std::uint64_t> matches;  // matchIndex of each member, starting with the leader n1
   std::uint64_t committed = 0;
   std::uint64_t right = 0;
 };
@@ -87,8 +86,9 @@ std::string nothing_new() {
   return first_wrong({{{2, 2, 2}, 2, {3, 3, 3}, 3, 3}, {{2, 2, 2}, 2, {3, 2, 1}, 3, 3}});
 }
 
-// n1 has an entry of term 2 that fills a message, so that it comes to n2 without the first of n1's new term. n3 has
-// another at the same index, of a later term, and wins the next election. Who only takes up a term does so alone.
+// n1 has an entry of term 2 that fills a message, so it reaches n2 without the first entry of n1's new term. n3 has a
+// different entry of a later term at that index, and wins the next election. A member that only needs to advance its
+// term does so in isolation.
 std::string_view figure_8() {
   static const std::string kText = led_by_n1(R"(run 10ms
 partition n1 | n2 n3
@@ -132,7 +132,7 @@ run 10ms
   return kText;
 }
 
-// n2 leads after n1, and has an entry of n1's that was not yet committed.
+// n2 succeeds n1 as leader and inherits one of n1's uncommitted entries.
 const std::string kInherited = led_by_n1(R"(run 10ms
 put a 1 --via n1 &
 until n2.durable == 5 within 1s

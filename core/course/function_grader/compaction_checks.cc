@@ -127,7 +127,7 @@ mark begin
 compact 4 --physical
 )";
 
-// Behind both compactions a single revision can still be asked for.
+// After both compactions, only one revision can still be read.
 std::optional<Seen> keeps_too_much(const sim::Timeline& run) {
   if (!run.world().member(1).up()) return std::nullopt;
   std::size_t rows = 0;

@@ -14,15 +14,15 @@ namespace orrery::lab::code {
 
 namespace {
 
-// What stands around the student's function. Programs from outside and the commands are not needed.
+// The main program that is linked with the student's function. It needs neither external nodes nor the CLI.
 constexpr std::string_view kMain =
     "extern \"C\" int orrery_judge(int, char**);\n"
     "int main(int count, char** words) { return orrery_judge(count, words); }\n";
 
-constexpr unsigned kMostMemory = 3;      // of each of the compiler's parts. units: GB
+constexpr unsigned kMostMemory = 3;      // GB per compiler process
 constexpr unsigned kMostWritten = 1024;  // a file. units: MB
 
-// c++ itself only waits for its parts; each of them has the limits on computing, memory and files.
+// The c++ driver only waits for its subprocesses, each of which gets these limits on CPU, memory and files.
 constexpr platform::Limits kCompiling{.cpu_ms = 8'000,
                                       .idle_ms = 300'000,
                                       .memory = std::uint64_t{kMostMemory} << 30U,
@@ -51,7 +51,7 @@ std::vector<std::string> libraries_in(const std::string& build) {
   return out;
 }
 
-// The number behind "vote.cc:"; 0 = the line says nothing of the file.
+// The line number after "vote.cc:", or 0 if the message is not about that file.
 std::size_t line_named(std::string_view line, std::string_view file) {
   const std::size_t at = line.find(std::string(file) + ":");
   if (at == std::string_view::npos) return 0;
@@ -74,7 +74,7 @@ std::string foreign_include(std::string_view rules, std::string_view file) {
   return "";
 }
 
-// Where compilers, their headers and libraries are. Nothing in there is a person's own.
+// The folders of compilers, headers and libraries. They contain no personal files.
 std::vector<std::string> compiler_folders() {
   return {"/usr", "/bin", "/lib", "/lib64", "/opt", "/nix/store"};
 }
@@ -122,7 +122,7 @@ std::string foreign_file_in_report(std::string_view report, std::string_view fil
   return "";
 }
 
-// What a compiler, an assembler and a linker say that have reached a limit.
+// Recognizes the messages of a compiler, assembler or linker that hit a resource limit.
 bool has_run_out(std::string_view report) {
   constexpr std::array<std::string_view, 9> kSigns{
       "out of memory",   "memory exhausted", "Cannot allocate memory",
@@ -135,7 +135,7 @@ bool has_run_out(std::string_view report) {
 // `file`: the student's, or its copy.
 std::vector<std::string> command_for(const Sources& sources, const std::string& main,
                                      const std::string& file, const std::string& includes) {
-  // In English, so that everybody reads the same.
+  // Forces English messages, so that all students see the same text.
   std::vector<std::string> out{"env",
                                "LC_ALL=C",
                                "CCACHE_DISABLE=1",
@@ -156,9 +156,9 @@ std::vector<std::string> command_for(const Sources& sources, const std::string& 
   for (const std::string_view root : kIncludeRoots) {
     out.push_back(text("-I{}/{}", platform::share_folder(), root));
   }
-  // Where there is one, this linker takes half of the time.
+  // gold links in half the time, if it is installed.
   if (platform::file_exists("/usr/bin/ld.gold")) out.emplace_back("-fuse-ld=gold");
-  // Said once, only gold names the objects in a library.
+  // With a single --trace, only gold lists the objects inside a library.
   out.emplace_back("-Wl,--trace,--trace,--start-group");
   for (const std::string& library : libraries_in(sources.build)) out.push_back(library);
   for (const char* word : {"-Wl,--end-group", "-Wl,--as-needed", "-lfmt", "-lmimalloc", "-lcrypto",
@@ -168,7 +168,7 @@ std::vector<std::string> command_for(const Sources& sources, const std::string& 
   return out;
 }
 
-// As labs/page has built the rest.
+// Uses the flags with which labs/page built the rest.
 std::vector<std::string> page_command_for(const Sources& sources, const std::string& file) {
   const std::string own = sources.build + "/gui/browser";
   std::vector<std::string> out{"env",
@@ -201,7 +201,7 @@ std::vector<std::string> page_command_for(const Sources& sources, const std::str
   return out;
 }
 
-// Did the linker have to take the core's own function? It names each object that it has used.
+// Whether the linker fell back to the core's own function, according to its list of the objects used.
 bool lacks_function(std::string_view report, std::string_view own_object) {
   for (const char before : {'(', ')', '/'}) {
     if (report.find(before + std::string(own_object)) != std::string_view::npos) return true;
@@ -215,7 +215,7 @@ std::string first_error(std::string_view report, std::string_view name, std::str
   constexpr std::string_view kError = "error: ";
   std::size_t number = 0;
   for (const std::string_view line : lines_in(report)) {
-    // Above an error in a header stands from where it was reached.
+    // An error in a header is preceded by the chain of includes.
     const std::size_t here = line_named(line, name);
     if (here != 0) number = here;
     const std::size_t at = line.find(kError);
@@ -255,7 +255,7 @@ Result<void> compile(const Sources& sources) {
   }
   const std::string main = sources.program + ".main.cc";
   const std::string includes = sources.program + ".d";
-  // A copy, so that nothing of what lies beside the student's file is taken for the core's.
+  // Compiles a copy, so that files next to the student's cannot shadow the core's headers.
   const std::string copy = platform::folder_of(sources.program) + sources.name;
   if (const auto written = platform::write_file(main, kMain); !written) return written;
   if (const auto written = platform::write_file(copy, *source); !written) return written;

@@ -164,7 +164,7 @@ run 300ms
 expect all m: m.last == n2.last
 )");
 
-// n3 leads after n2: what it sends n1 first stands behind an entry of n2's, where n1 has one of its own.
+// n3 succeeds n2. Its first append to n1 follows an entry of n2's, at an index where n1 has its own entry.
 const std::string kThreeLeaders = led_by_n1(R"(run 10ms
 partition n1 | n2 n3
 put lost 1 --via n1 &
@@ -184,7 +184,7 @@ heal
 run 300ms
 )");
 
-// A copy of the first message comes behind the second one: what it brings is there already, and more.
+// A duplicate of the first append arrives after the second, when the follower already has its entries and more.
 const std::string kComesAgain = led_by_n1(R"(settle
 partition n1 n2 | n3
 hold n1->n2
@@ -198,7 +198,7 @@ run 20ms
 expect n2.last == n1.last
 )");
 
-// Who hears what the followers have need not wait for the next heartbeat.
+// A follower's reply tells the leader what it has, so the leader need not wait for the next heartbeat.
 const std::string kAtOnce = led_by_n1(R"(settle
 mark begin
 put a 1 --via n1 &

@@ -15,19 +15,19 @@ namespace orrery::lab::code {
 
 namespace {
 
-// The core's own function takes a tenth of it.
+// The core's own function needs a tenth of these limits.
 platform::Limits limits_of(const GradedPoint& point) {
   return {.cpu_ms = point.steps > 0 ? 6'000U : 2'000U, .idle_ms = 4'000};
 }
 
-// Who has come to no end so often is not asked again.
+// A function that timed out this many times is not run again.
 constexpr int kTimeLimit = 2;
 
 bool took_too_long(const platform::Ended& ended) {
   return ended.how == platform::ProcessEnd::OutOfTime || ended.how == platform::ProcessEnd::Waited;
 }
 
-// Why a point was lost without a verdict: what the limits have to say.
+// Explains which limit ended the checker before it gave a verdict.
 std::string stopped_because(const platform::Ended& ended, const platform::Limits& limits) {
   switch (ended.how) {
     case platform::ProcessEnd::OutOfTime:

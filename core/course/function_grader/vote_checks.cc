@@ -27,7 +27,7 @@ Message request(std::uint64_t candidate, const State& voter, const Terms& log,
   return out;
 }
 
-// Empty = it has answered once, and as it should.
+// Returns an empty string if the voter replied exactly once and correctly.
 std::string ask(State& voter, const Message& m, bool is_right) {
   voter.after_append.clear();
   voter.messages.clear();
@@ -41,7 +41,7 @@ std::string ask(State& voter, const Message& m, bool is_right) {
               is_right ? "yes" : "no");
 }
 
-// One question to a member whose vote of this term is free.
+// Sends one vote request to a member that has not voted in this term.
 std::string compare_logs(const Terms& own, const Terms& theirs, bool is_right) {
   State voter = member_with(own, 9);
   const std::string wrong = ask(voter, request(2, voter, theirs), is_right);
@@ -100,7 +100,7 @@ std::string pre_vote() {
       voter.vote.value());
 }
 
-// A member whose vote went to two in one term.
+// Finds a member that voted for two candidates in one term.
 std::optional<Seen> second_vote(const sim::Timeline& run) {
   struct Vote {
     NodeId whose;
@@ -154,7 +154,7 @@ campaign n3
 run 10ms
 )");
 
-// n1 has written more than anybody, and all of it before n3 led. Its first try only takes it to n3's term.
+// n1 has the longest log, but all of it predates n3's term. Its first campaign only brings it up to n3's term.
 const std::string kLongOldLog = led_by_n1(R"(run 10ms
 partition n1 | n2 n3
 repeat 3 put a % --via n1 &
@@ -196,7 +196,7 @@ run 5ms
 expect n1.role == leader
 )";
 
-// Since 3.5 members first ask whether they would win.
+// Since 3.5, members use PreVote.
 constexpr std::string_view kAskedFirst = R"(cluster 3 --election-timeout 500ms
 run 50ms
 campaign n1

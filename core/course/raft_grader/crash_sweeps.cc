@@ -19,20 +19,20 @@ bool has_answer(const TestCluster& test_cluster, std::uint32_t no) {
   return last != nullptr && last->answer && !last->answer->error;
 }
 
-// Who hears nothing from one asks the next.
+// Lists all endpoints, so that a client that gets no response tries the next.
 std::string everybody(const sim::World& world) {
   std::string out = "n1";
   for (std::uint32_t no = 2; no <= world.member_count(); ++no) out += text(",n{}", no);
   return out;
 }
 
-// For its answer or an error, and nothing was found.
+// Whether the client is still waiting for a response and no violation was found.
 bool waits(const TestCluster& test_cluster, std::uint32_t no) {
   const client::Client* client = sim::find_client(test_cluster.world(), no);
   return !test_cluster.found() && client != nullptr && !client->open_calls().empty();
 }
 
-// Of the default schedule. False = there is none, or something was found.
+// Takes the default schedule's next step. Returns false if there is none or a violation was found.
 bool take_next(TestCluster& test_cluster) {
   const auto next = test_cluster.world().next();
   return next && test_cluster.perform(*next);
@@ -60,7 +60,7 @@ void expect_answer(TestCluster& test_cluster) {
                      .step = test_cluster.actions().size()});
 }
 
-// Any majority must know what was certain: one after the other doesn't come back, and now and then all do.
+// Every majority must retain what was committed, so each member in turn stays down, and sometimes all restart.
 void fail_everywhere(TestCluster& test_cluster) {
   const std::uint32_t members = test_cluster.world().member_count();
   const std::size_t gone = test_cluster.actions().size() % (members + 1);

@@ -62,10 +62,11 @@ class Grader {
       const Section& last = told->sections.back();
       const std::string broken =
           told->is_seen ? meaning_of(told->found->what, last.rule) : last.rule;
-      // Whatever came before the rule's own lines is not its story; what the witness says may begin anywhere.
+      // The counterexample starts at the rule's own lines, but a safety violation may have its cause anywhere.
       lose(broken, *told->found, told->run, told->is_seen ? std::size_t{0} : last.begin);
     }
-    // Who says nothing says the same again, and that's no merit. The answer that ended it isn't asked for again.
+    // A silent program is trivially deterministic and earns nothing. The reply that ended the run is not requested
+    // again.
     if (has("repeats") && messages_in(told->run.world()) > 0)
       compare(told->run,
               told->found ? std::max<std::size_t>(told->found->step, 1) - 1 : told->run.position());
@@ -111,7 +112,7 @@ class Grader {
     lose(broken, *brief.found(), brief.timeline(), 0);
   }
 
-  // What was found first stays: it's the shortest way to see it.
+  // Keeps the first finding, which is the shortest counterexample.
   void lose(const std::string& rule, const Sighting& found, const sim::Timeline& run,
             std::size_t begin) {
     if (is_lost(rule)) return;

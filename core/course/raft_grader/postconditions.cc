@@ -11,7 +11,7 @@ namespace orrery::lab::raft_grader {
 
 namespace {
 
-// The run from where the section begins to where it is.
+// The run from the start of the section to the current step.
 struct Stretch {
   sim::Timeline run;
   std::size_t begin = 0;
@@ -24,7 +24,7 @@ std::uint64_t last_applied(const server::Member& member) {
   return applied.empty() ? 0 : applied.back().index;
 }
 
-// Who is cut off can't know what the others have applied.
+// A partitioned member cannot know what the others have applied.
 std::string applied_alike(Stretch& section) {
   const sim::World& after = section.after;
   std::uint32_t first = 0;
@@ -70,7 +70,7 @@ std::optional<sim::World> first_news(Stretch& section) {
   return section.run.world_at(end);
 }
 
-// `[]` answers an event, and nothing comes of it.
+// `[]` is a reply that has no effect.
 std::string has_talked(Stretch& section) {
   return messages_in(section.after) > messages_in(section.before)
              ? ""
@@ -90,9 +90,10 @@ constexpr std::array kLooks{
     Look{"give-way", applied_alike},
     Look{"one-by-one", applied_alike},
     Look{"store-sent", applied_alike},
-    // Ten entries of a client who waits for each, and two quiet seconds with a heartbeat every 50 ms.
+    // Allows for ten sequential writes and two idle seconds with a heartbeat every 50 ms.
     Look{"few", [](Stretch& section) { return at_most(500, section.before, section.after); }},
-    // A question for each wrong entry takes a hundred. How the right ones come then is another matter.
+    // Backing up one entry per request takes a hundred requests. How the correct entries are then sent is not judged
+    // here.
     Look{"quick",
          [](Stretch& section) {
            const auto news = first_news(section);

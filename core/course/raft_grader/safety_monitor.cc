@@ -16,7 +16,7 @@ bool is_saving(const server::ProgramState& program) {
   return std::ranges::any_of(program.waiting, is_save);
 }
 
-// A leader that has called nothing of its own term certain yet.
+// Whether the leader has not yet committed an entry of its own term.
 bool counts_old_terms(const raft::Raft& raft) {
   const Index commit = raft.log().committed();
   const auto term = raft.log().term(commit);

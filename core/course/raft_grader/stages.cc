@@ -116,7 +116,7 @@ constexpr std::array kStoreSearches{Search{"one-order", kClients},
                                     Search{"once", kAskingTwice, "one-order"}};
 
 constexpr std::int64_t kRoom =
-    6'000;  // units: bytes; thirty entries as this language's words make them, and the store
+    6'000;  // bytes; thirty entries in the node protocol's encoding, plus the store
 constexpr std::array kShort{
     StageRule{"room", 4, "A disk with space for 30 entries is enough for 1,000 writes"},
     StageRule{"store-sent", 4, "A follower that is far behind receives a snapshot"},

@@ -12,14 +12,14 @@ namespace orrery::lab {
 
 namespace {
 
-// An error begins with its place, of which there is nothing to see here: "story:12:1: ".
+// Strips the location prefix ("story:12:1: "), which is of no use to the student.
 std::string without_place(const std::string& detail, const std::string& file) {
   std::size_t end = 0;
   for (int i = 0; i < 3 && end != std::string::npos; ++i) end = detail.find(':', end + 1);
   return detail.starts_with(file) && end != std::string::npos ? detail.substr(end + 2) : detail;
 }
 
-// What the line asked for; of "eventually within 3s: ..." what stands behind it.
+// The line's condition, without any "eventually within 3s:" prefix.
 lang::Expression condition_of(const lang::Command& command) {
   if (const auto* until = lang::arguments_of(command.body, "until")) {
     return until->expression("CONDITION");

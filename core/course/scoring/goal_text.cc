@@ -20,8 +20,8 @@ using lang::BinaryOp;
 using lang::NodeIndex;
 using lang::Quantity;
 
-// How a fact reads. {s} whose it is, {p} the same as an owner ("n1's"), {k} the second argument, {v} what it equals,
-// (s) where that is more than one.
+// The wording of a term. {s} is its subject, {p} the subject's possessive ("n1's"), {k} the second argument, {v} the
+// value, and (s) a plural ending.
 struct FactWords {
   std::string_view term;
   std::string_view name;         // "n1's revision"
@@ -95,7 +95,7 @@ std::string replaced(std::string_view words, std::string_view mark, const std::s
   return std::string(words.substr(0, at)) + by + std::string(words.substr(at + mark.size()));
 }
 
-// A text stands without quotes where it is one word.
+// A one-word string is written without quotes.
 std::string unquoted(const lang::Value& value) {
   const auto* word = get_if<std::string>(&value.held);
   if (word != nullptr && !word->empty() && word->find(' ') == std::string::npos) return *word;
@@ -146,7 +146,7 @@ class Teller {
       return i < fact.arguments.size() ? name(fact.arguments[i]) : std::string();
     };
     std::string out(words);
-    // In the order of the words: who was named is "it" from then on.
+    // Substitutes in reading order, so that a subject is "it" after its first mention.
     const bool is_owner = out.find("{p}") != std::string::npos;
     if (is_owner || out.find("{s}") != std::string::npos) {
       const std::string whose = argument(0);
@@ -155,7 +155,7 @@ class Teller {
     }
     if (out.find("{k}") != std::string::npos) out = replaced(out, "{k}", argument(1));
     out = replaced(out, "{v}", value);
-    const std::size_t gap = out.find("  ");  // of an argument that isn't there
+    const std::size_t gap = out.find("  ");  // left by an omitted argument
     return gap == std::string::npos ? out : out.erase(gap, 1);
   }
 
@@ -300,7 +300,7 @@ class Teller {
     return !is_plain && fact != "lead" && fact != "vote";
   }
 
-  // Where a value changes the sentence. Empty = it doesn't.
+  // Special wording for particular values, or an empty string if there is none.
   std::string own_words(const lang::StateTerm& fact, const std::string& value, bool is_so) {
     const bool is_none = value == "\"\"";
     const std::string is = is_so ? " is " : " isn't ";
@@ -335,7 +335,7 @@ class Teller {
 
 std::string wish_of(const lang::Expression& condition) {
   std::string out = Teller(condition).clause(condition.root());
-  // Of what is worked out the kind is said twice: "entry the last entry".
+  // Removes the doubled noun that a computed value produces: "entry the last entry".
   for (const auto& [twice, once] : {std::pair("entry the last entry", "the last entry"),
                                     std::pair("number of the ", "number of ")}) {
     out = replaced(out, twice, once);

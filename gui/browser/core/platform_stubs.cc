@@ -1,5 +1,5 @@
-// What the core asks of its host, in a browser: files are texts that the page has put here, and nothing is ever written
-// anywhere else.
+// Implements the platform layer for the browser. Files are in-memory texts supplied by the web app, and nothing is
+// written anywhere else.
 #include <map>
 #include <set>
 

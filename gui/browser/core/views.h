@@ -9,15 +9,15 @@
 
 namespace orrery::browser {
 
-// `question`: {"view": NAME, "width": W, "height": H, "percent": 100, "member": 1, "chosen": REF}; the answer is the
-// picture. With "moves" it is remembered, and the answer says whether anything has moved since the last such one.
+// Draws the picture for {"view": NAME, "width": W, "height": H, "percent": 100, "member": 1, "chosen": REF}. With
+// "moves", the picture is remembered and the response says whether it differs from the previous one.
 std::string picture_answer(PageSession& session, const nlohmann::json& question);
 
-// The last picture with "moves" at a "share" of the way from the one before; with "rings" the last one itself, and a
-// ring around what has changed.
+// Returns the animation frame at "share" between the last two remembered pictures. With "rings", returns the last
+// picture with its changes circled.
 std::string moment_answer(const nlohmann::json& question);
 
-// Name and title of each, those first that "Look inside" offers at once; these have an icon.
+// The name and title of each view. Those on the "Look inside" bar come first and have an icon.
 nlohmann::json views_json();
 
 }  // namespace orrery::browser

@@ -17,7 +17,7 @@ struct OfferedAction {
   Icon icon = Icon::None;
   QString words;          // "Write hello = world1"
   QString line;           // "put hello world1"
-  bool is_draft = false;  // the reader may change the line before it is done
+  bool is_draft = false;  // let the student edit the command before it runs
 
   friend bool operator==(const OfferedAction&, const OfferedAction&) = default;
 };

@@ -17,15 +17,15 @@ namespace orrery::gui {
 
 struct Answered {
   lang::Ask ask;
-  std::uint32_t answer = 0;  // the reader's, from 1; 0 = none
-  std::string typed = {};    // instead, where there are no choices
+  std::uint32_t answer = 0;  // the student's choice, from 1; 0 = none
+  std::string typed = {};    // the answer to a question without choices
 
   bool is_right() const;
   QString words() const;        // the reader's
   QString right_words() const;  // what is so
 };
 
-// Where the cursor stops on the way, the end with it; fewer than `most`, so that it takes seconds, not minutes.
+// The positions at which the animation pauses, including the end. There are fewer than `most`, to keep it short.
 std::vector<std::size_t> stops_of_proof(const narration::BranchSummary& branch_summary,
                                         std::size_t from, std::size_t to, std::size_t most = 8);
 
@@ -36,18 +36,18 @@ class Proof : public QObject {
   // Nothing is animated while the guide is hidden.
   Proof(Session* session, QWidget* guide);
 
-  // The lab goes on, and what happens in its world until it speaks again is shown at the same pace.
+  // Continues the lab and animates the steps up to its next text, at the same pace.
   void watch();
-  // What the lab had said before that; empty = no such thing is being shown.
+  // The lab's text from before those steps. Empty if they are not being animated.
   const QString& said_before() const { return said_before_; }
 
-  // What was answered last, until the lab goes on from there.
+  // The latest answer, until the lab moves on.
   const std::optional<Answered>& answered() const { return answered_; }
-  // Its steps are being shown; who was right isn't said yet.
+  // Whether the animation is running, with the verdict still withheld.
   bool is_playing() const { return goes_on_ || timer_.isActive(); }
-  // The reader's task is still to show it.
+  // Whether the verdict waits for the student's task.
   bool waits_for_operation() const { return waits_for_operation_; }
-  // Who was right can be said.
+  // Whether the verdict can be shown.
   bool is_done() const;
   // At once to the end.
   void finish();
@@ -73,7 +73,7 @@ class Proof : public QObject {
   bool goes_on_ = false;      // the lab, by our hand
   std::size_t asked_at_ = 0;  // position
   std::size_t asked_in_ = 0;  // part
-  std::size_t told_ = 0;      // by the lab, when it was proven
+  std::size_t told_ = 0;      // the lab's text counter at the reveal
   bool waits_for_operation_ = false;
   QString said_before_;
   std::vector<std::size_t> stops_;

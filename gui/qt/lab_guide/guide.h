@@ -34,7 +34,7 @@ class Guide : public QWidget {
   QuestionCard* question() { return question_; }
   TaskCard* task() { return task_; }
   PartsBar* parts() { return parts_; }
-  // To what comes next; a question gets the keyboard.
+  // Continues the lab. A question takes the keyboard focus.
   void go_on();
   Button* continue_button() { return continue_; }
   QString title() const { return title_->text(); }
@@ -42,12 +42,12 @@ class Guide : public QWidget {
   QString review() const { return review_->isHidden() ? QString() : review_->words(); }
   SelectionPanel* hand() { return hand_; }
   FreePlay* free_play() { return free_play_; }
-  // Something else may have its place.
+  // Lets another panel take the guide's place.
   void set_wanted(bool wanted);
-  // Below the stage it takes room from it, and has none while nothing is open or chosen.
+  // Below the cluster diagram, the guide takes space only while a lab is open or an item is selected.
   void set_below(bool is_below);
-  // A panel has little room and a frame of its own: all of it scrolls, `more` at its end, and nothing is taken into
-  // the hand.
+  // Adapts the guide to a dock panel: everything scrolls, `more` goes at the end, and selection actions are not
+  // shown.
   void stand_in_panel(QLayout* more);
 
  Q_SIGNALS:
@@ -77,7 +77,7 @@ class Guide : public QWidget {
   PartsBar* parts_;
   Label* title_;
   LabText* text_;
-  Label* way_back_;  // what Continue does when the reader went elsewhere
+  Label* way_back_;  // explains Continue after the cursor has moved away
   VerdictCard* verdict_;
   QuestionCard* question_;
   TaskCard* task_;
@@ -85,7 +85,7 @@ class Guide : public QWidget {
   SelectionPanel* hand_;
   FreePlay* free_play_;  // where no lab is open
   QWidget* column_;
-  QBoxLayout* parts_of_column_ = nullptr;  // what is told, and what there is to do
+  QBoxLayout* parts_of_column_ = nullptr;  // the text, and the question or task
   QVBoxLayout* to_do_ = nullptr;
   QScrollArea* scroll_;
   QWidget* foot_;

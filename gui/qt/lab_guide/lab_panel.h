@@ -36,7 +36,7 @@ class LabPanel : public QWidget {
   Button* to_labs_;
   Label* predicted_;
   QString shown_text_;
-  std::size_t told_ = 0;  // by the lab, when it was looked at last
+  std::size_t told_ = 0;  // the lab's text counter at the last update
 };
 
 }  // namespace orrery::gui

@@ -15,12 +15,12 @@
 
 namespace orrery::gui {
 
-// One choice: its letter in a cap, its words, and once answered whether it was right.
+// One choice, with its letter, its text and, once answered, whether it was correct.
 class Choosable : public Pressable {
   Q_OBJECT
 
  public:
-  // Taken: the reader's, while the world shows who is right.
+  // Taken marks the student's choice while the answer is being revealed.
   enum class Mark : std::uint8_t { Open, Taken, Right, Wrong, Other };
 
   Choosable(const Theme* theme, int number, const QString& words, QWidget* parent);
@@ -46,7 +46,7 @@ class QuestionCard : public QWidget {
 
   // Updates from the lab or from the answer being revealed. The card is hidden if there is no question.
   void refresh(const Proof& proof);
-  // It, or a choice of its, has the keyboard, and waits.
+  // Whether the card or one of its choices has the focus and awaits an answer.
   bool has_keyboard() const;
   const std::vector<Choosable*>& choices() const { return choices_; }
   QString words() const { return words_->words(); }
@@ -66,14 +66,14 @@ class QuestionCard : public QWidget {
   QVBoxLayout* column_;
   Label* head_;
   MarkedLabel* words_;
-  MarkedLabel* below_;  // what to do, or why it is so
+  MarkedLabel* below_;  // instructions or the explanation
   std::vector<Choosable*> choices_;
   QLineEdit* typed_;  // where there are none
   Button* skip_;
   std::optional<lang::Ask> asked_;  // what it shows
 };
 
-// Who was right, and why it is so.
+// Shows whether the answer was correct, and why.
 class VerdictCard : public QWidget {
  public:
   VerdictCard(const Theme* theme, QWidget* parent);

@@ -16,12 +16,12 @@ class TaskCard : public QWidget {
  public:
   TaskCard(Session* session, const Theme* theme, QWidget* parent);
 
-  // `expected`: what the reader has answered, where doing the task shows who is right; empty = nothing.
+  // `expected` is the student's prediction if the task will reveal the answer, and otherwise empty.
   void refresh(const QString& expected);
 
   QString words() const { return words_->words(); }
   QString state() const { return state_->text(); }
-  // What the part says when it is done.
+  // The text shown once the task is done.
   QString closing() const { return closing_->words(); }
   ActionButtons* operations() { return operations_; }
   Button* to_done() { return to_done_; }

@@ -14,12 +14,13 @@ inline constexpr const char* kAllPanels = "all-panels";
 struct InsidePanel {
   const char* name;
   const char* title;
-  bool of_one = false;  // member, the one that is shown
+  bool of_one = false;  // shows only the selected member
 };
 
 // In the order in which a reader would look for them.
 const std::vector<InsidePanel>& all_panels();
-// Also the list of them, kAllPanels. requires: a panel of this name
+// Also accepts kAllPanels, the list of panels.
+// requires: a panel with this name exists
 const InsidePanel& inside_panel(const QString& name);
 QWidget* make_inside_panel(const QString& name, Session* session, const Theme* theme,
                            QWidget* parent);

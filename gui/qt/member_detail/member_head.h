@@ -17,9 +17,9 @@ class MemberHead : public QWidget {
  public:
   MemberHead(Session* session, const Theme* theme, QWidget* parent);
 
-  // Of one: the members can be chosen from.
+  // With `of_one`, the header also offers a choice of member.
   void show_title(const QString& title, bool of_one);
-  // A control of the view's own, in the middle.
+  // Adds one of the view's own controls in the middle.
   void add(QWidget* control);
   Button* back() { return back_; }
   Switch* members() { return members_; }

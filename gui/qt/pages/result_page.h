@@ -14,7 +14,7 @@
 
 namespace orrery::gui {
 
-// One part: its sign, its name, its points; below them what is missing.
+// Shows one part's status, name and points, with the lost points below.
 class PartResult : public Surface {
   Q_OBJECT
 
@@ -55,19 +55,19 @@ class ResultPage : public ScrollPage {
   QString headline() const { return headline_->text(); }
   const std::vector<PartResult*>& parts() const { return parts_; }
   const std::vector<CodeCard*>& code() const { return code_; }
-  // To the first part that lacks points, and from there to the others that do.
+  // The button that goes through the parts with lost points, starting at the first.
   Button* again() { return again_; }
   // Hidden behind the last lab.
   Button* next() { return next_; }
   Button* save() { return save_; }
-  // False = it can't be written, and the page says why.
+  // Returns false and shows the reason if the file cannot be written.
   bool save_to(const QString& file);
 
  Q_SIGNALS:
-  // A part has been begun, or a run opened at a step: the cluster is to be seen.
+  // A part was started or a run was opened, so the cluster should be shown.
   void cluster_wanted();
   void lab_wanted(const QString& folder);
-  // With the function that a student has written.
+  // Asks to open a run that uses the student's function.
   void run_wanted(const QString& run, const QString& why);
 
  private:

@@ -6,7 +6,7 @@
 
 namespace orrery::gui {
 
-// "Lab 3 · Voting"; of a script its title.
+// The lab's heading, such as "Lab 3 · Voting", or a script's title.
 QString lab_words(const OpenLab& lab);
 QString points_words(std::size_t points, std::size_t most);
 // HTML.

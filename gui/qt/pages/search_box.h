@@ -22,7 +22,7 @@ class SearchBox : public QWidget {
 
   // Ctrl+F
   void begin();
-  // Only the sign, until somebody searches.
+  // Collapses the box to its icon until the user searches.
   void set_bare(bool bare);
   int least_width() const;
 
@@ -32,7 +32,7 @@ class SearchBox : public QWidget {
  Q_SIGNALS:
   void chosen();
   void left();
-  // Where there was only its sign it needs room, until it has found something or is left.
+  // A collapsed box needs space until a result is chosen or it loses the focus.
   void wants_room(bool wants);
 
  protected:

@@ -37,12 +37,12 @@ class WhyPanel : public QWidget {
   WhyPanel(Session* session, const Theme* theme, QWidget* parent);
 
   void setVisible(bool visible) override;
-  // About what is told at the cursor.
+  // Asks "Why?" about the step at the cursor.
   void ask();
   const narration::Answer& answer() const { return answer_; }
   const std::vector<CauseRow*>& causes() const { return causes_; }
   const std::vector<Button*>& what_if() const { return what_if_; }
-  // For the stage; none while it is hidden.
+  // The cause markers for the cluster diagram. Empty while the panel is hidden.
   std::vector<StageMark> marks() const;
 
  Q_SIGNALS:
@@ -62,7 +62,7 @@ class WhyPanel : public QWidget {
   Session* session_;
   const Theme* theme_;
   narration::Answer answer_;
-  std::uint64_t run_ = 0;  // the session's, and the branch, in which it was asked
+  std::uint64_t run_ = 0;  // the run and branch that the question was asked in
   sim::BranchNo branch_ = 0;
   Label* text_;
   Label* what_if_title_;

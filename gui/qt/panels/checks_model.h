@@ -10,7 +10,7 @@ namespace orrery::gui {
 class ChecksModel : public QAbstractTableModel {
  public:
   enum Column : std::uint8_t { Light, Invariant, ColumnEnd };
-  // Beyond Qt's: a CheckLight::State as a number; invalid in the last row.
+  // A custom role that holds a CheckLight::State as a number. It is invalid in the last row.
   enum Role : std::uint16_t { StateRole = Qt::UserRole + 1 };
 
   ChecksModel(const Session* session, const Theme* theme, QObject* parent);

@@ -16,7 +16,7 @@ struct NextRow {
   QString words = {};       // what it does
   QString due = {};         // empty: not enabled
   QString command = {};     // empty: not enabled
-  QString reason = {};      // why not; or what the action is, in full
+  QString reason = {};      // why it is blocked, or its full description
   bool is_default = false;  // what the schedule takes
   bool is_held = false;
   bool is_new = false;  // was not enabled in the world that is compared with
@@ -30,8 +30,8 @@ struct NextGroup {
   bool folded = false;  // shown closed at first
 };
 
-// First what may happen, the soonest first; then the groups that are folded. Marked is what another world didn't have;
-// `detail` says how fine.
+// The enabled actions, soonest first, followed by the collapsed groups. Actions that `before` lacked are marked as
+// new.
 std::vector<NextGroup> next_groups(const sim::World& world, const sim::World& before,
                                    Detail detail);
 
@@ -54,7 +54,7 @@ class NextStepsModel : public QAbstractItemModel {
   const std::vector<NextGroup>& groups() const { return groups_; }
   // Null: it is a group.
   const NextRow* row_at(const QModelIndex& index) const;
-  // Of the groups that are folded; null: it is a row.
+  // The collapsible group at this index, or null for an ordinary row.
   const NextGroup* group_at(const QModelIndex& index) const;
   // The row that this digit key chooses; invalid, null = none.
   QModelIndex index_of(int number) const;

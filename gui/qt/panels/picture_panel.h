@@ -25,8 +25,8 @@ Scene scene_of(const Session& session, const Theme& theme, QSizeF room, const QR
 // How a panel comes from one picture to the next, where its view names parts (animation.h).
 enum class Motion : std::uint8_t {
   None,   // for pictures that are saved, and tests
-  Moves,  // for a moment; the next press ends it
-  Rings,  // nothing moves: what has changed is ringed for a second
+  Moves,  // a brief animation, which any key or click ends
+  Rings,  // reduced motion: changes are circled for a second
 };
 
 class PicturePanel : public QAbstractScrollArea {
@@ -42,7 +42,7 @@ class PicturePanel : public QAbstractScrollArea {
   // What lies behind the picture.
   void set_ground(Color ground) { ground_ = ground; }
   void hide_bars();
-  // On the stage Up and Down alone go from thing to thing, and a click beside all of them chooses nothing.
+  // In the cluster diagram, only Up and Down move between items, and clicking the background clears the selection.
   void set_stage(bool is_stage) { is_stage_ = is_stage; }
   bool is_stage() const { return is_stage_; }
 
@@ -50,7 +50,7 @@ class PicturePanel : public QAbstractScrollArea {
   void stale();
   const Picture& picture();
   int focused_item() const { return focused_; }
-  // As a click on it does; -1 = on nothing.
+  // Selects an item as a click would. -1 clears the selection.
   void choose(int item) { focus(item); }
   // Acts as Enter on the item does. False = the item has no command.
   virtual bool act_on(int item);
@@ -64,7 +64,7 @@ class PicturePanel : public QAbstractScrollArea {
   QLineEdit* field_editor() { return editor_; }
 
  Q_SIGNALS:
-  // -1 = nothing is any more.
+  // -1 means that the selection was cleared.
   void chosen(int item);
   void subtitle_changed(const QString& subtitle);
 
@@ -99,7 +99,7 @@ class PicturePanel : public QAbstractScrollArea {
   QPointF origin() const;
   void focus(int item);
   void press(int item, Qt::KeyboardModifiers modifiers);
-  // False: the key is not for choosing.
+  // Returns false if the key is not a selection key.
   bool choose_by_key(int key);
   void follow_session();
   // Returns false if the picture has no action for this gesture.
@@ -122,8 +122,8 @@ class PicturePanel : public QAbstractScrollArea {
   bool fresh_ = false;
   bool follow_due_ = true;
   int focused_ = -1;
-  Item focus_;     // as it was when it got it
-  int place_ = 0;  // of the last one that had it: where the arrows go on when it is gone
+  Item focus_;     // the item as it was when it got the focus
+  int place_ = 0;  // its index, where the arrow keys resume if it disappears
   int pressed_ = -1;
   bool came_by_key_ = true;  // the focus
   Color ground_ = Color::Card;

@@ -22,7 +22,7 @@ class ForkView : public Surface {
  public:
   ForkView(Session* session, const Theme* theme, QWidget* parent);
 
-  // The branch with the cursor, and this one.
+  // Compares the cursor's branch with `other`.
   void show_branch(const QString& other);
   Button* back() { return back_; }
   // To the end of the other branch.

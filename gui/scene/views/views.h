@@ -31,32 +31,31 @@ Picture draw_interval_tree(const Scene& scene);
 Picture draw_key_index(const Scene& scene);
 // The connections of one member: streams, windows, frames in flight.
 Picture draw_frames(const Scene& scene);
-// v2's ring of events on one member, all pollers, and the counters of both generations.
+// One member's v2 event ring, all long polls, and the counters of v2 and v3.
 Picture draw_old_watch(const Scene& scene);
-// The members' figures side by side, what differs marked; below, their counts over time.
+// The members' metrics side by side with differences highlighted, above their charts over time.
 Picture draw_members_table(const Scene& scene, const Series& series);
-// Its lower part, from `top` down.
+// Draws those charts, starting at `top`.
 void draw_series(const Scene& scene, const Series& series, Picture& picture, double top);
 // One member's leases by the time they have left.
 Picture draw_leases(const Scene& scene);
-// Each member's auth revision; one member's users and roles, and the ranges they come to.
+// Each member's auth revision, and one member's users, roles and merged key ranges.
 Picture draw_auth(const Scene& scene);
 // Calls from invocation to return, and watches, client by client.
 Picture draw_clients(const Scene& scene);
 // Shows which members have each acknowledged write, what a client that switches members reads, and the evidence for
 // each hypothesis. If `lights` is given, the violated invariants are listed above.
 Picture draw_evidence(const Scene& scene, const std::vector<CheckLight>& lights);
-// The files of one member's disk with the log's records in them, cached and durable.
+// One member's files and WAL records, both cached and durable.
 Picture draw_disk(const Scene& scene);
-// The store's file of one member: buckets and their trees, every page in its place, the open batch.
+// One member's backend file: the buckets' trees, the pages in file order, and the uncommitted batch.
 Picture draw_pages(const Scene& scene);
 // The connectivity matrix, in which links are cut and healed.
 Picture draw_partition(const Scene& scene);
 // The inputs and replies of the members that are external programs.
 Picture draw_programs(const Scene& scene);
 
-// Where positions stand on a timeline; the whole branch fits until a step is too narrow, then the cursor's
-// surroundings.
+// Maps positions to x coordinates. It fits the whole branch until steps get too narrow, and then follows the cursor.
 struct TimelineGeometry {
   double left = 0;   // x of `first`
   double width = 1;  // of the track

@@ -25,11 +25,11 @@ namespace orrery::lab {
 
 struct Part {
   std::string name;                    // "where one put goes"; empty = it has none
-  std::vector<std::string> told = {};  // what lab.md says of it: paragraphs, without their marks
+  std::vector<std::string> told = {};  // its paragraphs in lab.md, without markup
   std::size_t first = 0;               // of the script's commands
-  std::size_t turn = 0;                // the student's turn is before this one
-  std::size_t end = 0;                 // one way to do it ends before this one
-  std::size_t behind = 0;  // and what follows from it before this one: the next part's first
+  std::size_t turn = 0;                // the student takes control before this command
+  std::size_t end = 0;                 // the reference solution ends before this command
+  std::size_t behind = 0;              // the first command of the next part
   std::vector<lang::Expression> goals;
   std::vector<Limit> limits;
   // test runs for the invariants that the task asks for, instead of goals
@@ -44,7 +44,7 @@ using ShowScene = std::function<void(const LabScene& scene)>;
 
 class Course {
  public:
-  // A lab's number, name or folder, or a script, in the worlds of this student. Errors: WrongUse, Syntax.
+  // Opens a lab (by number, name or folder) or a script, in this student's variant. Errors: WrongUse, Syntax.
   static Result<Course> open(std::string_view what, std::string_view student = {});
 
   // Opens the lab with the server that the given Orrery release had, so that an attempt recorded there replays exactly.
@@ -62,12 +62,12 @@ class Course {
   // What differs from the lab as it is written.
   const Variation& variation() const { return variation_; }
 
-  // The one at hand, from 0.
+  // The current part, counted from 0.
   std::size_t part() const { return part_; }
   bool is_last() const { return part_ + 1 == parts_.size(); }
 
-  // Builds the part's world, and gives the student a copy of it. The scenes of the part itself are shown.
-  // Errors: the script's own. requires: part < parts().size()
+  // Builds the part's world and gives the student a copy, showing the part's own scenes. Errors: those of the script.
+  // requires: part < parts().size()
   Result<void> begin(std::size_t part, const ShowScene& show);
   // The same, one scene at a time, for front ends that animate it. approach() plays everything before the part. The
   // part's own scenes follow one by one, each already applied to the student's session. No scene means that the
@@ -76,32 +76,32 @@ class Course {
   Result<void> approach(std::size_t part);
   Result<std::optional<LabScene>> next_scene();
   bool has_next_scene() const;
-  // From here on next_scene() shows one way to do the part, from its beginning to the command `until`.
+  // Makes next_scene() play the part's reference solution, from its start to the command `until`.
   void begin_way(std::size_t until);
 
-  // The part's first moment. The way back leaves what was done on its branch, where there is one.
+  // Returns to the start of the part. Any work so far stays on its own branch.
   lang::Outcome again();
-  // One way to do the part, from its beginning to its last goal.
+  // Plays the part's reference solution, from its start to its last goal.
   Result<void> show_way(const ShowScene& show);
 
-  // To the question that was asked last.
+  // Answers the most recent question.
   void answer(const std::string& words);
 
-  // What the lab tells of the part at hand once its task is done: the texts of the lines `say` behind its last goal,
-  // with the numbers of the student's run. A sentence that announces what `orrery play` prints next is left out.
+  // The text to show once the task is done: the `say` lines after the last goal, with values from the student's run.
+  // Sentences that only introduce output of `orrery play` are omitted.
   std::vector<std::string> closing_words() const;
 
-  // What the student's run has too much of, a sentence each.
+  // One sentence for each limit that the student's run exceeds.
   std::vector<std::string> over_limits() const;
 
-  // What the task asks for, each condition by itself.
+  // The task's goals, split into individual conditions.
   std::vector<lang::Expression> conditions();
   // Evaluates at the student's cursor, using the whole run, since the world alone does not record violated
   // invariants.
   bool holds(const lang::Expression& condition);
-  // All that the task asks for holds where the student is; false when it asks for nothing that can be checked.
+  // Whether all goals hold at the student's cursor. False if the task has no checkable goal.
   bool is_reached();
-  // One sentence on what is missing for that; empty = nothing is.
+  // One sentence on what is still missing, or an empty string.
   std::string left_undone();
   // The results of the student's invariants on the part's test runs, recomputed when they change. Errors: those of a
   // run.
@@ -109,7 +109,7 @@ class Course {
 
   FileSession& session() { return student_; }
 
-  // For all that is played here: Interpreter::set_look_up.
+  // Sets the cancellation callback for everything played here (Interpreter::set_look_up).
   void set_look_up(lang::Interpreter::LookUp look_up, void* whose = nullptr);
 
  private:
@@ -124,8 +124,8 @@ class Course {
   void hand_over(const Play& play);
 
   Play script_;              // before its first line
-  Play stage_;               // where the part at hand begins
-  std::optional<Play> way_;  // one way to do it, as far as it is shown
+  Play stage_;               // paused at the start of the current part
+  std::optional<Play> way_;  // the reference solution, as far as shown
   std::size_t way_end_ = 0;
   FileSession student_;
   Variation variation_;

@@ -49,15 +49,15 @@ struct Asked {
   std::optional<std::string> answer;
 };
 
-// The choice that the answer names, from 1; 0 = none.
+// The number of the choice that the answer names, from 1, or 0 if it names none.
 std::uint32_t choice_of(const Ask& ask, std::string_view answer);
-// Of a question that is revealed: all of its points, or how many of them.
+// Whether the answer to a revealed question is fully correct, and how many points it earns.
 bool is_right(const Ask& ask, std::string_view answer);
 std::uint32_t points_for(const Ask& ask, std::string_view answer);
 
 class Interpreter {
  public:
-  // Declared here, compiled once: timeline, ledger and outcome hang on them.
+  // Defined out of line, so that the members' constructors are compiled only once.
   Interpreter();
   explicit Interpreter(sim::Timeline timeline);
   Interpreter(const Interpreter& other);
@@ -68,7 +68,7 @@ class Interpreter {
 
   // A ContractViolation is a bug in Orrery. The timeline has then restored the world to before the step.
   Outcome execute(const Command& command);
-  // The same; `line` is what to remember it by.
+  // The same, recording `line` as the command's text.
   Outcome execute(const Command& command, std::string line);
 
   const sim::Timeline& timeline() const { return timeline_; }
@@ -77,7 +77,7 @@ class Interpreter {
 
   // Switches to a loaded and replayed run, as `load` does, dropping the old run's marks and invariants.
   void adopt(sim::Timeline timeline);
-  // Another number after each adopt(): what was learnt of the timeline before is of no use then.
+  // Changes with each adopt(), so that callers can invalidate what they cached about the timeline.
   std::uint64_t timelines() const { return timelines_; }
 
   // -- callers from outside (net/server/stepped_server.h): let in on one branch, the live line
@@ -88,14 +88,15 @@ class Interpreter {
   // Empty if external clients are not accepted, or if the timeline has been replaced.
   std::optional<sim::BranchNo> live_line() const { return live_line_; }
 
-  // The world at the tip of the live line. requires: there is one
+  // The world at the tip of the live branch.
+  // requires: there is a live branch
   sim::World live_world() const;
-  // Performs at the tip of the live line; a cursor elsewhere stays where it is.
+  // Performs the action at the tip of the live branch. A cursor elsewhere does not move.
   Outcome let_in(const sim::Action& action, std::string line);
-  // What the steps of the live line have told callers since the last time.
+  // Returns the responses for external clients that the live branch has produced since the last call.
   std::vector<client::ExternalClientNews> take_told();
 
-  // What `load n1 FOLDER` does with the disk that was read: the member gets it and starts.
+  // Completes `load n1 FOLDER` by giving the member the disk and starting it.
   Outcome install(const LoadMember& load, const disk::Disk& disk);
 
   const std::vector<WatchedInvariant>& invariants() const { return invariants_; }
@@ -156,7 +157,7 @@ class Interpreter {
     std::string name;
     bool ended = false;  // otherwise: created
   };
-  struct ProgramRests {  // it has come to what it waits for, or is over
+  struct ProgramRests {  // the program is blocked or has finished
     std::string name;
     bool ended = false;  // it must be over
   };
@@ -172,7 +173,7 @@ class Interpreter {
 
   enum class Stop : std::uint8_t { Reached, NothingLeft, TimeUp, Budget, Break };
 
-  // What golden tests compare; what only people read.
+  // print() is for output that golden tests compare, and notes are only for people.
   void print(std::string line) { say(Piece::Kind::Output, std::move(line) + "\n"); }
   void note(std::string line) { say(Piece::Kind::Note, std::move(line) + "\n"); }
   void say(Piece::Kind kind, std::string lines) { outcome_.add(kind, std::move(lines)); }
@@ -182,16 +183,16 @@ class Interpreter {
   }
   void demand(Demand what) { outcome_.demand = std::move(what); }
 
-  // Performs; prints only what reaches clients. `notes` receives sentences about what happened.
+  // Performs the action and prints only what clients receive. `notes` receives the narration.
   Result<void> perform(const sim::Action& action, std::vector<std::string>* notes = nullptr);
   // Performs, and prints what happened.
   Result<void> perform_aloud(const sim::Action& action);
   Result<void> perform_aloud(const Result<Actions>& actions);
-  // Members that are programs answer what waits for them; so it is before any next action.
+  // Lets external nodes reply to their pending events. This happens before every further action.
   Result<void> hear_programs(std::vector<std::string>* notes = nullptr);
-  // The default schedule until the goal is reached or the time is up.
+  // Runs the default schedule until the goal is reached or the time limit passes.
   Result<Stop> advance(const Goal& goal, std::optional<Nanos> until);
-  // The clock moves with steps alone: what was run without one counts for the next `run`.
+  // Only steps advance the clock, so time that passed without a step carries over to the next `run`.
   Nanos idle() const { return idle_at_ == timeline_.position() ? idle_ : Nanos(0); }
   void stay_idle(Nanos time) {
     idle_ = time;
@@ -201,9 +202,9 @@ class Interpreter {
   tl::unexpected<Error> stopped() const;  // canceled by the LookUp callback
   // Whether the last step hit a breakpoint, in which case the caller must stop stepping.
   bool break_met() const { return break_met_; }
-  // Each turn is a line of its own in the timeline; % in it is the number of the turn.
+  // Each iteration is a separate line in the timeline, with % replaced by the iteration number.
   Result<void> repeat(std::uint64_t count, const Capture& line);
-  // The line is the timeline's as if it stood alone, and only its errors are shown.
+  // Records the line normally, but prints only its errors.
   Result<void> quietly(const Capture& line);
   // Runs a line that a command has generated, records it as a line of its own, and discards what it prints.
   Result<void> run_line(std::string line);
@@ -214,10 +215,10 @@ class Interpreter {
   // Executes a client command and, by default, steps until the response arrives.
   // requires: the command's row has a `begin` function
   Result<void> begin(const PlainCommand& command);
-  // The last that was begun here; null = it was none.
+  // The most recent call started here, or null.
   const client::Call* last_call() const;
 
-  // A fault that waits for its moment, however the world gets there.
+  // Registers a conditional fault, which fires whichever command advances the world.
   void await(Condition condition) { conditions_.add(std::move(condition)); }
 
   // -- timeline_positions.cc
@@ -253,26 +254,26 @@ class Interpreter {
   WorldTerms terms(const Expression& asking) {
     return WorldTerms(world(), violated_invariants(asking));
   }
-  // The two sides of a comparison that failed (": 3 against 4"), so that a reader sees by how much.
+  // Formats both sides of a failed comparison, to show how far apart they are.
   static std::string sides(const Expression& invariant, const WorldTerms& terms);
-  // Errors: Expectation, in these words and its own, unless it holds at the cursor.
+  // Errors: Expectation, with `otherwise` and the expression's text, unless it holds at the cursor.
   Result<void> require(const Expression& invariant, std::string_view otherwise);
   Result<void> add_invariant(std::string name, Expression invariant);
   Result<void> forget_invariant(const std::string& name);
   Violations found_violations() { return ledger_.violations(timeline_); }
 
-  // What the last call printed, or the watch or program of this name, at the cursor's place of the timeline.
+  // The output, as of the cursor, of the last call or of the watch or program with this name.
   std::string last_output(std::string_view watch) const;
 
   // -- lab_questions.cc: what a lab's script asks
   // The last one asked.
   const std::optional<Asked>& asked() const { return asked_; }
   void put_question(Ask ask);
-  // Errors: nothing was asked, or that is no choice.
+  // Errors: no question is open, or the answer is not one of its choices.
   Result<void> answer(const std::string& words);
-  // Finds the answer in the world, and tells it beside what was answered.
+  // Evaluates the correct answer and prints it next to the student's.
   Result<void> reveal();
-  // {EXPR} in a text is what it comes to now; braces around anything else stay.
+  // Replaces each {EXPR} with its current value. Braces around anything else are kept.
   Result<std::string> filled(std::string_view words);
   // Starts a task. From here on, the parts of an expression in braces refer to this moment.
   void begin_task(std::string words) {
@@ -299,12 +300,12 @@ class Interpreter {
 
   // -- interpreter.cc
   Result<void> act(const PlainCommand& command);
-  // What is performed from here on is remembered by this line.
+  // Attributes the following actions to this command line.
   void begin_line(std::string line);
   Outcome take_outcome(const Result<void>& done);
   Result<void> carry_out(const CommandBody& typed);
   Result<void> perform_line(const Capture& at, std::string line);
-  // Unless what came before has failed.
+  // Does nothing if `before` is an error.
   Result<void> carry_out_conditions(Result<void> before);
   bool reached(const Goal& goal);
   bool reached_point(const AtPoint& goal);
@@ -326,7 +327,7 @@ class Interpreter {
   // What the term `violations` counts, if the expression uses it: violated `always` invariants (as "always") and the
   // names of the violated built-in invariants.
   std::vector<std::string> violated_invariants(const Expression& asking);
-  // The lights at a new place, without stopping for them.
+  // Re-evaluates the user's invariants after the cursor has moved, without stopping on a violation.
   void relight();
 
   // -- debugger/history_scan.cc

@@ -64,8 +64,8 @@ class FileSession {
   static Result<void> snapshot_status(const lang::InspectSnapshot& asked, const std::string& file,
                                       lang::Outcome& outcome);
 
-  // Runs external nodes, catching up each process as needed. Copies of the session share it, and it is never
-  // compared.
+  // Runs external nodes, catching up each process as needed.
+  // Copies of the session share it, and it is never compared.
   std::shared_ptr<programs::NodeProcessPool> node_pool_ =
       std::make_shared<programs::NodeProcessPool>();
   lang::Interpreter interpreter_;

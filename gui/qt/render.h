@@ -1,4 +1,5 @@
-// Renders the window, or one panel, at a step of a scenario, without a display. This implements --render and --pictures.
+// Renders the window, or one panel, at a step of a scenario, without a display. This implements --render and
+// --pictures.
 #pragma once
 
 #include <optional>

@@ -2,12 +2,13 @@
 // It uses no toolkit. The Qt application (gui/qt/session) and the web app (gui/browser/core) each derive from it and
 // supply output, notifications and scheduling.
 //
-// Every action, whether typed or clicked, is a line of the command language, so everything can be scripted and replayed.
-// Notifications carry no data: views read world() and base() themselves. A long command polls the front end, which may
-// repaint or stop it; other actions are refused until it ends.
+// Every action, whether typed or clicked, is a line of the command language, so everything can be scripted and
+// replayed. Notifications carry no data: views read world() and base() themselves. A long command polls the
+// front end, which may repaint or stop it; other actions are refused until it ends.
 //
-// The implementation is split by subject: controller.cc (commands and selection), controller_time.cc (step, play, undo),
-// controller_open.cc (files and long work), controller_lab.cc (a lab's parts) and controller_record.cc (its record).
+// The implementation is split by subject: controller.cc (commands and selection), controller_time.cc (step,
+// play, undo), controller_open.cc (files and long work), controller_lab.cc (a lab's parts) and
+// controller_record.cc (its record).
 #pragma once
 
 #include <functional>
@@ -84,7 +85,8 @@ class Controller : public scene::RunFacts {
   void answer_lab(std::uint32_t choice);
   // Answers a question that has no choices.
   void answer_lab_in_words(std::string_view words);
-  // Starts any part from its beginning; the best attempt counts. If `missing` is given, the lab visits only those parts.
+  // Starts any part from its beginning; the best attempt counts. If `missing` is given, the lab visits only
+  // those parts.
   bool begin_part(std::size_t part, std::vector<std::size_t> missing = {});
   // Returns to the start of the student's turn.
   bool begin_task_again();

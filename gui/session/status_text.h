@@ -1,5 +1,5 @@
-// Computes the texts that both front ends show about a run: the narration at the cursor, the minor steps that led there,
-// console lines, and what a lab's script said.
+// Computes the texts that both front ends show about a run: the narration at the cursor, the minor steps that
+// led there, console lines, and what a lab's script said.
 #pragma once
 
 #include <cstddef>

@@ -78,7 +78,8 @@ struct CommandRow {
   // Computes the command's actions for any world, including a live one (orrery serve).
   Result<Actions> (*actions)(const sim::World& world, const Arguments& arguments) = nullptr;
   // What a client of the world is to begin: etcdctl's commands, and those like them. Who asks whom, and the line that
-  // it is remembered by, are added to it (script/console/client_submission.h). Its errors are found when the line is read.
+  // it is remembered by, are added to it (script/console/client_submission.h). Its errors are found when the
+  // line is read.
   Result<client::ClientCommand> (*begin)(const Arguments& arguments) = nullptr;
   // Makes the struct of a command that has one (command.h).
   Result<CommandBody> (*build)(const Arguments& arguments) = nullptr;

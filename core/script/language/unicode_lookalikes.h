@@ -1,6 +1,6 @@
 // Normalizes a command line pasted from a web page, word processor or PDF. Characters that look like spaces, quotes
-// or a flag's dashes become their ASCII forms: “x” becomes "x", and —prefix becomes --prefix. Quoted text and values
-// are left unchanged.
+// or a flag's dashes become their ASCII forms: “x” becomes "x", and —prefix becomes --prefix. Quoted text and
+// values are left unchanged.
 #pragma once
 
 #include <string>

@@ -10,7 +10,8 @@ __attribute__((import_module("page"), import_name("goes_on"))) int page_goes_on(
                                                                                 double all);
 }
 
-// The class server stores a student's requests and replays them, so each request must keep going as far as it always has.
+// The class server stores a student's requests and replays them, so each request must keep going as far as it
+// always has.
 PageSession::PageSession()
     : Controller({.confirms_skipping_task = false,
                   .undo_reopens_last_run = false,

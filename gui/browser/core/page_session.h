@@ -1,5 +1,6 @@
-// PageSession adapts the shared Controller to the web app. It collects console lines and deferred work until the current
-// request is answered, asks the page whether long work may continue, and holds what only the page's panels need.
+// PageSession adapts the shared Controller to the web app. It collects console lines and deferred work until
+// the current request is answered, asks the page whether long work may continue, and holds what only the page's
+// panels need.
 #pragma once
 
 #include <cstdint>

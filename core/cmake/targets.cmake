@@ -31,7 +31,7 @@ target_compile_options(orrery_warnings INTERFACE
   # Sizes of files have 64 bits everywhere, those of memory 32 in a browser.
   $<$<BOOL:${ORRERY_PAGE}>:-Wno-shorten-64-to-32>
   # g++ 12 warns of the insides of its own std::string ("x" + string).
-  $<$<CXX_COMPILER_ID:GNU>:-Wno-restrict -Wno-stringop-overflow>
+  $<$<CXX_COMPILER_ID:GNU>:-Wno-restrict -Wno-stringop-overflow -Wno-array-bounds>
   # g++ believes that a OneOf that is moved is read as what it does not hold.
   $<$<CXX_COMPILER_ID:GNU>:-Wno-maybe-uninitialized>)
 

@@ -1,4 +1,5 @@
-// DockArea: a vocabulary for tests of one member or a few: make one with a given log, hand it messages, see what it sends.
+// DockArea: a vocabulary for tests of one member or a few: make one with a given log, hand it messages, see what it
+// sends.
 //   used by: paper_test.cc and its neighbours    uses: core/cluster/raft
 #pragma once
 

@@ -47,7 +47,6 @@ bool LogModel::may_write_all(const rpc::InternalRequest& entry, LeaseId lease) c
 
 bool LogModel::may(const rpc::InternalRequest& entry) const {
   if (!enabled_) return true;
-  const bool known = users_.contains(entry.username);
   return visit(Overloaded{
                    [&](const rpc::AuthRequest& r) {
                      return holds_alternative<rpc::InternalAuthenticateRequest>(r) ||
@@ -55,11 +54,11 @@ bool LogModel::may(const rpc::InternalRequest& entry) const {
                    },
                    [&](const rpc::LeaseRequest& r) {
                      if (const auto* revoke = get_if<rpc::LeaseRevokeRequest>(&r)) {
-                       return may_write_all(entry, revoke->id);
+                       return is_root(entry.username) || may_write_all(entry, revoke->id);
                      }
-                     return known || !holds_alternative<rpc::LeaseGrantRequest>(r);
+                     return true;  // grants and compactions are authorized before they are proposed
                    },
-                   [&](const rpc::CompactionRequest&) { return is_root(entry.username); },
+                   [](const rpc::CompactionRequest&) { return true; },
                    [&](const rpc::PutRequest& r) {
                      const bool leased = r.lease == LeaseId(0) || may_write_all(entry, r.lease);
                      return leased && may_use_keys(entry, r);

@@ -234,6 +234,10 @@ Violations attachment_violations(const std::string& member, std::span<const Atta
 bool is_permitted(const OrderedMap<std::string, rpc::UserRow>& users,
                   const OrderedMap<std::string, rpc::RoleRow>& roles, const std::string& user,
                   const rpc::Request& request) {
+  // etcd authorizes these before it proposes them, so the user may have been deleted by the time they are applied.
+  if (holds_alternative<rpc::LeaseRequest>(request) ||
+      holds_alternative<rpc::CompactionRequest>(request))
+    return true;
   const rpc::UserRow* row = users.find(user);
   return row != nullptr && visit(Permissions(roles, *row), request);
 }

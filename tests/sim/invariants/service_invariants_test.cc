@@ -100,6 +100,14 @@ rpc::Request range(std::string_view key, std::string_view end = "") {
   return out;
 }
 
+TEST(NothingWithoutPermission, AGrantOrCompactionOutlivesItsUser) {
+  const Roles roles(rpc::PermissionType::Write, "k", "");
+
+  EXPECT_TRUE(roles.may(rpc::LeaseRequest(rpc::LeaseGrantRequest{}), "deleted"));
+  EXPECT_TRUE(roles.may(rpc::CompactionRequest{}, "deleted"));
+  EXPECT_FALSE(roles.may(range("k"), "deleted"));
+}
+
 TEST(NothingWithoutPermission, AWriterMayNotRead) {
   const Roles roles(rpc::PermissionType::Write, "k", "");
 

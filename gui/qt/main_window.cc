@@ -63,7 +63,7 @@ MainWindow::~MainWindow() {
 
 // Uses literal colors, because a style sheet does not follow palette changes.
 void MainWindow::dress_menu() {
-  const auto color = [this](Color color) { return theme_.color(color).name(); };
+  const auto color = [this](Color role) { return theme_.color(role).name(); };
   menuBar()->setFont(theme_.font(Face::Normal));
   menuBar()->setStyleSheet(
       u"QMenuBar { background: %1; color: %2; border-bottom: 1px solid %3; padding: 3px 6px; }"

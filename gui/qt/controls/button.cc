@@ -174,7 +174,7 @@ QSize Button::sizeHint() const {
 }
 
 Button::Colors Button::colors() const {
-  const auto color = [this](Color color) { return theme_->color(color); };
+  const auto color = [this](Color role) { return theme_->color(role); };
   const bool hovered = underMouse() && isEnabled();
   Colors out{color(Color::Card), color(Color::Line), color(Color::Text)};
   if (kind_ == Kind::Primary) out = {color(Color::Accent), QColor(), color(Color::OnAccent)};

@@ -183,8 +183,10 @@ TEST(Code, IncludesPointUpTheListOfFolders) {
   }
 }
 
-// A member holds its lanes, and each lane's source, beside its header, works on the member: they are one whole.
+// Two subfolders count as part of their parent: a member holds its lanes and each lane works on the member, and
+// likewise the interpreter holds the debugger's breakpoints and pins.
 std::string whole_of(const std::string& folder) {
+  if (folder == "core/script/console/debugger") return "core/script/console";
   return folder.starts_with("core/cluster/server/lanes") ? "core/cluster/server" : folder;
 }
 

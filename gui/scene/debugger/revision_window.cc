@@ -252,8 +252,8 @@ void RevisionWindow::choose(std::int64_t columns, std::size_t rows) {
   // The selected key takes the last row if it would be out of sight.
   if (links_.keys.empty() || rows < 2 || !matches_filter(links_.keys.front(), filter_)) return;
   const Blob& selected = links_.keys.front();
-  if (std::ranges::find(rows_, selected, &KeyRow::key) != rows_.end()) return;
-  KeyRow row = make_row(selected);
+  if (std::ranges::find(rows_, selected, &KeyLine::key) != rows_.end()) return;
+  KeyLine row = make_row(selected);
   if (row.index == nullptr) return;
   if (rows_.size() == rows) rows_.pop_back();
   rows_.push_back(std::move(row));
@@ -270,7 +270,7 @@ RecordState RevisionWindow::state_of(const Blob& key, std::int64_t revision) con
   return is_kept ? RecordState::Kept : RecordState::Pending;
 }
 
-KeyRecord RevisionWindow::record_at(const KeyRow& row, std::int64_t revision) const {
+KeyRecord RevisionWindow::record_at(const KeyLine& row, std::int64_t revision) const {
   KeyRecord out = indexed_record(*row.index, revision).value_or(KeyRecord());
   if (out.revision == 0) return out;
   out.state = state_of(row.key, out.revision);
@@ -279,8 +279,8 @@ KeyRecord RevisionWindow::record_at(const KeyRow& row, std::int64_t revision) co
   return out;
 }
 
-KeyRow RevisionWindow::make_row(const Blob& key) const {
-  KeyRow row{.key = key, .index = run_ == nullptr ? nullptr : run_->store.index().find_key(key)};
+KeyLine RevisionWindow::make_row(const Blob& key) const {
+  KeyLine row{.key = key, .index = run_ == nullptr ? nullptr : run_->store.index().find_key(key)};
   if (const auto found = scanned_.find(key); found != scanned_.end()) row.records = found->second;
   if (const auto found = missing_.find(key); found != missing_.end()) {
     for (const auto& [revision, record] : found->second) {

@@ -32,7 +32,7 @@ struct KeyRecord {
   State state = State::Stored;
 };
 
-struct KeyRow {
+struct KeyLine {
   Blob key;
   const mvcc::KeyIndex* index = nullptr;  // null if the index lacks the key, or the member is down
   std::optional<KeyRecord> earlier = {};  // the last one before the window, or the selected one
@@ -64,7 +64,7 @@ class RevisionWindow {
   std::int64_t last_possible() const { return last_possible_; }  // counting missing writes
   // Revisions above this one were written by the last step.
   std::int64_t newest_before() const { return newest_before_; }
-  const std::vector<KeyRow>& rows() const { return rows_; }
+  const std::vector<KeyLine>& rows() const { return rows_; }
   std::size_t first_row() const { return first_row_; }
   std::size_t row_total() const { return row_total_; }
   bool follows_compaction() const { return follows_compaction_; }
@@ -84,8 +84,8 @@ class RevisionWindow {
   void offer_touched_keys(std::size_t wanted);
   void offer_recent_keys(std::size_t wanted);
   KeyRecord::State state_of(const Blob& key, std::int64_t revision) const;
-  KeyRow make_row(const Blob& key) const;
-  KeyRecord record_at(const KeyRow& row, std::int64_t revision) const;
+  KeyLine make_row(const Blob& key) const;
+  KeyRecord record_at(const KeyLine& row, std::int64_t revision) const;
 
   const Scene& scene_;
   const SelectionLinks& links_;
@@ -105,7 +105,7 @@ class RevisionWindow {
   RecordsByKey missing_;
   std::vector<Blob> order_;  // the keys of the rows, from the first on
   std::set<Blob> offered_;
-  std::vector<KeyRow> rows_;
+  std::vector<KeyLine> rows_;
   std::size_t first_row_ = 0;
   std::size_t row_total_ = 0;
 };

@@ -163,7 +163,7 @@ class RevisionPainter {
 
   void draw_grid() {
     std::vector<BytesView> keys;
-    for (const KeyRow& row : window_.rows()) keys.push_back(row.key.view());
+    for (const KeyLine& row : window_.rows()) keys.push_back(row.key.view());
     prefix_ = shared_prefix(keys);
     std::vector<std::string> texts;
     for (const BytesView key : keys) texts.push_back(key_text(key.substr(prefix_.size())));
@@ -228,12 +228,12 @@ class RevisionPainter {
     }
   }
 
-  Highlight highlight_of(const KeyRow& row) const {
+  Highlight highlight_of(const KeyLine& row) const {
     return {.touched = row.touched, .related = links_.has_key(row.key)};
   }
 
   // After a long run every row is touched, and only the first is tinted: the new cells mark the others.
-  void draw_band(const KeyRow& row, double y) {
+  void draw_band(const KeyLine& row, double y) {
     Highlight highlight = highlight_of(row);
     highlight.touched = highlight.touched && (&row == &window_.rows().front() ||
                                               window_.newest() <= window_.newest_before() + 1);
@@ -242,17 +242,17 @@ class RevisionPainter {
                     Color::None, 1, false);
   }
 
-  bool is_unindexed(const KeyRow& row) const {
+  bool is_unindexed(const KeyLine& row) const {
     return row.index == nullptr && window_.running() != nullptr;
   }
 
-  static const KeyRecord* latest_of(const KeyRow& row) {
+  static const KeyRecord* latest_of(const KeyLine& row) {
     if (!row.records.empty()) return &row.records.rbegin()->second;
     return row.earlier ? &*row.earlier : nullptr;
   }
 
   // The line along which a key is alive: from each put to the next record, or to the window's end.
-  void draw_lifeline(const KeyRow& row, double y) {
+  void draw_lifeline(const KeyLine& row, double y) {
     double from = row.earlier && !row.earlier->tombstone ? x_of(0) + step_ / 2 : 0;
     const auto segment = [&](double to) {
       if (from > 0) canvas_.picture().line({from, y}, {to, y}, Color::Wire, px(3));
@@ -265,7 +265,7 @@ class RevisionPainter {
     if (!is_unindexed(row)) segment(x_of(window_.last()) + step_ - px(4));
   }
 
-  void draw_row(const KeyRow& row, const std::string& label, double y) {
+  void draw_row(const KeyLine& row, const std::string& label, double y) {
     const Highlight highlight = highlight_of(row);
     const Rect name(px(12), y, left_ - px(17), pitch_);
     canvas_.write(name, label, is_unindexed(row) ? Color::Bad : Color::Text,
@@ -311,7 +311,7 @@ class RevisionPainter {
                         {*scene_.metrics.measurer, Face::SmallStrong, rest});
   }
 
-  void draw_record(const KeyRow& row, const KeyRecord& record, double y) {
+  void draw_record(const KeyLine& row, const KeyRecord& record, double y) {
     const bool is_written =
         row.touched && record.revision >= std::min(window_.newest_before() + 1, window_.newest());
     const Highlight highlight{
@@ -372,15 +372,15 @@ class RevisionPainter {
   }
 
   // The selected key, or else the first.
-  const KeyRow& described_row() const {
+  const KeyLine& described_row() const {
     const auto found = links_.keys.empty()
                            ? window_.rows().end()
-                           : std::ranges::find(window_.rows(), links_.keys.front(), &KeyRow::key);
+                           : std::ranges::find(window_.rows(), links_.keys.front(), &KeyLine::key);
     return found == window_.rows().end() ? window_.rows().front() : *found;
   }
 
   // The key with its value, and the alternatives for what follows them, longest first.
-  std::pair<std::string, std::vector<std::string>> describe(const KeyRow& row) const {
+  std::pair<std::string, std::vector<std::string>> describe(const KeyLine& row) const {
     const std::string key = key_text(row.key.view().substr(prefix_.size()));
     const KeyRecord* latest = latest_of(row);
     if (row.index == nullptr) {
@@ -417,7 +417,7 @@ class RevisionPainter {
   }
 
   void draw_key_index(Rect line) {
-    const KeyRow& row = described_row();
+    const KeyLine& row = described_row();
     const std::string index = row.index != nullptr ? "keyIndex: " + generations_text(*row.index)
                               : window_.running() != nullptr
                                   ? "keyIndex: none, so a compaction keeps no record of this key"

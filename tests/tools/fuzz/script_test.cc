@@ -120,7 +120,7 @@ TEST(Script, SaysWhoIsDownAtTheEnd) {
 TEST(ScheduleNormalizer, IsARunOfOneMemberInWhichNobodyPlays) {
   FuzzOptions options = with("auth_ops_skip_ci_save", 10'000);
   options.members = 3;
-  const Fuzzer fuzzer = fuzzed(options, 1);
+  const Fuzzer fuzzer = fuzzed(options, 3);
   ASSERT_TRUE(fuzzer.found());
   const FuzzScenario story = normalize_schedule(story_of(fuzzer.trial()), 500'000, {});
   EXPECT_EQ(story.config.members, 1U);

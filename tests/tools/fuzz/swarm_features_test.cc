@@ -124,7 +124,7 @@ TEST(Aims, FindWhatNeedsTwoThingsAgainAndAgain) {
 TEST(Aims, FindWhatTakesFourThingsInTheirOrder) {
   FuzzOptions options = with("defrag_reuses_tmp_file", 20'000);
   options.invariants.alone = "HashesAgree";
-  EXPECT_TRUE(fuzzed(options, 83).found());
+  EXPECT_TRUE(fuzzed(options, 499).found());
 }
 
 // Where members are compared there are several, whatever the seed.

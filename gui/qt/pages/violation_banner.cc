@@ -1,7 +1,5 @@
 #include "gui/qt/pages/violation_banner.h"
 
-#include <algorithm>
-
 #include <QTimer>
 
 #include "gui/qt/controls/layout_helpers.h"
@@ -71,12 +69,17 @@ void ViolationBanner::look() {
   posted_ = false;
   if (session_->is_busy()) return;
   if (session_->lab().keeps_secret()) return hide();
-  const std::vector<CheckLight>& lights = session_->checks();
-  const auto broken = std::ranges::find_if(lights, [](const CheckLight& one) {
-    return one.state == CheckLight::State::Broken && !one.invariant.empty();
-  });
-  if (broken == lights.end()) return hide();
-  show_light(*broken);
+  // The earliest violation is shown, because later ones are usually its consequences.
+  const std::size_t now = session_->position();
+  const CheckLight* earliest = nullptr;
+  for (const CheckLight& one : session_->checks()) {
+    if (one.state != CheckLight::State::Broken || one.invariant.empty()) continue;
+    if (earliest == nullptr || one.since.value_or(now) < earliest->since.value_or(now)) {
+      earliest = &one;
+    }
+  }
+  if (earliest == nullptr) return hide();
+  show_light(*earliest);
 }
 
 void ViolationBanner::show_light(const CheckLight& light) {

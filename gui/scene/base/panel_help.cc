@@ -47,6 +47,8 @@ constexpr std::array kParts{
             "The logs of the opened members, side by side. Entries that diverge have a red "
             "background."},
     PartRow{"cluster", "Every member with its indexes, its links and the messages in flight."},
+    PartRow{"cluster-overview",
+            "The members, their roles and the links between them, at a glance."},
     PartRow{"raft-logs", "Each member's Raft log, aligned by index to show where the logs match."},
     PartRow{"revisions",
             "One member's MVCC history, with a row per key and a column per revision."},

@@ -528,7 +528,7 @@ TEST(Landmarks, EachCallAndEachLeaderHasItsLabel) {
 
 TEST(Branches, StandSideBySideFromWhereTheyPart) {
   ProgramApi hands;
-  hands.click(hands.window().start().invitations()[1]);
+  hands.press(Qt::Key_N, Qt::ControlModifier);
   hands.session().execute(u"until leader != none within 5s"_s);
   hands.session().execute(u"settle"_s);
   const std::size_t fork = hands.session().position();
@@ -577,7 +577,7 @@ TEST(Traffic, TellsWhatLedToACommitFromWhatHadNoPartInIt) {
   std::size_t copies = 0;
   for (const Letter& one : traffic.letters) {
     const bool is_copy =
-        q(one.words) == u"hello = world1"_s && one.to.kind == server::Address::Kind::Member;
+        one.words == "AppendEntries 5" && one.to.kind == server::Address::Kind::Member;
     if (is_copy && one.tie == Tie::Cause) ++copies;
   }
   EXPECT_GE(copies, 1U) << "on one disk more it was committed";
@@ -590,7 +590,7 @@ TEST(Traffic, TellsWhatLedToACommitFromWhatHadNoPartInIt) {
 
 TEST(Traffic, IsOpenedFromTheRowBelowAndZoomed) {
   ProgramApi hands;
-  hands.click(hands.window().start().invitations()[1]);
+  hands.press(Qt::Key_N, Qt::ControlModifier);
   hands.session().execute(u"until leader != none within 5s"_s);
   StoryPage& page = hands.window().story();
   hands.click(page.inside_bar()->button(kInside.size() - 2));

@@ -32,7 +32,7 @@ Ref member_ref(std::uint32_t member) {
 
 // A cluster with a leader: three acts.
 void begin_with_leader(ProgramApi& hands) {
-  hands.click(hands.window().start().invitations()[1]);
+  hands.press(Qt::Key_N, Qt::ControlModifier);
   ASSERT_EQ(hands.window().view(), WindowView::Story);
   hands.click(hands.window().tools().run_to());
   hands.choose(u"a new leader"_s);
@@ -100,7 +100,7 @@ TEST(Tales, AnAnsweredPutOutlivesItsLeader) {
 // All three stand at the same time, each votes for itself; then one of them is alone in time.
 TEST(Tales, VotesSplitAndNobodyWinsThenSomebodyDoes) {
   ProgramApi hands;
-  hands.click(hands.window().start().invitations()[1]);
+  hands.press(Qt::Key_N, Qt::ControlModifier);
   for (std::uint32_t no = 1; no <= 3; ++no) {
     hands.click_on_stage(member_ref(no));
     hands.press(Qt::Key_T);
@@ -285,7 +285,7 @@ TEST(Opening, SaysWhichFileAndWhatWouldBeRightAndThePageStaysUsable) {
     EXPECT_EQ(hands.window().view(), WindowView::Start);
   }
   hands.click(hands.window().start().invitations()[1]);
-  EXPECT_EQ(hands.window().view(), WindowView::Story);
+  EXPECT_EQ(hands.window().view(), WindowView::Debugger);
 }
 
 TEST(Opening, ASavedRunAndADataDirectoryAreOpened) {

@@ -144,7 +144,7 @@ TEST(Stage, EachThingHasItsFullName) {
                     u"entry 5 of n%1, term 2: put hello world1, on disk, committed"_s.arg(leader)));
   EXPECT_TRUE(
       names(picture, u"entry 6 of n%1, term 2: put hello world2, in memory only"_s.arg(leader)));
-  EXPECT_TRUE(names(picture, u"hello = world2, entry 6, arrives"_s));
+  EXPECT_TRUE(names(picture, u"AppendEntries 6, entry 6, arrives"_s));
   EXPECT_TRUE(names(picture, u"c1, client of n1, put hello world2, waiting for an answer"_s));
   EXPECT_TRUE(names(picture, u"n1 and n2 reach each other"_s));
 }

@@ -112,14 +112,14 @@ TEST(Program, ListsTheKnownBugsAndNamesTheNearest) {
   EXPECT_NE(unknown.err.find("there is no bug \"auth_ops\""), std::string::npos);
 }
 
-TEST(Program, HuntsUntilAInvariantBreaksAndSavesTheRun) {
+TEST(Program, HuntsUntilAnInvariantBreaksAndSavesTheRun) {
   const std::string folder = scratch("found");
   const Ran found =
-      orrery("hunt --quirk auth_ops_skip_ci_save --seeds 1..2 --save '" + folder + "'");
+      orrery("hunt --quirk auth_ops_skip_ci_save --seeds 2..3 --save '" + folder + "'");
   EXPECT_EQ(found.status, 1);
-  EXPECT_TRUE(found.out.starts_with("seed 1, step ")) << found.out;
+  EXPECT_TRUE(found.out.starts_with("seed 2, step ")) << found.out;
   EXPECT_NE(found.out.find(": CiCoupled: n"), std::string::npos) << found.out;
-  const Ran replayed = orrery("replay --checks '" + folder + "/CiCoupled-seed1.orrery'");
+  const Ran replayed = orrery("replay --checks '" + folder + "/CiCoupled-seed2.orrery'");
   EXPECT_EQ(replayed.status, 1) << replayed.err;
   EXPECT_NE(replayed.out.find("CiCoupled: n"), std::string::npos) << replayed.out;
   EXPECT_EQ(orrery("hunt --seeds 1..2 --budget 500").status, 0);

@@ -53,16 +53,18 @@ TEST(LabProgram, TellsWithATaskWhatFollowsFromItAndWithTheLastWhatCountsThePoint
   const Ran first = orrery("lab 4",
                            "put hello world1 &\nuntil messages(n1->n3, MsgApp) == 1\n"
                            "drop n1->n3 MsgApp\nput hello world2 &\nuntil leader.next(n3) == 5\n");
-  EXPECT_NE(first.out.find("Nobody had to repair anything by hand: each refusal tells the leader "
-                           "where to\ntry next.\nDone: this is what the task asks for. `continue`"),
+  EXPECT_NE(first.out.find("The log repairs itself: each rejection tells the leader "
+                           "where to retry.\nDone: this is what the task asks for. `continue`"),
             std::string::npos)
       << first.out;
   const Ran last =
       orrery("lab 1 --part 4 --record " + record, "put hello world3 &\nuntil rev(n1) == 4\n");
+  const std::size_t done =
+      last.out.find("Done: this is what the task asks for, and it was the last part.\n");
+  ASSERT_NE(done, std::string::npos) << last.out;
+  EXPECT_NE(last.out.find("Key terms:", done), std::string::npos) << last.out;
   EXPECT_TRUE(
-      last.out.ends_with("Done: this is what the task asks for, and it was the last part.\n"
-                         "`orrery grade 1 " +
-                         record + "` counts the points of the whole lab.\n"))
+      last.out.ends_with("\n`orrery grade 1 " + record + "` counts the points of the whole lab.\n"))
       << last.out;
   ::unlink(record.c_str());
 }
@@ -116,7 +118,7 @@ TEST(LabProgram, ContinueSaysWhatWasLeftUndoneAndWhatTheAnswerWas) {
 
 TEST(LabProgram, TaskAloneRepeatsTheTaskWithItsFirstNumbers) {
   const Ran ran = orrery("lab 13", "put cat 1\ntask\n");
-  const std::size_t first = ran.out.find("Task: Bring cat to these three numbers: created at ");
+  const std::size_t first = ran.out.find("Task: Give cat the create_revision ");
   ASSERT_NE(first, std::string::npos) << ran.out;
   const std::string words = ran.out.substr(first, ran.out.find("\n\n", first) - first);
   EXPECT_NE(ran.out.find(words, first + 1), std::string::npos) << ran.out;
@@ -140,7 +142,7 @@ TEST(LabProgram, PlaySaysOnATerminalWhoHandsOverTheCrank) {
   const std::string words = "to solve them yourself";
   Terminal terminal(kProgram + " play '" + ORRERY_SOURCE_DIR + "/labs/04-log-repair'");
   EXPECT_TRUE(terminal.shows(words));
-  EXPECT_TRUE(terminal.shows("Three computers"));
+  EXPECT_TRUE(terminal.shows("The leader replicates its log"));
   EXPECT_EQ(orrery("play 4").out.find(words), std::string::npos);
 }
 

@@ -46,7 +46,7 @@ HeaderLink invariants_link(const std::vector<CheckLight>& lights) {
   const QString text = violated > 0 ? phrase("%1 violated").arg(violated)
                        : holding == std::ssize(lights)
                            ? phrase("all %1 hold").arg(holding)
-                           : phrase("%1 of %2 checked").arg(holding).arg(lights.size());
+                           : phrase("%1/%2 checked").arg(holding).arg(lights.size());
   return {.text = phrase("Invariants: ") + text,
           .short_text = text,
           .color = violated > 0 ? Color::Bad : Color::Accent};
@@ -158,7 +158,7 @@ void DebuggerView::make_panels() {
 }
 
 void DebuggerView::make_list_panels() {
-  const HeaderLink add{.text = phrase("Add"), .opens_menu = true};
+  const HeaderLink add{.text = phrase("Add"), .short_text = u"+"_s, .opens_menu = true};
   add_panel(u"breakpoints"_s, "Breakpoints",
             {.widget = make_breakpoints_panel(session_, theme_, this), .link = add});
   add_panel(u"pinned"_s, "Pinned values",

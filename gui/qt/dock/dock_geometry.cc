@@ -46,8 +46,13 @@ class PlanSurveyor {
     const int needed = std::accumulate(needs.begin(), needs.end(), 0);
     std::vector<double> lengths(count, 0);
     if (needed >= all) {
+      // A thin strip has nothing to spare and keeps its size. The other children shrink in proportion.
+      const int thin = all / static_cast<int>(2 * count);
+      int kept = 0;
+      for (const int need : needs) kept += need <= thin ? need : 0;
+      const double shrink = static_cast<double>(all - kept) / std::max(1, needed - kept);
       for (std::size_t i = 0; i < count; ++i) {
-        lengths[i] = static_cast<double>(needs[i]) * all / std::max(1, needed);
+        lengths[i] = needs[i] * (needs[i] <= thin ? 1.0 : shrink);
       }
       return whole_pixels(lengths, all);
     }

@@ -231,8 +231,8 @@ void PanelStack::lay_out() {
   }
   const int left = whole(*theme_, 12 - kBesideWord);
   const int front = tabs_[static_cast<std::size_t>(names_.indexOf(front_))]->sizeHint().width();
-  right = place_link(left + front - whole(*theme_, 6), right);
-  const int tabs_end = place_tabs(left, std::max(right, link_->isHidden() ? 0 : left + front));
+  right = place_link(left + front, right);
+  const int tabs_end = place_tabs(left, right);
   link_->raise();
   subtitle_at_ = QRect(tabs_end, 0, std::max(0, right - tabs_end - 4), high);
   if (content_ != nullptr) {

@@ -109,8 +109,7 @@ QWidget* ForkView::make_line(const ForkLine& line, bool is_first, QWidget* side)
   parts->addWidget(place, 0, Qt::AlignTop);
   parts->addWidget(words, 1);
   if (is_first) {
-    auto* sign =
-        new Label(theme_, Face::LabelStrong, Color::Muted, row, phrase("they diverge here"));
+    auto* sign = new Label(theme_, Face::LabelStrong, Color::Muted, row, phrase("diverges"));
     parts->addWidget(sign, 0, Qt::AlignTop);
   }
   return row;

@@ -107,13 +107,6 @@ class LabByHands : public ::testing::TestWithParam<const char*> {
     }
   }
 
-  void click_tab(const QString& title) {
-    for (CardSign* tab : window_->findChildren<CardSign*>()) {
-      if (tab->isVisible() && tab->text() == title) return click(tab);
-    }
-    FAIL() << "no tab " << title.toStdString();
-  }
-
   // -- what is seen
 
   bool is_seen(const QString& panel) {
@@ -210,7 +203,7 @@ TEST_P(LabByHands, FromTheListToTheDiagnosisByKeys) {
 }
 
 TEST_P(LabByHands, FromTheListToTheDiagnosisByClicks) {
-  click_tab(u"Lab"_s);
+  click_menu(u"View"_s, {u"Panels"_s, u"Lab"_s});
   ASSERT_TRUE(is_seen(u"lab"_s));
   LabPanel& panel = *window().debugger().lab();
   QListWidget* list = panel.labs()->list();
@@ -226,9 +219,9 @@ TEST_P(LabByHands, FromTheListToTheDiagnosisByClicks) {
     // The cluster shows an answer: any click goes to the end.
     if (panel.guide().proof().is_playing()) click(&panel);
     if (!diagnosed && is_broken()) {
-      click_menu(u"View"_s, {u"Layouts"_s, u"Layout Bug hunt"_s});
+      click_menu(u"View"_s, {u"Layouts"_s, u"Diagnosis"_s});
       expect_the_violation();
-      click_menu(u"View"_s, {u"Layouts"_s, u"Layout Start"_s});
+      click_menu(u"View"_s, {u"Layouts"_s, u"Default"_s});
       diagnosed = true;
     }
     if (session().lab().task) {
@@ -243,10 +236,10 @@ TEST_P(LabByHands, FromTheListToTheDiagnosisByClicks) {
     ASSERT_NE(said(), "The scenario stopped: the console says why.");
   }
   EXPECT_TRUE(diagnosed);
-  click_menu(u"View"_s, {u"Layouts"_s, u"Layout Bug hunt"_s});
+  click_menu(u"View"_s, {u"Layouts"_s, u"Diagnosis"_s});
   expect_the_repair();
-  click_menu(u"View"_s, {u"Layouts"_s, u"Layout Start"_s});
-  click_tab(u"Lab"_s);
+  click_menu(u"View"_s, {u"Layouts"_s, u"Default"_s});
+  click_menu(u"View"_s, {u"Panels"_s, u"Lab"_s});
   EXPECT_TRUE(is_seen(u"lab"_s));
   click(panel.labs_button());
   EXPECT_TRUE(is_seen(u"lab"_s) && list->isVisible());

@@ -49,18 +49,19 @@ TEST(Menus, HoldEveryCommandOfTheLanguage) {
   }
 }
 
-TEST(Menus, AreFiveAndHoldWhatTheirNamesPromise) {
+TEST(Menus, AreSixAndHoldWhatTheirNamesPromise) {
   ProgramApi hands;
   const std::map<QString, QStringList> wanted{
       {u"File"_s,
        {u"New cluster"_s, u"Recent"_s, u"Save run\u2026"_s, u"Save as script\u2026"_s,
         u"Save picture\u2026"_s, u"Share: copy the run"_s, u"Quit"_s}},
       {u"Run"_s, {u"Step"_s, u"Back"_s, u"Play and pause"_s, u"Run to"_s, u"a new leader"_s}},
+      {u"Client"_s, {u"Put\u2026"_s, u"Watch\u2026"_s, u"Compact\u2026"_s}},
       {u"Faults"_s, {u"Crash"_s, u"Partition or heal"_s, u"Clock"_s, u"Heal all links"_s}},
       {u"View"_s, {u"Story"_s, u"Storage"_s, u"Debugger"_s, u"Lecture"_s, u"Panels"_s, u"Dark"_s}},
       {u"Help"_s,
        {u"First lab"_s, u"Keyboard shortcuts"_s, u"Tour of the window"_s, u"About Orrery"_s}}};
-  EXPECT_EQ(hands.window().menuBar()->actions().size(), 5);
+  EXPECT_EQ(hands.window().menuBar()->actions().size(), 6);
   for (const auto& [title, words] : wanted) {
     QMenu* menu = menu_of(hands.window(), title);
     ASSERT_NE(menu, nullptr) << title.toStdString();
@@ -309,7 +310,7 @@ TEST(Dropping, AFileThatIsntOursIsNamedAndThePageStaysUsable) {
   EXPECT_TRUE(hands.window().notices().words().contains(picture));
   EXPECT_EQ(hands.window().view(), WindowView::Start);
   hands.click(hands.window().start().invitations()[1]);
-  EXPECT_EQ(hands.window().view(), WindowView::Story);
+  EXPECT_EQ(hands.window().view(), WindowView::Debugger);
 }
 
 TEST(Dropping, AScriptWithAMistakeSaysWhereItIs) {

@@ -71,7 +71,7 @@ TEST(UnderTheHand, WhatIsNotSavedIsAskedForAndCanBeHadBack) {
   hands.press(Qt::Key_N, Qt::ControlModifier);
   ASSERT_NE(hands.question(), nullptr);
   EXPECT_FALSE(hands.world().member(2).up()) << "until it is answered";
-  hands.answer(u"without"_s);
+  hands.answer(u"Don't save"_s);
   EXPECT_TRUE(hands.world().member(2).up());
   hands.press(Qt::Key_Z, Qt::ControlModifier);
   EXPECT_FALSE(hands.world().member(2).up());

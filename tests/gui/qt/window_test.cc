@@ -1,4 +1,6 @@
 // The real window, offscreen, driven as a person would, with world and widgets looked at after each act.
+#include <map>
+
 #include <QFontMetrics>
 #include <QTemporaryDir>
 #include <QTextBlock>
@@ -7,6 +9,7 @@
 
 #include "gui/qt/lab_guide/lab_panel.h"
 #include "gui/qt/main_window.h"
+#include "gui/qt/pages/why_panel.h"
 #include "gui/qt/panels/console_panel.h"
 #include "gui/qt/panels/inspector_panel.h"
 #include "gui/qt/panels/next_steps_panel.h"
@@ -184,6 +187,13 @@ TEST_F(WindowTest, TabCompletesInTheConsole) {
 TEST_F(WindowTest, YShowsWhyAndTheSourceOpensAtTheGuard) {
   session_->execute(u"until leader != none within 5s"_s);
   key(Qt::Key_Y);
+  ASSERT_TRUE(window_->debugger().why()->isVisible());
+  const auto buttons = window_->debugger().why()->findChildren<QAbstractButton*>();
+  const auto conditions =
+      std::ranges::find(buttons, u"The conditions in the code"_s, &QAbstractButton::text);
+  ASSERT_NE(conditions, buttons.end());
+  QTest::mouseClick(*conditions, Qt::LeftButton);
+  QCoreApplication::processEvents();
   QCoreApplication::processEvents();
   EXPECT_TRUE(window_->debugger().inspector()->why_label()->text().contains(u"decided by"_s));
   EXPECT_GT(window_->debugger().inspector()->guards()->count(), 0);
@@ -218,8 +228,9 @@ TEST_F(WindowTest, EveryLayoutShowsItsPanels) {
     EXPECT_GT(window_->debugger().panel(u"cluster"_s)->width(), 300);
   }
   window_->debugger().set_layout(Layout::Start);
-  for (const QString& name : {u"next-steps"_s, u"inspector"_s, u"raft-logs"_s, u"revisions"_s,
-                              u"checks"_s, u"console"_s, u"landmarks"_s}) {
+  for (const QString& name :
+       {u"cluster-overview"_s, u"breakpoints"_s, u"pinned"_s, u"next-steps"_s, u"raft-logs"_s,
+        u"revisions"_s, u"watchers"_s, u"interval-tree"_s, u"console"_s, u"landmarks"_s}) {
     EXPECT_TRUE(window_->debugger().panel(name)->isVisible()) << name.toStdString();
   }
 }
@@ -351,6 +362,13 @@ TEST_F(WindowTest, AnUnknownPanelIsAnErrorThatListsThePanels) {
 
 // The panel is seen, and has room for what it shows.
 TEST_F(WindowTest, APanelThatTheLayoutLeavesOutOpensBesideTheLargest) {
+  // The timeline is a strip in every layout. The default layout also has a one-line console and two short lists.
+  const std::map<QString, int> low_by_default{
+      {u"console"_s, 28}, {u"breakpoints"_s, 56}, {u"pinned"_s, 56}};
+  const auto least_height = [&](Layout layout, const QString& name) {
+    if (name == u"landmarks"_s) return 56;
+    return layout == Layout::Start && low_by_default.contains(name) ? low_by_default.at(name) : 80;
+  };
   for (const Layout layout : {Layout::Start, Layout::Raft, Layout::Watch, Layout::Storage,
                               Layout::Services, Layout::Fuzz}) {
     for (const QString& name : window_->debugger().panel_names()) {
@@ -365,7 +383,8 @@ TEST_F(WindowTest, APanelThatTheLayoutLeavesOutOpensBesideTheLargest) {
       const QWidget* dock = panel->parentWidget();
       EXPECT_FALSE(dock->isWindow()) << name.toStdString();
       EXPECT_GE(panel->width(), 200) << name.toStdString() << static_cast<int>(layout);
-      EXPECT_GE(panel->height(), 80) << name.toStdString() << static_cast<int>(layout);
+      EXPECT_GE(panel->height(), least_height(layout, name))
+          << name.toStdString() << static_cast<int>(layout);
     }
   }
 }

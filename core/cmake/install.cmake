@@ -32,7 +32,7 @@ endif()
 
 set(CPACK_GENERATOR DEB)
 set(CPACK_PACKAGE_CONTACT "Orrery's authors <orrery@example.org>")
-set(CPACK_PACKAGE_DESCRIPTION_SUMMARY "Model of an etcd cluster that you crank by hand")
+set(CPACK_PACKAGE_DESCRIPTION_SUMMARY "Educational etcd v3 with a deterministic simulator and visual debugger")
 set(CPACK_PACKAGE_DESCRIPTION "A whole etcd cluster in one window or terminal, one step at a time, with labs for a class.")
 set(CPACK_PACKAGING_INSTALL_PREFIX /usr)
 set(CPACK_STRIP_FILES ON)

@@ -65,8 +65,8 @@ void hear_client_card(const sim::World& world, const Item& item, Statements& sai
   said.say("stage", text("{} call {} via", who, last->first), part(item.name, ", client of ", ","));
 }
 
-void hear_watchers(const sim::World& world, Statements& said) {
-  for (const Item& item : draw_watchers(whole_scene(world)).items) {
+void hear_watchers(const Picture& watchers, Statements& said) {
+  for (const Item& item : watchers.items) {
     if (item.ref.kind != Ref::Kind::Watcher) continue;
     const std::string who = text("n{} {}", item.ref.member, item.ref.text);
     for (const Place& place : kPlaces) {
@@ -77,11 +77,9 @@ void hear_watchers(const sim::World& world, Statements& said) {
 }
 
 // Each stands below its group's title.
-void look_at_groups(const sim::World& world, std::uint32_t no, Statements& said) {
-  Scene scene = whole_scene(world);
-  scene.member = no;
+void look_at_groups(const Picture& watchers, std::uint32_t no, Statements& said) {
   std::string group;
-  for (const Item& item : draw_watchers(scene).items) {
+  for (const Item& item : watchers.items) {
     const std::string title = item.name.substr(0, item.name.find(':'));
     if (title == "synced" || title == "unsynced" || title == "victims" || title == "canceled")
       group = title;
@@ -103,9 +101,13 @@ void hear_clients(const sim::World& world, Statements& said) {
   for (const Item& item : draw_stage(whole_scene(world)).items) {
     if (item.ref.kind == Ref::Kind::Client) hear_client_card(world, item, said);
   }
-  hear_watchers(world, said);
+  Scene scene = whole_scene(world);
   for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
-    if (world.member(no).up()) look_at_groups(world, no, said);
+    if (!world.member(no).up()) continue;
+    scene.member = no;
+    const Picture watchers = draw_watchers(scene);
+    hear_watchers(watchers, said);
+    look_at_groups(watchers, no, said);
   }
 }
 

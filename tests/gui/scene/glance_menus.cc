@@ -45,6 +45,12 @@ std::vector<Offer> offers_in(const sim::World& world) {
   return out;
 }
 
+// `stall` writes keys, and a menu cannot know whether the cluster will accept them. The command reports the failure.
+bool is_failed_write(const Offer& offer, std::string_view error) {
+  return offer.command.starts_with("stall ") &&
+         error.find("stopped because a request failed: ") != std::string_view::npos;
+}
+
 }  // namespace
 
 void try_menus(const sim::Timeline& run, std::size_t turn, Statements& said) {
@@ -60,7 +66,7 @@ void try_menus(const sim::Timeline& run, std::size_t turn, Statements& said) {
     lang::Interpreter hand(run);
     const lang::Outcome outcome = hand.execute(*command);
     said.say("menus", "what is offered can be done", true);
-    if (outcome.error) {
+    if (outcome.error && !is_failed_write(one, outcome.error->detail)) {
       said.object(
           text("{}: \"{}\", {}: {}", one.title, one.words, one.command, outcome.error->detail));
     }

@@ -86,9 +86,11 @@ TEST(TwoTruths, AMessageOnItsWayBringsWhatIsntThereYet) {
   const std::string said = outlooks(waiting.world(), waiting.follower);
 
   const std::string next = text("entry {}", last.value() + 1);
-  EXPECT_NE(said.find(text("n{} has {} in memory.", waiting.follower, next)), std::string::npos)
+  EXPECT_NE(said.find(text("n{} accepts AppendEntries and appends {} in memory.", waiting.follower,
+                           next)),
+            std::string::npos)
       << said;
-  EXPECT_EQ(said.find(next + " already"), std::string::npos) << said;
+  EXPECT_EQ(said.find("already has " + next), std::string::npos) << said;
 }
 
 TEST(TwoTruths, WhoIsDownNoticesNothing) {

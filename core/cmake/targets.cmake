@@ -199,8 +199,9 @@ function(orrery_library name)
 endfunction()
 
 # orrery_test(NAME SOURCES a_test.cc ... USES raft ...): one gtest program NAME_test, its tests known to ctest.
+# OVERRIDES_CORE: the program defines its own versions of core functions, so it must link the core from archives only.
 function(orrery_test name)
-  cmake_parse_arguments(ARG "" "" "SOURCES;USES;LINKS" ${ARGN})
+  cmake_parse_arguments(ARG "OVERRIDES_CORE" "" "SOURCES;USES;LINKS" ${ARGN})
   add_executable(${name}_test ${ARG_SOURCES})
   target_include_directories(${name}_test
     PRIVATE ${PROJECT_SOURCE_DIR} ${PROJECT_BINARY_DIR}/generated)
@@ -214,6 +215,8 @@ function(orrery_test name)
   else()
     orrery_precompiled(${name}_test)
   endif()
-  orrery_hot_first(${name}_test)
+  if(NOT ARG_OVERRIDES_CORE)
+    orrery_hot_first(${name}_test)
+  endif()
   gtest_discover_tests(${name}_test DISCOVERY_TIMEOUT 60 PROPERTIES LABELS ${name})
 endfunction()

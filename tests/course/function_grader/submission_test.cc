@@ -129,14 +129,15 @@ TEST(BadSubmission, WithoutTheFunctionIsToldWhichOneIsMissing) {
       << grade.error().detail;
 }
 
-// The key is not in the place where the compiler works.
+// The key can be named relative to the include path, but it is not one of the core's headers.
 TEST(BadSubmission, ThatIncludesTheKeyIsRefused) {
   const auto grade = grade_with("",
                                 "#include \"../labs/05-commit-rule/key/commit.cc\"\n"
                                 "#define maybe_commit another\n");
 
   ASSERT_FALSE(grade);
-  EXPECT_NE(grade.error().detail.find("key/commit.cc: No such file"), std::string::npos)
+  EXPECT_NE(grade.error().detail.find("key/commit.cc; only the standard library"),
+            std::string::npos)
       << grade.error().detail;
 }
 
@@ -194,14 +195,14 @@ TEST(BadSubmission, ThatCompilesIntoGigabytesIsToldSo) {
       << grade.error().detail;
 }
 
-struct TrafficEvent {
+struct Misbehavior {
   const char* name;
   const char* code;
   const char* includes;
   const char* told;
 };
 
-class BadOperation : public testing::TestWithParam<TrafficEvent> {};
+class BadOperation : public testing::TestWithParam<Misbehavior> {};
 
 TEST_P(BadOperation, IsStoppedAndToldAndTheRestIsGraded) {
   const auto grade = grade_with(GetParam().code, GetParam().includes);
@@ -216,25 +217,25 @@ constexpr const char* kNothing = "";
 INSTANTIATE_TEST_SUITE_P(
     Submission, BadOperation,
     testing::Values(
-        TrafficEvent{"LoopsForEver", "for (volatile int i = 0;; i = i + 1) {}", kNothing,
-                     "had not returned"},
-        TrafficEvent{"TakesAllMemory",
-                     "std::vector<char*> all; while (true) all.push_back(new char[1 << 24]());",
-                     "#include <vector>\n", "its memory limit"},
-        TrafficEvent{"WritesAFile", "std::ofstream(\"/tmp/orrery-was-here\") << 1;",
-                     "#include <fstream>\n", "tried to open or change a file"},
-        TrafficEvent{"OpensASocket",
-                     "const int s = socket(AF_INET, SOCK_STREAM, 0); sockaddr_in a{}; "
-                     "a.sin_family = AF_INET; "
-                     "a.sin_port = htons(1); a.sin_addr.s_addr = htonl(INADDR_LOOPBACK); "
-                     "connect(s, reinterpret_cast<sockaddr*>(&a), sizeof a);",
-                     "#include <netinet/in.h>\n#include <sys/socket.h>\n",
-                     "tried to open a socket"},
-        TrafficEvent{"PrintsWithoutEnd", "while (true) std::puts(\"more and more\");",
-                     "#include <cstdio>\n", "printed more than"},
-        TrafficEvent{"CallsItselfForEver",
-                     "return maybe_commit(raft, Io{}) && raft.term == Term(1);", kNothing,
-                     "crashed"}),
+        Misbehavior{"LoopsForEver", "for (volatile int i = 0;; i = i + 1) {}", kNothing,
+                    "had not returned"},
+        // Depending on the allocator, it aborts or throws; both messages name the memory.
+        Misbehavior{"TakesAllMemory",
+                    "std::vector<char*> all; while (true) all.push_back(new char[1 << 24]());",
+                    "#include <vector>\n", "memory"},
+        Misbehavior{"WritesAFile", "std::ofstream(\"/tmp/orrery-was-here\") << 1;",
+                    "#include <fstream>\n", "tried to open or change a file"},
+        Misbehavior{"OpensASocket",
+                    "const int s = socket(AF_INET, SOCK_STREAM, 0); sockaddr_in a{}; "
+                    "a.sin_family = AF_INET; "
+                    "a.sin_port = htons(1); a.sin_addr.s_addr = htonl(INADDR_LOOPBACK); "
+                    "connect(s, reinterpret_cast<sockaddr*>(&a), sizeof a);",
+                    "#include <netinet/in.h>\n#include <sys/socket.h>\n", "tried to open a socket"},
+        Misbehavior{"PrintsWithoutEnd", "while (true) std::puts(\"more and more\");",
+                    "#include <cstdio>\n", "printed more than"},
+        Misbehavior{"CallsItselfForEver",
+                    "return maybe_commit(raft, Io{}) && raft.term == Term(1);", kNothing,
+                    "crashed"}),
     [](const auto& one) { return std::string(one.param.name); });
 
 // With the student's function in the cluster; standard input has nothing to say.

@@ -54,7 +54,8 @@ add_compile_options($<$<COMPILE_LANG_AND_ID:CXX,GNU>:--param=ggc-min-heapsize=52
 # The libraries that run in every simulator step, and that tests/bench measures. ORRERY_FAST optimizes these fully.
 # Everything else has the same flags with and without it, so tests/run reuses the objects that labs/start built.
 set(ORRERY_HOT
-  base proto raft disk wal backend mvcc watch lease auth compat server client sim linearizability invariants net)
+  base proto raft disk wal backend mvcc watch lease auth compat server client external_node sim linearizability
+  invariants net)
 list(TRANSFORM ORRERY_HOT PREPEND orrery_)
 
 # Light optimization. g++ compiles -Og a third faster than -O1, and faster than -O0, which inlines nothing.
@@ -93,10 +94,11 @@ function(orrery_linked_libraries target result)
 endfunction()
 
 # Gives a target one of a few shared precompiled headers, which saves two to five seconds per unit. They differ in what
-# they add to the standard library (the simulator's World, GoogleTest) and in optimization level. Call it after linking.
-# Without unity builds there is none, so that such a build finds missing includes.
+# they add to the standard library (the simulator's World, GoogleTest). Call it after linking.
+# Without unity builds there is none, so that such a build finds missing includes. The optimized core has none either:
+# with one, g++ 12 inlines less, and a put takes a tenth more instructions.
 function(orrery_precompiled target)
-  if(NOT ORRERY_UNITY OR ORRERY_PAGE)
+  if(NOT ORRERY_UNITY OR ORRERY_PAGE OR (ORRERY_FAST AND target IN_LIST ORRERY_HOT))
     return()
   endif()
   set(name orrery_pch)
@@ -112,8 +114,6 @@ function(orrery_precompiled target)
     string(APPEND name _gtest)
     list(APPEND headers <filesystem> <fstream> <gmock/gmock.h> <gtest/gtest.h>)
     list(APPEND links GTest::gmock)
-  elseif(ORRERY_FAST AND target IN_LIST ORRERY_HOT)
-    string(APPEND name _fast)
   endif()
   if(NOT TARGET ${name})
     file(CONFIGURE OUTPUT ${PROJECT_BINARY_DIR}/generated/${name}.cc CONTENT "")
@@ -121,9 +121,7 @@ function(orrery_precompiled target)
     target_include_directories(${name} PRIVATE ${PROJECT_SOURCE_DIR}/core ${PROJECT_SOURCE_DIR}/core/cluster)
     target_link_libraries(${name} PRIVATE orrery_warnings ${links})
     target_precompile_headers(${name} PRIVATE ${headers})
-    if(NOT name MATCHES "_fast$")
-      orrery_optimize_lightly(${name})
-    endif()
+    orrery_optimize_lightly(${name})
   endif()
   target_precompile_headers(${target} REUSE_FROM ${name})
 endfunction()

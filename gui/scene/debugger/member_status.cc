@@ -62,7 +62,8 @@ MemberLog::MemberLog(const server::Member& member) {
     return;
   }
   // Decoding a long WAL takes longer than a frame, and a crashed member's disk does not change.
-  thread_local std::map<std::uint32_t, std::pair<Digest, std::shared_ptr<const OnDisk>>> cache;
+  // Only the GUI thread draws, and WebAssembly has no thread-local destructors.
+  static std::map<std::uint32_t, std::pair<Digest, std::shared_ptr<const OnDisk>>> cache;
   auto& [known, log] = cache[member.no()];
   const Digest digest = digest_of(member.disk());
   if (log == nullptr || known != digest) {

@@ -56,7 +56,9 @@ async function reloadAndGoBack() {
   const isRestored = `document.getElementById('where')?.textContent === '${where}' &&
     document.getElementById('panel-pinned').textContent.includes('n1.rev')`;
   await page.until(`location.hash.includes('step=${await step()}&')`);
-  await page.ask('document.getElementById("where").textContent = ""; location.reload()');
+  await page.ask('document.getElementById("where").textContent = ""; setTimeout(() => location.reload())');
+  // A query that meets the navigation fails or is never answered.
+  await new Promise((resume) => setTimeout(resume, 2000));
   await page.until(isRestored);
   assert.match(await page.text('#panel-breakpoints'), /key hello/);
   await page.ask('history.back()');

@@ -48,14 +48,14 @@ int check_labs(const CheckLabOptions& options);
 
 int new_lab(const std::string& name);
 
-struct HandOutOptions {
+struct StarterOptions {
   std::string what;  // a lab's number, name or folder
   std::string to;    // a folder, or a *.zip
   std::string student;
   std::string language;  // language of the starter code; empty = the lab itself
 };
 
-int hand_out(const HandOutOptions& options);
+int hand_out(const StarterOptions& options);
 
 // Serves the debugger to a class's browsers. `words` are the remaining arguments. Returns only if it fails to start.
 int classroom(const std::vector<std::string>& words);

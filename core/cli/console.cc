@@ -6,7 +6,7 @@
 #include "cli/commands.h"
 #include "cli/print.h"
 #include "cli/repl.h"
-#include "cli/terminal_output.h"
+#include "cli/script_terminal_io.h"
 #include "course/lab_catalog.h"
 #include "script/console/show/world_terms.h"
 #include "script/language/parser.h"

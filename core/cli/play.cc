@@ -3,13 +3,13 @@
 #include "base/text.h"
 #include "cli/commands.h"
 #include "cli/print.h"
-#include "cli/terminal_output.h"
+#include "cli/script_terminal_io.h"
 #include "course/lab_catalog.h"
-#include "course/scene_output.h"
+#include "course/script_output_format.h"
 #include "course/script_player.h"
 #include "platform/files.h"
 #include "platform/terminal.h"
-#include "sim/narration/naming.h"
+#include "sim/narration/key_and_entry_format.h"
 
 namespace orrery::cli {
 

@@ -161,7 +161,7 @@ bool Conversation::take_typed(const std::string& line) {
   return stays;
 }
 
-Result<lang::Understood> Conversation::read(const lang::SourceLine& line) {
+Result<lang::TranslatedCommand> Conversation::read(const lang::SourceLine& line) {
   return shell_.read(line, session_.interpreter().world().member_count());
 }
 

@@ -9,8 +9,8 @@
 #include <string>
 
 #include "course/file_session.h"
-#include "course/scene_output.h"
-#include "net/server/stepped_server.h"
+#include "course/script_output_format.h"
+#include "net/server/debugger_api_server.h"
 #include "platform/line_editor.h"
 #include "script/language/script.h"
 #include "script/language/shell/shell.h"
@@ -49,7 +49,7 @@ class Conversation {
 
  private:
   bool take_typed(const std::string& line);
-  Result<lang::Understood> read(const lang::SourceLine& line);
+  Result<lang::TranslatedCommand> read(const lang::SourceLine& line);
   Result<lang::SourceLine> answered(lang::SourceLine line);
   Result<std::string> answer_of(const lang::SourceLine& line);
   bool take_line(lang::SourceLine source);

@@ -5,7 +5,7 @@
 #include "cli/commands.h"
 #include "cli/print.h"
 #include "course/file_session.h"
-#include "course/scene_output.h"
+#include "course/script_output_format.h"
 #include "platform/files.h"
 #include "script/console/violation_log.h"
 #include "tools/raft_script/script.h"

@@ -3,7 +3,7 @@
 #include "base/text.h"
 #include "cli/print.h"
 #include "cli/repl.h"
-#include "cli/terminal_output.h"
+#include "cli/script_terminal_io.h"
 #include "net/etcd/serving/auth_token.h"
 #include "net/etcd/serving/live_console.h"
 #include "net/etcd/serving/release_flag.h"

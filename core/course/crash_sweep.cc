@@ -4,7 +4,7 @@
 
 #include "base/text.h"
 #include "script/console/replay_searches.h"
-#include "script/console/show/settled.h"
+#include "script/console/show/quiescence_check.h"
 #include "script/console/show/world_terms.h"
 #include "sim/invariants/world_checks.h"
 

@@ -10,7 +10,7 @@
 #include "platform/archive/unpack.h"
 #include "platform/data_dir.h"
 #include "platform/files.h"
-#include "script/console/prose_match.h"
+#include "script/console/expected_output_comparison.h"
 #include "script/console/runs/run_file.h"
 #include "script/console/show/world_terms.h"
 #include "script/etcdctl/etcdctl.h"

@@ -5,8 +5,8 @@
 #include <optional>
 #include <utility>
 
+#include "base/orrery_version.h"
 #include "base/text.h"
-#include "base/version_string.h"
 #include "course/scoring/goal_text.h"
 #include "course/scoring/question_scores.h"
 #include "course/scoring/unmet_goals.h"

@@ -17,7 +17,7 @@
 
 #include "course/lab_progress.h"
 #include "course/lab_record.h"
-#include "course/scoring/lost_point.h"
+#include "course/scoring/point_deduction.h"
 
 namespace orrery::lab {
 

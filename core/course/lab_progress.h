@@ -15,7 +15,7 @@
 #include <string_view>
 #include <vector>
 
-#include "course/part_focus.h"
+#include "course/lab_initial_view.h"
 #include "course/script_player.h"
 #include "course/student_invariants.h"
 #include "course/task_limits.h"

@@ -4,8 +4,8 @@
 
 #include "base/assert.h"
 #include "base/digest.h"
+#include "base/orrery_version.h"
 #include "base/text.h"
-#include "base/version_string.h"
 #include "course/lab_catalog.h"
 #include "course/lab_record_format.h"
 #include "platform/files.h"

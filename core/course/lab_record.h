@@ -13,7 +13,7 @@
 #include <vector>
 
 #include "base/result.h"
-#include "course/scoring/lost_point.h"
+#include "course/scoring/point_deduction.h"
 #include "script/language/command.h"
 #include "sim/timeline.h"
 

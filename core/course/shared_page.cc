@@ -8,14 +8,14 @@
 #include "base/strings/excerpt.h"
 #include "base/text.h"
 #include "course/command_tokens.h"
-#include "script/console/runs/embedded_run.h"
 #include "script/console/runs/run_file.h"
+#include "script/console/runs/run_in_html.h"
 #include "script/console/runs/saved_run.h"
 #include "script/console/violation_log.h"
 #include "script/language/text/duration.h"
-#include "sim/look_up.h"
 #include "sim/narration/branch_summary.h"
-#include "sim/narration/naming.h"
+#include "sim/narration/key_and_entry_format.h"
+#include "sim/world_lookups.h"
 
 namespace orrery::lab {
 namespace {

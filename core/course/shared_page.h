@@ -1,6 +1,6 @@
 // Exports a run as a self-contained HTML page with its narration, a diagram, the script and the saved run (`orrery
 // share`). The page fetches nothing, so it keeps working offline, and Orrery can load the run from it
-// (script/console/runs/embedded_run.h). With the web app that labs/page builds, the cluster also runs in the page.
+// (script/console/runs/run_in_html.h). With the web app that labs/page builds, the cluster also runs in the page.
 // The text remains for browsers without scripting.
 #pragma once
 

@@ -19,9 +19,9 @@ add_custom_command(OUTPUT ${descriptors}.cc
 # Without gRPC's library and without descriptors: what a world with callers needs, and what tests of it need.
 orrery_library(net
   SOURCES
-    ${descriptors}.cc api/debug_vars.cc api/extra_services.cc api/go_formatting.cc api/http_access.cc
-    api/http_pages.cc api/operation_count.cc api/peer_metrics.cc api/placeholder_metrics.cc api/range_stream.cc
-    api/rpc_events.cc server/call_table.cc server/health_probes.cc server/live_world.cc
+    ${descriptors}.cc api/debug_vars.cc api/lock_election_messages.cc api/go_formatting.cc api/http_access.cc
+    api/version_metrics_pages.cc api/kv_operation_metrics.cc api/peer_metrics.cc api/placeholder_metrics.cc api/range_stream.cc
+    api/rpc_events.cc server/open_client_calls.cc server/health_probes.cc server/live_world.cc
     server/lock_election_services.cc transport/grpc_call.cc transport/grpc_connection.cc transport/reflection.cc
   USES base proto client server sim console
   LINKS ${NGHTTP2_LIBRARY})
@@ -39,8 +39,8 @@ orrery_library(net_server
     peer/clock_probe.cc peer/cluster_view.cc peer/dial.cc peer/incoming_connection.cc peer/message_stream.cc
     peer/outgoing_connection.cc peer/peer_calls.cc peer/peer_connection.cc peer/peer_identity.cc
     peer/peer_transport.cc peer/peer_warnings.cc server/dispatcher.cc server/endpoints.cc server/live_server.cc
-    server/live_server_peers.cc server/missing_wal.cc server/process_metrics.cc server/record_file.cc
-    server/remote_members.cc server/stepped_server.cc server/token_exchange.cc tls/address_check.cc tls/peer_tls.cc
+    server/live_server_peers.cc server/start_without_wal.cc server/process_metrics.cc server/run_recording_file.cc
+    server/remote_members.cc server/debugger_api_server.cc server/jwt_translation.cc tls/address_check.cc tls/peer_tls.cc
     tls/self_signed.cc tls/tls_context.cc tls/tls_stream.cc tls/tls_terminator.cc tls/token_key.cc
     transport/acceptor.cc transport/grpc_server.cc transport/http_server.cc transport/sockets.cc
     transport/websocket_connection.cc
@@ -50,6 +50,6 @@ orrery_library(net_server
 # Clients of any etcd. They alone need gRPC's own library, and the window needs none of them.
 orrery_library(net_client
   SOURCES
-    client/answer_lines.cc client/grpc_client.cc client/grpc_client_stream.cc
+    client/response_normalization.cc client/grpc_client.cc client/grpc_client_stream.cc
   USES base proto server net net_json
   LINKS gRPC::grpc++ protobuf::libprotobuf)

@@ -10,7 +10,7 @@
 #include <string_view>
 
 #include "base/containers/copy_on_write.h"
-#include "base/containers/one_of.h"
+#include "base/containers/tagged_union.h"
 #include "base/field_reflection.h"
 #include "base/result.h"
 #include "compat/bug_switches.h"
@@ -240,7 +240,7 @@ using Action = Choice<ActionKinds>;
 std::string to_text(const Action& action);
 std::string to_text(const MessageId& message);
 std::string to_text(const ChannelId& channel);
-// "arrive n1 8211f1d0f64f3269 append message CAMQ..." and back. arrival_text.cc
+// "arrive n1 8211f1d0f64f3269 append message CAMQ..." and back. remote_message_format.cc
 std::string to_text(const Arrive& arrival);
 Result<Action> parse_arrival(std::string_view line);
 

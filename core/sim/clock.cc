@@ -50,7 +50,7 @@ void Clock::set_pace(Nanos moment, std::uint32_t pace) {
 }
 
 Nanos World::clock_of(std::uint32_t no, Nanos moment) const {
-  if (!elsewhere_.joined.empty()) return Joined::clock_of(*this, no, moment);
+  if (!elsewhere_.joined.empty()) return MergedCluster::clock_of(*this, no, moment);
   const Clock* clock = clocks_.empty() ? nullptr : clocks_.find(no);
   return clock == nullptr ? moment : clock->at(moment);
 }

@@ -192,8 +192,8 @@ void World::unschedule_head(const ChannelId& id) {
 
 void World::run_errands(ActionContext& effects, server::Effects& step, std::uint32_t client) {
   flush(step);
-  client::Errands errands = edit_client(client).take_errands();
-  for (client::ExternalClientNews& told : errands.told) told_.push_back(std::move(told));
+  client::PendingClientWork errands = edit_client(client).take_errands();
+  for (client::ExternalClientResponse& told : errands.told) told_.push_back(std::move(told));
   const auto& calls = (*clients_.find(client))->calls();
   for (const std::uint64_t call : errands.opened) {
     event_queue_.put(EventQueueKey{calls.find(call)->deadline, deadline_subject(client, call)},

@@ -5,7 +5,7 @@
 #include "base/json_string.h"
 #include "base/text.h"
 #include "sim/external_node/node.h"
-#include "sim/external_nodes.h"
+#include "sim/external_node_interface.h"
 #include "sim/world.h"
 
 namespace orrery::sim {

@@ -15,7 +15,7 @@ using server::Address;
 
 namespace {
 
-// Clients below it are people at a console; from there on callers from outside (net/server/call_table.h).
+// Clients below it are people at a console; from there on callers from outside (net/server/open_client_calls.h).
 constexpr std::uint32_t kFirstCaller = 101;
 
 // Each member has its own clients: they take turns.
@@ -53,7 +53,7 @@ Result<client::ClientCommand> own_command(client::ClientCommand command, std::ui
                    [&](client::BeginPoll& one) { turn(one.via); },
                    [&](client::BeginProgram& one) { turn(one.via); },
                    [&](client::ExternalClientCommand& one) {
-                     if (auto* ask = get_if<client::ExternalClientAsk>(&one)) turn(ask->via);
+                     if (auto* ask = get_if<client::ExternalClientRequest>(&one)) turn(ask->via);
                      if (auto* watch = get_if<client::ExternalClientWatch>(&one)) turn(watch->via);
                    },
                    [](auto&) {}},
@@ -68,8 +68,8 @@ Result<client::ClientCommand> own_command(client::ClientCommand command, std::ui
 
 // -- what happens
 
-Result<void> Joined::perform_in(World& common, std::uint32_t no, const Action& own,
-                                const Guards& guards, std::vector<std::string>* notes) {
+Result<void> MergedCluster::perform_in(World& common, std::uint32_t no, const Action& own,
+                                       const Guards& guards, std::vector<std::string>* notes) {
   if (no < 1 || no > current.size())
     return fail(Errc::WrongUse, text("there is no member n{}", no));
   World& world = worlds[current[no - 1]].edit();
@@ -87,8 +87,8 @@ Result<void> Joined::perform_in(World& common, std::uint32_t no, const Action& o
   return {};
 }
 
-Result<void> Joined::arrive(World& common, const Arrive& action, const Guards& guards,
-                            std::vector<std::string>* notes) {
+Result<void> MergedCluster::arrive(World& common, const Arrive& action, const Guards& guards,
+                                   std::vector<std::string>* notes) {
   Arrive own = action;
   own.member = 1;
   const auto done = perform_in(common, action.member, Action(std::move(own)), guards, notes);
@@ -110,8 +110,8 @@ Result<void> Joined::arrive(World& common, const Arrive& action, const Guards& g
   return done;
 }
 
-Result<void> Joined::deliver(World& common, const Deliver& action, const Guards& guards,
-                             std::vector<std::string>* notes) {
+Result<void> MergedCluster::deliver(World& common, const Deliver& action, const Guards& guards,
+                                    std::vector<std::string>* notes) {
   const MessageId& id = action.message;
   const ChannelId channel{id.from, id.to, id.channel};
   const std::uint32_t holder = holder_of(channel);
@@ -137,7 +137,7 @@ Result<void> Joined::deliver(World& common, const Deliver& action, const Guards&
                     notes);
 }
 
-Result<void> Joined::drop(World& common, const Drop& action, const Guards& guards) {
+Result<void> MergedCluster::drop(World& common, const Drop& action, const Guards& guards) {
   const MessageId& id = action.message;
   const ChannelId channel{id.from, id.to, id.channel};
   const std::uint32_t holder = holder_of(channel);
@@ -162,7 +162,7 @@ Result<void> Joined::drop(World& common, const Drop& action, const Guards& guard
 }
 
 // Its clock shows the common time, if nothing of its own is due before.
-void Joined::wake_up(World& common, std::uint32_t member, const Guards& guards) {
+void MergedCluster::wake_up(World& common, std::uint32_t member, const Guards& guards) {
   const World& world = world_of(member);
   const Nanos now = clock_of(world, common.now_);
   const auto due = world.next_due();
@@ -171,7 +171,7 @@ void Joined::wake_up(World& common, std::uint32_t member, const Guards& guards) 
   check(done.has_value(), "time passes where nothing is due");
 }
 
-Result<void> Joined::wait(World& common, const Wait& action, const Guards& guards) {
+Result<void> MergedCluster::wait(World& common, const Wait& action, const Guards& guards) {
   if (action.member != 0) {
     return perform_in(common, action.member, Wait{.until = action.until}, guards, nullptr);
   }
@@ -186,7 +186,7 @@ Result<void> Joined::wait(World& common, const Wait& action, const Guards& guard
 }
 
 // The member's next process, in a world of its own.
-Result<void> Joined::go_on(World& common, std::uint32_t member) {
+Result<void> MergedCluster::go_on(World& common, std::uint32_t member) {
   const auto& configs = common.config_.worlds;
   std::size_t next =
       member >= 1 && member <= current.size() ? current[member - 1] + 1 : worlds.size();
@@ -211,8 +211,8 @@ Result<void> Joined::go_on(World& common, std::uint32_t member) {
 }
 
 // What is on its way to a dead process is lost.
-Result<void> Joined::crash(World& common, const Crash& action, const Guards& guards,
-                           std::vector<std::string>* notes) {
+Result<void> MergedCluster::crash(World& common, const Crash& action, const Guards& guards,
+                                  std::vector<std::string>* notes) {
   const auto done = perform_in(common, action.member,
                                Crash{.member = 1, .survivors = action.survivors}, guards, notes);
   if (!done) return done;
@@ -227,8 +227,8 @@ Result<void> Joined::crash(World& common, const Crash& action, const Guards& gua
   return done;
 }
 
-Action Joined::common_action(const World& common, std::uint32_t member, Action own) {
-  const Joined& joined = *common.elsewhere_.joined.front();
+Action MergedCluster::common_action(const World& common, std::uint32_t member, Action own) {
+  const MergedCluster& joined = *common.elsewhere_.joined.front();
   const auto members = static_cast<std::uint32_t>(joined.current.size());
   // Each member's record has numbered its callers for itself.
   const auto caller = [&](std::uint32_t client) {
@@ -251,7 +251,7 @@ Action Joined::common_action(const World& common, std::uint32_t member, Action o
                      a.client = caller(a.client);
                      auto* external_client = get_if<client::ExternalClientCommand>(&a.command);
                      if (external_client == nullptr) return;
-                     if (auto* ask = get_if<client::ExternalClientAsk>(external_client))
+                     if (auto* ask = get_if<client::ExternalClientRequest>(external_client))
                        ask->via = member;
                      if (auto* watch = get_if<client::ExternalClientWatch>(external_client))
                        watch->via = member;
@@ -266,14 +266,14 @@ Action Joined::common_action(const World& common, std::uint32_t member, Action o
   return own;
 }
 
-bool Joined::is_of_links(const Action& action) {
+bool MergedCluster::is_of_links(const Action& action) {
   return holds_alternative<Cut>(action) || holds_alternative<HealLink>(action) ||
          holds_alternative<Hold>(action) || holds_alternative<ReleaseHold>(action);
 }
 
 // A caller's record says when it called; a person calls now.
-Result<void> Joined::submit(World& common, const Submit& action, const Guards& guards,
-                            std::vector<std::string>* notes) {
+Result<void> MergedCluster::submit(World& common, const Submit& action, const Guards& guards,
+                                   std::vector<std::string>* notes) {
   if (action.client == 0) return fail(Errc::WrongUse, "clients are named c1, c2, ...");
   const std::uint32_t member = member_of_client(action.client, current.size());
   auto command = own_command(action.command, action.client, member);
@@ -283,9 +283,9 @@ Result<void> Joined::submit(World& common, const Submit& action, const Guards& g
                     guards, notes);
 }
 
-Result<void> Joined::perform(World& common, const Action& action, const Guards& guards,
-                             std::vector<std::string>* notes) {
-  Joined& joined = common.elsewhere_.joined.front().edit();
+Result<void> MergedCluster::perform(World& common, const Action& action, const Guards& guards,
+                                    std::vector<std::string>* notes) {
+  MergedCluster& joined = common.elsewhere_.joined.front().edit();
   const auto in = [&](std::uint32_t member, const Action& own) {
     return joined.perform_in(common, member, own, guards, notes);
   };

@@ -1,4 +1,4 @@
-// Joined merges the recordings of members that ran in separate processes into one cluster view. Each member stays in
+// MergedCluster merges the recordings of members that ran in separate processes into one cluster view. Each member stays in
 // its own world, with its own clock, random values and member numbering, so its actions replay exactly. After each
 // step, the merged world shows the result under a common numbering.
 // A message between members is in flight until an Arrive action delivers it, or the default schedule if no recording
@@ -12,23 +12,23 @@
 #include <string>
 #include <vector>
 
+#include "base/condition_trace.h"
 #include "base/containers/copy_on_write.h"
 #include "base/containers/ordered_map.h"
 #include "base/containers/sequence.h"
-#include "base/guards.h"
 #include "base/result.h"
 #include "sim/world.h"
 
 namespace orrery::sim {
 
-struct Joined {
+struct MergedCluster {
   std::vector<Shared<World>> worlds;                 // as the configuration has them
   std::vector<std::size_t> current;                  // by member, n1 first: which of them it is in
   OrderedMap<ChannelId, Sequence<InFlight>> on_way;  // sent, and not arrived; common numbers
   std::vector<NodeId> strangers;  // members that no world has: numbered behind the others
 
   ORRERY_FIELDS(worlds, current, on_way, strangers);
-  friend bool operator==(const Joined&, const Joined&) = default;
+  friend bool operator==(const MergedCluster&, const MergedCluster&) = default;
 
   // -- what World calls
 

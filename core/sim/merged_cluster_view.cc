@@ -21,14 +21,14 @@ constexpr Nanos kFlight = millis(1);
 
 // -- numbers
 
-NodeId Joined::id_of(std::uint32_t no) const {
+NodeId MergedCluster::id_of(std::uint32_t no) const {
   if (no == 0) return NodeId(0);
   if (no <= current.size()) return world_of(no).member(1).id();
   const std::size_t at = no - current.size() - 1;
   return at < strangers.size() ? strangers[at] : NodeId(0);
 }
 
-std::uint32_t Joined::number_of(NodeId id) const {
+std::uint32_t MergedCluster::number_of(NodeId id) const {
   const auto members = static_cast<std::uint32_t>(current.size());
   for (std::uint32_t no = 1; no <= members; ++no) {
     if (id_of(no) == id) return no;
@@ -38,32 +38,32 @@ std::uint32_t Joined::number_of(NodeId id) const {
   return members + static_cast<std::uint32_t>(found - strangers.begin()) + 1;
 }
 
-std::uint32_t Joined::common_number(std::uint32_t member, std::uint32_t own) const {
+std::uint32_t MergedCluster::common_number(std::uint32_t member, std::uint32_t own) const {
   if (own == 1) return member;
   const auto& peers = world_of(member).member(1).plan().peers;
   return own >= 1 && own <= peers.size() ? number_of(peers[own - 1].id) : own;
 }
 
-std::uint32_t Joined::own_number(std::uint32_t member, std::uint32_t common) const {
+std::uint32_t MergedCluster::own_number(std::uint32_t member, std::uint32_t common) const {
   if (common == member) return 1;
   const NodeId id = id_of(common);
   return id == NodeId(0) ? common : world_of(member).member(1).plan().number_of(id);
 }
 
 // Returns the member that holds the channel: the receiver, or the sender if the receiver is a client.
-std::uint32_t Joined::holder_of(const ChannelId& common) const {
+std::uint32_t MergedCluster::holder_of(const ChannelId& common) const {
   const Address& member = common.to.kind == Address::Kind::Member ? common.to : common.from;
   return member.no <= current.size() ? member.no : 0;
 }
 
-ChannelId Joined::common_channel(std::uint32_t member, ChannelId own) const {
+ChannelId MergedCluster::common_channel(std::uint32_t member, ChannelId own) const {
   for (Address* end : {&own.from, &own.to}) {
     if (end->kind == Address::Kind::Member) end->no = common_number(member, end->no);
   }
   return own;
 }
 
-ChannelId Joined::own_channel(std::uint32_t member, ChannelId common) const {
+ChannelId MergedCluster::own_channel(std::uint32_t member, ChannelId common) const {
   for (Address* end : {&common.from, &common.to}) {
     if (end->kind == Address::Kind::Member) end->no = own_number(member, end->no);
   }
@@ -72,7 +72,7 @@ ChannelId Joined::own_channel(std::uint32_t member, ChannelId common) const {
 
 // -- what is shown
 
-Joined::Before::Before(const World& world)
+MergedCluster::Before::Before(const World& world)
     : channels(world.network().channels()),
       event_queue(world.event_queue()),
       clients(world.clients()),
@@ -80,8 +80,8 @@ Joined::Before::Before(const World& world)
       installs(world.member(1).installs()),
       restarts(world.member(1).restarts()) {}
 
-void Joined::begin(World& common) {
-  Joined joined;
+void MergedCluster::begin(World& common) {
+  MergedCluster joined;
   for (const WorldConfig& config : common.config_.worlds) {
     joined.worlds.push_back(Shared<World>(World(config)));
     if (config.joins_as != joined.current.size() + 1) continue;
@@ -102,7 +102,7 @@ void Joined::begin(World& common) {
 }
 
 // The members in their common order, as far as this one knows them.
-void Joined::show_plan(World& common, std::uint32_t no) {
+void MergedCluster::show_plan(World& common, std::uint32_t no) {
   const server::ClusterPlan& own = world_of(no).member(1).plan();
   server::ClusterPlan plan = own;
   for (const auto& peer : own.peers) {
@@ -123,7 +123,7 @@ void Joined::show_plan(World& common, std::uint32_t no) {
   common.edit_member(no).set_plan(std::move(plan));
 }
 
-void Joined::show_member(World& common, std::uint32_t no) const {
+void MergedCluster::show_member(World& common, std::uint32_t no) const {
   const World& world = world_of(no);
   const Member& own = world.member(1);
   Member& shown = common.edit_member(no);
@@ -144,7 +144,8 @@ void Joined::show_member(World& common, std::uint32_t no) const {
 }
 
 // Messages have their rows by what the common network shows.
-void Joined::show_row(World& common, std::uint32_t member, EventQueueKey own, bool is_there) const {
+void MergedCluster::show_row(World& common, std::uint32_t member, EventQueueKey own,
+                             bool is_there) const {
   if (own.subject.kind == Subject::Kind::Message) return;
   if (own.subject.kind == Subject::Kind::Lane) own.subject.owner = member;
   own.due = own.due + world_of(member).config().ahead.value();
@@ -155,7 +156,7 @@ void Joined::show_row(World& common, std::uint32_t member, EventQueueKey own, bo
   }
 }
 
-void Joined::show_channel(World& common, const ChannelId& id) const {
+void MergedCluster::show_channel(World& common, const ChannelId& id) const {
   const std::uint32_t holder = holder_of(id);
   if (holder == 0) return;
   const World& world = world_of(holder);
@@ -179,7 +180,7 @@ void Joined::show_channel(World& common, const ChannelId& id) const {
   common.schedule_head(id);
 }
 
-void Joined::show(World& common, std::uint32_t no, const Before& before) {
+void MergedCluster::show(World& common, std::uint32_t no, const Before& before) {
   const World& world = world_of(no);
   const Member& member = world.member(1);
   common.now_ = std::max(common.now_, world.now() + world.config().ahead.value());
@@ -203,17 +204,17 @@ void Joined::show(World& common, std::uint32_t no, const Before& before) {
   difference(before.channels, world.network().channels(),
              [&](const ChannelId& id, const auto*, const auto*) { changed.push_back(id); });
   for (const ChannelId& id : changed) show_channel(common, common_channel(no, id));
-  for (const client::ExternalClientNews& told : world.told()) common.told_.push_back(told);
+  for (const client::ExternalClientResponse& told : world.told()) common.told_.push_back(told);
 }
 
 // Raft's own messages are in flight before they arrive.
-const raftpb::Message* Joined::message_in(const server::Payload& payload) {
+const raftpb::Message* MergedCluster::message_in(const server::Payload& payload) {
   if (const auto* post = get_if<Shared<server::SnapshotPost>>(&payload)) return &(*post)->message;
   return get_if<raftpb::Message>(&payload);
 }
 
 // What members ask each other over HTTP is seen when it has arrived.
-void Joined::send(World& common, std::uint32_t member, std::vector<std::string>* notes) {
+void MergedCluster::send(World& common, std::uint32_t member, std::vector<std::string>* notes) {
   const std::vector<Packet> packets = world_of(member).elsewhere().outgoing;
   for (const Packet& packet : packets) {
     const ChannelId id = common_channel(member, {packet.from, packet.to, packet.channel});
@@ -234,12 +235,12 @@ void Joined::send(World& common, std::uint32_t member, std::vector<std::string>*
   }
 }
 
-Nanos Joined::clock_of(const World& own, Nanos moment) {
+Nanos MergedCluster::clock_of(const World& own, Nanos moment) {
   return Nanos(std::max<std::int64_t>(moment - own.config().ahead, 0));
 }
 
-Nanos Joined::clock_of(const World& common, std::uint32_t member, Nanos moment) {
-  const Joined& joined = *common.elsewhere_.joined.front();
+Nanos MergedCluster::clock_of(const World& common, std::uint32_t member, Nanos moment) {
+  const MergedCluster& joined = *common.elsewhere_.joined.front();
   const bool is_there = member >= 1 && member <= joined.current.size();
   return is_there ? clock_of(joined.world_of(member), moment) : moment;
 }

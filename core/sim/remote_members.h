@@ -9,12 +9,12 @@
 
 namespace orrery::sim {
 
-struct Joined;  // merged_cluster.h
+struct MergedCluster;  // merged_cluster.h
 
 struct RemoteMembers {
   std::vector<server::Packet>
       outgoing;  // what the last action has sent there: gone with the next one
-  std::vector<Shared<Joined>>
+  std::vector<Shared<MergedCluster>>
       joined;  // one where a world shows the runs of several processes, else none
 };
 

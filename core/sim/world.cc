@@ -36,7 +36,7 @@ bool operator==(const World& a, const World& b) {
 
 World::World(WorldConfig config) : config_(std::move(config)) {
   if (!config_.worlds.empty()) {
-    Joined::begin(*this);
+    MergedCluster::begin(*this);
     return;
   }
   const Guards guards;
@@ -144,10 +144,10 @@ Result<void> World::perform_guarded(const Action& action, const Guards& guards,
   ActionContext effects{.guards = guards, .notes = notes};
   told_.clear();
   elsewhere_.outgoing.clear();
-  const bool is_own = elsewhere_.joined.empty() || Joined::is_of_links(action);
+  const bool is_own = elsewhere_.joined.empty() || MergedCluster::is_of_links(action);
   const Result<void> done =
       is_own ? visit([&](const auto& held) { return act(effects, held); }, action)
-             : Joined::perform(*this, action, guards, notes);
+             : MergedCluster::perform(*this, action, guards, notes);
   if (done) ++steps_;
   return done;
 }

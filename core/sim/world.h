@@ -14,10 +14,10 @@
 #include <string>
 #include <vector>
 
+#include "base/condition_trace.h"
 #include "base/containers/copy_on_write.h"
 #include "base/containers/ordered_map.h"
 #include "base/field_reflection.h"
-#include "base/guards.h"
 #include "base/result.h"
 #include "base/strong_types.h"
 #include "server/effects.h"
@@ -120,7 +120,7 @@ class World {
   // What the default schedule leaves alone.
   const OrderedMap<Subject, bool>& held() const { return held_; }
   // The last action's responses to external clients. The next action clears them.
-  const std::vector<client::ExternalClientNews>& told() const { return told_; }
+  const std::vector<client::ExternalClientResponse>& told() const { return told_; }
   // Of members that live in processes of their own.
   const RemoteMembers& elsewhere() const { return elsewhere_; }
   // The number of the member with this Raft id; 0 = none.
@@ -141,7 +141,7 @@ class World {
 
  private:
   friend std::vector<std::string> event_queue_violations(const World& world);
-  friend struct Joined;
+  friend struct MergedCluster;
 
   struct ActionContext;  // what one perform accumulates
 
@@ -203,7 +203,7 @@ class World {
   OrderedMap<EventQueueKey, bool> event_queue_;
   OrderedMap<Subject, bool> held_;
   OrderedMap<std::uint32_t, Clock> clocks_;
-  std::vector<client::ExternalClientNews> told_;
+  std::vector<client::ExternalClientResponse> told_;
   RemoteMembers elsewhere_;
 };
 

@@ -25,7 +25,7 @@
 #include <QTextStream>
 
 #include "base/allocator.h"
-#include "base/version_string.h"
+#include "base/orrery_version.h"
 #include "gui/qt/classroom_client.h"
 #include "gui/qt/paint/qt_strings.h"
 #include "gui/qt/render.h"

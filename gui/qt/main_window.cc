@@ -9,7 +9,7 @@
 #include "gui/qt/lab_guide/lab_panel.h"
 #include "gui/qt/paint/qt_strings.h"
 #include "gui/qt/panels/next_steps_panel.h"
-#include "gui/scene/queries/describe.h"
+#include "gui/scene/queries/labels_and_tooltips.h"
 
 namespace orrery::gui {
 
@@ -144,7 +144,7 @@ void MainWindow::connect_session() {
 }
 
 void MainWindow::connect_guide(Guide& guide) {
-  connect(&guide.proof(), &Proof::changed, this, [this, &guide] {
+  connect(&guide.proof(), &AnswerReveal::changed, this, [this, &guide] {
     if (!guide.proof().is_playing()) follow_question();
   });
   connect(&guide, &Guide::result_wanted, this, [this] { show_view(WindowView::Result); });

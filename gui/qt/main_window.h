@@ -1,7 +1,7 @@
 // MainWindow is the application's only top-level window: its pages, menus, keys and files.
 // Every command is listed once in commands(), from which the menus, the shortcuts and the key reference are built.
 // Pages do not know each other and are created when they are first shown.
-//   files: main_window.cc (pages), commands.cc and run_commands.cc (menus), keys.cc (key routing), key_help.cc,
+//   files: main_window.cc (pages), commands.cc and run_commands.cc (menus), keyboard_shortcuts.cc (key routing), key_help.cc,
 //          files.cc (open, save, drop), progress.cc (long operations), notices.cc, saved_settings.cc
 #pragma once
 
@@ -157,7 +157,7 @@ class MainWindow : public QMainWindow {
   // -- key_help.cc
   void show_keys();
 
-  // -- keys.cc
+  // -- keyboard_shortcuts.cc
   bool is_typing() const;
   bool on_key(const QKeyCombination& pressed);
   // These return whether the key was handled, or nothing if a menu command may take it.

@@ -6,7 +6,7 @@
 #include "course/file_session.h"
 #include "gui/qt/main_window.h"
 #include "gui/qt/paint/qt_strings.h"
-#include "gui/scene/queries/describe.h"
+#include "gui/scene/queries/labels_and_tooltips.h"
 #include "platform/files.h"
 
 namespace orrery::gui {

@@ -8,7 +8,7 @@
 #include "gui/qt/pages/form_dialog.h"
 #include "gui/qt/paint/qt_strings.h"
 #include "gui/qt/panels/next_steps_panel.h"
-#include "gui/scene/actions/run_targets.h"
+#include "gui/scene/actions/run_until_targets.h"
 #include "script/language/command_table.h"
 
 namespace orrery::gui {

@@ -5,9 +5,9 @@
 
 #include "base/strings/split.h"
 #include "base/text.h"
+#include "gui/scene/queries/creating_step.h"
 #include "gui/scene/queries/inspect.h"
 #include "gui/scene/queries/invariant_status.h"
-#include "gui/scene/queries/origin.h"
 #include "script/language/parser.h"
 
 namespace orrery::gui {

@@ -142,7 +142,7 @@ class Controller : public scene::RunFacts {
   std::optional<lab::Focus> lab_focus() const {
     return lesson_ ? lesson_->course.parts()[lab_.at].focus : std::nullopt;
   }
-  const ToldHere& told() const;
+  const CursorNarration& told() const;
   std::vector<SmallerStep> smaller_steps() const;
   // Covers the current branch. After a long command it catches up in deferred slices.
   const narration::BranchSummary& branch_summary() const { return branch_summary_; }
@@ -322,7 +322,7 @@ class Controller : public scene::RunFacts {
   narration::BranchSummary branch_summary_;
   bool is_slice_due_ = false;      // of branch_summary_
   bool tells_exact_step_ = false;  // until the cursor moves
-  mutable std::optional<ToldHere> told_;
+  mutable std::optional<CursorNarration> told_;
   mutable std::optional<std::vector<scene::CheckLight>> checks_;
   mutable scene::HashCache hashes_;
   mutable scene::Sampler sampler_;

@@ -6,7 +6,7 @@
 #include "gui/session/controller.h"
 #include "platform/files.h"
 #include "script/language/parser.h"
-#include "sim/look_up.h"
+#include "sim/world_lookups.h"
 #include "tools/importer/find_data_dirs.h"
 
 namespace orrery::gui {

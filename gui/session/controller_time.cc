@@ -88,7 +88,7 @@ void Controller::end_play() {
   if (played_ > 0) echo(text("step {}", std::exchange(played_, 0)));
 }
 
-const ToldHere& Controller::told() const {
+const CursorNarration& Controller::told() const {
   const narration::Rank limit = tells_exact_step_ ? narration::Rank::Quiet : limit_of(detail_);
   if (!told_) told_ = told_here(timeline(), branch_summary_, limit);
   return *told_;

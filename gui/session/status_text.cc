@@ -1,7 +1,7 @@
 #include "gui/session/status_text.h"
 
 #include "base/text.h"
-#include "gui/scene/queries/describe.h"
+#include "gui/scene/queries/labels_and_tooltips.h"
 #include "script/language/parser.h"
 
 namespace orrery::gui {
@@ -10,9 +10,9 @@ namespace {
 // The source file name of typed commands.
 constexpr std::string_view kTyped = "console";
 
-narration::Telling beginning(const sim::World& world) {
+narration::StepNarration beginning(const sim::World& world) {
   const std::size_t members = world.member_count();
-  narration::Telling out;
+  narration::StepNarration out;
   out.said.text = members == 1
                       ? "One member has been started."
                       : text("{} members have been started. There is no leader yet.", members);
@@ -43,14 +43,15 @@ sim::World world_before(const sim::Timeline& timeline) {
   return copy.world_at(timeline.position() == 0 ? 0 : timeline.position() - 1);
 }
 
-ToldHere told_here(const sim::Timeline& timeline, const narration::BranchSummary& branch_summary,
-                   narration::Rank limit) {
+CursorNarration told_here(const sim::Timeline& timeline,
+                          const narration::BranchSummary& branch_summary, narration::Rank limit) {
   const std::size_t at = last_told_step(timeline.position(), branch_summary, limit);
   if (at == 0) return {.telling = beginning(timeline.world())};
   sim::Timeline copy = timeline;
   const sim::World before = copy.world_at(at - 1);
-  ToldHere out{.telling = narration::tell(before, timeline.action_before(at), copy.world_at(at)),
-               .position = at};
+  CursorNarration out{
+      .telling = narration::tell(before, timeline.action_before(at), copy.world_at(at)),
+      .position = at};
   const auto& ranks = branch_summary.ranks();
   for (std::size_t i = branch_summary.stop_before(at, limit); i + 1 < at && i < ranks.size(); ++i) {
     if (ranks[i] != narration::Rank::Quiet) ++out.smaller;

@@ -29,8 +29,8 @@ sim::World world_before(const sim::Timeline& timeline);
 
 // -- narration. Steps ranked below `limit` are minor. The branch summary may not have caught up yet.
 
-struct ToldHere {
-  narration::Telling telling;
+struct CursorNarration {
+  narration::StepNarration telling;
   std::size_t position = 0;  // of the narrated step
   std::size_t smaller = 0;   // minor steps before it, not counting heartbeats and ticks
 };
@@ -41,9 +41,10 @@ struct SmallerStep {
 };
 
 // Narrates the last step before the cursor that is not minor.
-ToldHere told_here(const sim::Timeline& timeline, const narration::BranchSummary& branch_summary,
-                   narration::Rank limit = narration::Rank::Story);
-// Lists the steps that ToldHere::smaller counts.
+CursorNarration told_here(const sim::Timeline& timeline,
+                          const narration::BranchSummary& branch_summary,
+                          narration::Rank limit = narration::Rank::Story);
+// Lists the steps that CursorNarration::smaller counts.
 std::vector<SmallerStep> steps_along(const sim::Timeline& timeline,
                                      const narration::BranchSummary& branch_summary,
                                      narration::Rank limit = narration::Rank::Story);

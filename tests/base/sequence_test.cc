@@ -358,24 +358,24 @@ TEST(Sequence, ElementsAreMovedNotCopiedWhileNobodyShares) {
 }
 
 // Counts how many of it there are.
-struct Living {
-  Living() { ++count; }
-  Living(const Living&) { ++count; }
-  Living& operator=(const Living&) = default;
-  ~Living() { --count; }
+struct WebAppSource {
+  WebAppSource() { ++count; }
+  WebAppSource(const WebAppSource&) { ++count; }
+  WebAppSource& operator=(const WebAppSource&) = default;
+  ~WebAppSource() { --count; }
   static inline std::int64_t count = 0;
 };
 
 TEST(Sequence, WhatIsDroppedIsReleased) {
-  Sequence<Living> sequence;
+  Sequence<WebAppSource> sequence;
   for (int i = 0; i < 10'000; ++i) sequence.push_back({});
-  EXPECT_EQ(Living::count, 10'000);
+  EXPECT_EQ(WebAppSource::count, 10'000);
   sequence.drop_front(9876);
-  EXPECT_EQ(Living::count, 124);
+  EXPECT_EQ(WebAppSource::count, 124);
   sequence.truncate(3);
-  EXPECT_EQ(Living::count, 3);
+  EXPECT_EQ(WebAppSource::count, 3);
   sequence.drop_front(3);
-  EXPECT_EQ(Living::count, 0);
+  EXPECT_EQ(WebAppSource::count, 0);
 }
 
 }  // namespace

@@ -1,6 +1,4 @@
 // Slots against std::map: every operation, copies, digests.
-#include "base/containers/slots.h"
-
 #include <map>
 #include <string>
 #include <utility>
@@ -8,6 +6,7 @@
 
 #include <gtest/gtest.h>
 
+#include "base/containers/copy_on_write_array.h"
 #include "tests/base/random_numbers.h"
 
 namespace orrery {

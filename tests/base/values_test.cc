@@ -13,11 +13,11 @@
 #include <gtest/gtest.h>
 
 #include "base/blob.h"
-#include "base/bytes_head.h"
 #include "base/containers/copy_on_write.h"
-#include "base/containers/one_of.h"
+#include "base/containers/tagged_union.h"
 #include "base/digest.h"
 #include "base/field_reflection.h"
+#include "base/packed_key_prefix.h"
 #include "base/seeded_random.h"
 #include "base/strong_types.h"
 

@@ -130,7 +130,7 @@ TEST_F(Author, StudentsWorldsDifferAndTheirTasksDoNot) {
 TEST_F(Author, AHandOutTellsNoAnswerAndCanBeDone) {
   ASSERT_TRUE(platform::make_folder(lab_.folder + "/key"));
   ASSERT_TRUE(platform::write_file(lab_.folder + "/key/vote.cc", "secret"));
-  const auto files = hand_out_of(lab_, "anna");
+  const auto files = starter_of(lab_, "anna");
   ASSERT_TRUE(files) << files.error().detail;
   std::string script;
   for (const auto& [name, bytes] : *files) {
@@ -154,7 +154,7 @@ TEST_F(Author, AHandOutTellsNoAnswerAndCanBeDone) {
     EXPECT_FALSE(given->parts()[part].has_way);
     EXPECT_EQ(given->parts()[part].goals.size(), whole->parts()[part].goals.size());
   }
-  EXPECT_EQ(zip_of(*files), zip_of(*hand_out_of(lab_, "anna")));
+  EXPECT_EQ(zip_of(*files), zip_of(*starter_of(lab_, "anna")));
   EXPECT_EQ(zip_of(*files).substr(0, 4), "PK\x03\x04");
 }
 
@@ -166,7 +166,7 @@ TEST_F(Author, AHandOutDoesNotSayWhichChoiceWillBeRight) {
                            "= An empty store is at 1.\n\nput a 1\nreveal\n"
                            "goal n1.exists(\"a\")\n"));
 
-  const auto files = hand_out_of(lab_, "");
+  const auto files = starter_of(lab_, "");
 
   ASSERT_TRUE(files) << files.error().detail;
   const auto script =

@@ -230,7 +230,7 @@ TEST(Copies, ArePairsThatShareWhatFewOthersHaveTyped) {
   rows[3].parts[0].typed += own;
   rows[7].parts[0].typed += own;
 
-  const std::vector<Alike> pairs = alike_in(rows, lab);
+  const std::vector<SimilarSubmissions> pairs = alike_in(rows, lab);
 
   ASSERT_EQ(pairs.size(), 1U);
   EXPECT_EQ(pairs[0].one, 3U);
@@ -249,7 +249,7 @@ TEST(Copies, ARecordThatWasHandedOnNamesItsStudent) {
   const std::vector<CohortRow> rows{row("Anna", "anna@example.org", 3, "step\n"),
                                     row("Ben", "", 3, "step\n"), row("Emil", "", 3, "step\n"),
                                     row("Carla", "anna@example.org", 3, "step\n")};
-  const std::vector<Alike> pairs = alike_in(rows, "step\n");
+  const std::vector<SimilarSubmissions> pairs = alike_in(rows, "step\n");
   ASSERT_EQ(pairs.size(), 1U);
   EXPECT_NE(words_of(pairs, rows)
                 .find("Anna and Carla have both handed in a record of anna@example.org."),

@@ -8,7 +8,7 @@
 
 #include "base/text.h"
 #include "course/lab_catalog.h"
-#include "course/scene_output.h"
+#include "course/script_output_format.h"
 #include "course/script_player.h"
 #include "platform/files.h"
 #include "script/console/runs/run_file.h"

@@ -32,7 +32,7 @@ class Records : public testing::Test {
 
   // In a folder that its student has named.
   Lab handed_out_to(const std::string& student, const std::string& folder) const {
-    const auto files = hand_out_of(*find_lab(kFirst), student);
+    const auto files = starter_of(*find_lab(kFirst), student);
     EXPECT_TRUE(files) << files.error().detail;
     for (const auto& [name, bytes] : *files) {
       fs::create_directories(home_ + folder);

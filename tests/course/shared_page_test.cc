@@ -3,8 +3,8 @@
 
 #include <gtest/gtest.h>
 
-#include "script/console/runs/embedded_run.h"
 #include "script/console/runs/run_file.h"
+#include "script/console/runs/run_in_html.h"
 #include "script/console/runs/saved_run.h"
 #include "tests/course/played.h"
 

@@ -97,7 +97,7 @@ class Callers {
     while (!live_.run_until(now_)) {
     }
     check(live_.world().member(1).status() == server::Status::Running, "the member lives");
-    for (const client::ExternalClientNews& told : live_.take_told()) {
+    for (const client::ExternalClientResponse& told : live_.take_told()) {
       check(told.ticket < net::new_ticket(), "only who asked is told something");
     }
   }
@@ -112,7 +112,7 @@ class Callers {
     const auto again = method.decode(method.encode(*request));
     check(again.has_value() && *again == *request, "a request that was read is written the same");
     tickets_.push_back(net::new_ticket());
-    const client::ExternalClientCommand line = client::ExternalClientAsk{
+    const client::ExternalClientCommand line = client::ExternalClientRequest{
         .ticket = tickets_.back(), .via = 1, .request = *request, .token = {}};
     const auto read = client::parse_external_client(client::to_text(line));
     check(read.has_value() && *read == line, "what is let in can be recorded");

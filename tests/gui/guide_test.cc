@@ -9,13 +9,13 @@
 #include <gtest/gtest.h>
 
 #include "gui/qt/lab_guide/lab_panel.h"
-#include "gui/qt/member_detail/inside_view.h"
+#include "gui/qt/member_detail/detail_view.h"
 #include "gui/qt/paint/glossary.h"
 #include "gui/qt/paint/inline_code.h"
 #include "gui/scene/stage/cluster_summary.h"
 #include "gui/scene/timeline/branch_comparison.h"
-#include "gui/scene/timeline/landmarks.h"
-#include "gui/scene/timeline/traffic.h"
+#include "gui/scene/timeline/key_events_line.h"
+#include "gui/scene/timeline/message_sequence.h"
 #include "tests/gui/hands.h"
 #include "tests/gui/small_lab.h"
 #include "tests/gui/words.h"
@@ -575,14 +575,14 @@ TEST(Traffic, TellsWhatLedToACommitFromWhatHadNoPartInIt) {
   ASSERT_EQ(traffic.parties.size(), 4U);
   EXPECT_EQ(to_text(traffic.parties.front()), "c1");
   std::size_t copies = 0;
-  for (const Letter& one : traffic.letters) {
+  for (const MessageArrow& one : traffic.letters) {
     const bool is_copy =
         one.words == "AppendEntries 5" && one.to.kind == server::Address::Kind::Member;
-    if (is_copy && one.tie == Tie::Cause) ++copies;
+    if (is_copy && one.tie == Causality::Cause) ++copies;
   }
   EXPECT_GE(copies, 1U) << "on one disk more it was committed";
   const bool has_other = std::ranges::any_of(
-      traffic.operations, [](const TrafficEvent& one) { return one.tie == Tie::None; });
+      traffic.operations, [](const TrafficEvent& one) { return one.tie == Causality::None; });
   EXPECT_TRUE(has_other) << "the third disk came later";
   EXPECT_GT(traffic.causes, 3U);
   EXPECT_GT(traffic.effects, 1U);

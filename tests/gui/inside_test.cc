@@ -4,7 +4,7 @@
 #include <QScrollBar>
 #include <gtest/gtest.h>
 
-#include "gui/qt/member_detail/inside_panels.h"
+#include "gui/qt/member_detail/detail_panel_catalog.h"
 #include "gui/qt/member_detail/panel_list.h"
 #include "gui/qt/member_detail/storage_view.h"
 #include "gui/scene/member_detail/storage_picture.h"

@@ -170,7 +170,7 @@ TEST(DockLayout, ASeamMovesAsFarAsItsNeighboursGiveWay) {
     return out;
   };
   EXPECT_EQ(widths(), (std::vector{200, 200, 400}));
-  const Seam second = lay_out_plan(root, room, 12, least).seams[1];
+  const Splitter second = lay_out_plan(root, room, 12, least).seams[1];
   move_seam(root, second, 60, room, 12, least);
   EXPECT_EQ(widths(), (std::vector{200, 260, 340}));
   move_seam(root, second, 1000, room, 12, least);

@@ -241,14 +241,14 @@ TEST(Stage, AMessageInHandSaysWhatComesOfEachChoice) {
   for (const int percent : {80, 100, 150, 200}) {
     Scene scene = scene_at(world, world, percent, QSizeF(296, 600));
     scene.selected = message->ref;
-    const Picture hand = draw_hand(scene);
+    const Picture hand = draw_selection(scene);
     testing::expect_whole(hand, percent);
     EXPECT_TRUE(names(hand, u"Deliver it. n"_s)) << hand.text_twin();
     EXPECT_TRUE(names(hand, u"entry 6"_s));
     EXPECT_TRUE(names(hand, u"Drop it. "_s));
     EXPECT_TRUE(names(hand, u"Inspect it"_s));
   }
-  EXPECT_TRUE(draw_hand(scene_at(world, world)).items.empty());
+  EXPECT_TRUE(draw_selection(scene_at(world, world)).items.empty());
 }
 
 TEST(Stage, OneClickChoosesAndChangesNothing) {

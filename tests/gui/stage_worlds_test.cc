@@ -154,7 +154,7 @@ TEST_P(StageWorlds, CanBeReadAtAnySize) {
     expect_named(stage, world);
     testing::expect_readable(draw_stage(scene, {.is_detailed = true}), percent);
     scene.room = Size(2.96 * percent, 600);
-    testing::expect_whole(draw_hand(scene), percent);
+    testing::expect_whole(draw_selection(scene), percent);
     if (HasFailure() || i % 10 == 9) {
       save_stage(stage, u"stage-%1-%2"_s.arg(GetParam()).arg(i), percent);
     }

@@ -2,9 +2,9 @@
 #include <gtest/gtest.h>
 
 #include "base/text.h"
-#include "gui/scene/queries/disk_rows.h"
+#include "gui/scene/queries/backend_page_rows.h"
+#include "gui/scene/queries/disk_and_wal_rows.h"
 #include "gui/scene/queries/inspect.h"
-#include "gui/scene/queries/page_rows.h"
 #include "gui/scene/views/views.h"
 #include "server/context.h"
 #include "tests/gui/application.h"

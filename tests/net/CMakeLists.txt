@@ -6,7 +6,7 @@ orrery_test(net
           peer/message_stream_test.cc peer/discovery_test.cc peer/others_test.cc peer/secure_test.cc peer/url_discovery_test.cc
           operators_test.cc pages_test.cc server/surroundings_test.cc
           storm_test.cc storm_history.cc
-          api/operation_count_test.cc transport/connections_test.cc transport/listeners_test.cc tls/terminator_test.cc
+          api/kv_operation_metrics_test.cc transport/connections_test.cc transport/listeners_test.cc tls/terminator_test.cc
           peer/incoming_line_test.cc peer/transport_test.cc server/live_server_test.cc server/learner_rows_test.cc
           ../stock/stock.cc
   USES base proto auth client server sim console platform net net_server net_client cli

@@ -75,25 +75,25 @@ class Callers {
     return ticket;
   }
 
-  std::vector<client::ExternalClientNews> told_to(Ticket ticket) const {
-    std::vector<client::ExternalClientNews> out;
-    for (const client::ExternalClientNews& one : told_) {
+  std::vector<client::ExternalClientResponse> told_to(Ticket ticket) const {
+    std::vector<client::ExternalClientResponse> out;
+    for (const client::ExternalClientResponse& one : told_) {
       if (one.ticket == ticket) out.push_back(one);
     }
     return out;
   }
 
   // What was said since the last time this was asked.
-  std::vector<client::ExternalClientNews> news() {
-    std::vector<client::ExternalClientNews> out(told_.begin() + static_cast<std::ptrdiff_t>(seen_),
-                                                told_.end());
+  std::vector<client::ExternalClientResponse> news() {
+    std::vector<client::ExternalClientResponse> out(
+        told_.begin() + static_cast<std::ptrdiff_t>(seen_), told_.end());
     seen_ = told_.size();
     return out;
   }
 
   // Null = not yet.
-  const client::ExternalClientNews* answer_to(Ticket ticket) const {
-    for (const client::ExternalClientNews& one : told_) {
+  const client::ExternalClientResponse* answer_to(Ticket ticket) const {
+    for (const client::ExternalClientResponse& one : told_) {
       if (one.ticket == ticket && one.is_last) return &one;
     }
     return nullptr;
@@ -101,7 +101,7 @@ class Callers {
 
   std::uint64_t events_for(Ticket ticket) const {
     std::uint64_t count = 0;
-    for (const client::ExternalClientNews& one : told_to(ticket)) {
+    for (const client::ExternalClientResponse& one : told_to(ticket)) {
       count += get<rpc::WatchResponse>(one.what).events.size();
     }
     return count;
@@ -118,14 +118,14 @@ class Callers {
 
  private:
   void hear() {
-    for (client::ExternalClientNews& one : live_.take_told()) told_.push_back(std::move(one));
+    for (client::ExternalClientResponse& one : live_.take_told()) told_.push_back(std::move(one));
   }
 
   LiveWorld live_;
   Nanos now_;
   bool settled_ = false;
   std::size_t seen_ = 0;
-  std::vector<client::ExternalClientNews> told_;
+  std::vector<client::ExternalClientResponse> told_;
 };
 
 }  // namespace orrery::net::testing

@@ -20,12 +20,12 @@ TEST(ExternalClients, EveryCommandIsItsLineReadBack) {
   create.key = Blob("k");
   create.start_revision = 5;
   const std::vector<ExternalClientCommand> commands = {
-      ExternalClientAsk{.ticket = 17, .via = 2, .request = put, .token = ""},
-      ExternalClientAsk{.ticket = 18, .via = 1, .request = put, .token = "abc.12"},
-      ExternalClientAsk{.ticket = 19,
-                        .via = 1,
-                        .request = rpc::MaintenanceRequest(rpc::StatusRequest{}),
-                        .token = ""},
+      ExternalClientRequest{.ticket = 17, .via = 2, .request = put, .token = ""},
+      ExternalClientRequest{.ticket = 18, .via = 1, .request = put, .token = "abc.12"},
+      ExternalClientRequest{.ticket = 19,
+                            .via = 1,
+                            .request = rpc::MaintenanceRequest(rpc::StatusRequest{}),
+                            .token = ""},
       ExternalClientWatch{.ticket = 20, .via = 3, .request = create, .token = "t"},
       ExternalClientWatch{
           .ticket = 20, .via = 3, .request = rpc::WatchCancelRequest{.watch_id = 0}, .token = ""},

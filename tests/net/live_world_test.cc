@@ -12,7 +12,7 @@ namespace {
 
 using testing::Callers;
 
-rpc::Response response_of(const client::ExternalClientNews& told) {
+rpc::Response response_of(const client::ExternalClientResponse& told) {
   return get<rpc::Response>(told.what);
 }
 
@@ -29,7 +29,7 @@ TEST(LiveWorld, APutIsAnsweredWithinTheTimeOfItsFsyncs) {
 
   const Ticket put = callers.put("hello", "world", 2);
 
-  const client::ExternalClientNews* answer = callers.answer_to(put);
+  const client::ExternalClientResponse* answer = callers.answer_to(put);
   ASSERT_NE(answer, nullptr);
   ASSERT_FALSE(answer->error);
   const auto put_response = get<rpc::PutResponse>(response_of(*answer));

@@ -6,7 +6,7 @@
 
 #include <gtest/gtest.h>
 
-#include "cli/mirror/mirror_script.h"
+#include "cli/mirror/compare_with_etcd.h"
 #include "platform/files.h"
 #include "script/language/script.h"
 #include "tests/net/programs.h"

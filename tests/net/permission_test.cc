@@ -289,7 +289,7 @@ Ask in_process(Callers& callers) {
     const auto told = callers.told_to(ticket);
     callers.bring(RpcCancelled{.ticket = ticket});
     if (told.empty()) return {.code = -2, .words = "no answer", .bytes = {}};
-    const client::ExternalClientNews& first = told.front();
+    const client::ExternalClientResponse& first = told.front();
     if (first.error) {
       return {.code = grpc_code(first.error->code), .words = first.error->detail, .bytes = {}};
     }

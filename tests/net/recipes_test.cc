@@ -45,7 +45,7 @@ class RecipeCallers {
         waiting.pop_front();
       }
       std::vector<RpcEvent> more;
-      for (const client::ExternalClientNews& told : callers.news()) {
+      for (const client::ExternalClientResponse& told : callers.news()) {
         (void)recipes.on_response({.events = more, .responses = responses}, told);
       }
       waiting.insert(waiting.end(), more.begin(), more.end());

@@ -13,8 +13,8 @@
 #include <google/protobuf/dynamic_message.h>
 #include <gtest/gtest.h>
 
-#include "net/api/extra_services.h"
-#include "net/api/field_reader.h"
+#include "net/api/lock_election_messages.h"
+#include "net/api/protobuf_field_reader.h"
 #include "net/client/grpc_client.h"
 #include "proto/codec.h"
 #include "proto/rpc/methods.h"

@@ -1,11 +1,11 @@
 // Several files synced at once.
-#include "platform/disk_mirror/sync_pool.h"
-
 #include <array>
 #include <cstdio>
 #include <unistd.h>
 
 #include <gtest/gtest.h>
+
+#include "platform/disk_mirror/fsync_thread_pool.h"
 
 namespace orrery::platform {
 namespace {

@@ -222,7 +222,7 @@ TEST(Why, TheCommitLaneHasNothingPending) {
       world, [](const World& w) { return w.member(1).running().backend.pending() == 0; }));
 
   expect_decided(reasons(world, "n1 commit"), "changes are pending in the batch", false,
-                 "core/cluster/server/lanes/commit_lane.cc", "pending");
+                 "core/cluster/server/lanes/backend_commit_lane.cc", "pending");
 }
 
 TEST(Why, ApplyWaitsForTheBatchTxLock) {

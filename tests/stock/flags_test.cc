@@ -12,7 +12,7 @@
 #include <gtest/gtest.h>
 
 #include "base/text.h"
-#include "net/etcd/options/flag_rows.h"
+#include "net/etcd/options/flag_table.h"
 #include "tests/stock/stock.h"
 
 namespace orrery::upstream {

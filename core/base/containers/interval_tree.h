@@ -1,7 +1,7 @@
 // IntervalTree<Value> finds the key ranges that contain a key, or that overlap or cover a range. It serves range
 // watchers, auth permissions and transaction validation. It is a red-black tree ordered by begin and then end, in
 // which each node stores the largest end in its subtree so that searches can skip the subtree. Nodes cache key
-// prefixes (bytes_head.h) to avoid cache misses.
+// prefixes (packed_key_prefix.h) to avoid cache misses.
 //   invariant: equality and digest depend only on the ranges and values; the shape shows only in draw() and in the
 //            counts of visited nodes.
 //   differs: an empty begin is the smallest key, whereas etcd's affine ordering treats it as the largest.
@@ -19,10 +19,10 @@
 #include <vector>
 
 #include "base/blob.h"
-#include "base/bytes_head.h"
 #include "base/containers/range_search.h"
 #include "base/containers/rb_tree.h"
 #include "base/field_reflection.h"
+#include "base/packed_key_prefix.h"
 
 namespace orrery {
 

@@ -8,8 +8,8 @@
 #include <compare>
 
 #include "base/blob.h"
-#include "base/bytes_head.h"
 #include "base/field_reflection.h"
+#include "base/packed_key_prefix.h"
 
 namespace orrery {
 

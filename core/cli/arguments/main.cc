@@ -8,8 +8,8 @@
 
 #include "base/allocator.h"
 #include "base/assert.h"
+#include "base/orrery_version.h"
 #include "base/text.h"
-#include "base/version_string.h"
 #include "cli/arguments/help_format.h"
 #include "cli/arguments/program_commands.h"
 #include "cli/commands.h"

@@ -1,7 +1,7 @@
 // Defines the command-line options of `serve`, `monitor` and `mirror-script`.
 #include "cli/arguments/program_commands.h"
-#include "cli/mirror/mirror_script.h"
-#include "cli/monitor.h"
+#include "cli/cluster_monitor.h"
+#include "cli/mirror/compare_with_etcd.h"
 #include "cli/serve.h"
 #include "net/etcd/serving/auth_token.h"
 

@@ -1,7 +1,7 @@
 // Defines the command-line options of the subcommands that work on files.
 #include "cli/arguments/program_commands.h"
 #include "cli/files/file_commands.h"
-#include "cli/storage.h"
+#include "cli/storage_commands.h"
 
 namespace orrery::cli {
 

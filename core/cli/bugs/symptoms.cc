@@ -16,8 +16,8 @@
 namespace orrery::cli {
 namespace {
 
-using lab::Complaint;
 using lab::SuspectedBug;
+using lab::SymptomAnswers;
 
 Result<void> take_yes_or_no(std::optional<bool>& out, const std::string& word) {
   if (!lab::is_one_of(word, {"y", "yes", "n", "no"})) {
@@ -27,7 +27,7 @@ Result<void> take_yes_or_no(std::optional<bool>& out, const std::string& word) {
   return {};
 }
 
-Result<void> take_members(Complaint& out, const std::string& word) {
+Result<void> take_members(SymptomAnswers& out, const std::string& word) {
   const unsigned count = whole_number<unsigned>(word).value_or(0);
   if (count == 0) {
     return fail(Errc::WrongUse,
@@ -37,14 +37,14 @@ Result<void> take_members(Complaint& out, const std::string& word) {
   return {};
 }
 
-Result<void> take_seen(Complaint& out, const std::string& word) {
+Result<void> take_seen(SymptomAnswers& out, const std::string& word) {
   const auto seen = lab::parse_symptom(word);
   if (!seen) return fail(seen.error());
   out.seen = *seen;
   return {};
 }
 
-Result<void> take_release(Complaint& out, const std::string& word) {
+Result<void> take_release(SymptomAnswers& out, const std::string& word) {
   out.release = word;
   const auto known = lab::suspects_of(out);
   if (known) return {};
@@ -56,7 +56,7 @@ Result<void> take_release(Complaint& out, const std::string& word) {
 struct Question {
   std::string words;
   std::string SymptomsOptions::* option;
-  Result<void> (*take)(Complaint& out, const std::string& word);  // requires: a word
+  Result<void> (*take)(SymptomAnswers& out, const std::string& word);  // requires: a word
 };
 
 std::string what_is_seen() {
@@ -79,17 +79,21 @@ const std::vector<Question>& questions() {
       {asked(1, " (v3.5.9)"), &SymptomsOptions::release, take_release},
       {asked(2, ""), &SymptomsOptions::members, take_members},
       {asked(3, " (yes, no)"), &SymptomsOptions::restarted,
-       [](Complaint& out, const std::string& word) { return take_yes_or_no(out.restarted, word); }},
+       [](SymptomAnswers& out, const std::string& word) {
+         return take_yes_or_no(out.restarted, word);
+       }},
       {asked(4, " (yes, no)"), &SymptomsOptions::auth,
-       [](Complaint& out, const std::string& word) { return take_yes_or_no(out.auth, word); }},
+       [](SymptomAnswers& out, const std::string& word) { return take_yes_or_no(out.auth, word); }},
       {asked(5, " (yes, no)"), &SymptomsOptions::compacted,
-       [](Complaint& out, const std::string& word) { return take_yes_or_no(out.compacted, word); }},
+       [](SymptomAnswers& out, const std::string& word) {
+         return take_yes_or_no(out.compacted, word);
+       }},
   };
   return all;
 }
 
 // Repeats the question until the answer is valid. Returns false at the end of input.
-bool ask(platform::Console& console, const Question& question, Complaint& complaint) {
+bool ask(platform::Console& console, const Question& question, SymptomAnswers& complaint) {
   out(question.words);
   while (true) {
     const auto line = console.read_line("Enter if you don't know > ");
@@ -141,7 +145,7 @@ void play_some(platform::Console& console, const std::vector<SuspectedBug>& susp
 }  // namespace
 
 int symptoms(const SymptomsOptions& options) {
-  Complaint complaint;
+  SymptomAnswers complaint;
   bool says_something = false;
   for (const Question& question : questions()) {
     const std::string& word = options.*question.option;

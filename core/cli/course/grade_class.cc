@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "base/text.h"
-#include "cli/course/graders.h"
+#include "cli/course/grade_modes.h"
 #include "cli/course/parallel_grading.h"
 #include "cli/course/raft_submission.h"
 #include "cli/files/file_commands.h"
@@ -39,7 +39,8 @@ std::string left_out_of(const std::string& file, const lab::Gradebook& book) {
 // requires: an owner for each row
 int tell_points(const GradeOptions& options, const std::string& title,
                 const std::vector<lab::CohortRow>& rows, const std::vector<lab::Owner>& owners,
-                const std::vector<lab::Alike>& alike, const Result<lab::NamedFiles>& pages) {
+                const std::vector<lab::SimilarSubmissions>& alike,
+                const Result<lab::NamedFiles>& pages) {
   const lab::Gradebook moodle = lab::moodle_gradebook(rows, owners);
   const lab::Gradebook canvas = lab::canvas_gradebook(title, rows, owners);
   const lab::NamedFiles tables{{options.csv, lab::csv_of(rows)},
@@ -255,7 +256,7 @@ class Class {
  private:
   void keep_feedback(std::size_t at, const lab::Course& course, const lab::CohortRow& row,
                      const lab::Grade& grade, const lab::LabRecord& record) const {
-    lab::Living living;
+    lab::WebAppSource living;
     if (options_.whole) living.whole = core_;
     if (has_common_core()) {
       for (const char letter : all_[at].owner.place) living.core += letter == '/' ? "../" : "";

@@ -6,11 +6,11 @@
 
 #include "base/json_string.h"
 #include "base/text.h"
-#include "cli/course/graders.h"
+#include "cli/course/grade_modes.h"
 #include "cli/course/raft_submission.h"
 #include "cli/print.h"
 #include "cli/repl.h"
-#include "cli/terminal_output.h"
+#include "cli/script_terminal_io.h"
 #include "course/function_grader/compiler.h"
 #include "course/function_grader/failure_replay.h"
 #include "course/function_grader/submission.h"
@@ -21,7 +21,7 @@
 #include "platform/user_directories.h"
 #include "script/console/show/show_story.h"
 #include "script/language/command.h"
-#include "sim/narration/naming.h"
+#include "sim/narration/key_and_entry_format.h"
 
 namespace orrery::cli {
 

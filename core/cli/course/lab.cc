@@ -6,7 +6,7 @@
 #include "cli/commands.h"
 #include "cli/print.h"
 #include "cli/repl.h"
-#include "cli/terminal_output.h"
+#include "cli/script_terminal_io.h"
 #include "course/grade.h"
 #include "course/lab_catalog.h"
 #include "course/lab_progress.h"
@@ -16,7 +16,7 @@
 #include "platform/interrupt.h"
 #include "platform/terminal.h"
 #include "script/console/password_hashing.h"
-#include "sim/narration/naming.h"
+#include "sim/narration/key_and_entry_format.h"
 
 namespace orrery::cli {
 

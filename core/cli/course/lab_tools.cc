@@ -7,7 +7,7 @@
 #include "course/authoring/check_lab.h"
 #include "course/authoring/new_lab.h"
 #include "course/authoring/starter_package.h"
-#include "sim/narration/naming.h"
+#include "sim/narration/key_and_entry_format.h"
 
 namespace orrery::cli {
 
@@ -60,12 +60,12 @@ int new_lab(const std::string& name) {
   return kHolds;
 }
 
-int hand_out(const HandOutOptions& options) {
+int hand_out(const StarterOptions& options) {
   const auto lab = lab::find_lab(options.what);
   if (!lab) return stopped(lab.error());
   const bool is_program = !options.language.empty();
-  const auto files = is_program ? lab::hand_out_for(*lab, options.language)
-                                : lab::hand_out_of(*lab, options.student);
+  const auto files = is_program ? lab::starter_for(*lab, options.language)
+                                : lab::starter_of(*lab, options.student);
   if (!files) return stopped(files.error());
   if (const auto written = lab::write_files(options.to, *files); !written)
     return stopped(written.error());

@@ -10,7 +10,7 @@
 #include "platform/archive/unpack.h"
 #include "platform/files.h"
 #include "script/language/text/encoding.h"
-#include "sim/narration/naming.h"
+#include "sim/narration/key_and_entry_format.h"
 #include "tools/linearizability/checker.h"
 #include "tools/linearizability/run_history.h"
 
@@ -36,7 +36,7 @@ std::string key_words(const KeyVerdict& one) {
 // Names the limit that was exhausted.
 std::string limit_of(const HistoryVerdict& verdict, const CheckHistoryOptions& options) {
   const auto lacks_memory = [](const KeyVerdict& one) {
-    return one.shortage == checks::Shortage::Memory;
+    return one.shortage == checks::ExhaustedLimit::Memory;
   };
   return std::ranges::any_of(verdict.keys, lacks_memory)
              ? text("{} MB (--memory)", options.megabytes)

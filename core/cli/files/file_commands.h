@@ -1,5 +1,5 @@
 // Declares the subcommands that read data directories, client histories and saved runs.
-//   in: open.cc, check_history.cc, export.cc, join.cc, share.cc
+//   in: open_data_dirs.cc, check_history.cc, export.cc, join_recordings.cc, share_as_html.cc
 #pragma once
 
 #include <cstddef>

@@ -5,7 +5,7 @@
 #include <utility>
 
 #include "base/text.h"
-#include "cli/fuzz/client_trial.h"
+#include "cli/fuzz/external_client_run.h"
 #include "cli/print.h"
 #include "net/etcd/serving/release_flag.h"
 #include "platform/files.h"

@@ -7,7 +7,7 @@
 #include <string_view>
 
 #include "base/blob.h"
-#include "datadir/dump_tree.h"
+#include "datadir/dumped_record_tree.h"
 
 namespace orrery::datadir {
 

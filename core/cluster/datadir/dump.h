@@ -14,7 +14,7 @@
 #include "backend/inspect.h"
 #include "base/containers/sequence.h"
 #include "base/result.h"
-#include "datadir/dump_tree.h"
+#include "datadir/dumped_record_tree.h"
 #include "disk/disk.h"
 
 namespace orrery::datadir {

@@ -8,7 +8,7 @@
 
 #include "base/blob.h"
 #include "base/result.h"
-#include "datadir/dump_tree.h"
+#include "datadir/dumped_record_tree.h"
 
 namespace orrery::datadir {
 

@@ -7,7 +7,7 @@
 #include <optional>
 
 #include "base/blob.h"
-#include "datadir/dump_tree.h"
+#include "datadir/dumped_record_tree.h"
 #include "proto/raftpb.h"
 #include "proto/walpb.h"
 

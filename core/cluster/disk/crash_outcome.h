@@ -11,7 +11,7 @@
 #include <utility>
 #include <vector>
 
-#include "base/containers/one_of.h"
+#include "base/containers/tagged_union.h"
 #include "base/field_reflection.h"
 #include "base/result.h"
 

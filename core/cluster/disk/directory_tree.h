@@ -10,9 +10,9 @@
 #include <string_view>
 #include <vector>
 
-#include "base/containers/one_of.h"
 #include "base/containers/ordered_map.h"
 #include "base/containers/sequence.h"
+#include "base/containers/tagged_union.h"
 #include "base/field_reflection.h"
 #include "base/strong_types.h"
 

@@ -9,8 +9,8 @@
 #include <cstdint>
 
 #include "base/blob.h"
-#include "base/containers/one_of.h"
 #include "base/containers/sequence.h"
+#include "base/containers/tagged_union.h"
 #include "base/digest.h"
 #include "base/field_reflection.h"
 #include "disk/crash_outcome.h"

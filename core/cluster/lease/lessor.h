@@ -17,9 +17,9 @@
 #include <vector>
 
 #include "backend/backend.h"
+#include "base/condition_trace.h"
 #include "base/containers/ordered_map.h"
 #include "base/field_reflection.h"
-#include "base/guards.h"
 #include "base/result.h"
 #include "base/strong_types.h"
 #include "base/violation.h"

@@ -12,7 +12,7 @@
 #include <cstdint>
 
 #include "base/field_reflection.h"
-#include "mvcc/keep_set.h"
+#include "mvcc/compaction_keep_set.h"
 #include "mvcc/kv_hash.h"
 
 namespace orrery::mvcc {

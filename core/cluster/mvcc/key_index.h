@@ -14,9 +14,9 @@
 #include <string>
 #include <vector>
 
+#include "base/condition_trace.h"
 #include "base/containers/sequence.h"
 #include "base/field_reflection.h"
-#include "base/guards.h"
 #include "base/violation.h"
 #include "mvcc/compat_switches.h"
 #include "mvcc/revision.h"

@@ -9,7 +9,7 @@
 
 #include "base/blob.h"
 #include "base/field_reflection.h"
-#include "mvcc/keep_set.h"
+#include "mvcc/compaction_keep_set.h"
 #include "mvcc/revision.h"
 
 namespace orrery::mvcc {

@@ -7,7 +7,7 @@
 
 #include <cstddef>
 
-#include "base/guards.h"
+#include "base/condition_trace.h"
 #include "base/result.h"
 #include "proto/rpc/rpc.h"
 

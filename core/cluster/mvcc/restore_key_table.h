@@ -1,4 +1,4 @@
-// MetKeys is a temporary hash table of the keys seen while the key index is rebuilt at startup. Records arrive in
+// RestoredKeys is a temporary hash table of the keys seen while the key index is rebuilt at startup. Records arrive in
 // revision order and mostly repeat earlier keys, so hashing and sorting once at the end is cheaper than maintaining a
 // sorted tree. The table uses linear probing, has a power-of-two size and is at most half full.
 //   invariant: the order within the table is not observable.
@@ -16,23 +16,23 @@
 
 namespace orrery::mvcc {
 
-struct MetKey {
+struct RestoredKey {
   Blob key;
   KeyIndex index;
   LeaseId lease{};  // that the newest row names
 };
 
-class MetKeys {
+class RestoredKeys {
  public:
   // Returns null if the key has not been seen. The pointer is valid until the next add().
-  MetKey* find(BytesView key);
+  RestoredKey* find(BytesView key);
   // requires: the key was not met
-  void add(MetKey met);
+  void add(RestoredKey met);
 
   std::size_t size() const { return met_.size(); }
 
   // All, in the order of their keys.
-  std::vector<MetKey> sorted() &&;
+  std::vector<RestoredKey> sorted() &&;
 
  private:
   struct Slot {
@@ -43,7 +43,7 @@ class MetKeys {
   void place(Digest digest, std::uint32_t number);
   void grow();
 
-  std::vector<MetKey> met_;
+  std::vector<RestoredKey> met_;
   std::vector<Slot> slots_{16};
 };
 

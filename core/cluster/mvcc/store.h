@@ -20,9 +20,9 @@
 #include <vector>
 
 #include "backend/backend.h"
+#include "base/condition_trace.h"
 #include "base/containers/sequence.h"
 #include "base/field_reflection.h"
-#include "base/guards.h"
 #include "base/result.h"
 #include "base/violation.h"
 #include "mvcc/compaction.h"
@@ -86,7 +86,7 @@ class Store {
   // The key before the event; nothing for a creation, or when that state was compacted away.
   std::optional<mvccpb::KeyValue> prev_kv(const Backend& backend, const mvccpb::Event& event) const;
 
-  // -- writes, operation by operation (store_plan.cc, store_txn.cc; apply in store_apply.cc)
+  // -- writes, operation by operation (store_txn_plan.cc, store_txn.cc; apply in store_apply.cc)
   // Decides every compare, inner ones too, on the state now, and checks what can fail: revisions of
   // ranges, leases, ignore_value and ignore_lease. An error means nothing is applied.
   Result<Plan> plan(const Backend& backend, const rpc::Request& request,

@@ -3,7 +3,7 @@
 #include <span>
 #include <utility>
 
-#include "base/go_sort.h"
+#include "base/go_compatible_sort.h"
 #include "base/overloaded.h"
 #include "base/text.h"
 #include "mvcc/store.h"

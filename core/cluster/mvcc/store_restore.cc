@@ -19,14 +19,14 @@ using mvccpb::KeyValueView;
 
 // The index as rebuilt from the records read so far.
 struct Rebuilt {
-  MetKeys keys;
+  RestoredKeys keys;
   std::int64_t last_revision = 1;
 };
 
 void add_row(Rebuilt& rebuilt, const BucketKey& row, const KeyValueView& kv, const Rules& rules,
              const Guards& guards) {
   rebuilt.last_revision = row.revision.main;
-  MetKey* met = rebuilt.keys.find(kv.key);
+  RestoredKey* met = rebuilt.keys.find(kv.key);
   if (guards(met != nullptr, "an earlier row of the key was met", {{"row", row.revision.main}})) {
     met->lease = row.tombstone ? LeaseId() : kv.lease;
     if (!row.tombstone) return met->index.put(row.revision);
@@ -79,7 +79,7 @@ Result<Store::Restored> Store::restore(Backend& backend, const Guards& guards) {
   Restored out;
   std::vector<TreeIndex::Map::value_type> keys;
   keys.reserve(rebuilt->keys.size());
-  for (MetKey& met : std::move(rebuilt->keys).sorted()) {
+  for (RestoredKey& met : std::move(rebuilt->keys).sorted()) {
     if (met.lease != LeaseId()) out.leases.emplace_back(met.key, met.lease);
     keys.emplace_back(std::move(met.key), std::move(met.index));
   }

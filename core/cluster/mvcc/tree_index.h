@@ -10,13 +10,13 @@
 #include <string>
 #include <vector>
 
+#include "base/condition_trace.h"
 #include "base/containers/ordered_map.h"
 #include "base/field_reflection.h"
-#include "base/guards.h"
 #include "base/violation.h"
+#include "mvcc/compaction_keep_set.h"
 #include "mvcc/index_key.h"
 #include "mvcc/interval.h"
-#include "mvcc/keep_set.h"
 #include "mvcc/key_index.h"
 
 namespace orrery::mvcc {

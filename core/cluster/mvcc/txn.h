@@ -12,8 +12,8 @@
 #include <vector>
 
 #include "base/containers/copy_on_write.h"
-#include "base/containers/one_of.h"
 #include "base/containers/sequence.h"
+#include "base/containers/tagged_union.h"
 #include "base/field_reflection.h"
 #include "mvcc/revision.h"
 #include "proto/rpc/rpc.h"

@@ -10,7 +10,7 @@
 #include <utility>
 #include <vector>
 
-#include "base/guards.h"
+#include "base/condition_trace.h"
 #include "base/text.h"
 #include "proto/raftpb.h"
 

@@ -2,8 +2,8 @@ orrery_library(server
   SOURCES
     alarms.cc client_disconnect.cc cluster_plan.cc crash_points.cc http2.cc lane.cc lifecycle.cc locks.cc member.cc
     membership.cc packet.cc recover.cc lanes/apply_checks.cc lanes/apply_lane.cc
-    lanes/apply_services.cc lanes/call_checks.cc lanes/commit_frame.cc
-    lanes/commit_lane.cc lanes/defrag_frame.cc lanes/handler_cluster.cc lanes/handler_lane.cc
+    lanes/apply_services.cc lanes/request_checks.cc lanes/backend_commit.cc
+    lanes/backend_commit_lane.cc lanes/backend_defrag.cc lanes/handler_cluster.cc lanes/handler_lane.cc
     lanes/handler_services.cc lanes/handler_snapshot.cc lanes/maintenance/compact_lane.cc
     lanes/maintenance/compactor_lane.cc lanes/maintenance/corruption_lane.cc lanes/maintenance/lease_lane.cc
     lanes/maintenance/token_lane.cc lanes/maintenance/versions_lane.cc lanes/node_lane.cc lanes/raft_lane.cc

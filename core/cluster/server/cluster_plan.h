@@ -39,7 +39,7 @@ struct ClusterPlan {
   BugSet bugs;                        // this member's own, as its version is
   std::vector<Peer> replaced;         // initial members whose address another member has taken
   std::optional<int>
-      patch;  // 4 of 3.6.4; none = the world names only the line: ../compat/patch_rules.h
+      patch;  // 4 of 3.6.4; none = the world names only the line: ../compat/patch_release_changes.h
   std::string program = {};  // command line of an external node; empty for the built-in etcd
 
   Release release() const { return {.line = version, .patch = patch}; }

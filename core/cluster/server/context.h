@@ -7,8 +7,8 @@
 #include <utility>
 
 #include "base/text.h"
-#include "compat/behavior.h"
 #include "compat/release.h"
+#include "compat/release_behavior.h"
 #include "datadir/paths.h"
 #include "server/effects.h"
 #include "server/lanes/watch/transport_lane.h"

@@ -8,7 +8,7 @@
 #include <utility>
 #include <vector>
 
-#include "base/guards.h"
+#include "base/condition_trace.h"
 #include "base/seeded_random.h"
 #include "base/strong_types.h"
 #include "server/packet.h"

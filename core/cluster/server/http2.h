@@ -13,10 +13,10 @@
 #include <cstdint>
 #include <optional>
 
+#include "base/condition_trace.h"
 #include "base/containers/ordered_map.h"
 #include "base/containers/sequence.h"
 #include "base/field_reflection.h"
-#include "base/guards.h"
 #include "proto/rpc/rpc.h"
 
 namespace orrery::server {

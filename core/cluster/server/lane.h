@@ -27,7 +27,7 @@ enum class LaneKind : std::uint8_t {
   Node,          // ticks Raft's clock: node_lane.h
   Raft,          // writes and sends what Raft asks for: raft_lane.h
   Apply,         // carries out committed entries in the store: apply_lane.h
-  Commit,        // saves the store's file each 100 ms: commit_lane.h
+  Commit,        // saves the store's file each 100 ms: backend_commit_lane.h
   Compact,       // removes the rows of old revisions: maintenance/compact_lane.h
   SyncWatchers,  // catches up watchers that are behind: watch/sync_lane.h
   SyncVictims,   // tries again what a watcher had no room for: watch/victim_lane.h

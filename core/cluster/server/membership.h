@@ -12,9 +12,9 @@
 #include <utility>
 #include <vector>
 
+#include "base/condition_trace.h"
 #include "base/containers/ordered_map.h"
 #include "base/field_reflection.h"
-#include "base/guards.h"
 #include "base/result.h"
 #include "proto/raftpb.h"
 #include "proto/rpc/cluster_messages.h"

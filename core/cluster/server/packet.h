@@ -11,8 +11,8 @@
 
 #include "base/blob.h"
 #include "base/containers/copy_on_write.h"
-#include "base/containers/one_of.h"
 #include "base/containers/sequence.h"
+#include "base/containers/tagged_union.h"
 #include "base/field_reflection.h"
 #include "base/result.h"
 #include "base/strong_types.h"

@@ -8,7 +8,7 @@
 
 #include "base/digest.h"
 #include "base/strong_types.h"
-#include "compat/legacy.h"
+#include "compat/saved_run_compatibility.h"
 
 namespace orrery::server {
 
@@ -121,7 +121,7 @@ struct CheckSettings {
   friend bool operator==(const CheckSettings&, const CheckSettings&) = default;
 };
 
-// Saved runs and digests carry this number. Those without it are from Orrery 0.1 (compat/legacy.h).
+// Saved runs and digests carry this number. Those without it are from Orrery 0.1 (compat/saved_run_compatibility.h).
 inline constexpr std::uint32_t kServerModel = 2;
 
 struct Settings {
@@ -177,7 +177,7 @@ void Settings::fields(F&& f) const {
   set("max_snapshots", disk.max_snapshots, DiskSettings().max_snapshots);
   set("flips_pre_vote", raft.flips_pre_vote, false);
   const LegacyModel old = legacy.value_or(LegacyModel{});
-  set("stock_details", old.stock_details, false);
+  set("stock_details", old.etcd_details, false);
   set("guards_renewals", old.guards_renewals, false);
   set("others_outside", members.others_outside, false);
   set("asks_fewer", old.asks_fewer, false);

@@ -5,7 +5,7 @@
 #include <utility>
 
 #include "base/assert.h"
-#include "watch/matches.h"
+#include "watch/events_by_watcher.h"
 
 namespace orrery::watch {
 

@@ -19,14 +19,14 @@
 #include <optional>
 #include <vector>
 
+#include "base/condition_trace.h"
 #include "base/containers/ordered_map.h"
 #include "base/field_reflection.h"
-#include "base/guards.h"
 #include "base/result.h"
 #include "watch/bug_switches.h"
 #include "watch/channel.h"
+#include "watch/event_delivery_progress.h"
 #include "watch/group.h"
-#include "watch/notify_rounds.h"
 #include "watch/watcher_map.h"
 
 namespace orrery::watch {

@@ -9,8 +9,8 @@
 #include <string>
 
 #include "base/blob.h"
+#include "base/condition_trace.h"
 #include "base/field_reflection.h"
-#include "base/guards.h"
 #include "base/strong_types.h"
 #include "proto/rpc/rpc.h"
 

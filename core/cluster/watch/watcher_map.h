@@ -9,8 +9,8 @@
 #include <limits>
 #include <utility>
 
+#include "base/containers/copy_on_write_array.h"
 #include "base/containers/ordered_map.h"
-#include "base/containers/slots.h"
 #include "base/field_reflection.h"
 #include "watch/watcher.h"
 

@@ -120,7 +120,7 @@ Result<void> add_files(const std::string& folder, const std::string& below,
 
 }  // namespace
 
-Result<NamedFiles> hand_out_of(const Lab& lab, const std::string& student) {
+Result<NamedFiles> starter_of(const Lab& lab, const std::string& student) {
   const auto course = Course::open(lab.folder, student);
   if (!course) return fail(course.error());
   const auto written = script_in(lab.scenario(), course->variation());
@@ -138,7 +138,7 @@ Result<NamedFiles> hand_out_of(const Lab& lab, const std::string& student) {
   return out;
 }
 
-Result<NamedFiles> hand_out_for(const Lab& lab, const std::string& language) {
+Result<NamedFiles> starter_for(const Lab& lab, const std::string& language) {
   const std::string folder = lab.folder + "/hand-out/";
   std::string known;
   for (const std::string& name : platform::names_in(folder)) {

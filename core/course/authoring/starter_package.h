@@ -15,10 +15,10 @@
 namespace orrery::lab {
 
 // Builds this student's variant, or the unvaried lab for an empty ID. Errors name the line that prevents packaging.
-Result<NamedFiles> hand_out_of(const Lab& lab, const std::string& student);
+Result<NamedFiles> starter_of(const Lab& lab, const std::string& student);
 
 // For a programming lab, returns the starter code in this language, the instructions and the protocol. Errors: an
 // unknown language, listing the known ones.
-Result<NamedFiles> hand_out_for(const Lab& lab, const std::string& language);
+Result<NamedFiles> starter_for(const Lab& lab, const std::string& language);
 
 }  // namespace orrery::lab

@@ -12,7 +12,7 @@
 #include "script/console/interpreter.h"
 #include "script/console/runs/run_file.h"
 #include "script/language/script.h"
-#include "sim/look_up.h"
+#include "sim/world_lookups.h"
 #include "tools/fuzz/fuzzer.h"
 #include "tools/fuzz/shrink.h"
 

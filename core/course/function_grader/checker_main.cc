@@ -8,7 +8,7 @@
 #include "course/file_session.h"
 #include "course/function_grader/checker.h"
 #include "course/function_grader/failure_replay.h"
-#include "course/scene_output.h"
+#include "course/script_output_format.h"
 #include "platform/interrupt.h"
 #include "platform/line_editor.h"
 #include "platform/sandbox/seccomp_filter.h"

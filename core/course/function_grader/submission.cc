@@ -21,7 +21,7 @@ platform::Limits limits_of(const GradedPoint& point) {
 }
 
 // A function that timed out this many times is not run again.
-constexpr int kTimeLimit = 2;
+constexpr int kMaxEndlessChecks = 2;
 
 bool took_too_long(const platform::Ended& ended) {
   return ended.how == platform::ProcessEnd::OutOfTime || ended.how == platform::ProcessEnd::Waited;
@@ -106,7 +106,7 @@ CodeGrade Executable::grade() const {
   for (std::size_t i = 0; i < task_->points.size(); ++i) {
     const std::string rule(task_->points[i].rule);
     ++out.most;
-    if (endless == kTimeLimit) {
+    if (endless == kMaxEndlessChecks) {
       out.lost.push_back(
           {.rule = rule, .why = "It was not run, because an earlier call did not return."});
       continue;

@@ -8,8 +8,8 @@
 #include "base/json_string.h"
 #include "base/strings/split.h"
 #include "base/text.h"
-#include "script/console/runs/embedded_run.h"
-#include "sim/narration/naming.h"
+#include "script/console/runs/run_in_html.h"
+#include "sim/narration/key_and_entry_format.h"
 #include "tools/export/csv.h"
 
 namespace orrery::lab {

@@ -7,8 +7,8 @@
 #include "base/strings/split.h"
 #include "base/text.h"
 #include "course/shared_page.h"
-#include "script/console/runs/embedded_run.h"
 #include "script/console/runs/run_file.h"
+#include "script/console/runs/run_in_html.h"
 #include "script/console/runs/saved_run.h"
 
 namespace orrery::lab {
@@ -102,7 +102,7 @@ std::string items_of_lines(std::string_view lines) {
   return out;
 }
 
-std::string living_in(const Living& living) {
+std::string living_in(const WebAppSource& living) {
   if (living.core.empty() && living.whole.empty()) return {};
   std::string frames(kFrames);
   frames.replace(frames.find("CORE"), 4, living.core);
@@ -112,7 +112,7 @@ std::string living_in(const Living& living) {
 }  // namespace
 
 std::string feedback_page(const Course& course, const CohortRow& row, const Grade& grade,
-                          const LabRecord& record, const Living& living) {
+                          const LabRecord& record, const WebAppSource& living) {
   Moments moments(course, record);
   std::string parts;
   for (std::size_t i = 0; i < row.parts.size(); ++i) {

@@ -14,13 +14,13 @@
 namespace orrery::lab {
 
 // Where a feedback page gets the web app from. If both fields are empty, runs are shown as text only.
-struct Living {
+struct WebAppSource {
   std::string core = {};   // relative URL of a copy that all pages share
   std::string whole = {};  // or the web app itself, copied into each page
 };
 
 // `row` is the student's row in the class table. `grade` is the lab record's grade, empty if there is no record.
 std::string feedback_page(const Course& course, const CohortRow& row, const Grade& grade,
-                          const LabRecord& record, const Living& living = {});
+                          const LabRecord& record, const WebAppSource& living = {});
 
 }  // namespace orrery::lab

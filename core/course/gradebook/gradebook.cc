@@ -4,7 +4,7 @@
 #include <string_view>
 
 #include "base/text.h"
-#include "script/console/runs/embedded_run.h"
+#include "script/console/runs/run_in_html.h"
 #include "tools/export/csv.h"
 
 namespace orrery::lab {

@@ -10,7 +10,7 @@
 
 #include "base/strings/split.h"
 #include "base/text.h"
-#include "script/console/runs/embedded_run.h"
+#include "script/console/runs/run_in_html.h"
 
 namespace orrery::lab {
 
@@ -60,9 +60,10 @@ std::size_t rarity_of(std::size_t who, std::size_t all) {
 
 using Counts = std::map<std::string, std::size_t>;
 
-std::optional<Alike> compare(const std::vector<std::set<std::string>>& lines, const Counts& counts,
-                             std::size_t one, std::size_t other) {
-  Alike out{.one = one, .other = other};
+std::optional<SimilarSubmissions> compare(const std::vector<std::set<std::string>>& lines,
+                                          const Counts& counts, std::size_t one,
+                                          std::size_t other) {
+  SimilarSubmissions out{.one = one, .other = other};
   std::ranges::set_intersection(lines[one], lines[other], std::back_inserter(out.shared));
   const bool is_small = lines.size() < kFewest;
   out.is_same = is_small && lines[one] == lines[other] && lines[one].size() >= kShortest;
@@ -83,7 +84,7 @@ std::optional<Alike> compare(const std::vector<std::set<std::string>>& lines, co
   return out;
 }
 
-std::string words_of(const Alike& pair) {
+std::string words_of(const SimilarSubmissions& pair) {
   if (!pair.student.empty()) return "both handed in a record of " + pair.student;
   return pair.is_same ? "typed the same throughout"
                       : text("{} lines in common that few others have typed", pair.shared.size());
@@ -104,20 +105,21 @@ std::string marked(const CohortRow& row, const std::vector<std::string>& shared)
 
 }  // namespace
 
-std::vector<Alike> alike_in(const std::vector<CohortRow>& rows, const std::string& lab) {
+std::vector<SimilarSubmissions> alike_in(const std::vector<CohortRow>& rows,
+                                         const std::string& lab) {
   std::vector<std::set<std::string>> lines;
   Counts counts;
   for (const CohortRow& row : rows) {
     lines.push_back(own_lines(row, lab));
     for (const std::string& line : lines.back()) ++counts[line];
   }
-  std::vector<Alike> out;
+  std::vector<SimilarSubmissions> out;
   for (std::size_t one = 0; one < rows.size(); ++one) {
     for (std::size_t other = one + 1; other < rows.size(); ++other) {
       auto pair = compare(lines, counts, one, other);
       const std::string& student = rows[one].student;
       const bool is_one_record = !student.empty() && student == rows[other].student;
-      if (!pair && is_one_record) pair = Alike{.one = one, .other = other};
+      if (!pair && is_one_record) pair = SimilarSubmissions{.one = one, .other = other};
       if (pair && is_one_record) pair->student = student;
       if (pair) out.push_back(std::move(*pair));
     }
@@ -125,17 +127,19 @@ std::vector<Alike> alike_in(const std::vector<CohortRow>& rows, const std::strin
   return out;
 }
 
-std::string words_of(const std::vector<Alike>& pairs, const std::vector<CohortRow>& rows) {
+std::string words_of(const std::vector<SimilarSubmissions>& pairs,
+                     const std::vector<CohortRow>& rows) {
   std::string out;
-  for (const Alike& pair : pairs) {
+  for (const SimilarSubmissions& pair : pairs) {
     out += text("{} and {} have {}.\n", rows[pair.one].name, rows[pair.other].name, words_of(pair));
   }
   return out.empty() ? "" : "\nMore alike than by chance, for you to look at:\n" + out;
 }
 
-std::string html_of(const std::vector<Alike>& pairs, const std::vector<CohortRow>& rows) {
+std::string html_of(const std::vector<SimilarSubmissions>& pairs,
+                    const std::vector<CohortRow>& rows) {
   std::string out;
-  for (const Alike& pair : pairs) {
+  for (const SimilarSubmissions& pair : pairs) {
     out += "<table><tr>";
     for (const std::size_t who : {pair.one, pair.other}) {
       out += text("<th>{}</th>", html_text(rows[who].name));

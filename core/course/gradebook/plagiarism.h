@@ -16,7 +16,7 @@
 
 namespace orrery::lab {
 
-struct Alike {
+struct SimilarSubmissions {
   std::size_t one = 0;  // of the rows
   std::size_t other = 0;
   std::vector<std::string> shared = {};  // rare shared lines, the rarest first
@@ -25,10 +25,13 @@ struct Alike {
 };
 
 // `lab` is the lab's script and text, whose lines are ignored.
-std::vector<Alike> alike_in(const std::vector<CohortRow>& rows, const std::string& lab);
+std::vector<SimilarSubmissions> alike_in(const std::vector<CohortRow>& rows,
+                                         const std::string& lab);
 
 // Formats the pairs for a terminal, and as an HTML fragment.
-std::string words_of(const std::vector<Alike>& pairs, const std::vector<CohortRow>& rows);
-std::string html_of(const std::vector<Alike>& pairs, const std::vector<CohortRow>& rows);
+std::string words_of(const std::vector<SimilarSubmissions>& pairs,
+                     const std::vector<CohortRow>& rows);
+std::string html_of(const std::vector<SimilarSubmissions>& pairs,
+                    const std::vector<CohortRow>& rows);
 
 }  // namespace orrery::lab

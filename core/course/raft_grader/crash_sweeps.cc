@@ -4,7 +4,7 @@
 
 #include "base/text.h"
 #include "course/raft_grader/shrink.h"
-#include "sim/look_up.h"
+#include "sim/world_lookups.h"
 
 namespace orrery::lab::raft_grader {
 
@@ -53,7 +53,7 @@ void expect_answer(TestCluster& test_cluster) {
     if (test_cluster.world().now() == before && !test_cluster.world().next()) break;
   }
   if (test_cluster.found()) return;
-  test_cluster.find({.what = Sight::Silence,
+  test_cluster.find({.what = SafetyEventKind::Silence,
                      .why = text("Expected c{} to get a response for key a within 10 seconds, but "
                                  "none came, although a majority is up and connected.",
                                  kReader),

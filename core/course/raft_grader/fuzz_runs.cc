@@ -8,7 +8,7 @@
 #include "base/seeded_random.h"
 #include "base/text.h"
 #include "course/raft_grader/shrink.h"
-#include "sim/look_up.h"
+#include "sim/world_lookups.h"
 
 namespace orrery::lab::raft_grader {
 

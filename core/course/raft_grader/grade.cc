@@ -92,13 +92,13 @@ class Grader {
     const bool is_new = !said.in_new_process.empty();
     if (!is_new && said.behind_a_start.empty()) return;
     lose(is_new ? "repeats" : "forgets",
-         {.what = Sight::Stopped,
+         {.what = SafetyEventKind::Stopped,
           .why = is_new ? said.in_new_process : said.behind_a_start,
           .step = said.step},
          run, 0);
   }
 
-  std::string meaning_of(Sight what, std::string_view otherwise) const {
+  std::string meaning_of(SafetyEventKind what, std::string_view otherwise) const {
     const auto found = std::ranges::find(stage_.meanings, what, &Meaning::what);
     return std::string(found == stage_.meanings.end() ? otherwise : found->rule);
   }
@@ -113,7 +113,7 @@ class Grader {
   }
 
   // Keeps the first finding, which is the shortest counterexample.
-  void lose(const std::string& rule, const Sighting& found, const sim::Timeline& run,
+  void lose(const std::string& rule, const SafetyEvent& found, const sim::Timeline& run,
             std::size_t begin) {
     if (is_lost(rule)) return;
     LostRule out{.why = found.why};

@@ -34,12 +34,13 @@ bool keeps_its_own(const sim::World& world, std::uint32_t no, Index index) {
 
 }  // namespace
 
-Sight SafetyMonitor::what_differs(const Entry& first, Term now) {
-  if (first.is_old) return Sight::OldTermEntry;
-  return now > Term(0) && first.term > now ? Sight::KeptEntry : Sight::OtherEntry;
+SafetyEventKind SafetyMonitor::what_differs(const Entry& first, Term now) {
+  if (first.is_old) return SafetyEventKind::OldTermEntry;
+  return now > Term(0) && first.term > now ? SafetyEventKind::KeptEntry
+                                           : SafetyEventKind::OtherEntry;
 }
 
-std::optional<Sighting> SafetyMonitor::look(const sim::World& world) {
+std::optional<SafetyEvent> SafetyMonitor::look(const sim::World& world) {
   ++step_;
   for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
     if (auto found = look_at(world, no)) return found;
@@ -47,11 +48,12 @@ std::optional<Sighting> SafetyMonitor::look(const sim::World& world) {
   return std::nullopt;
 }
 
-std::optional<Sighting> SafetyMonitor::look_at(const sim::World& world, std::uint32_t no) {
+std::optional<SafetyEvent> SafetyMonitor::look_at(const sim::World& world, std::uint32_t no) {
   const server::Member& member = world.member(no);
   Seen& seen = members_[no];
   if (member.status() == server::Status::Panicked) {
-    return Sighting{.what = Sight::Stopped, .why = member.panic_text() + ".", .step = step_};
+    return SafetyEvent{
+        .what = SafetyEventKind::Stopped, .why = member.panic_text() + ".", .step = step_};
   }
   if (!member.up()) return std::nullopt;
   if (seen.life != member.restarts()) seen = {.life = member.restarts()};
@@ -80,7 +82,7 @@ void SafetyMonitor::note_kept(const server::ProgramState& program, std::uint32_t
   }
 }
 
-std::optional<Sighting> SafetyMonitor::lead(const sim::World& world, std::uint32_t no) {
+std::optional<SafetyEvent> SafetyMonitor::lead(const sim::World& world, std::uint32_t no) {
   const raft::Raft& raft = world.member(no).running().raft;
   if (!raft.is_leader()) return std::nullopt;
   const std::uint32_t first = leaders_.try_emplace(raft.term().value(), no).first->second;
@@ -88,12 +90,12 @@ std::optional<Sighting> SafetyMonitor::lead(const sim::World& world, std::uint32
   return two_leaders(raft.term().value(), first, no);
 }
 
-Sighting SafetyMonitor::two_leaders(std::uint64_t term, std::uint32_t first,
-                                    std::uint32_t second) const {
-  Sighting out{.what = Sight::TwoLeaders,
-               .why = text("Expected one leader per term, but n{} and n{} both led term {}.", first,
-                           second, term),
-               .step = step_};
+SafetyEvent SafetyMonitor::two_leaders(std::uint64_t term, std::uint32_t first,
+                                       std::uint32_t second) const {
+  SafetyEvent out{.what = SafetyEventKind::TwoLeaders,
+                  .why = text("Expected one leader per term, but n{} and n{} both led term {}.",
+                              first, second, term),
+                  .step = step_};
   const auto votes_for = [&](std::uint32_t leader) {
     return std::ranges::count_if(votes_, [&](const auto& one) {
       const auto is_for = [&](const Vote& vote) { return vote.whom == text("n{}", leader); };
@@ -110,7 +112,8 @@ Sighting SafetyMonitor::two_leaders(std::uint64_t term, std::uint32_t first,
     const Vote& before = votes.front();
     const Vote& after = votes[1];
     const bool has_slept = before.life != after.life;
-    if (has_slept) out.what = before.is_kept ? Sight::VoteForgotten : Sight::VoteUnsaved;
+    if (has_slept)
+      out.what = before.is_kept ? SafetyEventKind::VoteForgotten : SafetyEventKind::VoteUnsaved;
     out.why +=
         text(" n{} had voted for {} at step {}{}, and for {} at step {}.", whose.second,
              before.whom, before.step, has_slept ? ", lost power" : "", after.whom, after.step);
@@ -119,7 +122,7 @@ Sighting SafetyMonitor::two_leaders(std::uint64_t term, std::uint32_t first,
   return out;
 }
 
-std::optional<Sighting> SafetyMonitor::apply(const sim::World& world, std::uint32_t no) {
+std::optional<SafetyEvent> SafetyMonitor::apply(const sim::World& world, std::uint32_t no) {
   const server::Member& member = world.member(no);
   const raft::Raft& raft = member.running().raft;
   const auto& applied = member.program()->applied;
@@ -135,10 +138,10 @@ std::optional<Sighting> SafetyMonitor::apply(const sim::World& world, std::uint3
                                                 .term = term});
     const Entry& first = at->second;
     if (is_new || first.value == entry.value) continue;
-    Sight what = what_differs(first, term);
-    if (what == Sight::OtherEntry && keeps_its_own(world, no, Index(entry.index)))
-      what = Sight::KeptEntry;
-    return Sighting{
+    SafetyEventKind what = what_differs(first, term);
+    if (what == SafetyEventKind::OtherEntry && keeps_its_own(world, no, Index(entry.index)))
+      what = SafetyEventKind::KeptEntry;
+    return SafetyEvent{
         .what = what,
         .why =
             text("n{} has applied {} as entry {}, and n{} had applied {} there at step {}.", no,

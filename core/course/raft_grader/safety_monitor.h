@@ -16,7 +16,7 @@
 
 namespace orrery::lab::raft_grader {
 
-enum class Sight : std::uint8_t {
+enum class SafetyEventKind : std::uint8_t {
   Stopped,        // it violated the node protocol or exited
   TwoLeaders,     // in one term
   VoteForgotten,  // the same, because a node voted again after a power failure
@@ -28,8 +28,8 @@ enum class Sight : std::uint8_t {
   Silence,        // no fault is active, yet no node answers
 };
 
-struct Sighting {
-  Sight what = Sight::Stopped;
+struct SafetyEvent {
+  SafetyEventKind what = SafetyEventKind::Stopped;
   std::string why = {};
   std::size_t step = 0;  // after which it shows
 };
@@ -37,7 +37,7 @@ struct Sighting {
 class SafetyMonitor {
  public:
   // Checks the world after each action.
-  std::optional<Sighting> look(const sim::World& world);
+  std::optional<SafetyEvent> look(const sim::World& world);
 
   bool has_seen_leader() const { return !leaders_.empty(); }
 
@@ -61,13 +61,13 @@ class SafetyMonitor {
     bool has_promised = false;  // has voted since its start, and the vote may not be persisted
   };
 
-  std::optional<Sighting> look_at(const sim::World& world, std::uint32_t no);
+  std::optional<SafetyEvent> look_at(const sim::World& world, std::uint32_t no);
   void note_vote(const sim::World& world, std::uint32_t no);
   void note_kept(const server::ProgramState& program, std::uint32_t no);
-  std::optional<Sighting> lead(const sim::World& world, std::uint32_t no);
-  std::optional<Sighting> apply(const sim::World& world, std::uint32_t no);
-  static Sight what_differs(const Entry& first, Term now);
-  Sighting two_leaders(std::uint64_t term, std::uint32_t first, std::uint32_t second) const;
+  std::optional<SafetyEvent> lead(const sim::World& world, std::uint32_t no);
+  std::optional<SafetyEvent> apply(const sim::World& world, std::uint32_t no);
+  static SafetyEventKind what_differs(const Entry& first, Term now);
+  SafetyEvent two_leaders(std::uint64_t term, std::uint32_t first, std::uint32_t second) const;
 
   std::size_t step_ = 0;
   std::map<std::uint32_t, Seen> members_;

@@ -51,9 +51,9 @@ class Teller {
   std::size_t position() const { return player_.timeline().position(); }
 
   void complain(const std::string& why, const std::string& line) {
-    found_ = Sighting{.what = Sight::Silence,
-                      .why = line.empty() ? why : text("At `{}`: {}", line, why),
-                      .step = position()};
+    found_ = SafetyEvent{.what = SafetyEventKind::Silence,
+                         .why = line.empty() ? why : text("At `{}`: {}", line, why),
+                         .step = position()};
   }
 
   bool ends_well() {
@@ -80,7 +80,7 @@ class Teller {
   std::string program_;
   lang::Interpreter player_;
   std::vector<Section> sections_;
-  std::optional<Sighting> found_;
+  std::optional<SafetyEvent> found_;
 };
 
 }  // namespace

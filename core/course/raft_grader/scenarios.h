@@ -10,7 +10,7 @@
 
 #include "base/result.h"
 #include "course/raft_grader/safety_monitor.h"
-#include "sim/external_nodes.h"
+#include "sim/external_node_interface.h"
 #include "sim/timeline.h"
 
 namespace orrery::lab::raft_grader {
@@ -22,9 +22,9 @@ struct Section {
 
 struct PlayedStory {
   sim::Timeline run;
-  std::vector<Section> sections;  // those that were begun
-  std::optional<Sighting> found;  // in the last of them
-  bool is_seen = false;           // reported by the safety monitor
+  std::vector<Section> sections;     // those that were begun
+  std::optional<SafetyEvent> found;  // in the last of them
+  bool is_seen = false;              // reported by the safety monitor
 };
 
 // Errors: it can't be read.

@@ -23,9 +23,9 @@ constexpr std::array kLeader{
     StageRule{"single", 4, "No term has two leaders"},
 };
 constexpr std::array kLeaderMeanings{
-    Meaning{Sight::TwoLeaders, "single"},
-    Meaning{Sight::VoteForgotten, "single"},
-    Meaning{Sight::VoteUnsaved, "single"},
+    Meaning{SafetyEventKind::TwoLeaders, "single"},
+    Meaning{SafetyEventKind::VoteForgotten, "single"},
+    Meaning{SafetyEventKind::VoteUnsaved, "single"},
 };
 constexpr FuzzPlan kElections{.members = 3,
                               .runs = 200,
@@ -43,9 +43,9 @@ constexpr std::array kVote{
     StageRule{"single", 3, "No term has two leaders, regardless of crashes"},
 };
 constexpr std::array kVoteMeanings{
-    Meaning{Sight::TwoLeaders, "single"},
-    Meaning{Sight::VoteForgotten, "vote"},
-    Meaning{Sight::VoteUnsaved, "saved"},
+    Meaning{SafetyEventKind::TwoLeaders, "single"},
+    Meaning{SafetyEventKind::VoteForgotten, "vote"},
+    Meaning{SafetyEventKind::VoteUnsaved, "saved"},
 };
 constexpr FuzzPlan kPowerCuts{.members = 3,
                               .runs = 200,
@@ -72,9 +72,9 @@ constexpr std::array kLogs{
     StageRule{"safety", 3, "An applied entry never changes"},
 };
 constexpr std::array kLogMeanings{
-    Meaning{Sight::OldTermEntry, "old-term"},
-    Meaning{Sight::KeptEntry, "give-way"},
-    Meaning{Sight::OtherEntry, "safety"},
+    Meaning{SafetyEventKind::OldTermEntry, "old-term"},
+    Meaning{SafetyEventKind::KeptEntry, "give-way"},
+    Meaning{SafetyEventKind::OtherEntry, "safety"},
 };
 constexpr FuzzPlan kHalfSent{.members = 5,
                              .runs = 150,

@@ -21,7 +21,7 @@ struct StageRule {
 
 // Maps a kind of violation to the rule that it fails, in whichever run it occurs.
 struct Meaning {
-  Sight what;
+  SafetyEventKind what;
   std::string_view rule;
 };
 
@@ -33,7 +33,7 @@ struct Search {
 };
 
 // A cluster-wide power failure after each step of a run with this many puts.
-struct Darkness {
+struct PowerFailureSweep {
   std::string_view rule = {};  // empty = it doesn't
   std::uint64_t puts = 0;
   std::int64_t room = 0;  // each disk's size in bytes; 0 = no limit
@@ -44,7 +44,7 @@ struct Stage {
   std::span<const StageRule> rules;
   std::span<const Meaning> meanings = {};
   std::span<const Search> searches = {};
-  Darkness dark = {};
+  PowerFailureSweep dark = {};
 };
 
 // Null if the lab is not a Raft programming lab.

@@ -26,8 +26,9 @@ bool TestCluster::repeat(const sim::Action& action) {
   if (!found_ && letter != nullptr && letter->message.to.kind == server::Address::Kind::Client) {
     const Violations misfits = checks::order_of_answers(world_);
     if (!misfits.empty()) {
-      find(
-          {.what = Sight::NoOrder, .why = misfits.front().sentence + ".", .step = actions_.size()});
+      find({.what = SafetyEventKind::NoOrder,
+            .why = misfits.front().sentence + ".",
+            .step = actions_.size()});
     }
   }
   return !found_;
@@ -39,8 +40,9 @@ void TestCluster::hear() {
     if (no == 0) return;
     const auto reply = programs_.ask(world_, no);
     if (!reply)
-      return find(
-          {.what = Sight::Stopped, .why = reply.error().detail + ".", .step = actions_.size()});
+      return find({.what = SafetyEventKind::Stopped,
+                   .why = reply.error().detail + ".",
+                   .step = actions_.size()});
     repeat(*reply);
   }
 }

@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "course/raft_grader/safety_monitor.h"
-#include "sim/external_nodes.h"
+#include "sim/external_node_interface.h"
 #include "sim/timeline.h"
 
 namespace orrery::lab::raft_grader {
@@ -33,8 +33,8 @@ class TestCluster {
   const std::vector<sim::Action>& actions() const { return actions_; }
   std::size_t answers() const { return answers_; }
   bool has_led() const { return witness_.has_seen_leader(); }
-  const std::optional<Sighting>& found() const { return found_; }
-  void find(Sighting finding) { found_ = std::move(finding); }
+  const std::optional<SafetyEvent>& found() const { return found_; }
+  void find(SafetyEvent finding) { found_ = std::move(finding); }
 
   // The whole run, for saving and replay.
   sim::Timeline timeline() const;
@@ -47,7 +47,7 @@ class TestCluster {
   SafetyMonitor witness_;
   std::vector<sim::Action> actions_;
   std::size_t answers_ = 0;
-  std::optional<Sighting> found_;
+  std::optional<SafetyEvent> found_;
 };
 
 }  // namespace orrery::lab::raft_grader

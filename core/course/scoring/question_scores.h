@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "course/scoring/lost_point.h"
+#include "course/scoring/point_deduction.h"
 #include "script/console/interpreter.h"
 #include "script/language/command.h"
 

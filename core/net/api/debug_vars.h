@@ -3,7 +3,7 @@
 //   from: Go's expvar; etcd server/etcdserver/raft.go (raft.status), raft status.go (MarshalJSON)
 #pragma once
 
-#include "net/api/http_pages.h"
+#include "net/api/version_metrics_pages.h"
 
 namespace orrery::net {
 

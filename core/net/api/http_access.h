@@ -8,7 +8,7 @@
 #include <string>
 #include <string_view>
 
-#include "net/api/http_pages.h"
+#include "net/api/version_metrics_pages.h"
 
 namespace orrery::net {
 

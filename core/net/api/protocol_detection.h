@@ -18,7 +18,7 @@ enum class Protocol : std::uint8_t {
 };
 
 // What an address is for.
-enum class Serves : std::uint8_t {
+enum class ListenerRole : std::uint8_t {
   All,
   Grpc,   // alone, where HTTP has addresses of its own
   Http,   // pages and JSON

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "net/api/field_reader.h"
+#include "net/api/protobuf_field_reader.h"
 
 namespace orrery::net {
 

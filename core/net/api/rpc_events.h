@@ -13,9 +13,9 @@
 #include <utility>
 #include <vector>
 
-#include "base/containers/one_of.h"
+#include "base/containers/tagged_union.h"
 #include "base/strong_types.h"
-#include "net/api/extra_services.h"
+#include "net/api/lock_election_messages.h"
 #include "proto/rpc/rpc.h"
 #include "sim/client/external_clients.h"
 
@@ -67,7 +67,7 @@ struct RpcCancelled {
 
 using RpcEvent = OneOf<RpcRequest, RpcWatchRequest, RpcBytesRead, RpcCancelled>;
 
-// Of a page: /version, /metrics, /health (http_pages.h).
+// Of a page: /version, /metrics, /health (version_metrics_pages.h).
 struct HttpRequest {
   Ticket ticket = 0;
   std::uint32_t member = 1;

@@ -6,21 +6,21 @@
 #include <optional>
 #include <unistd.h>
 
+#include "base/orrery_version.h"
 #include "base/text.h"
-#include "base/version_string.h"
 #include "compat/release.h"
-#include "net/etcd/etcd_checks.h"
 #include "net/etcd/etcd_discovery.h"
+#include "net/etcd/etcd_flag_validation.h"
 #include "net/etcd/etcd_flags.h"
 #include "net/etcd/etcd_log.h"
 #include "net/etcd/etcd_server_options.h"
-#include "net/etcd/live_log.h"
-#include "net/etcd/log_checks.h"
+#include "net/etcd/log_flag_validation.h"
+#include "net/etcd/runtime_log_messages.h"
 #include "net/etcd/serving/auth_token.h"
 #include "net/etcd/serving/live_console.h"
 #include "net/etcd/serving/release_flag.h"
 #include "net/etcd/serving/server_process.h"
-#include "net/etcd/start_log.h"
+#include "net/etcd/startup_log_messages.h"
 #include "net/server/live_server.h"
 #include "platform/files.h"
 #include "platform/parent_process.h"
@@ -220,7 +220,7 @@ Result<EtcdOptions> with_members_found(const EtcdLog& log, const EtcdOptions& op
                 "discovery URL should not be set when joining existing initial cluster");
   }
   if (version >= server::Version::V3_6) say(ZapLevel::Warn, "V2 discovery is deprecated!");
-  return discover_at_url(options, [&log](const DiscoveryNews& news) {
+  return discover_at_url(options, [&log](const DiscoveryLogLine& news) {
     log.say(news.is_warning ? ZapLevel::Warn : ZapLevel::Info, "discovery", news.plain, news.words,
             news.fields);
   });

@@ -190,7 +190,7 @@ Result<EtcdOptions> discover_cluster(const EtcdOptions& options,
 }
 
 Result<EtcdOptions> discover_at_url(const EtcdOptions& options,
-                                    const std::function<void(const DiscoveryNews& news)>& tell) {
+                                    const std::function<void(const DiscoveryLogLine& news)>& tell) {
   const std::vector<std::string> urls = split_list(options.initial_advertise_peer_urls);
   const auto members =
       meet_others({.url = options.discovery,

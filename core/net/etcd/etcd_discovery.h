@@ -19,6 +19,6 @@ Result<EtcdOptions> discover_cluster(const EtcdOptions& options,
                                      const std::function<void(const std::string& words)>& say);
 // Likewise, as the service has it.
 Result<EtcdOptions> discover_at_url(const EtcdOptions& options,
-                                    const std::function<void(const DiscoveryNews& news)>& tell);
+                                    const std::function<void(const DiscoveryLogLine& news)>& tell);
 
 }  // namespace orrery::etcd

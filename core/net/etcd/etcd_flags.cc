@@ -5,7 +5,7 @@
 #include <utility>
 
 #include "base/text.h"
-#include "compat/patch_rules.h"
+#include "compat/patch_release_changes.h"
 #include "net/etcd/etcd_settings.h"
 #include "net/etcd/options/feature_gates.h"
 #include "net/etcd/serving/grpc_flags.h"

@@ -1,5 +1,5 @@
 // Parses etcd's flags, ETCD_ environment variables and configuration file into EtcdOptions, using the table in
-// flag_rows.h. The selected release accepts only its own flags. A flag that has no effect in Orrery is parsed as in
+// flag_table.h. The selected release accepts only its own flags. A flag that has no effect in Orrery is parsed as in
 // etcd and reported as ignored.
 //   from: etcd server/etcdmain/config.go (parse, configFromCmdLine, configFromFile), help.go
 #pragma once
@@ -11,7 +11,7 @@
 
 #include "compat/version.h"
 #include "net/etcd/options/etcd_options.h"
-#include "net/etcd/options/flag_rows.h"
+#include "net/etcd/options/flag_table.h"
 #include "net/etcd/options/go_flags.h"
 
 namespace orrery::etcd {
@@ -52,7 +52,7 @@ class EtcdFlags {
   bool is_set(const std::string& flag) const { return flags_.is_set(flag); }
   const EtcdOptions& options() const { return options_; }
 
-  // -- etcd_checks.cc: what contradicts itself: a flag and its successor. Errors: WrongUse, in etcd's words.
+  // -- etcd_flag_validation.cc: what contradicts itself: a flag and its successor. Errors: WrongUse, in etcd's words.
   Result<void> check_pairs() const;
 
   struct Idle {

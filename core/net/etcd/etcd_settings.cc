@@ -7,7 +7,7 @@
 
 #include "base/strings/split.h"
 #include "base/text.h"
-#include "net/etcd/options/flag_rows.h"
+#include "net/etcd/options/flag_table.h"
 #include "net/etcd/options/settings_file.h"
 
 namespace orrery::etcd {

@@ -22,7 +22,7 @@ namespace orrery::net {
 
 using PeerClock = std::chrono::steady_clock;
 
-struct PeerNews {
+struct PeerEvents {
   struct Message {
     NodeId from;
     raftpb::Message message;
@@ -69,7 +69,7 @@ struct PeerContext {
   // member would never learn of them.
   std::map<NodeId, std::vector<std::string>> strangers;
   std::set<std::pair<NodeId, std::string>> told;  // troubles, until the member is heard again
-  PeerNews news;
+  PeerEvents news;
   FiguresByPeer figures = {};
 
   void tell(Trouble trouble) {

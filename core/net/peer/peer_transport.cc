@@ -47,7 +47,7 @@ PeerTransport::~PeerTransport() {
   thread_.join();
 }
 
-PeerNews PeerTransport::take() {
+PeerEvents PeerTransport::take() {
   const std::lock_guard lock(mutex_);
   return std::exchange(peer_context_.news, {});
 }

@@ -45,7 +45,7 @@ class PeerTransport {
   void ask(NodeId to, Ticket ticket, const PeerRequest& request);
   // Replies to a peer that posted a snapshot or requested a page.
   void answer(Ticket ticket, const PeerAnswer& answer);
-  PeerNews take();
+  PeerEvents take();
   // Of all members that there ever were.
   FiguresByPeer figures();
 

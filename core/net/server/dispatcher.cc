@@ -13,7 +13,7 @@ namespace orrery::net {
 
 namespace {
 
-RpcResponse response_to(const client::ExternalClientNews& told) {
+RpcResponse response_to(const client::ExternalClientResponse& told) {
   RpcResponse out{
       .ticket = told.ticket, .message = {}, .error = told.error, .is_last = told.is_last};
   if (told.error) return out;
@@ -106,7 +106,7 @@ void Dispatcher::serve_page(const HttpRequest& request, const sim::World& world,
 }
 
 // A recipe's next calls go out with the next dispatch().
-void Dispatcher::on_response(const client::ExternalClientNews& told, const sim::World& world) {
+void Dispatcher::on_response(const client::ExternalClientResponse& told, const sim::World& world) {
   if (probes_.owns(told.ticket)) {
     const auto ended = probes_.on_response(told, world);
     if (ended) endpoints_->respond(ended->first, ended->second);

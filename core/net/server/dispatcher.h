@@ -12,14 +12,14 @@
 #include <utility>
 #include <vector>
 
-#include "net/api/http_pages.h"
-#include "net/api/operation_count.h"
+#include "net/api/kv_operation_metrics.h"
 #include "net/api/rpc_events.h"
+#include "net/api/version_metrics_pages.h"
 #include "net/server/endpoints.h"
 #include "net/server/health_probes.h"
+#include "net/server/jwt_translation.h"
 #include "net/server/lock_election_services.h"
-#include "net/server/token_exchange.h"
-#include "platform/disk_mirror/sync_pool.h"
+#include "platform/disk_mirror/fsync_thread_pool.h"
 #include "sim/world.h"
 
 namespace orrery::net {
@@ -43,7 +43,7 @@ class Dispatcher {
   // something are answered at once. `now` is the host's time.
   std::vector<RpcEvent> dispatch(std::vector<Incoming> incoming, const sim::World& world,
                                  Nanos now);
-  void on_response(const client::ExternalClientNews& told, const sim::World& world);
+  void on_response(const client::ExternalClientResponse& told, const sim::World& world);
   // All responses go out.
   void send();
   // What callers wait for goes out at once; watchers' events with the next Endpoints::take().

@@ -29,7 +29,7 @@ Endpoints::~Endpoints() {
   close();
 }
 
-Result<void> Endpoints::listen_at(std::vector<SocketAddress>& addresses, Serves serves,
+Result<void> Endpoints::listen_at(std::vector<SocketAddress>& addresses, ListenerRole serves,
                                   std::vector<Entrance>& out) {
   std::map<std::pair<std::string, std::uint16_t>, std::size_t> known;  // as they were asked for
   for (SocketAddress& address : addresses) {
@@ -49,10 +49,10 @@ Result<void> Endpoints::listen_at(std::vector<SocketAddress>& addresses, Serves 
 Result<void> Endpoints::make(std::size_t at) {
   auto made = std::make_unique<Endpoint>();
   MemberAddresses& addresses = addresses_[at];
-  const Serves to_clients = addresses.http.empty() ? Serves::All : Serves::Grpc;
+  const ListenerRole to_clients = addresses.http.empty() ? ListenerRole::All : ListenerRole::Grpc;
   auto listening = listen_at(addresses.clients, to_clients, made->entrances);
-  if (listening) listening = listen_at(addresses.http, Serves::Http, made->entrances);
-  if (listening) listening = listen_at(addresses.metrics, Serves::Health, made->entrances);
+  if (listening) listening = listen_at(addresses.http, ListenerRole::Http, made->entrances);
+  if (listening) listening = listen_at(addresses.metrics, ListenerRole::Health, made->entrances);
   if (!listening) return listening;
   made->http = std::make_unique<HttpServer>(member_at(at), mailbox_, http_access_);
   if (std::ranges::any_of(made->entrances, &Entrance::is_secure)) {
@@ -89,12 +89,13 @@ Result<void> Endpoints::listen(const sim::WorldConfig& config,
 void Endpoints::hand_over(HttpServer& http, std::uint32_t member, const TlsTerminator::Come& come,
                           bool is_secure) {
   const bool is_grpc = come.protocol == Protocol::Grpc;
-  const bool is_wanted = come.address == Serves::All || is_grpc == (come.address == Serves::Grpc);
+  const bool is_wanted =
+      come.address == ListenerRole::All || is_grpc == (come.address == ListenerRole::Grpc);
   if (!is_wanted) {
     ::close(come.descriptor);
     return;
   }
-  if (come.address == Serves::Health) {
+  if (come.address == ListenerRole::Health) {
     return http.adopt(come.descriptor, HttpServer::Scope::Health);
   }
   switch (come.protocol) {
@@ -112,7 +113,7 @@ void Endpoints::hand_over(HttpServer& http, std::uint32_t member, const TlsTermi
 void Endpoints::start(Entrance& entrance, std::size_t at) {
   HttpServer* http = endpoints_[at]->http.get();
   TlsTerminator* tls = entrance.is_secure ? endpoints_[at]->tls.get() : nullptr;
-  const Serves serves = entrance.serves;
+  const ListenerRole serves = entrance.serves;
   const auto known = [this, http, tls, serves, at](int descriptor, Protocol protocol) {
     if (tls != nullptr && protocol == Protocol::Tls) return tls->adopt(descriptor, serves);
     hand_over(*http, member_at(at),
@@ -133,7 +134,7 @@ void Endpoints::open(std::size_t at, bool is_for_health) {
     });
   }
   for (Entrance& entrance : endpoint.entrances) {
-    if (is_for_health && entrance.serves != Serves::Health) continue;
+    if (is_for_health && entrance.serves != ListenerRole::Health) continue;
     if (!std::exchange(entrance.is_open, true)) start(entrance, at);
   }
 }

@@ -13,8 +13,8 @@
 #include <vector>
 
 #include "base/result.h"
-#include "net/api/http_pages.h"
 #include "net/api/rpc_events.h"
+#include "net/api/version_metrics_pages.h"
 #include "net/tls/tls_terminator.h"
 #include "net/transport/acceptor.h"
 #include "net/transport/grpc_server.h"
@@ -78,7 +78,7 @@ class Endpoints {
   // An address that is listened at, with TLS, without it, or both: then callers choose.
   struct Entrance {
     std::unique_ptr<Acceptor> acceptor;
-    Serves serves = Serves::All;
+    ListenerRole serves = ListenerRole::All;
     bool is_secure = false;
     bool is_plain = false;
     bool is_open = false;
@@ -95,7 +95,7 @@ class Endpoints {
   };
 
   // Ports that the system has chosen stay the member's from then on.
-  static Result<void> listen_at(std::vector<SocketAddress>& addresses, Serves serves,
+  static Result<void> listen_at(std::vector<SocketAddress>& addresses, ListenerRole serves,
                                 std::vector<Entrance>& out);
   // From any thread.
   void hand_over(HttpServer& http, std::uint32_t member, const TlsTerminator::Come& come,

@@ -5,7 +5,7 @@
 
 #include "base/strings/split.h"
 #include "base/text.h"
-#include "compat/patch_rules.h"
+#include "compat/patch_release_changes.h"
 
 namespace orrery::net {
 
@@ -56,7 +56,7 @@ std::pair<std::string_view, std::string_view> cut_path(std::string_view path) {
 }
 
 // A permission error for the unauthenticated read still shows that the member is alive.
-std::string trouble_in(const client::ExternalClientNews& told) {
+std::string trouble_in(const client::ExternalClientResponse& told) {
   if (!told.error) return {};
   const bool is_refusal =
       told.error->code == Errc::UserEmpty || told.error->code == Errc::PermissionDenied;
@@ -162,7 +162,7 @@ std::optional<HttpResponse> Probes::begin(const HttpRequest& request, const sim:
   return std::nullopt;
 }
 
-std::optional<Probes::Answer> Probes::on_response(const client::ExternalClientNews& told,
+std::optional<Probes::Answer> Probes::on_response(const client::ExternalClientResponse& told,
                                                   const sim::World& world) {
   const std::uint64_t number = reads_.at(told.ticket);
   reads_.erase(told.ticket);

@@ -12,8 +12,8 @@
 #include <utility>
 #include <vector>
 
-#include "net/api/http_pages.h"
 #include "net/api/rpc_events.h"
+#include "net/api/version_metrics_pages.h"
 #include "sim/client/external_clients.h"
 #include "sim/world.h"
 
@@ -31,7 +31,7 @@ class Probes {
                                     std::vector<RpcEvent>& events);
   bool owns(Ticket read) const { return reads_.contains(read); }
   // requires: owns(told.ticket)
-  std::optional<Answer> on_response(const client::ExternalClientNews& told,
+  std::optional<Answer> on_response(const client::ExternalClientResponse& told,
                                     const sim::World& world);
   // Fails the probes whose reads have timed out, and cancels those reads.
   std::vector<Answer> end_late(const sim::World& world, Nanos now, std::vector<RpcEvent>& events);

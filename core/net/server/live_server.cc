@@ -8,7 +8,7 @@
 #include "datadir/force_new_cluster.h"
 #include "datadir/member_identity.h"
 #include "datadir/v2_content.h"
-#include "net/server/missing_wal.h"
+#include "net/server/start_without_wal.h"
 #include "platform/data_dir.h"
 #include "platform/parent_process.h"
 #include "tools/diagnose/directory_scan.h"
@@ -361,8 +361,8 @@ void LiveServer::handle(std::vector<Incoming> incoming) {
     sync_disks();
     if (broken_) return;
     write_record();
-    const std::vector<client::ExternalClientNews> all = live_->take_told();
-    for (const client::ExternalClientNews& told : all)
+    const std::vector<client::ExternalClientResponse> all = live_->take_told();
+    for (const client::ExternalClientResponse& told : all)
       dispatcher_.on_response(told, live_->world());
     dispatcher_.send_answers();
     has_more = !is_done && all.size() >= kToldAtOnce;

@@ -23,8 +23,8 @@
 #include "net/server/dispatcher.h"
 #include "net/server/endpoints.h"
 #include "net/server/live_world.h"
-#include "net/server/record_file.h"
 #include "net/server/remote_members.h"
+#include "net/server/run_recording_file.h"
 #include "platform/disk_mirror/disk_mirror.h"
 
 namespace orrery::net {
@@ -42,7 +42,7 @@ struct LiveServerOptions {
   GrpcOptions grpc;
   std::shared_ptr<const TokenKey> token_key;  // null = the world's own tokens are shown outside
   bool recording = false;
-  // The run is written there as it happens (record_file.h); empty = it isn't
+  // The run is written there as it happens (run_recording_file.h); empty = it isn't
   std::string record = {};
   // The record can't be written any more: the members go on without it
   std::function<void(const Error&)> on_record_lost = {};

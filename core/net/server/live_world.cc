@@ -5,7 +5,7 @@
 #include "base/assert.h"
 #include "base/text.h"
 #include "script/console/runs/run_file.h"
-#include "sim/look_up.h"
+#include "sim/world_lookups.h"
 
 namespace orrery::net {
 
@@ -84,7 +84,7 @@ Result<void> LiveWorld::settle() {
 
 void LiveWorld::collect_responses() {
   if (watcher_) watcher_(world_);
-  for (const client::ExternalClientNews& one : world_.told()) {
+  for (const client::ExternalClientResponse& one : world_.told()) {
     calls_.on_response(one);
     told_.push_back(one);
   }
@@ -168,7 +168,7 @@ void LiveWorld::carry_out_conditions() {
   }
 }
 
-std::vector<client::ExternalClientNews> LiveWorld::take_told() {
+std::vector<client::ExternalClientResponse> LiveWorld::take_told() {
   return std::exchange(told_, {});
 }
 

@@ -16,7 +16,7 @@
 
 #include "base/result.h"
 #include "net/api/rpc_events.h"
-#include "net/server/call_table.h"
+#include "net/server/open_client_calls.h"
 #include "script/console/conditional_faults.h"
 #include "script/console/runs/run_writer.h"
 #include "script/console/runs/saved_run.h"
@@ -57,7 +57,7 @@ class LiveWorld {
   void tell_faults(std::function<void(const std::string&)> tell) { tell_fault_ = std::move(tell); }
 
   // What there is to say outside since the last time.
-  std::vector<client::ExternalClientNews> take_told();
+  std::vector<client::ExternalClientResponse> take_told();
   // When something will happen by itself.
   std::optional<Nanos> next_due() const { return world_.next_due(); }
   const sim::World& world() const { return world_; }
@@ -89,7 +89,7 @@ class LiveWorld {
 
   sim::World world_;
   CallTable calls_;
-  std::vector<client::ExternalClientNews> told_;
+  std::vector<client::ExternalClientResponse> told_;
   std::function<void(const sim::World&)> watcher_;
   lang::Conditions conditions_;
   std::function<void(const std::string&)> tell_fault_;

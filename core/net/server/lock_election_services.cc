@@ -156,7 +156,7 @@ void Recipes::find_owner(Output output, Recipe& recipe) {
   call(output, recipe, client::newest_below_before(recipe.request.name, recipe.revision));
 }
 
-bool Recipes::on_response(Output output, const client::ExternalClientNews& told) {
+bool Recipes::on_response(Output output, const client::ExternalClientResponse& told) {
   const auto waiting = recipe_by_call_.find(told.ticket);
   if (waiting == recipe_by_call_.end()) return false;
   const auto found = recipes_.find(waiting->second);

@@ -11,7 +11,7 @@
 #include <optional>
 #include <vector>
 
-#include "net/api/extra_services.h"
+#include "net/api/lock_election_messages.h"
 #include "net/api/rpc_events.h"
 
 namespace orrery::net {
@@ -26,7 +26,7 @@ class Recipes {
 
   void begin(Output output, const RecipeRequest& request);
   // False = not of a call that a recipe has made. Else the recipe goes on.
-  bool on_response(Output output, const client::ExternalClientNews& told);
+  bool on_response(Output output, const client::ExternalClientResponse& told);
   // The caller is gone. False = the ticket is no recipe's.
   bool cancel(Output output, Ticket ticket);
 

@@ -2,7 +2,7 @@
 //   from: github.com/prometheus/client_golang prometheus/process_collector.go
 #pragma once
 
-#include "net/api/http_pages.h"
+#include "net/api/version_metrics_pages.h"
 
 namespace orrery::net {
 

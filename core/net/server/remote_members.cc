@@ -11,7 +11,7 @@
 #include "compat/release.h"
 #include "datadir/dump.h"
 #include "disk/disk.h"
-#include "net/api/http_pages.h"
+#include "net/api/version_metrics_pages.h"
 
 namespace orrery::net {
 
@@ -189,7 +189,7 @@ void Outside::send(const sim::World& world) {
 
 // -- what the others say
 
-std::optional<sim::Arrive> Outside::arrival_of(const PeerNews::Page& page,
+std::optional<sim::Arrive> Outside::arrival_of(const PeerEvents::Page& page,
                                                const sim::World& world) {
   if (const auto known = page_of(page.request, world)) {
     transport_->answer(page.ticket, *known);
@@ -209,7 +209,7 @@ std::optional<sim::Arrive> Outside::arrival_of(const PeerNews::Page& page,
       server::CallRequest{.call = page.ticket, .request = std::move(*request), .token = {}});
 }
 
-std::optional<sim::Arrive> Outside::arrival_of(const PeerNews::Answer& answer) {
+std::optional<sim::Arrive> Outside::arrival_of(const PeerEvents::Answer& answer) {
   const auto node = asked_.extract(answer.ticket);
   if (!node) return std::nullopt;
   const Asked& asked = node.mapped();
@@ -225,26 +225,26 @@ std::optional<sim::Arrive> Outside::arrival_of(const PeerNews::Answer& answer) {
 
 std::vector<sim::Arrive> Outside::take(const sim::World& world) {
   if (transport_ == nullptr) return {};
-  PeerNews news = transport_->take();
+  PeerEvents news = transport_->take();
   for (const Trouble& trouble : news.troubles) {
     if (on_trouble_) on_trouble_(trouble);
   }
   std::vector<sim::Arrive> out;
-  for (PeerNews::Message& one : news.messages) {
+  for (PeerEvents::Message& one : news.messages) {
     const Channel channel = channel_of(one.message.type);
     out.push_back(arrival(one.from, channel, std::move(one.message)));
   }
-  for (PeerNews::Snapshot& one : news.snapshots) {
+  for (PeerEvents::Snapshot& one : news.snapshots) {
     const NodeId from = one.message.from;
     out.push_back(arrival(from, Channel::Snapshot,
                           Shared<server::SnapshotPost>({.transfer = one.ticket,
                                                         .message = std::move(one.message),
                                                         .db = datadir::blocks_of(one.db)})));
   }
-  for (const PeerNews::Page& page : news.pages) {
+  for (const PeerEvents::Page& page : news.pages) {
     if (auto one = arrival_of(page, world)) out.push_back(std::move(*one));
   }
-  for (const PeerNews::Answer& answer : news.answers) {
+  for (const PeerEvents::Answer& answer : news.answers) {
     if (auto one = arrival_of(answer)) out.push_back(std::move(*one));
   }
   for (const NodeId lost : std::set<NodeId>(news.lost.begin(), news.lost.end())) {

@@ -64,8 +64,8 @@ class Outside {
   void ask(NodeId whom, const server::CallRequest& call);
   void post(NodeId whom, const server::SnapshotPost& post);
   // None = it is answered already.
-  std::optional<sim::Arrive> arrival_of(const PeerNews::Page& page, const sim::World& world);
-  std::optional<sim::Arrive> arrival_of(const PeerNews::Answer& answer);
+  std::optional<sim::Arrive> arrival_of(const PeerEvents::Page& page, const sim::World& world);
+  std::optional<sim::Arrive> arrival_of(const PeerEvents::Answer& answer);
 
   // An address that is listened at.
   struct PeerEntrance {

@@ -16,7 +16,7 @@ namespace orrery::net {
 
 namespace {
 
-using AddressList = std::unique_ptr<addrinfo, Freer<::freeaddrinfo>>;
+using AddressList = std::unique_ptr<addrinfo, OpenSslDeleter<::freeaddrinfo>>;
 
 struct SubjectNames {
   std::vector<std::string> hosts;

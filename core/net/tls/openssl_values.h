@@ -12,17 +12,17 @@
 namespace orrery::net {
 
 template <auto kFree>
-struct Freer {
+struct OpenSslDeleter {
   template <class T>
   void operator()(T* held) const {
     kFree(held);
   }
 };
 
-using Bio = std::unique_ptr<BIO, Freer<::BIO_free>>;
-using Pkey = std::unique_ptr<EVP_PKEY, Freer<::EVP_PKEY_free>>;
-using Certificate = std::unique_ptr<X509, Freer<::X509_free>>;
-using TlsContext = std::unique_ptr<SSL_CTX, Freer<::SSL_CTX_free>>;
+using Bio = std::unique_ptr<BIO, OpenSslDeleter<::BIO_free>>;
+using Pkey = std::unique_ptr<EVP_PKEY, OpenSslDeleter<::EVP_PKEY_free>>;
+using Certificate = std::unique_ptr<X509, OpenSslDeleter<::X509_free>>;
+using TlsContext = std::unique_ptr<SSL_CTX, OpenSslDeleter<::SSL_CTX_free>>;
 
 // Reads these bytes, which outlive it.
 inline Bio bio_of(const std::string& bytes) {

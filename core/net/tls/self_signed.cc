@@ -25,8 +25,8 @@ namespace {
 constexpr long kYear = 365L * 24 * 3'600;  // units: seconds
 constexpr int kNumberBits = 128;
 
-using Extension = std::unique_ptr<X509_EXTENSION, Freer<::X509_EXTENSION_free>>;
-using Number = std::unique_ptr<BIGNUM, Freer<::BN_free>>;
+using Extension = std::unique_ptr<X509_EXTENSION, OpenSslDeleter<::X509_EXTENSION_free>>;
+using Number = std::unique_ptr<BIGNUM, OpenSslDeleter<::BN_free>>;
 
 bool extend(X509* certificate, int kind, const std::string& value) {
   X509V3_CTX context;

@@ -17,7 +17,7 @@ namespace orrery::net {
 
 namespace {
 
-using RevocationList = std::unique_ptr<X509_CRL, Freer<::X509_CRL_free>>;
+using RevocationList = std::unique_ptr<X509_CRL, OpenSslDeleter<::X509_CRL_free>>;
 
 std::string tls_reason() {
   std::array<char, 256> words{};

@@ -44,7 +44,7 @@ void write_all(std::string& from, bool& is_over, Send send) {
 }  // namespace
 
 struct TlsTerminator::Connection {
-  Serves address = Serves::All;
+  ListenerRole address = ListenerRole::All;
   platform::Descriptor outer;
   platform::Descriptor inner;         // closed until the connection is handed to a server
   std::unique_ptr<TlsStream> stream;  // ends first, and says so
@@ -154,7 +154,7 @@ void TlsTerminator::start(Handler handler) {
   thread_ = std::thread([this] { run(); });
 }
 
-void TlsTerminator::adopt(int descriptor, Serves address) {
+void TlsTerminator::adopt(int descriptor, ListenerRole address) {
   platform::Descriptor socket(descriptor);
   const std::lock_guard lock(mutex_);
   if (stopping_ || adopted_.size() == kMostTlsConnections) return;

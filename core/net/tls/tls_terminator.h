@@ -27,8 +27,8 @@ class TlsTerminator {
   struct Come {
     int descriptor = -1;
     Protocol protocol = Protocol::Unknown;
-    Serves address = Serves::All;  // what the address that it came to is for
-    std::string user = {};         // the certificate's common name, if any
+    ListenerRole address = ListenerRole::All;  // what the address that it came to is for
+    std::string user = {};                     // the certificate's common name, if any
   };
   using Handler = std::function<void(const Come& come)>;
 
@@ -40,7 +40,7 @@ class TlsTerminator {
 
   void start(Handler handler);
   // Takes over a connection that was accepted; closes it in the end. From any thread.
-  void adopt(int descriptor, Serves address = Serves::All);
+  void adopt(int descriptor, ListenerRole address = ListenerRole::All);
   void stop();
 
  private:

@@ -30,8 +30,8 @@ struct SigningMethod {
 namespace {
 
 using Family = SigningMethod::Family;
-using DigestContext = std::unique_ptr<EVP_MD_CTX, Freer<::EVP_MD_CTX_free>>;
-using EcdsaSignature = std::unique_ptr<ECDSA_SIG, Freer<::ECDSA_SIG_free>>;
+using DigestContext = std::unique_ptr<EVP_MD_CTX, OpenSslDeleter<::EVP_MD_CTX_free>>;
+using EcdsaSignature = std::unique_ptr<ECDSA_SIG, OpenSslDeleter<::ECDSA_SIG_free>>;
 
 constexpr std::array kMethods{SigningMethod{"HS256", Family::Hmac, "SHA256"},
                               SigningMethod{"HS384", Family::Hmac, "SHA384"},

@@ -18,8 +18,8 @@
 
 #include "compat/version.h"
 #include "net/api/http_access.h"
-#include "net/api/http_pages.h"
 #include "net/api/rpc_events.h"
+#include "net/api/version_metrics_pages.h"
 #include "net/transport/grpc_status.h"
 
 namespace orrery::net {

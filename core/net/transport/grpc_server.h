@@ -12,8 +12,8 @@
 #include <string>
 
 #include "base/result.h"
-#include "net/api/http_pages.h"
 #include "net/api/rpc_events.h"
+#include "net/api/version_metrics_pages.h"
 #include "net/transport/grpc_call.h"
 
 namespace orrery::net {

@@ -9,7 +9,7 @@
 #include "base/result.h"
 #include "base/text.h"
 #include "compat/version.h"
-#include "net/api/extra_services.h"
+#include "net/api/lock_election_messages.h"
 #include "proto/rpc/methods.h"
 
 namespace orrery::net {

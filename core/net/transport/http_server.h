@@ -12,8 +12,8 @@
 #include <vector>
 
 #include "net/api/http_access.h"
-#include "net/api/http_pages.h"
 #include "net/api/rpc_events.h"
+#include "net/api/version_metrics_pages.h"
 #include "net/transport/acceptor.h"
 
 namespace orrery::net {

@@ -6,7 +6,7 @@
 
 #include "base/assert.h"
 #include "base/text.h"
-#include "net/api/field_reader.h"
+#include "net/api/protobuf_field_reader.h"
 #include "net/transport/grpc_status.h"
 #include "net/transport/service_descriptors.h"
 #include "proto/wire.h"

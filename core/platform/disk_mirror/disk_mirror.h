@@ -16,8 +16,8 @@
 
 #include "base/result.h"
 #include "disk/disk.h"
-#include "platform/disk_mirror/log_pages.h"
-#include "platform/disk_mirror/sync_pool.h"
+#include "platform/disk_mirror/fsync_thread_pool.h"
+#include "platform/disk_mirror/memory_mapped_wal.h"
 #include "platform/file_descriptor.h"
 
 namespace orrery::platform {

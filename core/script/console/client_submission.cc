@@ -11,7 +11,7 @@
 #include "base/text.h"
 #include "script/console/show/world_terms.h"
 #include "script/language/parser.h"
-#include "script/language/shell/known_programs.h"
+#include "script/language/shell/shell_command_translation.h"
 #include "server/membership.h"
 
 namespace orrery::lang {

@@ -11,7 +11,7 @@
 #include <vector>
 
 #include "base/blob.h"
-#include "base/containers/one_of.h"
+#include "base/containers/tagged_union.h"
 #include "base/result.h"
 #include "script/language/command.h"
 #include "sim/client/print_style.h"

@@ -5,7 +5,7 @@
 #include "script/console/interpreter.h"
 #include "script/console/show/world_terms.h"
 #include "script/etcdctl/etcdctl.h"
-#include "sim/look_up.h"
+#include "sim/world_lookups.h"
 
 namespace orrery::lang {
 

@@ -10,13 +10,13 @@
 #include "script/console/client_submission.h"
 #include "script/console/password_hashing.h"
 #include "script/console/show/describe.h"
-#include "script/console/show/settled.h"
+#include "script/console/show/quiescence_check.h"
 #include "script/console/show/world_terms.h"
 #include "script/etcdctl/etcdctl.h"
 #include "script/language/expression/evaluate.h"
 #include "script/language/parser.h"
 #include "script/language/text/duration.h"
-#include "sim/look_up.h"
+#include "sim/world_lookups.h"
 
 namespace orrery::lang {
 

@@ -15,8 +15,8 @@
 #include <utility>
 #include <vector>
 
-#include "base/containers/one_of.h"
 #include "base/containers/ordered_map.h"
+#include "base/containers/tagged_union.h"
 #include "base/progress_callback.h"
 #include "script/console/command_outcome.h"
 #include "script/console/conditional_faults.h"
@@ -27,7 +27,7 @@
 #include "script/language/command.h"
 #include "script/language/completion.h"
 #include "server/crash_points.h"
-#include "sim/external_nodes.h"
+#include "sim/external_node_interface.h"
 #include "sim/timeline.h"
 
 namespace orrery::lang {
@@ -80,7 +80,7 @@ class Interpreter {
   // Changes with each adopt(), so that callers can invalidate what they cached about the timeline.
   std::uint64_t timelines() const { return timelines_; }
 
-  // -- callers from outside (net/server/stepped_server.h): let in on one branch, the live line
+  // -- callers from outside (net/server/debugger_api_server.h): let in on one branch, the live line
   // From here on the current branch; in the past, a new one at the cursor.
   Result<void> begin_live_line();
   void end_live_line();
@@ -94,7 +94,7 @@ class Interpreter {
   // Performs the action at the tip of the live branch. A cursor elsewhere does not move.
   Outcome let_in(const sim::Action& action, std::string line);
   // Returns the responses for external clients that the live branch has produced since the last call.
-  std::vector<client::ExternalClientNews> take_told();
+  std::vector<client::ExternalClientResponse> take_told();
 
   // Completes `load n1 FOLDER` by giving the member the disk and starting it.
   Outcome install(const LoadMember& load, const disk::Disk& disk);
@@ -177,7 +177,7 @@ class Interpreter {
   void print(std::string line) { say(Piece::Kind::Output, std::move(line) + "\n"); }
   void note(std::string line) { say(Piece::Kind::Note, std::move(line) + "\n"); }
   void say(Piece::Kind kind, std::string lines) { outcome_.add(kind, std::move(lines)); }
-  // Output whose wording may change between releases without failing a script (prose_match.h).
+  // Output whose wording may change between releases without failing a script (expected_output_comparison.h).
   void say_prose(Piece::Wording wording, std::string lines) {
     outcome_.add(Piece::Kind::Output, std::move(lines), wording);
   }
@@ -363,9 +363,9 @@ class Interpreter {
   bool break_met_ = false;                                              // by the step just made
   OrderedMap<std::string, std::pair<std::string, std::size_t>> marks_;  // name: branch, position
   std::optional<sim::BranchNo> live_line_;
-  std::vector<client::ExternalClientNews> told_;  // by steps of the live line
-  std::optional<Asked> asked_;                    // the last question
-  std::optional<sim::World> task_;                // where the last task began
+  std::vector<client::ExternalClientResponse> told_;  // by steps of the live line
+  std::optional<Asked> asked_;                        // the last question
+  std::optional<sim::World> task_;                    // where the last task began
   std::string task_words_;
   OneOf<std::monostate, Answered, std::string> last_;  // the last call, or the last watch
   LookUp look_up_ = nullptr;

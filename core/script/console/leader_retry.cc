@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "script/console/show/settled.h"
+#include "script/console/show/quiescence_check.h"
 #include "script/console/show/world_terms.h"
 
 namespace orrery::lang {

@@ -52,7 +52,7 @@ Outcome Interpreter::let_in(const sim::Action& action, std::string line) {
   return take_outcome(done);
 }
 
-std::vector<client::ExternalClientNews> Interpreter::take_told() {
+std::vector<client::ExternalClientResponse> Interpreter::take_told() {
   return std::exchange(told_, {});
 }
 

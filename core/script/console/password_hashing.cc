@@ -7,7 +7,7 @@
 #include "base/seeded_random.h"
 #include "base/text.h"
 #include "script/language/command_table.h"
-#include "sim/look_up.h"
+#include "sim/world_lookups.h"
 
 namespace orrery::lang {
 

@@ -7,7 +7,7 @@
 #include "base/seeded_random.h"
 #include "base/text.h"
 #include "script/console/show/describe.h"
-#include "script/console/show/settled.h"
+#include "script/console/show/quiescence_check.h"
 #include "script/console/show/world_terms.h"
 #include "script/language/expression/evaluate.h"
 
@@ -147,9 +147,9 @@ Result<std::vector<CrashKind>> crash_kinds(sim::Timeline timeline, std::size_t f
   return out;
 }
 
-Result<std::vector<FaultOutcome>> fates_of(sim::Timeline timeline, const Expression& bad,
-                                           std::size_t places, std::uint64_t count,
-                                           const ProgressCallback& progress_callback) {
+Result<std::vector<FaultOutcome>> outcomes_of(sim::Timeline timeline, const Expression& bad,
+                                              std::size_t places, std::uint64_t count,
+                                              const ProgressCallback& progress_callback) {
   std::vector<FaultOutcome> out;
   const std::size_t last = timeline.position();
   const std::size_t between =

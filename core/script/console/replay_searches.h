@@ -46,8 +46,8 @@ struct FaultOutcome {
 
 // From a number of positions between the first step and the cursor, heals all faults and continues `count` times,
 // each time with a different order of the events that are due at about the same time.
-Result<std::vector<FaultOutcome>> fates_of(sim::Timeline timeline, const Expression& bad,
-                                           std::size_t places, std::uint64_t count,
-                                           const ProgressCallback& progress_callback = {});
+Result<std::vector<FaultOutcome>> outcomes_of(sim::Timeline timeline, const Expression& bad,
+                                              std::size_t places, std::uint64_t count,
+                                              const ProgressCallback& progress_callback = {});
 
 }  // namespace orrery::lang

@@ -11,7 +11,7 @@
 #include "script/language/expression/evaluate.h"
 #include "sim/invariants/run_invariants.h"
 #include "sim/invariants/world_checks.h"
-#include "sim/world_content.h"
+#include "sim/state_fingerprint.h"
 
 namespace orrery::lang {
 namespace {

@@ -4,7 +4,7 @@
 #include <iterator>
 #include <utility>
 
-#include "script/console/show/settled.h"
+#include "script/console/show/quiescence_check.h"
 #include "sim/branches.h"
 #include "sim/invariants/run_invariants.h"
 #include "sim/replay.h"

@@ -1,5 +1,5 @@
 // Declares a response printer for each of etcdctl's output formats.
-//   in: print_*.cc, service_rows.cc
+//   in: print_*.cc, output_table_rows.cc
 //   from: etcd etcdctl/ctlv3/command (printer.go)
 #pragma once
 

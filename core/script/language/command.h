@@ -11,7 +11,7 @@
 #include <utility>
 #include <vector>
 
-#include "base/containers/one_of.h"
+#include "base/containers/tagged_union.h"
 #include "script/language/arguments.h"
 #include "script/language/text/scanner.h"
 #include "script/language/text/source_location.h"
@@ -46,7 +46,7 @@ struct Cluster {
   Nanos compact_hash_check;  // pause between comparisons
   bool lease_checkpoints = false;
   std::string program = {};  // command that starts an external node; empty = the built-in etcd
-  bool says_quirk = false;   // --bug was typed in its old spelling
+  bool names_bug = false;    // --bug was typed in its old spelling
 
   friend bool operator==(const Cluster&, const Cluster&) = default;
 };

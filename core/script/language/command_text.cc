@@ -124,7 +124,7 @@ struct BodyText {
     std::string out = text("cluster {}", cluster.members);
     if (cluster.seed != 1) out += text(" --seed={}", cluster.seed);
     out += word_flag("as", cluster.version) + word_flag("preset", cluster.preset) +
-           word_flag(cluster.says_quirk ? "quirk" : "bug", cluster.bugs) +
+           word_flag(cluster.names_bug ? "quirk" : "bug", cluster.bugs) +
            switch_flag("exact", cluster.exact);
     return out + number_flag("quota-backend-bytes", cluster.quota_bytes) +
            number_flag("snapshot-count", cluster.snapshot_count) +

@@ -88,7 +88,7 @@ void start(ProgramApi& hands, Monkey& work) {
   act(hands, work);
 }
 
-void answered(ProgramApi& hands, Monkey& work, const Unheard& notice) {
+void answered(ProgramApi& hands, Monkey& work, const PendingInput& notice) {
   const auto& error = notice.answer.error;
   if (error) hands.say(text("{:>6} ms  - {}", hands.now().value() / 1'000'000, error->detail));
   if (work.operations != 0 && work.done >= work.operations) return hands.end(0);

@@ -260,7 +260,7 @@ void Client::finish(Effects& step, std::uint64_t number, CallAnswer answer) {
   errands_.closed.push_back(number);
   set_timer({TimerId::Kind::Call, number}, std::nullopt);
   if (call->program == 0) return;
-  Unheard notice;
+  PendingInput notice;
   notice.call = number;
   notice.answer = *call->answer;
   tell_program(step, call->program, notice);
@@ -303,7 +303,7 @@ void Client::wake(Effects& step, TimerId timer) {
   switch (timer.kind) {
     case TimerId::Kind::Call: return send_call(step, timer.no);
     case TimerId::Kind::Watch: return begin_watch(step, timer.no);
-    case TimerId::Kind::Program: return tell_program(step, timer.no, Unheard{});
+    case TimerId::Kind::Program: return tell_program(step, timer.no, PendingInput{});
   }
 }
 

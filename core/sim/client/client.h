@@ -48,19 +48,19 @@ struct TimerMove {
 };
 
 // Work that the world performs for the client after its step. It is empty between steps.
-struct Errands {
+struct PendingClientWork {
   std::vector<std::uint64_t> opened;  // calls: their deadlines begin to count
   std::vector<std::uint64_t> closed;
   std::vector<TimerMove> timers;
-  std::vector<std::uint32_t> restarts;   // members that the monkey restarts
-  std::vector<ExternalClientNews> told;  // responses for external clients
+  std::vector<std::uint32_t> restarts;       // members that the monkey restarts
+  std::vector<ExternalClientResponse> told;  // responses for external clients
 
   template <class F>
   void fields(F&& f) const {
     f("opened", opened), f("closed", closed), f("timers", timers), f("restarts", restarts);
     if (!told.empty()) f("told", told);
   }
-  friend bool operator==(const Errands&, const Errands&) = default;
+  friend bool operator==(const PendingClientWork&, const PendingClientWork&) = default;
 };
 
 class Client {
@@ -101,7 +101,7 @@ class Client {
   void stand_at(std::uint32_t member);
   // The number the next call will get.
   std::uint64_t next_call() const { return next_call_; }
-  Errands take_errands() { return std::exchange(errands_, {}); }
+  PendingClientWork take_errands() { return std::exchange(errands_, {}); }
 
   template <class F>
   void fields(F&& f) const {
@@ -180,7 +180,7 @@ class Client {
   void poll_connection_lost(server::Effects& step, std::uint32_t from);
 
   // -- programs.cc
-  void tell_program(server::Effects& step, std::uint64_t number, const Unheard& notice);
+  void tell_program(server::Effects& step, std::uint64_t number, const PendingInput& notice);
   void stop_program(server::Effects& step, std::string_view name);
   void pause_program(server::Effects& step, std::string_view name, bool paused);
   void after_program(std::uint64_t number);
@@ -196,7 +196,7 @@ class Client {
   OrderedMap<std::uint64_t, Program> programs_;
   OrderedMap<TimerId, Nanos> timers_;
   OrderedMap<std::uint32_t, WatchConnection> connections_;  // by member
-  Errands errands_;
+  PendingClientWork errands_;
   std::uint64_t next_call_ = 1;
   std::uint64_t next_stream_ = 1;
   std::uint64_t asked_ = 0;  // creations of watches so far

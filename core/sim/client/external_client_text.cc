@@ -49,10 +49,10 @@ Result<ExternalClientCommand> read_ask(std::string_view line, Ticket ticket, std
   auto request = method->decode(*bytes);
   if (!request) return fail(request.error());
   return ExternalClientCommand(
-      ExternalClientAsk{.ticket = ticket,
-                        .via = via,
-                        .request = std::move(*request),
-                        .token = std::string(words.size() == 7 ? words[6] : "")});
+      ExternalClientRequest{.ticket = ticket,
+                            .via = via,
+                            .request = std::move(*request),
+                            .token = std::string(words.size() == 7 ? words[6] : "")});
 }
 
 Result<ExternalClientCommand> read_watch(std::string_view line, Ticket ticket, std::uint32_t via,
@@ -72,7 +72,7 @@ Result<ExternalClientCommand> read_watch(std::string_view line, Ticket ticket, s
 
 std::string to_text(const ExternalClientCommand& command) {
   return visit(
-      Overloaded{[](const ExternalClientAsk& ask) {
+      Overloaded{[](const ExternalClientRequest& ask) {
                    const rpc::Method* method = rpc::method_of(ask.request);
                    const std::string_view path = method == nullptr ? "nothing" : method->path;
                    const Bytes bytes = method == nullptr ? Bytes() : method->encode(ask.request);

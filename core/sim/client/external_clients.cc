@@ -27,7 +27,7 @@ void ExternalClients::submit(Effects& step, std::uint32_t client,
   visit([&](const auto& held) { begin(step, client, held); }, command);
 }
 
-void ExternalClients::begin(Effects& step, std::uint32_t client, const ExternalClientAsk& ask) {
+void ExternalClients::begin(Effects& step, std::uint32_t client, const ExternalClientRequest& ask) {
   calls_.put(ask.ticket, {.via = ask.via, .request = ask.request, .asked = step.now()});
   send_to(step, client, ask.via,
           server::CallRequest{.call = ask.ticket, .request = ask.request, .token = ask.token});
@@ -76,7 +76,7 @@ void ExternalClients::take_bytes(Effects& step, const Packet& packet, std::uint6
 }
 
 bool ExternalClients::receive(Effects& step, const Packet& packet,
-                              std::vector<ExternalClientNews>& told) {
+                              std::vector<ExternalClientResponse>& told) {
   if (const auto* answer = get_if<server::CallAnswer>(&packet.payload)) {
     if (!calls_.erase(answer->call)) return false;
     told.push_back({.ticket = answer->call, .what = answer->response, .error = answer->error});
@@ -114,7 +114,7 @@ bool ExternalClients::receive(Effects& step, const Packet& packet,
 }
 
 // The member's process has ended, so fail every call that is waiting for it.
-void ExternalClients::lose(std::uint32_t via, std::vector<ExternalClientNews>& told) {
+void ExternalClients::lose(std::uint32_t via, std::vector<ExternalClientResponse>& told) {
   const Error gone = fail(Errc::Stopped).value();
   std::vector<Ticket> calls;
   for (const auto& [ticket, call] : calls_) {

@@ -1,6 +1,6 @@
 // ExternalClients represents, inside the world, the real clients that call the API server. Their requests,
 // flow-control credit and disconnects enter as actions, so they are recorded and can be replayed. Responses leave as
-// ExternalClientNews, and a completed call leaves no state behind. An external client stays with one member, because
+// ExternalClientResponse, and a completed call leaves no state behind. An external client stays with one member, because
 // failover is the real program's job. In a saved run its commands look like this:
 // `guest 17 n1 ask /etcdserverpb.KV/Put BASE64 [TOKEN]` makes a unary call.
 // `guest 18 n1 watch BASE64 [TOKEN]` sends a request on a watch stream; the first one opens it.
@@ -16,8 +16,8 @@
 #include <string>
 #include <vector>
 
-#include "base/containers/one_of.h"
 #include "base/containers/ordered_map.h"
+#include "base/containers/tagged_union.h"
 #include "base/field_reflection.h"
 #include "base/result.h"
 #include "proto/rpc/rpc.h"
@@ -29,14 +29,14 @@ namespace orrery::client {
 // The API server's ID for a call or stream. It is never reused.
 using Ticket = std::uint64_t;
 
-struct ExternalClientAsk {
+struct ExternalClientRequest {
   Ticket ticket = 0;
   std::uint32_t via = 1;  // the member whose endpoint the client is connected to
   rpc::Request request;
   std::string token;
 
   ORRERY_FIELDS(ticket, via, request, token);
-  friend bool operator==(const ExternalClientAsk&, const ExternalClientAsk&) = default;
+  friend bool operator==(const ExternalClientRequest&, const ExternalClientRequest&) = default;
 };
 
 struct ExternalClientWatch {
@@ -71,7 +71,7 @@ struct ExternalClientLeft {
   friend bool operator==(const ExternalClientLeft&, const ExternalClientLeft&) = default;
 };
 
-using ExternalClientCommand = OneOf<ExternalClientAsk, ExternalClientWatch, ExternalClientRead,
+using ExternalClientCommand = OneOf<ExternalClientRequest, ExternalClientWatch, ExternalClientRead,
                                     ExternalClientEnd, ExternalClientLeft>;
 // One line, as above.
 std::string to_text(const ExternalClientCommand& command);
@@ -79,7 +79,7 @@ std::string to_text(const ExternalClientCommand& command);
 Result<ExternalClientCommand> parse_external_client(std::string_view line);
 
 // A response that a step produced for an external client.
-struct ExternalClientNews {
+struct ExternalClientResponse {
   Ticket ticket = 0;
   OneOf<rpc::Response, rpc::WatchResponse> what = {};  // meaningless with an error
   std::optional<Error> error = {};
@@ -88,7 +88,7 @@ struct ExternalClientNews {
   std::uint64_t bytes = 0;
 
   ORRERY_FIELDS(ticket, what, error, is_last, bytes);
-  friend bool operator==(const ExternalClientNews&, const ExternalClientNews&) = default;
+  friend bool operator==(const ExternalClientResponse&, const ExternalClientResponse&) = default;
 };
 
 class ExternalClients {
@@ -121,7 +121,7 @@ class ExternalClients {
   void submit(server::Effects& step, std::uint32_t client, const ExternalClientCommand& command);
   // Leaves packets that are not for an external client to the Client. Appends outgoing responses to `told`.
   bool receive(server::Effects& step, const server::Packet& packet,
-               std::vector<ExternalClientNews>& told);
+               std::vector<ExternalClientResponse>& told);
 
   // Redirects the clients of n1's endpoint to this member.
   void stand_at(std::uint32_t member);
@@ -130,14 +130,14 @@ class ExternalClients {
   friend bool operator==(const ExternalClients&, const ExternalClients&) = default;
 
  private:
-  void begin(server::Effects& step, std::uint32_t client, const ExternalClientAsk& ask);
+  void begin(server::Effects& step, std::uint32_t client, const ExternalClientRequest& ask);
   void begin(server::Effects& step, std::uint32_t client, const ExternalClientWatch& watch);
   void begin(server::Effects& step, std::uint32_t client, const ExternalClientRead& read);
   void begin(server::Effects& step, std::uint32_t client, const ExternalClientEnd& end);
   void begin(server::Effects& /*step*/, std::uint32_t /*client*/,
              const ExternalClientLeft& /*left*/) {}
   void take_bytes(server::Effects& step, const server::Packet& packet, std::uint64_t bytes);
-  void lose(std::uint32_t via, std::vector<ExternalClientNews>& told);
+  void lose(std::uint32_t via, std::vector<ExternalClientResponse>& told);
 
   OrderedMap<Ticket, Call> calls_;
   OrderedMap<Ticket, Stream> streams_;

@@ -72,14 +72,14 @@ void start(ProgramApi& hands, ListWatch& work) {
   list(hands, work);
 }
 
-void answered(ProgramApi& hands, ListWatch& work, const Unheard& notice) {
+void answered(ProgramApi& hands, ListWatch& work, const PendingInput& notice) {
   if (notice.call != hands.program().asked || !work.listing) return;
   if (notice.answer.error) return hands.fail_with(notice.answer.error->detail);
   take_list(hands, work, get<rpc::RangeResponse>(notice.answer.response));
   begin_watch(hands, work, work.faults.no_revision ? 0 : work.revision + 1);
 }
 
-void told(ProgramApi& hands, ListWatch& work, const Unheard& notice) {
+void told(ProgramApi& hands, ListWatch& work, const PendingInput& notice) {
   const rpc::WatchResponse& response = notice.response;
   if (notice.watch != work.watch) return;
   if (response.canceled && !hands.program().stopping) {

@@ -143,7 +143,7 @@ void start(ProgramApi& hands, LockHold& work) {
   grant(hands, work);
 }
 
-void answered(ProgramApi& hands, LockHold& work, const Unheard& notice) {
+void answered(ProgramApi& hands, LockHold& work, const PendingInput& notice) {
   const server::CallAnswer& answer = notice.answer;
   if (notice.call == work.renewal) return renewed(hands, work, answer);
   if (notice.call != hands.program().asked) return;
@@ -172,7 +172,7 @@ void answered(ProgramApi& hands, LockHold& work, const Unheard& notice) {
 }
 
 // The preceding key was deleted, or its watch ended, so look for the new predecessor.
-void told(ProgramApi& hands, LockHold& work, const Unheard& notice) {
+void told(ProgramApi& hands, LockHold& work, const PendingInput& notice) {
   if (work.phase != HoldPhase::WatchOwner || notice.watch != work.awaited) return;
   bool gone = notice.response.canceled;
   for (const mvccpb::Event& event : notice.response.events) {

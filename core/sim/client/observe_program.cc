@@ -49,7 +49,7 @@ void start(ProgramApi& hands, Observe& work) {
   find_leader(hands, work);
 }
 
-void answered(ProgramApi& hands, Observe& work, const Unheard& notice) {
+void answered(ProgramApi& hands, Observe& work, const PendingInput& notice) {
   if (notice.call != hands.program().asked || work.phase != ObservePhase::Find) return;
   if (notice.answer.error) return hands.fail_with(notice.answer.error->detail);
   const auto& found = get<rpc::RangeResponse>(notice.answer.response);
@@ -58,7 +58,7 @@ void answered(ProgramApi& hands, Observe& work, const Unheard& notice) {
   follow(hands, work, found.kvs.front().key, found.header.revision + 1);
 }
 
-void told(ProgramApi& hands, Observe& work, const Unheard& notice) {
+void told(ProgramApi& hands, Observe& work, const PendingInput& notice) {
   if (notice.watch != work.watch) return;
   if (notice.response.canceled) return find_leader(hands, work);
   for (const mvccpb::Event& event : notice.response.events) {
@@ -86,7 +86,7 @@ void start(ProgramApi& hands, KeepAlive& work) {
   ask_renewal(hands, work);
 }
 
-void answered(ProgramApi& hands, KeepAlive& work, const Unheard& notice) {
+void answered(ProgramApi& hands, KeepAlive& work, const PendingInput& notice) {
   if (notice.answer.error) return hands.fail_with(notice.answer.error->detail);
   const auto& lease = get<rpc::LeaseResponse>(notice.answer.response);
   const auto& alive = get<rpc::LeaseKeepAliveResponse>(lease);

@@ -15,9 +15,9 @@
 #include <vector>
 
 #include "base/blob.h"
-#include "base/containers/one_of.h"
 #include "base/containers/ordered_map.h"
 #include "base/containers/sequence.h"
+#include "base/containers/tagged_union.h"
 #include "base/field_reflection.h"
 #include "proto/rpc/rpc.h"
 #include "server/packet.h"
@@ -153,14 +153,14 @@ struct Monkey {
 using Work = OneOf<LockHold, Observe, KeepAlive, Transfer, ListWatch, Monkey>;
 
 // What a paused program has not heard yet.
-struct Unheard {
+struct PendingInput {
   std::uint64_t call = 0;  // or:
   std::uint64_t watch = 0;
   server::CallAnswer answer;
   rpc::WatchResponse response;
 
   ORRERY_FIELDS(call, watch, answer, response);
-  friend bool operator==(const Unheard&, const Unheard&) = default;
+  friend bool operator==(const PendingInput&, const PendingInput&) = default;
 };
 
 struct ProgramLine {
@@ -185,7 +185,7 @@ struct Program {
   std::uint64_t asked = 0;               // the call whose answer is waited for; 0 = none
   std::optional<rpc::Request> question;  // of that call, for another try
   std::optional<Nanos> retry_at;         // when to retry the request or start the next operation
-  Sequence<Unheard> inbox;
+  Sequence<PendingInput> inbox;
   Sequence<ProgramLine> lines;
 
   ORRERY_FIELDS(line, name, via, login, token, work, paused, over, stopping, status, asked,

@@ -58,15 +58,15 @@ void start(ProgramApi& hands, Transfer& work);
 void start(ProgramApi& hands, ListWatch& work);
 void start(ProgramApi& hands, Monkey& work);
 // The answer to the question, or to one asked beside it.
-void answered(ProgramApi& hands, LockHold& work, const Unheard& notice);
-void answered(ProgramApi& hands, Observe& work, const Unheard& notice);
-void answered(ProgramApi& hands, KeepAlive& work, const Unheard& notice);
-void answered(ProgramApi& hands, Transfer& work, const Unheard& notice);
-void answered(ProgramApi& hands, ListWatch& work, const Unheard& notice);
-void answered(ProgramApi& hands, Monkey& work, const Unheard& notice);
-void told(ProgramApi& hands, LockHold& work, const Unheard& notice);
-void told(ProgramApi& hands, Observe& work, const Unheard& notice);
-void told(ProgramApi& hands, ListWatch& work, const Unheard& notice);
+void answered(ProgramApi& hands, LockHold& work, const PendingInput& notice);
+void answered(ProgramApi& hands, Observe& work, const PendingInput& notice);
+void answered(ProgramApi& hands, KeepAlive& work, const PendingInput& notice);
+void answered(ProgramApi& hands, Transfer& work, const PendingInput& notice);
+void answered(ProgramApi& hands, ListWatch& work, const PendingInput& notice);
+void answered(ProgramApi& hands, Monkey& work, const PendingInput& notice);
+void told(ProgramApi& hands, LockHold& work, const PendingInput& notice);
+void told(ProgramApi& hands, Observe& work, const PendingInput& notice);
+void told(ProgramApi& hands, ListWatch& work, const PendingInput& notice);
 // Reports whether the program forgets its revision when its connection breaks, and so starts a new watch.
 bool forgets_its_place(const ListWatch& work, std::uint64_t watch);
 void watch_lost(ProgramApi& hands, ListWatch& work);

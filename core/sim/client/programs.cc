@@ -123,7 +123,7 @@ void Client::begin(server::Effects& step, const BeginProgram& command) {
 
 namespace {
 
-void hear_answer(ProgramApi& hands, const Unheard& notice) {
+void hear_answer(ProgramApi& hands, const PendingInput& notice) {
   Program& program = hands.program();
   const bool is_main = notice.call == program.asked;
   const bool again = is_main && notice.answer.error && is_transient(*notice.answer.error) &&
@@ -133,7 +133,7 @@ void hear_answer(ProgramApi& hands, const Unheard& notice) {
   visit([&](auto& work) { answered(hands, work, notice); }, program.work);
 }
 
-void hear_watch(ProgramApi& hands, const Unheard& notice) {
+void hear_watch(ProgramApi& hands, const PendingInput& notice) {
   visit(Overloaded{[&](LockHold& work) { told(hands, work, notice); },
                    [&](Observe& work) { told(hands, work, notice); },
                    [&](ListWatch& work) { told(hands, work, notice); }, [](auto&) {}},
@@ -156,7 +156,7 @@ void hear_bell(ProgramApi& hands) {
   if (auto* hold = get_if<LockHold>(&program.work)) woken(hands, *hold);
 }
 
-void hear(ProgramApi& hands, const Unheard& notice) {
+void hear(ProgramApi& hands, const PendingInput& notice) {
   if (notice.call != 0) return hear_answer(hands, notice);
   if (notice.watch != 0) return hear_watch(hands, notice);
   hear_bell(hands);
@@ -164,7 +164,7 @@ void hear(ProgramApi& hands, const Unheard& notice) {
 
 }  // namespace
 
-void Client::tell_program(server::Effects& step, std::uint64_t number, const Unheard& notice) {
+void Client::tell_program(server::Effects& step, std::uint64_t number, const PendingInput& notice) {
   Program& program = *programs_.edit(number);
   if (program.over) return;
   if (notice.call != 0) program.token = calls_.find(notice.call)->token;
@@ -220,10 +220,10 @@ void Client::pause_program(server::Effects& step, std::string_view name, bool pa
     const std::uint64_t no = number;
     programs_.edit(no)->paused = paused;
     if (paused) return after_program(no);
-    const Sequence<Unheard> unheard = programs_.find(no)->inbox;
+    const Sequence<PendingInput> unheard = programs_.find(no)->inbox;
     programs_.edit(no)->inbox.clear();
-    for (const Unheard& notice : unheard) tell_program(step, no, notice);
-    return tell_program(step, no, Unheard{});
+    for (const PendingInput& notice : unheard) tell_program(step, no, notice);
+    return tell_program(step, no, PendingInput{});
   }
 }
 

@@ -94,7 +94,7 @@ void start(ProgramApi& hands, Transfer& work) {
   read(hands, work, TransferPhase::ReadFrom);
 }
 
-void answered(ProgramApi& hands, Transfer& work, const Unheard& notice) {
+void answered(ProgramApi& hands, Transfer& work, const PendingInput& notice) {
   const server::CallAnswer& answer = notice.answer;
   if (answer.error) {
     // An unanswered commit may have succeeded, so it must not be repeated.

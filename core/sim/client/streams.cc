@@ -323,7 +323,7 @@ void Client::read_response(Effects& step, std::uint64_t number,
   // Re-creating a resumed watch is hidden from its reader.
   if (!resumes || response.canceled) watch.responses.push_back(response);
   if (watch.program == 0 || resumes) return;
-  Unheard notice;
+  PendingInput notice;
   notice.watch = number;
   notice.response = response;
   tell_program(step, watch.program, notice);

@@ -17,12 +17,12 @@ std::string type_of_body(const Json& body) {
 
 }  // namespace
 
-ToldEvent told_event(std::string_view event) {
+EventSummary told_event(std::string_view event) {
   const Json all = parse_json(event);
   if (!all.is_object()) return {};
-  ToldEvent out{.on = json_words(all, "on"),
-                .who = json_words(all, "sender"),
-                .what = json_words(all, "name")};
+  EventSummary out{.on = json_words(all, "on"),
+                   .who = json_words(all, "sender"),
+                   .what = json_words(all, "name")};
   if (out.on == "message" && all.contains("body")) out.what = type_of_body(all["body"]);
   if (out.on == "ask") {
     out.who = json_words(all, "id");

@@ -9,7 +9,7 @@
 #include <utility>
 #include <vector>
 
-#include "base/containers/one_of.h"
+#include "base/containers/tagged_union.h"
 #include "base/result.h"
 #include "raft/tracker/roles.h"
 #include "server/external_node_state.h"

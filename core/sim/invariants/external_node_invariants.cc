@@ -89,10 +89,11 @@ Violations WorldChecks::observe_programs(const Past& before, const sim::World& a
   const auto collect = [&](const Violations& more) {
     out.insert(out.end(), more.begin(), more.end());
   };
-  for (const MemberPast& then : before.members()) {
+  for (const PreviousMemberState& then : before.members()) {
     const server::Member& now = after.member(then.no);
     if (!now.up()) continue;
-    const raft::RaftPast was = then.is_same_life(now) ? then.raft : raft::RaftPast{};
+    const raft::PreviousRaftState was =
+        then.is_same_life(now) ? then.raft : raft::PreviousRaftState{};
     if (then.is_same_life(now)) collect(raft::step_violations(was, now.running().raft));
     collect(record_.observe(was, now.running().raft));
     collect(programs_.observe(now));

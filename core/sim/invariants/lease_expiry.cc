@@ -2,7 +2,7 @@
 
 #include "base/text.h"
 #include "sim/invariants/service_invariants.h"
-#include "sim/look_up.h"
+#include "sim/world_lookups.h"
 
 namespace orrery::checks {
 namespace {
@@ -94,7 +94,7 @@ void LeaseEnds::observe(const Past& before, const World& after, Violations& out)
   if (!settings.leases.checkpoints) return;
   const Member* primary = primary_of(after);
   if (primary == nullptr) return;
-  const MemberPast* then = before.find(primary->no());
+  const PreviousMemberState* then = before.find(primary->no());
   const bool is_new = then != nullptr && !then->counts_leases;
   const Nanos now = after.now();
   const std::int64_t pause = now - counted_;

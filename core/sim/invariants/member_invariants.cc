@@ -58,7 +58,8 @@ void MemberRecord::forget_what_is_over(const Member& now) {
 }
 
 // A watch may begin at the compaction's own revision: whatever happened there must stay.
-void MemberRecord::judge_batch(const MemberPast& then, const Member& now, Violations& out) {
+void MemberRecord::judge_batch(const PreviousMemberState& then, const Member& now,
+                               Violations& out) {
   if (!then.compacted || now.running().compact.phase == CompactLane::Phase::Batch) return;
   const auto& [at, backend, store] = *then.compacted;
   const std::vector<Bytes> before = rows_at(backend, at);
@@ -112,7 +113,8 @@ void MemberRecord::compare_with_last(const Member& now, Violations& out) {
 }
 
 // A backend commit must never persist an entry's changes without its consistent index, or the reverse.
-void MemberRecord::follow_changes(const MemberPast& then, const Member& now, Violations& out) {
+void MemberRecord::follow_changes(const PreviousMemberState& then, const Member& now,
+                                  Violations& out) {
   const VolatileState& after = now.running();
   const bool users = after.auth.revision() > then.auth_revision;
   const bool keys = after.store.current_revision() > then.gauges.revision;
@@ -140,7 +142,7 @@ void MemberRecord::follow_changes(const MemberPast& then, const Member& now, Vio
   changes_.erase(now.no());
 }
 
-Violations MemberRecord::observe(const MemberPast* then, const Member& now) {
+Violations MemberRecord::observe(const PreviousMemberState* then, const Member& now) {
   Violations out;
   const bool same_life = then != nullptr && then->is_same_life(now);
   if (same_life) {

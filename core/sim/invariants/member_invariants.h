@@ -27,7 +27,7 @@ bool was_removed(const server::Member& member);
 class MemberRecord {
  public:
   // The member went from `then` to `now` by one action; `then` is null if it has just joined.
-  Violations observe(const MemberPast* then, const server::Member& now);
+  Violations observe(const PreviousMemberState* then, const server::Member& now);
 
   // Returns the violations found so far that still hold, ignoring removed members.
   Violations standing(const sim::World& world) const;
@@ -79,10 +79,10 @@ class MemberRecord {
 
   void found(const server::Member& now, Lasting what, Violations& out);
   void forget_what_is_over(const server::Member& now);
-  void judge_batch(const MemberPast& then, const server::Member& now, Violations& out);
+  void judge_batch(const PreviousMemberState& then, const server::Member& now, Violations& out);
   void compare_revisions(const server::Member& now, Violations& out);
   void compare_with_last(const server::Member& now, Violations& out);
-  void follow_changes(const MemberPast& then, const server::Member& now, Violations& out);
+  void follow_changes(const PreviousMemberState& then, const server::Member& now, Violations& out);
 
   OrderedMap<Index, Reached> revisions_;
   OrderedMap<std::uint32_t, Rest> last_;           // by member

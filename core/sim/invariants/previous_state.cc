@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "sim/look_up.h"
+#include "sim/world_lookups.h"
 
 namespace orrery::checks {
 namespace {
@@ -30,7 +30,7 @@ bool is_at_rest(const VolatileState& run) {
   return run.apply.phase == server::ApplyLane::Phase::Begin && run.batch_tx.free();
 }
 
-MemberPast::MemberPast(const Member& member, bool compacts)
+PreviousMemberState::PreviousMemberState(const Member& member, bool compacts)
     : no(member.no()),
       up(member.up()),
       panicked(member.status() == server::Status::Panicked),
@@ -102,8 +102,8 @@ Past::Past(const sim::World& before, const sim::World& after)
   }
 }
 
-const MemberPast* Past::find(std::uint32_t no) const {
-  const auto found = std::ranges::find(members_, no, &MemberPast::no);
+const PreviousMemberState* Past::find(std::uint32_t no) const {
+  const auto found = std::ranges::find(members_, no, &PreviousMemberState::no);
   return found == members_.end() ? nullptr : &*found;
 }
 

@@ -23,9 +23,9 @@ Gauges gauges_of(const server::Member& member);
 bool is_at_rest(const server::VolatileState& run);
 
 // Of a member.
-struct MemberPast {
+struct PreviousMemberState {
   // `compacts`: its compaction may go on.
-  explicit MemberPast(const server::Member& member, bool compacts = true);
+  explicit PreviousMemberState(const server::Member& member, bool compacts = true);
 
   // Has it run since then without a restart?
   bool is_same_life(const server::Member& now) const { return up && restarts == now.restarts(); }
@@ -35,7 +35,7 @@ struct MemberPast {
   bool panicked = false;
   std::uint64_t restarts = 0;
   // -- of one that is up:
-  raft::RaftPast raft;
+  raft::PreviousRaftState raft;
   Gauges gauges;
   bool at_rest = false;
   bool store_is_free = false;
@@ -71,9 +71,9 @@ class Past {
   Past(const sim::World& before, const sim::World& after);
 
   std::uint32_t member_count() const { return member_count_; }
-  const std::vector<MemberPast>& members() const { return members_; }
+  const std::vector<PreviousMemberState>& members() const { return members_; }
   // Null: it is as it was, or had not joined.
-  const MemberPast* find(std::uint32_t no) const;
+  const PreviousMemberState* find(std::uint32_t no) const;
   bool has_joined_since(std::uint32_t no) const { return no > member_count_; }
   // Clients and their calls that waited for an answer.
   const std::vector<std::pair<std::uint32_t, Calls>>& calls() const { return calls_; }
@@ -83,7 +83,7 @@ class Past {
  private:
   std::uint32_t member_count_ = 0;
   bool is_alarmed_ = false;
-  std::vector<MemberPast> members_;
+  std::vector<PreviousMemberState> members_;
   std::vector<std::pair<std::uint32_t, Calls>> calls_;
 };
 

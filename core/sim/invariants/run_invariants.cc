@@ -2,7 +2,7 @@
 
 #include "base/text.h"
 #include "sim/invariants/member_invariants.h"
-#include "sim/look_up.h"
+#include "sim/world_lookups.h"
 
 namespace orrery::checks {
 namespace {

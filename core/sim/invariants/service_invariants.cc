@@ -34,7 +34,8 @@ Nanos gained_since(const World& world, Nanos asked) {
   return most;
 }
 
-void judge_leases(const World& after, const MemberPast& then, const Member& now, Violations& out) {
+void judge_leases(const World& after, const PreviousMemberState& then, const Member& now,
+                  Violations& out) {
   const auto& old_leases = then.leases;
   const auto& new_leases = now.running().lessor.leases();
   if (old_leases.same_root(new_leases) || new_leases.size() >= old_leases.size()) return;
@@ -108,7 +109,7 @@ class Permissions {
 };
 
 // The member has just begun to carry out an entry: the roles that count are those of the moment before.
-void judge_permission(const MemberPast& then, const Member& now, Violations& out) {
+void judge_permission(const PreviousMemberState& then, const Member& now, Violations& out) {
   const VolatileState& run = now.running();
   if (!then.permissions || run.apply.phase == server::ApplyLane::Phase::TakeTx) return;
   if (run.apply.error || run.applying == run.applied) return;
@@ -272,7 +273,8 @@ Violations lease_violations(const Member& member) {
   return attachment_violations(text("n{}", member.no()), keys);
 }
 
-void ServiceRecord::observe_auth(const MemberPast& then, const Member& now, Violations& out) {
+void ServiceRecord::observe_auth(const PreviousMemberState& then, const Member& now,
+                                 Violations& out) {
   const VolatileState& run = now.running();
   const bool is_looked_at = then.is_same_life(now) && then.gauges.applied == run.applied.value() &&
                             then.applies == run.apply.phase && then.store_is_free &&
@@ -309,7 +311,7 @@ Violations ServiceRecord::standing(const World& world) const {
 
 Violations ServiceRecord::observe(const Past& before, const World& after) {
   Violations out;
-  for (const MemberPast& then : before.members()) {
+  for (const PreviousMemberState& then : before.members()) {
     const Member& now = after.member(then.no);
     if (!now.up()) continue;
     observe_auth(then, now, out);

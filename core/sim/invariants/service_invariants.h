@@ -81,7 +81,7 @@ class ServiceRecord {
   friend bool operator==(const ServiceRecord&, const ServiceRecord&) = default;
 
  private:
-  void observe_auth(const MemberPast& then, const server::Member& now, Violations& out);
+  void observe_auth(const PreviousMemberState& then, const server::Member& now, Violations& out);
 
   // A member's auth revision when it was last looked at, and how much it had applied.
   struct AuthRest {

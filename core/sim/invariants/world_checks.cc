@@ -282,7 +282,7 @@ Violations WorldChecks::observe(const Past& before, const World& after) {
   if (!after.config().program.empty()) return observe_programs(before, after);
   Violations out;
   for (std::uint32_t no = 1; no <= after.member_count(); ++no) {
-    const MemberPast* then = before.find(no);
+    const PreviousMemberState* then = before.find(no);
     if (then == nullptr && !before.has_joined_since(no)) continue;
     const Member& now = after.member(no);
     if (!now.up()) continue;
@@ -292,7 +292,7 @@ Violations WorldChecks::observe(const Past& before, const World& after) {
       add_for(out, now, gauge_step_violations(then->gauges, gauges));
       add_for(out, now, record_.observe(then->raft, now.running().raft));
     } else {
-      add_for(out, now, record_.observe(raft::RaftPast{}, now.running().raft));
+      add_for(out, now, record_.observe(raft::PreviousRaftState{}, now.running().raft));
     }
     add_for(out, now, gauge_violations(gauges));
     add(out, stores_.observe(then, now));

@@ -6,7 +6,7 @@
 #include <utility>
 #include <vector>
 
-#include "base/go_sort.h"
+#include "base/go_compatible_sort.h"
 #include "base/overloaded.h"
 #include "sim/model/request_validation.h"
 

@@ -8,11 +8,11 @@
 
 #include "base/assert.h"
 #include "sim/branches.h"
-#include "sim/look_up.h"
-#include "sim/narration/naming.h"
+#include "sim/narration/key_and_entry_format.h"
 #include "sim/narration/recent_sentences.h"
 #include "sim/narration/step_granularity.h"
 #include "sim/replay.h"
+#include "sim/world_lookups.h"
 
 namespace orrery::narration {
 namespace {
@@ -155,7 +155,7 @@ void BranchSummary::look_at(const sim::Action& action) {
     const auto done = world_->perform(action);
     check(done.has_value(), "a recorded action can be performed again");
   }
-  const Telling told = tell(before, action, *world_);
+  const StepNarration told = tell(before, action, *world_);
   const bool can_crash = enters_crash_window(before, action, *world_);
   ranks_.push_back(can_crash ? std::min(told.said.rank, Rank::Story) : told.said.rank);
   const std::size_t position = ranks_.size();
@@ -211,8 +211,8 @@ void BranchSummary::follow_calls(const sim::World& before, std::uint32_t client)
              [&](std::uint64_t ticket, const auto* then, const auto* now) {
                if (then == nullptr) open(ticket, now->request);
                if (now != nullptr) return;
-               const bool well =
-                   std::ranges::any_of(world_->told(), [&](const client::ExternalClientNews& told) {
+               const bool well = std::ranges::any_of(
+                   world_->told(), [&](const client::ExternalClientResponse& told) {
                      return told.ticket == ticket && !told.error;
                    });
                close_call(client, ticket, well ? Tone::Safe : Tone::Lost);

@@ -85,7 +85,7 @@ class BranchSummary {
 struct Told {
   std::size_t position = 0;
   Nanos when;
-  Telling telling;
+  StepNarration telling;
 };
 std::vector<Told> last_told(const sim::Timeline& timeline, std::size_t count);
 

@@ -1,6 +1,6 @@
 // Produces the short label that a message carries on screen. Raft messages use the names of the Raft paper.
 #include "base/overloaded.h"
-#include "sim/narration/naming.h"
+#include "sim/narration/key_and_entry_format.h"
 #include "sim/narration/narration.h"
 
 namespace orrery::narration {

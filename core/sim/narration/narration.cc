@@ -4,8 +4,8 @@
 #include <span>
 #include <utility>
 
-#include "sim/narration/finders.h"
-#include "sim/narration/naming.h"
+#include "sim/narration/key_and_entry_format.h"
+#include "sim/narration/sentence_conditions.h"
 
 namespace orrery::narration {
 namespace {
@@ -27,7 +27,7 @@ void tell_who(const StepScene& scene, Values& values) {
   values.about().message = scene.message;
 }
 
-Sentence sentence_of(const Spoken& one) {
+Sentence sentence_of(const MatchedSentence& one) {
   const Row& row = *one.row;
   return {.kind = one.is_later ? row.later_kind : row.kind,
           .rank = one.is_later ? Rank::Story : row.rank,
@@ -39,9 +39,9 @@ Sentence sentence_of(const Spoken& one) {
 }
 
 // Returns up to `most` rows whose finders match the step.
-std::vector<Spoken> find(const StepScene& scene, std::span<const RowTable* const> tables,
-                         std::size_t most) {
-  std::vector<Spoken> out;
+std::vector<MatchedSentence> find(const StepScene& scene, std::span<const RowTable* const> tables,
+                                  std::size_t most) {
+  std::vector<MatchedSentence> out;
   bool spoke = false;  // whether a row of the current otherwise() chain has matched
   for (const RowTable* rows : tables) {
     for (const Row& row : *rows) {
@@ -65,7 +65,7 @@ bool is_about(const Row& row, std::string_view lane, std::string_view position) 
          row.kind.ends_with(position) && row.kind[lane.size()] == ' ';
 }
 
-std::vector<Spoken> find_work(const StepScene& scene) {
+std::vector<MatchedSentence> find_work(const StepScene& scene) {
   if (!scene.runs() || scene.lane == nullptr) return {};
   const std::string_view lane = server::to_text(scene.lane->kind);
   const std::string position = server::position_of(scene.before.member(scene.member), *scene.lane);
@@ -87,10 +87,10 @@ bool is_of_program(const StepScene& scene) {
   return !scene.after.config().program.empty() && scene.member != 0 && scene.client == 0;
 }
 
-std::vector<Spoken> find_own(const StepScene& scene) {
+std::vector<MatchedSentence> find_own(const StepScene& scene) {
   if (is_of_program(scene)) {
-    std::vector<Spoken> said = find(scene, kProgramTables, 1);
-    for (Spoken& one : said) tell_note(scene, one.values);
+    std::vector<MatchedSentence> said = find(scene, kProgramTables, 1);
+    for (MatchedSentence& one : said) tell_note(scene, one.values);
     if (!said.empty()) return said;
   }
   if (scene.is_arrival()) return find(scene, kArrivalTables, 1);
@@ -154,22 +154,22 @@ std::string Values::fill(std::string_view pattern) const {
   return out;
 }
 
-std::vector<Spoken> spoken_of(const StepScene& scene) {
+std::vector<MatchedSentence> spoken_of(const StepScene& scene) {
   // A user action is narrated first and its outcomes after it. For any other step, an outcome replaces the step's own
   // sentence.
   const bool by_people = is_act_of_people(scene.action);
   if (!by_people && is_of_program(scene)) return find_own(scene);
-  std::vector<Spoken> all = by_people ? find_own(scene) : std::vector<Spoken>{};
-  for (Spoken& one : find(scene, kOutcomeTables, kMostBesides + 1 - all.size())) {
+  std::vector<MatchedSentence> all = by_people ? find_own(scene) : std::vector<MatchedSentence>{};
+  for (MatchedSentence& one : find(scene, kOutcomeTables, kMostBesides + 1 - all.size())) {
     all.push_back(std::move(one));
   }
   return all.empty() ? find_own(scene) : all;
 }
 
-Telling tell(const sim::World& before, const sim::Action& action, const sim::World& after) {
-  const std::vector<Spoken> all = spoken_of(StepScene(before, action, after));
+StepNarration tell(const sim::World& before, const sim::Action& action, const sim::World& after) {
+  const std::vector<MatchedSentence> all = spoken_of(StepScene(before, action, after));
   if (all.empty()) return {};
-  Telling out{.said = sentence_of(all.front()), .more = {}};
+  StepNarration out{.said = sentence_of(all.front()), .more = {}};
   for (std::size_t i = 1; i < all.size(); ++i) out.more.push_back(sentence_of(all[i]));
   return out;
 }

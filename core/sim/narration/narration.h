@@ -1,7 +1,7 @@
 // Narrates one simulator step in a sentence, in the terms of Raft and etcd.
 // A sentence is derived only from the action and the worlds before and after it, so it cannot state what they do not
 // show. An outcome (an election, a commit) takes precedence over the mechanics of the step. The sentences are in
-// sentences/*.cc, and sentence_rule.h defines their order.
+// sentences/*.cc, and sentence_template.h defines their order.
 // A front end shows tell(...).said.text, with the gloss `why` below it the first few times that a kind appears, and
 // highlights what `about` names. See also step_granularity.h (how far Step goes) and branch_summary.h (the timeline).
 #pragma once
@@ -54,15 +54,15 @@ struct Sentence {
   friend bool operator==(const Sentence&, const Sentence&) = default;
 };
 
-struct Telling {
+struct StepNarration {
   Sentence said;
   std::vector<Sentence> more;  // up to two further outcomes of the step
 
-  friend bool operator==(const Telling&, const Telling&) = default;
+  friend bool operator==(const StepNarration&, const StepNarration&) = default;
 };
 
 // requires: `action` led from `before` to `after`
-Telling tell(const sim::World& before, const sim::Action& action, const sim::World& after);
+StepNarration tell(const sim::World& before, const sim::Action& action, const sim::World& after);
 
 // Whether the action comes from outside the simulation (a user, a script, the fuzzer) and not from the event queue.
 bool is_act_of_people(const sim::Action& action);

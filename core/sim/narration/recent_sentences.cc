@@ -10,14 +10,14 @@ namespace {
 
 constexpr std::size_t kFirstLook = 256;  // steps
 
-bool matters(const Telling& telling, Rank limit) {
+bool matters(const StepNarration& telling, Rank limit) {
   return telling.said.rank <= limit ||
          std::ranges::any_of(telling.more, [&](const Sentence& one) { return one.rank <= limit; });
 }
 
 }  // namespace
 
-std::vector<Told> told_lately(const sim::Timeline& timeline, const Lookback& stretch) {
+std::vector<Told> told_lately(const sim::Timeline& timeline, const RecentSentences& stretch) {
   sim::Timeline own = timeline;  // a copy, so that the caller's cursor does not move
   std::vector<Told> out;
   std::size_t end = timeline.position();
@@ -31,7 +31,7 @@ std::vector<Told> told_lately(const sim::Timeline& timeline, const Lookback& str
       const sim::World before = world;
       const sim::Action& action = own.action_before(at + 1);
       sim::walk_on(own, at, world);
-      Telling telling = tell(before, action, world);
+      StepNarration telling = tell(before, action, world);
       if (!matters(telling, stretch.limit)) continue;
       found.push_back({at + 1, world.now(), std::move(telling)});
     }

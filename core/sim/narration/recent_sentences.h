@@ -12,14 +12,14 @@
 
 namespace orrery::narration {
 
-struct Lookback {
+struct RecentSentences {
   std::size_t from = 0;  // only steps after this position
   std::size_t most = 0;  // the maximum number of steps; the latest are kept
   Rank limit = Rank::Story;
 };
 
 // Returns the steps that have a sentence of at least the given rank, oldest first.
-std::vector<Told> told_lately(const sim::Timeline& timeline, const Lookback& stretch);
+std::vector<Told> told_lately(const sim::Timeline& timeline, const RecentSentences& stretch);
 
 // Remembers which glosses a reader has seen. A gloss is shown with the first two sentences of its kind.
 class Reasons {

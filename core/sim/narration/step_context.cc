@@ -2,7 +2,7 @@
 
 #include "base/overloaded.h"
 #include "base/text.h"
-#include "sim/look_up.h"
+#include "sim/world_lookups.h"
 
 namespace orrery::narration {
 namespace {

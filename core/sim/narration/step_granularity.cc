@@ -73,7 +73,7 @@ void Press::performed(const sim::World& before, const sim::Action& action,
 
 void Press::heard(const sim::World& before, const sim::Reply& reply, const sim::World& after) {
   ++replies_;
-  Telling telling = tell(before, sim::Action(reply), after);
+  StepNarration telling = tell(before, sim::Action(reply), after);
   if (telling.said.rank < telling_.said.rank || end_ != End::Told) telling_ = std::move(telling);
   if (telling_.said.rank <= limit_) end_ = End::Told;
 }

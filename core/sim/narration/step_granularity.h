@@ -10,7 +10,7 @@
 #include <cstdint>
 #include <optional>
 
-#include "sim/external_nodes.h"
+#include "sim/external_node_interface.h"
 #include "sim/narration/narration.h"
 
 namespace orrery::narration {
@@ -45,7 +45,7 @@ class Press {
   End end() const { return end_; }
 
   // Of the last step.
-  const Telling& telling() const { return telling_; }
+  const StepNarration& telling() const { return telling_; }
 
   // Steps performed.
   std::size_t steps() const { return steps_; }
@@ -64,7 +64,7 @@ class Press {
   End end_ = End::None;
   std::size_t smaller_ = 0;
   std::optional<Nanos> began_;
-  Telling telling_;
+  StepNarration telling_;
 };
 
 // Performs a press on a copy of the world, to preview its result.

@@ -40,7 +40,7 @@ Result<client::ExternalClientCommand> changed(Pseudonyms& words,
     return {};
   };
   Result<void> done;
-  if (auto* ask = get_if<client::ExternalClientAsk>(&command)) done = change(*ask);
+  if (auto* ask = get_if<client::ExternalClientRequest>(&command)) done = change(*ask);
   if (auto* watch = get_if<client::ExternalClientWatch>(&command)) done = change(*watch);
   if (!done) return fail(done.error());
   return command;

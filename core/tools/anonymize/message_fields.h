@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "base/blob.h"
-#include "base/containers/one_of.h"
+#include "base/containers/tagged_union.h"
 #include "base/text.h"
 #include "proto/codec.h"
 #include "proto/rpc/rpc.h"

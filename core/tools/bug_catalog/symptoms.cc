@@ -95,7 +95,7 @@ constexpr std::array kSigns{
 
 static_assert(kSigns.size() == server::kBugs, "each defect has its signs");
 
-bool fits(const Signs& one, const Complaint& complaint) {
+bool fits(const Signs& one, const SymptomAnswers& complaint) {
   // What is needed, and surely not there, speaks against it.
   const auto lacks = [&](unsigned what, const std::optional<bool>& there) {
     return (one.needs & what) != 0 && there == false;
@@ -145,7 +145,7 @@ std::string museum_folder() {
   return platform::share_folder() + "/tests/golden/museum";
 }
 
-Result<std::vector<SuspectedBug>> suspects_of(const Complaint& complaint) {
+Result<std::vector<SuspectedBug>> suspects_of(const SymptomAnswers& complaint) {
   server::BugSet had;
   if (!complaint.release.empty()) {
     const bool is_number = complaint.release.find_first_not_of("v.0123456789") == std::string::npos;

@@ -49,7 +49,7 @@ inline constexpr std::array kComplaintQuestions{
     "Is the store compacted periodically? Kubernetes does this."};
 
 // The user's answers. An empty field means unknown.
-struct Complaint {
+struct SymptomAnswers {
   std::optional<Symptom> seen = {};
   std::string release = {};  // "v3.5.9"; empty = not known
   std::optional<bool> auth = {};
@@ -64,7 +64,7 @@ struct SuspectedBug {
 };
 
 // Errors: a release that is none of 3.4 to 3.7.
-Result<std::vector<SuspectedBug>> suspects_of(const Complaint& complaint);
+Result<std::vector<SuspectedBug>> suspects_of(const SymptomAnswers& complaint);
 
 // The museum's scripts beside the labs.
 std::string museum_folder();

@@ -5,7 +5,7 @@
 #include <numeric>
 #include <utility>
 
-#include "tools/diagnose/key_states.h"
+#include "tools/diagnose/differing_key_scan.h"
 
 namespace orrery::datadir {
 namespace {
@@ -57,7 +57,7 @@ void seat(std::span<const DirectoryScan> members, std::size_t who,
 std::int64_t difference_of_stores(const DirectoryScan& a, const DirectoryScan& b) {
   const std::int64_t at = std::min(a.store.revision, b.store.revision);
   const std::array<const DirectoryScan*, 2> both{&a, &b};
-  const UnlikeRows unlike = unlike_rows(both, at);
+  const DifferingRecords unlike = unlike_rows(both, at);
   if (unlike.first != 0) return unlike.first;
   const KeyStates of_a = states_of(a, unlike.keys, at);
   const KeyStates of_b = states_of(b, unlike.keys, at);

@@ -198,7 +198,7 @@ class Finder {
 
   void tell_parting(std::span<const DirectoryScan> readable,
                     const AgreementGroups& agreement_groups, const Which& places) {
-    const std::optional<KeyWitness> witness = witness_of(readable, agreement_groups);
+    const std::optional<InconsistentGroup> witness = witness_of(readable, agreement_groups);
     Story story = story_of(readable, agreement_groups, witness);
     say(Weight::Diverged, std::move(story.words), std::move(story.why));
     out_.keys = key_table(readable, agreement_groups);

@@ -4,7 +4,7 @@
 #include <vector>
 
 #include "base/text.h"
-#include "tools/diagnose/log_changes.h"
+#include "tools/diagnose/log_entry_key_changes.h"
 #include "tools/diagnose/repair_advice.h"
 
 namespace orrery::datadir {
@@ -80,7 +80,7 @@ std::string why_of_logs(std::span<const DirectoryScan> members,
 
 std::string why_of_stores(std::span<const DirectoryScan> members,
                           const AgreementGroups& agreement_groups,
-                          const std::optional<KeyWitness>& witness) {
+                          const std::optional<InconsistentGroup>& witness) {
   const DirectoryScan& a = members[agreement_groups.sides[0].front()];
   const DirectoryScan& b = members[agreement_groups.sides[1].front()];
   const Index from = std::max(a.log.first, b.log.first);
@@ -104,7 +104,7 @@ std::string why_of_stores(std::span<const DirectoryScan> members,
 }  // namespace
 
 Story story_of(std::span<const DirectoryScan> members, const AgreementGroups& agreement_groups,
-               const std::optional<KeyWitness>& witness) {
+               const std::optional<InconsistentGroup>& witness) {
   const DivergencePoint& parting = agreement_groups.parting;
   const bool is_in_logs = parting.entry != Index(0);
   Story out{.words = sides_words(members, agreement_groups) +

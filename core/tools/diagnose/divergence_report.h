@@ -18,6 +18,6 @@ struct Story {
 
 // requires: at least two agreement groups
 Story story_of(std::span<const DirectoryScan> members, const AgreementGroups& agreement_groups,
-               const std::optional<KeyWitness>& witness);
+               const std::optional<InconsistentGroup>& witness);
 
 }  // namespace orrery::datadir

@@ -31,10 +31,10 @@ std::string as_far_as(const DirectoryScan& one) {
 }
 
 // What two copies of one member's directory are to each other.
-Strangers copies(std::span<const DirectoryScan> members, std::size_t a, std::size_t b) {
+IdentityMismatch copies(std::span<const DirectoryScan> members, std::size_t a, std::size_t b) {
   const DirectoryScan& one = members[a];
   const DirectoryScan& other = members[b];
-  Strangers out{
+  IdentityMismatch out{
       .words = text("{} and {} are the same member", one.name, other.name),
       .why = text("Both directories are those of member {:x}. ", one.identity.node.value()),
       .advice = keep_copies_of(members)};
@@ -63,8 +63,8 @@ Strangers copies(std::span<const DirectoryScan> members, std::size_t a, std::siz
 }
 
 // Stores with the same initial history were restored from the same snapshot.
-Strangers clusters(std::span<const DirectoryScan> members, std::size_t a, std::size_t b) {
-  Strangers out{.words = "the directories are of different clusters"};
+IdentityMismatch clusters(std::span<const DirectoryScan> members, std::size_t a, std::size_t b) {
+  IdentityMismatch out{.words = "the directories are of different clusters"};
   for (const DirectoryScan& one : members) {
     if (!one.stranger.empty()) continue;
     out.why +=
@@ -152,7 +152,7 @@ bool was_restored_beside(const DirectoryScan& one, const DirectoryScan& other) {
                           sure_changes(other, one.store.applied + 1, other.store.applied);
 }
 
-std::optional<Strangers> strangers_in(std::span<const DirectoryScan> members) {
+std::optional<IdentityMismatch> strangers_in(std::span<const DirectoryScan> members) {
   for (std::size_t b = 0; b < members.size(); ++b) {
     if (!members[b].stranger.empty()) continue;
     for (std::size_t a = 0; a < b; ++a) {

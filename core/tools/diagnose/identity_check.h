@@ -24,7 +24,7 @@ DirectoryScan with_own_store_alone(const DirectoryScan& one, std::span<const Dir
 bool was_restored_beside(const DirectoryScan& one, const DirectoryScan& other);
 
 // Directories of one member, or of different clusters.
-struct Strangers {
+struct IdentityMismatch {
   std::string words = {};
   std::string why = {};
   AgreementGroups agreement_groups =
@@ -33,6 +33,6 @@ struct Strangers {
 };
 
 // Returns nothing if all directories are distinct members of one cluster.
-std::optional<Strangers> strangers_in(std::span<const DirectoryScan> members);
+std::optional<IdentityMismatch> strangers_in(std::span<const DirectoryScan> members);
 
 }  // namespace orrery::datadir

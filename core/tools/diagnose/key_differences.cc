@@ -9,8 +9,8 @@
 #include "base/text.h"
 #include "proto/codec.h"
 #include "proto/mvccpb.h"
-#include "tools/diagnose/key_states.h"
-#include "tools/diagnose/log_changes.h"
+#include "tools/diagnose/differing_key_scan.h"
+#include "tools/diagnose/log_entry_key_changes.h"
 
 namespace orrery::datadir {
 namespace {
@@ -150,8 +150,8 @@ KeyTable key_table(std::span<const DirectoryScan> members,
   return out;
 }
 
-std::optional<KeyWitness> witness_of(std::span<const DirectoryScan> members,
-                                     const AgreementGroups& agreement_groups) {
+std::optional<InconsistentGroup> witness_of(std::span<const DirectoryScan> members,
+                                            const AgreementGroups& agreement_groups) {
   if (agreement_groups.sides.size() != 2 || agreement_groups.parting.entry != Index(0))
     return std::nullopt;
   const std::vector<const DirectoryScan*> both = initial_members_of(members, agreement_groups);
@@ -161,7 +161,7 @@ std::optional<KeyWitness> witness_of(std::span<const DirectoryScan> members,
     if (asked[1].contains(key)) keys.insert(key);
   }
   const std::array<Cells, 2> held{cells_of(*both[0], keys, {}), cells_of(*both[1], keys, {})};
-  std::optional<KeyWitness> out;
+  std::optional<InconsistentGroup> out;
   for (const Bytes& key : keys) {
     const auto fits = [&](std::size_t i) {
       const Cell& cell = held[i].at(key);
@@ -173,10 +173,11 @@ std::optional<KeyWitness> witness_of(std::span<const DirectoryScan> members,
     if (out && out->wrong != wrong) return std::nullopt;
     if (out) continue;
     const LogChange& change = asked[wrong].at(key);
-    out = KeyWitness{.words = text("entry {} of its own log puts {} = {}, and its store has {}",
-                                   change.entry.value(), shown(key), shown(change.value),
-                                   words_of_cell(held[wrong].at(key))),
-                     .wrong = wrong};
+    out = InconsistentGroup{
+        .words =
+            text("entry {} of its own log puts {} = {}, and its store has {}", change.entry.value(),
+                 shown(key), shown(change.value), words_of_cell(held[wrong].at(key))),
+        .wrong = wrong};
   }
   return out;
 }

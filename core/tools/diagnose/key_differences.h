@@ -28,13 +28,13 @@ struct KeyTable {
 KeyTable key_table(std::span<const DirectoryScan> members, const AgreementGroups& agreement_groups);
 
 // The one group whose store contradicts its own log, which identifies the faulty side even when there are only two.
-struct KeyWitness {
+struct InconsistentGroup {
   std::string words =
       {};  // "entry 10 of its own log puts \"a\" = \"1\", and its store has \"2\" at 3"
   std::size_t wrong = 0;  // an index into the agreement groups
 };
 
-std::optional<KeyWitness> witness_of(std::span<const DirectoryScan> members,
-                                     const AgreementGroups& agreement_groups);
+std::optional<InconsistentGroup> witness_of(std::span<const DirectoryScan> members,
+                                            const AgreementGroups& agreement_groups);
 
 }  // namespace orrery::datadir

@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "base/text.h"
-#include "tools/diagnose/log_changes.h"
+#include "tools/diagnose/log_entry_key_changes.h"
 
 namespace orrery::datadir {
 namespace {

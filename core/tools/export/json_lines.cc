@@ -5,7 +5,7 @@
 namespace orrery::narration {
 namespace {
 
-std::string letter_json(const TracedLetter& letter) {
+std::string letter_json(const TracedMessage& letter) {
   return text(R"({{"from":"{}","to":"{}","sent":{},"carries":{}}})",
               server::to_text(letter.id.from), server::to_text(letter.id.to), letter.sent,
               json_string(valid_utf8(letter.words)));

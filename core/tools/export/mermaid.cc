@@ -28,7 +28,7 @@ std::string mermaid_text(std::string_view words) {
 
 std::string line_of(const RunTrace& trace, const TracedStep& step) {
   if (step.heard >= 0) {
-    const TracedLetter& letter = trace.letters[static_cast<std::size_t>(step.heard)];
+    const TracedMessage& letter = trace.letters[static_cast<std::size_t>(step.heard)];
     if (letter.is_quiet) return {};
     return text("  {}->>{}: {}\n", server::to_text(letter.id.from), server::to_text(letter.id.to),
                 mermaid_text(letter.words));

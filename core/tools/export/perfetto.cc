@@ -33,7 +33,7 @@ class Writer {
       add_step(step);
     }
     std::uint64_t id = 0;
-    for (const TracedLetter& letter : trace_.letters) {
+    for (const TracedMessage& letter : trace_.letters) {
       if (!progress_callback.lasts(letter.came, all)) break;
       add_letter(letter, ++id);
     }
@@ -65,7 +65,7 @@ class Writer {
   }
 
   // A span of its own, since many are on their way at once.
-  void add_letter(const TracedLetter& letter, std::uint64_t id) {
+  void add_letter(const TracedMessage& letter, std::uint64_t id) {
     if (letter.is_quiet || letter.sent == 0) return;
     const Nanos sent = trace_.steps[letter.sent - 1].when;
     const Nanos came = letter.came == 0 ? trace_.end : trace_.steps[letter.came - 1].when;

@@ -6,8 +6,8 @@
 
 #include "base/text.h"
 #include "sim/client/external_clients.h"
-#include "sim/look_up.h"
-#include "sim/narration/naming.h"
+#include "sim/narration/key_and_entry_format.h"
+#include "sim/world_lookups.h"
 #include "tools/export/csv.h"
 
 namespace orrery::narration {
@@ -93,7 +93,7 @@ std::string clock_text(Nanos time) {
   return text("{}.{:06}", micros / kMicros, micros % kMicros);
 }
 
-std::string answer_of(const rpc::Request& request, const client::ExternalClientNews& told) {
+std::string answer_of(const rpc::Request& request, const client::ExternalClientResponse& told) {
   if (told.error) return told.error->detail;
   const auto* response = get_if<rpc::Response>(&told.what);
   if (response == nullptr) return "answered";
@@ -138,7 +138,7 @@ std::string requests_table(const sim::Timeline& timeline,
       out += csv_line({text("{}", step), text("c{}", get<sim::Submit>(action).client),
                        text("n{}", asked->via), csv_cell(asked_words(asked->request))});
     };
-    add(sim::external_client_submitted<client::ExternalClientAsk>(action));
+    add(sim::external_client_submitted<client::ExternalClientRequest>(action));
     add(sim::external_client_submitted<client::ExternalClientWatch>(action));
   }
   return out;
@@ -152,7 +152,7 @@ std::string answers_table(const sim::Timeline& timeline,
   for (std::size_t step = 1; step <= timeline.position(); ++step) {
     if (!progress_callback.lasts(step, timeline.position())) break;
     const sim::Action& action = timeline.action_before(step);
-    const auto* ask = sim::external_client_submitted<client::ExternalClientAsk>(action);
+    const auto* ask = sim::external_client_submitted<client::ExternalClientRequest>(action);
     if (!world.perform(action)) break;
     if (ask != nullptr) {
       open[ask->ticket] = all.size();
@@ -162,7 +162,7 @@ std::string answers_table(const sim::Timeline& timeline,
                      .asked = world.now(),
                      .request = ask->request});
     }
-    for (const client::ExternalClientNews& told : world.told()) {
+    for (const client::ExternalClientResponse& told : world.told()) {
       const auto found = open.find(told.ticket);
       if (found == open.end()) continue;
       Conversation& one = all[found->second];

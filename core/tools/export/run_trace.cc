@@ -60,7 +60,7 @@ class Tracer {
   void look(const sim::World& before, const sim::Action& action, const sim::World& after,
             std::size_t at) {
     const StepScene scene(before, action, after);
-    const Telling telling = tell(before, action, after);
+    const StepNarration telling = tell(before, action, after);
     TracedStep step{.position = at,
                     .when = after.now(),
                     .at = party_of(scene),

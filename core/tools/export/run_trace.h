@@ -26,7 +26,7 @@ struct TracedStep {
 };
 
 // A message that was delivered, dropped or is still in flight. Messages lost to a crash or a cut link are omitted.
-struct TracedLetter {
+struct TracedMessage {
   sim::MessageId id = {};
   std::string words = {};   // "hello = world2"
   std::size_t sent = 0;     // the step that sent it; 0 = it was there from the beginning
@@ -38,7 +38,7 @@ struct TracedLetter {
 struct RunTrace {
   std::vector<server::Address> parties = {};  // clients, then members
   std::vector<TracedStep> steps = {};
-  std::vector<TracedLetter> letters = {};  // by arrival; then those on their way
+  std::vector<TracedMessage> letters = {};  // by arrival; then those on their way
   Nanos end = {};
 };
 

@@ -31,7 +31,7 @@ std::string one_line(std::string words) {
 std::string to_shiviz(const RunTrace& trace, const ProgressCallback& progress_callback) {
   std::map<std::string, VectorClock> clocks;
   std::map<std::size_t, VectorClock> sent;  // by letter's sending step
-  for (const TracedLetter& one : trace.letters) {
+  for (const TracedMessage& one : trace.letters) {
     if (!one.is_quiet && one.came != 0) sent[one.sent];
   }
   std::string out;

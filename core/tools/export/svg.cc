@@ -36,7 +36,7 @@ class Drawing {
  public:
   Drawing(const RunTrace& trace, const ProgressCallback& progress_callback)
       : trace_(trace), progress_callback_(progress_callback) {
-    for (const TracedLetter& one : trace.letters) {
+    for (const TracedMessage& one : trace.letters) {
       if (!progress_callback.lasts(one.came, trace.steps.size())) return;
       if (!is_shown(one)) continue;
       columns_[one.sent];
@@ -69,7 +69,7 @@ class Drawing {
           kLeft, y_of(party), width_ - 10, y_of(party) + 5, server::to_text(party));
     }
     const std::size_t all = trace_.steps.size();
-    for (const TracedLetter& one : trace_.letters) {
+    for (const TracedMessage& one : trace_.letters) {
       if (!progress_callback_.lasts(one.came, all)) break;
       out += arrow(one);
     }
@@ -81,7 +81,7 @@ class Drawing {
   }
 
  private:
-  static bool is_shown(const TracedLetter& one) {
+  static bool is_shown(const TracedMessage& one) {
     return !one.is_quiet && one.sent != 0 && one.came != 0;
   }
 
@@ -94,7 +94,7 @@ class Drawing {
     return kTop + kLane * static_cast<std::size_t>(at - trace_.parties.begin());
   }
 
-  std::string arrow(const TracedLetter& one) const {
+  std::string arrow(const TracedMessage& one) const {
     if (!is_shown(one) || !columns_.contains(one.sent) || !columns_.contains(one.came)) return {};
     return text(
         "<line x1=\"{}\" y1=\"{}\" x2=\"{}\" y2=\"{}\" stroke=\"#55606e\"{}>"

@@ -8,8 +8,8 @@
 #include "mvcc/revision.h"
 #include "proto/codec.h"
 #include "proto/mvccpb.h"
-#include "sim/look_up.h"
 #include "sim/narration/branch_summary.h"
+#include "sim/world_lookups.h"
 #include "tools/export/csv.h"
 
 namespace orrery::narration {

@@ -2,9 +2,9 @@
 #include <algorithm>
 #include <array>
 
-#include "script/console/show/settled.h"
+#include "script/console/show/quiescence_check.h"
 #include "sim/invariants/member_invariants.h"
-#include "sim/look_up.h"
+#include "sim/world_lookups.h"
 #include "tools/fuzz/fuzzer.h"
 
 namespace orrery::fuzz {

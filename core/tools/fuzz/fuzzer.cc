@@ -11,7 +11,7 @@
 #include "script/console/release_options.h"
 #include "script/language/command.h"
 #include "script/language/text/duration.h"
-#include "tools/fuzz/focus.h"
+#include "tools/fuzz/feature_focus.h"
 
 namespace orrery::fuzz {
 namespace {
@@ -30,8 +30,8 @@ constexpr std::uint64_t kFeatureSteps = 3'000;
 // Compare members often, because a compaction or snapshot can soon hide a divergence.
 constexpr std::uint64_t kLookSteps = 250;
 // At a low rate, simulated time passes quickly, so connections age and leases expire.
-constexpr std::array kTempos{Tempo{.acts = 45, .blows = 10}, Tempo{.acts = 45, .blows = 10},
-                             Tempo{.acts = 12, .blows = 4}, Tempo{.acts = 3, .blows = 2}};
+constexpr std::array kTempos{FuzzRates{.acts = 45, .blows = 10}, FuzzRates{.acts = 45, .blows = 10},
+                             FuzzRates{.acts = 12, .blows = 4}, FuzzRates{.acts = 3, .blows = 2}};
 constexpr std::uint64_t kRanking = 400;  // units: steps, about
 constexpr Nanos kNearly = millis(5);
 constexpr std::uint64_t kCandidates = 12;
@@ -44,8 +44,9 @@ std::uint64_t who(const sim::Subject& subject) {
 }
 
 // A run that is to be told needs few pauses.
-constexpr std::array kCalmTempos{Tempo{.acts = 160, .blows = 20}, Tempo{.acts = 160, .blows = 20},
-                                 Tempo{.acts = 45, .blows = 10}, Tempo{.acts = 12, .blows = 4}};
+constexpr std::array kCalmTempos{
+    FuzzRates{.acts = 160, .blows = 20}, FuzzRates{.acts = 160, .blows = 20},
+    FuzzRates{.acts = 45, .blows = 10}, FuzzRates{.acts = 12, .blows = 4}};
 
 const FuzzFocus* aim_for(const FuzzOptions& options, std::uint64_t seed) {
   if (options.aim != nullptr) return options.aim;

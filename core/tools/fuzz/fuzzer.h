@@ -19,7 +19,7 @@
 #include "base/violation.h"
 #include "script/console/show/world_terms.h"
 #include "sim/timeline.h"
-#include "tools/fuzz/checked_run.h"
+#include "tools/fuzz/invariant_checked_run.h"
 #include "tools/fuzz/swarm_features.h"
 
 namespace orrery::fuzz {
@@ -37,7 +37,7 @@ struct FuzzOptions {
   InvariantFilter invariants;
   std::string program = {};  // command line of the external nodes; empty for the built-in etcd
   bool calm = false;         // what is due first comes first, and no monkey plays along
-  bool aims = true;          // every other world has one of its own: focus.h
+  bool aims = true;          // every other world has one of its own: feature_focus.h
   const FuzzFocus* aim = nullptr;  // this one whatever the seed says; not in the number of members
 };
 
@@ -49,7 +49,7 @@ std::string cluster_line(const FuzzOptions& options, const sim::WorldConfig& con
 
 // The rates of client operations and injected faults.
 // units: per 1000 steps
-struct Tempo {
+struct FuzzRates {
   std::uint64_t acts = 0;
   std::uint64_t blows = 0;
 };
@@ -167,7 +167,7 @@ class Fuzzer {
   bool is_dangerous_ = false;
   CheckedRun trial_;
   SwarmFeatures features_;
-  Tempo tempo_;
+  FuzzRates tempo_;
   std::uint64_t features_end_ = 0;  // at this step both change
   std::uint64_t next_look_ = 0;     // at this step stores are compared
   std::uint64_t favour_ = 0;        // another number, another ranking

@@ -10,7 +10,7 @@ namespace orrery::fuzz {
 using sim::Action;
 
 ScenarioPlayer::ScenarioPlayer(const FuzzScenario& story, const std::vector<StoryItem>& items,
-                               const Effort& effort)
+                               const StepBudget& effort)
     : story_(story), effort_(effort), trial_(story.config, story.invariants) {
   for (const StoryItem& item : items) {
     if (trial_.found() || !goes_on()) return;

@@ -6,13 +6,13 @@
 #include <vector>
 
 #include "base/progress_callback.h"
-#include "tools/fuzz/checked_run.h"
+#include "tools/fuzz/invariant_checked_run.h"
 #include "tools/fuzz/shrink.h"
 
 namespace orrery::fuzz {
 
 // How many steps may be tried in all, how many were before this, and who waits for it.
-struct Effort {
+struct StepBudget {
   std::uint64_t budget = 0;
   std::uint64_t used = 0;
   ProgressCallback progress_callback = {};
@@ -22,7 +22,7 @@ class ScenarioPlayer {
  public:
   // Plays these items instead of the scenario's own, until its invariant is violated or the caller cancels.
   ScenarioPlayer(const FuzzScenario& story, const std::vector<StoryItem>& items,
-                 const Effort& effort);
+                 const StepBudget& effort);
 
   bool is_awaited() const { return is_awaited_; }
   std::uint64_t steps() const { return trial_.actions().size(); }
@@ -37,7 +37,7 @@ class ScenarioPlayer {
   bool can_be_said(const sim::Action& action) const;
 
   const FuzzScenario& story_;
-  Effort effort_;
+  StepBudget effort_;
   bool is_awaited_ = true;
   CheckedRun trial_;
   std::vector<StoryItem> played_;

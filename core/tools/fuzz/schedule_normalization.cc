@@ -5,7 +5,7 @@
 #include <optional>
 #include <utility>
 
-#include "tools/fuzz/focus.h"
+#include "tools/fuzz/feature_focus.h"
 #include "tools/fuzz/fuzzer.h"
 
 namespace orrery::fuzz {

@@ -3,7 +3,7 @@
 #include <array>
 
 #include "base/text.h"
-#include "sim/look_up.h"
+#include "sim/world_lookups.h"
 #include "tools/fuzz/fuzzer.h"
 
 namespace orrery::fuzz {

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "tools/fuzz/retiming.h"
+#include "tools/fuzz/action_retiming.h"
 #include "tools/fuzz/scenario_player.h"
 #include "tools/fuzz/schedule_normalization.h"
 

@@ -2,7 +2,7 @@
 // a scenario relative to the default schedule: operations and faults, out-of-order picks, and stretches of default
 // scheduling. Any subset is still a valid scenario, because items that have become impossible are skipped, so ever
 // smaller chunks are removed while the violation persists. Schedule normalization (schedule_normalization.h) and
-// retiming (retiming.h) run first.
+// retiming (action_retiming.h) run first.
 //   from:    Zeller, Hildebrandt: Simplifying and Isolating Failure-Inducing Input (ddmin)
 #pragma once
 
@@ -10,10 +10,10 @@
 #include <string>
 #include <vector>
 
-#include "base/containers/one_of.h"
+#include "base/containers/tagged_union.h"
 #include "base/progress_callback.h"
 #include "base/violation.h"
-#include "tools/fuzz/checked_run.h"
+#include "tools/fuzz/invariant_checked_run.h"
 
 namespace orrery::fuzz {
 

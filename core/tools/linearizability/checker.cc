@@ -184,10 +184,12 @@ HistoryVerdict judge(const History& history, const HistoryBudget& budget) {
   std::vector<KeyJudge> judges;
   for (auto& [key, operations] : by_key(history)) {
     judges.emplace_back(std::move(operations), history.initial, budget);
-    out.keys.push_back({.key = key, .order = Order::NotKnown, .shortage = Shortage::Tries});
+    out.keys.push_back({.key = key, .order = Order::NotKnown, .shortage = ExhaustedLimit::Tries});
   }
   const auto is_broken = [](const KeyVerdict& one) { return one.order == Order::None; };
-  const auto wants_more = [](const KeyVerdict& one) { return one.shortage == Shortage::Tries; };
+  const auto wants_more = [](const KeyVerdict& one) {
+    return one.shortage == ExhaustedLimit::Tries;
+  };
   for (std::uint64_t tries = kFirstTries; std::ranges::any_of(out.keys, wants_more);
        tries *= kMoreTries) {
     for (std::size_t i = 0; i < judges.size(); ++i) {

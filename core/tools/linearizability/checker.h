@@ -28,7 +28,7 @@ struct HistoryBudget {
 enum class Order : std::uint8_t { Exists, None, NotKnown };
 
 // Of what there was too little to know.
-enum class Shortage : std::uint8_t { None, Tries, Time, Memory };
+enum class ExhaustedLimit : std::uint8_t { None, Tries, Time, Memory };
 
 // A response that no linearization can explain.
 struct OrderViolation {
@@ -46,7 +46,7 @@ struct KeyVerdict {
   Order order = Order::Exists;
   std::size_t operations = 0;
   std::size_t ordered = 0;  // the most for which an order was found
-  Shortage shortage = Shortage::None;
+  ExhaustedLimit shortage = ExhaustedLimit::None;
   // At most a few violations, each independent of the earlier ones.
   std::vector<OrderViolation> misfits = {};
   bool begins_with_zero = false;  // there is an order if 0 was there before anybody wrote

@@ -254,13 +254,13 @@ bool OrderSearch::has_budget() {
                             operations_.size() * (sizeof(Operation) + 3 * sizeof(std::size_t)) +
                             (choices_.size() + changes_.size()) * sizeof(Choice);
   if (bytes > budget_.bytes) {
-    shortage_ = Shortage::Memory;
+    shortage_ = ExhaustedLimit::Memory;
   } else if (budget_.go_on != nullptr && !budget_.go_on(budget_.whose)) {
-    shortage_ = Shortage::Time;
+    shortage_ = ExhaustedLimit::Time;
   } else if (budget_.tries != 0 && tries_ > budget_.tries) {
-    shortage_ = Shortage::Tries;
+    shortage_ = ExhaustedLimit::Tries;
   }
-  return shortage_ == Shortage::None;
+  return shortage_ == ExhaustedLimit::None;
 }
 
 Order OrderSearch::find() {

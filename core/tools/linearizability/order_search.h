@@ -32,7 +32,7 @@ class OrderSearch {
   // The most operations that were put in order.
   std::size_t ordered() const { return ordered_; }
   // After Order::NotKnown.
-  Shortage shortage() const { return shortage_; }
+  ExhaustedLimit shortage() const { return shortage_; }
   // After Order::Exists: the value that the operation met in the order found; nothing = it is not in there.
   std::optional<HeldValue> met(std::size_t operation) const;
 
@@ -94,7 +94,7 @@ class OrderSearch {
   Tried tried_;
   Print now_;  // what is done, and what is there
   std::uint64_t tries_ = 0;
-  Shortage shortage_ = Shortage::None;
+  ExhaustedLimit shortage_ = ExhaustedLimit::None;
   std::size_t ordered_ = 0;
   std::size_t returns_left_ = 0;
 };

@@ -8,7 +8,7 @@
 
 #include "mvcc/interval.h"
 #include "proto/rpc/rpc.h"
-#include "sim/look_up.h"
+#include "sim/world_lookups.h"
 
 namespace orrery::checks {
 namespace {
@@ -29,12 +29,12 @@ Operation writes(std::string key, std::optional<std::string> value) {
 
 class Listener {
  public:
-  void ask(std::size_t step, std::uint32_t client, const client::ExternalClientAsk& asked) {
+  void ask(std::size_t step, std::uint32_t client, const client::ExternalClientRequest& asked) {
     open_[asked.ticket] = {.step = step, .client = client, .request = asked.request};
     note_keys(asked.request);
   }
 
-  void hear(std::size_t step, const client::ExternalClientNews& told) {
+  void hear(std::size_t step, const client::ExternalClientResponse& told) {
     const auto found = open_.find(told.ticket);
     if (found == open_.end()) return;
     const Call call = std::move(found->second);
@@ -199,11 +199,11 @@ History history_of(const sim::Timeline& timeline, const ProgressCallback& progre
   bool has_begun = false;
   for (std::size_t step = 1; step <= length && progress_callback.lasts(step, length); ++step) {
     const sim::Action& action = timeline.action_before(step);
-    const auto* ask = sim::external_client_submitted<client::ExternalClientAsk>(action);
+    const auto* ask = sim::external_client_submitted<client::ExternalClientRequest>(action);
     if (ask != nullptr && !std::exchange(has_begun, true)) listener.begin_with(store_of(world));
     if (ask != nullptr) listener.ask(step, get<sim::Submit>(action).client, *ask);
     if (!world.perform(action)) break;
-    for (const client::ExternalClientNews& one : world.told()) listener.hear(step, one);
+    for (const client::ExternalClientResponse& one : world.told()) listener.hear(step, one);
   }
   return std::move(listener).finish();
 }

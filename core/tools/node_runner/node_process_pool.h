@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-#include "sim/external_nodes.h"
+#include "sim/external_node_interface.h"
 
 namespace orrery::programs {
 

@@ -7,7 +7,7 @@
 #include "base/json.h"
 #include "gui/browser/core/picture_json.h"
 #include "gui/scene/actions/forms.h"
-#include "gui/scene/queries/describe.h"
+#include "gui/scene/queries/labels_and_tooltips.h"
 #include "script/console/debugger/server_log.h"
 #include "script/console/debugger/step_search.h"
 #include "script/language/text/duration.h"

@@ -8,10 +8,10 @@
 #include "gui/browser/core/picture_json.h"
 #include "gui/browser/core/views.h"
 #include "gui/scene/actions/context_actions.h"
-#include "gui/scene/actions/run_targets.h"
+#include "gui/scene/actions/run_until_targets.h"
 #include "gui/scene/base/animation.h"
-#include "gui/scene/queries/find.h"
 #include "gui/scene/queries/inspect.h"
+#include "gui/scene/queries/search_by_name.h"
 #include "script/language/completion.h"
 
 namespace orrery::browser {

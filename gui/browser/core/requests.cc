@@ -14,7 +14,7 @@
 #include "gui/browser/core/picture_json.h"
 #include "gui/browser/core/queries.h"
 #include "gui/browser/core/views.h"
-#include "gui/scene/timeline/landmarks.h"
+#include "gui/scene/timeline/key_events_line.h"
 #include "script/console/runs/run_file.h"
 #include "script/console/runs/saved_run.h"
 #include "script/language/text/duration.h"
@@ -28,7 +28,7 @@ PageSession& session() {
 }
 
 Json told_json(PageSession& session) {
-  const gui::ToldHere& told = session.told();
+  const gui::CursorNarration& told = session.told();
   Json more = Json::array();
   for (const narration::Sentence& one : told.telling.more) more.push_back(sentence_json(one));
   Json out = sentence_json(told.telling.said);

@@ -11,10 +11,10 @@
 #include "gui/scene/base/animation.h"
 #include "gui/scene/member_detail/storage_picture.h"
 #include "gui/scene/stage/stage.h"
-#include "gui/scene/timeline/landmarks.h"
-#include "gui/scene/timeline/traffic_picture.h"
-#include "gui/scene/views/quick_views.h"
+#include "gui/scene/timeline/key_events_line.h"
+#include "gui/scene/timeline/message_sequence_picture.h"
 #include "gui/scene/views/view_registry.h"
+#include "gui/scene/views/view_shortcuts.h"
 
 namespace orrery::browser {
 namespace {

@@ -7,9 +7,9 @@
 #include <QVBoxLayout>
 #include <QWidget>
 
+#include "gui/qt/controls/background_widget.h"
 #include "gui/qt/controls/button.h"
 #include "gui/qt/controls/label.h"
-#include "gui/qt/controls/surface.h"
 
 namespace orrery::gui {
 

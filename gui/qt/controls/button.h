@@ -7,7 +7,7 @@
 #include <QStringList>
 #include <QWidget>
 
-#include "gui/qt/controls/surface.h"
+#include "gui/qt/controls/background_widget.h"
 #include "gui/qt/paint/icons.h"
 #include "gui/qt/paint/theme.h"
 

@@ -4,7 +4,7 @@
 
 namespace orrery::gui {
 
-void ask_where_to_save(QWidget* parent, const SaveWish& wish,
+void ask_where_to_save(QWidget* parent, const SaveRequest& wish,
                        const std::function<void(const QString&)>& save) {
   auto* dialog = new QFileDialog(parent, wish.title);
   dialog->setAttribute(Qt::WA_DeleteOnClose);

@@ -9,13 +9,13 @@
 
 namespace orrery::gui {
 
-struct SaveWish {
+struct SaveRequest {
   QString title;
   QString name;  // suggested name; its extension is the default
   QString kind;  // "Runs (*.orrery)"
 };
 
-void ask_where_to_save(QWidget* parent, const SaveWish& wish,
+void ask_where_to_save(QWidget* parent, const SaveRequest& wish,
                        const std::function<void(const QString&)>& save);
 
 }  // namespace orrery::gui

@@ -9,8 +9,8 @@
 
 #include "gui/qt/controls/layout_helpers.h"
 #include "gui/qt/lab_guide/lab_panel.h"
-#include "gui/qt/pages/landmarks_panel.h"
-#include "gui/qt/pages/sentence_line.h"
+#include "gui/qt/pages/key_events_panel.h"
+#include "gui/qt/pages/step_summary_line.h"
 #include "gui/qt/pages/violation_banner.h"
 #include "gui/qt/pages/why_panel.h"
 #include "gui/qt/paint/qt_strings.h"

@@ -9,8 +9,8 @@
 #include <QPainter>
 #include <QScreen>
 
+#include "gui/qt/controls/background_widget.h"
 #include "gui/qt/controls/paint_helpers.h"
-#include "gui/qt/controls/surface.h"
 #include "gui/qt/controls/text_size.h"
 #include "gui/qt/paint/qt_strings.h"
 
@@ -171,7 +171,7 @@ void DockArea::put_away() {
 void DockArea::show_cards() {
   const Area shown = shown_root();
   const DockGeometry geometry = lay_out_plan(shown, room(), gap(), least());
-  seams_ = maximized_.isEmpty() ? geometry.seams : std::vector<Seam>();
+  seams_ = maximized_.isEmpty() ? geometry.seams : std::vector<Splitter>();
   used_ = geometry.stacks.front().stack->panels.isEmpty() ? 0 : geometry.stacks.size();
   while (cards_.size() < used_) cards_.push_back(make_card(this));
   for (std::size_t i = 0; i < cards_.size(); ++i) {
@@ -363,14 +363,14 @@ void DockArea::drop(const QString& panel, QPoint place) {
 
 // -- dragging a splitter
 
-const Seam* DockArea::seam_at(QPoint place) const {
+const Splitter* DockArea::seam_at(QPoint place) const {
   const auto found =
-      std::ranges::find_if(seams_, [&](const Seam& seam) { return seam.at.contains(place); });
+      std::ranges::find_if(seams_, [&](const Splitter& seam) { return seam.at.contains(place); });
   return found == seams_.end() ? nullptr : &*found;
 }
 
 void DockArea::mousePressEvent(QMouseEvent* event) {
-  const Seam* seam = seam_at(event->pos());
+  const Splitter* seam = seam_at(event->pos());
   if (seam == nullptr || event->button() != Qt::LeftButton) return;
   dragged_ = *seam;
   dragged_from_ = event->pos();
@@ -379,7 +379,7 @@ void DockArea::mousePressEvent(QMouseEvent* event) {
 
 void DockArea::mouseMoveEvent(QMouseEvent* event) {
   if (!dragged_) {
-    const Seam* seam = seam_at(event->pos());
+    const Splitter* seam = seam_at(event->pos());
     if (seam == nullptr) return unsetCursor();
     return setCursor(seam->is_upright ? Qt::SplitHCursor : Qt::SplitVCursor);
   }

@@ -66,7 +66,7 @@ class DockArea : public QWidget {
   void drag_over(const QString& panel, QPoint place);
   void drop(const QString& panel, QPoint place);
   QRect mark_of(const Spot& spot) const;
-  const Seam* seam_at(QPoint place) const;
+  const Splitter* seam_at(QPoint place) const;
   QRect room() const;
   int gap() const;
   Least least() const;
@@ -78,10 +78,10 @@ class DockArea : public QWidget {
   QString maximized_;
   std::vector<PanelStack*> cards_;  // one for each stack, then spare ones
   std::size_t used_ = 0;            // cards
-  std::vector<Seam> seams_;
+  std::vector<Splitter> seams_;
   std::map<QString, PanelStack*> windows_;  // of panels that have floated
   QWidget* mark_;                           // where a dragged panel would go
-  std::optional<Seam> dragged_;
+  std::optional<Splitter> dragged_;
   Area before_drag_;
   QPoint dragged_from_;
 };

@@ -121,7 +121,7 @@ DockGeometry lay_out_plan(const Area& root, const QRect& room, int gap, const Le
   return out;
 }
 
-void move_seam(Area& root, const Seam& seam, int by, const QRect& room, int gap,
+void move_seam(Area& root, const Splitter& seam, int by, const QRect& room, int gap,
                const Least& least) {
   const PlanSurveyor surveyor(gap, least);
   Area* area = &root;

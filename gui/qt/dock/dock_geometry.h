@@ -14,7 +14,7 @@ struct PlacedStack {
 };
 
 // A splitter between two children of a row or column.
-struct Seam {
+struct Splitter {
   std::vector<int> way;  // child indexes from the root to that row or column
   int before = 0;        // the part on its left or above it
   bool is_upright = true;
@@ -23,7 +23,7 @@ struct Seam {
 
 struct DockGeometry {
   std::vector<PlacedStack> stacks;  // as in stacks_in()
-  std::vector<Seam> seams;
+  std::vector<Splitter> seams;
 };
 
 // Returns the minimum usable size of a stack.
@@ -31,7 +31,7 @@ using Least = std::function<QSize(const Area& stack)>;
 
 DockGeometry lay_out_plan(const Area& root, const QRect& room, int gap, const Least& least);
 // Moves the splitter by `by` pixels, within its neighbors' minimum sizes.
-void move_seam(Area& root, const Seam& seam, int by, const QRect& room, int gap,
+void move_seam(Area& root, const Splitter& seam, int by, const QRect& room, int gap,
                const Least& least);
 
 }  // namespace orrery::gui

@@ -8,8 +8,8 @@
 #include <QMenu>
 #include <QPainter>
 
+#include "gui/qt/controls/background_widget.h"
 #include "gui/qt/controls/paint_helpers.h"
-#include "gui/qt/controls/surface.h"
 #include "gui/qt/controls/text_size.h"
 #include "gui/qt/paint/icons.h"
 #include "gui/qt/paint/qt_strings.h"

@@ -59,16 +59,17 @@ std::vector<std::size_t> stops_of_proof(const narration::BranchSummary& branch_s
   return out;
 }
 
-Proof::Proof(Session* session, QWidget* guide) : QObject(guide), session_(session), guide_(guide) {
-  connect(&timer_, &QTimer::timeout, this, &Proof::turn);
-  connect(session_, &Session::lab_changed, this, &Proof::follow_lab);
+AnswerReveal::AnswerReveal(Session* session, QWidget* guide)
+    : QObject(guide), session_(session), guide_(guide) {
+  connect(&timer_, &QTimer::timeout, this, &AnswerReveal::turn);
+  connect(session_, &Session::lab_changed, this, &AnswerReveal::follow_lab);
 }
 
-bool Proof::is_done() const {
+bool AnswerReveal::is_done() const {
   return answered_ && !is_playing() && !waits_for_operation_ && !session_->lab().answer;
 }
 
-void Proof::follow_lab() {
+void AnswerReveal::follow_lab() {
   if (goes_on_) return;
   const OpenLab& lab = session_->lab();
   if (lab.waits_for_answer()) {
@@ -92,19 +93,19 @@ void Proof::follow_lab() {
 }
 
 // The outcome is visible once the student has finished or skipped the task, or has seen its solution.
-bool Proof::is_shown() const {
+bool AnswerReveal::is_shown() const {
   const OpenLab& lab = session_->lab();
   return lab.part() == asked_in_ && (lab.shows_way || (lab.task && lab.task->is_settled()));
 }
 
 // Whether the lab has moved on since the question.
-bool Proof::is_past() const {
+bool AnswerReveal::is_past() const {
   const OpenLab& lab = session_->lab();
   return waits_for_operation_ ? lab.part() != asked_in_ || lab.waits_for_answer()
                               : lab.told != told_;
 }
 
-void Proof::begin() {
+void AnswerReveal::begin() {
   if (!session_->lab().answer || is_playing() || !guide_->isVisible()) return;
   goes_on_ = true;
   const bool done = session_->continue_lab();
@@ -119,7 +120,7 @@ void Proof::begin() {
   Q_EMIT changed();
 }
 
-void Proof::show_way_from(std::size_t from, std::size_t most) {
+void AnswerReveal::show_way_from(std::size_t from, std::size_t most) {
   stops_ = stops_of_proof(session_->branch_summary(), from, session_->position(), most);
   next_ = 0;
   if (stops_.size() < 2) return;
@@ -128,7 +129,7 @@ void Proof::show_way_from(std::size_t from, std::size_t most) {
   turn();
 }
 
-void Proof::watch() {
+void AnswerReveal::watch() {
   if (is_playing()) return finish();
   const OpenLab& lab = session_->lab();
   const Stand from = session_->stand();
@@ -142,7 +143,7 @@ void Proof::watch() {
   Q_EMIT changed();
 }
 
-void Proof::turn() {
+void AnswerReveal::turn() {
   session_->scrub(stops_[next_]);
   const narration::Sentence& said = session_->told().telling.said;
   const int letters = static_cast<int>(said.text.size() + said.why.size());
@@ -150,7 +151,7 @@ void Proof::turn() {
   if (++next_ == stops_.size()) finish();
 }
 
-void Proof::finish() {
+void AnswerReveal::finish() {
   if (!timer_.isActive()) return;
   timer_.stop();
   qApp->removeEventFilter(this);
@@ -160,7 +161,7 @@ void Proof::finish() {
 }
 
 // A key or click ends the animation and does nothing else.
-bool Proof::eventFilter(QObject* watched, QEvent* event) {
+bool AnswerReveal::eventFilter(QObject* watched, QEvent* event) {
   if (event->type() != QEvent::KeyPress && event->type() != QEvent::MouseButtonPress) return false;
   // A window reports the second click of a double click as a press. Widgets get a different event for it.
   if (event->type() == QEvent::MouseButtonPress && !watched->isWidgetType()) return false;

@@ -1,4 +1,4 @@
-// Proof reveals the answer to a lab's prediction question by animating what the simulation does next.
+// AnswerReveal reveals the answer to a lab's prediction question by animating what the simulation does next.
 //
 // The lab's commands run at once, and the cursor then moves through their narrated steps, or only through the main
 // events if there are many. Any key or click ends the animation. If a task follows the question, the student's own
@@ -29,12 +29,12 @@ struct Answered {
 std::vector<std::size_t> stops_of_proof(const narration::BranchSummary& branch_summary,
                                         std::size_t from, std::size_t to, std::size_t most = 8);
 
-class Proof : public QObject {
+class AnswerReveal : public QObject {
   Q_OBJECT
 
  public:
   // Nothing is animated while the guide is hidden.
-  Proof(Session* session, QWidget* guide);
+  AnswerReveal(Session* session, QWidget* guide);
 
   // Continues the lab and animates the steps up to its next text, at the same pace.
   void watch();

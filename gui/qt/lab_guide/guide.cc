@@ -36,7 +36,7 @@ Guide::Guide(Session* session, const Theme* theme, QWidget* parent)
     : QWidget(parent),
       session_(session),
       theme_(theme),
-      proof_(new Proof(session, this)),
+      proof_(new AnswerReveal(session, this)),
       place_(new Label(theme, Face::LabelStrong, Color::Muted, this)),
       parts_(new PartsBar(session, theme, this)),
       title_(new WrappedLabel(theme, Face::Sentence, Color::Text, this)),
@@ -59,8 +59,8 @@ Guide::Guide(Session* session, const Theme* theme, QWidget* parent)
   connect(session_, &Session::cursor_moved, this, [this] {
     if (isVisible() && session_->lab().is_open()) show_words(session_->lab());
   });
-  connect(proof_, &Proof::changed, this, &Guide::refresh);
-  connect(hand_, &SelectionPanel::changed, this, &Guide::show_hand);
+  connect(proof_, &AnswerReveal::changed, this, &Guide::refresh);
+  connect(hand_, &SelectionPanel::changed, this, &Guide::show_selection);
   spoke_at_ = session_->stand();
   spoken_ = session_->lab().told;
   refresh();
@@ -271,7 +271,7 @@ void Guide::show_words(const OpenLab& lab) {
 }
 
 // Scrolls the selection's actions into view, however long the text is.
-void Guide::show_hand() {
+void Guide::show_selection() {
   refresh();
   // The lab's own selection must not scroll the question away.
   if (hand_->is_empty() || session_->selected() == focused_item_) return;

@@ -13,7 +13,7 @@
 #include "gui/qt/controls/button.h"
 #include "gui/qt/controls/label.h"
 #include "gui/qt/lab_guide/answer_reveal.h"
-#include "gui/qt/lab_guide/free_play.h"
+#include "gui/qt/lab_guide/getting_started_hints.h"
 #include "gui/qt/lab_guide/lab_text.h"
 #include "gui/qt/lab_guide/parts_bar.h"
 #include "gui/qt/lab_guide/question.h"
@@ -29,7 +29,7 @@ class Guide : public QWidget {
  public:
   Guide(Session* session, const Theme* theme, QWidget* parent);
 
-  Proof& proof() { return *proof_; }
+  AnswerReveal& proof() { return *proof_; }
   const VerdictCard& verdict() const { return *verdict_; }
   QuestionCard* question() { return question_; }
   TaskCard* task() { return task_; }
@@ -65,14 +65,14 @@ class Guide : public QWidget {
   void show_lab(const OpenLab& lab);
   void show_words(const OpenLab& lab);
   void show_continue(const OpenLab& lab);
-  void show_hand();
+  void show_selection();
   void show_what_to_do();
   void show_focus();
   void show_review(const OpenLab& lab);
 
   Session* session_;
   const Theme* theme_;
-  Proof* proof_;
+  AnswerReveal* proof_;
   Label* place_;  // "Lab 1 · Part 2 of 4"
   PartsBar* parts_;
   Label* title_;

@@ -6,8 +6,8 @@
 #include <QFontMetricsF>
 #include <QPainter>
 
+#include "gui/qt/controls/background_widget.h"
 #include "gui/qt/controls/paint_helpers.h"
-#include "gui/qt/controls/surface.h"
 #include "gui/qt/controls/text_size.h"
 #include "gui/qt/paint/icons.h"
 #include "gui/qt/paint/qt_strings.h"
@@ -140,7 +140,7 @@ void QuestionCard::show_ask(const lang::Ask& ask) {
   asked_ = ask;
 }
 
-void QuestionCard::refresh(const Proof& proof) {
+void QuestionCard::refresh(const AnswerReveal& proof) {
   using Mark = Choosable::Mark;
   const OpenLab& lab = session_->lab();
   const bool is_proven_now = proof.is_playing() && proof.answered();

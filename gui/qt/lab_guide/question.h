@@ -45,7 +45,7 @@ class QuestionCard : public QWidget {
   QuestionCard(Session* session, const Theme* theme, QWidget* parent);
 
   // Updates from the lab or from the answer being revealed. The card is hidden if there is no question.
-  void refresh(const Proof& proof);
+  void refresh(const AnswerReveal& proof);
   // Whether the card or one of its choices has the focus and awaits an answer.
   bool has_keyboard() const;
   const std::vector<Choosable*>& choices() const { return choices_; }

@@ -10,7 +10,7 @@ namespace orrery::gui {
 
 SelectionPanel::SelectionPanel(Session* session, const Theme* theme, QWidget* parent)
     : PicturePanel(
-          session, theme, [](const Session&, const Scene& scene) { return draw_hand(scene); },
+          session, theme, [](const Session&, const Scene& scene) { return draw_selection(scene); },
           Follow::Nothing, parent) {
   setAccessibleName(phrase("actions for the selection"));
   hide_bars();

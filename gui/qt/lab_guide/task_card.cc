@@ -2,8 +2,8 @@
 
 #include <QPainter>
 
+#include "gui/qt/controls/background_widget.h"
 #include "gui/qt/controls/flow_layout.h"
-#include "gui/qt/controls/surface.h"
 #include "gui/qt/controls/text_size.h"
 #include "gui/qt/paint/qt_strings.h"
 

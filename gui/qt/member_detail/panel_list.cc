@@ -8,7 +8,7 @@
 #include "gui/qt/controls/layout_helpers.h"
 #include "gui/qt/controls/paint_helpers.h"
 #include "gui/qt/controls/text_size.h"
-#include "gui/qt/member_detail/inside_panels.h"
+#include "gui/qt/member_detail/detail_panel_catalog.h"
 #include "gui/qt/paint/font_measurer.h"
 #include "gui/qt/paint/qt_strings.h"
 #include "gui/scene/base/panel_help.h"

@@ -4,8 +4,8 @@
 
 #include <optional>
 
-#include "gui/qt/controls/surface.h"
-#include "gui/qt/member_detail/member_head.h"
+#include "gui/qt/controls/background_widget.h"
+#include "gui/qt/member_detail/member_header.h"
 #include "gui/qt/member_detail/toggle.h"
 #include "gui/qt/panels/picture_panel.h"
 #include "gui/scene/member_detail/after_crash.h"

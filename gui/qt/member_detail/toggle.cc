@@ -3,8 +3,8 @@
 #include <QFontMetricsF>
 #include <QPainter>
 
+#include "gui/qt/controls/background_widget.h"
 #include "gui/qt/controls/paint_helpers.h"
-#include "gui/qt/controls/surface.h"
 #include "gui/qt/controls/text_size.h"
 
 namespace orrery::gui {

@@ -10,8 +10,8 @@
 #include <QListWidget>
 #include <QPointer>
 
+#include "gui/qt/controls/background_widget.h"
 #include "gui/qt/controls/layout_helpers.h"
-#include "gui/qt/controls/surface.h"
 #include "gui/qt/controls/text_size.h"
 #include "gui/qt/paint/qt_strings.h"
 

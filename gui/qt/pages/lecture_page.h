@@ -4,7 +4,7 @@
 
 #include <QWidget>
 
-#include "gui/qt/pages/story_line.h"
+#include "gui/qt/pages/narration_line.h"
 #include "gui/qt/panels/picture_panel.h"
 
 namespace orrery::gui {

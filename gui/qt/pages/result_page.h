@@ -7,9 +7,9 @@
 #include <QVBoxLayout>
 
 #include "gui/qt/code_editor/code_card.h"
+#include "gui/qt/controls/background_widget.h"
 #include "gui/qt/controls/button.h"
 #include "gui/qt/controls/label.h"
-#include "gui/qt/controls/surface.h"
 #include "gui/qt/session/session.h"
 
 namespace orrery::gui {

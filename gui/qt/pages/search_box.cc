@@ -6,7 +6,7 @@
 #include <QPainter>
 
 #include "base/text.h"
-#include "gui/qt/controls/surface.h"
+#include "gui/qt/controls/background_widget.h"
 #include "gui/qt/controls/text_size.h"
 #include "gui/qt/paint/icons.h"
 #include "gui/qt/paint/qt_strings.h"

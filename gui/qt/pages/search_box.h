@@ -9,7 +9,7 @@
 #include <QWidget>
 
 #include "gui/qt/session/session.h"
-#include "gui/scene/queries/find.h"
+#include "gui/scene/queries/search_by_name.h"
 #include "script/console/debugger/step_search.h"
 
 namespace orrery::gui {

@@ -8,15 +8,15 @@
 
 #include <QStackedWidget>
 
-#include "gui/qt/member_detail/inside_view.h"
+#include "gui/qt/member_detail/detail_view.h"
 #include "gui/qt/member_detail/storage_view.h"
-#include "gui/qt/pages/inside_bar.h"
-#include "gui/qt/pages/landmarks_panel.h"
-#include "gui/qt/pages/story_line.h"
+#include "gui/qt/pages/detail_panel_bar.h"
+#include "gui/qt/pages/key_events_panel.h"
+#include "gui/qt/pages/narration_line.h"
 #include "gui/qt/pages/violation_banner.h"
 #include "gui/qt/pages/why_panel.h"
 #include "gui/qt/timeline/fork_view.h"
-#include "gui/qt/timeline/traffic_view.h"
+#include "gui/qt/timeline/message_sequence_view.h"
 
 namespace orrery::gui {
 

@@ -5,8 +5,8 @@
 #include <QPainter>
 #include <QScrollArea>
 
+#include "gui/qt/controls/background_widget.h"
 #include "gui/qt/controls/paint_helpers.h"
-#include "gui/qt/controls/surface.h"
 #include "gui/qt/controls/text_size.h"
 #include "gui/qt/paint/qt_strings.h"
 

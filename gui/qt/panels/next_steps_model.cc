@@ -4,7 +4,7 @@
 #include <set>
 
 #include "gui/qt/paint/qt_strings.h"
-#include "gui/scene/queries/describe.h"
+#include "gui/scene/queries/labels_and_tooltips.h"
 
 namespace orrery::gui {
 namespace {

@@ -3,7 +3,7 @@
 #include <QHeaderView>
 #include <QPainter>
 
-#include "gui/qt/controls/surface.h"
+#include "gui/qt/controls/background_widget.h"
 #include "gui/qt/controls/text_size.h"
 #include "gui/qt/paint/text_layout_cache.h"
 

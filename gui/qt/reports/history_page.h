@@ -5,9 +5,9 @@
 #include <QWidget>
 
 #include "base/result.h"
+#include "gui/qt/controls/background_widget.h"
 #include "gui/qt/controls/button.h"
 #include "gui/qt/controls/label.h"
-#include "gui/qt/controls/surface.h"
 #include "gui/qt/panels/picture_panel.h"
 #include "gui/scene/timeline/history_picture.h"
 

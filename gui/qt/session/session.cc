@@ -3,7 +3,7 @@
 #include <utility>
 
 #include "gui/qt/paint/qt_strings.h"
-#include "gui/scene/queries/describe.h"
+#include "gui/scene/queries/labels_and_tooltips.h"
 #include "sim/replay.h"
 
 namespace orrery::gui {

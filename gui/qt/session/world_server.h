@@ -1,4 +1,4 @@
-// Serves the simulated cluster to external etcd clients from Qt's event loop.
+// ListenerRole the simulated cluster to external etcd clients from Qt's event loop.
 #pragma once
 
 #include <memory>

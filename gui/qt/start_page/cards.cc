@@ -71,12 +71,12 @@ void Card::paint_frame(QPainter& painter, Color fill) {
 
 // -- Invitation
 
-Invitation::Invitation(const Theme* theme, Icon icon, bool first, QWidget* parent)
+StartCard::StartCard(const Theme* theme, Icon icon, bool first, QWidget* parent)
     : Card(theme, parent), icon_(icon), first_(first) {
   setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Expanding);
 }
 
-void Invitation::set_words(const QString& title, const QString& more) {
+void StartCard::set_words(const QString& title, const QString& more) {
   setText(title);
   more_ = more;
   setAccessibleName(title);
@@ -85,25 +85,25 @@ void Invitation::set_words(const QString& title, const QString& more) {
   update();
 }
 
-QSizeF Invitation::words_size(double width) const {
+QSizeF StartCard::words_size(double width) const {
   const double room = width - scaled(*theme_, kWordsLeft) - scaled(*theme_, 14);
   const QSizeF title = wrapped(*theme_, Face::Name, text(), room);
   const QSizeF below = wrapped(*theme_, Face::Body, more_, room);
   return {std::max(title.width(), below.width()), title.height() + below.height() + 4};
 }
 
-QSize Invitation::sizeHint() const {
+QSize StartCard::sizeHint() const {
   return {whole(*theme_, 384), minimumSizeHint().height()};
 }
 
-QSize Invitation::minimumSizeHint() const {
+QSize StartCard::minimumSizeHint() const {
   const double width = scaled(*theme_, 300);
   const double height =
       std::max(words_size(width).height() + scaled(*theme_, 24), scaled(*theme_, 68));
   return {static_cast<int>(width), static_cast<int>(height)};
 }
 
-void Invitation::paintEvent(QPaintEvent*) {
+void StartCard::paintEvent(QPaintEvent*) {
   QPainter painter(this);
   paint_frame(painter, first_ ? Color::Accent : Color::Card);
   paint_disc(painter, *theme_, icon_, height() / 2.0, first_);

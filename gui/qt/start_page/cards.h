@@ -5,8 +5,8 @@
 
 #include <QVBoxLayout>
 
+#include "gui/qt/controls/background_widget.h"
 #include "gui/qt/controls/button.h"
-#include "gui/qt/controls/surface.h"
 #include "gui/qt/paint/icons.h"
 #include "gui/qt/paint/theme.h"
 
@@ -28,10 +28,10 @@ class Card : public Pressable {
   bool by_key_ = false;
 };
 
-class Invitation : public Card {
+class StartCard : public Card {
  public:
   // `first` highlights the card recommended to new users.
-  Invitation(const Theme* theme, Icon icon, bool first, QWidget* parent);
+  StartCard(const Theme* theme, Icon icon, bool first, QWidget* parent);
 
   void set_words(const QString& title, const QString& more);
   const QString& more() const { return more_; }

@@ -5,9 +5,9 @@
 
 #include <QRegularExpression>
 
+#include "gui/qt/controls/background_widget.h"
 #include "gui/qt/controls/flow_layout.h"
 #include "gui/qt/controls/label.h"
-#include "gui/qt/controls/surface.h"
 #include "gui/qt/paint/qt_strings.h"
 #include "gui/qt/session/open_lab.h"
 #include "platform/files.h"
@@ -40,7 +40,7 @@ int minutes_of(const QString& text) {
   return about.match(text).captured(1).toInt();
 }
 
-ShelfLab read_shelf_lab(const lab::Lab& lab) {
+LabSummary read_shelf_lab(const lab::Lab& lab) {
   const QString folder = q(lab.folder).section(u'/', -1);
   const OpenLab head = lab_head(folder, q(platform::read_file(lab.text()).value_or("")));
   return {.path = q(lab.folder),
@@ -51,16 +51,16 @@ ShelfLab read_shelf_lab(const lab::Lab& lab) {
           .parts = static_cast<std::size_t>(head.parts.size())};
 }
 
-std::vector<ShelfLab> read_shelf() {
-  std::vector<ShelfLab> out;
+std::vector<LabSummary> read_shelf() {
+  std::vector<LabSummary> out;
   for (const lab::Lab& one : lab::all_labs()) out.push_back(read_shelf_lab(one));
   return out;
 }
 
 }  // namespace
 
-const std::vector<ShelfLab>& shelf_labs() {
-  static const std::vector<ShelfLab> labs = read_shelf();
+const std::vector<LabSummary>& shelf_labs() {
+  static const std::vector<LabSummary> labs = read_shelf();
   return labs;
 }
 
@@ -69,7 +69,7 @@ LabGrid::LabGrid(const Theme* theme, QWidget* parent) : QWidget(parent), theme_(
   groups->set_stretched(true);
   QVBoxLayout* column = nullptr;
   const LabGroup* group = nullptr;
-  for (const ShelfLab& one : shelf_labs()) {
+  for (const LabSummary& one : shelf_labs()) {
     if (group != &group_of(one.number)) {
       group = &group_of(one.number);
       column = begin_group(phrase(group->words));

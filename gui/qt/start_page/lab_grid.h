@@ -10,7 +10,7 @@
 namespace orrery::gui {
 
 // What the start page shows about a lab.
-struct ShelfLab {
+struct LabSummary {
   QString path;
   QString folder;  // its name
   QString name;    // "The first watch"
@@ -20,7 +20,7 @@ struct ShelfLab {
 };
 
 // The labs by number, read once.
-const std::vector<ShelfLab>& shelf_labs();
+const std::vector<LabSummary>& shelf_labs();
 
 class LabGrid : public QWidget {
   Q_OBJECT

@@ -124,7 +124,7 @@ QWidget* StartPage::make_invitations() {
   auto* column = new_column(place, 16);
   const std::array icons{Icon::Play, Icon::Hand, Icon::Folder};
   for (std::size_t i = 0; i < icons.size(); ++i) {
-    invitations_.push_back(new Invitation(theme_, icons[i], i == 0, place));
+    invitations_.push_back(new StartCard(theme_, icons[i], i == 0, place));
     column->addWidget(invitations_.back(), 1);
   }
   recent_ = new RecentCard(theme_, place);
@@ -181,8 +181,8 @@ std::vector<QWidget*> StartPage::parts() const {
 
 // Offers to continue the last lab, or to start the next one if it is done.
 void StartPage::invite(const Bookmarks& record) {
-  const std::vector<ShelfLab>& labs = shelf_labs();
-  auto at = std::ranges::find(labs, record.lab, &ShelfLab::folder);
+  const std::vector<LabSummary>& labs = shelf_labs();
+  auto at = std::ranges::find(labs, record.lab, &LabSummary::folder);
   if (labs.empty() || at == labs.end()) {
     goal_ = {.lab = labs.empty() ? u"1"_s : labs.front().path};
     const int minutes = labs.empty() ? 0 : labs.front().minutes;
@@ -194,7 +194,7 @@ void StartPage::invite(const Bookmarks& record) {
   std::size_t part = std::max(record.part, parts_done(record, at->folder));
   if (part >= at->parts) {
     part = 0;
-    at = std::ranges::find_if(at, labs.end(), [&](const ShelfLab& lab) {
+    at = std::ranges::find_if(at, labs.end(), [&](const LabSummary& lab) {
       return parts_done(record, lab.folder) < lab.parts;
     });
     if (at == labs.end()) at = labs.begin();

@@ -7,9 +7,9 @@
 
 #include <QTimer>
 
+#include "gui/qt/controls/background_widget.h"
 #include "gui/qt/controls/button.h"
 #include "gui/qt/controls/label.h"
-#include "gui/qt/controls/surface.h"
 #include "gui/qt/start_page/cards.h"
 #include "gui/qt/start_page/election_demo.h"
 #include "gui/qt/start_page/lab_grid.h"
@@ -36,7 +36,7 @@ class StartPage : public ScrollPage {
 
   Election& election() { return *election_; }
   Button* pause() { return pause_; }
-  const std::vector<Invitation*>& invitations() const { return invitations_; }
+  const std::vector<StartCard*>& invitations() const { return invitations_; }
   RecentCard& recent() { return *recent_; }
   const std::vector<LabCard*>& labs() const { return shelf_->cards(); }
   const std::vector<Button*>& ways() const { return ways_; }
@@ -72,7 +72,7 @@ class StartPage : public ScrollPage {
   Election* election_;
   Label* sentence_;
   Button* pause_;
-  std::vector<Invitation*> invitations_;
+  std::vector<StartCard*> invitations_;
   RecentCard* recent_ = nullptr;
   LabGrid* shelf_;
   std::vector<Button*> ways_;

@@ -195,8 +195,8 @@ QWidget* SymptomsPage::make_known_bugs() {
   return place;
 }
 
-lab::Complaint SymptomsPage::complaint() const {
-  lab::Complaint out;
+lab::SymptomAnswers SymptomsPage::complaint() const {
+  lab::SymptomAnswers out;
   for (std::size_t i = 0; i < seen_.size(); ++i) {
     if (seen_[i]->isChecked()) out.seen = lab::symptom_table()[i].symptom;
   }
@@ -210,7 +210,7 @@ lab::Complaint SymptomsPage::complaint() const {
 
 // An invalid or partly typed release is ignored.
 void SymptomsPage::look() {
-  lab::Complaint known = complaint();
+  lab::SymptomAnswers known = complaint();
   auto fitting = lab::suspects_of(known);
   trouble_->setText(fitting ? QString() : q(fitting.error().detail));
   trouble_->setVisible(!fitting);

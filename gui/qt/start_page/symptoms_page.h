@@ -7,9 +7,9 @@
 #include <QLineEdit>
 #include <QVBoxLayout>
 
+#include "gui/qt/controls/background_widget.h"
 #include "gui/qt/controls/button.h"
 #include "gui/qt/controls/label.h"
-#include "gui/qt/controls/surface.h"
 #include "gui/qt/start_page/cards.h"
 #include "tools/bug_catalog/symptoms.h"
 
@@ -71,7 +71,7 @@ class SymptomsPage : public ScrollPage {
   QWidget* make_questions();
   QWidget* make_known_bugs();
   void add_fact(QVBoxLayout* column, std::size_t question, const QStringList& answers);
-  lab::Complaint complaint() const;
+  lab::SymptomAnswers complaint() const;
   void look();
   void fit() override;
 

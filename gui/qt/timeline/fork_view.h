@@ -6,9 +6,9 @@
 #include <QHBoxLayout>
 #include <QWidget>
 
+#include "gui/qt/controls/background_widget.h"
 #include "gui/qt/controls/button.h"
 #include "gui/qt/controls/label.h"
-#include "gui/qt/controls/surface.h"
 #include "gui/qt/session/session.h"
 #include "gui/scene/timeline/branch_comparison.h"
 

@@ -8,7 +8,7 @@
 #include "gui/scene/actions/message_label.h"
 #include "gui/scene/actions/selected_item.h"
 #include "gui/scene/base/utf8_text.h"
-#include "gui/scene/queries/describe.h"
+#include "gui/scene/queries/labels_and_tooltips.h"
 
 namespace orrery::scene {
 namespace {

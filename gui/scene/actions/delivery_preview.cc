@@ -2,7 +2,7 @@
 
 #include "base/assert.h"
 #include "gui/scene/base/utf8_text.h"
-#include "gui/scene/queries/look_up.h"
+#include "gui/scene/queries/entry_message_lookup.h"
 #include "sim/narration/narration.h"
 
 namespace orrery::scene {

@@ -13,7 +13,7 @@
 #include "script/console/show/world_terms.h"
 #include "script/language/text/scanner.h"
 #include "server/crash_points.h"
-#include "sim/look_up.h"
+#include "sim/world_lookups.h"
 
 namespace orrery::scene {
 namespace {

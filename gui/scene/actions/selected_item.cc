@@ -2,13 +2,13 @@
 
 #include <algorithm>
 
-#include "gui/scene/actions/client_lookup.h"
+#include "gui/scene/actions/client_connections.h"
 #include "gui/scene/actions/delivery_preview.h"
-#include "gui/scene/actions/log_tail.h"
 #include "gui/scene/actions/message_label.h"
+#include "gui/scene/actions/raft_log_durability.h"
 #include "gui/scene/base/utf8_text.h"
-#include "gui/scene/queries/describe.h"
-#include "gui/scene/queries/look_up.h"
+#include "gui/scene/queries/entry_message_lookup.h"
+#include "gui/scene/queries/labels_and_tooltips.h"
 #include "proto/codec.h"
 #include "proto/raftpb.h"
 #include "script/language/command.h"

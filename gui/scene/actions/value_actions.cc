@@ -3,8 +3,8 @@
 #include <array>
 
 #include "base/text.h"
-#include "gui/scene/actions/client_lookup.h"
-#include "gui/scene/queries/look_up.h"
+#include "gui/scene/actions/client_connections.h"
+#include "gui/scene/queries/entry_message_lookup.h"
 #include "script/language/text/scanner.h"
 
 namespace orrery::scene {

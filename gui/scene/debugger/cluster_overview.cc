@@ -7,7 +7,7 @@
 #include "base/text.h"
 #include "gui/scene/debugger/canvas.h"
 #include "gui/scene/debugger/member_status.h"
-#include "gui/scene/queries/describe.h"
+#include "gui/scene/queries/labels_and_tooltips.h"
 #include "gui/scene/views/views.h"
 #include "sim/invariants/member_invariants.h"
 

@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "datadir/entry_payload.h"
-#include "gui/scene/queries/look_up.h"
+#include "gui/scene/queries/entry_message_lookup.h"
 #include "proto/codec.h"
 
 namespace orrery::scene {

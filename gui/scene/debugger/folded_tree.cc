@@ -110,7 +110,7 @@ std::vector<TreeNode> flatten(const RangeTree& tree) {
 }
 
 FoldedTree fold_tree(const std::vector<TreeNode>& nodes, std::size_t root,
-                     const std::vector<std::size_t>& wanted, const TreeRoom& room) {
+                     const std::vector<std::size_t>& wanted, const TreeSpace& room) {
   const auto fits = [&](const FoldedTree& tree) {
     return tree.levels <= room.levels && tree.width <= room.width;
   };

@@ -42,7 +42,7 @@ struct FoldedTree {
   double width = 0;
 };
 
-struct TreeRoom {
+struct TreeSpace {
   double box_width = 0;  // including the gap to the next box
   double width = 0;
   std::size_t levels = 0;
@@ -51,6 +51,6 @@ struct TreeRoom {
 // Shows as many of `wanted` as fit, preferring earlier ones. The first is always shown, if necessary
 // without the subtrees below it. requires: `wanted` is not empty and lies in the subtree of `root`
 FoldedTree fold_tree(const std::vector<TreeNode>& nodes, std::size_t root,
-                     const std::vector<std::size_t>& wanted, const TreeRoom& room);
+                     const std::vector<std::size_t>& wanted, const TreeSpace& room);
 
 }  // namespace orrery::scene

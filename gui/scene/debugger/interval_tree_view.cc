@@ -10,7 +10,7 @@
 #include "gui/scene/debugger/key_axis.h"
 #include "gui/scene/debugger/key_labels.h"
 #include "gui/scene/views/views.h"
-#include "sim/look_up.h"
+#include "sim/world_lookups.h"
 
 namespace orrery::scene {
 namespace {

@@ -50,7 +50,7 @@ bool is_prefix_range(const Interval& range) {
 // because measuring every candidate as a whole would flood the host's text cache.
 class Shortener {
  public:
-  explicit Shortener(const LabelRoom& room)
+  explicit Shortener(const LabelSpace& room)
       : room_(room), ellipsis_(room.measurer.width(kEllipsis, room.face)) {}
 
   std::string middle(std::string_view text, double width) {
@@ -125,7 +125,7 @@ class Shortener {
     return text.substr(at);
   }
 
-  const LabelRoom& room_;
+  const LabelSpace& room_;
   double ellipsis_;
   std::array<double, 128> ascii_{};
 };
@@ -236,12 +236,12 @@ std::string range_label(const Interval& range, BytesView prefix) {
   return text("[{}, {})", begin, !range.end.empty() && end == "end" ? "\"end\"" : end);
 }
 
-std::string elide_middle(std::string_view text, const LabelRoom& room) {
+std::string elide_middle(std::string_view text, const LabelSpace& room) {
   return Shortener(room).middle(text, room.width);
 }
 
 std::vector<std::string> distinct_labels(const std::vector<std::string>& texts,
-                                         const LabelRoom& room) {
+                                         const LabelSpace& room) {
   Shortener shortener(room);
   LabelOfText labels;
   for (const std::string& one : texts) labels[one] = shortener.middle(one, room.width);

@@ -7,10 +7,10 @@
 #include "base/text.h"
 #include "gui/scene/debugger/entry_effects.h"
 #include "gui/scene/debugger/key_labels.h"
-#include "gui/scene/queries/describe.h"
+#include "gui/scene/queries/labels_and_tooltips.h"
 #include "script/console/show/world_terms.h"
-#include "sim/look_up.h"
-#include "sim/narration/durable_entries.h"
+#include "sim/narration/entry_durability.h"
+#include "sim/world_lookups.h"
 
 namespace orrery::scene {
 namespace {

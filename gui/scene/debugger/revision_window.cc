@@ -6,11 +6,11 @@
 #include "gui/scene/debugger/entry_effects.h"
 #include "gui/scene/debugger/key_labels.h"
 #include "gui/scene/queries/acknowledged_writes.h"
-#include "gui/scene/queries/disk_rows.h"
+#include "gui/scene/queries/disk_and_wal_rows.h"
 #include "mvcc/compaction_meta.h"
 #include "server/context.h"
 #include "sim/invariants/acknowledged_writes.h"
-#include "sim/look_up.h"
+#include "sim/world_lookups.h"
 
 namespace orrery::scene {
 namespace {
@@ -61,8 +61,8 @@ std::int64_t last_stored_revision(const backend::Backend& backend) {
 }
 
 // Unlike newest_writes(), this does not read the whole history of every client.
-std::vector<PromisedWrite> recent_acknowledged_writes(const sim::World& world) {
-  std::vector<PromisedWrite> out;
+std::vector<AcknowledgedWriteStatus> recent_acknowledged_writes(const sim::World& world) {
+  std::vector<AcknowledgedWriteStatus> out;
   for (const auto& [no, client] : world.clients()) {
     const auto& calls = client->calls();
     auto at = calls.nth(calls.size() - std::min(calls.size(), kCheckedCalls));
@@ -74,8 +74,9 @@ std::vector<PromisedWrite> recent_acknowledged_writes(const sim::World& world) {
       }
     }
   }
-  std::ranges::stable_sort(out, std::ranges::greater(),
-                           [](const PromisedWrite& one) { return one.event.kv.mod_revision; });
+  std::ranges::stable_sort(out, std::ranges::greater(), [](const AcknowledgedWriteStatus& one) {
+    return one.event.kv.mod_revision;
+  });
   out.resize(std::min(out.size(), kCheckedWrites));
   return out;
 }
@@ -123,7 +124,7 @@ void RevisionWindow::read_from_disk() {
 }
 
 void RevisionWindow::find_missing_writes() {
-  for (const PromisedWrite& write : recent_acknowledged_writes(scene_.now)) {
+  for (const AcknowledgedWriteStatus& write : recent_acknowledged_writes(scene_.now)) {
     const mvccpb::KeyValue& kv = write.event.kv;
     const server::VolatileState* answered = sim::find_running(scene_.now, write.via);
     const bool lags = answered == nullptr || run_->applied < answered->applied;

@@ -8,7 +8,7 @@
 #include "gui/scene/debugger/key_labels.h"
 #include "gui/scene/debugger/member_status.h"
 #include "gui/scene/debugger/revision_window.h"
-#include "gui/scene/queries/look_up.h"
+#include "gui/scene/queries/entry_message_lookup.h"
 #include "gui/scene/views/views.h"
 #include "mvcc/compaction_meta.h"
 

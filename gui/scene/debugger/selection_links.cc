@@ -4,7 +4,7 @@
 
 #include "base/strings/split.h"
 #include "gui/scene/debugger/entry_effects.h"
-#include "gui/scene/queries/look_up.h"
+#include "gui/scene/queries/entry_message_lookup.h"
 
 namespace orrery::scene {
 namespace {

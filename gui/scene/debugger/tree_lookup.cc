@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "gui/scene/actions/client_lookup.h"
+#include "gui/scene/actions/client_connections.h"
 #include "gui/scene/debugger/entry_effects.h"
 #include "gui/scene/debugger/key_labels.h"
 #include "gui/scene/debugger/watcher_list.h"

@@ -12,7 +12,7 @@
 #include "gui/scene/stage/client_card.h"
 #include "gui/scene/views/views.h"
 #include "script/language/text/scanner.h"
-#include "sim/look_up.h"
+#include "sim/world_lookups.h"
 
 namespace orrery::scene {
 namespace {
@@ -131,12 +131,12 @@ class WatcherPainter {
   std::array<std::size_t, kWatcherSections> share_rows() const {
     std::array<std::size_t, kWatcherSections> rows{};
     for (std::size_t given = 0; given < capacity_; ++given) {
-      std::optional<std::tuple<int, std::size_t, WatcherNews, std::size_t>> best;
+      std::optional<std::tuple<int, std::size_t, WatcherRelevance, std::size_t>> best;
       for (std::size_t section = 0; section < kWatcherSections; ++section) {
         if (rows[section] == list_.sections[section].size()) continue;
         const WatcherLine& next = list_.sections[section][rows[section]];
         const bool is_first = rows[section] == 0;
-        int urgency = next.news != WatcherNews::None || (is_first && section != 3) ? 2 : 3;
+        int urgency = next.news != WatcherRelevance::None || (is_first && section != 3) ? 2 : 3;
         if (is_first && next.touched()) urgency = 0;
         if (is_open(section)) urgency = std::min(urgency, 1);
         const std::tuple bid(urgency, urgency == 0 ? 0 : rows[section], next.news, section);
@@ -161,7 +161,7 @@ class WatcherPainter {
       first_[section] = std::min(scrolled, hidden);
       for (std::size_t i = 0; i < rows_[section]; ++i) {
         const WatcherLine& line = lines[first_[section] + i];
-        const bool is_gone = line.news == WatcherNews::Removed;
+        const bool is_gone = line.news == WatcherRelevance::Removed;
         shown_.push_back({line, section,
                           is_gone ? WatcherOwners(scene_.before, scene_.member).find(line.who)
                                   : owners_.find(line.who)});
@@ -302,28 +302,28 @@ class WatcherPainter {
   // What the step did to a watcher, or else what holds it up: a full form and a short one.
   std::vector<std::string> status_of(const ShownWatcher& one) const {
     const watch::Watcher& watcher = *one.line.watcher;
-    if (one.line.news == WatcherNews::Removed) return {"canceled"};
+    if (one.line.news == WatcherRelevance::Removed) return {"canceled"};
     if (watcher.place == watch::Place::Compacted) return {"minRev is compacted", "compacted"};
     const char* group = kSectionLooks[one.section].name;
     switch (one.line.news) {
-      case WatcherNews::Moved: {
+      case WatcherRelevance::Moved: {
         const char* from =
             kSectionLooks[static_cast<std::size_t>(section_of(one.line.old->place))].name;
         return {text("moved from {}", from), text("from {}", from), text("\u2192 {}", group),
                 "moved"};
       }
-      case WatcherNews::Created: return {"created"};
-      case WatcherNews::Paused: return {"reader paused", "paused"};
-      case WatcherNews::Resumed: return {"reader resumed", "resumed"};
-      case WatcherNews::Advanced: return advance_of(one);
-      case WatcherNews::Matched: return {"matches the write", "matches"};
-      case WatcherNews::Queued: return {"event queued", "queued"};
-      case WatcherNews::Sent: return {"event sent", "sent"};
-      case WatcherNews::Received: return {"event received", "received"};
-      case WatcherNews::Removed:
-      case WatcherNews::Selected:
-      case WatcherNews::StillPaused:
-      case WatcherNews::None: break;
+      case WatcherRelevance::Created: return {"created"};
+      case WatcherRelevance::Paused: return {"reader paused", "paused"};
+      case WatcherRelevance::Resumed: return {"reader resumed", "resumed"};
+      case WatcherRelevance::Advanced: return advance_of(one);
+      case WatcherRelevance::Matched: return {"matches the write", "matches"};
+      case WatcherRelevance::Queued: return {"event queued", "queued"};
+      case WatcherRelevance::Sent: return {"event sent", "sent"};
+      case WatcherRelevance::Received: return {"event received", "received"};
+      case WatcherRelevance::Removed:
+      case WatcherRelevance::Selected:
+      case WatcherRelevance::StillPaused:
+      case WatcherRelevance::None: break;
     }
     if (one.owner.paused) return {"reader paused", "paused"};
     const std::int64_t behind = run_->store.current_revision() + 1 - watcher.min_revision;
@@ -360,7 +360,7 @@ class WatcherPainter {
   std::string client_view_of(const ShownWatcher& one) const {
     if (one.owner.client == 0) return {};
     const std::string client = text("client c{}", one.owner.client);
-    if (one.owner.watch == nullptr || one.line.news == WatcherNews::Removed) return client;
+    if (one.owner.watch == nullptr || one.line.news == WatcherRelevance::Removed) return client;
     return client + ": " + heard_words(scene_.now, one.owner.client, *one.owner.watch);
   }
 

@@ -4,7 +4,7 @@
 #include <optional>
 
 #include "gui/scene/debugger/key_labels.h"
-#include "sim/look_up.h"
+#include "sim/world_lookups.h"
 
 namespace orrery::scene {
 namespace {
@@ -14,7 +14,7 @@ class NewsCollector {
  public:
   NewsCollector(const Scene& scene, const server::VolatileState& run) : scene_(scene), run_(run) {}
 
-  std::map<watch::WatcherKey, WatcherNews> collect() {
+  std::map<watch::WatcherKey, WatcherRelevance> collect() {
     if (const server::VolatileState* before = scene_.running_before(scene_.member)) {
       collect_notify_plan(*before);
       collect_channels(*before);
@@ -24,12 +24,12 @@ class NewsCollector {
   }
 
  private:
-  void note(watch::WatcherKey who, WatcherNews news) {
+  void note(watch::WatcherKey who, WatcherRelevance news) {
     const auto [at, is_new] = news_.try_emplace(who, news);
     at->second = std::min(at->second, news);
   }
 
-  void note(std::uint32_t client, const client::Watch& watch, WatcherNews news) {
+  void note(std::uint32_t client, const client::Watch& watch, WatcherRelevance news) {
     if (watch.via != scene_.member) return;
     const auto* stream =
         run_.stream_numbers.find(std::pair(server::client_address(client), watch.stream));
@@ -39,7 +39,7 @@ class NewsCollector {
   void collect_notify_plan(const server::VolatileState& before) {
     if (run_.apply.notify.revision == before.apply.notify.revision) return;
     for (const watch::PendingSend& send : run_.apply.notify.sends)
-      note(send.who, WatcherNews::Matched);
+      note(send.who, WatcherRelevance::Matched);
   }
 
   void collect_channels(const server::VolatileState& before) {
@@ -48,16 +48,16 @@ class NewsCollector {
         [&](watch::StreamId id, const watch::WatchStream* old, const watch::WatchStream* now) {
           if (old == nullptr || now == nullptr) return;
           if (now->events.used() > old->events.used()) {
-            note({id, now->events.queue().back().watch_id}, WatcherNews::Queued);
+            note({id, now->events.queue().back().watch_id}, WatcherRelevance::Queued);
           } else if (now->events.used() < old->events.used()) {
-            note({id, old->events.queue().front().watch_id}, WatcherNews::Sent);
+            note({id, old->events.queue().front().watch_id}, WatcherRelevance::Sent);
           }
         });
   }
 
   void collect_client(std::uint32_t no, const Shared<client::Client>& client) {
     for (const auto& [number, watch] : client->watches()) {
-      if (watch.paused) note(no, watch, WatcherNews::StillPaused);
+      if (watch.paused) note(no, watch, WatcherRelevance::StillPaused);
     }
     const auto* before = scene_.before.clients().find(no);
     if (before == nullptr || before->same_box(client)) return;
@@ -66,24 +66,25 @@ class NewsCollector {
         [&](std::uint64_t, const client::Watch* old, const client::Watch* now) {
           if (old == nullptr || now == nullptr) return;
           if (old->paused != now->paused) {
-            note(no, *now, now->paused ? WatcherNews::Paused : WatcherNews::Resumed);
+            note(no, *now, now->paused ? WatcherRelevance::Paused : WatcherRelevance::Resumed);
           } else if (old->events != now->events || old->unread.size() != now->unread.size()) {
-            note(no, *now, WatcherNews::Received);
+            note(no, *now, WatcherRelevance::Received);
           }
         });
   }
 
   const Scene& scene_;
   const server::VolatileState& run_;
-  std::map<watch::WatcherKey, WatcherNews> news_;
+  std::map<watch::WatcherKey, WatcherRelevance> news_;
 };
 
-WatcherNews own_news(const watch::Watcher* old, const watch::Watcher* now) {
-  if (old == now) return WatcherNews::None;  // the two worlds share it
-  if (old == nullptr) return WatcherNews::Created;
-  if (now == nullptr) return WatcherNews::Removed;
-  if (section_of(old->place) != section_of(now->place)) return WatcherNews::Moved;
-  return old->min_revision != now->min_revision ? WatcherNews::Advanced : WatcherNews::None;
+WatcherRelevance own_news(const watch::Watcher* old, const watch::Watcher* now) {
+  if (old == now) return WatcherRelevance::None;  // the two worlds share it
+  if (old == nullptr) return WatcherRelevance::Created;
+  if (now == nullptr) return WatcherRelevance::Removed;
+  if (section_of(old->place) != section_of(now->place)) return WatcherRelevance::Moved;
+  return old->min_revision != now->min_revision ? WatcherRelevance::Advanced
+                                                : WatcherRelevance::None;
 }
 
 // Calls visit(who, before, now) for every watcher that is in either map, in the order of their ids.
@@ -152,7 +153,8 @@ WatcherOwner WatcherOwners::find(watch::WatcherKey who) {
 WatcherList list_watchers(const Scene& scene, const SelectionLinks& links, WatcherOwners& owners) {
   const server::VolatileState& run = *scene.running(scene.member);
   const server::VolatileState* before = scene.running_before(scene.member);
-  const std::map<watch::WatcherKey, WatcherNews> other_news = NewsCollector(scene, run).collect();
+  const std::map<watch::WatcherKey, WatcherRelevance> other_news =
+      NewsCollector(scene, run).collect();
   const Bytes filter = parse_key_text(scene.view.filter);
   WatcherList out;
   out.sections[0].reserve(run.watches.synced().size());
@@ -164,11 +166,11 @@ WatcherList list_watchers(const Scene& scene, const SelectionLinks& links, Watch
                  line.news = std::min(line.news, found->second);
                }
                if (links.has_watcher(who, *line.watcher))
-                 line.news = std::min(line.news, WatcherNews::Selected);
+                 line.news = std::min(line.news, WatcherRelevance::Selected);
                const auto section = static_cast<std::size_t>(
                    now == nullptr ? WatcherSection::Canceled : section_of(now->place));
                ++out.totals[section];
-               const bool has_moved = line.news <= WatcherNews::Removed;
+               const bool has_moved = line.news <= WatcherRelevance::Removed;
                if (has_moved || matches_filter(line.watcher->key, filter) ||
                    matches_filter(owners.find(who).name, filter)) {
                  out.sections[section].push_back(line);
@@ -177,7 +179,7 @@ WatcherList list_watchers(const Scene& scene, const SelectionLinks& links, Watch
   for (std::vector<WatcherLine>& lines : out.sections) {
     // Few lines have news, so only those are sorted. A selected watcher stays in sight among many touched ones.
     const auto quiet = std::ranges::stable_partition(
-        lines, [](const WatcherLine& one) { return one.news != WatcherNews::None; });
+        lines, [](const WatcherLine& one) { return one.news != WatcherRelevance::None; });
     std::ranges::stable_sort(lines.begin(), quiet.begin(), {}, &WatcherLine::news);
     const auto selected = std::find_if(lines.begin(), quiet.begin(), [&](const WatcherLine& one) {
       return links.has_watcher(one.who, *one.watcher);

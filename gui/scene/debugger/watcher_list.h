@@ -19,7 +19,7 @@ enum class WatcherSection : std::uint8_t { Synced, Unsynced, Victims, Canceled }
 inline constexpr std::size_t kWatcherSections = 4;
 
 // Why a watcher is of interest, the most interesting reason first.
-enum class WatcherNews : std::uint8_t {
+enum class WatcherRelevance : std::uint8_t {
   Moved,  // to another group
   Removed,
   Created,
@@ -40,9 +40,9 @@ struct WatcherLine {
   watch::WatcherKey who;
   const watch::Watcher* watcher = nullptr;  // if it was removed, as it was before
   const watch::Watcher* old = nullptr;
-  WatcherNews news = WatcherNews::None;
+  WatcherRelevance news = WatcherRelevance::None;
 
-  bool touched() const { return news < WatcherNews::Selected; }
+  bool touched() const { return news < WatcherRelevance::Selected; }
 };
 
 // What a watcher's client knows about it.

@@ -5,8 +5,8 @@
 
 #include "base/assert.h"
 #include "gui/scene/base/utf8_text.h"
+#include "sim/narration/key_and_entry_format.h"
 #include "sim/narration/list_format.h"
-#include "sim/narration/naming.h"
 
 namespace orrery::scene {
 namespace {

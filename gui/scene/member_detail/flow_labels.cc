@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "gui/scene/base/utf8_text.h"
-#include "sim/narration/naming.h"
+#include "sim/narration/key_and_entry_format.h"
 
 namespace orrery::scene {
 namespace {

@@ -4,7 +4,7 @@
 
 #include <string>
 
-#include "gui/scene/actions/log_tail.h"
+#include "gui/scene/actions/raft_log_durability.h"
 #include "sim/world.h"
 
 namespace orrery::scene {

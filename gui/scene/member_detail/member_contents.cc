@@ -10,7 +10,7 @@
 #include "proto/codec.h"
 #include "proto/mvccpb.h"
 #include "sim/external_node/dispatch.h"
-#include "sim/narration/naming.h"
+#include "sim/narration/key_and_entry_format.h"
 
 namespace orrery::scene {
 namespace {

@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "base/blob.h"
-#include "gui/scene/actions/log_tail.h"
+#include "gui/scene/actions/raft_log_durability.h"
 #include "sim/world.h"
 
 namespace orrery::scene {

@@ -6,7 +6,7 @@
 #include <span>
 
 #include "gui/scene/member_detail/member_contents.h"
-#include "sim/narration/durable_entries.h"
+#include "sim/narration/entry_durability.h"
 
 namespace orrery::scene {
 

@@ -6,7 +6,7 @@
 #include "gui/scene/base/utf8_text.h"
 #include "gui/scene/member_detail/flow_labels.h"
 #include "gui/scene/member_detail/storage_layout.h"
-#include "gui/scene/queries/look_up.h"
+#include "gui/scene/queries/entry_message_lookup.h"
 
 namespace orrery::scene {
 namespace {

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <optional>
 
-#include "gui/scene/queries/look_up.h"
+#include "gui/scene/queries/entry_message_lookup.h"
 #include "sim/invariants/acknowledged_writes.h"
 
 namespace orrery::scene {
@@ -40,14 +40,15 @@ std::optional<std::int64_t> elsewhere(const VolatileState& run, const mvccpb::Ev
 }
 
 // Whether the write is still the key's current value, so that compaction cannot have removed it.
-bool is_live(const VolatileState& run, const PromisedWrite& write) {
+bool is_live(const VolatileState& run, const AcknowledgedWriteStatus& write) {
   const mvccpb::KeyValue& kv = write.event.kv;
   const auto found =
       run.store.find(run.backend, backend::View::Read, kv.key.view(), run.store.compact_revision());
   return found && found->has_value() && (*found)->mod_revision == kv.mod_revision;
 }
 
-KeptAt absent(const sim::World& world, const VolatileState& run, const PromisedWrite& write) {
+KeptAt absent(const sim::World& world, const VolatileState& run,
+              const AcknowledgedWriteStatus& write) {
   if (const auto at = elsewhere(run, write.event)) return {WriteState::RemoteMembers, *at};
   const bool behind = write.event.kv.mod_revision > run.store.current_revision();
   if (behind && !is_refused(world, run, write.via)) return {WriteState::NotYet};
@@ -56,8 +57,8 @@ KeptAt absent(const sim::World& world, const VolatileState& run, const PromisedW
 
 }  // namespace
 
-std::vector<PromisedWrite> newest_writes(const sim::World& world, std::size_t most) {
-  std::vector<PromisedWrite> out;
+std::vector<AcknowledgedWriteStatus> newest_writes(const sim::World& world, std::size_t most) {
+  std::vector<AcknowledgedWriteStatus> out;
   for (const auto& [no, client] : world.clients()) {
     for (const auto& [number, call] : client->calls()) {
       if (!call.answer || call.answer->error) continue;
@@ -66,13 +67,14 @@ std::vector<PromisedWrite> newest_writes(const sim::World& world, std::size_t mo
       }
     }
   }
-  std::ranges::stable_sort(out, {},
-                           [](const PromisedWrite& one) { return one.event.kv.mod_revision; });
+  std::ranges::stable_sort(
+      out, {}, [](const AcknowledgedWriteStatus& one) { return one.event.kv.mod_revision; });
   if (out.size() > most) out.erase(out.begin(), out.end() - static_cast<std::ptrdiff_t>(most));
   return out;
 }
 
-KeptAt find_write(const sim::World& world, std::uint32_t member, const PromisedWrite& write) {
+KeptAt find_write(const sim::World& world, std::uint32_t member,
+                  const AcknowledgedWriteStatus& write) {
   if (!world.member(member).up()) return {WriteState::Down};
   const VolatileState& run = world.member(member).running();
   const std::int64_t at = write.event.kv.mod_revision;
@@ -86,10 +88,10 @@ KeptAt find_write(const sim::World& world, std::uint32_t member, const PromisedW
 }
 
 bool every_write_is_kept(const sim::World& world) {
-  const std::vector<PromisedWrite> writes =
+  const std::vector<AcknowledgedWriteStatus> writes =
       newest_writes(world, static_cast<std::size_t>(kSearched));
   for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
-    const bool lost = std::ranges::any_of(writes, [&](const PromisedWrite& write) {
+    const bool lost = std::ranges::any_of(writes, [&](const AcknowledgedWriteStatus& write) {
       const WriteState kept = find_write(world, no, write).kept;
       return kept == WriteState::Missing || kept == WriteState::NotYet;
     });

@@ -9,14 +9,14 @@
 
 namespace orrery::scene {
 
-struct PromisedWrite {
+struct AcknowledgedWriteStatus {
   mvccpb::Event event;
   std::uint32_t via = 0;
   std::uint32_t client = 0;
 };
 
 // The latest `most` acknowledged writes, ordered by revision.
-std::vector<PromisedWrite> newest_writes(const sim::World& world, std::size_t most);
+std::vector<AcknowledgedWriteStatus> newest_writes(const sim::World& world, std::size_t most);
 
 enum class WriteState : std::uint8_t {
   There,
@@ -32,7 +32,8 @@ struct KeptAt {
   std::int64_t revision = 0;  // Elsewhere
 };
 
-KeptAt find_write(const sim::World& world, std::uint32_t member, const PromisedWrite& write);
+KeptAt find_write(const sim::World& world, std::uint32_t member,
+                  const AcknowledgedWriteStatus& write);
 
 // Whether every running member has every acknowledged write, possibly at a different revision than the client was
 // told.

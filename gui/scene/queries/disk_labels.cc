@@ -7,7 +7,7 @@
 #include "datadir/entry_payload.h"
 #include "datadir/wal_dump.h"
 #include "gui/scene/base/utf8_text.h"
-#include "gui/scene/queries/describe.h"
+#include "gui/scene/queries/labels_and_tooltips.h"
 #include "mvcc/revision.h"
 #include "proto/codec.h"
 #include "proto/mvccpb.h"

@@ -5,8 +5,8 @@
 
 #include "base/text.h"
 #include "datadir/entry_payload.h"
+#include "gui/scene/queries/entry_message_lookup.h"
 #include "gui/scene/queries/inspect_disk.h"
-#include "gui/scene/queries/look_up.h"
 #include "sim/external_node/dispatch.h"
 
 namespace orrery::scene {
@@ -141,7 +141,7 @@ InspectorNode inspect_lane(const sim::World& world, const Ref& ref) {
 }
 
 const sim::InFlight* flying(const sim::World& world, const std::string& id) {
-  for (const Flying& one : all_flying(world)) {
+  for (const MessageInFlight& one : all_flying(world)) {
     if (sim::to_text(one.id) == id) return one.message;
   }
   return nullptr;

@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "gui/scene/queries/reflect.h"
+#include "gui/scene/queries/inspector_reflection.h"
 #include "sim/world.h"
 
 namespace orrery::scene {

@@ -5,9 +5,9 @@
 #include "base/strings/split.h"
 #include "datadir/bucket_dump.h"
 #include "datadir/wal_dump.h"
+#include "gui/scene/queries/backend_page_rows.h"
+#include "gui/scene/queries/disk_and_wal_rows.h"
 #include "gui/scene/queries/disk_labels.h"
-#include "gui/scene/queries/disk_rows.h"
-#include "gui/scene/queries/page_rows.h"
 #include "server/context.h"
 
 namespace orrery::scene {

@@ -1,7 +1,7 @@
 // Builds the inspector's trees and hex dumps for files, WAL records and backend pages.
 #pragma once
 
-#include "gui/scene/queries/reflect.h"
+#include "gui/scene/queries/inspector_reflection.h"
 #include "sim/world.h"
 
 namespace orrery::scene {

@@ -7,7 +7,7 @@
 #include "base/invariant_catalog.h"
 #include "gui/scene/base/utf8_text.h"
 #include "gui/scene/queries/acknowledged_writes.h"
-#include "gui/scene/queries/look_up.h"
+#include "gui/scene/queries/entry_message_lookup.h"
 
 namespace orrery::scene {
 namespace {
@@ -31,8 +31,8 @@ bool is_small(const sim::World& world) {
 // The invariants that always have a status light.
 struct InvariantStatus {
   const char* name;
-  bool at_rest = false;  // checked only in a settled world
-  bool mendable = true;  // it may hold again
+  bool at_rest = false;    // checked only in a settled world
+  bool repairable = true;  // it may hold again
 };
 
 constexpr std::array kLit{
@@ -45,8 +45,8 @@ constexpr std::array kLit{
     InvariantStatus{.name = "AcknowledgedWriteSurvives"_invariant, .at_rest = true},
     InvariantStatus{.name = "ReadsTellTheTruth"_invariant, .at_rest = true},
     InvariantStatus{.name = "LinearizableReads"_invariant, .at_rest = true},
-    InvariantStatus{.name = "NothingWithoutPermission"_invariant, .mendable = false},
-    InvariantStatus{.name = "LeaseNeverEarly"_invariant, .mendable = false},
+    InvariantStatus{.name = "NothingWithoutPermission"_invariant, .repairable = false},
+    InvariantStatus{.name = "LeaseNeverEarly"_invariant, .repairable = false},
 };
 
 // Lights of their own say the same of every moment: cluster_checks.cc.
@@ -74,14 +74,14 @@ FoundOf gather_invariant(const lang::Report& report, std::string_view invariant)
   return out;
 }
 
-void judge(CheckLight& light, const FoundOf& found, bool mendable) {
+void judge(CheckLight& light, const FoundOf& found, bool repairable) {
   if (!found.steps.empty()) light.since = found.steps.front()->position;
   if (!found.now.empty()) {
     light.state = State::Broken;
     light.sentence = found.now.front()->sentence;
     if (found.now.size() > 1) light.sentence += text("; and {} more", found.now.size() - 1);
   } else if (!found.steps.empty()) {
-    light.state = mendable ? State::Healed : State::Broken;
+    light.state = repairable ? State::Healed : State::Broken;
     light.sentence = found.steps.front()->what.sentence;
   }
 }
@@ -104,7 +104,7 @@ CheckLight light_named(std::string_view invariant) {
 CheckLight light_of(const InvariantStatus& invariant, const lang::Report& report,
                     const sim::World& world) {
   CheckLight out = light_named(invariant.name);
-  judge(out, gather_invariant(report, invariant.name), invariant.mendable);
+  judge(out, gather_invariant(report, invariant.name), invariant.repairable);
   if (out.state == State::Holds && invariant.at_rest && !report.settled) {
     out.state = State::Unknown;
     out.sentence =

@@ -1,7 +1,7 @@
 // Translates the focus of a lab part into the selection that the views highlight and keep visible.
 #pragma once
 
-#include "course/part_focus.h"
+#include "course/lab_initial_view.h"
 #include "gui/scene/base/picture.h"
 
 namespace orrery::scene {

@@ -17,7 +17,7 @@ std::optional<Point> place_of_mark(const DrawContext& draw_context, const server
     if (card == nullptr) return std::nullopt;
     return Point(card->right() - static_cast<double>(nth) * (side + 4), card->top());
   }
-  const StageSeat* seat = draw_context.seat_of(at.no);
+  const ClientPlacement* seat = draw_context.seat_of(at.no);
   if (seat == nullptr) return std::nullopt;
   const double radius = seat->ring() + side / 4;
   const double step = (side + 4) / radius;

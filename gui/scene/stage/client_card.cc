@@ -2,11 +2,11 @@
 
 #include <algorithm>
 
-#include "gui/scene/actions/client_lookup.h"
+#include "gui/scene/actions/client_connections.h"
 #include "gui/scene/actions/message_label.h"
 #include "gui/scene/base/utf8_text.h"
-#include "gui/scene/queries/describe.h"
-#include "sim/narration/naming.h"
+#include "gui/scene/queries/labels_and_tooltips.h"
+#include "sim/narration/key_and_entry_format.h"
 
 namespace orrery::scene {
 namespace {

@@ -22,22 +22,22 @@ double least_pitch(const StageSizes& sizes) {
 }
 
 // The member's side of a partition: 0 or 1.
-std::size_t side_of(const Headcount& node_pool, std::size_t member) {
-  return std::ranges::find(node_pool.other_side, member) == node_pool.other_side.end() ? 0 : 1;
+std::size_t side_of(const StageCounts& counts, std::size_t member) {
+  return std::ranges::find(counts.other_side, member) == counts.other_side.end() ? 0 : 1;
 }
 
-std::size_t clients_of_side(const Headcount& node_pool, std::size_t side) {
+std::size_t clients_of_side(const StageCounts& counts, std::size_t side) {
   return static_cast<std::size_t>(std::ranges::count_if(
-      node_pool.clients, [&](std::size_t member) { return side_of(node_pool, member) == side; }));
+      counts.clients, [&](std::size_t member) { return side_of(counts, member) == side; }));
 }
 
 // Each client gets the next card of its member's side.
-std::vector<Rect> deal_cards(const Headcount& node_pool,
+std::vector<Rect> deal_cards(const StageCounts& counts,
                              const std::array<std::vector<Rect>, 2>& cards) {
   std::vector<Rect> out;
   std::array<std::size_t, 2> next{};
-  for (const std::size_t member : node_pool.clients) {
-    const std::size_t side = side_of(node_pool, member);
+  for (const std::size_t member : counts.clients) {
+    const std::size_t side = side_of(counts, member);
     out.push_back(cards[side][next[side]++]);
   }
   return out;
@@ -45,13 +45,10 @@ std::vector<Rect> deal_cards(const Headcount& node_pool,
 
 class ColumnsPlanner {
  public:
-  ColumnsPlanner(const Headcount& node_pool, Size room, const StageSizes& sizes)
-      : node_pool_(node_pool),
-        sizes_(sizes),
-        room_(room),
-        has_panels_(!node_pool.other_side.empty()) {
+  ColumnsPlanner(const StageCounts& counts, Size room, const StageSizes& sizes)
+      : counts_(counts), sizes_(sizes), room_(room), has_panels_(!counts.other_side.empty()) {
     out_.sizes = sizes;
-    out_.seats.resize(node_pool.members);
+    out_.seats.resize(counts.members);
     assign();
     rows_ = std::max(left_.size(), right_.size());
     levels_ = static_cast<double>(rows_ + (top_ ? 1 : 0));
@@ -71,38 +68,38 @@ class ColumnsPlanner {
   // Clockwise: the top, down the right, up the left.
   void assign() {
     if (has_panels_) {
-      right_ = node_pool_.other_side;
-      for (std::size_t i = 0; i < node_pool_.members; ++i) {
-        if (side_of(node_pool_, i) == 0) left_.push_back(i);
+      right_ = counts_.other_side;
+      for (std::size_t i = 0; i < counts_.members; ++i) {
+        if (side_of(counts_, i) == 0) left_.push_back(i);
       }
       return;
     }
     std::size_t next = 0;
-    if (node_pool_.members % 2 == 1) {
+    if (counts_.members % 2 == 1) {
       top_ = next++;
     } else {
       left_.push_back(next++);
     }
-    const std::size_t each = node_pool_.members / 2;
+    const std::size_t each = counts_.members / 2;
     while (right_.size() < each) right_.push_back(next++);
     std::vector<std::size_t> up;
-    while (next < node_pool_.members) up.push_back(next++);
+    while (next < counts_.members) up.push_back(next++);
     left_.insert(left_.end(), up.rbegin(), up.rend());
   }
 
   // One client goes to the left of the top member, or two if that member has a tall card.
   bool is_client_on_top() const {
-    const std::size_t most = node_pool_.below == Below::Card ? 2 : 1;
-    return top_ && !node_pool_.clients.empty() && node_pool_.clients.size() <= most;
+    const std::size_t most = counts_.below == Below::Card ? 2 : 1;
+    return top_ && !counts_.clients.empty() && counts_.clients.size() <= most;
   }
 
   double strip_height(Size card) const {
-    if (node_pool_.clients.empty() || is_client_on_top()) return 0;
+    if (counts_.clients.empty() || is_client_on_top()) return 0;
     const double width = has_panels_ ? room_.width() / 2 - kEdge - kCutWidth / 2 - 2 * kCardGap
                                      : room_.width() - 2 * kEdge;
     const std::size_t count =
-        has_panels_ ? std::max(clients_of_side(node_pool_, 0), clients_of_side(node_pool_, 1))
-                    : node_pool_.clients.size();
+        has_panels_ ? std::max(clients_of_side(counts_, 0), clients_of_side(counts_, 1))
+                    : counts_.clients.size();
     return cards_in_rows(Rect(0, 0, width, 0), card, count).back().bottom() + kCardGap;
   }
 
@@ -115,7 +112,7 @@ class ColumnsPlanner {
     if (out_.is_slim) strip = strip_height(sizes_.slim);
     const double line = sizes_.label + 6;
     const bool has_legend =
-        !has_panels_ && node_pool_.below != Below::Card && free - strip - line >= levels_ * least;
+        !has_panels_ && counts_.below != Below::Card && free - strip - line >= levels_ * least;
     if (has_legend) strip += line;
     pitch_ = std::max(least, (free - strip) / levels_);
     const double height = top_edge_ + pitch_ * levels_ + strip + kMargin;
@@ -153,12 +150,12 @@ class ColumnsPlanner {
     seat_column(left_, 1);
     seat_column(right_, -1);
     if (top_) {
-      StageSeat& seat = out_.seats[*top_];
+      ClientPlacement& seat = out_.seats[*top_];
       seat.radius = radius_;
       seat.centre = Point(out_.size.width() / 2, top_edge_ + pitch_ / 2);
       double left = seat.centre.x() + seat.halo() + kBesideGap;
       // A tall card would hide the link to the first member on the right, so it goes above that member.
-      if (node_pool_.below == Below::Card && !right_.empty()) {
+      if (counts_.below == Below::Card && !right_.empty()) {
         left = std::max(left, out_.seats[right_.front()].centre.x());
       }
       seat_beside(seat, left, Size(beside(), pitch_), sizes_, false);
@@ -173,7 +170,7 @@ class ColumnsPlanner {
     const double count = static_cast<double>(column.size());
     const double each = pitch_ * static_cast<double>(rows_) / count;
     for (std::size_t i = 0; i < column.size(); ++i) {
-      StageSeat& seat = out_.seats[column[i]];
+      ClientPlacement& seat = out_.seats[column[i]];
       seat.radius = radius_;
       const double turn =
           column.size() < 3 ? 0 : (static_cast<double>(i) - (count - 1) / 2) / ((count - 1) / 2);
@@ -198,30 +195,30 @@ class ColumnsPlanner {
   void place_clients() {
     const Size card = out_.is_slim ? sizes_.slim : sizes_.card;
     if (is_client_on_top()) {
-      const auto count = static_cast<double>(node_pool_.clients.size());
+      const auto count = static_cast<double>(counts_.clients.size());
       const double high =
           count > 1 ? std::min(card.height(), (pitch_ - kCardGap) / 2) : card.height();
       const double y = out_.seats[*top_].centre.y() - (count * (high + kCardGap) - kCardGap) / 2;
       out_.clients =
-          cards_in_rows(Rect(kEdge, y, 0, 0), Size(card.width(), high), node_pool_.clients.size());
+          cards_in_rows(Rect(kEdge, y, 0, 0), Size(card.width(), high), counts_.clients.size());
       return;
     }
     if (!has_panels_) {
       out_.clients =
           cards_in_rows(Rect(kEdge, strip_top_ + kCardGap / 2, out_.size.width() - 2 * kEdge, 0),
-                        card, node_pool_.clients.size());
+                        card, counts_.clients.size());
       return;
     }
     const auto cards_of = [&](std::size_t side) {
       const Rect& panel = out_.panels[side];
       return cards_in_rows(
           Rect(panel.left() + kCardGap, strip_top_ + kCardGap / 2, panel.width() - 2 * kCardGap, 0),
-          card, clients_of_side(node_pool_, side));
+          card, clients_of_side(counts_, side));
     };
-    out_.clients = deal_cards(node_pool_, {cards_of(0), cards_of(1)});
+    out_.clients = deal_cards(counts_, {cards_of(0), cards_of(1)});
   }
 
-  const Headcount& node_pool_;
+  const StageCounts& counts_;
   const StageSizes& sizes_;
   Size room_;
   bool has_panels_;
@@ -245,30 +242,30 @@ class SidesAbovePlanner {
  public:
   static constexpr std::size_t kMostMembers = 3;
 
-  SidesAbovePlanner(const Headcount& node_pool, Size room, const StageSizes& sizes)
-      : node_pool_(node_pool), sizes_(sizes), room_(room), halo_(halo_of(sizes.radius)) {
+  SidesAbovePlanner(const StageCounts& counts, Size room, const StageSizes& sizes)
+      : counts_(counts), sizes_(sizes), room_(room), halo_(halo_of(sizes.radius)) {
     out_.sizes = sizes;
     out_.is_slim = true;
-    out_.seats.resize(node_pool.members);
+    out_.seats.resize(counts.members);
   }
 
   StageLayout plan() {
     find_width();
     const double panels = 2 * (kMargin + sizes_.title + 2 * kCardGap) + kCutHeight;
     const double fixed = panels + cards_height(0) + cards_height(1);
-    const auto members = static_cast<double>(node_pool_.members);
+    const auto members = static_cast<double>(counts_.members);
     pitch_ =
         std::max({height_beside(sizes_) + 6, 2 * halo_ + 4, (room_.height() - fixed) / members});
     add_panel(0, kMargin / 2);
     add_panel(1, out_.panels[0].bottom() + kCutHeight);
     out_.size.set_height(std::max(room_.height(), out_.panels[1].bottom() + kMargin / 2));
-    out_.clients = deal_cards(node_pool_, cards_);
+    out_.clients = deal_cards(counts_, cards_);
     return std::move(out_);
   }
 
  private:
   // A member between two others is shifted sideways to let their link pass.
-  double shift() const { return node_pool_.members > 2 ? halo_ + 24 : 0; }
+  double shift() const { return counts_.members > 2 ? halo_ + 24 : 0; }
 
   void find_width() {
     const double left = kEdge + kCardGap + 2 * halo_ + shift() + kBesideGap;
@@ -281,12 +278,11 @@ class SidesAbovePlanner {
   std::vector<Rect> cards_at(std::size_t side, double top) const {
     const double left = kEdge / 2 + kCardGap;
     return cards_in_rows(Rect(left, top, out_.size.width() - 2 * left, 0), sizes_.slim,
-                         clients_of_side(node_pool_, side));
+                         clients_of_side(counts_, side));
   }
 
   double cards_height(std::size_t side) const {
-    return clients_of_side(node_pool_, side) == 0 ? 0
-                                                  : cards_at(side, 0).back().bottom() + kCardGap;
+    return clients_of_side(counts_, side) == 0 ? 0 : cards_at(side, 0).back().bottom() + kCardGap;
   }
 
   void add_panel(std::size_t side, double top) {
@@ -294,8 +290,8 @@ class SidesAbovePlanner {
     double y = top + sizes_.title + 2 * kCardGap;
     if (is_upper) cards_[side] = cards_at(side, y);
     if (is_upper) y += cards_height(side);
-    for (std::size_t member = 0; member < node_pool_.members; ++member) {
-      if (side_of(node_pool_, member) != side) continue;
+    for (std::size_t member = 0; member < counts_.members; ++member) {
+      if (side_of(counts_, member) != side) continue;
       seat(member, y + pitch_ / 2);
       y += pitch_;
     }
@@ -305,7 +301,7 @@ class SidesAbovePlanner {
   }
 
   void seat(std::size_t member, double y) {
-    StageSeat& seat = out_.seats[member];
+    ClientPlacement& seat = out_.seats[member];
     seat.radius = sizes_.radius;
     const double aside = row_++ == 1 ? shift() : 0;
     seat.centre = Point(kEdge + kCardGap + halo_ + aside, y);
@@ -313,7 +309,7 @@ class SidesAbovePlanner {
     seat_beside(seat, left, Size(out_.size.width() - kEdge - left, pitch_), sizes_, true);
   }
 
-  const Headcount& node_pool_;
+  const StageCounts& counts_;
   const StageSizes& sizes_;
   Size room_;
   double halo_;
@@ -334,7 +330,7 @@ double height_beside(const StageSizes& sizes) {
   return sizes.body + sizes.label + sizes.cell_height + 14;
 }
 
-void seat_beside(StageSeat& seat, double left, Size room, const StageSizes& sizes,
+void seat_beside(ClientPlacement& seat, double left, Size room, const StageSizes& sizes,
                  bool is_free_below) {
   const double least = height_beside(sizes);
   const double air = std::clamp((room.height() - least) / 3, 0.0, kAir);
@@ -364,11 +360,11 @@ std::vector<Rect> cards_in_rows(const Rect& area, Size size, std::size_t count) 
   return out;
 }
 
-StageLayout plan_columns(const Headcount& node_pool, Size room, const StageSizes& sizes) {
-  StageLayout plan = ColumnsPlanner(node_pool, room, sizes).plan();
-  const bool are_few = node_pool.members <= SidesAbovePlanner::kMostMembers;
+StageLayout plan_columns(const StageCounts& counts, Size room, const StageSizes& sizes) {
+  StageLayout plan = ColumnsPlanner(counts, room, sizes).plan();
+  const bool are_few = counts.members <= SidesAbovePlanner::kMostMembers;
   if (plan.panels.empty() || plan.size.width() <= room.width() || !are_few) return plan;
-  return SidesAbovePlanner(node_pool, room, sizes).plan();
+  return SidesAbovePlanner(counts, room, sizes).plan();
 }
 
 }  // namespace orrery::scene

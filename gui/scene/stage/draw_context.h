@@ -53,7 +53,7 @@ struct DrawContext {
   Face small_strong() const { return view.is_lecture ? Face::BodyStrong : Face::LabelStrong; }
 
   // Null if the member is not shown.
-  const StageSeat* seat_of(std::uint32_t member) const;
+  const ClientPlacement* seat_of(std::uint32_t member) const;
   const Rect* card_of(std::uint32_t client) const;
   // The path between a client and its endpoint. Any other pair has none.
   std::optional<Line> way_of_client(const server::Address& from, const server::Address& to) const;
@@ -69,10 +69,10 @@ struct DrawContext {
 // -- what they draw
 
 void draw_member(DrawContext& draw_context, std::size_t member);
-void draw_log(DrawContext& draw_context, const StageMember& member, const StageSeat& seat);
+void draw_log(DrawContext& draw_context, const StageMember& member, const ClientPlacement& seat);
 // In the detailed view, enlarges the log's area for the member's card, with the log above it if both fit.
 void make_room_for_figures(const DrawContext& draw_context, StageSizes& sizes);
-void draw_figures(DrawContext& draw_context, const StageMember& member, StageSeat seat);
+void draw_figures(DrawContext& draw_context, const StageMember& member, ClientPlacement seat);
 void draw_client(DrawContext& draw_context, std::size_t client);
 void draw_messages(DrawContext& draw_context);
 void draw_links(DrawContext& draw_context);

@@ -1,7 +1,7 @@
 // Draws network links: thick between members, dotted from a client to its endpoint, and broken where cut.
 #include <algorithm>
 
-#include "gui/scene/actions/client_lookup.h"
+#include "gui/scene/actions/client_connections.h"
 #include "gui/scene/base/utf8_text.h"
 #include "gui/scene/stage/draw_context.h"
 #include "gui/scene/stage/message_positions.h"
@@ -29,10 +29,10 @@ void begin_link(DrawContext& draw_context, const StageLink& link) {
 }
 
 // What a line between these two must not cross.
-std::vector<Rect> obstacles(const DrawContext& draw_context, const StageSeat& seat,
+std::vector<Rect> obstacles(const DrawContext& draw_context, const ClientPlacement& seat,
                             const Rect& card) {
   std::vector<Rect> out;
-  for (const StageSeat& one : draw_context.plan.seats) {
+  for (const ClientPlacement& one : draw_context.plan.seats) {
     const std::vector<Rect> boxes = one.boxes(draw_context.sizes);
     out.insert(out.end(), boxes.begin() + (&one == &seat ? 1 : 0), boxes.end());
   }
@@ -71,8 +71,8 @@ void draw_cut(DrawContext& draw_context, const StageLink& link, const Line& line
 }
 
 void draw_member_link(DrawContext& draw_context, const StageLink& link) {
-  const StageSeat& a = *draw_context.seat_of(link.a.no);
-  const StageSeat& b = *draw_context.seat_of(link.b.no);
+  const ClientPlacement& a = *draw_context.seat_of(link.a.no);
+  const ClientPlacement& b = *draw_context.seat_of(link.b.no);
   const Line line = link_between(a, b);
   begin_link(draw_context, link);
   if (link.is_cut()) return draw_cut(draw_context, link, line);
@@ -84,7 +84,7 @@ void draw_member_link(DrawContext& draw_context, const StageLink& link) {
 
 // If there is no clear route, only the card names the endpoint. The detailed view may show several links.
 void draw_client_link(DrawContext& draw_context, std::uint32_t no, std::uint32_t via) {
-  const StageSeat* seat = draw_context.seat_of(via);
+  const ClientPlacement* seat = draw_context.seat_of(via);
   const Rect* card = draw_context.card_of(no);
   if (seat == nullptr || card == nullptr) return;
   const sim::Network& network = draw_context.scene.now.network();

@@ -3,8 +3,8 @@
 #include <algorithm>
 
 #include "gui/scene/base/utf8_text.h"
-#include "gui/scene/queries/describe.h"
-#include "gui/scene/queries/look_up.h"
+#include "gui/scene/queries/entry_message_lookup.h"
+#include "gui/scene/queries/labels_and_tooltips.h"
 #include "gui/scene/stage/draw_context.h"
 
 namespace orrery::scene {
@@ -12,7 +12,7 @@ namespace {
 
 class LogArtist {
  public:
-  LogArtist(DrawContext& draw_context, const StageMember& member, const StageSeat& seat)
+  LogArtist(DrawContext& draw_context, const StageMember& member, const ClientPlacement& seat)
       : draw_context_(draw_context),
         member_(member),
         seat_(seat),
@@ -141,7 +141,7 @@ class LogArtist {
 
   DrawContext& draw_context_;
   const StageMember& member_;
-  const StageSeat& seat_;
+  const ClientPlacement& seat_;
   std::string name_;
   std::vector<LogCell> shown_;
   std::vector<Rect> places_;  // of the cells shown
@@ -150,7 +150,7 @@ class LogArtist {
 
 }  // namespace
 
-void draw_log(DrawContext& draw_context, const StageMember& member, const StageSeat& seat) {
+void draw_log(DrawContext& draw_context, const StageMember& member, const ClientPlacement& seat) {
   LogArtist(draw_context, member, seat).draw();
 }
 

@@ -45,7 +45,7 @@ std::string vote_words(const StageMember& candidate, const Vote& vote) {
 
 class MemberArtist {
  public:
-  MemberArtist(DrawContext& draw_context, const StageMember& member, const StageSeat& seat)
+  MemberArtist(DrawContext& draw_context, const StageMember& member, const ClientPlacement& seat)
       : draw_context_(draw_context),
         member_(member),
         seat_(seat),
@@ -135,11 +135,12 @@ class MemberArtist {
 
   // -- below each other, at the outer side of the circle or under it
 
-  bool is_stacked() const { return seat_.side != StageSeat::Words::InALine; }
+  bool is_stacked() const { return seat_.side != ClientPlacement::Words::InALine; }
 
   double left_for(double width) const {
-    if (seat_.side == StageSeat::Words::Below) return seat_.centre.x() - width / 2;
-    return seat_.side == StageSeat::Words::Left ? seat_.words.right() - width : seat_.words.left();
+    if (seat_.side == ClientPlacement::Words::Below) return seat_.centre.x() - width / 2;
+    return seat_.side == ClientPlacement::Words::Left ? seat_.words.right() - width
+                                                      : seat_.words.left();
   }
 
   void stacked_line(double& y, const std::string& words, Face face, Color color) {
@@ -159,8 +160,8 @@ class MemberArtist {
     const bool votes_here = votes && draw_context_.has_logs && free >= 0;
     const bool with_names = free >= names;
     const double high = words + (votes_here ? 2 * radius + 4 + (with_names ? names : 0) : 0);
-    double y =
-        seat_.side == StageSeat::Words::Below ? seat_.words.top() : seat_.centre.y() - high / 2;
+    double y = seat_.side == ClientPlacement::Words::Below ? seat_.words.top()
+                                                           : seat_.centre.y() - high / 2;
     begin("role");
     stacked_line(y, member_.words, role_face(), Color::Text);
     const std::string term = votes ? term_words() + ", " + count_words() : term_words();
@@ -264,7 +265,7 @@ class MemberArtist {
 
   DrawContext& draw_context_;
   const StageMember& member_;
-  const StageSeat& seat_;
+  const ClientPlacement& seat_;
   std::string name_;
 };
 
@@ -272,7 +273,7 @@ class MemberArtist {
 
 void draw_member(DrawContext& draw_context, std::size_t member) {
   const StageMember& who = draw_context.members[member];
-  const StageSeat& seat = draw_context.plan.seats[member];
+  const ClientPlacement& seat = draw_context.plan.seats[member];
   MemberArtist(draw_context, who, seat).draw();
   if (draw_context.view.is_detailed) return draw_figures(draw_context, who, seat);
   if (draw_context.has_logs) draw_log(draw_context, who, seat);

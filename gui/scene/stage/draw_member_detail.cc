@@ -4,8 +4,8 @@
 
 #include "gui/scene/base/utf8_text.h"
 #include "gui/scene/base/word_wrap.h"
-#include "gui/scene/queries/describe.h"
-#include "gui/scene/queries/look_up.h"
+#include "gui/scene/queries/entry_message_lookup.h"
+#include "gui/scene/queries/labels_and_tooltips.h"
 #include "gui/scene/stage/draw_context.h"
 #include "sim/external_node/dispatch.h"
 
@@ -270,7 +270,7 @@ void make_room_for_figures(const DrawContext& draw_context, StageSizes& sizes) {
   sizes.least_log = gauge * kGauges.size() + 2 * metrics.gap;
 }
 
-void draw_figures(DrawContext& draw_context, const StageMember& member, StageSeat seat) {
+void draw_figures(DrawContext& draw_context, const StageMember& member, ClientPlacement seat) {
   Rect card = seat.log.adjusted(0, -draw_context.sizes.label - 2, 0, 8);
   const double log = log_height(draw_context.sizes);
   if (card.height() >= log + card_height(draw_context.scene.metrics, kLanesBelowLog)) {

@@ -5,8 +5,8 @@
 #include <map>
 
 #include "gui/scene/base/utf8_text.h"
-#include "gui/scene/queries/describe.h"
-#include "gui/scene/queries/look_up.h"
+#include "gui/scene/queries/entry_message_lookup.h"
+#include "gui/scene/queries/labels_and_tooltips.h"
 #include "gui/scene/stage/draw_context.h"
 #include "gui/scene/stage/message_positions.h"
 
@@ -138,7 +138,7 @@ class MessageArtist {
   }
 
   void say_who_arrived() {
-    for (const Flying& was : all_flying(draw_context_.scene.before)) {
+    for (const MessageInFlight& was : all_flying(draw_context_.scene.before)) {
       if (draw_context_.scene.now.network().find(was.id) != nullptr || !has_arrived(was.id))
         continue;
       draw_context_.picture.begin({.name = part_name(was.id), .elsewhere = destination(was.id)});

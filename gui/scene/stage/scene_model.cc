@@ -5,8 +5,8 @@
 
 #include "gui/scene/actions/selected_item.h"
 #include "gui/scene/base/utf8_text.h"
-#include "gui/scene/queries/describe.h"
-#include "gui/scene/queries/look_up.h"
+#include "gui/scene/queries/entry_message_lookup.h"
+#include "gui/scene/queries/labels_and_tooltips.h"
 #include "script/console/show/world_terms.h"
 #include "sim/invariants/member_invariants.h"
 
@@ -76,7 +76,7 @@ bool is_vote_under_way(const sim::World& world, std::uint32_t from, const raft::
   const auto votes = [&](const raftpb::Message& one) { return brings_vote(one, stands.id()); };
   if (std::ranges::any_of(run.raft.state().after_append, votes)) return true;
   if (std::ranges::any_of(run.raft_lane.ready->messages, votes)) return true;
-  return std::ranges::any_of(all_flying(world), [&](const Flying& one) {
+  return std::ranges::any_of(all_flying(world), [&](const MessageInFlight& one) {
     const auto* said = get_if<raftpb::Message>(&one.message->payload);
     return one.id.from == server::member_address(from) && one.id.to == server::member_address(to) &&
            said != nullptr && votes(*said);

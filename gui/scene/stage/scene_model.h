@@ -7,8 +7,8 @@
 #include <string>
 #include <vector>
 
-#include "gui/scene/actions/log_tail.h"
 #include "gui/scene/actions/message_label.h"
+#include "gui/scene/actions/raft_log_durability.h"
 #include "sim/world.h"
 
 namespace orrery::scene {

@@ -102,7 +102,7 @@ class HandArtist {
 
 }  // namespace
 
-Picture draw_hand(const Scene& scene) {
+Picture draw_selection(const Scene& scene) {
   Picture picture;
   const Choices choices = choices_for(scene.now, scene.selected);
   if (!choices.rows.empty()) HandArtist(scene, picture).draw(choices);

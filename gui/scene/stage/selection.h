@@ -7,6 +7,6 @@
 namespace orrery::scene {
 
 // Returns an empty picture if nothing is selected or the item no longer exists.
-Picture draw_hand(const Scene& scene);
+Picture draw_selection(const Scene& scene);
 
 }  // namespace orrery::scene

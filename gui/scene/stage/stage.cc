@@ -4,9 +4,9 @@
 #include <array>
 #include <cmath>
 
-#include "gui/scene/actions/client_lookup.h"
+#include "gui/scene/actions/client_connections.h"
 #include "gui/scene/base/utf8_text.h"
-#include "gui/scene/queries/describe.h"
+#include "gui/scene/queries/labels_and_tooltips.h"
 #include "gui/scene/stage/column_layout.h"
 #include "gui/scene/stage/draw_context.h"
 #include "sim/narration/list_format.h"
@@ -204,9 +204,9 @@ std::size_t index_of(const std::vector<StageMember>& members, std::uint32_t no) 
   return at == members.end() ? 0 : static_cast<std::size_t>(at - members.begin());
 }
 
-Headcount node_pool_of(const DrawContext& draw_context, const std::optional<Sides>& sides) {
-  Headcount out{.members = draw_context.members.size(),
-                .below = draw_context.view.has_votes ? Below::Log : Below::Words};
+StageCounts node_pool_of(const DrawContext& draw_context, const std::optional<Sides>& sides) {
+  StageCounts out{.members = draw_context.members.size(),
+                  .below = draw_context.view.has_votes ? Below::Log : Below::Words};
   if (draw_context.view.is_detailed) out.below = Below::Card;
   if (sides) {
     for (const std::uint32_t no : sides->other)
@@ -220,7 +220,7 @@ Headcount node_pool_of(const DrawContext& draw_context, const std::optional<Side
 }
 
 void draw_spotlight(DrawContext& draw_context) {
-  const StageSeat* seat = draw_context.seat_of(draw_context.view.spotlight.member);
+  const ClientPlacement* seat = draw_context.seat_of(draw_context.view.spotlight.member);
   if (!draw_context.view.is_lecture || seat == nullptr) return;
   const double radius = 2.7 * seat->radius;
   draw_context.picture.begin({.name = "spotlight", .quiet = true});
@@ -267,7 +267,7 @@ void draw_all(DrawContext& draw_context) {
 
 }  // namespace
 
-const StageSeat* DrawContext::seat_of(std::uint32_t member) const {
+const ClientPlacement* DrawContext::seat_of(std::uint32_t member) const {
   const auto at = std::ranges::find(members, member, &StageMember::no);
   return at == members.end() ? nullptr
                              : &plan.seats[static_cast<std::size_t>(at - members.begin())];
@@ -294,7 +294,7 @@ std::optional<Point> DrawContext::place_of(const server::Address& address) const
     const Rect* card = card_of(address.no);
     return card == nullptr ? std::nullopt : std::optional(card->centre());
   }
-  const StageSeat* seat = seat_of(address.no);
+  const ClientPlacement* seat = seat_of(address.no);
   return seat == nullptr ? std::nullopt : std::optional(seat->centre);
 }
 

@@ -18,10 +18,10 @@ constexpr double kWordGap = 10;
 // One to three members: n1 on top, the others below it; or all in a row.
 class FewPlanner {
  public:
-  FewPlanner(const Headcount& node_pool, Size room, const StageSizes& sizes)
-      : node_pool_(node_pool), sizes_(sizes), halo_(halo_of(sizes.radius)) {
+  FewPlanner(const StageCounts& counts, Size room, const StageSizes& sizes)
+      : counts_(counts), sizes_(sizes), halo_(halo_of(sizes.radius)) {
     out_.sizes = sizes;
-    const bool words_below = node_pool.below == Below::Words;
+    const bool words_below = counts.below == Below::Words;
     under_ = halo_ + (words_below ? 4 + sizes.body + sizes.label
                                   : 8 + sizes.label + sizes.cell_height + 10);
     const double beside = words_below ? sizes.role / 2 : sizes.role + kWordGap + halo_;
@@ -45,11 +45,11 @@ class FewPlanner {
     const double aside = find_aside();
     find_slots();
     if (has_top()) seat_on_top(top);
-    if (node_pool_.members == 1) {
+    if (counts_.members == 1) {
       seat_below(out_.size.width() / 2, y, true);
     } else {
       // Clockwise: the second member stands at the right.
-      if (node_pool_.members == 2) seat_below(aside, y, false);
+      if (counts_.members == 2) seat_below(aside, y, false);
       seat_below(width() - aside, y, true);
       if (has_top()) seat_below(aside, y, false);
     }
@@ -60,7 +60,7 @@ class FewPlanner {
 
  private:
   double width() const { return out_.size.width(); }
-  bool has_top() const { return node_pool_.members == 3; }
+  bool has_top() const { return counts_.members == 3; }
   double above() const { return has_top() ? above_ : halo_; }
 
   // n1's links must be steep enough to miss its labels, yet long enough for a message. If both are impossible, the
@@ -83,7 +83,7 @@ class FewPlanner {
   }
 
   void seat_on_top(double y) {
-    StageSeat seat{.centre = Point(width() / 2, y), .radius = sizes_.radius};
+    ClientPlacement seat{.centre = Point(width() / 2, y), .radius = sizes_.radius};
     const double left = seat.centre.x() + beside_;
     seat_beside(seat, left, Size(log_width(out_.slots, sizes_), 2 * halo_), sizes_, false);
     // There is no other member to the right.
@@ -93,18 +93,19 @@ class FewPlanner {
 
   // The log goes below the member, and the role label on its outer side or below the log.
   void seat_below(double x, double y, bool words_right) {
-    StageSeat seat{.centre = Point(x, y),
-                   .radius = sizes_.radius,
-                   .side = words_right ? StageSeat::Words::Right : StageSeat::Words::Left};
-    if (node_pool_.below == Below::Words) {
+    ClientPlacement seat{
+        .centre = Point(x, y),
+        .radius = sizes_.radius,
+        .side = words_right ? ClientPlacement::Words::Right : ClientPlacement::Words::Left};
+    if (counts_.below == Below::Words) {
       const double half = std::min(x, width() - x) - kEdge / 2;
-      seat.side = StageSeat::Words::Below;
+      seat.side = ClientPlacement::Words::Below;
       seat.words = Rect(x - half, y + halo_ + 4, 2 * half, sizes_.body + sizes_.label);
       out_.seats.push_back(seat);
       return;
     }
     const double wide = log_width(out_.slots, sizes_);
-    const bool alone = node_pool_.members == 1;
+    const bool alone = counts_.members == 1;
     const double least = !alone && words_right ? (width() + kApart) / 2 : kEdge;
     const double most = !alone && !words_right ? (width() - kApart) / 2 : width() - kEdge;
     const double left =
@@ -124,9 +125,9 @@ class FewPlanner {
     const double bottom =
         std::max(last.bottom() + 10, out_.seats.back().centre.y() + halo_ + sizes_.legend.height());
     double middle = last.right() + kApart;
-    if (node_pool_.members > 1) {
-      const StageSeat& right = out_.seats[1];
-      const StageSeat& left = out_.seats[node_pool_.members == 2 ? 0 : 2];
+    if (counts_.members > 1) {
+      const ClientPlacement& right = out_.seats[1];
+      const ClientPlacement& left = out_.seats[counts_.members == 2 ? 0 : 2];
       middle = (left.log.right() + right.log.left() - wide) / 2;
     }
     for (const double x : {middle, width() - kEdge - wide, kEdge}) {
@@ -143,7 +144,7 @@ class FewPlanner {
   }
 
   bool is_free(const Rect& box) const {
-    for (const StageSeat& seat : out_.seats) {
+    for (const ClientPlacement& seat : out_.seats) {
       for (const Rect& taken : seat.boxes(sizes_)) {
         if (taken.intersects(box)) return false;
       }
@@ -161,7 +162,7 @@ class FewPlanner {
   // Down the left edge, then down the right one: one or two from n1's height on, more from the top.
   bool place_card(Size size) {
     const double beside = out_.seats.front().centre.y() - size.height() / 2;
-    const bool from_top = node_pool_.clients.size() > (node_pool_.below == Below::Card ? 1U : 2U);
+    const bool from_top = counts_.clients.size() > (counts_.below == Below::Card ? 1U : 2U);
     const double first = from_top ? kAbove : std::max(kAbove, beside);
     const double last = out_.size.height() - size.height() - kBelow;
     for (const double x : {kEdge, width() - kEdge - size.width()}) {
@@ -179,7 +180,7 @@ class FewPlanner {
 
   bool place_cards(Size size) {
     out_.clients.clear();
-    return std::ranges::all_of(node_pool_.clients, [&](std::size_t) { return place_card(size); });
+    return std::ranges::all_of(counts_.clients, [&](std::size_t) { return place_card(size); });
   }
 
   void place_clients() {
@@ -188,11 +189,11 @@ class FewPlanner {
     if (place_cards(sizes_.slim)) return;
     // Below everything; the picture grows by it.
     out_.clients = cards_in_rows(Rect(kEdge, out_.size.height(), width() - 2 * kEdge, 0),
-                                 sizes_.slim, node_pool_.clients.size());
+                                 sizes_.slim, counts_.clients.size());
     out_.size.set_height(out_.clients.back().bottom() + kBelow);
   }
 
-  const Headcount& node_pool_;
+  const StageCounts& counts_;
   const StageSizes& sizes_;
   double halo_;
   double under_ = 0;       // from a centre to the end of what stands below it
@@ -227,17 +228,17 @@ double log_width(std::size_t cells, const StageSizes& sizes) {
                   sizes.least_log);
 }
 
-Rect StageSeat::circle() const {
+Rect ClientPlacement::circle() const {
   return Rect::around(centre, halo());
 }
 
-std::vector<Rect> StageSeat::boxes(const StageSizes& sizes) const {
+std::vector<Rect> ClientPlacement::boxes(const StageSizes& sizes) const {
   std::vector<Rect> out{circle(), words, log.adjusted(0, -sizes.label - 4, 0, 10)};
   if (!votes.empty()) out.push_back(votes);
   return out;
 }
 
-Line link_between(const StageSeat& a, const StageSeat& b) {
+Line link_between(const ClientPlacement& a, const ClientPlacement& b) {
   const Line line(a.centre, b.centre);
   if (line.length() < 1) return line;
   const Point along(line.dx() / line.length(), line.dy() / line.length());
@@ -259,20 +260,20 @@ bool meets(const Rect& box, const Line& line) {
   return box.contains(line.p1()) || box.contains(line.p2()) || until_box(line, box) != line;
 }
 
-StageLayout plan_stage(const Headcount& node_pool, Size room, const StageSizes& sizes) {
-  const bool are_few = node_pool.members <= 3 && node_pool.other_side.empty();
+StageLayout plan_stage(const StageCounts& counts, Size room, const StageSizes& sizes) {
+  const bool are_few = counts.members <= 3 && counts.other_side.empty();
   StageLayout least;
   for (const double by : {0.0, 0.25, 0.5, 0.75, 1.0}) {
     const StageSizes tight = tightened(sizes, by);
     StageLayout plan =
-        are_few ? FewPlanner(node_pool, room, tight).plan() : plan_columns(node_pool, room, tight);
+        are_few ? FewPlanner(counts, room, tight).plan() : plan_columns(counts, room, tight);
     if (plan.size.height() <= room.height()) return plan;
     if (least.seats.empty() || plan.size.height() < least.size.height()) least = std::move(plan);
   }
-  if (!are_few || node_pool.below == Below::Words) return least;
-  StageLayout columns = plan_columns(node_pool, room, tightened(sizes, 1));
+  if (!are_few || counts.below == Below::Words) return least;
+  StageLayout columns = plan_columns(counts, room, tightened(sizes, 1));
   // A card that is clipped at its side is unreadable.
-  if (node_pool.below == Below::Card && columns.size.width() > room.width()) return least;
+  if (counts.below == Below::Card && columns.size.width() > room.width()) return least;
   return columns.size.height() < least.size.height() ? columns : least;
 }
 

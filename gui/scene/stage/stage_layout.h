@@ -44,7 +44,7 @@ enum class Below : std::uint8_t {
   Words,  // what it is
 };
 
-struct Headcount {
+struct StageCounts {
   std::size_t members = 1;
   Below below = Below::Log;
   // The indexes of the members on the other side of a two-way partition. Empty if there is none.
@@ -53,7 +53,7 @@ struct Headcount {
   std::vector<std::size_t> clients = {};
 };
 
-struct StageSeat {
+struct ClientPlacement {
   // Where the role label goes: on one line above the log, or on several lines next to the circle.
   enum class Words : std::uint8_t { InALine, Right, Left, Below };
   Point centre;
@@ -73,7 +73,7 @@ struct StageSeat {
 struct StageLayout {
   Size size;
   StageSizes sizes;  // as requested, or reduced to fit the height
-  std::vector<StageSeat> seats;
+  std::vector<ClientPlacement> seats;
   std::size_t slots = 8;  // cells that a log has room for
   std::vector<Rect> clients;
   bool is_slim = false;      // the clients' cards
@@ -83,13 +83,13 @@ struct StageLayout {
 
 inline constexpr std::size_t kMostCells = 8;
 
-StageLayout plan_stage(const Headcount& node_pool, Size room, const StageSizes& sizes);
+StageLayout plan_stage(const StageCounts& counts, Size room, const StageSizes& sizes);
 
 double halo_of(double radius);
 // The width of a log with room for so many cells.
 double log_width(std::size_t cells, const StageSizes& sizes);
 // From one member's outer ring to the other's.
-Line link_between(const StageSeat& a, const StageSeat& b);
+Line link_between(const ClientPlacement& a, const ClientPlacement& b);
 // The part of a line that lies outside the box at its end.
 Line until_box(const Line& line, const Rect& box);
 bool meets(const Rect& box, const Line& line);

@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "gui/scene/base/utf8_text.h"
-#include "gui/scene/queries/look_up.h"
+#include "gui/scene/queries/entry_message_lookup.h"
 #include "script/console/show/world_terms.h"
 #include "sim/narration/narration.h"
 
@@ -66,7 +66,7 @@ void Show::perform(const sim::Action& action) {
   const sim::World before = world_;
   if (!world_.perform(action)) return;
   count_votes();
-  const narration::Telling telling = narration::tell(before, action, world_);
+  const narration::StepNarration telling = narration::tell(before, action, world_);
   if (matters(telling.said) && !telling.said.text.empty()) sentence_ = telling.said.text;
 }
 
@@ -87,8 +87,8 @@ void Show::count_votes() {
 }
 
 bool Show::any_member_votes() const {
-  return std::ranges::any_of(all_flying(world_),
-                             [](const Flying& one) { return is_vote(one.message->payload); });
+  return std::ranges::any_of(
+      all_flying(world_), [](const MessageInFlight& one) { return is_vote(one.message->payload); });
 }
 
 void Show::go_on(int millis) {

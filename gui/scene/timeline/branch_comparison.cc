@@ -4,7 +4,7 @@
 
 #include "base/assert.h"
 #include "gui/scene/base/utf8_text.h"
-#include "gui/scene/queries/describe.h"
+#include "gui/scene/queries/labels_and_tooltips.h"
 #include "sim/branches.h"
 #include "sim/replay.h"
 
@@ -25,7 +25,7 @@ std::vector<ForkLine> told_after(sim::Timeline& timeline, std::size_t from) {
     const sim::World before = world;
     const sim::Action& action = timeline.action_before(at + 1);
     sim::walk_on(timeline, at, world);
-    const narration::Telling telling = narration::tell(before, action, world);
+    const narration::StepNarration telling = narration::tell(before, action, world);
     const bool is_first = out.size() < kFirstForkLines;
     const narration::Rank limit = is_first ? narration::Rank::Story : narration::Rank::Landmark;
     if (telling.said.rank > limit) continue;

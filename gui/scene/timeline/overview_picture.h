@@ -2,7 +2,7 @@
 #pragma once
 
 #include "gui/scene/base/picture.h"
-#include "gui/scene/timeline/traffic_picture.h"
+#include "gui/scene/timeline/message_sequence_picture.h"
 #include "sim/narration/branch_summary.h"
 
 namespace orrery::scene {

@@ -7,10 +7,10 @@
 
 #include "gui/scene/base/utf8_text.h"
 #include "gui/scene/base/word_wrap.h"
-#include "gui/scene/queries/describe.h"
+#include "gui/scene/queries/labels_and_tooltips.h"
 #include "gui/scene/views/views.h"
 #include "sim/invariants/linearization.h"
-#include "sim/narration/naming.h"
+#include "sim/narration/key_and_entry_format.h"
 
 namespace orrery::scene {
 namespace {

@@ -4,9 +4,9 @@
 #include <map>
 
 #include "gui/scene/base/utf8_text.h"
-#include "gui/scene/queries/describe.h"
+#include "gui/scene/queries/disk_and_wal_rows.h"
 #include "gui/scene/queries/disk_labels.h"
-#include "gui/scene/queries/disk_rows.h"
+#include "gui/scene/queries/labels_and_tooltips.h"
 #include "gui/scene/views/views.h"
 
 namespace orrery::scene {

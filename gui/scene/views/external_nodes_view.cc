@@ -12,7 +12,7 @@ namespace {
 constexpr std::size_t kExchanges = 12;  // of a member, the newest
 
 std::string event_words(const std::string& event) {
-  const external_node::ToldEvent told = external_node::told_event(event);
+  const external_node::EventSummary told = external_node::told_event(event);
   if (told.on == "start") return "starts from its saved state";
   if (told.on == "timer") return "timer fires: " + told.what;
   if (told.on == "ask") return "client request: " + told.what;

@@ -4,7 +4,7 @@
 #include "gui/scene/base/table_layout.h"
 #include "gui/scene/base/utf8_text.h"
 #include "gui/scene/views/views.h"
-#include "sim/look_up.h"
+#include "sim/world_lookups.h"
 
 namespace orrery::scene {
 namespace {

@@ -3,8 +3,8 @@
 
 #include "gui/scene/base/utf8_text.h"
 #include "gui/scene/base/word_wrap.h"
-#include "gui/scene/queries/describe.h"
-#include "gui/scene/queries/look_up.h"
+#include "gui/scene/queries/entry_message_lookup.h"
+#include "gui/scene/queries/labels_and_tooltips.h"
 #include "gui/scene/views/views.h"
 
 namespace orrery::scene {

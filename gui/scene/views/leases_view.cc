@@ -4,7 +4,7 @@
 #include "base/text.h"
 #include "gui/scene/base/table_layout.h"
 #include "gui/scene/base/utf8_text.h"
-#include "gui/scene/queries/describe.h"
+#include "gui/scene/queries/labels_and_tooltips.h"
 #include "gui/scene/views/views.h"
 
 namespace orrery::scene {

@@ -4,9 +4,9 @@
 #include <cmath>
 
 #include "gui/scene/base/utf8_text.h"
-#include "gui/scene/queries/describe.h"
+#include "gui/scene/queries/backend_page_rows.h"
 #include "gui/scene/queries/disk_labels.h"
-#include "gui/scene/queries/page_rows.h"
+#include "gui/scene/queries/labels_and_tooltips.h"
 #include "gui/scene/views/views.h"
 #include "server/context.h"
 

@@ -10,8 +10,8 @@
 #include "gui/scene/base/table_layout.h"
 #include "gui/scene/base/utf8_text.h"
 #include "gui/scene/queries/acknowledged_writes.h"
-#include "gui/scene/queries/describe.h"
-#include "gui/scene/queries/look_up.h"
+#include "gui/scene/queries/entry_message_lookup.h"
+#include "gui/scene/queries/labels_and_tooltips.h"
 #include "gui/scene/views/views.h"
 
 namespace orrery::scene {
@@ -21,7 +21,7 @@ using server::VolatileState;
 
 constexpr std::size_t kWrites = 24;  // the newest
 
-Cell seen_on(const sim::World& world, std::uint32_t member, const PromisedWrite& write) {
+Cell seen_on(const sim::World& world, std::uint32_t member, const AcknowledgedWriteStatus& write) {
   const KeptAt found = find_write(world, member, write);
   const bool deleted = write.event.type == mvccpb::EventType::Delete;
   switch (found.kept) {
@@ -39,7 +39,7 @@ Cell seen_on(const sim::World& world, std::uint32_t member, const PromisedWrite&
 
 void draw_matrix(const Scene& scene, TableLayout& sheet) {
   sheet.line("Acknowledged writes, and who has them", Color::Text, Face::Bold);
-  const std::vector<PromisedWrite> writes = newest_writes(scene.now, kWrites);
+  const std::vector<AcknowledgedWriteStatus> writes = newest_writes(scene.now, kWrites);
   if (writes.empty()) {
     sheet.hint("No write has been acknowledged yet. Try: put hello world1 --via n1");
     return;
@@ -67,9 +67,9 @@ void draw_matrix(const Scene& scene, TableLayout& sheet) {
 
 // The key that is selected, else the one written last.
 std::optional<Blob> reader_key(const Scene& scene) {
-  const std::vector<PromisedWrite> writes = newest_writes(scene.now, kWrites);
+  const std::vector<AcknowledgedWriteStatus> writes = newest_writes(scene.now, kWrites);
   if (scene.selected.kind == Ref::Kind::Revision) {
-    for (const PromisedWrite& write : writes) {
+    for (const AcknowledgedWriteStatus& write : writes) {
       if (bytes_words(write.event.kv.key.view()) == scene.selected.text) return write.event.kv.key;
     }
   }

@@ -3,7 +3,7 @@
 
 #include "base/text.h"
 #include "datadir/disk_archive.h"
-#include "datadir/dump_tree.h"
+#include "datadir/dumped_record_tree.h"
 #include "datadir/member_identity.h"
 #include "datadir/protobuf_dump.h"
 #include "datadir/v2_store.h"

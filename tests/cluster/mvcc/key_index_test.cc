@@ -9,7 +9,7 @@
 #include "base/assert.h"
 #include "base/seeded_random.h"
 #include "base/text.h"
-#include "mvcc/keep_set.h"
+#include "mvcc/compaction_keep_set.h"
 #include "mvcc/restore_key_table.h"
 
 namespace orrery::mvcc {
@@ -288,11 +288,11 @@ TEST(KeepSet, ContainsWhatItWasGiven) {
   EXPECT_EQ(keep.size(), 3U);
 }
 
-TEST(MetKeys, EachIsFoundAmongMany) {
-  MetKeys met;
+TEST(RestoredKeys, EachIsFoundAmongMany) {
+  RestoredKeys met;
   for (int i = 0; i < 3'000; ++i) met.add({.key = Blob(text("k{}", i)), .index = {}});
   for (int i = 0; i < 3'000; ++i) {
-    const MetKey* found = met.find(text("k{}", i));
+    const RestoredKey* found = met.find(text("k{}", i));
     ASSERT_NE(found, nullptr) << i;
     ASSERT_EQ(found->key, Blob(text("k{}", i)));
   }

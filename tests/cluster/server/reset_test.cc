@@ -36,7 +36,7 @@ bool has_watchers(const World& world, std::size_t count) {
 TEST(Reset, ADefragmentationGoesOnWithoutWhoAskedForIt) {
   World world = alone();
   const rpc::Request defragment = rpc::MaintenanceRequest(rpc::DefragmentRequest{});
-  const client::ExternalClientAsk ask_for_it{
+  const client::ExternalClientRequest ask_for_it{
       .ticket = 1, .via = 1, .request = defragment, .token = {}};
   ASSERT_TRUE(world.perform(external_client(ask_for_it)));
   ASSERT_TRUE(run_until(

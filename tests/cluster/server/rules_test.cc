@@ -8,10 +8,10 @@
 #include <gtest/gtest.h>
 
 #include "base/text.h"
-#include "compat/behavior.h"
 #include "compat/bug_switches.h"
-#include "compat/patch_rules.h"
+#include "compat/patch_release_changes.h"
 #include "compat/release.h"
+#include "compat/release_behavior.h"
 #include "source_dir.h"
 
 namespace orrery::server {
@@ -89,7 +89,7 @@ TEST(Behavior, OfALegacyWorldWithoutAPatchKeepsItsOldRules) {
 
 // `orrery serve` in 0.1 named a patch and set these five switches, so its server is the one that every world has.
 TEST(Behavior, IsWhatServeHadInRelease01) {
-  const LegacyModel served{.stock_details = true,
+  const LegacyModel served{.etcd_details = true,
                            .drops_ended_lanes = true,
                            .believes_log = true,
                            .confirms_renewals = true,

@@ -24,7 +24,7 @@ TEST(Settings, WhatIsSetIsPartOfTheDigest) {
       [](Settings& t) { t.disk.max_wals = 1; },
       [](Settings& t) { t.disk.max_snapshots = 1; },
       [](Settings& t) { t.raft.flips_pre_vote = true; },
-      [](Settings& t) { t.legacy->stock_details = true; },
+      [](Settings& t) { t.legacy->etcd_details = true; },
       [](Settings& t) { t.legacy->guards_renewals = true; },
       [](Settings& t) { t.members.others_outside = true; },
       [](Settings& t) { t.legacy->asks_fewer = true; },

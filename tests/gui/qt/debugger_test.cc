@@ -5,7 +5,7 @@
 #include <QMenuBar>
 
 #include "gui/qt/pages/form_dialog.h"
-#include "gui/qt/pages/sentence_line.h"
+#include "gui/qt/pages/step_summary_line.h"
 #include "gui/qt/pages/violation_banner.h"
 #include "gui/qt/panels/checks_panel.h"
 #include "gui/qt/panels/console_panel.h"

@@ -10,7 +10,7 @@
 #include "gui/qt/main_window.h"
 #include "gui/qt/member_detail/storage_view.h"
 #include "gui/qt/paint/qt_strings.h"
-#include "gui/scene/queries/find.h"
+#include "gui/scene/queries/search_by_name.h"
 #include "platform/files.h"
 #include "tests/gui/application.h"
 #include "tests/gui/texts.h"

@@ -3,7 +3,7 @@
 
 #include <gtest/gtest.h>
 
-#include "gui/scene/actions/client_lookup.h"
+#include "gui/scene/actions/client_connections.h"
 #include "gui/scene/actions/context_actions.h"
 #include "gui/scene/actions/message_label.h"
 #include "script/console/interpreter.h"

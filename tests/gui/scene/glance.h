@@ -26,7 +26,7 @@ void hear_members(const sim::World& world, Statements& said);
 void ask_outlooks(const sim::World& world, Statements& said);
 void hear_clients(const sim::World& world, Statements& said);
 // requires: the others were heard
-void hear_story(const narration::Telling& telling, Statements& said);
+void hear_story(const narration::StepNarration& telling, Statements& said);
 // All that was told of the run so far. requires: the others were heard
 void hear_branch_summary(const narration::BranchSummary& branch_summary, Statements& said);
 // Does what menus offer now: nothing of that may be refused. `turn` chooses a few of all the rows.

@@ -3,7 +3,7 @@
 #include <charconv>
 
 #include "gui/scene/actions/context_actions.h"
-#include "gui/scene/actions/log_tail.h"
+#include "gui/scene/actions/raft_log_durability.h"
 #include "gui/scene/member_detail/storage_picture.h"
 #include "gui/scene/queries/inspect.h"
 #include "gui/scene/stage/cluster_summary.h"

@@ -112,7 +112,7 @@ void hear_branch_summary(const narration::BranchSummary& branch_summary, Stateme
   }
 }
 
-void hear_story(const narration::Telling& telling, Statements& said) {
+void hear_story(const narration::StepNarration& telling, Statements& said) {
   hear_sentence(telling.said, said);
   for (const narration::Sentence& one : telling.more) hear_sentence(one, said);
 }

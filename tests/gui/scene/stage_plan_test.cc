@@ -69,8 +69,8 @@ constexpr std::array kRooms{
     Room{"beside the guide at 1280x800", {952, 456}}, Room{"without a guide", {1280, 456}},
     Room{"beside the guide at 1024x700", {696, 356}}, Room{"at 1920x1080", {1592, 736}}};
 
-Headcount node_pool(std::size_t members, std::size_t clients) {
-  Headcount out{.members = members};
+StageCounts counts(std::size_t members, std::size_t clients) {
+  StageCounts out{.members = members};
   for (std::size_t i = 0; i < clients; ++i) out.clients.push_back(i % members);
   return out;
 }
@@ -83,7 +83,7 @@ TEST(StageLayout, NobodyCoversAnybody) {
         for (const std::size_t clients : {0U, 1U, 2U, 4U, 8U}) {
           SCOPED_TRACE(::testing::Message() << room.name << ", text " << scale << ", " << members
                                             << " members, " << clients << " clients");
-          const StageLayout plan = plan_stage(node_pool(members, clients), room.size, sizes);
+          const StageLayout plan = plan_stage(counts(members, clients), room.size, sizes);
           ASSERT_EQ(plan.seats.size(), members);
           ASSERT_EQ(plan.clients.size(), clients);
           expect_apart(plan, plan.sizes);
@@ -97,7 +97,7 @@ TEST(StageLayout, AClassesClusterIsWholeBesideTheGuide) {
   const Size room(952, 456);
   for (std::size_t members = 1; members <= 7; ++members) {
     for (const std::size_t clients : {0U, 1U, 3U, 4U}) {
-      const StageLayout plan = plan_stage(node_pool(members, clients), room, sizes_at(1));
+      const StageLayout plan = plan_stage(counts(members, clients), room, sizes_at(1));
       EXPECT_EQ(plan.size, room) << members << " members, " << clients << " clients";
     }
   }
@@ -107,7 +107,7 @@ TEST(StageLayout, AClassesClusterIsWholeBesideTheGuide) {
 TEST(StageLayout, ThreeMembersAreWholeWhereTheTextIsLarge) {
   for (const auto& [scale, height] : {std::pair(1.0, 300.0), {1.5, 320.0}, {2.0, 272.0}}) {
     const Size room(1266, height);
-    const StageLayout plan = plan_stage(node_pool(3, 1), room, sizes_at(scale));
+    const StageLayout plan = plan_stage(counts(3, 1), room, sizes_at(scale));
     EXPECT_EQ(plan.size, room) << "text " << scale;
     expect_apart(plan, plan.sizes);
   }
@@ -116,11 +116,11 @@ TEST(StageLayout, ThreeMembersAreWholeWhereTheTextIsLarge) {
 // Who stands below n1 isn't linked with it through its log.
 TEST(StageLayout, NoLinkPassesBehindALog) {
   for (const Room& room : kRooms) {
-    const StageLayout plan = plan_stage(node_pool(3, 1), room.size, sizes_at(1));
+    const StageLayout plan = plan_stage(counts(3, 1), room.size, sizes_at(1));
     for (std::size_t a = 0; a < 3; ++a) {
       for (std::size_t b = a + 1; b < 3; ++b) {
         const Line link = link_between(plan.seats[a], plan.seats[b]);
-        for (const StageSeat& seat : plan.seats) {
+        for (const ClientPlacement& seat : plan.seats) {
           EXPECT_FALSE(meets(seat.log, link)) << room.name << ", " << a + 1 << " and " << b + 1;
         }
       }
@@ -134,7 +134,7 @@ TEST(StageLayout, EachSideOfACutNetworkHasItsPanel) {
       for (const std::size_t clients : {0U, 1U, 3U}) {
         SCOPED_TRACE(::testing::Message()
                      << room.name << ", " << members << " members, " << clients << " clients");
-        Headcount who = node_pool(members, clients);
+        StageCounts who = counts(members, clients);
         for (std::size_t i = (members + 1) / 2; i < members; ++i) who.other_side.push_back(i);
         const StageSizes sizes = sizes_at(1);
         const StageLayout plan = plan_stage(who, room.size, sizes);
@@ -155,7 +155,7 @@ TEST(StageLayout, EachSideOfACutNetworkHasItsPanel) {
 TEST(StageLayout, OnAPhoneTheSidesOfACutNetworkStandAboveEachOther) {
   for (const std::size_t first_cut_off : {1U, 2U}) {
     for (const std::size_t clients : {0U, 1U, 3U}) {
-      Headcount who = node_pool(3, clients);
+      StageCounts who = counts(3, clients);
       for (std::size_t i = first_cut_off; i < 3; ++i) who.other_side.push_back(i);
 
       const StageLayout plan = plan_stage(who, Size(390, 470), sizes_at(1));
@@ -171,9 +171,9 @@ TEST(StageLayout, OnAPhoneTheSidesOfACutNetworkStandAboveEachOther) {
 }
 
 TEST(StageLayout, ALogHasRoomForEightEntriesWhereThereIsRoom) {
-  EXPECT_EQ(plan_stage(node_pool(3, 1), Size(952, 456), sizes_at(1)).slots, 8U);
-  EXPECT_EQ(plan_stage(node_pool(5, 1), Size(1280, 456), sizes_at(1)).slots, 8U);
-  EXPECT_GE(plan_stage(node_pool(7, 1), Size(696, 356), sizes_at(1)).slots, 3U);
+  EXPECT_EQ(plan_stage(counts(3, 1), Size(952, 456), sizes_at(1)).slots, 8U);
+  EXPECT_EQ(plan_stage(counts(5, 1), Size(1280, 456), sizes_at(1)).slots, 8U);
+  EXPECT_GE(plan_stage(counts(7, 1), Size(696, 356), sizes_at(1)).slots, 3U);
 }
 
 TEST(Places, AMessageLiesWhereItsDelayPutsItUnlessSomethingIsThere) {

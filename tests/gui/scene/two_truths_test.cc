@@ -182,7 +182,7 @@ TEST(TwoTruths, ARequestThatIsLostIsTold) {
   const sim::World before = stepping.interpreter.world();
   stepping.run("put hello world1 --via n1 &");
   const auto& run = stepping.interpreter.timeline();
-  const narration::Telling told =
+  const narration::StepNarration told =
       narration::tell(before, run.action_before(run.position()), stepping.interpreter.world());
   EXPECT_EQ(told.said.text,
             "c1 sends n1 a request: put hello world1. The link is cut, so it is lost.");

@@ -7,11 +7,11 @@
 #include <gtest/gtest.h>
 
 #include "base/text.h"
-#include "net/etcd/etcd_checks.h"
+#include "net/etcd/etcd_flag_validation.h"
 #include "net/etcd/etcd_server_options.h"
 #include "net/etcd/etcd_settings.h"
-#include "net/etcd/log_checks.h"
-#include "net/etcd/options/flag_rows.h"
+#include "net/etcd/log_flag_validation.h"
+#include "net/etcd/options/flag_table.h"
 #include "net/etcd/options/settings_file.h"
 #include "platform/files.h"
 #include "tests/net/programs.h"
@@ -160,13 +160,13 @@ std::string complaint(const Words& words, Version version = Version::V3_6) {
   return api_server ? "" : api_server.error().detail;
 }
 
-struct Complaint {
+struct SymptomAnswers {
   Words words;
   std::string said;
 };
 
-void expect_complaints(const std::vector<Complaint>& rows) {
-  for (const Complaint& row : rows) EXPECT_EQ(complaint(row.words), row.said);
+void expect_complaints(const std::vector<SymptomAnswers>& rows) {
+  for (const SymptomAnswers& row : rows) EXPECT_EQ(complaint(row.words), row.said);
 }
 
 TEST(EtcdServerOptions, ComplainsAsEtcdDoes) {

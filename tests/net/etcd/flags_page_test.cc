@@ -8,7 +8,7 @@
 #include <gtest/gtest.h>
 
 #include "base/text.h"
-#include "net/etcd/options/flag_rows.h"
+#include "net/etcd/options/flag_table.h"
 #include "source_dir.h"
 
 namespace orrery::etcd {
@@ -36,7 +36,7 @@ std::string section() {
       "`orrery etcd` reads flags, `ETCD_...` variables and `--config-file` like the release named\n"
       "by `--as`, and rejects flags that this release lacks. Without `--as` it accepts the flags\n"
       "of every version and logs those that 3.6 lacks. A flag that has no effect is logged once\n"
-      "if it is set. Generated from `core/net/etcd/options/flag_rows.cc` by\n"
+      "if it is set. Generated from `core/net/etcd/options/flag_table.cc` by\n"
       "`ORRERY_REWRITE=1 build/bin/etcd_test --gtest_filter='*FlagsPage*'`.\n\n"
       "| Flag | Versions | In Orrery |\n| --- | --- | --- |\n";
   for (const EtcdFlag& row : flag_rows()) {

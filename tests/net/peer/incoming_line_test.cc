@@ -46,7 +46,7 @@ class CalledMember {
     return caller_.heard();
   }
 
-  const PeerNews& news() const { return peer_context_.news; }
+  const PeerEvents& news() const { return peer_context_.news; }
 
  private:
   std::array<int, 2> ends_ = testing::connected_sockets();

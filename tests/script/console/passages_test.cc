@@ -19,7 +19,7 @@ Passage passage(const Process& from, const Process& to, Nanos time, Digest words
   return {.step = 1, .time = time, .from = from.id(), .to = to.id(), .words = words};
 }
 
-TEST(Passages, AClockThatIsAheadIsPutBack) {
+TEST(MatchedMessages, AClockThatIsAheadIsPutBack) {
   const Processes processes;
   const Process& a = processes.all[0];
   const Process& b = processes.all[1];
@@ -37,7 +37,7 @@ TEST(Passages, AClockThatIsAheadIsPutBack) {
 }
 
 // a was started again, and its later record is named first. Heartbeats are all alike.
-TEST(Passages, AlikeMessagesArriveInTheOrderOfTheirSending) {
+TEST(MatchedMessages, AlikeMessagesArriveInTheOrderOfTheirSending) {
   const Processes processes;
   const Process& a = processes.all[0];
   const Process& b = processes.all[1];
@@ -49,7 +49,7 @@ TEST(Passages, AlikeMessagesArriveInTheOrderOfTheirSending) {
   other.arrived = {passage(a, b, millis(1'001), 7), passage(a, b, millis(10'001), 7)};
   other.arrived.back().step = 2;
 
-  const Passages matched = match({later, earlier, other}, std::vector<Nanos>(3));
+  const MatchedMessages matched = match({later, earlier, other}, std::vector<Nanos>(3));
 
   EXPECT_EQ(matched.sent_at.at({2, 1}).record, 1U);
   EXPECT_EQ(matched.sent_at.at({2, 2}).record, 0U);

@@ -47,7 +47,7 @@ class Process {
     rpc::PutRequest request;
     request.key = Blob(key);
     request.value = Blob(key);
-    const client::ExternalClientAsk ask{
+    const client::ExternalClientRequest ask{
         .ticket = ticket, .via = 1, .request = rpc::Request(request), .token = {}};
     perform(sim::Submit{.client = 101, .command = client::ExternalClientCommand(ask)});
   }

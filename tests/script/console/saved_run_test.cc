@@ -6,7 +6,7 @@
 #include <gtest/gtest.h>
 
 #include "base/text.h"
-#include "script/console/runs/embedded_run.h"
+#include "script/console/runs/run_in_html.h"
 
 namespace orrery::lang {
 namespace {

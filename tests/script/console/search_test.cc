@@ -4,7 +4,7 @@
 #include <gtest/gtest.h>
 
 #include "script/console/state_exploration.h"
-#include "sim/world_content.h"
+#include "sim/state_fingerprint.h"
 #include "tests/script/console/console_fixture.h"
 
 namespace orrery::lang {

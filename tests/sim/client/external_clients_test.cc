@@ -13,7 +13,7 @@ using sim::testing::watch;
 
 sim::Submit ask(Ticket ticket, std::uint32_t via = 1) {
   return {1, ExternalClientCommand(
-                 ExternalClientAsk{.ticket = ticket, .via = via, .request = {}, .token = {}})};
+                 ExternalClientRequest{.ticket = ticket, .via = via, .request = {}, .token = {}})};
 }
 
 sim::Submit open_stream(Ticket ticket, std::uint32_t via = 1) {
@@ -50,9 +50,9 @@ TEST(ExternalClients, WhoWaitsForAMemberThatEndsIsToldSo) {
 
   fixture.from_member(1, server::ConnectionReset{});
 
-  const std::vector<ExternalClientNews> told = fixture.client.take_errands().told;
+  const std::vector<ExternalClientResponse> told = fixture.client.take_errands().told;
   ASSERT_EQ(told.size(), 2U);
-  for (const ExternalClientNews& one : told) {
+  for (const ExternalClientResponse& one : told) {
     EXPECT_NE(one.ticket, 3U) << "it waits for another member";
     EXPECT_TRUE(one.is_last);
     ASSERT_TRUE(one.error);

@@ -6,7 +6,7 @@
 
 #include <gtest/gtest.h>
 
-#include "sim/external_nodes.h"
+#include "sim/external_node_interface.h"
 #include "tests/sim/cluster.h"
 
 namespace orrery::sim {

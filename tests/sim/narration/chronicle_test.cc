@@ -1,7 +1,7 @@
 // A whole branch's landmarks, calls and stops; and how far one press of Step goes.
 #include <gtest/gtest.h>
 
-#include "course/scene_output.h"
+#include "course/script_output_format.h"
 #include "script/console/client_submission.h"
 #include "sim/narration/branch_summary.h"
 #include "sim/narration/step_granularity.h"

@@ -4,7 +4,7 @@
 #include <charconv>
 
 #include "base/text.h"
-#include "sim/narration/durable_entries.h"
+#include "sim/narration/entry_durability.h"
 
 namespace orrery::narration::testing {
 namespace {
@@ -198,7 +198,7 @@ std::string Judge::doubt(const Step& step, const Sentence& said) {
   return "sentences.txt has no such sentence";
 }
 
-std::vector<std::string> Judge::look_at(const Step& step, const Telling& telling) {
+std::vector<std::string> Judge::look_at(const Step& step, const StepNarration& telling) {
   std::vector<std::string> out;
   const auto object = [&](const Sentence& said, const std::string& why) {
     if (why.empty()) return;

@@ -84,14 +84,14 @@ struct Invariant {
   bool is_sound() const;
 };
 
-using Proof = bool (*)(const Invariant& invariant);
-const std::map<std::string_view, Proof>& raft_proofs();
-const std::map<std::string_view, Proof>& store_proofs();
+using AnswerReveal = bool (*)(const Invariant& invariant);
+const std::map<std::string_view, AnswerReveal>& raft_proofs();
+const std::map<std::string_view, AnswerReveal>& store_proofs();
 
 class Judge {
  public:
   // What is wrong with the telling, a line each.
-  std::vector<std::string> look_at(const Step& step, const Telling& telling);
+  std::vector<std::string> look_at(const Step& step, const StepNarration& telling);
 
   // How often each of readings() was told.
   const std::vector<std::size_t>& told() const { return told_; }

@@ -334,8 +334,8 @@ bool tells_how_far(const Invariant& c) {
 
 }  // namespace
 
-const std::map<std::string_view, Proof>& raft_proofs() {
-  static const std::map<std::string_view, Proof> all{
+const std::map<std::string_view, AnswerReveal>& raft_proofs() {
+  static const std::map<std::string_view, AnswerReveal> all{
       {"leads", leads},
       {"two-lead", two_lead},
       {"deposed", deposed},

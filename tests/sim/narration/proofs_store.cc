@@ -343,8 +343,8 @@ bool carries_everything(const Invariant& c) {
 
 }  // namespace
 
-const std::map<std::string_view, Proof>& store_proofs() {
-  static const std::map<std::string_view, Proof> all{
+const std::map<std::string_view, AnswerReveal>& store_proofs() {
+  static const std::map<std::string_view, AnswerReveal> all{
       {"holds-value", holds_value},
       {"holds-key-no-more", holds_key_no_more},
       {"holds-changes", holds_changes},

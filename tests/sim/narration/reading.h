@@ -8,7 +8,7 @@
 #include <string_view>
 #include <vector>
 
-#include "sim/narration/sentence_rule.h"
+#include "sim/narration/sentence_template.h"
 
 namespace orrery::narration::testing {
 

@@ -129,7 +129,7 @@ void tell_external_clients(const Look& look) {
   };
   submit(client::ExternalClientWatch{.ticket = 1, .via = 1, .request = create, .token = {}});
   tale.run(seconds(1));
-  submit(client::ExternalClientAsk{.ticket = 2, .via = 2, .request = put, .token = {}});
+  submit(client::ExternalClientRequest{.ticket = 2, .via = 2, .request = put, .token = {}});
   tale.run(seconds(1));
   // It wants no puts: the past has nothing for it.
   create.filters = {rpc::WatchFilter::NoPut};
@@ -137,7 +137,7 @@ void tell_external_clients(const Look& look) {
   submit(client::ExternalClientWatch{.ticket = 4, .via = 1, .request = create, .token = {}});
   tale.run(seconds(1));
   submit(client::ExternalClientRead{.ticket = 1, .bytes = 50});
-  submit(client::ExternalClientAsk{.ticket = 3, .via = 2, .request = put, .token = {}});
+  submit(client::ExternalClientRequest{.ticket = 3, .via = 2, .request = put, .token = {}});
   submit(client::ExternalClientEnd{.ticket = 3});
   submit(client::ExternalClientEnd{.ticket = 1});
   tale.run(seconds(1));
@@ -145,12 +145,12 @@ void tell_external_clients(const Look& look) {
     tale.perform(sim::Submit{10, client::ClientCommand(std::move(command))});
     tale.run(seconds(1));
   };
-  by_another(client::ExternalClientAsk{.ticket = 6, .via = 2, .request = put, .token = {}});
+  by_another(client::ExternalClientRequest{.ticket = 6, .via = 2, .request = put, .token = {}});
   by_another(client::ExternalClientLeft{});
   // Nobody can say whether this is done one day.
   tale.say("crash n1");
   tale.say("crash n3");
-  submit(client::ExternalClientAsk{.ticket = 5, .via = 2, .request = put, .token = {}});
+  submit(client::ExternalClientRequest{.ticket = 5, .via = 2, .request = put, .token = {}});
   tale.run(seconds(20));
 }
 

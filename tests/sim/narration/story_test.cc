@@ -5,7 +5,7 @@
 #include <gtest/gtest.h>
 
 #include "base/text.h"
-#include "sim/narration/sentence_rule.h"
+#include "sim/narration/sentence_template.h"
 #include "tests/sim/cluster.h"
 #include "tests/sim/narration/retell.h"
 #include "tests/sim/narration/special.h"
@@ -119,10 +119,10 @@ TEST(Judge, NoticesLies) {
                         {"learns-commit", "entry ", "entry 1"}};
   Judge judge;
   retime(file, [&](const Step& step) {
-    const Telling telling = tell(step.before, step.action, step.after);
+    const StepNarration telling = tell(step.before, step.action, step.after);
     std::erase_if(lies, [&](const Lie& lie) {
       if (telling.said.kind != lie.kind) return false;
-      Telling false_one{.said = telling.said, .more = {}};
+      StepNarration false_one{.said = telling.said, .more = {}};
       false_one.said.text = replaced(telling.said.text, lie);
       if (false_one.said.text == telling.said.text) return false;
       Judge other = judge;

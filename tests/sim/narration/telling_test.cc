@@ -18,7 +18,7 @@ using Lines = std::vector<std::string>;
 struct Audience {
   std::vector<Sentence> heard;
   const Look look = [this](const Step& step) {
-    const Telling telling = tell(step.before, step.action, step.after);
+    const StepNarration telling = tell(step.before, step.action, step.after);
     heard.push_back(telling.said);
     heard.insert(heard.end(), telling.more.begin(), telling.more.end());
   };
@@ -41,7 +41,7 @@ struct Audience {
   }
 };
 
-TEST(Telling, OnlyTheFirstMemberToCarryAnEntryOutMakesItNews) {
+TEST(StepNarration, OnlyTheFirstMemberToCarryAnEntryOutMakesItNews) {
   Audience audience;
   Tale tale({}, audience.look);
   tale.run(seconds(3));
@@ -58,7 +58,7 @@ TEST(Telling, OnlyTheFirstMemberToCarryAnEntryOutMakesItNews) {
   EXPECT_EQ(audience.kinds("compacted"), (Lines{"compacted-first", "compacted", "compacted"}));
 }
 
-TEST(Telling, EveryMemberSaysWhyItSkipsAnEntry) {
+TEST(StepNarration, EveryMemberSaysWhyItSkipsAnEntry) {
   Audience audience;
   Tale tale({}, audience.look);
   tale.run(seconds(3));
@@ -73,7 +73,7 @@ TEST(Telling, EveryMemberSaysWhyItSkipsAnEntry) {
 }
 
 // The followers' answers are lost for a moment; the next one is about all that they have.
-TEST(Telling, EntriesThatAreCommittedAtOnceAreToldAtOnce) {
+TEST(StepNarration, EntriesThatAreCommittedAtOnceAreToldAtOnce) {
   Audience audience;
   Tale tale({}, audience.look);
   tale.run(seconds(3));
@@ -98,7 +98,7 @@ TEST(Telling, EntriesThatAreCommittedAtOnceAreToldAtOnce) {
   EXPECT_TRUE(told->text.starts_with("Committed: entries ")) << told->text;
 }
 
-TEST(Telling, AWindowCanPointAtEverybodyWhoIsNamed) {
+TEST(StepNarration, AWindowCanPointAtEverybodyWhoIsNamed) {
   Audience audience;
   Tale tale({}, audience.look);
   tale.run(seconds(3));
@@ -111,7 +111,7 @@ TEST(Telling, AWindowCanPointAtEverybodyWhoIsNamed) {
             text("n{} votes for n{} in term 2.", told->about.members[0], told->about.members[1]));
 }
 
-TEST(Telling, AWatcherOfTheOldKindHearsWhatIsSetAndWhatIsDeleted) {
+TEST(StepNarration, AWatcherOfTheOldKindHearsWhatIsSetAndWhatIsDeleted) {
   Audience audience;
   Tale tale({}, audience.look);
   tale.run(seconds(3));

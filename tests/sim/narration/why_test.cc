@@ -83,7 +83,7 @@ class Asker {
     ASSERT_TRUE(run_.perform(step.action));
     const StepScene scene(step.before, step.action, step.after);
     const auto said = spoken_of(scene);
-    for (const Spoken& one : said) hear_beside(scene, one);
+    for (const MatchedSentence& one : said) hear_beside(scene, one);
     if (said.empty()) return;
     const std::string kind = without_names(because(scene, said.front()).text);
     if (++asked_[std::pair(said.front().row, kind)] > kAskedOften) return;
@@ -107,7 +107,7 @@ class Asker {
 
  private:
   // Some are only told behind another one.
-  void hear_beside(const StepScene& scene, const Spoken& one) {
+  void hear_beside(const StepScene& scene, const MatchedSentence& one) {
     if (!answered_.insert(one.row).second) return;
     const std::string answer = because(scene, one).text;
     if (answer.empty() || answer.find('{') != std::string::npos) {
@@ -197,7 +197,7 @@ Answer why_at_next(lang::Stepping& stepping, const std::set<std::string_view>& k
   for (int steps = 0; steps < 5'000; ++steps) {
     const sim::World before = run.world();
     stepping.run("step");
-    const Telling told = tell(before, run.action_before(run.position()), run.world());
+    const StepNarration told = tell(before, run.action_before(run.position()), run.world());
     if (kinds.contains(told.said.kind)) return why(run, run.position());
   }
   ADD_FAILURE() << "none of these was told";

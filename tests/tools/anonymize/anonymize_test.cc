@@ -180,7 +180,7 @@ TEST(Anonymizer, ARecordedProgram) {
   sim::Timeline timeline = played({"cluster 3", "settle"});
   std::uint64_t ticket = 0;
   const auto ask = [&](rpc::Request request) {
-    const client::ExternalClientAsk asked{
+    const client::ExternalClientRequest asked{
         .ticket = ++ticket, .via = 1, .request = std::move(request), .token = {}};
     ASSERT_TRUE(timeline.perform(
         sim::Submit{.client = 1, .command = client::ExternalClientCommand(asked)}));

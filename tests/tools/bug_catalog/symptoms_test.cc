@@ -10,7 +10,7 @@
 namespace orrery::lab {
 namespace {
 
-std::vector<std::string> cards_of(const Complaint& complaint) {
+std::vector<std::string> cards_of(const SymptomAnswers& complaint) {
   const auto found = suspects_of(complaint);
   EXPECT_TRUE(found) << found.error().detail;
   std::vector<std::string> out;
@@ -24,16 +24,16 @@ TEST(Symptoms, WhoKnowsNothingIsShownAll) {
 }
 
 TEST(Symptoms, AReleaseHasOnlyWhatItHad) {
-  const Complaint lost{
+  const SymptomAnswers lost{
       .seen = Symptom::Lost, .release = "v3.5.4", .restarted = true, .alone = true};
   EXPECT_EQ(cards_of(lost), (std::vector<std::string>{"B2", "B7"}));
-  const Complaint later{
+  const SymptomAnswers later{
       .seen = Symptom::Lost, .release = "3.5.17", .restarted = true, .alone = true};
   EXPECT_EQ(cards_of(later), std::vector<std::string>{"B3"});
 }
 
 TEST(Symptoms, WhatAKnownBugNeedsAndIsNotThereSpeaksAgainstIt) {
-  Complaint differ{.seen = Symptom::Differ, .release = "v3.4.3"};
+  SymptomAnswers differ{.seen = Symptom::Differ, .release = "v3.4.3"};
   EXPECT_EQ(std::ranges::count(cards_of(differ), "A2"), 1);
   differ.auth = false;
   EXPECT_EQ(std::ranges::count(cards_of(differ), "A2"), 0);

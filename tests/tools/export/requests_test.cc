@@ -55,7 +55,7 @@ TEST(Requests, TheTableHasWhatCameFromOutsideUpToTheCursor) {
                       .ticket = 1, .via = 1, .request = watch, .token = {}})}));
   ASSERT_TRUE(timeline.perform(
       sim::Submit{.client = 101,
-                  .command = client::ExternalClientCommand(client::ExternalClientAsk{
+                  .command = client::ExternalClientCommand(client::ExternalClientRequest{
                       .ticket = 2, .via = 1, .request = change(), .token = {}})}));
   const std::string watched =
       "step,client,member,request\r\n1,c101,n1,\"watch a, from revision 3\"\r\n";

@@ -5,7 +5,7 @@
 #include <gtest/gtest.h>
 
 #include "script/console/client_submission.h"
-#include "sim/narration/naming.h"
+#include "sim/narration/key_and_entry_format.h"
 #include "tools/export/formats.h"
 
 namespace orrery::narration {
@@ -36,7 +36,7 @@ TEST(RunTrace, KnowsOfEachLetterWhoSentItAndWhenItCame) {
   std::size_t heard = 0;
   for (const TracedStep& step : trace.steps) {
     if (step.heard < 0) continue;
-    const TracedLetter& letter = trace.letters[static_cast<std::size_t>(step.heard)];
+    const TracedMessage& letter = trace.letters[static_cast<std::size_t>(step.heard)];
     EXPECT_EQ(letter.came, step.position);
     ASSERT_TRUE(letter.sent > 0 && letter.sent < letter.came) << letter.words;
     const TracedStep& sender = trace.steps[letter.sent - 1];

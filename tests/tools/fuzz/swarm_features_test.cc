@@ -5,7 +5,7 @@
 #include <sstream>
 
 #include "tests/tools/fuzz/fuzz_fixture.h"
-#include "tools/fuzz/focus.h"
+#include "tools/fuzz/feature_focus.h"
 
 namespace orrery::fuzz {
 namespace {

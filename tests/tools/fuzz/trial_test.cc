@@ -2,7 +2,7 @@
 #include "script/console/interpreter.h"
 #include "script/language/script.h"
 #include "tests/tools/fuzz/fuzz_fixture.h"
-#include "tools/fuzz/checked_run.h"
+#include "tools/fuzz/invariant_checked_run.h"
 #include "tools/fuzz/scenario_player.h"
 
 namespace orrery::fuzz {

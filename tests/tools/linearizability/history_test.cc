@@ -224,7 +224,7 @@ TEST(Judge, ALongHistoryTakesMemoryByItsLength) {
   }
   const HistoryVerdict verdict = judge(one_by_one(30'000), {.bytes = 30'000});
   EXPECT_EQ(verdict.order, Order::NotKnown);
-  EXPECT_EQ(verdict.keys.at(0).shortage, Shortage::Memory);
+  EXPECT_EQ(verdict.keys.at(0).shortage, ExhaustedLimit::Memory);
 }
 
 TEST(Judge, OneBrokenKeyIsFoundBesideOneThatTakesTooLong) {

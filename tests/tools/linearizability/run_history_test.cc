@@ -18,7 +18,7 @@ class Asked {
   Asked() { rest(); }
 
   void ask(std::uint32_t client, rpc::Request request) {
-    const client::ExternalClientAsk ask{
+    const client::ExternalClientRequest ask{
         .ticket = ++ticket_, .via = 1, .request = std::move(request), .token = {}};
     perform(sim::Submit{.client = client, .command = client::ExternalClientCommand(ask)});
     rest();

@@ -1,7 +1,7 @@
 // Implements a generic protobuf encoder and decoder driven by a message's field list. A field's number is its
 // position in fields(), unless the message defines kNumbers. Zero and empty fields are omitted, but a non-optional
 // nested struct is always written, as in etcd's Go code. A message whose wire layout differs from its struct has a
-// StandIn adapter.
+// WireAdapter adapter.
 //   invariant: decoding an encoded value gives an equal value, and unknown fields are skipped.
 //   note: a field with the wrong wire type is rejected, as in etcd; libprotobuf treats it as unknown.
 //   from: protobuf's encoding guide
@@ -15,7 +15,7 @@
 #include <utility>
 #include <vector>
 
-#include "base/containers/one_of.h"
+#include "base/containers/tagged_union.h"
 #include "base/text.h"
 #include "proto/codec.h"
 #include "proto/codecs/enumerators.h"
@@ -30,9 +30,9 @@ inline constexpr std::string_view kName;
 // Specialised for a message M: a struct whose fields stand on the wire instead. It is made from an M, and value() gives
 // the M; one that can be empty is so before it is read.
 template <class M>
-struct StandIn {};
+struct WireAdapter {};
 template <class M>
-concept HasStandIn = !std::is_empty_v<StandIn<M>>;
+concept HasStandIn = !std::is_empty_v<WireAdapter<M>>;
 
 // A package where writes_zeros() is declared is one of etcd's in proto2: numbers and texts are written, zero or not.
 template <class M>
@@ -142,8 +142,8 @@ class FieldWriter {
       return !kZeros && raw(field) == 0;
     } else if constexpr (IsText<T>) {
       return field.empty() && !(kZeros && std::is_same_v<T, std::string>);
-    } else if constexpr (requires { StandIn<T>::is_left_out(field); }) {
-      return StandIn<T>::is_left_out(field);
+    } else if constexpr (requires { WireAdapter<T>::is_left_out(field); }) {
+      return WireAdapter<T>::is_left_out(field);
     } else {
       return false;
     }
@@ -187,7 +187,7 @@ constexpr bool numbers_ascend() {
 template <class Out, class M>
 void write_fields(Out& out, const M& message) {
   if constexpr (HasStandIn<M>) {
-    write_fields(out, StandIn<M>(message));
+    write_fields(out, WireAdapter<M>(message));
   } else {
     FieldWriter<Out, WritesZeros<M>> writer(out);
     if constexpr (numbers_ascend<M>()) {
@@ -233,10 +233,10 @@ class MessageReader {
   bool read(M& message) {
     if constexpr (HasStandIn<M>) {
       auto stand_in = [&] {
-        if constexpr (std::is_default_constructible_v<StandIn<M>>)
-          return StandIn<M>();
+        if constexpr (std::is_default_constructible_v<WireAdapter<M>>)
+          return WireAdapter<M>();
         else
-          return StandIn<M>(message);
+          return WireAdapter<M>(message);
       }();
       if (!read(stand_in)) return false;
       message = stand_in.value(faults_);

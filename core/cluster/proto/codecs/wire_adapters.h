@@ -39,11 +39,11 @@ void writes_zeros(const V2Request*);
 namespace orrery::wire {
 
 template <>
-struct StandIn<raftpb::Snapshot> {
+struct WireAdapter<raftpb::Snapshot> {
   Blob data;
   raftpb::SnapshotMetadata metadata;
 
-  explicit StandIn(const raftpb::Snapshot& from)
+  explicit WireAdapter(const raftpb::Snapshot& from)
       : data(from.data), metadata{from.conf_state, from.index, from.term} {}
 
   raftpb::Snapshot value(FirstFault&) const {
@@ -60,13 +60,13 @@ struct StandIn<raftpb::Snapshot> {
 
 // There is no record type 0, so that one that is missing is seen.
 template <>
-struct StandIn<walpb::Record> {
+struct WireAdapter<walpb::Record> {
   std::int64_t type = 0;
   std::uint32_t crc = 0;
   Blob data;
 
-  StandIn() = default;
-  explicit StandIn(const walpb::Record& from)
+  WireAdapter() = default;
+  explicit WireAdapter(const walpb::Record& from)
       : type(static_cast<std::int64_t>(from.type)), crc(from.crc), data(from.data) {}
 
   walpb::Record value(FirstFault& faults) const {
@@ -80,7 +80,7 @@ struct StandIn<walpb::Record> {
 
 // What a key is compared with has a field for each kind, of which one is there, zero or not.
 template <>
-struct StandIn<rpc::Compare> {
+struct WireAdapter<rpc::Compare> {
   using Version = Strong<struct VersionTag, std::int64_t>;
   using Create = Strong<struct CreateTag, std::int64_t>;
   using Mod = Strong<struct ModTag, std::int64_t>;
@@ -91,7 +91,7 @@ struct StandIn<rpc::Compare> {
   OneOf<std::monostate, Version, Create, Mod, Blob, LeaseId> against;
   Blob range_end;
 
-  explicit StandIn(const rpc::Compare& from)
+  explicit WireAdapter(const rpc::Compare& from)
       : result(from.result), target(from.target), key(from.key), range_end(from.range_end) {
     switch (target) {
       case rpc::CompareTarget::Version: against = Version(from.number); break;
@@ -116,12 +116,12 @@ struct StandIn<rpc::Compare> {
 };
 
 template <>
-struct StandIn<rpc::WatchRequest> {
+struct WireAdapter<rpc::WatchRequest> {
   OneOf<std::monostate, rpc::WatchCreateRequest, rpc::WatchCancelRequest, rpc::WatchProgressRequest>
       request;
 
-  StandIn() = default;
-  explicit StandIn(const rpc::WatchRequest& from) {
+  WireAdapter() = default;
+  explicit WireAdapter(const rpc::WatchRequest& from) {
     visit([this](const auto& held) { request = held; }, from);
   }
 

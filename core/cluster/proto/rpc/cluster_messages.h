@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "base/containers/one_of.h"
+#include "base/containers/tagged_union.h"
 #include "base/field_reflection.h"
 #include "base/strong_types.h"
 #include "proto/rpc/response_header.h"

@@ -10,7 +10,7 @@
 #include <vector>
 
 #include "base/blob.h"
-#include "base/containers/one_of.h"
+#include "base/containers/tagged_union.h"
 #include "base/field_reflection.h"
 #include "proto/mvccpb.h"
 #include "proto/rpc/auth_messages.h"

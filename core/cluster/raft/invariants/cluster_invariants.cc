@@ -106,7 +106,7 @@ Violations cluster_violations(Members members) {
   return out;
 }
 
-Violations ClusterRecord::observe(const RaftPast& before, const Raft& after) {
+Violations ClusterRecord::observe(const PreviousRaftState& before, const Raft& after) {
   Violations out;
   observe_entries(before, after, out);
   observe_commit(before, after, out);
@@ -137,7 +137,8 @@ void ClusterRecord::observe_leader(const Raft& after, Violations& out) {
   }
 }
 
-void ClusterRecord::observe_entries(const RaftPast& before, const Raft& after, Violations& out) {
+void ClusterRecord::observe_entries(const PreviousRaftState& before, const Raft& after,
+                                    Violations& out) {
   const Log& log = after.log();
   for (Index index = log.last_index(); index >= log.first_index(); --index) {
     const raftpb::Entry& entry = log.at(index);
@@ -155,7 +156,8 @@ void ClusterRecord::observe_entries(const RaftPast& before, const Raft& after, V
   }
 }
 
-void ClusterRecord::observe_commit(const RaftPast& before, const Raft& after, Violations& out) {
+void ClusterRecord::observe_commit(const PreviousRaftState& before, const Raft& after,
+                                   Violations& out) {
   const Log& log = after.log();
   const Index begin = std::max(before.committed() + 1, log.first_index());
   for (Index index = begin; index <= log.committed(); ++index) {

@@ -33,7 +33,7 @@ Violations cluster_violations(Members members);
 class ClusterRecord {
  public:
   // Records one step of one member. After a restart, `before` is default-constructed.
-  Violations observe(const RaftPast& before, const Raft& after);
+  Violations observe(const PreviousRaftState& before, const Raft& after);
 
   // The highest index that any member has committed.
   Index committed() const { return last_committed_; }
@@ -54,8 +54,8 @@ class ClusterRecord {
   };
 
   void observe_leader(const Raft& after, Violations& out);
-  void observe_entries(const RaftPast& before, const Raft& after, Violations& out);
-  void observe_commit(const RaftPast& before, const Raft& after, Violations& out);
+  void observe_entries(const PreviousRaftState& before, const Raft& after, Violations& out);
+  void observe_commit(const PreviousRaftState& before, const Raft& after, Violations& out);
 
   OrderedMap<Term, NodeId> leaders_;
   OrderedMap<EntryKey, Digest> entries_;  // every entry seen, with its predecessor's term

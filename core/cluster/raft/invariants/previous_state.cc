@@ -2,7 +2,7 @@
 
 namespace orrery::raft {
 
-RaftPast::RaftPast(const Raft& raft)
+PreviousRaftState::PreviousRaftState(const Raft& raft)
     : term_(raft.term()),
       vote_(raft.vote()),
       is_leader_(raft.is_leader()),
@@ -18,7 +18,7 @@ RaftPast::RaftPast(const Raft& raft)
   }
 }
 
-bool RaftPast::has(EntryId id) const {
+bool PreviousRaftState::has(EntryId id) const {
   if (id.index < first_ || id.index > last_) return false;
   const std::uint64_t back = last_ - id.index;
   return back < kKept && terms_.at(back) == id.term;

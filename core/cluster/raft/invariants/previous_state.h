@@ -1,4 +1,4 @@
-// RaftPast saves the few numbers from before a step that the per-step Raft invariants compare against. Keeping a full
+// PreviousRaftState saves the few numbers from before a step that the per-step Raft invariants compare against. Keeping a full
 // copy instead would force the member to copy everything that it modifies (copy-on-write).
 #pragma once
 
@@ -9,11 +9,11 @@
 
 namespace orrery::raft {
 
-class RaftPast {
+class PreviousRaftState {
  public:
   // As of a Raft{}.
-  RaftPast() = default;
-  RaftPast(const Raft& raft);  // NOLINT(google-explicit-constructor): it stands for it
+  PreviousRaftState() = default;
+  PreviousRaftState(const Raft& raft);  // NOLINT(google-explicit-constructor): it stands for it
 
   Term term() const { return term_; }
   NodeId vote() const { return vote_; }

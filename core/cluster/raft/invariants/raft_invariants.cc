@@ -103,7 +103,7 @@ Violations violations(const Raft& raft) {
   return invariants.take();
 }
 
-Violations step_violations(const RaftPast& before, const Raft& after) {
+Violations step_violations(const PreviousRaftState& before, const Raft& after) {
   const auto whom = [](NodeId id) { return id == kNobody ? "nobody" : words(id); };
   InvariantFilter invariants(after.id());
   invariants.holds(after.term() >= before.term(), "the term never falls",

@@ -13,6 +13,6 @@ namespace orrery::raft {
 Violations violations(const Raft& raft);
 
 // `before` and `after` are the same member, without a restart between them.
-Violations step_violations(const RaftPast& before, const Raft& after);
+Violations step_violations(const PreviousRaftState& before, const Raft& after);
 
 }  // namespace orrery::raft

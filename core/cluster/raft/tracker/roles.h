@@ -7,7 +7,7 @@
 #include <cstdint>
 #include <string_view>
 
-#include "base/containers/one_of.h"
+#include "base/containers/tagged_union.h"
 #include "base/field_reflection.h"
 #include "raft/tracker/progress.h"
 #include "raft/tracker/read_only.h"

@@ -19,7 +19,7 @@ namespace {
 
 using ApplyPhase = ApplyLane::Phase;
 
-const raftpb::Entry& entry_at_hand(const ApplyLane& lane) {
+const raftpb::Entry& current_entry(const ApplyLane& lane) {
   return lane.jobs.front()->entries[lane.next_entry];
 }
 
@@ -70,7 +70,7 @@ void trace(Context& context, const raftpb::Entry& entry) {
 void begin(Context& context) {
   VolatileState& run = context.run;
   ApplyLane& lane = run.apply;
-  const raftpb::Entry entry = entry_at_hand(lane);
+  const raftpb::Entry entry = current_entry(lane);
   lane.began = context.step.now();
   lane.what.clear();
   lane.request_id = 0;
@@ -281,7 +281,7 @@ void next_entry(Context& context) {
 void applied(Context& context) {
   VolatileState& run = context.run;
   ApplyLane& lane = run.apply;
-  const raftpb::Entry& entry = entry_at_hand(lane);
+  const raftpb::Entry& entry = current_entry(lane);
   run.applied = entry.index;
   run.applied_term = entry.term;
   // An entry that took no transaction counts as well; it reaches the file with the next commit.
@@ -343,7 +343,7 @@ Readiness apply_readiness(const ConstContext& look) {
   const ApplyLane& lane = look.run.apply;
   if (const auto around = readiness_around(look)) return *around;
   const bool begins = lane.phase == ApplyPhase::Begin;
-  const bool writes_members = begins && entry_at_hand(lane).type != raftpb::EntryType::Normal;
+  const bool writes_members = begins && current_entry(lane).type != raftpb::EntryType::Normal;
   if ((lane.phase == ApplyPhase::TakeTx || writes_members) && !batch_tx_is_free(look)) {
     return kBlocked;
   }

@@ -22,9 +22,9 @@
 #include "server/cluster_plan.h"
 #include "server/effects.h"
 #include "server/lane.h"
-#include "server/lanes/commit_frame.h"
+#include "server/lanes/backend_commit.h"
 #include "server/lanes/snapshot_install.h"
-#include "watch/notify_rounds.h"
+#include "watch/event_delivery_progress.h"
 
 namespace orrery::server {
 
@@ -62,15 +62,15 @@ inline constexpr std::size_t kTraces = 1000;
 // * Notify     take the watch store's lock; find the synced watchers; with none, End follows in the same phase
 // * SendWatch  one send to one watcher's channel
 // * End        readers see the changes, and the store's revision moves on; both locks released
-//   Commit     (commit_frame.h) the store's file is saved, when the batch is full or must be forced
+//   Commit     (backend_commit.h) the store's file is saved, when the batch is full or must be forced
 // * Applied    set the applied index, whatever the outcome
 // * Wake       hand the answer to the waiting handler
 // and around the entries of a job:
 //   Install       (snapshot_install.h) a snapshot that the leader sent, before them
 //   Decide        (only when it is time for a snapshot) once raft's storage has all that is applied
-//   CommitFirst   (commit_frame.h) the store's file before a snapshot, so that its consistent index is not behind
+//   CommitFirst   (backend_commit.h) the store's file before a snapshot, so that its consistent index is not behind
 //   AwaitSnapshot (from 3.6 on) until the snapshot is made
-//   CommitMerge   (commit_frame.h) the store's file before a follower gets it
+//   CommitMerge   (backend_commit.h) the store's file before a follower gets it
 //   Merge         raft's MsgSnap and the store's file as it is now go on their way together
 struct ApplyLane {
   enum class Phase : std::uint8_t {

@@ -2,7 +2,7 @@
 // goroutine. Proposals that a member makes on its own also get one. Writes go through Raft. A serializable read is
 // served immediately, and a linearizable one waits for the read lane. handler_lane.cc has the KV service, and the
 // other handler files have Lease, Auth, Cluster and Maintenance.
-//   also in: call_checks.cc and the other handler_*.cc, as said below
+//   also in: request_checks.cc and the other handler_*.cc, as said below
 //   from: etcd server/etcdserver/v3_server.go (Put, Range, processInternalRaftRequestOnce)
 #pragma once
 
@@ -18,8 +18,8 @@
 #include "proto/raftpb.h"
 #include "proto/rpc/rpc.h"
 #include "server/lane.h"
-#include "server/lanes/commit_frame.h"
-#include "server/lanes/defrag_frame.h"
+#include "server/lanes/backend_commit.h"
+#include "server/lanes/backend_defrag.h"
 #include "server/packet.h"
 
 namespace orrery::server {
@@ -49,8 +49,8 @@ struct SnapshotStream {
 //   Forward        ask the leader instead (waits for one)
 //   WaitPeer       until the leader answers, or it is time to ask again
 //   WaitLeader     until the leadership has moved, looked at each tick
-//   Defrag         (defrag_frame.h) the file is copied into a new one, all locks held
-//   SnapshotCommit (commit_frame.h) what is pending goes into the file
+//   Defrag         (backend_defrag.h) the file is copied into a new one, all locks held
+//   SnapshotCommit (backend_commit.h) what is pending goes into the file
 //   SnapshotSend   one message of the file
 // * Answer         send, and end
 struct HandlerLane {
@@ -122,7 +122,7 @@ std::uint64_t begin_own_call(Context& context, rpc::Request request);
 // Tells the cluster that this member is out of space; `wakes`: the waiter to be told afterwards, 0 = none.
 void raise_no_space(Context& context, std::uint64_t wakes);
 
-// -- call_checks.cc
+// -- request_checks.cc
 // Authenticates, authorizes and validates the call, and fills in `who`.
 Result<void> check_call(Context& context, HandlerLane& handler);
 // Old releases have no words of the wire for what the maintenance calls refuse.

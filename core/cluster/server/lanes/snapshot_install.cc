@@ -13,14 +13,14 @@ namespace {
 using InstallPhase = InstallFrame::Phase;
 
 // Returns the Raft snapshot from the apply lane's job. The keys are in the db file that came with it.
-const raftpb::Snapshot& snapshot_at_hand(const VolatileState& run) {
+const raftpb::Snapshot& current_snapshot(const VolatileState& run) {
   return run.apply.jobs.front()->snapshot;
 }
 
 // No commit may run until the new store is in place, or a page of the old file could be written to the new one.
 void rename(Context& context, InstallFrame& frame) {
   VolatileState& run = context.run;
-  const raftpb::Snapshot& snapshot = snapshot_at_hand(run);
+  const raftpb::Snapshot& snapshot = current_snapshot(run);
   if (snapshot.index <= run.applied) {
     context.step.panic("unexpected leader snapshot from outdated index");
   }
@@ -83,14 +83,14 @@ void recover_logged(VolatileState& run, const raftpb::Snapshot& snapshot) {
 void replace_members(Context& context, InstallFrame& frame) {
   recover_membership(context);
   meet_members(context);
-  recover_logged(context.run, snapshot_at_hand(context.run));
+  recover_logged(context.run, current_snapshot(context.run));
   frame.phase = InstallPhase::Finish;
 }
 
 // Only now does the member count as having applied so far: reads and tokens that waited for it go on.
 void finish(Context& context) {
   VolatileState& run = context.run;
-  const raftpb::Snapshot& snapshot = snapshot_at_hand(run);
+  const raftpb::Snapshot& snapshot = current_snapshot(run);
   recover_position(run, snapshot);
   for (const std::uint64_t no : run.waiting_tokens) context.touch_handler(no);
   context.note("has the snapshot at {}, revision {}", snapshot.index.value(),

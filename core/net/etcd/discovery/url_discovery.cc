@@ -53,7 +53,7 @@ Result<Roll> look_at(KeyService& service) {
 class Meeting {
  public:
   Meeting(const JoiningMember& self, KeyService service,
-          const std::function<void(const DiscoveryNews& news)>& tell)
+          const std::function<void(const DiscoveryLogLine& news)>& tell)
       : self_(&self),
         service_(std::move(service)),
         tell_(&tell),
@@ -132,7 +132,7 @@ class Meeting {
 
   const JoiningMember* self_;
   KeyService service_;
-  const std::function<void(const DiscoveryNews& news)>* tell_;
+  const std::function<void(const DiscoveryLogLine& news)>* tell_;
   std::string url_;  // of the service, as a field of the log
   std::set<std::string> known_;
   Retries retries_;
@@ -145,7 +145,7 @@ tl::unexpected<Error> no_place(std::string_view why) {
 }
 
 Result<std::vector<std::string>> meet_others(
-    const JoiningMember& self, const std::function<void(const DiscoveryNews& news)>& tell) {
+    const JoiningMember& self, const std::function<void(const DiscoveryLogLine& news)>& tell) {
   auto service = KeyService::at(self.url, self.proxy);
   return service ? Meeting(self, std::move(*service), tell).join() : fail(service.error());
 }

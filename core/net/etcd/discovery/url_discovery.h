@@ -20,7 +20,7 @@ struct JoiningMember {
 };
 
 // A line of the log, as EtcdLog::say has it.
-struct DiscoveryNews {
+struct DiscoveryLogLine {
   bool is_warning = false;
   std::string words;
   std::string fields;
@@ -29,7 +29,7 @@ struct DiscoveryNews {
 
 // What all members say of themselves, the first first. Errors: Unmapped, in etcd's words.
 Result<std::vector<std::string>> meet_others(
-    const JoiningMember& self, const std::function<void(const DiscoveryNews& news)>& tell);
+    const JoiningMember& self, const std::function<void(const DiscoveryLogLine& news)>& tell);
 
 // etcd's words for a service that has no place for a member.
 tl::unexpected<Error> no_place(std::string_view why);

@@ -30,7 +30,7 @@ std::span<const CommandRow> lab_commands();
 
 // The rows of legacy_command_table().
 CommandRow claims_command();
-CommandRow door_command();
+CommandRow listen_command();
 
 // Of what kind a member's binary is: flags of cluster and of restart.
 inline constexpr std::array kBinaryFlags{

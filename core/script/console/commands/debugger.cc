@@ -11,7 +11,7 @@
 #include "script/console/interpreter.h"
 #include "script/language/parser.h"
 #include "script/language/text/duration.h"
-#include "sim/narration/naming.h"
+#include "sim/narration/key_and_entry_format.h"
 
 namespace orrery::lang {
 namespace {

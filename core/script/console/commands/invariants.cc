@@ -6,7 +6,7 @@
 #include "script/console/commands/command_groups.h"
 #include "script/console/interpreter.h"
 #include "script/language/text/duration.h"
-#include "sim/narration/naming.h"
+#include "sim/narration/key_and_entry_format.h"
 
 namespace orrery::lang {
 

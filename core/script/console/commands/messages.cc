@@ -7,7 +7,7 @@
 #include "script/console/commands/command_groups.h"
 #include "script/console/commands/name_lookup.h"
 #include "script/console/fault_actions.h"
-#include "script/console/show/settled.h"
+#include "script/console/show/quiescence_check.h"
 #include "script/console/show/world_terms.h"
 #include "sim/external_node/dispatch.h"
 

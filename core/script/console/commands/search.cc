@@ -46,7 +46,7 @@ constexpr std::size_t kPlaces = 24;
 Result<void> futures(Interpreter& on, const Arguments& arguments) {
   const Expression bad = arguments.expression("CONDITION");
   const std::uint64_t count = arguments.count("N", kFutures);
-  const auto found = fates_of(on.timeline(), bad, kPlaces, count, on.progress_callback());
+  const auto found = outcomes_of(on.timeline(), bad, kPlaces, count, on.progress_callback());
   if (!found) return fail(found.error());
   const std::vector<FaultOutcome>& fates = *found;
   // The position with the largest change from the previous one.

@@ -10,7 +10,7 @@
 #include "script/console/interpreter.h"
 #include "script/console/release_options.h"
 #include "script/language/help.h"
-#include "sim/narration/naming.h"
+#include "sim/narration/key_and_entry_format.h"
 
 namespace orrery::lang {
 
@@ -82,7 +82,7 @@ Result<CommandBody> cluster(const Arguments& arguments) {
       .compact_hash_check = arguments.duration("--compact-hash-check-time").value_or(Nanos(0)),
       .lease_checkpoints = arguments.is_on("--experimental-enable-lease-checkpoint"),
       .program = arguments.text("--program"),
-      .says_quirk = arguments.has("--quirk")};
+      .names_bug = arguments.has("--quirk")};
 }
 
 Result<void> save(Interpreter& on, const Arguments& arguments) {
@@ -240,7 +240,7 @@ constexpr std::array kSessionCommands{
 
 }  // namespace
 
-CommandRow door_command() {
+CommandRow listen_command() {
   return {.name = "door",
           .group = Group::Session,
           .usage = "(open [N] | here | close)",

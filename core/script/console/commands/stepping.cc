@@ -7,13 +7,13 @@
 #include "script/console/commands/command_groups.h"
 #include "script/console/interpreter.h"
 #include "script/console/show/describe.h"
-#include "script/console/show/settled.h"
+#include "script/console/show/quiescence_check.h"
 #include "script/console/show/show_story.h"
 #include "script/language/expression/evaluate.h"
 #include "script/language/parser.h"
 #include "script/language/text/duration.h"
 #include "script/language/text/scanner.h"
-#include "sim/narration/naming.h"
+#include "sim/narration/key_and_entry_format.h"
 #include "sim/narration/step_granularity.h"
 
 namespace orrery::lang {

@@ -35,7 +35,7 @@ std::span<const CommandRow> command_table() {
 }
 
 std::span<const CommandRow> legacy_command_table() {
-  static const std::array kLegacy{claims_command(), door_command()};
+  static const std::array kLegacy{claims_command(), listen_command()};
   return kLegacy;
 }
 

@@ -8,8 +8,8 @@
 #include "script/console/debugger/server_log.h"
 #include "script/console/show/describe.h"
 #include "script/language/text/ascii.h"
-#include "sim/look_up.h"
 #include "sim/narration/narration.h"
+#include "sim/world_lookups.h"
 
 namespace orrery::lang {
 namespace {

@@ -167,7 +167,7 @@ class Joiner {
     if (is_early(at)) ++unsent_;
     set_links(no, at);
     const sim::Action action =
-        sim::Joined::common_action(world(), no, records_[at.record].actions[at.step]);
+        sim::MergedCluster::common_action(world(), no, records_[at.record].actions[at.step]);
     const auto done = timeline_.perform(action);
     if (!done) return give_up(no, at, done.error());
     ++done_[at.record];
@@ -282,7 +282,7 @@ class Joiner {
 
   std::vector<RecordedMember> records_;
   std::vector<Nanos> ahead_;
-  Passages passages_;
+  MatchedMessages passages_;
   std::vector<NodeId> ids_;           // n1 first
   std::vector<std::size_t> current_;  // likewise: the record that it is in
   sim::Timeline timeline_;

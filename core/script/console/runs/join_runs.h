@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "base/result.h"
-#include "script/console/runs/member_record.h"
+#include "script/console/runs/member_recording.h"
 #include "sim/timeline.h"
 
 namespace orrery::lang {

@@ -74,8 +74,8 @@ std::vector<Nanos> clock_differences(const std::vector<RecordedMember>& records)
   return out;
 }
 
-Passages match(const std::vector<RecordedMember>& records, const std::vector<Nanos>& ahead) {
-  Passages out;
+MatchedMessages match(const std::vector<RecordedMember>& records, const std::vector<Nanos>& ahead) {
+  MatchedMessages out;
   std::map<NodeId, Nanos> ends;
   for (std::size_t i = 0; i < records.size(); ++i) {
     Nanos& end = ends[records[i].member()];

@@ -9,7 +9,7 @@
 #include <utility>
 #include <vector>
 
-#include "script/console/runs/member_record.h"
+#include "script/console/runs/member_recording.h"
 
 namespace orrery::lang {
 
@@ -21,7 +21,7 @@ struct RecordStep {
   friend auto operator<=>(const RecordStep&, const RecordStep&) = default;
 };
 
-struct Passages {
+struct MatchedMessages {
   std::map<RecordStep, RecordStep> sent_at;  // maps each delivery to its send
   // What a step has sent and what never came, though the addressee's record goes on; and to whom something came
   std::map<RecordStep, std::vector<Passage>> lost;
@@ -33,6 +33,6 @@ struct Passages {
 // reference.
 std::vector<Nanos> clock_differences(const std::vector<RecordedMember>& records);
 
-Passages match(const std::vector<RecordedMember>& records, const std::vector<Nanos>& ahead);
+MatchedMessages match(const std::vector<RecordedMember>& records, const std::vector<Nanos>& ahead);
 
 }  // namespace orrery::lang

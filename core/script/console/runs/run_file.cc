@@ -2,13 +2,13 @@
 
 #include <string>
 
+#include "base/orrery_version.h"
 #include "base/strings/excerpt.h"
 #include "base/text.h"
-#include "base/version_string.h"
 #include "script/console/client_submission.h"
 #include "script/console/runs/incremental_save.h"
 #include "script/language/command.h"
-#include "sim/look_up.h"
+#include "sim/world_lookups.h"
 
 namespace orrery::lang {
 

@@ -56,7 +56,7 @@ void each_setting(AnySettings& of, F&& f) {
 // The switches that only runs of Orrery 0.1 have.
 template <class AnyModel, class F>
 void each_legacy_switch(AnyModel& of, F&& f) {
-  f("stock-details", of.stock_details);
+  f("stock-details", of.etcd_details);
   f("guards-renewals", of.guards_renewals);
   f("asks-fewer", of.asks_fewer);
   f("drops-ended-lanes", of.drops_ended_lanes);

@@ -5,7 +5,7 @@
 #include "base/strings/excerpt.h"
 #include "base/strings/split.h"
 #include "base/text.h"
-#include "script/console/runs/embedded_run.h"
+#include "script/console/runs/run_in_html.h"
 #include "script/console/runs/saved_run.h"
 #include "script/language/text/encoding.h"
 #include "script/language/text/source_location.h"

@@ -9,8 +9,8 @@
 #include "script/console/show/world_terms.h"
 #include "script/language/text/duration.h"
 #include "sim/external_node/dispatch.h"
-#include "sim/look_up.h"
-#include "sim/narration/naming.h"
+#include "sim/narration/key_and_entry_format.h"
+#include "sim/world_lookups.h"
 #include "watch/explain_match.h"
 
 namespace orrery::lang {

@@ -8,7 +8,7 @@
 #include "base/text.h"
 #include "datadir/entry_payload.h"
 #include "script/console/show/world_terms.h"
-#include "sim/narration/naming.h"
+#include "sim/narration/key_and_entry_format.h"
 
 namespace orrery::lang {
 

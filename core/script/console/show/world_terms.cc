@@ -9,8 +9,8 @@
 #include "base/strings/excerpt.h"
 #include "base/strings/split.h"
 #include "base/text.h"
-#include "script/console/show/settled.h"
-#include "script/console/show/watch_terms.h"
+#include "script/console/show/quiescence_check.h"
+#include "script/console/show/watch_expressions.h"
 #include "script/language/expression/expression_terms.h"
 
 namespace orrery::lang {

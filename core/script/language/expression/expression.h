@@ -13,7 +13,7 @@
 #include <string_view>
 #include <vector>
 
-#include "base/containers/one_of.h"
+#include "base/containers/tagged_union.h"
 #include "base/strong_types.h"
 #include "script/language/expression/value.h"
 #include "script/language/text/scanner.h"
@@ -146,11 +146,11 @@ Result<Expression> parse_invariant(std::string_view text, Temporal temporal = Te
 std::string to_text(const Expression& expression);
 
 // An expression parsed from a whole string, and whether its value is a duration.
-struct Filling {
+struct ParsedExpression {
   Expression expression;
   bool is_duration = false;
 };
-Result<Filling> parse_filling(std::string_view text);
+Result<ParsedExpression> parse_filling(std::string_view text);
 
 // Whether the expression uses the term with this name.
 bool has_term(const Expression& expression, std::string_view name);

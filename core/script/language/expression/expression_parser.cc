@@ -356,7 +356,7 @@ Result<Expression> parse_invariant(std::string_view text, Temporal temporal) {
   return expression;
 }
 
-Result<Filling> parse_filling(std::string_view text) {
+Result<ParsedExpression> parse_filling(std::string_view text) {
   const SourceLine line{.file = "expression", .number = 1, .text = std::string(text)};
   ExpressionParser parser((Scanner(line)));
   const auto root = parser.root();
@@ -367,7 +367,8 @@ Result<Filling> parse_filling(std::string_view text) {
   if (parser.offset() < line.text.size()) {
     return fail_at(line.place(parser.offset()), "expected the end of the expression");
   }
-  return Filling{.expression = std::move(expression), .is_duration = type->kind == Kind::Duration};
+  return ParsedExpression{.expression = std::move(expression),
+                          .is_duration = type->kind == Kind::Duration};
 }
 
 bool has_term(const Expression& expression, std::string_view name) {

@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "base/containers/one_of.h"
+#include "base/containers/tagged_union.h"
 
 namespace orrery::lang {
 

@@ -95,10 +95,10 @@ bool Shell::is_whole(const SourceLine& line) {
   return !is_for_shell(line) || !goes_on(line.text);
 }
 
-Result<Understood> Shell::read(const SourceLine& typed, std::uint32_t members) {
-  if (members != members_) machines_ = Machines(members);
+Result<TranslatedCommand> Shell::read(const SourceLine& typed, std::uint32_t members) {
+  if (members != members_) machines_ = ExampleHosts(members);
   members_ = members;
-  Understood out;
+  TranslatedCommand out;
   SourceLine line = typed;
   Looks looks = as_it_looks(joined_lines(line.text));
   line.text = std::move(looks.text);
@@ -127,7 +127,7 @@ void Shell::take_printed(std::string_view output) {
 }
 
 // Handles a line that is a plain command or pasted sample output.
-void Shell::take_own(SourceLine line, Understood& out) {
+void Shell::take_own(SourceLine line, TranslatedCommand& out) {
   const bool may_be_shown = after_prompt_ || is_known_output(line.text) ||
                             std::ranges::find(printed_, line.text) != printed_.end();
   if (may_be_shown && !parse_command(line)) {
@@ -139,7 +139,7 @@ void Shell::take_own(SourceLine line, Understood& out) {
 }
 
 // [NAME=value ...] [program ...]
-Result<void> Shell::take(const SourceLine& command, Understood& out) {
+Result<void> Shell::take(const SourceLine& command, TranslatedCommand& out) {
   if (is_synopsis(command)) {
     Scanner program(command);
     program.skip();

@@ -10,7 +10,7 @@
 #include <vector>
 
 #include "base/result.h"
-#include "script/language/shell/known_programs.h"
+#include "script/language/shell/shell_command_translation.h"
 #include "script/language/text/source_location.h"
 
 namespace orrery::lang {
@@ -24,18 +24,18 @@ class Shell {
 
   // `members` is the cluster size.
   // requires: the line is complete, or the input has ended
-  Result<Understood> read(const SourceLine& line, std::uint32_t members);
+  Result<TranslatedCommand> read(const SourceLine& line, std::uint32_t members);
   // Remembers the last output, so that the same lines in pasted documentation are not taken for commands.
   void take_printed(std::string_view output);
 
  private:
-  void take_own(SourceLine line, Understood& out);
-  Result<void> take(const SourceLine& command, Understood& out);
+  void take_own(SourceLine line, TranslatedCommand& out);
+  Result<void> take(const SourceLine& command, TranslatedCommand& out);
   Result<SourceLine> expanded(const SourceLine& line) const;
   std::optional<std::string> value_of(std::string_view name) const;
 
   Variables variables_;
-  Machines machines_{0};
+  ExampleHosts machines_{0};
   std::vector<std::string> printed_;  // the last answer, line by line
   std::uint32_t members_ = 0;
   bool after_prompt_ = false;  // the last command followed "$ ", so sample output may come next

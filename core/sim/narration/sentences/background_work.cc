@@ -1,7 +1,7 @@
 // Sentences for the lanes other than Raft and apply: backend commits, compaction, watchers, reads, leases, snapshots
 // and request handlers.
-#include "sim/narration/finders.h"
-#include "sim/narration/naming.h"
+#include "sim/narration/key_and_entry_format.h"
+#include "sim/narration/sentence_conditions.h"
 
 namespace orrery::narration {
 namespace {
@@ -144,7 +144,7 @@ void tell_work(const StepScene& s, Values& v) {
   if (s.on_lane(LaneKind::Raft) && !names_sent && !ready_of(s).entries.empty()) {
     v.set_span("e", ready_of(s).entries.front().index, ready_of(s).entries.back().index);
   }
-  const raftpb::Entry* entry = s.on_lane(LaneKind::Apply) ? entry_in_hand(s.was->apply) : nullptr;
+  const raftpb::Entry* entry = s.on_lane(LaneKind::Apply) ? current_entry(s.was->apply) : nullptr;
   if (entry != nullptr) v.set_span("e", entry->index, entry->index);
   if (const HandlerLane* handler = handler_of(s)) {
     tell_client(handler->client, v);

@@ -1,6 +1,6 @@
 // Sentences for clients, both simulated and external: responses, errors, timeouts and watch events.
-#include "sim/narration/finders.h"
-#include "sim/narration/naming.h"
+#include "sim/narration/key_and_entry_format.h"
+#include "sim/narration/sentence_conditions.h"
 
 namespace orrery::narration {
 namespace {
@@ -17,7 +17,7 @@ struct Ended {
 
 // Returns the call of an external client that finished in this step.
 std::optional<Ended> ended_external_client(const StepScene& s) {
-  for (const client::ExternalClientNews& told : s.after.told()) {
+  for (const client::ExternalClientResponse& told : s.after.told()) {
     const auto* call = s.client_was->external_clients().calls().find(told.ticket);
     if (call == nullptr || !told.is_last) continue;
     const auto* response = get_if<rpc::Response>(&told.what);

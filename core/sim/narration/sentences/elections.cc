@@ -1,8 +1,8 @@
 // Sentences for leader election (section 5.2 of the Raft paper): timeouts, PreVote, RequestVote and stepping down.
 #include <algorithm>
 
-#include "sim/narration/finders.h"
-#include "sim/narration/naming.h"
+#include "sim/narration/key_and_entry_format.h"
+#include "sim/narration/sentence_conditions.h"
 
 namespace orrery::narration {
 namespace {

@@ -3,8 +3,8 @@
 
 #include "base/text.h"
 #include "sim/external_node/event_summary.h"
-#include "sim/narration/finders.h"
-#include "sim/narration/naming.h"
+#include "sim/narration/key_and_entry_format.h"
+#include "sim/narration/sentence_conditions.h"
 
 namespace orrery::narration {
 namespace {
@@ -83,7 +83,7 @@ bool program_repeats(const StepScene& s, Values& /*v*/) {
 bool program_answers(const StepScene& s, Values& v) {
   const ProgramState* was = program_in(s.before, s.member);
   if (s.act<sim::Reply>() == nullptr || was == nullptr) return false;
-  const external_node::ToldEvent told = external_node::told_event(was->next_event());
+  const external_node::EventSummary told = external_node::told_event(was->next_event());
   const std::string said = external_node::first_message(s.act<sim::Reply>()->said);
   if (told.on != "message" || said.empty()) return false;
   v.set("m", told.who);

@@ -1,6 +1,6 @@
 // Sentences for a message that reaches a member and causes no outcome with a sentence of its own.
-#include "sim/narration/finders.h"
-#include "sim/narration/naming.h"
+#include "sim/narration/key_and_entry_format.h"
+#include "sim/narration/sentence_conditions.h"
 
 namespace orrery::narration {
 namespace {

@@ -1,9 +1,9 @@
 // Sentences for user actions (requests, crashes, restarts), for client retries and for members that stop.
 #include "compat/release.h"
 #include "sim/invariants/member_invariants.h"
-#include "sim/narration/durable_entries.h"
-#include "sim/narration/finders.h"
-#include "sim/narration/naming.h"
+#include "sim/narration/entry_durability.h"
+#include "sim/narration/key_and_entry_format.h"
+#include "sim/narration/sentence_conditions.h"
 
 namespace orrery::narration {
 namespace {
@@ -14,7 +14,7 @@ using sim::submitted;
 
 bool asks(const StepScene& s, Values& v) {
   if (const auto* external_client =
-          sim::external_client_submitted<client::ExternalClientAsk>(s.action)) {
+          sim::external_client_submitted<client::ExternalClientRequest>(s.action)) {
     v.set_member("m", external_client->via);
     v.set("what", request_words(external_client->request));
     return true;

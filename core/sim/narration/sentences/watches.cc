@@ -1,6 +1,6 @@
 // Sentences for watchers as they move between synced, unsynced and victims, and for the end of a ReadIndex round.
-#include "sim/narration/finders.h"
-#include "sim/narration/naming.h"
+#include "sim/narration/key_and_entry_format.h"
+#include "sim/narration/sentence_conditions.h"
 
 namespace orrery::narration {
 namespace {

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "sim/narration/durable_entries.h"
+#include "sim/narration/entry_durability.h"
 #include "sim/replay.h"
 
 namespace orrery::narration {

@@ -12,8 +12,8 @@
 #include <utility>
 #include <vector>
 
-#include "sim/look_up.h"
 #include "sim/timeline.h"
+#include "sim/world_lookups.h"
 
 namespace orrery::narration {
 

@@ -1,7 +1,7 @@
 // Finds the causes of client responses, timeouts and lost writes.
 #include <algorithm>
 
-#include "sim/narration/durable_entries.h"
+#include "sim/narration/entry_durability.h"
 #include "sim/narration/why/causal_chain.h"
 #include "sim/narration/why/failure_reasons.h"
 

@@ -1,7 +1,7 @@
 // Finds the causes of a member's own steps, lane by lane.
 #include <algorithm>
 
-#include "sim/narration/finders.h"
+#include "sim/narration/sentence_conditions.h"
 #include "sim/narration/why/causal_chain.h"
 #include "sim/narration/why/failure_reasons.h"
 
@@ -118,8 +118,8 @@ Trail::Steps Trail::of_apply_lane(std::size_t position, std::uint32_t member) {
   if (!lane.jobs.front()->snapshot.empty()) {
     return {committed(position, member, lane.jobs.front()->snapshot.index)};
   }
-  if (entry_in_hand(lane) == nullptr) return {};
-  const std::size_t commit = committed(position, member, entry_in_hand(lane)->index);
+  if (current_entry(lane) == nullptr) return {};
+  const std::size_t commit = committed(position, member, current_entry(lane)->index);
   if (lane.phase == server::ApplyLane::Phase::Applied && lane.error) {
     return {commit, of_refusal(position, member, lane.error->code)};
   }

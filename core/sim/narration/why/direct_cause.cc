@@ -4,10 +4,10 @@
 #include <algorithm>
 #include <array>
 
-#include "sim/narration/durable_entries.h"
-#include "sim/narration/finders.h"
+#include "sim/narration/entry_durability.h"
+#include "sim/narration/key_and_entry_format.h"
 #include "sim/narration/list_format.h"
-#include "sim/narration/naming.h"
+#include "sim/narration/sentence_conditions.h"
 #include "sim/narration/why/failure_reasons.h"
 
 namespace orrery::narration {
@@ -45,7 +45,7 @@ bool goes_with_lease(const StepScene& s, Values& /*v*/) {
 
 // Sets {what} to the request in the entry being applied.
 bool names_entry(const StepScene& s, Values& v) {
-  const raftpb::Entry* entry = entry_in_hand(s.was->apply);
+  const raftpb::Entry* entry = current_entry(s.was->apply);
   if (entry == nullptr) return false;
   v.set("what", entry_words(s.after, *entry));
   return true;
@@ -252,7 +252,7 @@ std::span<const Because> better_answers() {
   return kBetterAnswers;
 }
 
-Reason because(const StepScene& scene, const Spoken& said) {
+Reason because(const StepScene& scene, const MatchedSentence& said) {
   for (const Because& one : kBetterAnswers) {
     if (one.kind != said.row->kind) continue;
     Values values = said.values;

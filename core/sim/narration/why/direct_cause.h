@@ -5,7 +5,7 @@
 #include <span>
 #include <string_view>
 
-#include "sim/narration/sentence_rule.h"
+#include "sim/narration/sentence_template.h"
 
 namespace orrery::narration {
 
@@ -23,6 +23,6 @@ struct Reason {
 };
 
 // requires: `said` is one of spoken_of(scene)
-Reason because(const StepScene& scene, const Spoken& said);
+Reason because(const StepScene& scene, const MatchedSentence& said);
 
 }  // namespace orrery::narration

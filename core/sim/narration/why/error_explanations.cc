@@ -2,9 +2,9 @@
 #include <algorithm>
 #include <array>
 
-#include "sim/look_up.h"
-#include "sim/narration/naming.h"
+#include "sim/narration/key_and_entry_format.h"
 #include "sim/narration/why/failure_reasons.h"
+#include "sim/world_lookups.h"
 
 namespace orrery::narration {
 namespace {

@@ -1,11 +1,11 @@
 // Declares the finders that explain why a request was rejected or got no response.
 // Unless noted otherwise, each sets {reason-why} to a whole sentence, and returns false if the step shows no reason.
-//   in: error_explanations.cc, obstacles.cc
+//   in: error_explanations.cc, blocking_faults.cc
 #pragma once
 
 #include <cstdint>
 
-#include "sim/narration/sentence_rule.h"
+#include "sim/narration/sentence_template.h"
 
 namespace orrery::narration {
 
@@ -16,7 +16,7 @@ bool explains_refusal(const StepScene& s, Values& v);
 // Explains why a member panicked or failed to start.
 bool explains_panic(const StepScene& s, Values& v);
 
-// -- obstacles.cc
+// -- blocking_faults.cc
 
 // Explains a client's failure: its member is down, partitioned or without a quorum.
 bool names_obstacle(const StepScene& s, Values& v);

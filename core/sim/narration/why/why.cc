@@ -7,8 +7,8 @@
 #include <utility>
 
 #include "base/text.h"
-#include "sim/narration/durable_entries.h"
-#include "sim/narration/naming.h"
+#include "sim/narration/entry_durability.h"
+#include "sim/narration/key_and_entry_format.h"
 #include "sim/narration/why/causal_chain.h"
 #include "sim/narration/why/direct_cause.h"
 
@@ -26,7 +26,7 @@ struct Found {
   int weight = 0;  // the lowest weights are dropped first
 };
 
-Telling telling_at(Trail& trail, std::size_t position) {
+StepNarration telling_at(Trail& trail, std::size_t position) {
   return tell(trail.at(position - 1), trail.action(position), trail.at(position));
 }
 
@@ -144,7 +144,7 @@ Answer why(const sim::Timeline& timeline, std::size_t position) {
             .what_if = {}};
   Trail trail(timeline);
   const StepScene scene(trail.at(position - 1), trail.action(position), trail.at(position));
-  const std::vector<Spoken> said = spoken_of(scene);
+  const std::vector<MatchedSentence> said = spoken_of(scene);
   if (said.empty()) return {};
   Reason reason = because(scene, said.front());
   Answer out{.text = std::move(reason.text), .causes = {}, .what_if = {}};

@@ -10,7 +10,7 @@
 #include "base/field_reflection.h"
 #include "mvcc/compaction.h"
 #include "server/lane.h"
-#include "server/lanes/commit_frame.h"
+#include "server/lanes/backend_commit.h"
 
 namespace orrery::server {
 

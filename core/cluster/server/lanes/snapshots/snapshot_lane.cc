@@ -16,7 +16,7 @@ using SnapshotPhase = SnapshotLane::Phase;
 
 constexpr std::uint64_t kMemorySnapshotEvery = 100;  // etcd 3.6: memorySnapshotCount
 
-const SnapshotJob& job_at_hand(const SnapshotLane& lane) {
+const SnapshotJob& current_job(const SnapshotLane& lane) {
   return *lane.jobs.front();
 }
 
@@ -29,7 +29,7 @@ void end_job(SnapshotLane& lane) {
 // A snapshot that came from a leader meanwhile is newer: then this one is not needed.
 void create(Context& context) {
   VolatileState& run = context.run;
-  const SnapshotJob& job = job_at_hand(run.snapshot);
+  const SnapshotJob& job = current_job(run.snapshot);
   const auto made = run.raft.storage().create_snapshot(job.snapshot.index, job.snapshot.conf_state,
                                                        job.snapshot.data);
   if (!context.step.guards()(made.has_value(), "raft's storage holds no newer snapshot",
@@ -43,7 +43,7 @@ void create(Context& context) {
 void write_file(Context& context) {
   SnapshotLane& lane = context.run.snapshot;
   const auto path =
-      wal::write_snap(context.member.edit_disk(), kSnapDir, job_at_hand(lane).snapshot);
+      wal::write_snap(context.member.edit_disk(), kSnapDir, current_job(lane).snapshot);
   must(context, path, "failed to save snapshot");
   lane.path = *path;
   lane.due = context.when_synced();
@@ -58,7 +58,7 @@ void sync_file(Context& context) {
 
 void record(Context& context) {
   SnapshotLane& lane = context.run.snapshot;
-  const raftpb::Snapshot& made = job_at_hand(lane).snapshot;
+  const raftpb::Snapshot& made = current_job(lane).snapshot;
   must(context,
        context.run.wal.write_snapshot(context.member.edit_disk(),
                                       {made.index, made.term, made.conf_state}),
@@ -70,7 +70,7 @@ void record(Context& context) {
 void sync_snapshot_record(Context& context) {
   must(context, context.run.wal.sync(context.member.edit_disk()), "failed to sync the WAL");
   context.note("has a snapshot at {} on disk",
-               job_at_hand(context.run.snapshot).snapshot.index.value());
+               current_job(context.run.snapshot).snapshot.index.value());
   context.run.snapshot.phase = SnapshotPhase::Release;
 }
 
@@ -83,7 +83,7 @@ Index compact_to(const Context& context, Index snapshot) {
 
 void compact(Context& context) {
   VolatileState& run = context.run;
-  const Index index = job_at_hand(run.snapshot).snapshot.index;
+  const Index index = current_job(run.snapshot).snapshot.index;
   const bool none_under_way =
       context.step.guards()(run.snap_send.transfers.empty(), "no snapshot is on its way",
                             {{"on their way", run.snap_send.transfers.size()}});
@@ -222,7 +222,7 @@ void run_snapshot(Context& context) {
     case SnapshotPhase::Record: return record(context);
     case SnapshotPhase::SyncRecord: return sync_snapshot_record(context);
     case SnapshotPhase::Release:
-      release_snapshot(context, job_at_hand(lane).snapshot.index);
+      release_snapshot(context, current_job(lane).snapshot.index);
       lane.phase = SnapshotPhase::Compact;
       return;
     case SnapshotPhase::Compact: return compact(context);

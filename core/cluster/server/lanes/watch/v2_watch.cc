@@ -1,4 +1,4 @@
-// Serves the v2 watch API: it accepts long polls and answers them with the events of finished transactions.
+// ListenerRole the v2 watch API: it accepts long polls and answers them with the events of finished transactions.
 // from: etcd v2store watcher_hub.go
 #include "base/text.h"
 #include "server/context.h"

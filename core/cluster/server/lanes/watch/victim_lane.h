@@ -7,7 +7,7 @@
 
 #include "base/field_reflection.h"
 #include "server/lane.h"
-#include "watch/notify_rounds.h"
+#include "watch/event_delivery_progress.h"
 
 namespace orrery::server {
 

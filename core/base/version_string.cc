@@ -1,9 +1,0 @@
-#include "base/version_string.h"
-
-namespace orrery {
-
-std::string_view release() {
-  return ORRERY_RELEASE;
-}
-
-}  // namespace orrery

@@ -1,0 +1,134 @@
+#include "cli/cluster_monitor_poll.h"
+
+#include <algorithm>
+#include <string_view>
+
+#include "base/text.h"
+#include "cli/print.h"
+#include "script/etcdctl/text_table.h"
+
+namespace orrery::cli {
+
+namespace {
+
+constexpr int kNotCompared = 3;
+
+// Hashes are comparable only at the same revision and the same compaction revision.
+bool is_comparable(const MemberSample& a, const MemberSample& b) {
+  return a.hash_revision != 0 && a.hash_revision == b.hash_revision && a.compacted == b.compacted;
+}
+
+bool differ(const MemberSample& a, const MemberSample& b) {
+  return is_comparable(a, b) && a.hash != b.hash;
+}
+
+void add_gauge(std::string& out, std::string_view name, std::string_view help) {
+  out += text("# HELP {} {}\n# TYPE {} gauge\n", name, help, name);
+}
+
+}  // namespace
+
+bool is_whole(const Round& round) {
+  return round.compared == round.samples.size();
+}
+
+// Counts the largest group of mutually comparable responses.
+void count_compared(Round& round) {
+  for (const MemberSample& one : round.samples) {
+    if (!one.trouble.empty()) continue;
+    const auto fits = [&](const MemberSample& other) {
+      return other.trouble.empty() && is_comparable(one, other);
+    };
+    const auto fitting = std::ranges::count_if(round.samples, fits);
+    round.compared = std::max(round.compared, static_cast<std::size_t>(fitting));
+  }
+}
+
+void judge(Round& round, const MonitorOptions& options) {
+  std::uint64_t newest = 0;
+  for (const MemberSample& one : round.samples) newest = std::max(newest, one.applied);
+  for (std::size_t i = 0; i < round.samples.size(); ++i) {
+    MemberSample& one = round.samples[i];
+    if (!one.trouble.empty()) {
+      round.alerts.push_back(text("{}: {}", one.endpoint, one.trouble));
+      continue;
+    }
+    const auto behind = static_cast<std::int64_t>(newest - one.applied);
+    one.late_rounds = behind > options.tolerance ? one.late_rounds + 1 : 0;
+    if (one.late_rounds >= options.rounds) {
+      round.alerts.push_back(text("{} is {} entries behind, {} rounds in a row", one.endpoint,
+                                  behind, one.late_rounds));
+    }
+    for (std::size_t j = 0; j < i; ++j) {
+      const MemberSample& other = round.samples[j];
+      if (!differ(one, other)) continue;
+      round.diverged = true;
+      round.alerts.push_back(text("{} and {} DIFFER at revision {}: {:x} and {:x}", other.endpoint,
+                                  one.endpoint, one.hash_revision, other.hash, one.hash));
+    }
+  }
+}
+
+// A gRPC connection error is too long for a column, so it appears in the alert instead.
+std::string table_of(const Round& round) {
+  std::vector<std::vector<std::string>> rows;
+  for (const MemberSample& one : round.samples) {
+    const bool answered = one.trouble.empty();
+    rows.push_back({one.endpoint, answered ? one.version : "-",
+                    answered && one.member == one.leader ? "leader" : "",
+                    answered ? std::to_string(one.revision) : "-",
+                    answered ? std::to_string(one.applied) : "-",
+                    answered ? std::to_string(one.keys) : "-",
+                    answered ? text("{:x} at {}", one.hash, one.hash_revision) : "-",
+                    one.auth_revision ? std::to_string(*one.auth_revision) : "-",
+                    answered || one.is_connected ? one.trouble : "no connection"});
+  }
+  return lang::table_text(
+      {"ENDPOINT", "VERSION", "ROLE", "REVISION", "APPLIED", "KEYS", "HASH", "AUTH REV", "TROUBLE"},
+      rows);
+}
+
+std::string metrics_of(const Round& round) {
+  std::string out;
+  add_gauge(out, "orrery_monitor_up", "Whether the endpoint has answered.");
+  for (const MemberSample& one : round.samples) {
+    out += text("orrery_monitor_up{{endpoint=\"{}\"}} {}\n", one.endpoint,
+                one.trouble.empty() ? 1 : 0);
+  }
+  add_gauge(out, "orrery_monitor_revision", "The newest revision of the endpoint.");
+  for (const MemberSample& one : round.samples) {
+    out += text("orrery_monitor_revision{{endpoint=\"{}\"}} {}\n", one.endpoint, one.revision);
+  }
+  add_gauge(out, "orrery_monitor_keys", "The number of its keys.");
+  for (const MemberSample& one : round.samples) {
+    out += text("orrery_monitor_keys{{endpoint=\"{}\"}} {}\n", one.endpoint, one.keys);
+  }
+  add_gauge(out, "orrery_monitor_auth_revision", "The number of its changes to users and roles.");
+  for (const MemberSample& one : round.samples) {
+    if (!one.auth_revision) continue;
+    out += text("orrery_monitor_auth_revision{{endpoint=\"{}\"}} {}\n", one.endpoint,
+                *one.auth_revision);
+  }
+  add_gauge(out, "orrery_monitor_diverged", "Whether two endpoints differ.");
+  out += text("orrery_monitor_diverged {}\n", round.diverged ? 1 : 0);
+  return out;
+}
+
+int status_of_round(const Round& round) {
+  const bool nobody = std::ranges::all_of(
+      round.samples, [](const MemberSample& one) { return !one.trouble.empty(); });
+  if (nobody) return kWrongUse;
+  if (round.diverged) return kDoesNotHold;
+  return is_whole(round) ? kHolds : kNotCompared;
+}
+
+std::string verdict_of(const Round& round) {
+  const std::size_t all = round.samples.size();
+  if (round.diverged) return "They differ.\n";
+  if (is_whole(round)) return all == 1 ? "There is only one to ask.\n" : "They agree.\n";
+  if (round.compared < 2) return text("None of the {} could be compared.\n", all);
+  return text("{} of {} could be compared, and agree; of the others nothing is known.\n",
+              round.compared, all);
+}
+
+}  // namespace orrery::cli

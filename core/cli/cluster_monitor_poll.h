@@ -1,0 +1,52 @@
+// Holds the endpoints' responses from one round of `orrery monitor`, and the conclusions drawn from them.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "cli/cluster_monitor.h"
+
+namespace orrery::cli {
+
+struct MemberSample {
+  std::string endpoint;
+  std::string trouble;       // empty = it has answered
+  bool is_connected = true;  // it responded, possibly with an error
+  std::string version;
+  std::uint64_t member = 0;
+  std::uint64_t leader = 0;
+  std::int64_t revision = 0;
+  std::uint64_t applied = 0;  // entries of the log
+  std::int64_t keys = 0;
+  std::optional<std::uint64_t> auth_revision;  // none = this release does not report it
+  std::int64_t compacted = 0;
+  std::int64_t hash_revision = 0;  // 0 = no hash available
+  std::uint32_t hash = 0;
+  std::int64_t late_rounds = 0;
+};
+
+struct Round {
+  std::vector<MemberSample> samples;
+  std::vector<std::string> alerts;
+  bool diverged = false;
+  // The number of members whose hashes were comparable.
+  std::size_t compared = 0;
+};
+
+// Whether all members could be compared.
+bool is_whole(const Round& round);
+// Determines which members lag and whose hashes differ.
+// requires: `late_rounds` is carried over from the previous round
+void judge(Round& round, const MonitorOptions& options);
+void count_compared(Round& round);
+
+std::string table_of(const Round& round);
+// As Prometheus reads it.
+std::string metrics_of(const Round& round);
+// What the table means, in a sentence.
+std::string verdict_of(const Round& round);
+int status_of_round(const Round& round);
+
+}  // namespace orrery::cli

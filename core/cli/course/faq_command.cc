@@ -1,0 +1,88 @@
+// Implements `orrery ask`, which answers a common question about etcd by playing a scenario and handing control to
+// the user at the key moment.
+#include <filesystem>
+#include <system_error>
+
+#include "base/text.h"
+#include "cli/commands.h"
+#include "cli/print.h"
+#include "cli/repl.h"
+#include "cli/script_terminal_io.h"
+#include "course/faq.h"
+#include "course/script_player.h"
+#include "platform/temp_directory.h"
+#include "platform/terminal.h"
+
+namespace orrery::cli {
+
+namespace {
+
+namespace fs = std::filesystem;
+
+// Some answers write a member's disk and load it again. They use a temporary folder, not the working directory.
+class OwnFolder {
+ public:
+  OwnFolder() : before_(fs::current_path()) {
+    std::error_code refused;
+    if (!own_.folder().empty()) fs::current_path(own_.folder(), refused);
+    is_entered_ = !own_.folder().empty() && !refused;
+  }
+
+  OwnFolder(const OwnFolder&) = delete;
+  OwnFolder& operator=(const OwnFolder&) = delete;
+
+  ~OwnFolder() {
+    std::error_code ignored;
+    fs::current_path(before_, ignored);
+  }
+
+  bool is_entered() const { return is_entered_; }
+
+ private:
+  platform::TempDirectory own_;
+  fs::path before_;
+  bool is_entered_ = false;
+};
+
+int list(const std::vector<lab::Question>& questions) {
+  if (questions.empty()) {
+    return stopped({Errc::WrongUse, "there is no folder labs/questions here or above"});
+  }
+  for (const lab::Question& one : questions) out(text("{:>3}  {}\n", one.number, one.text));
+  out("\n`orrery ask 1` simulates the answer to the first question and then opens the console.\n");
+  return kHolds;
+}
+
+}  // namespace
+
+int ask(const std::vector<std::string>& words) {
+  const std::vector<lab::Question> questions = lab::all_questions();
+  if (words.empty()) return list(questions);
+  const auto question = lab::find_question(joined(words, " "), questions);
+  if (!question) return stopped(question.error());
+  auto play = lab::Play::open(fs::absolute(question->file));
+  if (!play) return stopped(play.error());
+  const lab::Style style = terminal_style();
+  out(question->text + "\n");
+  {
+    const OwnFolder folder;
+    if (!folder.is_entered()) {
+      return stopped(
+          {Errc::Io, "no folder can be made for the answer; TMPDIR names another place"});
+    }
+    narration::Reasons reasons;
+    while (!play->done()) {
+      const lab::LabScene scene = play->next();
+      if (!tell_scene(scene, *play, style, reasons)) return kHolds;
+      if (scene.outcome.error) return stopped(*scene.outcome.error);
+    }
+  }
+  if (!platform::is_terminal(platform::StandardStream::In)) return kHolds;
+  Conversation conversation(play->session(), style);
+  if (!conversation.take("jump here")) return conversation.status();
+  return conversation.converse(
+      "This is the moment that matters. `forward` continues the run, `why` explains the last step, "
+      "and\nany new action starts a branch; `help` lists the commands, `quit` ends.\n");
+}
+
+}  // namespace orrery::cli

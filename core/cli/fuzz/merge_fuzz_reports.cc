@@ -1,0 +1,133 @@
+#include "cli/fuzz/merge_fuzz_reports.h"
+
+#include <map>
+#include <optional>
+#include <string_view>
+
+#include "base/json.h"
+#include "base/strings/excerpt.h"
+#include "base/strings/split.h"
+#include "base/text.h"
+#include "platform/files.h"
+#include "script/language/text/encoding.h"
+#include "sim/narration/key_and_entry_format.h"
+
+namespace orrery::cli {
+namespace {
+
+// What all parts of a campaign have in common.
+struct Campaign {
+  std::string release;
+  std::string world;
+  std::string seeds;
+  std::uint64_t shards = 1;
+
+  friend bool operator==(const Campaign&, const Campaign&) = default;
+};
+
+std::string to_text(const Campaign& one) {
+  return text("Orrery {}, {}, seeds {}, {}", one.release,
+              one.world.empty() ? "the usual world" : one.world, one.seeds,
+              narration::count_words(one.shards, "part"));
+}
+
+struct Merge {
+  MergedFuzzReport out;
+  std::multimap<std::uint64_t, std::string> violations;  // by seed
+  std::optional<Campaign> campaign;
+  std::string first;                           // the first file, which defined the campaign
+  std::map<std::uint64_t, std::string> parts;  // by number: the file
+};
+
+Result<void> take_sum(Merge& merge, const std::string& file, const Json& line) {
+  const auto shard = parse_shard(line.value("shard", "1/1"));
+  if (!shard) return fail(shard.error());
+  const Campaign campaign{.release = line.value("release", ""),
+                          .world = line.value("world", ""),
+                          .seeds = line.value("range", ""),
+                          .shards = shard->of};
+  if (merge.campaign && *merge.campaign != campaign) {
+    return fail(Errc::WrongUse,
+                text("{} and {} come from fuzzing runs with different options: {}; {}", merge.first,
+                     file, to_text(*merge.campaign), to_text(campaign)));
+  }
+  const auto [known, is_new] = merge.parts.emplace(shard->no, file);
+  if (!is_new) {
+    return fail(Errc::WrongUse, text("{} and {} are both part {} of {}", known->second, file,
+                                     shard->no, shard->of));
+  }
+  if (!merge.campaign) merge.first = file;
+  merge.campaign = campaign;
+  merge.out.seeds += line.value("seeds", std::uint64_t{0});
+  merge.out.steps += line.value("steps", std::uint64_t{0});
+  merge.out.seconds += line.value("seconds", 0.0);
+  return {};
+}
+
+tl::unexpected<Error> no_line(const std::string& file, std::size_t number, std::string_view line) {
+  return fail(Errc::Syntax,
+              text("{}:{}: expected a line that `orrery fuzz --json` writes, found {}", file,
+                   number, excerpt(line)));
+}
+
+Result<void> take_file(Merge& merge, const std::string& file) {
+  const auto read = platform::read_file(file);
+  if (!read) return fail(read.error());
+  const std::string bytes = lang::utf8_text(*read);
+  const std::vector<std::string_view> lines = lines_in(bytes);
+  bool ends = false;
+  for (std::size_t i = 0; i < lines.size(); ++i) {
+    if (lines[i].empty()) continue;
+    const Json line = parse_json(lines[i]);
+    const bool is_cut = line.is_discarded() && i + 1 == lines.size() && !bytes.ends_with('\n');
+    if (is_cut) break;
+    if (!line.is_object() || !(line.contains("claim") || line.contains("seeds"))) {
+      return no_line(file, i + 1, lines[i]);
+    }
+    try {
+      if (line.contains("claim")) {
+        merge.violations.emplace(line.value("seed", std::uint64_t{0}), lines[i]);
+        continue;
+      }
+      if (const auto taken = take_sum(merge, file, line); !taken) return taken;
+      ends = true;
+    } catch (const Json::type_error&) {
+      return no_line(file, i + 1, lines[i]);
+    }
+  }
+  if (!ends) {
+    merge.out.remarks.push_back(
+        text("{} was cut short: what it had found counts, how many seeds it had looked at is not "
+             "known",
+             file));
+  }
+  return {};
+}
+
+}  // namespace
+
+Result<Shard> parse_shard(const std::string& word) {
+  const std::size_t slash = word.find('/');
+  const auto no = whole_number(word.substr(0, slash));
+  const auto of = whole_number(word.substr(slash + 1));
+  if (slash != word.npos && no && of && *no >= 1 && *no <= *of) return Shard{*no, *of};
+  return fail(Errc::WrongUse,
+              text("--shard {}: expected K/N, as 2/8 for the second of eight", quoted(word)));
+}
+
+Result<MergedFuzzReport> merge_fuzz_reports(const std::vector<std::string>& files) {
+  Merge merge;
+  for (const std::string& file : files) {
+    const auto taken = take_file(merge, file);
+    if (!taken) return fail(taken.error());
+  }
+  for (auto& [seed, line] : merge.violations) merge.out.violations.push_back(line);
+  const std::uint64_t shards = merge.campaign ? merge.campaign->shards : 0;
+  for (std::uint64_t no = 1; no <= shards; ++no) {
+    if (merge.parts.contains(no)) continue;
+    merge.out.remarks.push_back(text("part {} of {} is missing or incomplete", no, shards));
+  }
+  return std::move(merge.out);
+}
+
+}  // namespace orrery::cli

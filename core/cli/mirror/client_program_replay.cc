@@ -1,0 +1,22 @@
+#include "cli/mirror/client_program_replay.h"
+
+#include <algorithm>
+
+namespace orrery::cli {
+
+std::vector<ProgramCalls::Asked> ProgramCalls::take(const sim::World& world, Nanos until) {
+  std::vector<Asked> out;
+  for (const auto& [no, client] : world.clients()) {
+    if (client->programs().empty()) continue;
+    for (const auto& [number, call] : client->calls()) {
+      const bool is_told = call.program != 0 && call.answer && *call.returned <= until;
+      if (!is_told || !taken_.emplace(no, number).second) continue;
+      const client::Program* program = client->programs().find(call.program);
+      out.push_back({.program = program == nullptr ? "a program" : program->line, .call = call});
+    }
+  }
+  std::ranges::stable_sort(out, {}, [](const Asked& one) { return *one.call.returned; });
+  return out;
+}
+
+}  // namespace orrery::cli

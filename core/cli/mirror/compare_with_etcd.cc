@@ -1,0 +1,382 @@
+#include "cli/mirror/compare_with_etcd.h"
+
+#include <chrono>
+#include <cstdint>
+#include <limits>
+#include <map>
+#include <memory>
+#include <optional>
+#include <thread>
+#include <utility>
+#include <vector>
+
+#include "base/text.h"
+#include "cli/mirror/client_program_replay.h"
+#include "cli/mirror/mirrorable_commands.h"
+#include "cli/mirror/real_cluster_client.h"
+#include "cli/print.h"
+#include "course/file_session.h"
+#include "net/etcd/serving/release_flag.h"
+#include "proto/codec.h"
+#include "proto/rpc/methods.h"
+#include "proto/rpc/rpc.h"
+#include "script/console/client_submission.h"
+#include "script/console/interpreter.h"
+#include "script/console/show/world_terms.h"
+#include "script/language/parser.h"
+#include "script/language/script.h"
+#include "sim/world_lookups.h"
+
+namespace orrery::cli {
+
+namespace {
+
+using Clock = std::chrono::steady_clock;
+using net::Lines;
+using Kind = MirrorKind;
+
+constexpr Nanos kLongestWait = seconds(60);
+constexpr Nanos kEventTimeout = seconds(3);
+constexpr Nanos kSurplusTimeout = millis(200);
+
+// Makes the call complete before the next command, even if the script runs it in the background.
+lang::Command in_foreground(lang::Command command) {
+  if (auto* plain = get_if<lang::PlainCommand>(&command.body)) {
+    plain->arguments.leave_out("--background");
+  }
+  return command;
+}
+
+// A watch that exists both in the simulator and on the real cluster.
+struct Pair {
+  std::uint32_t line = 0;
+  std::string words;
+  std::unique_ptr<net::GrpcClientStream> stream;  // null = refused
+  Lines heard;                                    // of the cluster
+};
+
+// "created" alone says nothing.
+void add_heard(Lines& to, const Lines& lines) {
+  constexpr std::string_view kCreated = "created: true";
+  for (std::string line : lines) {
+    if (line == kCreated) continue;
+    if (line.starts_with("created: true, ")) line.erase(0, kCreated.size() + 2);
+    to.push_back(std::move(line));
+  }
+}
+
+class Mirror {
+ public:
+  Mirror(const MirrorOptions& options, MirroredCluster cluster)
+      : options_(options), cluster_(std::move(cluster)) {}
+
+  int play(const lang::Script& script) {
+    for (const lang::Command* command : lab::commands_of(script)) perform(*command);
+    finish();
+    err(text("orrery: {} answer(s) and watch(es) compared, {} differ(s), {} command(s) left out\n",
+             compared_, differing_, left_out_));
+    return differing_ == 0 ? kHolds : kDoesNotHold;
+  }
+
+ private:
+  const sim::World& world() const { return model_.world(); }
+
+  void perform(const lang::Command& command) {
+    line_ = command.place.line;
+    switch (kind_of(command.body)) {
+      case Kind::Call: return call(command);
+      case Kind::Watch: return watch(command);
+      case Kind::Cancel: return cancel(command);
+      case Kind::Repeat: return repeat(command);
+      case Kind::OfTheModel: return advance_steps(command);
+      case Kind::Look: return leave_out(command, "it only looks");
+      case Kind::Program: return run_program(command);
+      case Kind::LeftOut: return leave_out(command, "no client's command");
+    }
+  }
+
+  void tell_model(const std::string& line) {
+    const auto command = lang::parse_command_text("", line);
+    if (command) (void)model_.execute(*command);
+  }
+
+  // -- what is no client's
+
+  void leave_out(const lang::Command& command, std::string_view why) {
+    ++left_out_;
+    out(text("{:>4} {}\n     left out: {}\n", command.place.line, lang::to_text(command.body),
+             why));
+  }
+
+  // Whether it is the real cluster's minor version. A preset names its own release and is not reported.
+  bool is_as_new(const std::string& version) const {
+    const auto wanted = etcd::version_of(version);
+    const auto here = etcd::version_of(cluster_.version());
+    return version.empty() || (wanted && here && *wanted == *here);
+  }
+
+  void advance_steps(lang::Command command) {
+    if (auto* wanted = get_if<lang::Cluster>(&command.body)) {
+      if (began_) return leave_out(command, "a live cluster cannot be reset");
+      if (wanted->version.empty() && wanted->preset.empty()) {
+        wanted->version = "v" + cluster_.version();
+      } else if (!is_as_new(wanted->version)) {
+        err(text("orrery: the script names the release {}, and the cluster is {}\n",
+                 wanted->version, cluster_.version()));
+      }
+      is_made_ = true;
+    }
+    const lang::Outcome outcome = model_.execute(command);
+    leave_out(command, outcome.error ? "of the model alone, which says: " + outcome.error->detail
+                                     : std::string("of the model alone"));
+  }
+
+  void repeat(const lang::Command& command) {
+    const lang::Arguments& wanted = *lang::arguments_of(command.body, "repeat");
+    const std::uint64_t count = wanted.count("COUNT", 1);
+    for (std::uint64_t turn = 1; turn <= count; ++turn) {
+      std::string line = wanted.text("TEXT");
+      for (std::size_t at = line.find('%'); at != std::string::npos; at = line.find('%', at + 1)) {
+        line.replace(at, 1, std::to_string(turn));
+      }
+      auto one = lang::parse_command_text(command.place.file, line);
+      if (!one) return leave_out(command, one.error().detail);
+      one->place = command.place;
+      perform(*one);
+    }
+  }
+
+  // -- before a client's command
+
+  // A script without a `cluster` line gets the default cluster.
+  void begin() {
+    if (began_) return;
+    if (!is_made_) {
+      lang::Cluster usual;
+      usual.version = "v" + cluster_.version();
+      lang::Command command;
+      command.body = usual;
+      (void)model_.execute(command);
+    }
+    if (lang::leader_number(world()) == 0) tell_model("until leader != none within 10s");
+    tell_model("settle");
+    std::vector<std::uint64_t> ids;
+    for (std::uint32_t no = 1; no <= world().member_count(); ++no) {
+      ids.push_back(world().member(no).id().value());
+    }
+    cluster_.pair_members(ids);
+    began_ = true;
+    model_base_ = world().now();
+    base_ = Clock::now();
+  }
+
+  // Waits as long as the simulation did, and sends the real cluster the requests that client programs made meanwhile.
+  void wait_for_model() {
+    follow_programs(world().now());
+    wait_until(world().now());
+  }
+
+  void wait_until(Nanos moment) {
+    const std::int64_t passed = moment.value() - model_base_.value();
+    const auto there = std::chrono::duration_cast<std::chrono::nanoseconds>(Clock::now() - base_);
+    const std::int64_t left = passed - there.count();
+    if (left <= 0) return;
+    if (left > kLongestWait.value()) {
+      ++left_out_;
+      out(text("     left out: {} s of waiting\n", left / 1'000'000'000));
+      model_base_ = Nanos(model_base_.value() + left);
+      return;
+    }
+    std::this_thread::sleep_for(std::chrono::nanoseconds(left));
+  }
+
+  // -- programs
+
+  void run_program(const lang::Command& command) {
+    begin();
+    wait_for_model();
+    const lang::Outcome outcome = model_.execute(command);
+    if (outcome.error) return leave_out(command, outcome.error->detail);
+    follow_programs(world().now());
+  }
+
+  void follow_programs(Nanos until) {
+    for (const ProgramCalls::Asked& asked : programs_.take(world(), until)) {
+      const client::Call& call = asked.call;
+      const rpc::Method* method = rpc::method_of(call.request);
+      if (method == nullptr) continue;
+      wait_until(call.invoked);
+      const bool is_good = !call.answer->error;
+      const Lines there = cluster_.ask(call.via == 0 ? 1 : call.via, call.login, call.request,
+                                       is_good ? &call.answer->response : nullptr);
+      compare(line_, text("{}: {}", asked.program, method->path),
+              lines_of(call.request, call.answer), there);
+    }
+  }
+
+  // -- calls
+
+  static Lines lines_of(const rpc::Request& request,
+                        const std::optional<server::CallAnswer>& answer) {
+    if (!answer) return {"no answer"};
+    if (answer->error) return net::error_lines(*answer->error);
+    return net::answer_lines(rpc::method_of(request)->path, rpc::encode_response(answer->response));
+  }
+
+  void call(const lang::Command& command) {
+    begin();
+    wait_for_model();
+    const lang::Command foreground = in_foreground(command);
+    const auto submit = lang::submission_of(foreground.body, world());
+    if (!submit) return leave_out(command, submit.error().detail);
+    const auto* asked = get_if<client::BeginCall>(&submit->command);
+    if (asked == nullptr || rpc::method_of(asked->request) == nullptr) {
+      return leave_out(command, "no call");
+    }
+    const client::Client* known = sim::find_client(world(), submit->client);
+    const std::uint64_t number = known == nullptr ? 1 : known->next_call();
+    const lang::Outcome outcome = model_.execute(foreground);
+    const client::Client* client = sim::find_client(world(), submit->client);
+    const client::Call* done = client == nullptr ? nullptr : client->calls().find(number);
+    if (done == nullptr) {
+      return leave_out(command, outcome.error ? outcome.error->detail : "the model made no call");
+    }
+    follow_programs(*done->returned);
+    compare_call(command, *asked, *done);
+  }
+
+  void compare_call(const lang::Command& command, const client::BeginCall& asked,
+                    const client::Call& done) {
+    const auto compare_one = [&](std::uint32_t via,
+                                 const std::optional<server::CallAnswer>& answer) {
+      const bool is_good = answer && !answer->error;
+      const Lines there =
+          cluster_.ask(via, asked.login, asked.request, is_good ? &answer->response : nullptr);
+      compare(command.place.line, lang::to_text(command.body), lines_of(done.request, answer),
+              there);
+    };
+    if (!asked.each) return compare_one(asked.via != 0 ? asked.via : 1, done.answer);
+    for (const client::CallPart& part : done.parts) compare_one(part.via, part.answer);
+  }
+
+  void compare(std::uint32_t line, const std::string& words, const Lines& model,
+               const Lines& there) {
+    ++compared_;
+    const bool is_same = net::are_same(model, there);
+    if (!is_same) ++differing_;
+    if (is_same && options_.quiet) return;
+    out(text("{:>4} {}\n     {}\n", line, words, is_same ? "same" : "DIFFERS"));
+    if (!is_same) out(net::side_by_side(model, there));
+  }
+
+  // -- watches
+
+  void watch(const lang::Command& command) {
+    begin();
+    wait_for_model();
+    const lang::Command foreground = in_foreground(command);
+    const auto submit = lang::submission_of(foreground.body, world());
+    if (!submit) return leave_out(command, submit.error().detail);
+    const auto& asked = get<client::BeginWatch>(submit->command);
+    const lang::Outcome outcome = model_.execute(foreground);
+    if (outcome.error) return leave_out(command, outcome.error->detail);
+    auto opened = cluster_.watch(asked.via == 0 ? 1 : asked.via, asked.login, asked.request);
+    Pair pair{.line = command.place.line,
+              .words = lang::to_text(command.body),
+              .stream = std::move(opened.stream),
+              .heard = {}};
+    add_heard(pair.heard, opened.refusal);
+    pairs_.insert_or_assign(asked.name, std::move(pair));
+  }
+
+  Lines model_heard(const std::string& name) const {
+    Lines out;
+    const client::Watch* found = lang::find_watch(world(), name).watch;
+    if (found == nullptr) return out;
+    for (const auto* responses : {&found->responses, &found->unread}) {
+      for (const rpc::WatchResponse& response : *responses) {
+        add_heard(out, net::watch_lines(rpc::encode(response)));
+      }
+    }
+    return out;
+  }
+
+  // Reads until `wanted` events have arrived or the time limit passes.
+  static void listen(Pair& pair, std::size_t wanted, Nanos time_limit) {
+    if (pair.stream == nullptr) return;
+    while (pair.heard.size() < wanted) {
+      const auto response = pair.stream->read(time_limit);
+      if (!response) return;
+      add_heard(pair.heard, net::watch_lines(*response));
+    }
+  }
+
+  // Waits for as many events as the simulated watch received, and briefly for any extra ones.
+  void end_watches(const std::vector<std::string>& names) {
+    for (const std::string& name : names) {
+      listen(pairs_.at(name), model_heard(name).size(), kEventTimeout);
+    }
+    std::this_thread::sleep_for(std::chrono::nanoseconds(kSurplusTimeout.value()));
+    for (const std::string& name : names) {
+      Pair& pair = pairs_.at(name);
+      const Lines model = model_heard(name);
+      listen(pair, std::numeric_limits<std::size_t>::max(), Nanos(0));
+      compare(pair.line, text("{} ({} line(s) heard)", pair.words, model.size()), model,
+              pair.heard);
+      pairs_.erase(name);
+    }
+  }
+
+  void cancel(const lang::Command& command) {
+    const std::string name = lang::arguments_of(command.body, "cancel")->text("WATCH");
+    if (lang::find_program(world(), name).program != nullptr) return run_program(command);
+    if (!pairs_.contains(name)) return leave_out(command, "no watch of this name is compared");
+    tell_model("settle");
+    wait_for_model();
+    end_watches({name});
+    (void)model_.execute(command);
+  }
+
+  void finish() {
+    if (began_) follow_programs(world().now());
+    if (pairs_.empty()) return;
+    tell_model("settle");
+    wait_for_model();
+    std::vector<std::string> names;
+    names.reserve(pairs_.size());
+    for (const auto& [name, pair] : pairs_) names.push_back(name);
+    end_watches(names);
+  }
+
+  const MirrorOptions& options_;
+  MirroredCluster cluster_;
+  lang::Interpreter model_;
+  bool is_made_ = false;  // the script has created its cluster
+  bool began_ = false;    // a client has asked something
+  Nanos model_base_;      // the simulated time at `base_`
+  Clock::time_point base_;
+  std::map<std::string, Pair> pairs_;  // by the watch's name
+  ProgramCalls programs_;
+  std::uint32_t line_ = 0;  // of the command under way
+  std::size_t compared_ = 0;
+  std::size_t differing_ = 0;
+  std::size_t left_out_ = 0;
+};
+
+client::Login login_of(const std::string& user) {
+  const std::size_t colon = user.find(':');
+  if (colon == std::string::npos) return {.name = user, .password = {}};
+  return {.name = user.substr(0, colon), .password = user.substr(colon + 1)};
+}
+
+}  // namespace
+
+int mirror_script(const MirrorOptions& options) {
+  const auto script = lab::script_in(options.file);
+  if (!script) return stopped(script.error());
+  auto cluster = MirroredCluster::reach(options.endpoints, login_of(options.user));
+  if (!cluster) return stopped(cluster.error());
+  return Mirror(options, std::move(*cluster)).play(*script);
+}
+
+}  // namespace orrery::cli

@@ -1,0 +1,30 @@
+// Implements `orrery mirror-script`, a differential test that runs a script's client commands in the simulator and
+// against a real cluster, and compares the responses.
+//
+// Each command first completes in the simulator. The real cluster then gets the same requests and the same elapsed
+// time. Other commands either advance only the simulator (cluster, until, settle, step, run) or are skipped on both
+// sides and reported (crash, cut, tick, ...). Watch events are compared when a watch is canceled and at the end.
+//
+// Exit status: 0 if everything matches, 1 on a difference, 2 if the script is missing or no endpoint answers.
+//   in: compare_with_etcd.cc, mirrorable_commands.cc
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "script/language/script.h"
+
+namespace orrery::cli {
+
+struct MirrorOptions {
+  std::string file;
+  std::vector<std::string> endpoints;
+  std::string user;    // NAME:PASSWORD, for calls that the script makes without a user
+  bool quiet = false;  // print only differences, skipped lines and the summary
+};
+
+int mirror_script(const MirrorOptions& options);
+// Whether the script skips nothing and creates at most one cluster, so that every difference is a real one.
+bool is_of_clients_alone(const lang::Script& script);
+
+}  // namespace orrery::cli

@@ -1,0 +1,75 @@
+// MirroredCluster sends a simulated client's requests to a real cluster, either Orrery or upstream etcd.
+//
+// A script's n1, n2, ... map to the endpoints in order, wrapping around if there are fewer. Like etcdctl, it
+// authenticates first, creates the root role if `auth enable` needs it, and disarms alarms one by one. Simulated
+// member IDs are translated to the real ones, and a lease is granted with the ID that the simulated server chose.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <memory>
+#include <string>
+#include <vector>
+
+#include "base/result.h"
+#include "net/client/grpc_client.h"
+#include "net/client/grpc_client_stream.h"
+#include "net/client/response_normalization.h"
+#include "proto/rpc/rpc.h"
+#include "sim/client/login.h"
+
+namespace orrery::cli {
+
+class MirroredCluster {
+ public:
+  // Asks each endpoint for its identity. `login` is used for calls that the script makes without a user. Errors:
+  // Unavailable.
+  static Result<MirroredCluster> reach(const std::vector<std::string>& endpoints,
+                                       const client::Login& login);
+
+  // "3.4.23"
+  const std::string& version() const { return version_; }
+
+  // Pairs the simulated members' IDs with the real cluster's.
+  void pair_members(const std::vector<std::uint64_t>& model_ids);
+
+  // Sends a simulated client's request to the real member `via` and returns its response.
+  net::Lines ask(std::uint32_t via, const client::Login& login, rpc::Request request,
+                 const rpc::Response* model);
+  // A watch stream after its first response. Null if it was refused, with the reason in `refusal`.
+  struct Stream {
+    std::unique_ptr<net::GrpcClientStream> stream;
+    net::Lines refusal;
+  };
+  Stream watch(std::uint32_t via, const client::Login& login,
+               const rpc::WatchCreateRequest& request);
+
+ private:
+  MirroredCluster() = default;
+
+  std::size_t endpoint_of(std::uint32_t via) const { return (via - 1) % endpoints_.size(); }
+  struct Ticket {
+    std::string token;
+    net::Lines refusal;  // empty = accepted
+  };
+  Ticket log_in(std::size_t endpoint, const client::Login& login);
+  net::GrpcClient::Reply send(std::size_t endpoint, const rpc::Request& request,
+                              const std::string& token);
+  net::GrpcClient::Reply enable_auth(std::size_t endpoint, const rpc::Request& request,
+                                     const std::string& token);
+  net::GrpcClient::Reply disarm(std::size_t endpoint, const rpc::Request& request,
+                                const std::string& token);
+  std::size_t leaders_endpoint();
+  std::uint64_t there(std::uint64_t model_id) const;
+  void translate(rpc::Request& request, const rpc::Response* model) const;
+  void learn(const rpc::Response* model, const net::GrpcClient::Reply& reply);
+
+  std::vector<std::string> endpoints_;
+  std::vector<net::GrpcClient> callers_;  // by endpoint
+  std::vector<std::uint64_t> ids_;        // likewise: who answers there
+  client::Login login_;
+  std::string version_;
+  std::map<std::uint64_t, std::uint64_t> members_;  // simulated ID -> real ID
+};
+
+}  // namespace orrery::cli

@@ -1,0 +1,86 @@
+#include "cli/script_terminal_io.h"
+
+#include "base/text.h"
+#include "cli/print.h"
+#include "platform/line_editor.h"
+#include "platform/terminal.h"
+#include "script/language/parser.h"
+
+namespace orrery::cli {
+
+namespace {
+
+bool is_command(const std::string& line, std::string_view name) {
+  const auto command = lang::parse_command_text("console", line);
+  return command && lang::arguments_of(command->body, name) != nullptr;
+}
+
+// A question without choices accepts any text except a request for help.
+bool is_answer(const lang::Ask& ask, const std::string& line) {
+  return ask.sought.empty() ? lang::choice_of(ask, line) != 0 : !is_command(line, "help");
+}
+
+// Returns no answer at the end of input or on an empty line.
+Heard hear(platform::Console& reader, const lang::Ask& ask) {
+  const std::string prompt =
+      ask.sought.empty() ? text("  your choice (1-{}, Enter to see it): ", ask.choices.size())
+                         : "  your answer (Enter to see it): ";
+  while (const auto line = reader.read_line(prompt)) {
+    const std::size_t begin = line->find_first_not_of(' ');
+    if (begin == std::string::npos) return {};
+    const std::string words = line->substr(begin, line->find_last_not_of(' ') + 1 - begin);
+    if (is_command(words, "quit")) return {.answer = {}, .quits = true};
+    if (is_answer(ask, words)) return {.answer = words};
+    out(text("  Expected {}. Enter goes on without, `quit` ends; other commands come later.\n",
+             ask.sought.empty() ? text("a number from 1 to {}", ask.choices.size())
+                                : "what the question asks for"));
+  }
+  return {};
+}
+
+// `is_shown` means that the simulation will show the answer, which `reveal` then reports.
+Heard ask(const lang::Ask& question, bool is_shown, const lab::Style& style,
+          platform::Console* reader) {
+  out(lab::question_text(question, style));
+  Heard heard;
+  if (reader != nullptr) {
+    if (reader->is_interactive()) heard = hear(*reader, question);
+  } else if (platform::is_terminal(platform::StandardStream::In) &&
+             platform::is_terminal(platform::StandardStream::Out)) {
+    platform::Console own("", {});
+    heard = hear(own, question);
+  }
+  if (!is_shown && !heard.quits) out(lab::answer_text(question, heard.answer, style));
+  return heard;
+}
+
+}  // namespace
+
+lab::Style terminal_style() {
+  return {.colour = platform::wants_colour(platform::StandardStream::Out),
+          .width = platform::terminal_width(platform::StandardStream::Out),
+          .is_terminal = platform::is_terminal(platform::StandardStream::Out)};
+}
+
+Heard show_scene(const lab::LabScene& scene, const lab::Style& style, platform::Console* reader,
+                 const std::string& became) {
+  out(lab::narrate(scene, style) + became);
+  const auto* question = get_if<lang::Ask>(&scene.outcome.demand);
+  if (question == nullptr) return {};
+  // The answers to `blame` and `sweep` questions are computed immediately.
+  const auto* written = get_if<lang::Ask>(&scene.command.body);
+  return ask(*question, written != nullptr && !written->is_revealed(), style, reader);
+}
+
+bool tell_scene(const lab::LabScene& scene, lab::Play& play, const lab::Style& style,
+                narration::Reasons& reasons) {
+  constexpr std::size_t kMostLandmarks = 6;
+  const std::string became =
+      scene.outcome.quiet ? ""
+                          : lab::narrate(play.landmarks(scene, kMostLandmarks), reasons, style);
+  const Heard heard = show_scene(scene, style, nullptr, became);
+  if (heard.answer) (void)play.session().interpreter().answer(*heard.answer);
+  return !heard.quits;
+}
+
+}  // namespace orrery::cli

@@ -1,0 +1,82 @@
+// Lists the behavior that etcd changed between patch releases other than by fixing a bug in bug_switches.h:
+// permissions, transaction costs, HTTP pages and flags. Each rule has one row with the first patch of each minor
+// version that has it. The lanes query the rules through Behavior (release_behavior.h).
+//   from: etcd's pull requests, as each row names them, and its source at each tag
+#pragma once
+
+#include <array>
+#include <cstdint>
+#include <optional>
+#include <span>
+#include <string_view>
+
+#include "compat/version.h"
+
+namespace orrery::server {
+
+enum class Rule : std::uint8_t {
+  CallsAreAsked,
+  UsersMayList,
+  UsersMaySeeStatus,
+  InnerTxnsAreAsked,
+  TxnPutsMayReadBefore,
+  TxnPutsMayEndLease,
+  WatchFromKeyIsAsked,
+  LeaseKeysAreAsked,
+  RootEndsAnyLease,
+  EmptyRangesAreRefused,
+  InnerPutsAreRefused,
+  InnerPutsAreCounted,
+  LearnersGiveSnapshots,
+  MajorityMayGrow,
+  FollowersPassTokens,
+  StatusTellsUsualQuota,
+  HealthPages,
+  ReadyNeedsVote,
+};
+
+// The rules that one member follows.
+class RuleSet {
+ public:
+  constexpr bool has(Rule rule) const { return (bits_ & bit(rule)) != 0; }
+
+  constexpr void set(Rule rule, bool on) { bits_ = on ? bits_ | bit(rule) : bits_ & ~bit(rule); }
+
+  friend bool operator==(const RuleSet&, const RuleSet&) = default;
+
+ private:
+  static constexpr std::uint64_t bit(Rule rule) {
+    return std::uint64_t{1} << static_cast<unsigned>(rule);
+  }
+
+  std::uint64_t bits_ = 0;
+};
+
+// No patch of the line has it.
+inline constexpr int kNever = 1'000'000;
+
+struct RuleRow {
+  Rule rule = {};
+  // The first patch of 3.4, 3.5, 3.6 and 3.7 that has it.
+  std::array<int, 4> since = {};
+  // In Orrery 0.1, worlds that named no patch had the rule from this minor version on, or never (see saved_run_compatibility.h).
+  std::optional<Version> legacy_since = {};
+  std::string_view source;    // "#15814 #15815", or an advisory
+  std::string_view sentence;  // what holds since then
+};
+
+std::span<const RuleRow> rule_table();
+// Returns whether the release has the rule. A release without a patch number is taken as modeled_patch() of its line.
+bool follows(const Release& release, Rule rule);
+
+// A flag of `etcd` that came within a line; kNever = the line has none of that name.
+struct ReleasedFlag {
+  std::string_view name;  // without dashes
+  std::array<int, 4> since = {};
+};
+
+std::span<const ReleasedFlag> late_flags();
+// False = the flag came with a later patch. Of those that whole lines have or lack the flags' own table tells.
+bool has_flag(const Release& release, std::string_view name);
+
+}  // namespace orrery::server

@@ -1,0 +1,138 @@
+#include "server/lanes/backend_commit.h"
+
+#include "base/assert.h"
+#include "base/big_endian.h"
+#include "base/text.h"
+#include "datadir/member_identity.h"
+#include "server/context.h"
+
+namespace orrery::server {
+namespace {
+
+using CommitPhase = CommitFrame::Phase;
+
+// from: etcd server/etcdserver/version/monitor.go (UpdateStorageVersionIfNeeded)
+void store_version(Context& context) {
+  constexpr std::string_view kKey = "storageVersion";
+  VolatileState& run = context.run;
+  const std::string& version = run.membership.version();
+  const StorageBehavior& storage = context.behavior().storage;
+  if (!storage.writes_storage_version || version.empty()) return;
+  const auto stored = run.backend.get(backend::View::Batch, backend::Bucket::Meta, kKey);
+  if (is_older(version, "3.6.0")) {
+    // 3.5 has no such row: a downgrade takes it away.
+    if (stored && storage.downgrade_erases_storage_version)
+      run.backend.erase(backend::Bucket::Meta, kKey);
+    return;
+  }
+  if (stored && stored->view() == version) return;
+  run.backend.put(backend::Bucket::Meta, kKey, Blob(version));
+}
+
+// From 3.5 on: consistent index and data reach the file in one transaction, never one without the other. 3.4 has no
+// hook: there the index is part of the transactions that write keys or auth data (save_consistent_index).
+void pre_commit_hook(Context& context) {
+  VolatileState& run = context.run;
+  const bool has_hook = context.behavior().storage.has_commit_hook;
+  if (has_hook && run.consistent > run.consistent_in_tx) {
+    save_consistent_index(context);
+    run.backend.put(backend::Bucket::Meta, "term", Blob(big_endian(run.consistent_term.value())));
+    if (!run.conf_state.voters.empty()) {
+      run.backend.put(backend::Bucket::Meta, "confState", Blob(datadir::to_json(run.conf_state)));
+    }
+    store_version(context);
+  }
+}
+
+void must_commit(Context& context, const Result<void>& done, std::string_view what) {
+  if (!done) context.step.panic(text("cannot commit tx: {}: {}", what, done.error().detail));
+}
+
+void write_pages(Context& context, const CommitFrame& frame) {
+  disk::Disk& disk = context.member.edit_disk();
+  for (const backend::PageWrite& page : frame.plan.data) {
+    must_commit(context, disk.write_block(kDbPath, page.page.value(), page.bytes), "write page");
+  }
+}
+
+}  // namespace
+
+void save_consistent_index(Context& context) {
+  VolatileState& run = context.run;
+  run.backend.put(backend::Bucket::Meta, "consistent_index",
+                  Blob(big_endian(run.consistent.value())));
+  run.consistent_in_tx = run.consistent;
+}
+
+void plan_commit(Context& context, CommitFrame& frame) {
+  context.run.backend.end_tx();
+  frame.plan = context.run.backend.begin_commit();
+  frame.consistent = context.run.consistent_in_tx;
+  frame.phase = CommitPhase::WritePages;
+}
+
+std::string_view to_text(CommitFrame::Phase phase) {
+  switch (phase) {
+    case CommitPhase::Hook: return "hook";
+    case CommitPhase::WritePages: return "write-pages";
+    case CommitPhase::SyncPages: return "sync-pages";
+    case CommitPhase::WriteMeta: return "write-meta";
+    case CommitPhase::SyncMeta: return "sync-meta";
+  }
+  return "";
+}
+
+Readiness readiness(const ConstContext& /*look*/, const CommitFrame& frame) {
+  const bool syncing =
+      frame.phase == CommitPhase::SyncPages || frame.phase == CommitPhase::SyncMeta;
+  return syncing ? ready_at(frame.due) : kReady;
+}
+
+bool run_frame(Context& context, CommitFrame& frame) {
+  disk::Disk& disk = context.member.edit_disk();
+  const Nanos synced = context.when_synced();
+  switch (frame.phase) {
+    case CommitPhase::Hook:
+      pre_commit_hook(context);
+      plan_commit(context, frame);
+      return false;
+    case CommitPhase::WritePages:
+      write_pages(context, frame);
+      frame.due = synced;
+      frame.phase = CommitPhase::SyncPages;
+      return false;
+    case CommitPhase::SyncPages:
+      must_commit(context, disk.fsync(kDbPath), "sync pages");
+      frame.phase = CommitPhase::WriteMeta;
+      return false;
+    case CommitPhase::WriteMeta:
+      must_commit(context,
+                  disk.write_block(kDbPath, frame.plan.meta.page.value(), frame.plan.meta.bytes),
+                  "write meta");
+      frame.due = synced;
+      frame.phase = CommitPhase::SyncMeta;
+      return false;
+    case CommitPhase::SyncMeta:
+      must_commit(context, disk.fsync(kDbPath), "sync meta");
+      context.run.backend.finish_commit();
+      context.run.consistent_on_disk = frame.consistent;
+      return true;
+  }
+  return true;
+}
+
+bool run_and_unlock(Context& context, std::optional<CommitFrame>& frame) {
+  check(frame.has_value(), "the commit phase has its frame");
+  if (!run_frame(context, *frame)) return false;
+  frame.reset();
+  release_batch_tx(context);
+  return true;
+}
+
+void commit_at_once(Context& context) {
+  CommitFrame frame;
+  while (!run_frame(context, frame)) {
+  }
+}
+
+}  // namespace orrery::server

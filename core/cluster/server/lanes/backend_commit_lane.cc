@@ -1,0 +1,30 @@
+#include "server/lanes/backend_commit_lane.h"
+
+#include "base/assert.h"
+#include "server/context.h"
+
+namespace orrery::server {
+
+Readiness commit_readiness(const ConstContext& look) {
+  const CommitLane& lane = look.run.commit;
+  if (lane.commit) return readiness(look, *lane.commit);
+  // etcd's ticker does nothing when nothing is pending; such a tick is no action.
+  if (!look.guards(look.run.backend.pending() > 0, "changes are pending in the batch",
+                   {{"pending", look.run.backend.pending()}})) {
+    return kBlocked;
+  }
+  if (!batch_tx_is_free(look)) return kBlocked;
+  return ready_at(lane.next);
+}
+
+void run_commit(Context& context) {
+  CommitLane& lane = context.run.commit;
+  if (!lane.commit) {
+    acquire(context.run.batch_tx, LaneKind::Commit);
+    lane.commit = CommitFrame{};
+  }
+  if (!run_and_unlock(context, lane.commit)) return;
+  lane.next = next_tick_after(context.step.now(), context.settings().store.commit_interval);
+}
+
+}  // namespace orrery::server

@@ -1,0 +1,197 @@
+#include "course/script_output_format.h"
+
+#include <algorithm>
+
+#include "base/json_string.h"
+#include "base/text.h"
+#include "script/language/text/source_location.h"
+
+namespace orrery::lab {
+
+namespace {
+
+constexpr std::string_view kPlain = "0";
+constexpr std::string_view kDim = "2";
+constexpr std::string_view kBold = "1";
+constexpr std::string_view kGreen = "32";
+constexpr std::string_view kRed = "31";
+
+std::string painted(const Style& style, std::string_view code, std::string_view words) {
+  return style.colour ? text("\x1b[{}m{}\x1b[0m", code, words) : std::string(words);
+}
+
+// Cut at blanks to the width, every line indented.
+std::string wrapped(std::string_view words, std::size_t indent, const Style& style) {
+  const std::size_t room =
+      std::max<std::size_t>(std::min<std::size_t>(style.width, 100), 40) - indent;
+  std::string out;
+  for (const lang::SourceLine& line : lang::lines_of("", words)) {
+    std::string_view left = line.text;
+    do {
+      std::size_t cut = left.size() <= room ? left.size() : left.rfind(' ', room);
+      if (cut == std::string_view::npos || cut == 0) cut = std::min(left.find(' '), left.size());
+      out += std::string(indent, ' ') + std::string(left.substr(0, cut)) + "\n";
+      left.remove_prefix(std::min(left.size(), cut + 1));
+    } while (!left.empty());
+  }
+  return out;
+}
+
+std::string lines_painted(std::string_view lines, std::string_view code, std::string_view indent,
+                          const Style& style) {
+  std::string out;
+  for (const lang::SourceLine& line : lang::lines_of("", lines)) {
+    out += std::string(indent) + painted(style, code, line.text) + "\n";
+  }
+  return out;
+}
+
+bool is_silent(const lang::CommandBody& body) {
+  return holds_alternative<lang::Say>(body) || holds_alternative<lang::Ask>(body) ||
+         is_command(body, {"task", "goal", "reveal", "blame", "sweep", "limit", "vary", "focus",
+                           "quietly"});
+}
+
+// An empty list is left out.
+std::string list_field(std::string_view name, const std::vector<std::string>& items) {
+  return items.empty() ? "" : text(R"(,"{}":[{}])", name, joined(items, ","));
+}
+
+// What clients print may be any bytes.
+std::string json_of(std::string_view printed) {
+  return json_string(valid_utf8(printed));
+}
+
+// The hanging indent: the description's column in a help line, or else a little after the first word.
+std::size_t text_column(std::string_view line, std::size_t room) {
+  const std::size_t first = std::min(line.find_first_not_of(' '), line.size());
+  const std::size_t gap = line.find("  ", first);
+  const std::size_t column = line.find_first_not_of(' ', gap);
+  return gap == std::string_view::npos || column > room / 2 ? std::min(first + 2, room / 2)
+                                                            : column;
+}
+
+}  // namespace
+
+std::string fitted(std::string_view lines, const Style& style) {
+  constexpr std::size_t kLeast = 20;
+  if (!style.is_terminal) return std::string(lines);
+  const std::size_t room = std::max<std::size_t>(style.width, kLeast);
+  std::string out;
+  for (const lang::SourceLine& line : lang::lines_of("", lines)) {
+    std::string left = line.text;
+    const std::size_t column = text_column(left, room);
+    while (left.size() > room) {
+      std::size_t cut = left.rfind(' ', room);
+      if (cut == std::string::npos || cut < column) cut = left.find(' ', column);
+      const std::size_t rest = left.find_first_not_of(' ', cut);
+      if (cut == std::string::npos || rest == std::string::npos) break;
+      out += left.substr(0, cut) + "\n";
+      left.replace(0, rest, column, ' ');
+    }
+    out += left + "\n";
+  }
+  return out;
+}
+
+std::string narrate(const lang::CommandBody& command, const lang::Outcome& outcome,
+                    const Style& style) {
+  // These commands print prose, not client output.
+  if (!style.is_terminal || !is_command(command, {"why", "help"})) return narrate(outcome, style);
+  lang::Outcome explained = outcome;
+  for (lang::Piece& piece : explained.pieces) {
+    if (piece.kind == lang::Piece::Kind::Output) piece.text = fitted(piece.text, style);
+  }
+  return narrate(explained, style);
+}
+
+std::string narrate(const lang::Outcome& outcome, const Style& style) {
+  std::string out;
+  for (const lang::Piece& piece : outcome.pieces) {
+    switch (piece.kind) {
+      case lang::Piece::Kind::Output: out += piece.text; break;
+      case lang::Piece::Kind::Error: out += lines_painted(piece.text, kRed, "", style); break;
+      case lang::Piece::Kind::Note: out += lines_painted(piece.text, kDim, "    ", style); break;
+      case lang::Piece::Kind::Say: out += "\n" + wrapped(piece.text, 0, style); break;
+    }
+  }
+  return out;
+}
+
+std::string narrate(const LabScene& scene, const Style& style) {
+  std::string out;
+  if (!is_silent(scene.command.body)) {
+    out = painted(style, kBold, "> " + scene.line.substr(0, scene.line.find('\n'))) + "\n";
+  }
+  return out + narrate(scene.command.body, scene.outcome, style);
+}
+
+std::string narrate(const std::vector<narration::Told>& landmarks, narration::Reasons& reasons,
+                    const Style& style) {
+  std::string out;
+  const auto tell = [&](const narration::Sentence& one) {
+    if (one.rank != narration::Rank::Landmark) return;
+    const std::string_view code = one.tone == narration::Tone::Safe   ? kGreen
+                                  : one.tone == narration::Tone::Lost ? kRed
+                                                                      : kPlain;
+    out += lines_painted(wrapped(one.text, 4, style), code, "", style);
+    if (one.why.empty() || !reasons.are_new(one.kind)) return;
+    out += lines_painted(wrapped(one.why, 6, style), kDim, "", style);
+  };
+  for (const narration::Told& told : landmarks) {
+    tell(told.telling.said);
+    for (const narration::Sentence& one : told.telling.more) tell(one);
+  }
+  return out;
+}
+
+std::string question_text(const lang::Ask& ask, const Style& style) {
+  std::string out =
+      "\n" + painted(style, kBold, "Predict:") + "\n" + wrapped(ask.question, 2, style);
+  for (std::size_t i = 0; i < ask.choices.size(); ++i) {
+    out += wrapped(text("{}) {}", i + 1, ask.choices[i]), 4, style);
+  }
+  return out;
+}
+
+std::string answer_text(const lang::Ask& ask, const std::optional<std::string>& answer,
+                        const Style& style) {
+  if (!ask.is_revealed()) return "  The teacher's copy of the lab knows the answer.\n";
+  const std::string right =
+      ask.sought.empty() ? text("{}) {}", ask.right, ask.choices[ask.right - 1]) : ask.found;
+  const bool good = !answer || lang::is_right(ask, *answer);
+  const std::string verdict = !answer ? "The answer is " + right
+                              : good  ? "Correct: " + right
+                                      : "Incorrect. The answer is " + right;
+  return "  " + painted(style, good ? kGreen : kRed, verdict) + "\n" +
+         wrapped(ask.explanation, 2, style);
+}
+
+std::string json_line(const LabScene& scene, const sim::World& world) {
+  std::vector<std::string> output;
+  std::vector<std::string> json;
+  std::vector<std::string> errors;
+  std::vector<std::string> notes;
+  for (const lang::Piece& piece : scene.outcome.pieces) {
+    for (const lang::SourceLine& line : lang::lines_of("", piece.text)) {
+      const bool is_object = line.text.starts_with('{') && line.text.ends_with('}');
+      if (piece.kind == lang::Piece::Kind::Error) {
+        errors.push_back(json_of(line.text));
+      } else if (piece.kind != lang::Piece::Kind::Output) {
+        notes.push_back(json_of(line.text));
+      } else if (is_object) {
+        json.push_back(line.text);
+      } else {
+        output.push_back(json_of(line.text));
+      }
+    }
+  }
+  std::string out =
+      text(R"({{"line":{},"command":{})", scene.command.place.line, json_of(scene.line));
+  out += list_field("output", output) + list_field("responses", json) +
+         list_field("errors", errors) + list_field("notes", notes);
+  if (scene.outcome.error) out += ",\"error\":" + json_of(scene.outcome.error->detail);
+  return out + text(",\"step\":{},\"clock_ns\":{}}}\n", world.steps(), world.now().value());
+}
+
+}  // namespace orrery::lab

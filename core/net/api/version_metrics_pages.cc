@@ -1,0 +1,332 @@
+#include "net/api/version_metrics_pages.h"
+
+#include <array>
+
+#include "base/text.h"
+#include "compat/release.h"
+#include "net/api/metrics_text.h"
+#include "net/api/peer_metrics.h"
+#include "net/api/placeholder_metrics.h"
+#include "proto/rpc/methods.h"
+
+namespace orrery::net {
+
+namespace {
+
+using server::Member;
+using server::VolatileState;
+
+// "3.4" of "3.4.0"
+std::string without_patch(const std::string& version) {
+  return version.substr(0, version.rfind('.'));
+}
+
+void add_server(MetricsText& out, const Member& member, std::int64_t quota) {
+  const VolatileState& run = member.running();
+  out.label("etcd_cluster_version", "The version all members speak.", "cluster_version",
+            without_patch(run.membership.version()));
+  out.gauge("etcd_server_has_leader", "Whether a leader is known.",
+            run.seen_leader != NodeId(0) ? 1 : 0);
+  out.gauge("etcd_server_is_leader", "Whether this member leads.",
+            run.seen_role == raft::RoleName::Leader ? 1 : 0);
+  out.gauge("etcd_server_is_learner", "Whether this member is a learner.",
+            run.membership.is_learner(member.id()) ? 1 : 0);
+  out.gauge("etcd_server_proposals_committed_total", "The newest committed entry.",
+            run.raft.log().committed().value());
+  out.gauge("etcd_server_proposals_applied_total", "The newest applied entry.",
+            run.applied.value());
+  out.gauge("etcd_server_proposals_pending", "Proposals whose answer is waited for.",
+            run.waiters.size());
+  out.gauge("etcd_server_quota_backend_bytes", "The quota of the backend.", quota);
+  out.label("etcd_server_version", "The release of this member.", "server_version",
+            server::release_of(member.plan().release()));
+  out.label("etcd_server_id", "The id of this member.", "server_id",
+            text("{:x}", member.id().value()));
+}
+
+struct FeatureRow {
+  std::string_view name;
+  std::string_view stage;
+  bool (*is_on)(const server::Settings& settings);
+  server::Version since = server::Version::V3_6;
+};
+
+bool is_never_on(const server::Settings& /*settings*/) {
+  return false;
+}
+bool is_always_on(const server::Settings& /*settings*/) {
+  return true;
+}
+
+// What has no effect here is as always.
+// from: etcd server/features/etcd_features.go
+constexpr std::array kFeatures{
+    FeatureRow{"AllAlpha", "ALPHA", is_never_on},
+    FeatureRow{"AllBeta", "BETA", is_never_on},
+    FeatureRow{"CompactHashCheck", "ALPHA",
+               [](const auto& settings) { return settings.checks.compactions_every != Nanos(0); }},
+    FeatureRow{"FastLeaseKeepAlive", "BETA", is_always_on, server::Version::V3_7},
+    FeatureRow{"InitialCorruptCheck", "ALPHA",
+               [](const auto& settings) { return settings.checks.at_start; }},
+    FeatureRow{"LeaseCheckpoint", "ALPHA",
+               [](const auto& settings) { return settings.leases.checkpoints; }},
+    FeatureRow{"LeaseCheckpointPersist", "ALPHA", is_never_on},
+    FeatureRow{"PriorityRequest", "ALPHA", is_never_on, server::Version::V3_7},
+    FeatureRow{"SetMemberLocalAddr", "ALPHA", is_never_on},
+    FeatureRow{"StopGRPCServiceOnDefrag", "ALPHA", is_never_on},
+    FeatureRow{"TxnModeWriteWithSharedBuffer", "BETA", is_always_on}};
+
+void add_features(MetricsText& out, const server::Settings& settings, server::Version version) {
+  constexpr Metric kEnabled{"etcd_server_feature_enabled", kGauge, "1 = the feature is on."};
+  if (version < server::Version::V3_6) return;
+  for (const FeatureRow& row : kFeatures) {
+    if (row.since > version) continue;
+    out.line(kEnabled, text(R"(name="{}",stage="{}")", row.name, row.stage),
+             row.is_on(settings) ? 1 : 0);
+  }
+}
+
+void add_store(MetricsText& out, const VolatileState& run, server::Version version) {
+  if (version == server::Version::V3_4) {
+    out.gauge("etcd_debugging_mvcc_db_total_size_in_bytes", "The size of the backend's file.",
+              run.backend.size());
+  }
+  out.gauge("etcd_mvcc_db_total_size_in_bytes", "The size of the backend's file.",
+            run.backend.size());
+  out.gauge("etcd_mvcc_db_total_size_in_use_in_bytes", "The part of it that is in use.",
+            run.backend.size_in_use());
+  const auto all = mvcc::KeyInterval::of(BytesView(), BytesView("\0", 1));
+  out.gauge("etcd_debugging_mvcc_keys_total", "Keys that exist.",
+            run.store.index().count(all, run.store.current_revision()));
+  out.gauge("etcd_debugging_mvcc_current_revision", "The newest revision.",
+            run.store.current_revision());
+  out.gauge("etcd_debugging_mvcc_compact_revision", "The revision of the last compaction.",
+            run.store.compact_revision());
+  out.gauge("etcd_debugging_auth_revision", "The revision of users and roles.",
+            run.auth.revision());
+}
+
+std::uint64_t calls_ended(const ServerMetrics& metrics, std::string_view path, int code) {
+  const auto found = metrics.handled.find({.path = std::string(path), .code = code});
+  return found == metrics.handled.end() ? 0 : found->second;
+}
+
+// Counts the proposals that failed because they timed out or the caller disconnected.
+std::uint64_t failed_proposals(const ServerMetrics& metrics) {
+  constexpr std::array<std::string_view, 6> kWrites{
+      "/etcdserverpb.KV/Put",           "/etcdserverpb.KV/DeleteRange",
+      "/etcdserverpb.KV/Txn",           "/etcdserverpb.KV/Compact",
+      "/etcdserverpb.Lease/LeaseGrant", "/etcdserverpb.Lease/LeaseRevoke"};
+  constexpr std::array kCodes{1, 4, 14};  // Canceled, DeadlineExceeded, Unavailable
+  std::uint64_t out = 0;
+  for (const std::string_view path : kWrites) {
+    for (const int code : kCodes) out += calls_ended(metrics, path, code);
+  }
+  return out;
+}
+
+// 3.4 has them under two names, and of ranges 3.5, too.
+void add_operations(MetricsText& out, const ServerMetrics& metrics, server::Version version) {
+  const Operations& operations = metrics.operations;
+  const std::uint64_t ranges =
+      operations.ranges + calls_ended(metrics, "/etcdserverpb.KV/Range", 0);
+  for (const std::string_view name : {"etcd_mvcc", "etcd_debugging_mvcc"}) {
+    if (name != "etcd_mvcc" && version != server::Version::V3_4) continue;
+    out.counter(text("{}_put_total", name), "Puts applied.", operations.puts);
+    out.counter(text("{}_delete_total", name), "Deletes applied.", operations.deletes);
+    out.counter(text("{}_txn_total", name), "Transactions of several operations applied.",
+                operations.txns);
+    out.counter(text("{}_range_total", name), "Ranges answered, and those in transactions.",
+                ranges);
+  }
+  if (version == server::Version::V3_5) {
+    out.counter("etcd_debugging_mvcc_range_total", "Ranges answered.", ranges);
+  }
+  out.counter("etcd_server_proposals_failed_total", "Proposals that have come to nothing.",
+              failed_proposals(metrics));
+  out.gauge("etcd_debugging_mvcc_total_put_size_in_bytes", "Keys and values put.",
+            operations.put_bytes);
+  out.counter("etcd_debugging_lease_granted_total", "Leases granted.", operations.leases_granted);
+  out.counter("etcd_debugging_lease_revoked_total", "Leases that were revoked or ended.",
+              operations.leases_revoked);
+}
+
+void add_watches(MetricsText& out, const VolatileState& run) {
+  out.gauge("etcd_debugging_mvcc_watch_stream_total", "Watch streams.", run.streams.size());
+  out.gauge("etcd_debugging_mvcc_watcher_total", "Watchers.", run.watches.watchers().size());
+  out.gauge("etcd_debugging_mvcc_slow_watcher_total", "Watchers that are behind.",
+            run.watches.unsynced().size());
+}
+
+// from: etcd server/etcdserver/api/etcdhttp/health.go (recordMetrics)
+void add_checks(MetricsText& out, const ServerMetrics& metrics) {
+  constexpr Metric kLast{"etcd_server_healthcheck", kGauge,
+                         "How each check of /livez and /readyz went the last time."};
+  constexpr Metric kAll{"etcd_server_healthchecks_total", kCounter, "How often it went so."};
+  for (const auto& [which, checked] : metrics.checks) {
+    out.line(kLast, text(R"(name="{}",type="{}")", which.second, which.first),
+             checked.is_good ? 1 : 0);
+  }
+  for (const auto& [which, checked] : metrics.checks) {
+    for (const auto& [status, times] :
+         {std::pair("error", checked.failures), std::pair("success", checked.successes)}) {
+      if (times == 0) continue;
+      out.line(kAll, text(R"(name="{}",status="{}",type="{}")", which.second, status, which.first),
+               times);
+    }
+  }
+}
+
+// "/etcdserverpb.KV/Put" as the labels that Go's library has.
+std::string labels_of(std::string_view path) {
+  const std::size_t slash = path.rfind('/');
+  const rpc::Method* method = rpc::find_method(path);
+  const rpc::Streaming shape = method == nullptr ? rpc::Streaming::Unary : method->shape;
+  std::string_view type = "unary";
+  if (shape != rpc::Streaming::Unary || path.ends_with("/Observe")) type = "server_stream";
+  if (shape == rpc::Streaming::Watch || shape == rpc::Streaming::KeepAlive) type = "bidi_stream";
+  return text(R"(grpc_method="{}",grpc_service="{}",grpc_type="{}")", path.substr(slash + 1),
+              path.substr(1, slash - 1), type);
+}
+
+// As Go's library names it: "InvalidArgument".
+std::string_view code_name(int code) {
+  constexpr std::array<std::string_view, 17> kNames{
+      "OK",       "Canceled",       "Unknown",          "InvalidArgument",   "DeadlineExceeded",
+      "NotFound", "AlreadyExists",  "PermissionDenied", "ResourceExhausted", "FailedPrecondition",
+      "Aborted",  "OutOfRange",     "Unimplemented",    "Internal",          "Unavailable",
+      "DataLoss", "Unauthenticated"};
+  const auto at = static_cast<std::size_t>(code);
+  return at < kNames.size() ? kNames.at(at) : "Unknown";
+}
+
+void add_calls(MetricsText& out, const ServerMetrics& metrics) {
+  out.counter("etcd_server_leader_changes_seen_total", "Leaders that came.",
+              metrics.leader_changes);
+  out.counter("etcd_server_health_success", "Good answers of /health.", metrics.healthy_answers);
+  out.counter("etcd_server_health_failures", "Bad answers of /health.", metrics.unhealthy_answers);
+  add_checks(out, metrics);
+  constexpr Metric kStarted{"grpc_server_started_total", kCounter, "Calls that have come."};
+  for (const auto& [path, calls] : metrics.started) out.line(kStarted, labels_of(path), calls);
+  constexpr Metric kHandled{"grpc_server_handled_total", kCounter,
+                            "Calls that have ended, by their code."};
+  for (const auto& [which, calls] : metrics.handled) {
+    const std::string code = text(R"(grpc_code="{}",)", code_name(which.code));
+    out.line(kHandled, code + labels_of(which.path), calls);
+  }
+}
+
+// from: etcd server/storage/schema/schema.go (DetectSchemaVersion)
+std::string storage_version(const Member& member) {
+  if (!member.up()) return "unknown";
+  const backend::Backend& store = member.running().backend;
+  const auto find = [&](std::string_view key) {
+    return store.get(backend::View::Read, backend::Bucket::Meta, key);
+  };
+  if (const auto stored = find("storageVersion")) return std::string(stored->view());
+  return find("confState") && find("term") ? "3.5.0" : "unknown";
+}
+
+void add_traffic(MetricsText& out, const ServerMetrics& metrics) {
+  if (metrics.traffic.empty()) return;
+  using Traffic = ServerMetrics::Traffic;
+  std::uint64_t received = 0;
+  std::uint64_t sent = 0;
+  for (const auto& [path, traffic] : metrics.traffic) {
+    received += traffic.received_bytes;
+    sent += traffic.sent_bytes;
+  }
+  out.counter("etcd_network_client_grpc_received_bytes_total", "Bytes of clients' messages.",
+              received);
+  out.counter("etcd_network_client_grpc_sent_bytes_total", "Bytes of messages to clients.", sent);
+  for (const auto& [name, field] : {std::pair("grpc_server_msg_received_total", &Traffic::received),
+                                    std::pair("grpc_server_msg_sent_total", &Traffic::sent)}) {
+    for (const auto& [path, traffic] : metrics.traffic) {
+      out.line({name, kCounter, "Messages of the calls."}, labels_of(path), traffic.*field);
+    }
+  }
+  constexpr Metric kRequests{"etcd_server_client_requests_total", kCounter,
+                             "Calls by the client's API version."};
+  for (const auto& [who, calls] : metrics.requests) {
+    out.line(kRequests, text(R"(client_api_version={},type="{}")", quoted(who.first), who.second),
+             calls);
+  }
+  for (const auto& [path, traffic] : metrics.traffic) {
+    if (!traffic.times) continue;
+    out.times("grpc_server_handling_seconds", "How long calls take.", labels_of(path),
+              *traffic.times);
+  }
+}
+
+void add_syncs(MetricsText& out, const ServerMetrics& metrics) {
+  if (metrics.log_syncs) {
+    out.times("etcd_disk_wal_fsync_duration_seconds", "How long syncs of logs take.", {},
+              *metrics.log_syncs);
+  }
+  if (metrics.store_syncs) {
+    out.times("etcd_disk_backend_commit_duration_seconds", "How long syncs of stores take.", {},
+              *metrics.store_syncs);
+  }
+}
+
+void add_process(MetricsText& out, const ProcessFacts& process) {
+  // `etcdctl check datascale` reads it.
+  out.gauge("process_resident_memory_bytes", "Resident memory of the whole process.",
+            process.resident_bytes);
+  out.gauge("process_virtual_memory_bytes", "Virtual memory of the whole process.",
+            process.virtual_bytes);
+  out.gauge("process_virtual_memory_max_bytes", "The most that it may have.",
+            static_cast<double>(process.most_virtual_bytes));
+  out.gauge("process_open_fds", "Open files.", process.open_files);
+  out.gauge("process_max_fds", "The most files that may be open.", process.most_files);
+  out.gauge("os_fd_used", "Open files.", process.open_files);
+  out.gauge("os_fd_limit", "The most files that may be open.", process.most_files);
+  out.counter("process_cpu_seconds_total", "CPU time of the whole process.", process.cpu_seconds);
+  out.gauge("process_start_time_seconds", "When the process began, in Unix time.", process.began);
+}
+
+}  // namespace
+
+HttpResponse version_page(const sim::World& world, std::uint32_t no) {
+  const Member& member = world.member(no);
+  const std::string known = member.up() ? member.running().membership.version() : "";
+  const std::string cluster = known.empty() ? "not_decided" : known;
+  const std::string storage = member.plan().version >= server::Version::V3_6
+                                  ? text(R"(,"storage":"{}")", storage_version(member))
+                                  : "";
+  return {.type = "application/json",
+          .body = text(R"({{"etcdserver":"{}","etcdcluster":"{}"{}}})",
+                       server::release_of(member.plan().release()), cluster, storage)};
+}
+
+HttpResponse metrics_page(const sim::World& world, std::uint32_t no, const ServerMetrics& metrics) {
+  const Member& member = world.member(no);
+  MetricsText out;
+  if (member.up()) {
+    add_server(out, member, world.config().settings.store.quota_bytes);
+    add_features(out, world.config().settings, member.plan().version);
+    add_store(out, member.running(), member.plan().version);
+    add_operations(out, metrics, member.plan().version);
+    add_watches(out, member.running());
+    add_calls(out, metrics);
+    add_traffic(out, metrics);
+    add_syncs(out, metrics);
+    add_peer_metrics(out, member, metrics.others);
+  }
+  add_process(out, metrics.process);
+  if (member.up()) add_unmeasured_names(out, member);
+  out.counter("orrery_world_steps_total", "Steps of the world so far.", world.steps());
+  out.gauge("orrery_messages_in_flight", "Messages in flight, of all links.",
+            world.network().in_flight());
+  return {.type = "text/plain; version=0.0.4; charset=utf-8", .body = out.words()};
+}
+
+HttpResponse not_found_page() {
+  return {.status = 404, .body = "404 page not found\n"};
+}
+
+HttpResponse wrong_method_page(std::string_view method) {
+  return {.status = 405, .body = "Method Not Allowed\n", .allowed = std::string(method)};
+}
+
+}  // namespace orrery::net

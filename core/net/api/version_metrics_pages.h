@@ -1,0 +1,87 @@
+// Renders a member's /version and /metrics pages. Health checks also need reads, so they are in health_probes.h.
+//   differs: only the metrics that Orrery measures have values; the rest are NaN or empty histograms. The backend
+//            commit and WAL sync durations are those of the host's fsync calls, for all members together.
+//   from: etcd server/etcdserver/api/etcdhttp (metrics.go, version.go)
+#pragma once
+
+#include <compare>
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "net/api/kv_operation_metrics.h"
+#include "net/api/peer_counters.h"
+#include "platform/histogram.h"
+#include "sim/world.h"
+
+namespace orrery::net {
+
+struct HttpResponse {
+  int status = 200;
+  std::string type = "text/plain; charset=utf-8";
+  std::string body;
+  std::string allowed = {};  // the method that would have been right
+  // The CORS origin that may read the response, or empty for none (http_access.h).
+  std::string origin = "*";
+};
+
+// What /metrics shows beside the member's own state: counted by its gRPC server, or by who watches the world.
+struct ProcessFacts {
+  std::uint64_t resident_bytes = 0;
+  std::uint64_t virtual_bytes = 0;
+  std::uint64_t most_virtual_bytes = 0;
+  std::uint64_t open_files = 0;
+  std::uint64_t most_files = 0;
+  double cpu_seconds = 0;
+  double began = 0;  // units: seconds of Unix time
+  std::vector<std::string> command_line;
+};
+
+struct ServerMetrics {
+  struct Handled {
+    std::string path;  // "/etcdserverpb.KV/Put"
+    int code = 0;      // gRPC's
+    friend auto operator<=>(const Handled&, const Handled&) = default;
+  };
+  std::map<std::string, std::uint64_t> started;  // calls, by path
+  std::map<Handled, std::uint64_t> handled;
+  struct Traffic {
+    std::uint64_t received = 0;  // messages
+    std::uint64_t sent = 0;
+    std::uint64_t received_bytes = 0;
+    std::uint64_t sent_bytes = 0;
+    std::optional<Histogram> times = {};  // total duration; absent if not measured
+  };
+  std::map<std::string, Traffic> traffic;  // by path
+  // By the client's API version and "unary" or "stream".
+  std::map<std::pair<std::string, std::string_view>, std::uint64_t> requests;
+  std::uint64_t leader_changes = 0;
+  std::uint64_t healthy_answers = 0;  // of /health
+  std::uint64_t unhealthy_answers = 0;
+  ProcessFacts process;                // of all members together, as the two below
+  std::optional<Histogram> log_syncs;  // none = nothing is synced
+  std::optional<Histogram> store_syncs;
+  Operations operations;
+  FiguresByPeer others;  // in other processes
+  // Of /livez and /readyz.
+  struct Checked {
+    std::uint64_t successes = 0;
+    std::uint64_t failures = 0;
+    bool is_good = false;  // the last time
+  };
+  std::map<std::pair<std::string_view, std::string_view>, Checked> checks;  // by "readyz" and name
+};
+
+HttpResponse version_page(const sim::World& world, std::uint32_t member);
+// In Prometheus's text format.
+HttpResponse metrics_page(const sim::World& world, std::uint32_t member,
+                          const ServerMetrics& metrics);
+HttpResponse not_found_page();
+// The right one is given.
+HttpResponse wrong_method_page(std::string_view method);
+
+}  // namespace orrery::net

@@ -1,0 +1,223 @@
+#include "net/server/debugger_api_server.h"
+
+#include <utility>
+
+#include "base/overloaded.h"
+#include "base/text.h"
+#include "sim/narration/key_and_entry_format.h"
+#include "sim/world_lookups.h"
+
+namespace orrery::net {
+
+namespace {
+
+// Credit is no event for a reader.
+bool is_worth_a_line(const sim::Action& action) {
+  const auto* external_client = sim::submitted<client::ExternalClientCommand>(action);
+  return external_client != nullptr &&
+         !holds_alternative<client::ExternalClientRead>(*external_client);
+}
+
+std::string watch_words(const rpc::WatchRequest& request) {
+  const auto* create = get_if<rpc::WatchCreateRequest>(&request);
+  if (create == nullptr) return "asks on its watch stream";
+  return "watch " + narration::range_words(create->key, create->range_end);
+}
+
+// Describes an external client's command in one line, with its ticket, member and request.
+std::string external_client_words(const client::ExternalClientCommand& command) {
+  return visit(Overloaded{[](const client::ExternalClientRequest& ask) {
+                            return text("guest {} at n{}: {}", ask.ticket, ask.via,
+                                        narration::request_words(ask.request));
+                          },
+                          [](const client::ExternalClientWatch& watch) {
+                            return text("guest {} at n{}: {}", watch.ticket, watch.via,
+                                        watch_words(watch.request));
+                          },
+                          [](const client::ExternalClientRead& read) {
+                            return text("guest {} has read {} bytes", read.ticket, read.bytes);
+                          },
+                          [](const client::ExternalClientEnd& end) {
+                            return text("guest {} waits no longer", end.ticket);
+                          },
+                          [](const client::ExternalClientLeft&) {
+                            return std::string("has closed its connection");
+                          }},
+               command);
+}
+
+std::string line_of(const sim::Action& action) {
+  const auto& submit = get<sim::Submit>(action);
+  return text("door c{}: {}", submit.client,
+              external_client_words(get<client::ExternalClientCommand>(submit.command)));
+}
+
+void let_in(lang::Interpreter& interpreter, const sim::Action& action,
+            std::vector<std::string>& lines) {
+  const std::string line = line_of(action);
+  if (is_worth_a_line(action)) lines.push_back(line);
+  const lang::Outcome outcome = interpreter.let_in(action, line);
+  if (outcome.error) lines.push_back(outcome.error->detail);
+}
+
+std::string answer_in_words(const client::ExternalClientResponse& told) {
+  if (told.error) return text("guest {} is told: {}", told.ticket, told.error->detail);
+  if (const auto* response = get_if<rpc::WatchResponse>(&told.what)) {
+    return text("guest {} is told of {} events", told.ticket, response->events.size());
+  }
+  const rpc::ResponseHeader* header = rpc::header_of(get<rpc::Response>(told.what));
+  const std::int64_t revision = header == nullptr ? 0 : header->revision;
+  return text("guest {} has its answer, revision {}", told.ticket, revision);
+}
+
+}  // namespace
+
+Result<std::unique_ptr<SteppedServer>> SteppedServer::listen(
+    const sim::WorldConfig& config, const std::vector<MemberAddresses>& addresses,
+    std::shared_ptr<const TokenKey> token_key) {
+  std::unique_ptr<SteppedServer> api_server(new SteppedServer());
+  api_server->token_key_ = std::move(token_key);
+  api_server->dispatcher_ = api_server->new_dispatcher();
+  SteppedServer* self = api_server.get();
+  api_server->endpoints_.mailbox().on_put([self] { self->wake_pipe_.wake(); });
+  const auto listening = api_server->endpoints_.listen(config, addresses);
+  if (!listening) return fail(listening.error());
+  return api_server;
+}
+
+Result<void> SteppedServer::open(lang::Interpreter& interpreter) {
+  const auto begun = interpreter.begin_live_line();
+  if (begun) {
+    endpoints_.read_by_thread();
+    endpoints_.open();
+  }
+  return begun;
+}
+
+Nanos SteppedServer::now() const {
+  const auto passed = std::chrono::steady_clock::now() - began_;
+  return Nanos(std::chrono::duration_cast<std::chrono::nanoseconds>(passed).count());
+}
+
+std::vector<std::string> SteppedServer::poll(lang::Interpreter& interpreter) {
+  std::vector<std::string> lines;
+  wake_pipe_.clear();
+  std::vector<Incoming> incoming = endpoints_.mailbox().take(Nanos(0));
+  send_responses(interpreter, lines);
+  const sim::World world = interpreter.live_world();
+  for (const RpcEvent& event : dispatcher_.dispatch(std::move(incoming), world, now())) {
+    submit(interpreter, event, lines);
+  }
+  for (const sim::Action& departure : calls_.departures(interpreter.live_world())) {
+    let_in(interpreter, departure, lines);
+  }
+  send_responses(interpreter, lines);
+  dispatcher_.end_leaderless_streams(interpreter.live_world());
+  endpoints_.follow(interpreter.live_world());
+  // Recipes may have their next calls ready.
+  if (dispatcher_.has_more()) wake_pipe_.wake();
+  return lines;
+}
+
+void SteppedServer::submit(lang::Interpreter& interpreter, const RpcEvent& event,
+                           std::vector<std::string>& lines) {
+  const auto action = calls_.action_for(event, interpreter.live_world());
+  if (!action) {
+    const Ticket ticket = visit([](const auto& held) { return held.ticket; }, event);
+    dispatcher_.on_response({.ticket = ticket, .error = action.error()}, interpreter.live_world());
+    return;
+  }
+  if (*action) let_in(interpreter, **action, lines);
+}
+
+void SteppedServer::send_responses(lang::Interpreter& interpreter,
+                                   std::vector<std::string>& lines) {
+  const std::vector<client::ExternalClientResponse> told = interpreter.take_told();
+  if (told.empty()) return dispatcher_.send();
+  const sim::World world = interpreter.live_world();
+  for (const client::ExternalClientResponse& one : told) {
+    // Who has stopped waiting is told nothing.
+    const std::uint32_t asker = calls_.client_of(one.ticket);
+    if (asker != 0) lines.push_back(text("c{}'s {}", asker, answer_in_words(one)));
+    calls_.on_response(one);
+    dispatcher_.on_response(one, world);
+  }
+  dispatcher_.send();
+}
+
+Dispatcher SteppedServer::new_dispatcher() {
+  Dispatcher out(endpoints_);
+  out.exchange_tokens(token_key_);
+  return out;
+}
+
+void SteppedServer::drop_callers() {
+  const Error moved{.code = Errc::Unavailable, .detail = "the API server was moved"};
+  endpoints_.fail_calls(moved);
+  (void)endpoints_.mailbox().take(Nanos(0));
+  dispatcher_ = new_dispatcher();
+  calls_.forget_calls();
+}
+
+namespace {
+
+Result<std::string> open_at(const lang::Listen& command, std::unique_ptr<SteppedServer>& api_server,
+                            lang::Interpreter& interpreter) {
+  if (api_server)
+    return fail(Errc::WrongUse, "the API server is already running: `listen here` moves it");
+  std::vector<MemberAddresses> addresses;
+  for (std::uint32_t no = 0; no < interpreter.world().member_count(); ++no) {
+    const auto port = static_cast<std::uint16_t>(command.port == 0 ? 0 : command.port + no);
+    addresses.push_back({.clients = {{.port = port}}, .metrics = {}});
+  }
+  auto listening = SteppedServer::listen(interpreter.world().config(), addresses);
+  if (!listening) return fail(listening.error());
+  const auto opened = (*listening)->open(interpreter);
+  if (!opened) return fail(opened.error());
+  api_server = std::move(*listening);
+  return "the API server is listening: " + environment_of(api_server->endpoints());
+}
+
+}  // namespace
+
+std::string environment_of(const std::vector<std::string>& endpoints) {
+  return "export ETCDCTL_API=3 ETCDCTL_ENDPOINTS=" + joined(endpoints, ",");
+}
+
+Result<std::string> run_listen_command(const lang::Listen& command,
+                                       std::unique_ptr<SteppedServer>& api_server,
+                                       lang::Interpreter& interpreter) {
+  if (command.kind == lang::Listen::Kind::Open) return open_at(command, api_server, interpreter);
+  if (!api_server) return fail(Errc::WrongUse, "the API server is not running: `listen` starts it");
+  if (command.kind == lang::Listen::Kind::Close) {
+    api_server->end(interpreter);
+    api_server.reset();
+    return "the API server has stopped";
+  }
+  const auto moved = api_server->move_here(interpreter);
+  if (!moved) return fail(moved.error());
+  return "the API server now serves from this step; pending requests have failed";
+}
+
+std::vector<std::string> poll(std::unique_ptr<SteppedServer>& api_server,
+                              lang::Interpreter& interpreter) {
+  if (!api_server) return {};
+  if (interpreter.live_line()) return api_server->poll(interpreter);
+  api_server->end(interpreter);
+  api_server.reset();
+  return {"the API server has stopped: its cluster was replaced"};
+}
+
+Result<void> SteppedServer::move_here(lang::Interpreter& interpreter) {
+  const auto begun = interpreter.begin_live_line();
+  if (!begun) return begun;
+  drop_callers();
+  return {};
+}
+
+void SteppedServer::end(lang::Interpreter& interpreter) {
+  drop_callers();
+  interpreter.end_live_line();
+}
+
+}  // namespace orrery::net

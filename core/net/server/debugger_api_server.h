@@ -1,0 +1,78 @@
+// SteppedServer serves real clients from a world that the user steps manually, so a client waits until its messages
+// are delivered. Each request becomes an action at the tip of the interpreter's live branch, and only steps on that
+// branch send responses. Viewing or branching from the past does not affect clients. Time is simulated and does not
+// follow the host's clock.
+// limits: a client's own deadline runs in real time; its disconnect is recorded as an action too.
+#pragma once
+
+#include <chrono>
+#include <memory>
+#include <string>
+#include <vector>
+
+#include "base/result.h"
+#include "net/server/dispatcher.h"
+#include "net/server/endpoints.h"
+#include "net/server/open_client_calls.h"
+#include "platform/wake_pipe.h"
+#include "script/console/interpreter.h"
+
+namespace orrery::net {
+
+class SteppedServer {
+ public:
+  // Binds each member's addresses but accepts nothing until open(). With a key, clients use JWTs signed by that key,
+  // with times from the host's clock. Fails with Unavailable for an address.
+  static Result<std::unique_ptr<SteppedServer>> listen(
+      const sim::WorldConfig& config, const std::vector<MemberAddresses>& addresses,
+      std::shared_ptr<const TokenKey> token_key = nullptr);
+  // The line at the cursor is the live one.
+  Result<void> open(lang::Interpreter& interpreter);
+  // The interpreter's live line ends with the server only if end() is called.
+  ~SteppedServer() = default;
+  SteppedServer(const SteppedServer&) = delete;
+  SteppedServer& operator=(const SteppedServer&) = delete;
+
+  // Becomes readable when a request has arrived.
+  int descriptor() const { return wake_pipe_.descriptor(); }
+  // Takes what has come and sends responses. To be called when the descriptor says so, after each command, and now
+  // and then. What happened, a line each. requires: the interpreter has its live line
+  std::vector<std::string> poll(lang::Interpreter& interpreter);
+  // Calls that wait fail; from here on the line at the cursor is the live one.
+  Result<void> move_here(lang::Interpreter& interpreter);
+  // Calls that wait fail.
+  void end(lang::Interpreter& interpreter);
+
+  // "127.0.0.1:2379", n1 first.
+  std::vector<std::string> endpoints() const { return endpoints_.client_addresses(); }
+
+ private:
+  SteppedServer() = default;
+
+  Dispatcher new_dispatcher();
+  void drop_callers();
+  void submit(lang::Interpreter& interpreter, const RpcEvent& event,
+              std::vector<std::string>& lines);
+  void send_responses(lang::Interpreter& interpreter, std::vector<std::string>& lines);
+  Nanos now() const;
+
+  platform::WakePipe wake_pipe_;  // before the endpoints, whose threads write to it
+  Endpoints endpoints_;
+  std::shared_ptr<const TokenKey> token_key_;  // null = callers show the world's own tokens
+  Dispatcher dispatcher_{endpoints_};
+  CallTable calls_;
+  std::chrono::steady_clock::time_point began_ = std::chrono::steady_clock::now();
+};
+
+// Executes the `listen` command and returns its output. Fails with WrongUse if the server is already open or closed,
+// or Unavailable for an address.
+Result<std::string> run_listen_command(const lang::Listen& command,
+                                       std::unique_ptr<SteppedServer>& api_server,
+                                       lang::Interpreter& interpreter);
+// poll(), if there is a server. With a new world it closes.
+std::vector<std::string> poll(std::unique_ptr<SteppedServer>& api_server,
+                              lang::Interpreter& interpreter);
+// For a shell: "export ETCDCTL_API=3 ETCDCTL_ENDPOINTS=127.0.0.1:2379"
+std::string environment_of(const std::vector<std::string>& endpoints);
+
+}  // namespace orrery::net

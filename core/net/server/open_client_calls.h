@@ -1,0 +1,66 @@
+// CallTable tracks the open calls of external clients by connection and turns each of their events into a world
+// action. All calls on one connection belong to one simulated client, because they share its flow-control windows.
+// Clients are numbered from 101, and numbers are never reused, so a name in a history identifies one caller. Clients
+// of closed connections are removed when a new one arrives, which bounds the world's size but leaves the last one
+// available for inspection. From etcd 3.5 on, no password enters the world.
+//   invariant: a call is open from its first request until its last response or its cancellation.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <memory>
+#include <optional>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "base/result.h"
+#include "net/api/rpc_events.h"
+#include "sim/action.h"
+#include "sim/world.h"
+
+namespace orrery::net {
+
+inline constexpr std::uint32_t kFirstExternalClientNo = 101;
+
+class CallTable {
+ public:
+  // Returns nothing if no action is needed, as for a cancel after the last response. An error is sent to the caller.
+  Result<std::optional<sim::Action>> action_for(const RpcEvent& event, const sim::World& world);
+  // To be asked behind these actions, and performed.
+  std::vector<sim::Action> departures(const sim::World& world);
+  // Must be called with every response that the world produces for an external client.
+  void on_response(const client::ExternalClientResponse& told);
+
+  // Extracts the response to a member's own internal call, which leaves the world like a reply to a peer. Returns
+  // nothing for other packets.
+  std::optional<client::ExternalClientResponse> own_answer(const server::Packet& packet);
+
+  std::size_t open() const { return tickets_.size(); }
+  // Of an open call; 0 = there is none.
+  std::uint32_t client_of(Ticket ticket) const;
+  // Drops all open calls. Connections keep their client names.
+  void forget_calls() { tickets_.clear(), own_.clear(); }
+
+ private:
+  struct Connection {
+    std::uint32_t client = 0;
+    std::optional<std::weak_ptr<const bool>> presence;  // none for the server's own calls
+  };
+
+  using MaybeAction = Result<std::optional<sim::Action>>;
+
+  MaybeAction on(const RpcRequest& call, const sim::World& world);
+  MaybeAction on(const RpcWatchRequest& call, const sim::World& world);
+  MaybeAction on(const RpcBytesRead& read, const sim::World& world);
+  MaybeAction on(const RpcCancelled& cancelled, const sim::World& world);
+  std::uint32_t client_for(Ticket ticket, const Caller& caller, const sim::World& world);
+
+  std::map<std::string, Connection> connections_;  // by the transport's name
+  std::map<Ticket, std::uint32_t> tickets_;        // of which client
+  std::set<Ticket> own_;                           // of members that ask themselves
+  std::uint32_t next_ = kFirstExternalClientNo;
+  bool has_newcomer_ = false;  // since departures() was asked
+};
+
+}  // namespace orrery::net

@@ -1,0 +1,75 @@
+#include "net/server/start_without_wal.h"
+
+#include "base/text.h"
+#include "datadir/paths.h"
+#include "datadir/restore.h"
+#include "platform/data_dir.h"
+#include "platform/files.h"
+#include "platform/user_directories.h"
+#include "tools/diagnose/directory_scan.h"
+
+namespace orrery::net {
+
+namespace {
+
+// The WAL is written last, so an interrupted attempt changes nothing and is repeated at the next start.
+Result<void> write_files(const disk::Disk& disk, const std::string& folder) {
+  for (const std::string& path : disk.paths()) {
+    const auto bytes = disk.read_all(path);
+    if (!bytes) return fail(bytes.error());
+    const std::string full = text("{}/{}", folder, path);
+    if (const auto made = platform::make_folder(full.substr(0, full.rfind('/'))); !made)
+      return made;
+    if (const auto done = platform::write_file(full, *bytes); !done) return done;
+  }
+  return {};
+}
+
+datadir::StorageVersion layout_of(server::Version version) {
+  switch (version) {
+    case server::Version::V3_4: return datadir::StorageVersion::V3_4;
+    case server::Version::V3_5: return datadir::StorageVersion::V3_5;
+    case server::Version::V3_6:
+    case server::Version::V3_7: return datadir::StorageVersion::V3_6;
+  }
+  return datadir::StorageVersion::V3_6;
+}
+
+tl::unexpected<Error> refused(const std::string& store, std::string_view why) {
+  return fail(Errc::WrongUse,
+              text("{} holds a member's keys, and its log is gone; {}. Nothing was changed. "
+                   "`orrery snapshot restore` makes a new member of the file; to begin without "
+                   "its keys, move the folder away",
+                   store, why));
+}
+
+}  // namespace
+
+Result<LostLog> replace_lost_log(const platform::DiskMirror& mirror, const server::Member& member,
+                                 bool is_alone) {
+  if (!mirror.lacks_log()) return LostLog{};
+  const std::string store = text("{}/{}", mirror.folder(), datadir::kDbPath);
+  const auto bytes = platform::read_file(store);
+  if (!bytes) return fail(bytes.error());
+  disk::Disk left;
+  left.install(datadir::kDbPath, *bytes);
+  const datadir::StoreScan found = datadir::directory_scan("", left).store;
+  if (!found.is_readable) return refused(store, "it cannot be read: " + found.fault);
+  // It has taken part in nothing yet, not even in the making of its cluster.
+  if (found.applied == Index(0)) return LostLog{.is_new = true, .told = {}};
+  if (!is_alone) return refused(store, "the other members know what it has forgotten");
+  const server::ClusterPlan::Peer& self = member.plan().peers.front();
+  datadir::RestoreOptions options{.name = self.name,
+                                  .cluster = {{.name = self.name, .url = self.peer_url}},
+                                  .skip_hash_check = true,
+                                  .release = layout_of(member.plan().version)};
+  if (!member.plan().token.empty()) options.token = member.plan().token;
+  const auto disk = datadir::restore_snapshot(*bytes, options);
+  if (!disk) return refused(store, disk.error().detail);
+  if (const auto done = write_files(*disk, mirror.folder()); !done) return fail(done.error());
+  return LostLog{.is_new = false,
+                 .told = text("the log is gone; the member goes on with what {} holds, revision {}",
+                              store, found.revision)};
+}
+
+}  // namespace orrery::net

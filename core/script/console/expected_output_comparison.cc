@@ -1,0 +1,81 @@
+#include "script/console/expected_output_comparison.h"
+
+#include <algorithm>
+#include <set>
+#include <string>
+
+#include "base/strings/split.h"
+#include "base/text.h"
+
+namespace orrery::lang {
+namespace {
+
+using Wording = Piece::Wording;
+// The numbers of expected lines that the output so far can account for.
+using Matched = std::set<std::size_t>;
+
+std::string_view label_of(std::string_view line) {
+  const std::size_t colon = line.find(": ");
+  return colon == std::string_view::npos ? std::string_view() : line.substr(0, colon);
+}
+
+// "   123 1.204567s  A sentence.", the "- ..." lines below it, or the sentence for an empty run.
+bool is_narration_line(std::string_view line) {
+  const std::vector<std::string_view> words = words_in(line);
+  if (words.size() < 2) return false;
+  if (words[0] == "-") return line.starts_with("  ");
+  return words[0] == "nothing" || (whole_number(words[0]) && words[1].ends_with('s'));
+}
+
+bool starts_like(Wording wording, std::string_view found, std::string_view expected) {
+  switch (wording) {
+    case Wording::Data: return found == expected;
+    case Wording::Labeled: return label_of(found) == label_of(expected);
+    case Wording::Explanation:
+      return found == expected || (found.ends_with(':') && expected.ends_with(':'));
+    case Wording::Narration: return is_narration_line(expected);
+    case Wording::Free: return true;
+  }
+  return false;
+}
+
+bool continues_with(Wording wording, std::string_view expected) {
+  if (wording == Wording::Explanation) return expected.starts_with("  ");
+  return wording == Wording::Free || (wording == Wording::Narration && is_narration_line(expected));
+}
+
+Matched match_next(const Matched& before, Wording wording, std::string_view found,
+                   const std::vector<std::string>& expected) {
+  Matched out;
+  for (std::size_t at : before) {
+    if (at == expected.size() || !starts_like(wording, found, expected[at])) continue;
+    bool is_new = out.insert(++at).second;
+    while (is_new && at < expected.size() && continues_with(wording, expected[at])) {
+      is_new = out.insert(++at).second;
+    }
+  }
+  return out;
+}
+
+}  // namespace
+
+Result<void> compare_except_prose(std::string_view file, const ScriptBlock& block,
+                                  const std::vector<Piece>& pieces) {
+  Matched matched{0};
+  for (const Piece& piece : pieces) {
+    if (piece.kind != Piece::Kind::Output && piece.kind != Piece::Kind::Error) continue;
+    std::vector<std::string> lines = line_texts(piece.text);
+    // The other wordings may have another number of lines, so they are matched as a whole.
+    const bool is_by_line = piece.wording == Wording::Data || piece.wording == Wording::Labeled;
+    if (!is_by_line) lines.resize(1);
+    for (const std::string& line : lines) {
+      Matched next = match_next(matched, piece.wording, line, block.expected);
+      if (next.empty()) return output_mismatch(file, block, *matched.rbegin(), &line);
+      matched = std::move(next);
+    }
+  }
+  if (matched.contains(block.expected.size())) return {};
+  return output_mismatch(file, block, *matched.rbegin(), nullptr);
+}
+
+}  // namespace orrery::lang

@@ -1,0 +1,216 @@
+#include "script/console/show/quiescence_check.h"
+
+#include <algorithm>
+
+#include "base/text.h"
+#include "script/console/show/world_terms.h"
+#include "sim/world_lookups.h"
+
+namespace orrery::lang {
+
+namespace {
+
+using server::Channel;
+using server::Member;
+using server::VolatileState;
+using Reason = std::optional<std::string>;
+
+bool is_held(const sim::World& world, const sim::ChannelId& id) {
+  if (world.held().empty()) return false;
+  return world.held().contains(sim::Subject{
+      .kind = sim::Subject::Kind::Message, .channel = id, .owner = 0, .lane = {}, .number = 0});
+}
+
+// It is up, and none of its lanes is held.
+bool goes_ahead(const sim::World& world, std::uint32_t member) {
+  for (const auto& [subject, held] : world.held()) {
+    if (subject.kind == sim::Subject::Kind::Lane && subject.owner == member) return false;
+  }
+  return world.member(member).up();
+}
+
+// Whether the leader is waiting for its snapshot to reach the follower.
+bool awaits_snapshot(const Member& leader, const Member& follower) {
+  const raft::ProgressMap* progress = leader.running().raft.progress();
+  const raft::Progress* known = progress == nullptr ? nullptr : progress->find(follower.id());
+  return known != nullptr && known->state == raft::ProgressState::Snapshot;
+}
+
+// Whether the leader can replicate to the follower. That needs appends in one direction, all other messages in both,
+// and snapshots only if one is required. Other held messages, such as a former leader's, do not matter.
+bool reaches(const sim::World& world, std::uint32_t leader, std::uint32_t follower) {
+  if (leader == follower) return true;
+  const auto from = server::member_address(leader);
+  const auto to = server::member_address(follower);
+  const auto& network = world.network();
+  if (network.is_cut(from, to) || network.is_cut(to, from)) return false;
+  const auto holds = [&](const server::Address& a, const server::Address& b, Channel channel) {
+    return is_held(world, sim::ChannelId{a, b, channel});
+  };
+  if (holds(from, to, Channel::Append) || holds(from, to, Channel::General) ||
+      holds(to, from, Channel::General)) {
+    return false;
+  }
+  const bool holds_snapshots =
+      holds(from, to, Channel::Snapshot) || holds(to, from, Channel::Snapshot);
+  return !holds_snapshots || !awaits_snapshot(world.member(leader), world.member(follower));
+}
+
+Reason open_call(const sim::World& world) {
+  for (const auto& [no, client] : world.clients()) {
+    if (client->open_calls().empty()) continue;
+    const std::uint64_t call = client->open_calls().first()->first;
+    return text("c{} waits for the answer to `{}`", no, client->calls().find(call)->line);
+  }
+  return std::nullopt;
+}
+
+// Finds a watch whose member is reachable and which is only waiting for its retry timer.
+Reason resuming_watch(const sim::World& world) {
+  for (const auto& [no, client] : world.clients()) {
+    for (const auto& [timer, due] : client->timers()) {
+      if (timer.kind != client::TimerId::Kind::Watch) continue;
+      const client::Watch& watch = *client->watches().find(timer.no);
+      if (watch.via > world.member_count() || !world.member(watch.via).up()) continue;
+      return text("c{} resumes a watch at n{}", no, watch.via);
+    }
+  }
+  return std::nullopt;
+}
+
+bool is_heartbeat(const server::Payload& payload) {
+  const auto* message = get_if<raftpb::Message>(&payload);
+  return message != nullptr && (message->type == raftpb::MessageType::Heartbeat ||
+                                message->type == raftpb::MessageType::HeartbeatResp);
+}
+
+Reason message_on_its_way(const sim::World& world) {
+  if (world.network().in_flight() == 0) return std::nullopt;
+  for (const auto& [id, channel] : world.network().channels()) {
+    if (channel.queue.empty() || world.network().is_cut(id.from, id.to)) continue;
+    if (is_held(world, id)) continue;
+    for (const sim::InFlight& message : channel.queue) {
+      if (is_heartbeat(message.payload)) continue;
+      return text("{} -> {} {} is on its way", server::to_text(id.from), server::to_text(id.to),
+                  server::describe(message.payload));
+    }
+  }
+  return std::nullopt;
+}
+
+// A leader with a majority will commit everything, since entries of earlier terms commit with its own first entry.
+bool has_majority(const sim::World& world, std::uint32_t leader) {
+  const server::Membership& members = world.member(leader).running().membership;
+  std::size_t voters = 0;
+  for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
+    const rpc::Member* known = members.find(world.member(no).id());
+    const bool votes = known != nullptr && !known->is_learner;
+    voters += votes && goes_ahead(world, no) && reaches(world, leader, no) ? 1U : 0U;
+  }
+  return voters > members.voters() / 2;
+}
+
+// A learner that was removed while partitioned never campaigns, so it is never told of its removal. A member that
+// does know shuts down soon.
+bool is_forgotten(const Member& leader, const Member& member) {
+  return leader.running().membership.removed().contains(member.id()) &&
+         !member.running().raft.state().is_promotable() && !member.running().node.stop_at;
+}
+
+Reason behind(const sim::World& world) {
+  const std::uint32_t leader = leader_number(world);
+  if (leader == 0) return "there is no leader";
+  const raft::Log& log = world.member(leader).running().raft.log();
+  const Index committed = log.committed();
+  if (committed < log.last_index() && has_majority(world, leader)) {
+    return text("n{} has committed {} of {} entries", leader, committed.value(),
+                log.last_index().value());
+  }
+  for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
+    const Member& member = world.member(no);
+    if (!goes_ahead(world, no)) continue;
+    const Index own = member.running().raft.log().committed();
+    const Index wanted = reaches(world, leader, no) ? committed : own;
+    if (member.running().applied >= wanted || is_forgotten(world.member(leader), member)) continue;
+    return text("n{} has applied {} of {} entries", no, member.running().applied.value(),
+                wanted.value());
+  }
+  return std::nullopt;
+}
+
+Reason at_work(const Member& member) {
+  const VolatileState& run = member.running();
+  if (run.raft_lane.phase != server::RaftLane::Phase::TakeReady) {
+    return text("n{} raft is at {}", member.no(), server::to_text(run.raft_lane.phase));
+  }
+  if (!run.apply.jobs.empty() || run.apply.phase != server::ApplyLane::Phase::Begin) {
+    return text("n{} apply is at work", member.no());
+  }
+  if (!run.snapshot.jobs.empty()) return text("n{} makes a snapshot", member.no());
+  if (!run.snap_receive.queue.empty()) return text("n{} receives a snapshot", member.no());
+  if (!run.handlers.empty()) return text("n{} has a call in hand", member.no());
+  if (!run.compact.jobs.empty()) return text("n{} compacts", member.no());
+  if (!run.watches.unsynced().empty()) return text("n{} has unsynced watchers", member.no());
+  if (run.watches.has_victims()) return text("n{} has victims", member.no());
+  for (const auto& [no, lane] : run.streams) {
+    if (!lane.inbox.empty() || lane.stream.unsent || !lane.stream.outbox.empty() ||
+        !lane.stream.control.empty() || run.watches.has_event(watch::StreamId(no))) {
+      return text("n{} has something to send on stream {}", member.no(), no);
+    }
+  }
+  return std::nullopt;
+}
+
+}  // namespace
+
+HeldParts all_held(const sim::World& world) {
+  HeldParts out;
+  for (const auto& [subject, held] : world.held()) {
+    if (subject.kind == sim::Subject::Kind::Message) out.emplace_back(subject.channel);
+    if (subject.kind == sim::Subject::Kind::Lane)
+      out.emplace_back(sim::RunLane{subject.owner, subject.lane});
+  }
+  return out;
+}
+
+// A leader with a quorum has every committed entry. Without one, a member can lag only relative to the others.
+Index judged_from(const sim::World& world) {
+  const std::uint32_t leader = leader_number(world);
+  if (leader != 0 && has_majority(world, leader)) {
+    const VolatileState& run = world.member(leader).running();
+    if (run.applied == run.raft.log().last_index()) return run.applied;
+  }
+  const VolatileState* furthest = sim::find_furthest(world);
+  return furthest == nullptr ? Index() : furthest->applied;
+}
+
+bool may_elect(const sim::World& world) {
+  for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
+    if (goes_ahead(world, no) && has_majority(world, no)) return true;
+  }
+  return false;
+}
+
+std::optional<std::string> why_electing(const sim::World& world) {
+  for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
+    if (!goes_ahead(world, no)) continue;
+    const raft::RoleName role = world.member(no).running().raft.role();
+    const bool asks = role == raft::RoleName::Candidate || role == raft::RoleName::PreCandidate;
+    if (asks && has_majority(world, no)) return text("n{} asks for votes", no);
+  }
+  return std::nullopt;
+}
+
+std::optional<std::string> why_unsettled(const sim::World& world) {
+  if (auto reason = open_call(world)) return reason;
+  if (auto reason = resuming_watch(world)) return reason;
+  if (auto reason = message_on_its_way(world)) return reason;
+  if (auto reason = behind(world)) return reason;
+  for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
+    if (!goes_ahead(world, no)) continue;
+    if (auto reason = at_work(world.member(no))) return reason;
+  }
+  return std::nullopt;
+}
+
+}  // namespace orrery::lang

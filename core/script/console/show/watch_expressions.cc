@@ -1,0 +1,179 @@
+#include "script/console/show/watch_expressions.h"
+
+#include <algorithm>
+#include <cstdint>
+#include <iterator>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "base/text.h"
+#include "script/console/show/world_terms.h"
+#include "sim/world_lookups.h"
+
+namespace orrery::lang {
+
+namespace {
+
+// An event as a watching client received it.
+struct Heard {
+  std::int64_t revision = 0;  // v2: its index
+  std::string value;
+};
+
+std::vector<Heard> heard_by(const client::Watch& watch) {
+  std::vector<Heard> out;
+  for (const rpc::WatchResponse& response : watch.responses) {
+    for (const mvccpb::Event& event : response.events) {
+      out.push_back({event.kv.mod_revision, std::string(event.kv.value.view())});
+    }
+  }
+  return out;
+}
+
+std::vector<Heard> heard_by(const client::Poll& poll) {
+  std::vector<Heard> out;
+  for (const legacy::OldAnswer& answer : poll.answers) {
+    if (answer.event) out.push_back({answer.event->index, std::string(answer.event->value.view())});
+  }
+  return out;
+}
+
+// A program creates a new watch when its connection breaks or its revision is compacted.
+std::vector<Heard> heard_by(const client::Client& client, std::uint64_t program) {
+  std::vector<Heard> out;
+  for (const auto& [number, watch] : client.watches()) {
+    if (watch.program != program) continue;
+    std::ranges::move(heard_by(watch), std::back_inserter(out));
+  }
+  return out;
+}
+
+// What a watch, a poll or a program of this name is.
+struct Follower {
+  std::vector<Heard> heard;
+  bool over = false;
+};
+
+Result<Follower> find_follower(const sim::World& world, std::string_view name) {
+  for (const auto& [no, client] : world.clients()) {
+    if (const client::Watch* watch = client->find_watch(name)) {
+      return Follower{heard_by(*watch), watch->state == client::Watch::State::Canceled};
+    }
+    if (const client::Poll* poll = client->find_poll(name)) {
+      return Follower{heard_by(*poll), poll->state == client::Poll::State::Closed};
+    }
+    for (const auto& [number, program] : client->programs()) {
+      if (program.name == name) return Follower{heard_by(*client, number), program.over};
+    }
+  }
+  return fail(Errc::WrongUse, text("there is no watch {}", name));
+}
+
+// The key's value according to a response, or nothing if the response does not cover it.
+std::optional<std::string> told_by(const rpc::RangeRequest& asked, const rpc::RangeResponse& answer,
+                                   std::string_view key) {
+  if (asked.keys_only || asked.count_only) return std::nullopt;
+  for (const rpc::KeyValue& one : answer.kvs) {
+    if (one.key.view() == key) return std::string(one.value.view());
+  }
+  const bool is_missed = asked.range_end.empty() && asked.key.view() == key;
+  return is_missed ? std::optional<std::string>("") : std::nullopt;
+}
+
+std::optional<std::string> told_by(const rpc::TxnRequest& asked, const rpc::TxnResponse& answer,
+                                   std::string_view key) {
+  const auto& done = answer.succeeded ? asked.success : asked.failure;
+  std::optional<std::string> out;
+  for (std::size_t i = 0; i < std::min(done.size(), answer.responses.size()); ++i) {
+    const auto* range = get_if<rpc::RangeRequest>(&done[i].request);
+    const auto* found = get_if<rpc::RangeResponse>(&answer.responses[i].response);
+    if (range == nullptr || found == nullptr) continue;
+    if (auto said = told_by(*range, *found, key)) out = std::move(said);
+  }
+  return out;
+}
+
+std::optional<std::string> told_by(const client::Call& call, std::string_view key) {
+  if (!call.returned || call.answer->error) return std::nullopt;
+  const auto* range = get_if<rpc::RangeRequest>(&call.request);
+  const auto* found = get_if<rpc::RangeResponse>(&call.answer->response);
+  if (range != nullptr && found != nullptr) return told_by(*range, *found, key);
+  const auto* txn = get_if<rpc::TxnRequest>(&call.request);
+  const auto* done = get_if<rpc::TxnResponse>(&call.answer->response);
+  if (txn == nullptr || done == nullptr) return std::nullopt;
+  return told_by(*txn, *done, key);
+}
+
+Value counted(std::uint64_t count) {
+  return Value(static_cast<std::int64_t>(count));
+}
+
+// The key's value in the client's latest response about it.
+std::string told_to(const client::Client& client, std::string_view key) {
+  std::string out;
+  Nanos latest;
+  for (const auto& [number, call] : client.calls()) {
+    if (call.returned && *call.returned < latest) continue;
+    auto said = told_by(call, key);
+    if (!said) continue;
+    latest = *call.returned;
+    out = std::move(*said);
+  }
+  return out;
+}
+
+Result<Value> hold_term(const sim::World& world, std::string_view name, std::string_view which) {
+  const client::Program* program = find_program(world, which).program;
+  const auto* hold = program == nullptr ? nullptr : get_if<client::LockHold>(&program->work);
+  if (hold == nullptr) {
+    return fail(Errc::WrongUse, text("{} is no lock and no candidate", which));
+  }
+  if (name == "token") return Value(hold->revision);
+  return Value(!program->over && hold->phase == client::LockHold::Phase::Held);
+}
+
+}  // namespace
+
+Result<Value> client_term(const sim::World& world, std::string_view name,
+                          const std::vector<Value>& arguments) {
+  const auto& who = get<std::string>(arguments.front().held);
+  const std::uint32_t no = client_number(who);
+  if (no == 0) return fail(Errc::WrongUse, text("there is no client {}", who));
+  const auto* found = sim::find_client(world, no);
+  if (found == nullptr) return name == "calls" || name == "answers" ? counted(0) : Value("");
+  const client::Client& client = *found;
+  if (name == "calls") return counted(client.open_calls().size());
+  if (name == "answers") return counted(client.calls().size() - client.open_calls().size());
+  if (name == "told") return Value(told_to(client, get<std::string>(arguments.back().held)));
+  const client::Call* last = nullptr;
+  for (const auto& [call, state] : client.calls()) {
+    if (state.returned && (last == nullptr || *state.returned >= *last->returned)) last = &state;
+  }
+  if (last == nullptr || !last->answer->error) return Value("");
+  return Value(last->answer->error->detail);
+}
+
+Result<Value> watch_term(const sim::World& world, std::string_view name, std::string_view which) {
+  if (name == "holds" || name == "token") return hold_term(world, name, which);
+  const client::Watch* watch = find_watch(world, which).watch;
+  if (name == "pool") {
+    if (watch != nullptr) return Value(pool_of(world, which));
+    return fail(Errc::WrongUse, text("there is no watch {}", which));
+  }
+  // `until` evaluates this after every step, so avoid copying the events.
+  if (name == "events" && watch != nullptr) return counted(watch->events);
+  const auto follower = find_follower(world, which);
+  if (!follower) return fail(follower.error());
+  if (name == "events") return counted(follower->heard.size());
+  if (name == "canceled") return Value(follower->over);
+  std::vector<Value> out;
+  std::int64_t highest = 0;
+  for (const Heard& one : follower->heard) {
+    highest = std::max(highest, one.revision);
+    out.push_back(name == "values" ? Value(one.value) : Value(one.revision));
+  }
+  return name == "revision" ? Value(highest) : Value(std::move(out));
+}
+
+}  // namespace orrery::lang

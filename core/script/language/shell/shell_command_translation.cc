@@ -1,0 +1,324 @@
+#include "script/language/shell/shell_command_translation.h"
+
+#include <algorithm>
+#include <array>
+#include <set>
+#include <utility>
+
+#include "base/text.h"
+#include "script/language/command.h"
+#include "script/language/text/placeholders.h"
+#include "script/language/text/scanner.h"
+
+namespace orrery::lang {
+
+namespace {
+
+std::string_view without_folder(std::string_view program) {
+  return program.substr(program.rfind('/') + 1);
+}
+
+bool is_etcdctl(std::string_view word) {
+  return without_folder(word) == "etcdctl";
+}
+
+// Wrappers that run another program, as in `docker exec etcd etcdctl ...`.
+bool runs_others(std::string_view word) {
+  return word == "sudo" || word == "docker" || word == "kubectl";
+}
+
+// etcdctl's flags that are about connections.
+struct LeftOut {
+  std::string_view name;
+  bool has_value;
+};
+constexpr std::array<LeftOut, 13> kLeftOut{{{"--cert", true},
+                                            {"--cacert", true},
+                                            {"--key", true},
+                                            {"--insecure-skip-tls-verify", false},
+                                            {"--insecure-transport", false},
+                                            {"--insecure-discovery", false},
+                                            {"--discovery-srv", true},
+                                            {"--discovery-srv-name", true},
+                                            {"--dial-timeout", true},
+                                            {"--command-timeout", true},
+                                            {"--keepalive-time", true},
+                                            {"--keepalive-timeout", true},
+                                            {"--debug", false}}};
+
+// A word and its original spelling in the line.
+struct Written {
+  std::string text;
+  std::string raw;
+  std::size_t end = 0;  // in the line
+
+  bool is_flag() const { return raw.size() > 1 && raw.front() == '-'; }
+
+  // "--user=a": "--user"
+  std::string_view name() const { return std::string_view(text).substr(0, text.find('=')); }
+};
+
+// An unparsable remainder becomes one word, so that the parser reports the error.
+std::vector<Written> words_of(const SourceLine& line) {
+  std::vector<Written> out;
+  for (Scanner scanner(line); !scanner.at_end();) {
+    const std::size_t begin = scanner.offset();
+    auto word = scanner.word();
+    if (!word) {
+      out.push_back({.text = {}, .raw = line.text.substr(begin), .end = line.text.size()});
+      break;
+    }
+    const std::size_t end = word->end;
+    out.push_back(
+        {.text = std::move(word->text), .raw = line.text.substr(begin, end - begin), .end = end});
+  }
+  return out;
+}
+
+// One line of etcdctl's, word by word.
+class EtcdctlLine {
+ public:
+  EtcdctlLine(const Variables& environment, ExampleHosts& machines, TranslatedCommand& out)
+      : environment_(environment), machines_(machines), out_(out) {}
+
+  void take(const SourceLine& line, const std::vector<Written>& words) {
+    for (std::size_t i = 0; i < words.size(); ++i) {
+      if (!is_over_ && words[i].is_flag()) {
+        take_flag(words, i);
+      } else {
+        plain_.push_back(words[i].text);
+        keep(words[i].raw);
+      }
+    }
+    add_login();
+    add_environment();
+    finish(line);
+  }
+
+ private:
+  void keep(const std::string& raw) { text_ += " " + raw; }
+
+  void change(const std::string& flag) {
+    is_changed_ = true;
+    keep(flag);
+  }
+
+  // Advances to the flag's value if it is a separate word.
+  static std::string value_of(const std::vector<Written>& words, std::size_t& at) {
+    const std::size_t equals = words[at].text.find('=');
+    if (equals != std::string::npos) return words[at].text.substr(equals + 1);
+    return at + 1 < words.size() ? words[++at].text : "";
+  }
+
+  void take_flag(const std::vector<Written>& words, std::size_t& at) {
+    const std::string_view name = words[at].name();
+    const auto left_out = std::ranges::find(kLeftOut, name, &LeftOut::name);
+    said_.insert(std::string(name));
+    if (name == "--") is_over_ = true;
+    if (name == "--help" || name == "-h") {
+      wants_help_ = true;
+    } else if (left_out != kLeftOut.end()) {
+      if (left_out->has_value) (void)value_of(words, at);
+      is_changed_ = true;
+    } else if (name == "--password") {
+      password_ = value_of(words, at);
+      is_changed_ = true;
+    } else if (name == "--user") {
+      const std::string raw = words[at].raw;
+      user_ = value_of(words, at);
+      user_raw_ = raw.find('=') != std::string::npos ? raw : raw + " " + words[at].raw;
+    } else if (name == "--endpoints") {
+      take_endpoints(words, at);
+    } else {
+      keep(words[at].raw);
+    }
+  }
+
+  void take_endpoints(const std::vector<Written>& words, std::size_t& at) {
+    const std::size_t begin = at;
+    const std::string said = value_of(words, at);
+    const std::string here = machines_.here(said, out_.notes);
+    if (here != said) return change("--endpoints=" + word_text(here));
+    for (std::size_t i = begin; i <= at; ++i) keep(words[i].raw);
+  }
+
+  std::string variable(std::string_view name) const {
+    const auto found = environment_.find(name);
+    return found == environment_.end() ? "" : found->second;
+  }
+
+  void add_login() {
+    const bool is_told = !user_.empty();
+    const std::string user = is_told ? user_ : variable("ETCDCTL_USER");
+    const std::string password = password_.empty() ? variable("ETCDCTL_PASSWORD") : password_;
+    if (user.empty()) return;
+    const bool is_whole = user.find(':') != std::string::npos || password.empty();
+    if (is_told && is_whole) return keep(user_raw_);
+    change("--user=" + word_text(is_whole ? user : user + ":" + password));
+  }
+
+  void add_environment() {
+    const std::string endpoints = variable("ETCDCTL_ENDPOINTS");
+    if (!said_.contains("--endpoints") && !endpoints.empty()) {
+      change("--endpoints=" + word_text(machines_.here(endpoints, out_.notes)));
+    }
+    const std::string format = variable("ETCDCTL_WRITE_OUT");
+    const bool says_format = std::ranges::any_of(said_, [](const std::string& name) {
+      return name == "--write-out" || name.starts_with("-w");
+    });
+    if (!says_format && !format.empty()) change("--write-out=" + word_text(format));
+    if (!said_.contains("--hex") && variable("ETCDCTL_HEX") == "true") change("--hex");
+  }
+
+  void finish(const SourceLine& line) {
+    const std::string name = plain_.empty() ? "" : plain_.front();
+    const bool is_interactive = said_.contains("-i") || said_.contains("--interactive");
+    if (name == "watch" && is_interactive && plain_.size() == 1) {
+      out_.notes.emplace_back(
+          "`watch KEY` begins a watch, `progress` asks how far the last one has come");
+      return;
+    }
+    if (wants_help_ || name.empty()) {
+      text_ = name.empty() ? "help" : "help " + word_text(name);
+      is_changed_ = true;
+    } else {
+      text_ = "etcdctl" + text_;
+    }
+    out_.lines.push_back(is_changed_ ? SourceLine{line.file, line.number, text_} : line);
+  }
+
+  const Variables& environment_;
+  ExampleHosts& machines_;
+  TranslatedCommand& out_;
+  std::string text_;
+  std::vector<std::string> plain_;  // the words that are no flags
+  std::set<std::string> said_;      // the flags
+  std::string user_;
+  std::string user_raw_;
+  std::string password_;
+  bool is_over_ = false;     // "--" stood there
+  bool is_changed_ = false;  // if false, the line and its error columns are kept as typed
+  bool wants_help_ = false;
+};
+
+// The member that a line such as `goreman run stop etcd2` names, or 0.
+std::uint32_t member_run(const std::vector<Written>& words) {
+  constexpr std::string_view kStem = "etcd";
+  if (words.size() != 4 || words[1].text != "run" || !words[3].text.starts_with(kStem)) return 0;
+  const std::string name = "n" + words[3].text.substr(kStem.size());
+  return is_member_name(name) ? static_cast<std::uint32_t>(std::stoul(name.substr(1))) : 0;
+}
+
+// `etcd grpc-proxy start --listen-addr=127.0.0.1:23790`
+bool take_proxy(const std::vector<Written>& words, ExampleHosts& machines, TranslatedCommand& out) {
+  constexpr std::string_view kListen = "--listen-addr";
+  const bool is_proxy =
+      words.size() > 1 && (words[1].text == "grpc-proxy" || words[1].text == "gateway");
+  for (std::size_t i = 2; is_proxy && i < words.size(); ++i) {
+    if (words[i].name() != kListen) continue;
+    const bool is_joined = words[i].text.size() > kListen.size();
+    const std::string at = is_joined ? words[i].text.substr(kListen.size() + 1)
+                                     : words[std::min(i + 1, words.size() - 1)].text;
+    machines.add_proxy(at);
+    out.notes.push_back(text("{} stands for n1, as if a proxy were there", at));
+    return true;
+  }
+  return false;
+}
+
+void take_members(const SourceLine& line, const std::vector<Written>& words,
+                  TranslatedCommand& out) {
+  const std::uint32_t member = member_run(words);
+  if (member == 0) {
+    out.notes.emplace_back("the members run already; `cluster 5` begins a cluster of five");
+    return;
+  }
+  const std::string_view act = words[2].text == "stop" ? "crash" : "restart";
+  out.lines.push_back({line.file, line.number, text("{} n{}", act, member)});
+}
+
+constexpr std::string_view kLocalhost = "localhost";
+
+// A local address must belong to a member. Any other host is an example from the documentation.
+bool is_of_a_page(std::string_view host) {
+  constexpr std::array<std::string_view, 5> kHere{":", "127.", "localhost", "[", "0.0.0.0"};
+  return !host.empty() &&
+         std::ranges::none_of(kHere, [&](std::string_view one) { return host.starts_with(one); });
+}
+
+}  // namespace
+
+std::string ExampleHosts::here(const std::string& endpoints, std::vector<std::string>& notes) {
+  std::vector<std::string> all = split_list(endpoints);
+  std::set<std::uint32_t> taken;
+  for (const std::string& one : all) {
+    const auto known = known_.find(host_of(one));
+    if (known != known_.end()) taken.insert(known->second);
+  }
+  for (std::string& one : all) {
+    std::string host(host_of(one));
+    if (host.starts_with(kLocalhost)) host.replace(0, kLocalhost.size(), "127.0.0.1");
+    // "n1:2379" is what $HOST_1:2379 comes to.
+    const std::string name = host.substr(0, host.find(':'));
+    if (is_member_name(name)) one = name;
+    if (is_member_name(name) || !(is_of_a_page(host) || known_.contains(host))) continue;
+    if (!known_.contains(host)) {
+      std::uint32_t next = 1;
+      while (taken.contains(next)) ++next;
+      if (next > members_) continue;
+      taken.insert(next);
+      known_[host] = next;
+      notes.push_back(text("{} stands for n{}", host, next));
+    }
+    one = text("n{}", known_[host]);
+  }
+  return all.empty() ? endpoints : joined(all, ",");
+}
+
+void ExampleHosts::add_proxy(const std::string& address) {
+  known_[std::string(host_of(address))] = 1;
+}
+
+std::string_view host_of(std::string_view endpoint) {
+  const std::size_t scheme = endpoint.find("://");
+  if (scheme != std::string_view::npos) endpoint.remove_prefix(scheme + 3);
+  return endpoint.substr(0, endpoint.find('/'));
+}
+
+bool is_program(std::string_view word) {
+  const std::string_view name = without_folder(word);
+  return is_etcdctl(word) || name == "etcdutl" || name == "etcd" || name == "goreman" ||
+         runs_others(word);
+}
+
+Result<void> take_program(const SourceLine& line, const Variables& environment,
+                          ExampleHosts& machines, TranslatedCommand& out) {
+  std::vector<Written> words = words_of(line);
+  const std::string program(without_folder(words.front().text));
+  if (program == "etcd" || program == "goreman") {
+    if (!take_proxy(words, machines, out)) take_members(line, words, out);
+    return {};
+  }
+  const auto name = std::ranges::find_if(words, [&](const Written& one) {
+    return is_etcdctl(one.text) || (program == "etcdutl" && &one == &words.front());
+  });
+  if (name == words.end()) {
+    return fail_at(line.place(0), text("expected etcdctl behind {}, found none", program));
+  }
+  // The command's name goes at the program's position, so that errors report the right column.
+  constexpr std::string_view kName = "etcdctl";
+  SourceLine own = line;
+  own.text.replace(0, name->end, std::string(name->end - kName.size(), ' ') + std::string(kName));
+  words.erase(words.begin(), name + 1);
+  const bool is_status =
+      std::ranges::any_of(words, [](const Written& one) { return one.text == "status"; });
+  if (program == "etcdutl" && !is_status) {
+    return fail_at(line.place(0),
+                   "etcdutl works on folders, and a cluster here has none: `open FILE` "
+                   "begins a cluster from a snapshot or from members' folders");
+  }
+  EtcdctlLine(environment, machines, out).take(own, words);
+  return {};
+}
+
+}  // namespace orrery::lang

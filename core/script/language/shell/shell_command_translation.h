@@ -1,0 +1,48 @@
+// Translates the programs invoked in etcd's documentation into console commands. An etcdctl invocation becomes the
+// equivalent command, and starting etcd is unnecessary because the members are already running. Connection flags are
+// dropped, since the cluster is in this process. Environment variables such as ETCDCTL_USER become flags.
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <map>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "base/result.h"
+#include "script/language/text/source_location.h"
+
+namespace orrery::lang {
+
+using Variables = std::map<std::string, std::string, std::less<>>;
+
+struct TranslatedCommand {
+  std::vector<SourceLine> lines;   // the resulting commands; empty = nothing to do
+  std::vector<std::string> notes;  // tell the user how the line was interpreted
+};
+
+// Maps the example hosts in etcd's documentation to members.
+class ExampleHosts {
+ public:
+  explicit ExampleHosts(std::uint32_t members) : members_(members) {}
+
+  // Replaces each unknown host in `endpoints` with the next member that the list does not already name.
+  std::string here(const std::string& endpoints, std::vector<std::string>& notes);
+  // A proxy forwards every request, so its address maps to n1.
+  void add_proxy(const std::string& address);
+
+ private:
+  std::uint32_t members_;
+  std::map<std::string, std::uint32_t, std::less<>> known_;
+};
+
+// Of "https://10.0.0.1:2379/": "10.0.0.1:2379".
+std::string_view host_of(std::string_view endpoint);
+// Is it one that take_program() knows?
+bool is_program(std::string_view word);
+// requires: the line begins with a program
+Result<void> take_program(const SourceLine& line, const Variables& environment,
+                          ExampleHosts& machines, TranslatedCommand& out);
+
+}  // namespace orrery::lang

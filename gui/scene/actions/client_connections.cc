@@ -1,0 +1,120 @@
+#include "gui/scene/actions/client_connections.h"
+
+#include <optional>
+#include <set>
+
+#include "gui/scene/base/utf8_text.h"
+#include "gui/scene/queries/entry_message_lookup.h"
+
+namespace orrery::scene {
+namespace {
+
+constexpr std::size_t kSearchedWatches = 200;  // clients with more watches are not searched
+
+std::optional<watch::WatcherKey> key_of(const sim::World& world, std::uint32_t client,
+                                        const client::Watch& watch) {
+  const server::VolatileState* run = sim::find_running(world, watch.via);
+  if (run == nullptr) return {};
+  const auto* stream =
+      run->stream_numbers.find(std::pair(server::client_address(client), watch.stream));
+  if (stream == nullptr) return {};
+  const watch::WatcherKey key{.stream = watch::StreamId(*stream), .id = watch.watch_id};
+  return run->watches.find(key) == nullptr ? std::nullopt : std::optional(key);
+}
+
+std::uint64_t events_in(const Sequence<rpc::WatchResponse>& responses, watch::WatchId id) {
+  std::uint64_t out = 0;
+  for (const rpc::WatchResponse& one : responses) {
+    if (one.watch_id == id) out += one.events.size();
+  }
+  return out;
+}
+
+// Counts the events from the store's watch channel through to the connection's frames.
+std::uint64_t events_at_member(const server::VolatileState& run, std::uint32_t client,
+                               const client::Watch& watch, const watch::WatcherKey& key) {
+  std::uint64_t out = 0;
+  for (const watch::WatchBatch& batch : run.watches.streams().find(key.stream)->events.queue()) {
+    if (batch.watch_id == key.id) out += batch.events->size();
+  }
+  const watch::Stream& stream = run.streams.find(key.stream.value())->stream;
+  out += events_in(stream.outbox, key.id);
+  if (const auto* early = stream.pending.find(key.id)) out += events_in(*early, key.id);
+  const server::Connection* connection = run.connections.find(client);
+  const auto* sent = connection == nullptr ? nullptr : connection->streams().find(watch.stream);
+  if (sent == nullptr) return out;
+  for (const server::OutMessage& one : sent->queue) {
+    if (one.response.watch_id == key.id) out += one.response.events.size();
+  }
+  return out;
+}
+
+}  // namespace
+
+std::uint64_t events_under_way(const sim::World& world, std::uint32_t client,
+                               const client::Watch& watch) {
+  std::uint64_t out = 0;
+  if (const auto key = key_of(world, client, watch)) {
+    out = events_at_member(world.member(watch.via).running(), client, watch, *key);
+  }
+  const sim::ChannelId way{server::member_address(watch.via), server::client_address(client),
+                           server::Channel::Calls};
+  const sim::ChannelState* channel = world.network().channels().find(way);
+  if (channel == nullptr) return out;
+  for (const sim::InFlight& flying : channel->queue) {
+    const auto* answer = get_if<server::WatchAnswer>(&flying.payload);
+    const bool is_its = answer != nullptr && answer->stream == watch.stream &&
+                        answer->response.watch_id == watch.watch_id;
+    if (is_its) out += answer->response.events.size();
+  }
+  return out;
+}
+
+std::uint64_t unread_events(const client::Watch& watch) {
+  std::uint64_t out = 0;
+  for (const rpc::WatchResponse& one : watch.unread) out += one.events.size();
+  return out;
+}
+
+const watch::Watcher* watcher_of(const sim::World& world, std::uint32_t client,
+                                 const client::Watch& watch) {
+  const auto key = key_of(world, client, watch);
+  return key ? world.member(watch.via).running().watches.find(*key) : nullptr;
+}
+
+std::uint32_t talks_to(const client::Client& client) {
+  if (const auto* call = client.calls().last()) return call->second.via;
+  if (const auto* call = client.external_clients().calls().last()) return call->second.via;
+  if (const auto* stream = client.external_clients().streams().last()) return stream->second.via;
+  if (const auto* watch = client.watches().last()) return watch->second.via;
+  if (const auto* poll = client.polls().last()) return poll->second.via;
+  return 0;
+}
+
+std::vector<std::uint32_t> peers_of(const client::Client& client) {
+  std::set<std::uint32_t> out{talks_to(client)};
+  for (const auto& [no, watch] : client.watches()) {
+    if (watch.state == client::Watch::State::Open) out.insert(watch.via);
+  }
+  for (const auto& [ticket, call] : client.external_clients().calls()) out.insert(call.via);
+  for (const auto& [ticket, stream] : client.external_clients().streams()) out.insert(stream.via);
+  return {out.begin(), out.end()};
+}
+
+Ref watcher_ref(const sim::World& world, std::uint32_t client, const client::Watch& watch) {
+  const auto key = key_of(world, client, watch);
+  if (!key) return {};
+  return {.kind = Ref::Kind::Watcher, .member = watch.via, .text = watch::to_text(*key)};
+}
+
+lang::FoundWatch find_watch(const sim::World& world, const Ref& ref) {
+  for (const auto& [no, client] : world.clients()) {
+    if (client->watches().size() > kSearchedWatches) continue;
+    for (const auto& [number, watch] : client->watches()) {
+      if (watcher_ref(world, no, watch) == ref) return {.client = no, .watch = &watch};
+    }
+  }
+  return {};
+}
+
+}  // namespace orrery::scene

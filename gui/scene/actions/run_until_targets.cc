@@ -1,0 +1,92 @@
+#include "gui/scene/actions/run_until_targets.h"
+
+#include <algorithm>
+#include <array>
+
+#include "base/text.h"
+#include "gui/scene/queries/entry_message_lookup.h"
+
+namespace orrery::scene {
+namespace {
+
+// Signed, because a store that was never compacted has the compact revision -1.
+template <class Of>
+std::int64_t most_of(const sim::World& world, Of&& of) {
+  std::int64_t most = 0;
+  for (const server::VolatileState* run : sim::all_running(world)) {
+    most = std::max(most, static_cast<std::int64_t>(of(*run)));
+  }
+  return most;
+}
+
+// Waits for the first client that has a call in progress.
+std::string next_answer(const sim::World& world, std::uint32_t /*member*/) {
+  for (const auto& [no, client] : world.clients()) {
+    if (client->open_calls().empty()) continue;
+    return text("c{}.answers > {}", no, client->calls().size() - client->open_calls().size());
+  }
+  return "any c in clients: c.answers > 0";
+}
+
+std::string new_leader(const sim::World& world, std::uint32_t /*member*/) {
+  return text("leader != none and leader.term > {}",
+              most_of(world, [](const server::VolatileState& run) {
+                return run.raft.is_leader() ? run.raft.term().value() : 0;
+              }));
+}
+
+std::string watch_event(const sim::World& world, std::uint32_t /*member*/) {
+  std::uint64_t told = 0;
+  for (const auto& [no, client] : world.clients()) {
+    for (const auto& [stream, watch] : client->watches()) told = std::max(told, watch.events);
+  }
+  return text("any w in watches: w.events > {}", told);
+}
+
+std::string next_commit(const sim::World& world, std::uint32_t /*member*/) {
+  return text("any m: m.commit > {}", most_of(world, [](const server::VolatileState& run) {
+                return run.raft.log().committed().value();
+              }));
+}
+
+std::string change_of_store(const sim::World& world, std::uint32_t member) {
+  const server::Member& one = world.member(member);
+  return text("n{}.applied > {}", member, one.up() ? one.running().applied.value() : 0);
+}
+
+std::string full_queue(const sim::World&, std::uint32_t /*member*/) {
+  return "any w in watches: w.pool == victim";
+}
+
+std::string next_compaction(const sim::World& world, std::uint32_t /*member*/) {
+  return text("any m: m.compacted > {}", most_of(world, [](const server::VolatileState& run) {
+                return run.store.compact_revision();
+              }));
+}
+
+std::string violated_invariant(const sim::World&, std::uint32_t /*member*/) {
+  return "violations > 0";
+}
+
+constexpr std::array kGoals{
+    Goal{"a response to a client", Icon::Client, next_answer},
+    Goal{"a new leader", Icon::Flag, new_leader},
+    Goal{"the next watch event", Icon::Eye, watch_event, true},
+    Goal{"the next commit", Icon::Check, next_commit},
+    Goal{"the next change of the shown member's store", Icon::Store, change_of_store},
+    Goal{"a watcher becomes a victim", Icon::Hold, full_queue},
+    Goal{"the next compaction", Icon::Scissors, next_compaction},
+    Goal{"an invariant violation", Icon::Warn, violated_invariant, true},
+};
+
+}  // namespace
+
+std::string Goal::line(const sim::World& world, std::uint32_t member) const {
+  return text("until {} within 10s", condition(world, member));
+}
+
+std::span<const Goal> goals() {
+  return kGoals;
+}
+
+}  // namespace orrery::scene

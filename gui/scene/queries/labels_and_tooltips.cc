@@ -1,0 +1,284 @@
+#include "gui/scene/queries/labels_and_tooltips.h"
+
+#include <algorithm>
+#include <array>
+#include <regex>
+#include <utility>
+
+#include "base/json_string.h"
+#include "base/overloaded.h"
+#include "datadir/entry_payload.h"
+#include "gui/scene/base/utf8_text.h"
+#include "gui/scene/queries/entry_message_lookup.h"
+#include "sim/invariants/member_invariants.h"
+#include "sim/narration/key_and_entry_format.h"
+
+namespace orrery::scene {
+namespace {
+
+using raftpb::Message;
+using raftpb::MessageType;
+
+std::string span_words(const Message& message) {
+  const auto first = message.entries.front().index.value();
+  const auto last = message.entries.back().index.value();
+  return first == last ? std::to_string(first) : std::to_string(first) + "-" + std::to_string(last);
+}
+
+std::string append_chip(const Message& message) {
+  if (message.entries.empty()) return "App c" + std::to_string(message.commit.value());
+  return "App " + span_words(message);
+}
+
+struct ChipRow {
+  MessageType type;
+  const char* words;
+};
+
+constexpr std::array<ChipRow, 8> kChips{{{MessageType::Heartbeat, "beat"},
+                                         {MessageType::HeartbeatResp, "beat ok"},
+                                         {MessageType::Vote, "Vote?"},
+                                         {MessageType::PreVote, "PreVote?"},
+                                         {MessageType::Prop, "Prop"},
+                                         {MessageType::Snap, "Snap"},
+                                         {MessageType::ReadIndex, "Read?"},
+                                         {MessageType::ReadIndexResp, "Read ok"}}};
+
+std::string raft_chip(const Message& message) {
+  if (message.type == MessageType::App) return append_chip(message);
+  if (message.type == MessageType::AppResp) {
+    return (message.reject ? "no " : "ok ") + std::to_string(message.index.value());
+  }
+  if (message.type == MessageType::VoteResp || message.type == MessageType::PreVoteResp) {
+    return message.reject ? "vote: no" : "vote: yes";
+  }
+  for (const ChipRow& row : kChips) {
+    if (row.type == message.type) return row.words;
+  }
+  return std::string(raftpb::to_text(message.type));
+}
+
+std::string raft_words(const Message& message) {
+  std::string out(raftpb::to_text(message.type));
+  if (message.type == MessageType::App && !message.entries.empty()) {
+    out = out + ", append " + span_words(message);
+  }
+  if (message.type == MessageType::App)
+    out = out + ", commit " + std::to_string(message.commit.value());
+  if (message.type == MessageType::AppResp) {
+    out = out + (message.reject ? ", rejected at " : ", has up to ") +
+          std::to_string(message.index.value());
+  } else if (message.reject) {
+    out = out + ", refused";
+  }
+  return out + ", term " + std::to_string(message.term.value());
+}
+
+std::string answer_words(const server::CallAnswer& answer) {
+  if (answer.error) return "error: " + answer.error->detail;
+  const rpc::ResponseHeader* header = rpc::header_of(answer.response);
+  return header == nullptr ? "ok" : "ok, rev " + std::to_string(header->revision);
+}
+
+std::string watch_words(const rpc::WatchResponse& response) {
+  if (response.created) return "created";
+  if (response.canceled) return "canceled";
+  if (response.events.empty()) return "progress";
+  return std::to_string(response.events.size()) + " ev";
+}
+
+std::string message_words(const sim::World& world, const sim::MessageId& id) {
+  const sim::InFlight* flying = world.network().find(id);
+  const std::string what = flying == nullptr ? "a message" : payload_words(flying->payload);
+  return server::to_text(id.from) + " \u2192 " + server::to_text(id.to) + ": " + what;
+}
+
+std::string lane_words(const sim::World& world, const sim::RunLane& run) {
+  if (run.lane.kind == server::LaneKind::Node) return "tick";
+  std::string lane = server::to_text(run.lane);
+  if (sim::find_running(world, run.member) == nullptr) return lane;
+  const std::string at = position_words(world.member(run.member), run.lane);
+  return at.empty() ? lane : lane + ": " + at;
+}
+
+bool is_beat(const server::Payload& payload) {
+  const auto* message = get_if<Message>(&payload);
+  return message != nullptr &&
+         (message->type == MessageType::Heartbeat || message->type == MessageType::HeartbeatResp);
+}
+
+}  // namespace
+
+std::string bytes_words(BytesView bytes, int limit) {
+  const auto shown = bytes.substr(0, static_cast<std::size_t>(limit));
+  const std::string more = shown.size() < bytes.size() ? "\u2026" : std::string();
+  const bool printable = std::ranges::all_of(shown, [](char c) {
+    return static_cast<unsigned char>(c) >= 0x20 && static_cast<unsigned char>(c) != 0x7f;
+  });
+  if (printable) return valid_utf8(shown) + more;
+  return "0x" + hex(shown) + more;
+}
+
+std::string entry_words(const raftpb::Entry& entry) {
+  if (entry.type != raftpb::EntryType::Normal) return "conf change";
+  if (entry.data.view().empty()) return text("term {} begins", entry.term.value());
+  const auto request = datadir::decode_payload(entry.data);
+  return request ? narration::request_words(request->request) : "not a KV request";
+}
+
+std::string entry_words(const sim::World& world, const raftpb::Entry& entry) {
+  const bool is_plain = entry.type == raftpb::EntryType::Normal;
+  return is_plain ? entry_words(entry) : narration::entry_words(world, entry);
+}
+
+std::string chip_words(const server::Payload& payload) {
+  return visit(
+      Overloaded{
+          [](const Message& m) { return raft_chip(m); },
+          [](const server::CallRequest& m) { return narration::request_words(m.request); },
+          [](const server::CallAnswer& m) { return answer_words(m); },
+          [](const server::WatchCall& m) { return server::describe(server::Payload(m)); },
+          [](const server::WatchAnswer& m) { return watch_words(m.response); },
+          [](const server::ConnectionReset&) { return "reset"; },
+          [](const server::DataFrame& m) { return server::describe(server::Payload(m)); },
+          [](const server::WindowUpdate& m) { return server::describe(server::Payload(m)); },
+          [](const legacy::OldRequest& m) { return server::describe(server::Payload(m)); },
+          [](const legacy::OldAnswer& m) { return server::describe(server::Payload(m)); },
+          [](const Shared<server::SnapshotPost>&) { return "snapshot"; },
+          [](const server::SnapshotReply& m) { return m.ok ? "snap ok" : "snap no"; },
+          [](const server::SnapshotChunk&) { return "chunk"; },
+          [](const server::CallReset&) { return "end"; },
+          [](const server::RemovedNotice&) { return "gone"; },
+          [](const server::ConnectionMade&) { return "connected"; },
+          [](const server::ProgramMessage& m) { return m.type; },
+      },
+      payload);
+}
+
+std::string payload_words(const server::Payload& payload) {
+  if (const auto* message = get_if<Message>(&payload)) return raft_words(*message);
+  if (const auto* call = get_if<server::CallRequest>(&payload)) {
+    return narration::request_words(call->request);
+  }
+  if (const auto* answer = get_if<server::CallAnswer>(&payload)) {
+    return "answer: " + answer_words(*answer);
+  }
+  return server::describe(payload);
+}
+
+std::string action_words(const sim::World& world, const sim::Action& action) {
+  if (const auto* deliver = get_if<sim::Deliver>(&action)) {
+    return message_words(world, deliver->message);
+  }
+  if (const auto* run = get_if<sim::RunLane>(&action)) {
+    return "n" + std::to_string(run->member) + " " + lane_words(world, *run);
+  }
+  if (const auto* timeout = get_if<sim::ClientTimeout>(&action)) {
+    return "c" + std::to_string(timeout->client) + ": deadline of call " +
+           std::to_string(timeout->call);
+  }
+  return sim::to_text(action);
+}
+
+std::string exact_words(const sim::World& world, const sim::Action& action) {
+  const auto* deliver = get_if<sim::Deliver>(&action);
+  if (deliver == nullptr) return action_words(world, action);
+  const sim::InFlight* flying = world.network().find(deliver->message);
+  if (flying == nullptr) return action_words(world, action);
+  const auto* message = get_if<Message>(&flying->payload);
+  const std::string what = message != nullptr ? std::string(raftpb::to_text(message->type))
+                                              : payload_words(flying->payload);
+  return text("{} from {}", what, server::to_text(deliver->message.from));
+}
+
+std::string function_name(std::string_view signature) {
+  std::string name(signature);
+  for (const std::string_view nobody : {"(anonymous namespace)::", "{anonymous}::"}) {
+    for (std::size_t at = 0; (at = name.find(nobody)) != std::string::npos;) {
+      name.erase(at, nobody.size());
+    }
+  }
+  return std::string(behind_last(behind_last(until(name, "("), " "), "::"));
+}
+
+std::string position_words(const server::Member& member, const server::LaneId& lane) {
+  std::string at = server::position_of(member, lane);
+  constexpr std::string_view kCommit = "commit: ";
+  if (lane.kind == server::LaneKind::Commit && at.starts_with(kCommit)) at.erase(0, kCommit.size());
+  return at == server::to_text(lane) ? std::string() : at;
+}
+
+bool is_only_deadline(const server::Member& member, const server::LaneId& lane) {
+  if (lane.kind != server::LaneKind::Handler || !member.up()) return false;
+  const auto* handler = member.running().handlers.find(lane.no);
+  if (handler == nullptr || handler->woken) return false;
+  using Phase = server::HandlerLane::Phase;
+  return handler->phase == Phase::WaitApply || handler->phase == Phase::WaitRead;
+}
+
+bool is_routine(const sim::World& world, const sim::Action& action) {
+  if (const auto* deliver = get_if<sim::Deliver>(&action)) {
+    const sim::InFlight* flying = world.network().find(deliver->message);
+    return flying != nullptr && is_beat(flying->payload);
+  }
+  if (holds_alternative<sim::ClientTimeout>(action)) return true;
+  const auto* run = get_if<sim::RunLane>(&action);
+  if (run == nullptr) return false;
+  return run->lane.kind == server::LaneKind::Node ||
+         is_only_deadline(world.member(run->member), run->lane);
+}
+
+std::string time_words(Nanos time) {
+  const std::int64_t micros = time.value() / 1'000;
+  return text("{}.{:03} {:03} s", micros / 1'000'000, micros / 1'000 % 1'000, micros % 1'000);
+}
+
+std::string no_watchers_words(const sim::World& world) {
+  for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
+    if (!world.member(no).up()) continue;
+    const std::size_t count = world.member(no).running().watches.watchers().size();
+    if (count == 1) return text("None here. n{} has one.", no);
+    if (count > 1) return text("None here. n{} has {}.", no, count);
+  }
+  return "No watchers. Start one: W";
+}
+
+std::string due_words(Nanos now, Nanos due) {
+  if (due <= now) return "now";
+  const std::int64_t micros = (due - now) / 1'000;
+  if (micros < 1'000) return text("{} \u00b5s", micros);
+  if (micros < 1'000'000) {
+    const double millis = static_cast<double>(micros) / 1'000;
+    return micros < 10'000 ? text("{:.1f} ms", millis) : text("{:.0f} ms", millis);
+  }
+  return text("{:.1f} s", static_cast<double>(micros) / 1'000'000);
+}
+
+std::string guard_words(const GuardRecord& guard) {
+  std::string out = guard.description + (guard.held ? ": yes" : ": no");
+  for (std::size_t i = 0; i < guard.facts.size(); ++i) {
+    const auto& [name, value] = guard.facts[i];
+    out = out + (i == 0 ? " (" : ", ") + name + " " + std::to_string(value);
+  }
+  return guard.facts.empty() ? out : out + ")";
+}
+
+std::string command_words(std::string_view line) {
+  static const std::regex hash(R"(\$2[aby]\$[0-9]{2}\$[./A-Za-z0-9]{53})");
+  return std::regex_replace(std::string(line), hash, "\u2022\u2022\u2022");
+}
+
+std::string role_words(const server::Member& member) {
+  if (checks::was_removed(member)) return "removed";
+  if (member.status() == server::Status::Panicked) return "panicked";
+  if (!member.up()) return "down";
+  switch (member.running().raft.role()) {
+    case raft::RoleName::Leader: return "leader";
+    case raft::RoleName::PreCandidate: return "pre-candidate";
+    case raft::RoleName::Candidate: return "candidate";
+    case raft::RoleName::Follower: return "follower";
+  }
+  return {};
+}
+
+}  // namespace orrery::scene

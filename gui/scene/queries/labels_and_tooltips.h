@@ -1,0 +1,47 @@
+// Describes entries, messages, actions and times for the panels, as short labels and as tooltip sentences.
+#pragma once
+
+#include <string>
+#include <string_view>
+
+#include "base/condition_trace.h"
+#include "sim/world.h"
+
+namespace orrery::scene {
+
+// "put hello world1", "conf change", "term 2 begins"
+std::string entry_words(const raftpb::Entry& entry);
+// The same, naming the member in a membership change: "add n3".
+std::string entry_words(const sim::World& world, const raftpb::Entry& entry);
+// At most about nine characters: "App 7-9", "ok 9", "beat", "Vote?"
+std::string chip_words(const server::Payload& payload);
+// "append 7 to 9, term 3"
+std::string payload_words(const server::Payload& payload);
+// "n1: apply, take-tx", "MsgApp n1 to n2: append 7 to 9, term 3"
+std::string action_words(const sim::World& world, const sim::Action& action);
+// Uses etcd's exact names: "MsgAppResp from n1", "n1 apply: take-tx".
+std::string exact_words(const sim::World& world, const sim::Action& action);
+// The text for a member without watchers: "None here. n1 has 2.", or how to start a watch if no member has one.
+std::string no_watchers_words(const sim::World& world);
+// "maybe_commit" of a function's whole signature.
+std::string function_name(std::string_view signature);
+// A lane's next phase, such as "take-tx". A commit nested in another lane is marked as such.
+std::string position_words(const server::Member& member, const server::LaneId& lane);
+// Whether the lane is waiting for a response and is enabled only by its timeout.
+bool is_only_deadline(const server::Member& member, const server::LaneId& lane);
+// Whether the action is a tick, a heartbeat or a timer poll, which lists fold away.
+bool is_routine(const sim::World& world, const sim::Action& action);
+// "1.234 567 s"
+std::string time_words(Nanos time);
+// "in 12.3 ms", "now"
+std::string due_words(Nanos now, Nanos due);
+// "the lock is free: no (owner 3)"
+std::string guard_words(const GuardRecord& guard);
+// The command as typed, with any password hash masked.
+std::string command_words(std::string_view line);
+// "leader", "candidate", "panicked", "down"
+std::string role_words(const server::Member& member);
+// Bytes as text when they are printable, else as hex.
+std::string bytes_words(BytesView bytes, int limit = 48);
+
+}  // namespace orrery::scene

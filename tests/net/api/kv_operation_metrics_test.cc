@@ -1,0 +1,91 @@
+// What a member has applied, as it is counted and as /metrics shows it.
+#include "net/api/kv_operation_metrics.h"
+
+#include <string>
+
+#include <gmock/gmock.h>
+
+#include "base/text.h"
+#include "net/api/version_metrics_pages.h"
+#include "tests/net/callers.h"
+
+namespace orrery::net {
+namespace {
+
+// A member that is watched while it serves.
+class CountedMember {
+ public:
+  CountedMember() {
+    callers_.live().watch_steps([this](const sim::World& world) { count_.see(world); });
+  }
+
+  void ask(rpc::Request request) {
+    const Ticket ticket = callers_.ask(std::move(request));
+    ASSERT_NE(callers_.answer_to(ticket), nullptr);
+    EXPECT_FALSE(callers_.answer_to(ticket)->error);
+  }
+
+  Operations operations() const { return count_.of(1); }
+
+ private:
+  testing::Callers callers_;
+  OperationCount count_;
+};
+
+rpc::PutRequest put_with_lease(std::string_view key, LeaseId lease = {}) {
+  rpc::PutRequest out;
+  out.key = Blob(key);
+  out.lease = lease;
+  return out;
+}
+
+// from: etcd server/storage/mvcc/metrics_txn.go (End)
+TEST(OperationCount, ATransactionIsOneIfItHasSeveralOperations) {
+  CountedMember member;
+  rpc::TxnRequest txn;
+  txn.success = {rpc::RequestOp{put_with_lease("a")}};
+
+  member.ask(txn);
+  EXPECT_EQ(member.operations().txns, 0U);
+
+  txn.success.push_back(rpc::RequestOp{put_with_lease("b")});
+  member.ask(txn);
+  EXPECT_EQ(member.operations().txns, 1U);
+  EXPECT_EQ(member.operations().puts, 3U);
+}
+
+TEST(OperationCount, ARevokedLeaseDeletesEachOfItsKeysInOneTransaction) {
+  CountedMember member;
+  member.ask(rpc::LeaseRequest(rpc::LeaseGrantRequest{.ttl = 600, .id = LeaseId(7)}));
+  member.ask(put_with_lease("a", LeaseId(7)));
+  member.ask(put_with_lease("b", LeaseId(7)));
+
+  member.ask(rpc::LeaseRequest(rpc::LeaseRevokeRequest{LeaseId(7)}));
+
+  EXPECT_EQ(member.operations().deletes, 2U);
+  EXPECT_EQ(member.operations().txns, 1U);
+  EXPECT_EQ(member.operations().leases_revoked, 1U);
+}
+
+TEST(MetricsPage, ShowsWhatWasAppliedAndIn34UnderItsOldNamesToo) {
+  using ::testing::AllOf;
+  using ::testing::HasSubstr;
+  using ::testing::Not;
+  ServerMetrics metrics;
+  metrics.operations = {.puts = 3, .deletes = 2, .txns = 1};
+  const testing::Callers old(1, server::Version::V3_4);
+  const testing::Callers now(1, server::Version::V3_6);
+
+  const std::string before = metrics_page(old.world(), 1, metrics).body;
+  const std::string after = metrics_page(now.world(), 1, metrics).body;
+
+  for (const char* line : {"put_total 3", "delete_total 2", "txn_total 1"}) {
+    const std::string name = text("\netcd_mvcc_{}\n", line);
+    const std::string old_name = text("\netcd_debugging_mvcc_{}\n", line);
+    EXPECT_THAT(before, AllOf(HasSubstr(name), HasSubstr(old_name)));
+    EXPECT_THAT(after, AllOf(HasSubstr(name), Not(HasSubstr(old_name))));
+  }
+}
+
+}  // namespace
+}  // namespace orrery::net

@@ -4,15 +4,22 @@
 
 namespace orrery {
 
+std::string_view path_from_core(std::string_view file) {
+  const auto core = file.rfind("core/");
+  return core == std::string_view::npos ? file : file.substr(core);
+}
+
+void Guards::record_call(const std::source_location& where) const {
+  calls_->push_back({.where = where, .guards_before = sink_->size()});
+}
+
 void Guards::record(bool condition, std::string_view description, std::initializer_list<Fact> facts,
                     const std::source_location& where) const {
   GuardRecord out;
   out.description = description;
   out.held = condition;
   for (const Fact& fact : facts) out.facts.emplace_back(std::string(fact.name), fact.value);
-  const std::string_view file = where.file_name();
-  const auto core = file.rfind("core/");
-  out.file = core == std::string_view::npos ? file : file.substr(core);
+  out.file = path_from_core(where.file_name());
   out.function = where.function_name();
   out.line = where.line();
   sink_->push_back(std::move(out));

@@ -1,10 +1,11 @@
 // Records the branch conditions (guards) that decided a simulation step, for the Why? feature. guard(condition, id,
 // numbers...) returns the condition and normally costs one branch. When explaining is on, it also records the id,
 // outcome, operands and source location. Why? repeats an action on the preceding world with explaining on and reads
-// that list.
+// that list. trace_call() likewise records that a function was entered, for the Source workspace.
 //   invariant: explaining never changes what happens.
 #pragma once
 
+#include <cstddef>
 #include <cstdint>
 #include <initializer_list>
 #include <source_location>
@@ -41,11 +42,22 @@ struct GuardRecord {
 
 std::string to_text(const GuardRecord& record);
 
+// The entry into a function that does a step's work.
+struct CallRecord {
+  std::source_location where;
+  std::size_t guards_before = 0;  // how many guards the step had recorded by then
+};
+
+// The path of a source file from core/ on, or the whole path if it lies elsewhere.
+std::string_view path_from_core(std::string_view file);
+
 class Guards {
  public:
   Guards() = default;
   // Explaining on: records go to `sink`, which must outlive this object.
   explicit Guards(std::vector<GuardRecord>* sink) : sink_(sink) {}
+  Guards(std::vector<GuardRecord>* sink, std::vector<CallRecord>* calls)
+      : sink_(sink), calls_(calls) {}
 
   bool explaining() const { return sink_ != nullptr; }
 
@@ -57,11 +69,20 @@ class Guards {
     return condition;
   }
 
+  // The first line of a message handler or of a lane's phase. Helpers that they share do not call it, so that the last
+  // call of a step names the function that did its work.
+  void trace_call(const std::source_location& where = std::source_location::current()) const {
+    if (calls_ != nullptr) [[unlikely]]
+      record_call(where);
+  }
+
  private:
+  void record_call(const std::source_location& where) const;
   void record(bool condition, std::string_view description, std::initializer_list<Fact> facts,
               const std::source_location& where) const;
 
   std::vector<GuardRecord>* sink_ = nullptr;  // not state: lives for one call
+  std::vector<CallRecord>* calls_ = nullptr;
 };
 
 }  // namespace orrery

@@ -70,7 +70,8 @@ server::Readiness World::readiness(const server::Member& member, const server::L
   return server::ready_at(*when);
 }
 
-Result<void> World::act(ActionContext& /*effects*/, const SetClock& action) {
+Result<void> World::act(ActionContext& effects, const SetClock& action) {
+  effects.guards.trace_call();
   const std::uint32_t no = action.member;
   if (no < 1 || no > members_.size()) {
     return fail(Errc::WrongUse, text("there is no member n{}", no));

@@ -56,21 +56,24 @@ Action action_of(const World& world, const Subject& subject) {
   return {};
 }
 
-Result<void> World::act(ActionContext& /*effects*/, const Hold& action) {
+Result<void> World::act(ActionContext& effects, const Hold& action) {
+  effects.guards.trace_call();
   if (!held_.put(subject_of(action.what), true)) {
     return fail(Errc::WrongUse, text("{}: it is held already", to_text(Action(action))));
   }
   return {};
 }
 
-Result<void> World::act(ActionContext& /*effects*/, const ReleaseHold& action) {
+Result<void> World::act(ActionContext& effects, const ReleaseHold& action) {
+  effects.guards.trace_call();
   if (!held_.erase(subject_of(action.what))) {
     return fail(Errc::WrongUse, text("{}: it is not held", to_text(Action(action))));
   }
   return {};
 }
 
-Result<void> World::act(ActionContext& /*effects*/, const Delay& action) {
+Result<void> World::act(ActionContext& effects, const Delay& action) {
+  effects.guards.trace_call();
   if (network_.find(action.message) == nullptr) {
     return fail(Errc::WrongUse, text("{}: no such message in flight", to_text(Action(action))));
   }
@@ -81,7 +84,8 @@ Result<void> World::act(ActionContext& /*effects*/, const Delay& action) {
   return {};
 }
 
-Result<void> World::act(ActionContext& /*effects*/, const Wait& action) {
+Result<void> World::act(ActionContext& effects, const Wait& action) {
+  effects.guards.trace_call();
   if (action.member != 0) {
     return fail(Errc::WrongUse,
                 text("{}: only in a joined run does a member wait alone", to_text(Action(action))));
@@ -95,7 +99,8 @@ Result<void> World::act(ActionContext& /*effects*/, const Wait& action) {
   return {};
 }
 
-Result<void> World::act(ActionContext& /*effects*/, const Cut& action) {
+Result<void> World::act(ActionContext& effects, const Cut& action) {
+  effects.guards.trace_call();
   if (network_.is_cut(action.from, action.to)) {
     return fail(Errc::WrongUse, text("{}->{} is cut already", server::to_text(action.from),
                                      server::to_text(action.to)));
@@ -107,7 +112,8 @@ Result<void> World::act(ActionContext& /*effects*/, const Cut& action) {
   return {};
 }
 
-Result<void> World::act(ActionContext& /*effects*/, const HealLink& action) {
+Result<void> World::act(ActionContext& effects, const HealLink& action) {
+  effects.guards.trace_call();
   if (!network_.is_cut(action.from, action.to)) {
     return fail(Errc::WrongUse, text("{}->{} is not cut", server::to_text(action.from),
                                      server::to_text(action.to)));

@@ -41,6 +41,7 @@ server::ClusterPlan plan_with(server::ClusterPlan plan, const server::Membership
 // A new member, or one that takes the place of a member that was removed: its address is the same, its disk is empty,
 // and its id is another.
 Result<void> World::act(ActionContext& effects, const Join& action) {
+  effects.guards.trace_call();
   const std::uint32_t no = action.member;
   const bool again = no >= 1 && no <= members_.size();
   if (!again && no != members_.size() + 1) {

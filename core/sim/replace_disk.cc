@@ -85,6 +85,7 @@ server::ClusterPlan plan_among_others(const server::ClusterPlan& plan,
 }  // namespace
 
 Result<void> World::act(ActionContext& effects, const Install& action) {
+  effects.guards.trace_call();
   if (action.member < 1 || action.member > members_.size()) {
     return fail(Errc::WrongUse, text("there is no member n{}", action.member));
   }

@@ -60,7 +60,8 @@ void World::transmit(Effects& step, const Packet& packet) {
 }
 
 // A cut link also drops messages from other processes, because their sender would not hold them for later.
-Result<void> World::act(ActionContext& /*effects*/, const Arrive& action) {
+Result<void> World::act(ActionContext& effects, const Arrive& action) {
+  effects.guards.trace_call();
   const Address to = server::member_address(action.member);
   if (!config_.settings.members.others_outside || action.member == 0 || is_elsewhere(*this, to)) {
     return fail(Errc::WrongUse, "nobody outside speaks with a member of this world");

@@ -105,7 +105,7 @@ Result<void> World::perform(const Action& action, std::vector<std::string>* note
 Explanation World::explain(const Action& action) const {
   Explanation out;
   World copy = *this;
-  out.outcome = copy.perform_guarded(action, Guards(&out.guards), &out.notes);
+  out.outcome = copy.perform_guarded(action, Guards(&out.guards, &out.calls), &out.notes);
   for (GuardRecord& record : out.guards) name_members(record);
   return out;
 }
@@ -117,23 +117,6 @@ void World::name_members(GuardRecord& record) const {
     if (no != 0) value = no;
   }
 }
-
-// One action in the making: the step its phases see, and when it happens.
-struct World::ActionContext {
-  const Guards& guards;
-  std::vector<std::string>* notes;
-
-  Effects step(const World& world) const { return step_at(world, world.now_); }
-
-  // A member's step sees the time that its own clock shows.
-  Effects step(const World& world, std::uint32_t member) const {
-    return step_at(world, world.clock_of(member));
-  }
-
-  Effects step_at(const World& world, Nanos now) const {
-    return {now, world.config_.seed, world.config_.settings, guards, notes};
-  }
-};
 
 Effects World::step_of(const ActionContext& effects, std::uint32_t member) const {
   return effects.step(*this, member);
@@ -208,7 +191,8 @@ Result<void> World::act(ActionContext& effects, const Deliver& action) {
   return {};
 }
 
-Result<void> World::act(ActionContext& /*effects*/, const Drop& action) {
+Result<void> World::act(ActionContext& effects, const Drop& action) {
+  effects.guards.trace_call();
   if (network_.find(action.message) == nullptr) {
     return fail(Errc::WrongUse, text("{}: no such message in flight", to_text(Action(action))));
   }
@@ -219,7 +203,8 @@ Result<void> World::act(ActionContext& /*effects*/, const Drop& action) {
   return {};
 }
 
-Result<void> World::act(ActionContext& /*effects*/, const Duplicate& action) {
+Result<void> World::act(ActionContext& effects, const Duplicate& action) {
+  effects.guards.trace_call();
   const InFlight* message = network_.find(action.message);
   if (message == nullptr) {
     return fail(Errc::WrongUse, text("{}: no such message in flight", to_text(Action(action))));
@@ -310,6 +295,7 @@ Result<void> World::act(ActionContext& effects, const ClientWake& action) {
 }
 
 Result<void> World::act(ActionContext& effects, const Crash& action) {
+  effects.guards.trace_call();
   if (action.member < 1 || action.member > members_.size()) {
     return fail(Errc::WrongUse, text("there is no member n{}", action.member));
   }
@@ -326,6 +312,7 @@ Result<void> World::act(ActionContext& effects, const Crash& action) {
 }
 
 Result<void> World::act(ActionContext& effects, const Restart& action) {
+  effects.guards.trace_call();
   if (action.member < 1 || action.member > members_.size()) {
     return fail(Errc::WrongUse, text("there is no member n{}", action.member));
   }

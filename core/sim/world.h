@@ -68,6 +68,7 @@ struct BlockedAction {
 struct Explanation {
   Result<void> outcome;
   std::vector<GuardRecord> guards;
+  std::vector<CallRecord> calls;
   std::vector<std::string> notes;
 };
 
@@ -97,6 +98,9 @@ class World {
   // Errors: WrongUse when the action is not possible here; the world is unchanged then. `notes`, if given, receives
   // sentences about what happened.
   Result<void> perform(const Action& action, std::vector<std::string>* notes = nullptr);
+  // The same, while `guards` records the conditions and calls.
+  Result<void> perform_guarded(const Action& action, const Guards& guards,
+                               std::vector<std::string>* notes);
   Explanation explain(const Action& action) const;
 
   const WorldConfig& config() const { return config_; }
@@ -166,8 +170,6 @@ class World {
   Result<void> act(ActionContext& effects, const Arrive& action);
   Result<void> act(ActionContext& effects, const Reply& action);
 
-  Result<void> perform_guarded(const Action& action, const Guards& guards,
-                               std::vector<std::string>* notes);
   void name_members(GuardRecord& record) const;
   Result<void> possible(const Deliver& action, const Guards& guards) const;
   server::Member& edit_member(std::uint32_t no);
@@ -205,6 +207,23 @@ class World {
   OrderedMap<std::uint32_t, Clock> clocks_;
   std::vector<client::ExternalClientResponse> told_;
   RemoteMembers elsewhere_;
+};
+
+// The recorders of one action, from which each of its phases gets its Effects.
+struct World::ActionContext {
+  const Guards& guards;
+  std::vector<std::string>* notes;
+
+  server::Effects step(const World& world) const { return step_at(world, world.now_); }
+
+  // A member's step sees the time that its own clock shows.
+  server::Effects step(const World& world, std::uint32_t member) const {
+    return step_at(world, world.clock_of(member));
+  }
+
+  server::Effects step_at(const World& world, Nanos now) const {
+    return {now, world.config_.seed, world.config_.settings, guards, notes};
+  }
 };
 
 static_assert(std::regular<World>);

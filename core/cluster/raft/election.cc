@@ -43,6 +43,7 @@ void request_vote(State& raft, const Io& io, NodeId voter, MessageType type, Ter
 }  // namespace
 
 void stand_for_election(State& raft, const Io& io, Campaign kind) {
+  io.guards.trace_call();
   if (!io.guards(!raft.is_leader(), "it does not lead already", {{"term", raft.term}})) {
     say(io, LogLevel::Debug, "{} ignoring MsgHup because already leader", raft.id());
     return;
@@ -66,6 +67,7 @@ void stand_for_election(State& raft, const Io& io, Campaign kind) {
 }
 
 void campaign(State& raft, const Io& io, Campaign kind) {
+  io.guards.trace_call();
   if (!raft.is_promotable()) {
     say(io, LogLevel::Warn, "{} is unpromotable; campaign() should have been called", raft.id());
   }
@@ -165,6 +167,7 @@ VoteResult count_vote(State& raft, const Io& io, const Message& m) {
 }
 
 void on_vote_answer(State& raft, const Io& io, const Message& m) {
+  io.guards.trace_call();
   // Ignore a pre-vote reply during a real election, and vice versa: it is stale.
   const bool pre = holds_alternative<PreCandidate>(raft.role);
   if (pre != (m.type == MessageType::PreVoteResp)) return;
@@ -188,6 +191,7 @@ void on_vote_answer(State& raft, const Io& io, const Message& m) {
 }  // namespace
 
 Result<void> step_candidate(State& raft, const Io& io, const Message& m) {
+  io.guards.trace_call();
   switch (m.type) {
     case MessageType::Prop:
       io.guards(false, "a leader is known that takes the proposal", {{"term", raft.term}});

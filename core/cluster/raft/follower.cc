@@ -22,6 +22,7 @@ void acknowledge(State& raft, NodeId leader, Index index) {
 
 // The rejection names the last entry that may match, so that the leader can skip whole terms (end of section 5.3).
 void reject_append(State& raft, const Io& io, const Message& m) {
+  io.guards.trace_call();
   say(io, LogLevel::Debug,
       "{} [logterm: {}, index: {}] rejected MsgApp [logterm: {}, index: {}] from {}", raft.id(),
       raft.log.term_or_zero(m.index), m.index, m.log_term, m.index, m.from);
@@ -35,6 +36,7 @@ void reject_append(State& raft, const Io& io, const Message& m) {
 }
 
 void on_append(State& raft, const Io& io, const Message& m) {
+  io.guards.trace_call();
   heard_from_leader(raft, m);
   if (!io.guards(m.index >= raft.log.committed(), "the append starts at or above the commit",
                  {{"index before", m.index}, {"committed", raft.log.committed()}})) {
@@ -49,13 +51,15 @@ void on_append(State& raft, const Io& io, const Message& m) {
   }
 }
 
-void on_heartbeat(State& raft, const Message& m) {
+void on_heartbeat(State& raft, const Io& io, const Message& m) {
+  io.guards.trace_call();
   heard_from_leader(raft, m);
   raft.log.commit_to(m.commit);
   send(raft, MessageType::HeartbeatResp, m.from).context = m.context;
 }
 
 void on_snapshot(State& raft, const Io& io, const Message& m) {
+  io.guards.trace_call();
   heard_from_leader(raft, m);
   const Index index = m.snapshot.index;
   const Term term = m.snapshot.term;
@@ -83,6 +87,7 @@ bool forward(State& raft, const Message& m) {
 }
 
 Result<void> on_propose(State& raft, const Io& io, const Message& m) {
+  io.guards.trace_call();
   const NodeId leader = raft.known_leader();
   if (!io.guards(leader != kNobody, "a leader is known that takes the proposal",
                  {{"term", raft.term}})) {
@@ -100,12 +105,14 @@ Result<void> on_propose(State& raft, const Io& io, const Message& m) {
 }
 
 void on_transfer(State& raft, const Io& io, const Message& m) {
+  io.guards.trace_call();
   if (forward(raft, m)) return;
   say(io, LogLevel::Info, "{} no leader at term {}; dropping leader transfer msg", raft.id(),
       raft.term);
 }
 
 void pass_on_read_index(State& raft, const Io& io, const Message& m) {
+  io.guards.trace_call();
   if (io.guards(forward(raft, m), "a leader is known that can answer the read",
                 {{"term", raft.term}})) {
     return;
@@ -115,6 +122,7 @@ void pass_on_read_index(State& raft, const Io& io, const Message& m) {
 }
 
 void on_read_index_answer(State& raft, const Io& io, const Message& m) {
+  io.guards.trace_call();
   if (m.entries.size() != 1) {
     say(io, LogLevel::Error, "{} invalid format of MsgReadIndexResp from {}, entries count: {}",
         raft.id(), m.from, m.entries.size());
@@ -137,6 +145,7 @@ void on_forget_leader(State& raft, const Io& io) {
 
 // The leader is transferring leadership here, so campaign at once, without a pre-vote (thesis 3.10).
 void on_timeout_now(State& raft, const Io& io, const Message& m) {
+  io.guards.trace_call();
   say(io, LogLevel::Info,
       "{} [term {}] received MsgTimeoutNow from {} and starts an election to get leadership.",
       raft.id(), raft.term, m.from);
@@ -148,7 +157,7 @@ void on_timeout_now(State& raft, const Io& io, const Message& m) {
 Result<void> step_follower(State& raft, const Io& io, const Message& m) {
   switch (m.type) {
     case MessageType::App: on_append(raft, io, m); return {};
-    case MessageType::Heartbeat: on_heartbeat(raft, m); return {};
+    case MessageType::Heartbeat: on_heartbeat(raft, io, m); return {};
     case MessageType::Snap: on_snapshot(raft, io, m); return {};
     case MessageType::Prop: return on_propose(raft, io, m);
     case MessageType::ReadIndex: pass_on_read_index(raft, io, m); return {};

@@ -34,6 +34,7 @@ void start_read(State& raft, const Message& request) {
 }  // namespace
 
 void on_read_index(State& raft, const Io& io, const Message& m) {
+  io.guards.trace_call();
   if (raft.cluster.is_singleton()) {
     answer_read(raft, m, raft.log.committed());
     return;

@@ -52,6 +52,7 @@ void leave_call(Context& context, const Address& client, std::uint64_t call) {
 }  // namespace
 
 void receive_reset(Context& context, const Address& client, const CallReset& reset) {
+  context.trace_call();
   if (!reset.is_watch) return leave_call(context, client, reset.number);
   VolatileState& run = context.run;
   const std::uint64_t* known = run.stream_numbers.find(std::pair(client, reset.number));

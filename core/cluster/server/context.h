@@ -33,6 +33,10 @@ struct Context {
   bool has(Bug one) const { return behavior().has(one); }
   bool follows(Rule rule) const { return behavior().follows(rule); }
 
+  void trace_call(const std::source_location& where = std::source_location::current()) const {
+    step.guards().trace_call(where);
+  }
+
   void send(const Address& to, Channel channel, Payload payload) {
     step.send({member_address(member.no()), to, channel, std::move(payload)});
   }

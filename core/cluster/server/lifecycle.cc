@@ -221,6 +221,7 @@ void boot(Effects& step, Member& member) {
 }
 
 void join(Effects& step, Member& member) {
+  step.guards().trace_call();
   choose_behavior(step, member);
   make_wal(step, member, false);
   make_db(step, member);
@@ -248,6 +249,7 @@ void panic(Member& member, const std::string& text) {
 }
 
 void restart(Effects& step, Member& member) {
+  step.guards().trace_call();
   choose_behavior(step, member);
   member.count_restart();
   member.edit_running() = VolatileState{};

@@ -134,6 +134,7 @@ void run_lane(Context& context, const LaneId& lane) {
 }
 
 void on_call(Context& context, const Packet& packet, const CallRequest& request) {
+  context.trace_call();
   const std::uint64_t no = context.run.next_handler++;
   HandlerLane handler;
   handler.client = packet.from;
@@ -156,6 +157,7 @@ void open_connection(Context& context, std::uint32_t client, const WatchCall& ca
 }
 
 void on_watch_call(Context& context, const Packet& packet, const WatchCall& call) {
+  context.trace_call();
   VolatileState& run = context.run;
   open_connection(context, packet.from.no, call);
   const std::pair key{packet.from, call.stream};

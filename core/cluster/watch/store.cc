@@ -84,6 +84,7 @@ bool WatchStore::has_event(StreamId stream) const {
 
 Result<WatchId> WatchStore::watch(StreamId stream, const rpc::WatchCreateRequest& request,
                                   std::int64_t current_revision, const Guards& guards) {
+  guards.trace_call();
   Watcher watcher = new_watcher(request);
   WatchStream* half = streams_.edit(stream);
   const bool has_keys =
@@ -111,6 +112,7 @@ Result<WatchId> WatchStore::watch(StreamId stream, const rpc::WatchCreateRequest
 }
 
 Canceled WatchStore::cancel(WatcherKey who, const Guards& guards) {
+  guards.trace_call();
   const Watcher* watcher = watchers_.find(who);
   if (!guards(watcher != nullptr, "the stream has a watch with this id", {{"watch id", who.id}})) {
     return Canceled::Unknown;
@@ -250,6 +252,7 @@ NotifyPlan WatchStore::begin_notify(std::int64_t revision, const std::vector<Eve
 }
 
 Sent WatchStore::send_one(NotifyPlan& plan, const Guards& guards) {
+  guards.trace_call();
   check(!plan.done(), "a plan that is done is not advanced");
   const PendingSend next = plan.sends.front();
   plan.sends.drop_front(1);
@@ -424,6 +427,7 @@ VictimRound WatchStore::take_victims() {
 }
 
 Sent WatchStore::retry_one(VictimRound& round, const Guards& guards) {
+  guards.trace_call();
   check(round.has_retry(), "a victim is left to be retried");
   const auto [who, entry] = *round.to_try.begin();
   round.to_try.erase(who);

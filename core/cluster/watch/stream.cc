@@ -141,6 +141,7 @@ bool comes_too_late(const WatchStore& store, StreamId stream, const WatchBatch& 
 
 void accept_batch(Stream& stream, WatchStore& store, const WatchBatch& batch,
                   const StreamContext& context, const Guards& guards) {
+  guards.trace_call();
   check(stream.outbox.empty(), "the send loop chooses when all is sent");
   if (comes_too_late(store, stream.id, batch)) return;
   rpc::WatchResponse response = response_for(batch.watch_id, context.header);
@@ -168,6 +169,7 @@ void accept_batch(Stream& stream, WatchStore& store, const WatchBatch& batch,
 }
 
 bool take_control(Stream& stream, const Guards& guards) {
+  guards.trace_call();
   check(stream.outbox.empty(), "the send loop chooses when all is sent");
   const std::optional<rpc::WatchResponse> response = stream.control.pop();
   if (!response) return false;

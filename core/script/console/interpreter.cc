@@ -133,7 +133,7 @@ Result<void> Interpreter::perform(const sim::Action& action, std::vector<std::st
   const std::vector<server::Status> statuses_before = statuses();
   const sim::BranchNo branch = timeline_.branch();
   for (Breakpoint& one : breakpoints_) {
-    one.at_cursor.is_delivery = is_matching_delivery(one.trigger, world(), action);
+    one.at_cursor.is_matching_step = is_matching_step(one.trigger, world(), action);
   }
   const auto done = timeline_.perform(action, notes);
   if (!done) return done;

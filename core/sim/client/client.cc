@@ -114,14 +114,17 @@ void Client::set_timer(TimerId id, std::optional<Nanos> due) {
 }
 
 void Client::submit(Effects& step, const ClientCommand& command) {
+  step.guards().trace_call();
   visit([&](const auto& held) { begin(step, held); }, command);
 }
 
 void Client::begin(Effects& step, const ExternalClientCommand& command) {
+  step.guards().trace_call();
   external_clients_.submit(step, no_, command);
 }
 
 void Client::begin(Effects& step, const BeginCall& command) {
+  step.guards().trace_call();
   Call call;
   call.line = command.line;
   call.request = command.request;
@@ -195,6 +198,7 @@ bool Client::goes_on(Call& call, const CallAnswer& answer) {
 }
 
 void Client::receive(Effects& step, const Packet& packet) {
+  step.guards().trace_call();
   if (!external_clients_.empty() && external_clients_.receive(step, packet, errands_.told)) return;
   const std::uint32_t from = packet.from.no;
   if (const auto* answer = get_if<CallAnswer>(&packet.payload)) {
@@ -214,6 +218,7 @@ void Client::receive(Effects& step, const Packet& packet) {
 }
 
 void Client::on(Effects& step, std::uint32_t from, const CallAnswer& answer) {
+  step.guards().trace_call();
   const Call* call = calls_.find(answer.call);
   // Ignore a response that arrives after the deadline or from an abandoned endpoint.
   if (call == nullptr || call->returned || call->via != from) return;
@@ -267,6 +272,7 @@ void Client::finish(Effects& step, std::uint64_t number, CallAnswer answer) {
 }
 
 void Client::on(Effects& step, std::uint32_t from, const server::ConnectionReset& reset) {
+  step.guards().trace_call();
   std::vector<std::uint64_t> lost;
   for (const auto& [number, open] : open_) {
     const Call* call = calls_.find(number);
@@ -284,6 +290,7 @@ void Client::on(Effects& step, std::uint32_t from, const server::ConnectionReset
 }
 
 void Client::time_out(Effects& step, std::uint64_t number) {
+  step.guards().trace_call();
   CallAnswer answer{.call = number, .error = {}, .response = {}};
   answer.error = Error{Errc::Timeout, "context deadline exceeded"};
   const Call& call = *calls_.find(number);
@@ -299,6 +306,7 @@ void Client::time_out(Effects& step, std::uint64_t number) {
 }
 
 void Client::wake(Effects& step, TimerId timer) {
+  step.guards().trace_call();
   set_timer(timer, std::nullopt);
   switch (timer.kind) {
     case TimerId::Kind::Call: return send_call(step, timer.no);

@@ -51,6 +51,7 @@ void Client::give_credit(Effects& step, const Watch& watch) {
 }
 
 void Client::on(Effects& step, std::uint32_t from, const server::DataFrame& frame) {
+  step.guards().trace_call();
   for (const std::uint64_t number : watches_on(frame.stream)) {
     if (watches_.find(number)->via != from) continue;
     return take_bytes(step, *watches_.edit(number), frame.bytes);

@@ -108,6 +108,7 @@ bool Client::has(std::string_view name) const {
 }
 
 void Client::begin(server::Effects& step, const BeginProgram& command) {
+  step.guards().trace_call();
   const std::uint64_t number = programs_.size() + 1;
   Program program;
   program.line = command.line;

@@ -119,6 +119,7 @@ void Client::open_watch(Effects& step, std::uint64_t number, const std::string& 
 }
 
 void Client::begin(Effects& step, const BeginWatch& command) {
+  step.guards().trace_call();
   Watch watch;
   watch.line = command.line;
   watch.name = command.name;
@@ -199,12 +200,14 @@ void Client::send_cancel(Effects& step, const Watch& watch) {
 }
 
 void Client::begin(Effects& step, const CancelWatch& command) {
+  step.guards().trace_call();
   close_poll(step, command.name);
   stop_program(step, command.name);
   if (const std::uint64_t* number = named_.find(command.name)) cancel_watch(step, *number);
 }
 
 void Client::begin(Effects& step, const AskProgress& command) {
+  step.guards().trace_call();
   const Watch* watch = find_watch(command.name);
   if (watch == nullptr || watch->state != Watch::State::Open) return;
   send_watch_call(step, *watch,
@@ -212,6 +215,7 @@ void Client::begin(Effects& step, const AskProgress& command) {
 }
 
 void Client::begin(Effects& step, const PauseWatch& command) {
+  step.guards().trace_call();
   pause_program(step, command.name, command.paused);
   const std::uint64_t* number = named_.find(command.name);
   if (number == nullptr || watches_.find(*number)->paused == command.paused) return;
@@ -252,6 +256,7 @@ std::uint64_t Client::watch_for(std::uint32_t from, const server::WatchAnswer& a
 }
 
 void Client::on(Effects& step, std::uint32_t from, const server::WatchAnswer& answer) {
+  step.guards().trace_call();
   const std::uint64_t number = watch_for(from, answer);
   if (number == 0) return on(step, from, server::DataFrame{answer.stream, answer.bytes});
   Watch& watch = *watches_.edit(number);

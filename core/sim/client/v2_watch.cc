@@ -40,6 +40,7 @@ void Client::send_poll(Effects& step, std::uint64_t number, const Poll& poll,
 }
 
 void Client::begin(Effects& step, const BeginPoll& command) {
+  step.guards().trace_call();
   const std::uint64_t number = polls_.size() + 1;
   Poll poll;
   poll.line = command.line;
@@ -68,6 +69,7 @@ void Client::close_poll(Effects& step, std::string_view name) {
 
 // After an event, poll for the next. After error 401, read everything. After a full read, poll from its index.
 void Client::on(Effects& step, std::uint32_t from, const legacy::OldAnswer& answer) {
+  step.guards().trace_call();
   Poll* poll = polls_.edit(answer.poll);
   if (poll == nullptr || poll->via != from || poll->state != Poll::State::Waiting) return;
   old_traffic_.bytes_received += legacy::http_text(answer).size();

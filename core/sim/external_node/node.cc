@@ -211,6 +211,7 @@ void keep_writes(Member& member) {
 }
 
 void deliver_to_program(Effects& step, Member& member, const Packet& packet) {
+  step.guards().trace_call();
   if (const auto* message = get_if<ProgramMessage>(&packet.payload)) {
     tell_program(member, message_event(step, packet.from.no, *message));
   } else if (const auto* request = get_if<CallRequest>(&packet.payload)) {
@@ -239,6 +240,7 @@ Readiness program_readiness(const Member& member, const LaneId& lane, const Guar
 }
 
 void run_program_lane(Effects& step, Member& member, const LaneId& lane) {
+  step.guards().trace_call();
   ProgramState& program = member.edit_program();
   member.touch(lane);
   if (lane.kind == LaneKind::Disk) {
@@ -257,6 +259,7 @@ void run_program_lane(Effects& step, Member& member, const LaneId& lane) {
 
 void take_answer(Effects& step, Member& member, const std::string& said,
                  const std::string& trouble) {
+  step.guards().trace_call();
   const std::uint64_t number = member.program()->next_number();
   ProgramState& program = member.edit_program();
   program.so_far = chained(program.so_far, program.next_event(), said);

@@ -5,6 +5,7 @@
 namespace orrery::raft {
 
 bool maybe_commit(State& raft, const Io& io) {
+  io.guards.trace_call();
   const ProgressMap& progress = raft.leader().progress;
   const Index on_majority = committed_index(raft.cluster.voters, [&](NodeId id) {
     const Progress* voter = progress.find(id);

@@ -11,6 +11,7 @@ bool Log::is_up_to_date(EntryId theirs) const {
 }
 
 void on_vote_request(State& raft, const Io& io, const Message& m) {
+  io.guards.trace_call();
   const bool repeated = raft.vote == m.from;
   const bool free = raft.vote == kNobody && raft.known_leader() == kNobody;
   const bool future = m.type == MessageType::PreVote && m.term > raft.term;

@@ -68,6 +68,7 @@ void trace(Context& context, const raftpb::Entry& entry) {
 
 // A request's next phase is TakeTx, unless it is refused: plan_request  decides.
 void begin(Context& context) {
+  context.trace_call();
   VolatileState& run = context.run;
   ApplyLane& lane = run.apply;
   const raftpb::Entry entry = current_entry(lane);
@@ -108,11 +109,13 @@ void begin(Context& context) {
 }
 
 void take_tx(Context& context) {
+  context.trace_call();
   take_batch_tx_inside_apply(context);
   context.run.apply.phase = ApplyPhase::Change;
 }
 
 void schedule_compaction(Context& context) {
+  context.trace_call();
   VolatileState& run = context.run;
   ApplyLane& lane = run.apply;
   const auto& request = get<rpc::CompactionRequest>(lane.request.request);
@@ -145,6 +148,7 @@ void move_lease(Context& context, const mvccpb::KeyValue& kv) {
 }
 
 void revoke_next(Context& context) {
+  context.trace_call();
   VolatileState& run = context.run;
   ApplyLane& lane = run.apply;
   if (!lane.keys.empty()) {
@@ -169,6 +173,7 @@ void end_half_done(Context& context) {
 }
 
 void change(Context& context) {
+  context.trace_call();
   VolatileState& run = context.run;
   ApplyLane& lane = run.apply;
   if (lane.schedules_compaction) return schedule_compaction(context);
@@ -195,6 +200,7 @@ void change(Context& context) {
 void end(Context& context);
 
 void notify(Context& context) {
+  context.trace_call();
   VolatileState& run = context.run;
   ApplyLane& lane = run.apply;
   acquire_watch_mutex(context, LaneKind::Apply);
@@ -206,6 +212,7 @@ void notify(Context& context) {
 }
 
 void send_watch(Context& context) {
+  context.trace_call();
   VolatileState& run = context.run;
   ApplyLane& lane = run.apply;
   const watch::Sent sent = run.watches.send_one(lane.notify, context.step.guards());
@@ -246,6 +253,7 @@ void finish_transaction(Context& context) {
 }
 
 void end(Context& context) {
+  context.trace_call();
   VolatileState& run = context.run;
   ApplyLane& lane = run.apply;
   const bool wrote = lane.work != ApplyLane::Work::Whole && !lane.schedules_compaction;
@@ -279,6 +287,7 @@ void next_entry(Context& context) {
 }
 
 void applied(Context& context) {
+  context.trace_call();
   VolatileState& run = context.run;
   ApplyLane& lane = run.apply;
   const raftpb::Entry& entry = current_entry(lane);
@@ -311,6 +320,7 @@ void applied(Context& context) {
 }
 
 void wake(Context& context) {
+  context.trace_call();
   ApplyLane& lane = context.run.apply;
   wake_handler(context, lane.request_id, lane.error, lane.response);
   next_entry(context);
@@ -448,6 +458,7 @@ void refuse(ApplyLane& lane, Error error) {
 }
 
 void apply_conf_change(Context& context, const raftpb::Entry& entry, bool is_new) {
+  context.trace_call();
   VolatileState& run = context.run;
   raftpb::ConfChangeV2 change;
   if (entry.type == raftpb::EntryType::ConfChange) {
@@ -629,6 +640,7 @@ void install(Context& context) {
 
 // The backend goes first, so that its consistent index is not behind the snapshot.
 bool commit_ahead(Context& context) {
+  context.trace_call();
   ApplyLane& lane = context.run.apply;
   if (!lane.commit) {
     acquire(context.run.batch_tx, LaneKind::Apply);
@@ -654,12 +666,14 @@ void make_snapshot(Context& context) {
 }
 
 void decide(Context& context) {
+  context.trace_call();
   const bool to_disk = wants_snapshot_on_disk(context.run, context.settings(), context.behavior());
   if (!to_disk) return make_snapshot(context);
   context.run.apply.phase = ApplyPhase::CommitFirst;
 }
 
 void merge(Context& context) {
+  context.trace_call();
   send_merged_snapshot(context);
   context.run.apply.phase = ApplyPhase::Begin;
 }

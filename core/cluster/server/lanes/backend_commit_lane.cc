@@ -18,6 +18,7 @@ Readiness commit_readiness(const ConstContext& look) {
 }
 
 void run_commit(Context& context) {
+  context.trace_call();
   CommitLane& lane = context.run.commit;
   if (!lane.commit) {
     acquire(context.run.batch_tx, LaneKind::Commit);

@@ -100,6 +100,7 @@ Readiness readiness(const ConstContext& look, const DefragFrame& frame) {
 }
 
 bool run_frame(Context& context, DefragFrame& frame) {
+  context.trace_call();
   switch (frame.phase) {
     case DefragPhase::Lock:
       acquire(context.run.batch_tx, LaneKind::Handler);

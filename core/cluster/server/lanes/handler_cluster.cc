@@ -349,6 +349,7 @@ void admit_cluster(Context& context, std::uint64_t no, HandlerLane& handler) {
 }
 
 void serve_cluster(Context& context, HandlerLane& handler) {
+  context.trace_call();
   if (const auto* maintenance = get_if<rpc::MaintenanceRequest>(&handler.request)) {
     return serve(context, handler, *maintenance);
   }
@@ -378,6 +379,7 @@ void serve_cluster(Context& context, HandlerLane& handler) {
 }
 
 void wait_leader(Context& context, HandlerLane& handler) {
+  context.trace_call();
   const auto& request = get<rpc::MoveLeaderRequest>(get<rpc::MaintenanceRequest>(handler.request));
   if (context.step.guards()(context.run.seen_leader == request.target_id,
                             "the leadership has moved to the target")) {

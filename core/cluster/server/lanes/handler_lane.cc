@@ -49,6 +49,7 @@ Result<void> check_gap(const Context& context) {
 // -- the phases, in their order, each behind its helpers
 
 void admit(Context& context, std::uint64_t no, HandlerLane& handler) {
+  context.trace_call();
   std::erase(context.run.waiting_tokens, no);
   const auto checked = check_call(context, handler);
   if (!checked) {
@@ -84,6 +85,7 @@ Result<void> propose_request(Context& context, HandlerLane& handler) {
 }
 
 void propose(Context& context, std::uint64_t no, HandlerLane& handler) {
+  context.trace_call();
   VolatileState& run = context.run;
   if (context.step.now() >= handler.deadline) {
     return refuse(handler, why_timed_out(context, handler));
@@ -100,6 +102,7 @@ void propose(Context& context, std::uint64_t no, HandlerLane& handler) {
 }
 
 void timed_out(Context& context, HandlerLane& handler) {
+  context.trace_call();
   context.run.waiters.erase(handler.request_id);
   refuse(handler, why_timed_out(context, handler));
 }
@@ -125,6 +128,7 @@ Result<void> may_serve(const Context& context, const HandlerLane& handler) {
 }
 
 void serve(Context& context, HandlerLane& handler) {
+  context.trace_call();
   VolatileState& run = context.run;
   if (!is_kv(handler.request)) return serve_service(context, handler);
   const auto allowed = may_serve(context, handler);
@@ -165,6 +169,7 @@ void end_own_call(Context& context, const HandlerLane& handler) {
 }
 
 void answer(Context& context, std::uint64_t no, const HandlerLane& handler) {
+  context.trace_call();
   if (handler.is_own()) {
     end_own_call(context, handler);
     context.run.handlers.erase(no);
@@ -313,6 +318,7 @@ Readiness handler_readiness(const ConstContext& look, const HandlerLane& handler
 }
 
 void run_handler(Context& context, std::uint64_t no) {
+  context.trace_call();
   HandlerLane* handler = context.run.handlers.edit(no);
   check(handler != nullptr, "the handler is there");
   context.touch_handler(no);

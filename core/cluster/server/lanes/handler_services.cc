@@ -198,6 +198,7 @@ rpc::Request proposal_of(Context& context, const HandlerLane& handler) {
 
 // Outside of the log, by one member, at whatever revision it has: Confirm looks whether that was still right.
 void check_password(Context& context, HandlerLane& handler) {
+  context.trace_call();
   const auto& request = get<rpc::AuthenticateRequest>(get<rpc::AuthRequest>(handler.request));
   const auto revision = context.run.auth.check_password(request.name, request.password);
   if (!revision) return refuse(handler, revision.error());
@@ -207,6 +208,7 @@ void check_password(Context& context, HandlerLane& handler) {
 }
 
 void confirm_token(Context& context, HandlerLane& handler) {
+  context.trace_call();
   const bool same = context.step.guards()(
       handler.password_revision == context.run.auth.revision(),
       "the auth revision is the one the password was checked at",
@@ -241,6 +243,7 @@ bool was_replaced(const Context& context) {
 }  // namespace
 
 void renew(Context& context, std::uint64_t no, HandlerLane& handler) {
+  context.trace_call();
   std::erase(context.run.waiting_tokens, no);
   if (context.step.now() >= handler.deadline) {
     return refuse(handler, Errc::Timeout);
@@ -269,6 +272,7 @@ void renew(Context& context, std::uint64_t no, HandlerLane& handler) {
 }
 
 void refresh(Context& context, HandlerLane& handler) {
+  context.trace_call();
   const LeaseId id = renewed(handler);
   const auto ttl = context.run.lessor.finish_renew(id, context.step.now(), context.step.guards());
   if (ttl) return answer_renewal(handler, id, *ttl);
@@ -279,6 +283,7 @@ void refresh(Context& context, HandlerLane& handler) {
 }
 
 void forward(Context& context, std::uint64_t no, HandlerLane& handler) {
+  context.trace_call();
   if (context.step.now() >= handler.deadline) {
     return refuse(handler, Errc::Timeout);
   }
@@ -303,6 +308,7 @@ void forward(Context& context, std::uint64_t no, HandlerLane& handler) {
 }
 
 void receive_peer_answer(Context& context, const Address& from, const CallAnswer& peer) {
+  context.trace_call();
   if ((peer.call & kVersionsCall) != 0) return hear_version(context, from, peer);
   if ((peer.call & kCorruptionCall) != 0) return hear_hash(context, from, peer);
   HandlerLane* handler = context.run.handlers.edit(peer.call);

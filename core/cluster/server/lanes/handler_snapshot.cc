@@ -40,6 +40,7 @@ Readiness snapshot_commit_readiness(const ConstContext& look, const HandlerLane&
 }
 
 void snapshot_commit(Context& context, std::uint64_t no, HandlerLane& handler) {
+  context.trace_call();
   if (!handler.snapshot) {
     std::erase(context.run.waiting_defrags, no);
     acquire(context.run.batch_tx, LaneKind::Handler);
@@ -52,6 +53,7 @@ void snapshot_commit(Context& context, std::uint64_t no, HandlerLane& handler) {
 }
 
 void snapshot_send(Context& context, HandlerLane& handler) {
+  context.trace_call();
   SnapshotStream& stream = *handler.snapshot;
   rpc::SnapshotResponse out = message(context);
   if (stream.sent == stream.blocks.size()) {

@@ -106,6 +106,7 @@ void reopen_streams(Context& context) {
 }  // namespace
 
 void run_node(Context& context) {
+  context.trace_call();
   stop_if_removed(context);
   publish(context);
   context.run.raft.tick(raft_io(context));
@@ -134,6 +135,7 @@ bool still_belongs(Context& context, std::uint32_t sender, NodeId who) {
 }
 
 void receive_removed(Context& context, const RemovedNotice& notice) {
+  context.trace_call();
   const bool is_meant = notice.member == context.member.id();
   if (!context.step.guards()(is_meant, "it is this member that was removed")) return;
   if (!context.run.node.stop_at) context.run.node.stop_at = context.step.now();
@@ -141,6 +143,7 @@ void receive_removed(Context& context, const RemovedNotice& notice) {
 
 // from: etcd server/etcdserver/api/rafthttp http.go (addRemoteFromRequest, streamHandler.ServeHTTP)
 void receive_raft(Context& context, std::uint32_t sender, const raftpb::Message& message) {
+  context.trace_call();
   // Who takes another's place at its address still gets what was sent to that one. etcd #17078: and took it for its
   // own.
   const bool is_meant = message.to == context.member.id() || context.has(Bug::AcceptMsgForOtherId);

@@ -100,6 +100,7 @@ void hand_to_apply(Context& context, raft::Ready& ready) {
 // -- the phases, in their order
 
 void take_ready(Context& context) {
+  context.trace_call();
   VolatileState& run = context.run;
   RaftLane& lane = run.raft_lane;
   raft::Ready ready = run.raft.take_ready();
@@ -117,6 +118,7 @@ void take_ready(Context& context) {
 }
 
 void demote(Context& context) {
+  context.trace_call();
   VolatileState& run = context.run;
   run.lessor.demote();
   run.lease_lane.expired.clear();
@@ -125,6 +127,7 @@ void demote(Context& context) {
 }
 
 void leader_send(Context& context) {
+  context.trace_call();
   RaftLane& lane = context.run.raft_lane;
   send_messages(context, lane.ready->messages);
   lane.phase = after_send(context);
@@ -132,6 +135,7 @@ void leader_send(Context& context) {
 
 // The file before the WAL's record of it, and both before anything that builds on it.
 void save_snap(Context& context) {
+  context.trace_call();
   RaftLane& lane = context.run.raft_lane;
   const auto path = wal::write_snap(context.member.edit_disk(), kSnapDir, lane.ready->snapshot);
   must(context, path, "failed to save Raft snapshot");
@@ -141,6 +145,7 @@ void save_snap(Context& context) {
 }
 
 void sync_snap(Context& context) {
+  context.trace_call();
   RaftLane& lane = context.run.raft_lane;
   must(context, wal::sync_snap(context.member.edit_disk(), lane.snap_path),
        "failed to save Raft snapshot");
@@ -148,6 +153,7 @@ void sync_snap(Context& context) {
 }
 
 void record_snap(Context& context) {
+  context.trace_call();
   RaftLane& lane = context.run.raft_lane;
   const raftpb::Snapshot& snapshot = lane.ready->snapshot;
   must(context,
@@ -159,6 +165,7 @@ void record_snap(Context& context) {
 }
 
 void sync_record(Context& context) {
+  context.trace_call();
   RaftLane& lane = context.run.raft_lane;
   must(context, context.run.wal.sync(context.member.edit_disk()), "failed to sync the WAL");
   lane.phase =
@@ -175,6 +182,7 @@ void after_save(const Context& context) {
 }
 
 void wal_write(Context& context) {
+  context.trace_call();
   VolatileState& run = context.run;
   RaftLane& lane = run.raft_lane;
   const raft::Ready& ready = *lane.ready;
@@ -193,12 +201,14 @@ void wal_write(Context& context) {
 }
 
 void wal_sync(Context& context) {
+  context.trace_call();
   must(context, context.run.wal.sync(context.member.edit_disk()), "failed to sync the WAL");
   after_save(context);
 }
 
 // Going to a new segment, itself a row of phases; it syncs what was written.
 void wal_cut(Context& context) {
+  context.trace_call();
   RaftLane& lane = context.run.raft_lane;
   lane.cut = must(context.step, context.run.wal.cut(context.member.edit_disk(), lane.cut),
                   "failed to cut the WAL");
@@ -209,6 +219,7 @@ void wal_cut(Context& context) {
 }
 
 void sync_state(Context& context) {
+  context.trace_call();
   RaftLane& lane = context.run.raft_lane;
   must(context, context.run.wal.sync(context.member.edit_disk()), "failed to sync Raft snapshot");
   lane.persisted_job = context.run.apply.jobs_taken;
@@ -216,6 +227,7 @@ void sync_state(Context& context) {
 }
 
 void store_snap(Context& context) {
+  context.trace_call();
   RaftLane& lane = context.run.raft_lane;
   must(context, context.run.raft.storage().apply_snapshot(lane.ready->snapshot),
        "failed to apply Raft snapshot");
@@ -223,12 +235,14 @@ void store_snap(Context& context) {
 }
 
 void release_older(Context& context) {
+  context.trace_call();
   RaftLane& lane = context.run.raft_lane;
   release_snapshot(context, lane.ready->snapshot.index);
   lane.phase = RaftPhase::Append;
 }
 
 void append(Context& context) {
+  context.trace_call();
   VolatileState& run = context.run;
   RaftLane& lane = run.raft_lane;
   if (!lane.ready->entries.empty()) run.raft.storage().append(lane.ready->entries);
@@ -239,6 +253,7 @@ void append(Context& context) {
 }
 
 void advance(Context& context) {
+  context.trace_call();
   RaftLane& lane = context.run.raft_lane;
   context.run.raft.advance(raft_io(context));
   after_raft(context);

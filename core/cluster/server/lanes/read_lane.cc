@@ -57,6 +57,7 @@ void ask(Context& context) {
 }
 
 void send_read_index(Context& context) {
+  context.trace_call();
   ReadLane& lane = context.run.read;
   lane.round = std::exchange(lane.waiting, {});
   lane.ids.clear();
@@ -78,6 +79,7 @@ const raft::ReadState* answer_for(const VolatileState& run) {
 
 // A lost request or reply is never reported, so retry until the round times out.
 void wait_index(Context& context) {
+  context.trace_call();
   VolatileState& run = context.run;
   ReadLane& lane = run.read;
   if (const raft::ReadState* state = answer_for(run)) {
@@ -96,6 +98,7 @@ void wait_index(Context& context) {
 }
 
 void release_readers(Context& context) {
+  context.trace_call();
   VolatileState& run = context.run;
   ReadLane& lane = run.read;
   for (const std::uint64_t no : lane.round) {
@@ -143,6 +146,7 @@ Readiness read_readiness(const ConstContext& look) {
 }
 
 void run_read(Context& context) {
+  context.trace_call();
   switch (context.run.read.phase) {
     case ReadPhase::SendReadIndex: return send_read_index(context);
     case ReadPhase::WaitIndex: return wait_index(context);

@@ -133,6 +133,7 @@ Readiness readiness(const ConstContext& look, const InstallFrame& frame) {
 }
 
 bool run_frame(Context& context, InstallFrame& frame) {
+  context.trace_call();
   VolatileState& run = context.run;
   switch (frame.phase) {
     case InstallPhase::Rename: rename(context, frame); return false;

@@ -50,6 +50,7 @@ std::string to_text(const Trigger& trigger) {
       return text("{} delivered{}", trigger.message_type,
                   trigger.link.empty() ? "" : " on " + trigger.link);
     case Trigger::Kind::Violation: return "invariant violated";
+    case Trigger::Kind::Line: return text("{}:{}", trigger.site.file, trigger.site.first_line);
   }
   return {};
 }
@@ -71,8 +72,7 @@ TriggerSample sample(const Trigger& trigger, const sim::World& world,
   return out;
 }
 
-bool is_matching_delivery(const Trigger& trigger, const sim::World& world,
-                          const sim::Action& action) {
+bool is_matching_step(const Trigger& trigger, const sim::World& world, const sim::Action& action) {
   const auto* deliver = get_if<sim::Deliver>(&action);
   if (trigger.kind != Trigger::Kind::Message || deliver == nullptr) return false;
   const sim::MessageId& id = deliver->message;
@@ -86,7 +86,8 @@ bool fires(const Trigger& trigger, const TriggerSample& before, const TriggerSam
     case Trigger::Kind::Condition: return after.value == Value(true) && before.value != Value(true);
     case Trigger::Kind::Change: return before.value != after.value;
     case Trigger::Kind::Key: return key_changed(before.key, after.key);
-    case Trigger::Kind::Message: return before.is_delivery;
+    case Trigger::Kind::Line:
+    case Trigger::Kind::Message: return before.is_matching_step;
     case Trigger::Kind::Violation:
       return get<std::int64_t>(after.value->held) > get<std::int64_t>(before.value->held);
   }

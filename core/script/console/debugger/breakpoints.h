@@ -8,6 +8,7 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "script/language/expression/expression.h"
@@ -15,6 +16,19 @@
 #include "sim/world.h"
 
 namespace orrery::lang {
+
+// A traced condition or function entry in the reference implementation. It may span several lines.
+struct SourceSite {
+  std::string file = {};  // from core/ on
+  unsigned first_line = 0;
+  unsigned last_line = 0;
+  bool is_condition = false;
+
+  bool contains(std::string_view in_file, unsigned line) const {
+    return line >= first_line && line <= last_line && in_file == file;
+  }
+  friend bool operator==(const SourceSite&, const SourceSite&) = default;
+};
 
 // What a breakpoint waits for.
 struct Trigger {
@@ -24,13 +38,17 @@ struct Trigger {
     Key,        // `key` is put or deleted
     Message,    // a Raft message of `message_type` is delivered
     Violation,  // an invariant is violated
+    Line,       // a step executes the traced line `site`
   };
   Kind kind = Kind::Condition;
   Expression expression = {};
   std::string key = {};
-  std::uint32_t member = 0;  // for Key; 0 means the first member that applies the change
+  // 0 means the first member that applies the change for Key, and any member for Line.
+  std::uint32_t member = 0;
   std::string message_type = {};
   std::string link = {};  // for Message; empty means any link
+  SourceSite site = {};
+  std::optional<bool> outcome = {};  // for Line; empty means either outcome of the condition
 };
 
 // For example "key /a changes" or "victims > 0".
@@ -44,7 +62,8 @@ struct TriggerSample {
   };
   std::optional<Value> value = {};  // empty if the expression cannot be evaluated
   std::vector<KeyState> key = {};   // one per member
-  bool is_delivery = false;         // the step to come delivers a matching message
+  bool is_matching_step =
+      false;  // the step to come delivers a matching message, or executes the line
 };
 
 // Returns whether sample() reads its `violated` argument, which is expensive to compute.
@@ -53,8 +72,7 @@ bool needs_violations(const Trigger& trigger);
 TriggerSample sample(const Trigger& trigger, const sim::World& world,
                      std::vector<std::string> violated);
 // Must be called before `action` is performed, while its message is still in the network.
-bool is_matching_delivery(const Trigger& trigger, const sim::World& world,
-                          const sim::Action& action);
+bool is_matching_step(const Trigger& trigger, const sim::World& world, const sim::Action& action);
 bool fires(const Trigger& trigger, const TriggerSample& before, const TriggerSample& after);
 
 struct Breakpoint {

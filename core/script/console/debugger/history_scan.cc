@@ -107,7 +107,7 @@ std::vector<Interpreter::Hit> Interpreter::scan(const std::vector<Trigger>& trig
   for (std::size_t position = from + 1; position <= to; ++position) {
     const sim::Action& action = timeline_.action_before(position);
     for (std::size_t i = 0; i < triggers.size(); ++i) {
-      samples[i].is_delivery = is_matching_delivery(triggers[i], replayed, action);
+      samples[i].is_matching_step = is_matching_step(triggers[i], replayed, action);
     }
     sim::walk_on(timeline_, position - 1, replayed);
     for (std::size_t i = 0; i < triggers.size(); ++i) {

@@ -10,6 +10,7 @@ namespace {
 using CompactPhase = CompactLane::Phase;
 
 void finish_compaction(Context& context) {
+  context.trace_call();
   VolatileState& run = context.run;
   CompactLane& lane = run.compact;
   const CompactJob done = lane.jobs.front();
@@ -23,12 +24,14 @@ void finish_compaction(Context& context) {
 }
 
 void index_pass(Context& context) {
+  context.trace_call();
   CompactLane& lane = context.run.compact;
   context.run.store.compact_index(lane.jobs.edit(0).job);
   lane.phase = CompactPhase::Batch;
 }
 
 void batch(Context& context) {
+  context.trace_call();
   VolatileState& run = context.run;
   CompactLane& lane = run.compact;
   acquire(run.batch_tx, LaneKind::Compact);

@@ -259,6 +259,7 @@ Readiness corruption_readiness(const ConstContext& look) {
 }
 
 void run_corruption(Context& context) {
+  context.trace_call();
   CorruptionLane& lane = context.run.corruption;
   switch (lane.phase) {
     case CorruptionPhase::Hash: return start_round(context);

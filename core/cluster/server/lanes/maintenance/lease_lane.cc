@@ -13,6 +13,7 @@ constexpr std::uint64_t kMaxRevocations = 16;  // etcd: maxPendingRevokes
 constexpr Nanos kLoop = millis(500);           // etcd: lessor.runLoop
 
 void find(Context& context) {
+  context.trace_call();
   VolatileState& run = context.run;
   const Nanos now = context.step.now();
   run.lease_lane.next = next_tick_after(now, kLoop);
@@ -40,6 +41,7 @@ void find(Context& context) {
 }
 
 void revoke_one(Context& context) {
+  context.trace_call();
   LeaseLane& lane = context.run.lease_lane;
   const LeaseId id = lane.expired.front();
   lane.expired.drop_front(1);

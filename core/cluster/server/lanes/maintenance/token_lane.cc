@@ -11,6 +11,7 @@ Readiness token_readiness(const ConstContext& look) {
 }
 
 void run_tokens(Context& context) {
+  context.trace_call();
   context.run.auth.expire_tokens(context.step.now());
   context.run.token_lane.next = next_tick_after(context.step.now(), seconds(1));
 }

@@ -24,6 +24,7 @@ bool may_change(const ConstContext& look) {
 }
 
 void ask_versions(Context& context) {
+  context.trace_call();
   VersionsLane& lane = context.run.versions;
   lane.next = next_tick_after(context.step.now(), kInterval);
   lane.heard = {};
@@ -66,6 +67,7 @@ void downgrade(Context& context, const rpc::DowngradeInfo& info) {
 }
 
 void decide_version(Context& context) {
+  context.trace_call();
   VolatileState& run = context.run;
   run.versions.phase = VersionsPhase::Ask;
   auto version = lowest(run);

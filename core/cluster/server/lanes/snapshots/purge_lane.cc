@@ -11,6 +11,7 @@ Readiness purge_readiness(const ConstContext& look) {
 }
 
 void run_purge(Context& context) {
+  context.trace_call();
   disk::Disk& disk = context.member.edit_disk();
   const Settings& settings = context.settings();
   std::vector<std::string> gone;

@@ -28,6 +28,7 @@ void end_job(SnapshotLane& lane) {
 
 // A snapshot that came from a leader meanwhile is newer: then this one is not needed.
 void create(Context& context) {
+  context.trace_call();
   VolatileState& run = context.run;
   const SnapshotJob& job = current_job(run.snapshot);
   const auto made = run.raft.storage().create_snapshot(job.snapshot.index, job.snapshot.conf_state,
@@ -41,6 +42,7 @@ void create(Context& context) {
 }
 
 void write_file(Context& context) {
+  context.trace_call();
   SnapshotLane& lane = context.run.snapshot;
   const auto path =
       wal::write_snap(context.member.edit_disk(), kSnapDir, current_job(lane).snapshot);
@@ -51,12 +53,14 @@ void write_file(Context& context) {
 }
 
 void sync_file(Context& context) {
+  context.trace_call();
   SnapshotLane& lane = context.run.snapshot;
   must(context, wal::sync_snap(context.member.edit_disk(), lane.path), "failed to save snapshot");
   lane.phase = SnapshotPhase::Record;
 }
 
 void record(Context& context) {
+  context.trace_call();
   SnapshotLane& lane = context.run.snapshot;
   const raftpb::Snapshot& made = current_job(lane).snapshot;
   must(context,
@@ -68,6 +72,7 @@ void record(Context& context) {
 }
 
 void sync_snapshot_record(Context& context) {
+  context.trace_call();
   must(context, context.run.wal.sync(context.member.edit_disk()), "failed to sync the WAL");
   context.note("has a snapshot at {} on disk",
                current_job(context.run.snapshot).snapshot.index.value());
@@ -82,6 +87,7 @@ Index compact_to(const Context& context, Index snapshot) {
 }
 
 void compact(Context& context) {
+  context.trace_call();
   VolatileState& run = context.run;
   const Index index = current_job(run.snapshot).snapshot.index;
   const bool none_under_way =
@@ -214,6 +220,7 @@ Readiness snapshot_readiness(const ConstContext& look) {
 }
 
 void run_snapshot(Context& context) {
+  context.trace_call();
   SnapshotLane& lane = context.run.snapshot;
   switch (lane.phase) {
     case SnapshotPhase::Create: return create(context);

@@ -38,6 +38,7 @@ void give_up(Context& context, const Error& error) {
 }
 
 void write(Context& context) {
+  context.trace_call();
   SnapReceiveLane& lane = context.run.snap_receive;
   const auto done = write_blocks(context.member.edit_disk(), at_hand(lane).post->db);
   if (!done) return give_up(context, done.error());
@@ -46,6 +47,7 @@ void write(Context& context) {
 }
 
 void sync(Context& context) {
+  context.trace_call();
   const auto done = context.member.edit_disk().fsync(kTmpPath);
   if (!done) return give_up(context, done.error());
   context.run.snap_receive.phase = SnapReceivePhase::Rename;
@@ -53,6 +55,7 @@ void sync(Context& context) {
 
 // One that is there already is as good.
 void rename(Context& context) {
+  context.trace_call();
   SnapReceiveLane& lane = context.run.snap_receive;
   disk::Disk& disk = context.member.edit_disk();
   const std::string path = received_db_path(at_hand(lane).post->message.snapshot.index);
@@ -62,6 +65,7 @@ void rename(Context& context) {
 }
 
 void reply(Context& context) {
+  context.trace_call();
   SnapReceiveLane& lane = context.run.snap_receive;
   const ReceivedSnapshot& received = at_hand(lane);
   context.send(received.from, Channel::Calls,
@@ -85,6 +89,7 @@ std::string_view to_text(SnapReceiveLane::Phase phase) {
 }
 
 void receive_snapshot(Context& context, const Address& from, const Shared<SnapshotPost>& post) {
+  context.trace_call();
   context.run.snap_receive.queue.push_back(
       Shared<ReceivedSnapshot>(ReceivedSnapshot{.from = from, .post = post}));
 }
@@ -96,6 +101,7 @@ Readiness snap_receive_readiness(const ConstContext& look) {
 }
 
 void run_snap_receive(Context& context) {
+  context.trace_call();
   SnapReceiveLane& lane = context.run.snap_receive;
   switch (lane.phase) {
     case SnapReceivePhase::Write: return write(context);

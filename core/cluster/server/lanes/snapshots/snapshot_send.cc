@@ -41,6 +41,7 @@ NodeId id_of(const Member& member, const Address& address) {
 
 // The files of a backend are shared with the message, block by block: nothing is copied, and later commits do not show.
 void send_merged_snapshot(Context& context) {
+  context.trace_call();
   VolatileState& run = context.run;
   raftpb::Message message = run.snap_send.asked.front();
   run.snap_send.asked.drop_front(1);
@@ -57,6 +58,7 @@ void send_merged_snapshot(Context& context) {
 }
 
 void receive_snapshot_reply(Context& context, const SnapshotReply& reply) {
+  context.trace_call();
   VolatileState& run = context.run;
   SnapshotTransfer* transfer = run.snap_send.transfers.edit(reply.transfer);
   if (transfer == nullptr || transfer->arrived) return;  // given up already
@@ -82,6 +84,7 @@ void peer_unreachable(Effects& step, Member& member, const Packet& packet) {
 }
 
 void receive_loss(Context& context, const Address& from) {
+  context.trace_call();
   const NodeId id = id_of(context.member, from);
   if (id == NodeId(0)) return;
   context.run.active_since.erase(id);
@@ -89,6 +92,7 @@ void receive_loss(Context& context, const Address& from) {
 }
 
 void receive_connection(Context& context, const Address& from, NodeId who) {
+  context.trace_call();
   if (!still_belongs(context, from.no, who)) return;
   const NodeId id = who != NodeId(0) ? who : id_of(context.member, from);
   if (id == NodeId(0) || context.run.active_since.contains(id)) return;
@@ -113,6 +117,7 @@ Readiness snap_send_readiness(const ConstContext& look) {
 }
 
 void run_snap_send(Context& context) {
+  context.trace_call();
   std::uint64_t no = 0;
   const SnapshotTransfer* transfer = first_due(context.run, &no);
   if (!transfer->arrived) return fail_transfer(context, no);

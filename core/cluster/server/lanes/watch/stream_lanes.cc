@@ -49,6 +49,7 @@ void arm_progress(StreamLane& lane, Nanos now) {
 }
 
 void tick(Context& context, StreamLane& lane) {
+  context.trace_call();
   watch::tick_progress(lane.stream, context.run.watches, stream_context(context),
                        context.step.guards());
   lane.next_progress = Nanos(0);
@@ -59,6 +60,7 @@ void tick(Context& context, StreamLane& lane) {
 }
 
 void send_response(Context& context, StreamLane& lane) {
+  context.trace_call();
   write_response(context, lane.client, lane.client_stream, watch::take_response(lane.stream));
 }
 
@@ -102,6 +104,7 @@ Readiness stream_recv_readiness(const ConstContext& look, const StreamLane& lane
 }
 
 void run_stream_recv(Context& context, std::uint64_t no) {
+  context.trace_call();
   VolatileState& run = context.run;
   StreamLane* lane = run.streams.edit(no);
   check(lane != nullptr, "the stream is open");
@@ -149,6 +152,7 @@ Readiness stream_send_readiness(const ConstContext& look, std::uint64_t no, cons
 }
 
 void run_stream_send(Context& context, std::uint64_t no, std::uint8_t choice) {
+  context.trace_call();
   VolatileState& run = context.run;
   StreamLane* lane = run.streams.edit(no);
   check(lane != nullptr, "the stream is open");

@@ -21,6 +21,7 @@ void end_round(Context& context) {
 }
 
 void choose(Context& context) {
+  context.trace_call();
   VolatileState& run = context.run;
   SyncLane& lane = run.sync;
   acquire_watch_mutex(context, LaneKind::SyncWatchers);
@@ -30,6 +31,7 @@ void choose(Context& context) {
 }
 
 void scan(Context& context) {
+  context.trace_call();
   VolatileState& run = context.run;
   SyncLane& lane = run.sync;
   std::vector<mvccpb::Event> events;
@@ -47,6 +49,7 @@ void scan(Context& context) {
 }
 
 void send(Context& context) {
+  context.trace_call();
   VolatileState& run = context.run;
   SyncLane& lane = run.sync;
   const watch::Sent sent = run.watches.send_one(lane.round, context.step.guards());

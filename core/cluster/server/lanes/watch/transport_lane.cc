@@ -51,6 +51,7 @@ Readiness transport_readiness(const ConstContext& look, std::uint64_t client) {
 }
 
 void run_transport(Context& context, std::uint64_t client) {
+  context.trace_call();
   const auto no = static_cast<std::uint32_t>(client);
   Connection* connection = context.run.connections.edit(no);
   check(connection != nullptr, "the connection is open");
@@ -63,6 +64,7 @@ void run_transport(Context& context, std::uint64_t client) {
 }
 
 void receive_credit(Context& context, const Address& client, const WindowUpdate& update) {
+  context.trace_call();
   Connection* connection = context.run.connections.edit(client.no);
   if (connection == nullptr) return;
   connection->credit(update.stream, update.bytes);

@@ -37,6 +37,7 @@ legacy::OldAnswer read_all(const Context& context, const legacy::OldRequest& req
 }  // namespace
 
 void receive_old(Context& context, const Address& client, const legacy::OldRequest& request) {
+  context.trace_call();
   legacy::Hub& hub = context.run.old_watches;
   switch (request.verb) {
     case legacy::OldVerb::Close: return hub.forget({client.no, request.poll});

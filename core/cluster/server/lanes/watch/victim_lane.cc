@@ -40,6 +40,7 @@ Readiness victim_readiness(const ConstContext& look) {
 }
 
 void run_victims(Context& context) {
+  context.trace_call();
   VolatileState& run = context.run;
   VictimLane& lane = run.victims;
   switch (lane.phase) {

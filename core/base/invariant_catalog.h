@@ -60,12 +60,13 @@ inline constexpr std::string_view kRaftConfig =
     "etcd raft confchange/confchange.go (checkInvariants)";
 
 inline constexpr std::array kRaftMember{
-    Invariant{
-        "applied <= applying <= committed <= last index",
-        "An entry is appended, committed, passed to the state machine and applied, in that order.",
-        kRaftLog},
+    Invariant{"applied <= applying <= committed <= last index",
+              "Every entry is first appended, then committed, then passed to the state machine and "
+              "then applied.",
+              kRaftLog},
     Invariant{"offset <= in progress <= end of the unstable log",
-              "The entries being persisted are a prefix of the unstable log.",
+              "The entries that are being written to disk are a prefix of the unstable (not yet "
+              "persisted) log.",
               "etcd raft log_unstable.go (unstable)"},
     Invariant{"the stable log reaches to the unstable one",
               "There is no gap between stable storage and the unstable log.", kRaftLog},
@@ -87,10 +88,13 @@ inline constexpr std::array kRaftMember{
     Invariant{"a snapshot is pending only in StateSnapshot",
               "A follower in StateProbe or StateReplicate has no pending snapshot.", kRaftProgress},
     Invariant{"appends are in flight only in StateReplicate",
-              "The leader pipelines AppendEntries only to a follower whose log position it knows.",
+              "The leader pipelines AppendEntries only to a follower whose log is known to match "
+              "its own.",
               kRaftProgress},
     Invariant{"progress knows the learners",
-              "Progress marks exactly the learners of the configuration as learners.", kRaftConfig},
+              "The leader's Progress map marks a member as a learner exactly when the "
+              "configuration does.",
+              kRaftConfig},
     Invariant{"progress is of members", "The leader tracks no progress for a removed member.",
               kRaftConfig},
     Invariant{"every member has progress",
@@ -234,15 +238,17 @@ inline constexpr std::string_view kLessor = "core/cluster/lease/lessor.h";
 inline constexpr std::string_view kAuthStore = "core/cluster/auth/auth_store.h";
 
 inline constexpr std::array kStructures{
-    Invariant{"GenerationsEndWithTombstone", "Only the last generation of a key may be empty.",
-              kKeyIndex},
+    Invariant{"GenerationsEndWithTombstone",
+              "In the key index, only the last generation of a key may be empty.", kKeyIndex},
     Invariant{"RevisionsAscend", "The revisions of a key are in ascending order.", kKeyIndex},
     Invariant{"VersionCountsChanges",
-              "A generation's version is at least the number of its uncompacted revisions.",
+              "In the key index, a generation's version is at least the number of its uncompacted "
+              "revisions.",
               kKeyIndex},
-    Invariant{"ModifiedIsNewest", "No revision of a key is newer than the key's modified revision.",
+    Invariant{"ModifiedIsNewest",
+              "In the key index, no revision of a key is newer than the key's modified revision.",
               kKeyIndex},
-    Invariant{"NoEmptyHistory", "The index holds no key without a revision.",
+    Invariant{"NoEmptyHistory", "Every key in the key index has at least one revision.",
               "core/cluster/mvcc/tree_index.h"},
     Invariant{"CompactedWasReached",
               "The compaction revision does not exceed the current revision.", kStore},
@@ -266,7 +272,7 @@ inline constexpr std::array kStructures{
               "The synced and unsynced groups hold exactly the watchers in those states.",
               kWatchStore},
     Invariant{"the interval tree is a valid one",
-              "Ordering, red-black colors and subtree maximums are correct.",
+              "The interval tree's ordering, red-black colors and subtree maximums are correct.",
               "core/base/containers/interval_tree.h"},
     Invariant{"a victim batch holds known watchers",
               "No victim batch refers to a canceled watcher.", kWatchStore},
@@ -277,9 +283,14 @@ inline constexpr std::array kStructures{
 };
 
 inline constexpr std::array kByTests{
-    Invariant{"KeyNamesItsLease", "Every key that a lease lists maps back to that lease.", kLessor},
-    Invariant{"ItemsAreAttached", "Every key that maps to a lease is listed by that lease.",
-              kLessor},
+    Invariant{
+        "KeyNamesItsLease",
+        "If a lease lists a key, the lessor's key-to-lease map points from that key to that lease.",
+        kLessor},
+    Invariant{
+        "ItemsAreAttached",
+        "If the lessor's key-to-lease map points from a key to a lease, that lease lists the key.",
+        kLessor},
     Invariant{"OnlyThePrimaryCounts",
               "Only the primary lessor (the leader's) gives leases an expiry time.", kLessor},
     Invariant{"AuthRowsCanBeRead", "The users and roles in the backend can be decoded.",
@@ -294,7 +305,8 @@ inline constexpr std::array kRuns{
               "index is not ahead of the one in memory.",
               "Raft paper Figure 2", "tests/sim/invariants/invariants_test.cc", "Index order"},
     Invariant{"AgendaMatchesState",
-              "The event queue holds exactly the actions that the world's state enables.",
+              "The simulator's event queue holds exactly the actions that are possible in the "
+              "current state.",
               "core/sim/world.h", "tests/sim/invariants/invariants_test.cc", "Event queue"},
     Invariant{"NobodyPanics", "No member has panicked on a failed internal check.",
               "core/cluster/server/member.h", "tests/tools/fuzz/fuzzer_test.cc", "No panic"},

@@ -46,8 +46,9 @@ bool World::can_leave(std::uint32_t client) const {
 
 Result<void> World::leave(std::uint32_t client) {
   if (!can_leave(client)) {
-    return fail(Errc::WrongUse,
-                text("c{} can't leave: it isn't there, or has something under way", client));
+    return fail(
+        Errc::WrongUse,
+        text("c{} cannot disconnect: it does not exist, or has a request in progress", client));
   }
   clients_.erase(client);
   for (std::uint32_t no = 1; no <= member_count(); ++no) {

@@ -59,7 +59,7 @@ Action action_of(const World& world, const Subject& subject) {
 Result<void> World::act(ActionContext& effects, const Hold& action) {
   effects.guards.trace_call();
   if (!held_.put(subject_of(action.what), true)) {
-    return fail(Errc::WrongUse, text("{}: it is held already", to_text(Action(action))));
+    return fail(Errc::WrongUse, text("{}: it is already held", to_text(Action(action))));
   }
   return {};
 }
@@ -88,11 +88,12 @@ Result<void> World::act(ActionContext& effects, const Wait& action) {
   effects.guards.trace_call();
   if (action.member != 0) {
     return fail(Errc::WrongUse,
-                text("{}: only in a joined run does a member wait alone", to_text(Action(action))));
+                text("{}: a single member can wait only in a run joined from several recordings",
+                     to_text(Action(action))));
   }
   const EventQueueKey* row = first_row();
   if (row != nullptr && row->due < action.until) {
-    return fail(Errc::WrongUse, text("{}: {} is due before", to_text(Action(action)),
+    return fail(Errc::WrongUse, text("{}: {} is due first", to_text(Action(action)),
                                      to_text(action_of(*this, row->subject))));
   }
   now_ = std::max(now_, action.until);
@@ -102,7 +103,7 @@ Result<void> World::act(ActionContext& effects, const Wait& action) {
 Result<void> World::act(ActionContext& effects, const Cut& action) {
   effects.guards.trace_call();
   if (network_.is_cut(action.from, action.to)) {
-    return fail(Errc::WrongUse, text("{}->{} is cut already", server::to_text(action.from),
+    return fail(Errc::WrongUse, text("{}->{} is already cut", server::to_text(action.from),
                                      server::to_text(action.to)));
   }
   for (const auto& [id, channel] : network_.channels()) {
@@ -269,8 +270,9 @@ void check_lanes(const server::Member& member, const Ready& is_ready,
     const bool ready = is_ready(member, lane);
     const bool stands = listed.erase(lane_subject(member.no(), lane));
     if (ready == stands) continue;
-    out.push_back(text("n{} {}: {}", member.no(), server::to_text(lane),
-                       ready ? "ready but not in the agenda" : "in the agenda but not ready"));
+    out.push_back(
+        text("n{} {}: {}", member.no(), server::to_text(lane),
+             ready ? "ready but not in the event queue" : "in the event queue but not ready"));
   }
 }
 
@@ -279,7 +281,7 @@ void check_messages(const Network& network, OrderedMap<Subject, Nanos>& listed,
   for (const auto& [id, channel] : network.channels()) {
     const bool deliverable = !channel.queue.empty() && !network.is_cut(id.from, id.to);
     if (deliverable == listed.erase(message_subject(id))) continue;
-    out.push_back(to_text(id) + ": message and agenda disagree");
+    out.push_back(to_text(id) + ": the message and the event queue disagree");
   }
 }
 
@@ -289,7 +291,8 @@ std::vector<std::string> event_queue_violations(const World& world) {
   OrderedMap<Subject, Nanos> listed;
   std::vector<std::string> out;
   for (const auto& [key, present] : world.event_queue_) {
-    if (!listed.put(key.subject, key.due)) out.emplace_back("a subject stands twice in the agenda");
+    if (!listed.put(key.subject, key.due))
+      out.emplace_back("an event appears twice in the event queue");
   }
   const auto is_ready = [&](const Member& member, const LaneId& lane) {
     return world.readiness(member, lane, Guards()).enabled;
@@ -307,8 +310,8 @@ std::vector<std::string> event_queue_violations(const World& world) {
     }
   }
   for (const auto& [subject, due] : listed) {
-    out.push_back(
-        text("an agenda row of kind {} stands for nothing", static_cast<int>(subject.kind)));
+    out.push_back(text("an event queue entry of kind {} matches no possible action",
+                       static_cast<int>(subject.kind)));
   }
   return out;
 }

@@ -12,7 +12,7 @@ namespace orrery::sim {
 namespace {
 
 tl::unexpected<Error> no_reply(std::string_view why) {
-  return fail(Errc::Syntax, text("cannot read a program's answer: {}", why));
+  return fail(Errc::Syntax, text("cannot parse a node program's reply: {}", why));
 }
 
 }  // namespace
@@ -20,7 +20,7 @@ tl::unexpected<Error> no_reply(std::string_view why) {
 Result<Reply> Programs::ask(const World& world, std::uint32_t member) const {
   if (answer != nullptr) return answer(whose, world, member);
   return fail(Errc::WrongUse,
-              text("n{} waits for the answer of `{}`, and programs aren't started here", member,
+              text("n{} needs a reply from `{}`, but node programs cannot be started here", member,
                    world.config().program));
 }
 
@@ -52,11 +52,12 @@ std::string to_text(const Reply& reply) {
 Result<Action> parse_reply(std::string_view line) {
   constexpr std::string_view kVerb = "reply n";
   Reply out;
-  if (!line.starts_with(kVerb)) return no_reply("whose is it?");
+  if (!line.starts_with(kVerb)) return no_reply("the member is missing");
   line.remove_prefix(kVerb.size());
   const auto read = std::from_chars(line.data(), line.data() + line.size(), out.member);
   const auto digits = static_cast<std::size_t>(read.ptr - line.data());
-  if (read.ec != std::errc() || digits + 1 >= line.size()) return no_reply("whose is it, or what?");
+  if (read.ec != std::errc() || digits + 1 >= line.size())
+    return no_reply("the member or the reply text is missing");
   line.remove_prefix(digits + 1);
   if (line.starts_with('[')) {
     out.said = line;
@@ -82,7 +83,7 @@ Result<void> World::act(ActionContext& effects, const Reply& action) {
   const std::uint32_t no = action.member;
   const bool is_program = !config_.program.empty() && no >= 1 && no <= members_.size();
   if (!is_program || !member(no).up() || !member(no).program()->awaits_answer()) {
-    return fail(Errc::WrongUse, text("n{} has no event that waits for an answer", no));
+    return fail(Errc::WrongUse, text("n{} has no event that is waiting for a reply", no));
   }
   server::Effects step = step_of(effects, no);
   if (!action.beside.empty()) step.note(text("n{} wrote beside it: {}", no, quoted(action.beside)));

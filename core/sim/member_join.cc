@@ -47,7 +47,7 @@ Result<void> World::act(ActionContext& effects, const Join& action) {
   if (!again && no != members_.size() + 1) {
     return fail(Errc::WrongUse, text("the next member to join is n{}", members_.size() + 1));
   }
-  if (again && member(no).up()) return fail(Errc::WrongUse, text("n{} is up already", no));
+  if (again && member(no).up()) return fail(Errc::WrongUse, text("n{} is already up", no));
   const server::Membership* members =
       known_members(*this, server::peer_url_of(no), again ? member(no).id() : NodeId(0));
   if (members == nullptr) {

@@ -59,7 +59,8 @@ Result<client::ClientCommand> own_command(client::ClientCommand command, std::ui
                    [](auto&) {}},
         command);
   if (!is_possible) {
-    return fail(Errc::WrongUse, text("in a joined run c{} speaks with n{} alone", client, member));
+    return fail(Errc::WrongUse,
+                text("in a joined run, c{} can connect only to n{}", client, member));
   }
   return command;
 }
@@ -177,7 +178,7 @@ Result<void> MergedCluster::wait(World& common, const Wait& action, const Guards
   }
   const EventQueueKey* row = common.first_row();
   if (row != nullptr && row->due < action.until) {
-    return fail(Errc::WrongUse, text("{}: {} is due before", to_text(Action(action)),
+    return fail(Errc::WrongUse, text("{}: {} is due first", to_text(Action(action)),
                                      to_text(action_of(common, row->subject))));
   }
   common.now_ = std::max(common.now_, action.until);
@@ -192,7 +193,7 @@ Result<void> MergedCluster::go_on(World& common, std::uint32_t member) {
       member >= 1 && member <= current.size() ? current[member - 1] + 1 : worlds.size();
   while (next < worlds.size() && configs[next].joins_as != member) ++next;
   if (next >= worlds.size()) {
-    return fail(Errc::WrongUse, text("no record has a later start of n{}", member));
+    return fail(Errc::WrongUse, text("no recording contains a later start of n{}", member));
   }
   const World& old = world_of(member);
   std::vector<ChannelId> changed;
@@ -294,7 +295,8 @@ Result<void> MergedCluster::perform(World& common, const Action& action, const G
     return in(member_of_client(client, joined.current.size()), own);
   };
   const auto refused = [&] {
-    return Result<void>(fail(Errc::WrongUse, to_text(action) + ": not in a joined run"));
+    return Result<void>(
+        fail(Errc::WrongUse, to_text(action) + ": this action is not possible in a joined run"));
   };
   return visit(
       Overloaded{

@@ -120,7 +120,7 @@ std::string text_of(const Payload& payload) {
 // -- and back
 
 tl::unexpected<Error> unreadable(std::string_view why) {
-  return fail(Errc::Syntax, text("cannot read what arrives: {}", why));
+  return fail(Errc::Syntax, text("cannot parse a message from another process: {}", why));
 }
 
 Result<Payload> read_answer(std::uint64_t call, const Words& words) {
@@ -138,12 +138,12 @@ Result<Payload> read_answer(std::uint64_t call, const Words& words) {
     out.response = std::move(*response);
     return Payload(std::move(out));
   }
-  return unreadable("no such answer");
+  return unreadable("unknown response type");
 }
 
 Result<Payload> read_request(std::uint64_t call, const Words& words) {
   const rpc::Method* method = rpc::find_method(words[kHead + 1]);
-  if (method == nullptr || method->decode == nullptr) return unreadable("no such method");
+  if (method == nullptr || method->decode == nullptr) return unreadable("unknown method");
   const auto bytes = decoded(words[kHead + 2]);
   if (!bytes) return fail(bytes.error());
   auto request = method->decode(*bytes);
@@ -154,7 +154,7 @@ Result<Payload> read_request(std::uint64_t call, const Words& words) {
 Result<Payload> read_snapshot(std::uint64_t transfer, const Words& words) {
   const auto message = decoded(words[kHead + 1]);
   const auto db = decoded(words[kHead + 2]);
-  if (!message || !db) return unreadable("the snapshot is no base64");
+  if (!message || !db) return unreadable("the snapshot is not valid base64");
   auto read = raftpb::decode<raftpb::Message>(*message);
   if (!read) return fail(read.error());
   return Payload(Shared<server::SnapshotPost>(server::SnapshotPost{
@@ -169,11 +169,11 @@ Result<Payload> read_numbered(const Words& words) {
   if (kind == "got" && words.size() == kHead + 2) {
     return Payload(server::SnapshotReply{.transfer = *number, .ok = words.back() == "ok"});
   }
-  if (words.size() != kHead + 3) return unreadable("it has too few words, or too many");
+  if (words.size() != kHead + 3) return unreadable("it has the wrong number of fields");
   if (kind == "answer") return read_answer(*number, words);
   if (kind == "ask") return read_request(*number, words);
   if (kind == "snapshot") return read_snapshot(*number, words);
-  return unreadable("no such kind");
+  return unreadable("unknown message kind");
 }
 
 Result<Payload> read_payload(const Words& words) {
@@ -181,7 +181,7 @@ Result<Payload> read_payload(const Words& words) {
   if (kind == "lost") return Payload(server::ConnectionReset{});
   if (kind == "connected") return Payload(server::ConnectionMade{});
   if (kind != "message" && kind != "removed") return read_numbered(words);
-  if (words.size() != kHead + 1) return unreadable("it has too few words, or too many");
+  if (words.size() != kHead + 1) return unreadable("it has the wrong number of fields");
   if (kind == "removed") {
     const auto id = whole_number(words.back(), 16);
     if (!id) return unreadable("no id");
@@ -203,10 +203,10 @@ std::string to_text(const Arrive& arrival) {
 
 Result<Action> parse_arrival(std::string_view line) {
   const Words words = words_in(line, " ");
-  if (words.size() < kHead || !words[1].starts_with('n')) return unreadable("words are missing");
+  if (words.size() < kHead || !words[1].starts_with('n')) return unreadable("fields are missing");
   const auto member = whole_number(words[1].substr(1));
   const auto sender = whole_number(words[2], 16);
-  if (!member || !sender) return unreadable("who speaks with whom?");
+  if (!member || !sender) return unreadable("the sender or the receiver is missing");
   Arrive out{.sender = NodeId(*sender),
              .member = static_cast<std::uint32_t>(*member),
              .channel = server::Channel::General,

@@ -38,10 +38,10 @@ Result<server::ClusterPlan> plan_with(const server::ClusterPlan& plan, std::uint
   if (is_told) return plan_by_address(plan, identity);
   // Other members that the directory lists are not started, such as a learner that was added but never joined.
   if (plan.peers.size() != 1 || self == identity.members.end()) {
-    return fail(
-        Errc::WrongUse,
-        text("the directory is that of member {:x} of cluster {:x}, n{} is {:x} of {:x}",
-             identity.node.value(), identity.cluster, no, known.id.value(), plan.cluster_id));
+    return fail(Errc::WrongUse, text("the directory belongs to member {:x} of cluster {:x}, but "
+                                     "n{} is member {:x} of cluster {:x}",
+                                     identity.node.value(), identity.cluster, no, known.id.value(),
+                                     plan.cluster_id));
   }
   server::ClusterPlan out = plan;
   out.cluster_id = identity.cluster;

@@ -65,7 +65,7 @@ Result<void> Timeline::perform(const Action& action, std::vector<std::string>* n
   } catch (const ContractViolation& violation) {
     world_ = past ? *past : world_at(position_);
     return fail(Errc::WrongUse,
-                text("a defect of Orrery's own, the step was taken back: {}", violation.what()));
+                text("internal error in Orrery; the step was undone: {}", violation.what()));
   }
   if (past) {
     std::swap(world_, *past);
@@ -101,7 +101,7 @@ Result<void> Timeline::start_branch(std::string name) {
     for (int n = 2; has_branch(name); ++n) name = text("at-{}.{}", position_, n);
   }
   if (has_branch(name)) {
-    return fail(Errc::WrongUse, text("there is a branch named {} already", name));
+    return fail(Errc::WrongUse, text("a branch named {} already exists", name));
   }
   // A fork before the current branch's own part hangs on the ancestor that holds the position.
   BranchNo parent = branch_;
@@ -129,8 +129,8 @@ Result<void> Timeline::switch_to(std::string_view name) {
 Result<void> Timeline::jump(std::size_t position) {
   const std::size_t length = branches_[branch_].length();
   if (position > length) {
-    return fail(Errc::OutOfRange,
-                text("position {} lies beyond the branch's end at {}", position, length));
+    return fail(Errc::OutOfRange, text("step {} is beyond the end of the branch, which is step {}",
+                                       position, length));
   }
   if (position == position_ + 1) {
     const auto done = world_.perform(action_at(branch_, position_));

@@ -262,7 +262,7 @@ Result<void> World::act(ActionContext& effects, const Submit& action) {
   for (const auto& [no, other] : clients_) {
     if (new_name == nullptr) break;
     if (other->has(*new_name)) {
-      return fail(Errc::WrongUse, text("there is a watch named {} already", *new_name));
+      return fail(Errc::WrongUse, text("a watch named {} already exists", *new_name));
     }
   }
   Effects step = effects.step(*this);
@@ -274,7 +274,7 @@ Result<void> World::act(ActionContext& effects, const Submit& action) {
 Result<void> World::act(ActionContext& effects, const ClientTimeout& action) {
   const auto* client = clients_.find(action.client);
   if (client == nullptr || !(*client)->open_calls().contains(action.call)) {
-    return fail(Errc::WrongUse, text("c{} has no call {} that waits", action.client, action.call));
+    return fail(Errc::WrongUse, text("c{} has no pending call {}", action.client, action.call));
   }
   now_ = std::max(now_, (*client)->calls().find(action.call)->deadline);
   Effects step = effects.step(*this);
@@ -286,7 +286,7 @@ Result<void> World::act(ActionContext& effects, const ClientTimeout& action) {
 Result<void> World::act(ActionContext& effects, const ClientWake& action) {
   const auto* client = clients_.find(action.client);
   const Nanos* due = client == nullptr ? nullptr : (*client)->timers().find(action.timer);
-  if (due == nullptr) return fail(Errc::WrongUse, "the client waits for no such time");
+  if (due == nullptr) return fail(Errc::WrongUse, "the client has no such timer");
   now_ = std::max(now_, *due);
   Effects step = effects.step(*this);
   edit_client(action.client).wake(step, action.timer);
@@ -300,7 +300,7 @@ Result<void> World::act(ActionContext& effects, const Crash& action) {
     return fail(Errc::WrongUse, text("there is no member n{}", action.member));
   }
   if (!member(action.member).up()) {
-    return fail(Errc::WrongUse, text("n{} is down already", action.member));
+    return fail(Errc::WrongUse, text("n{} is already down", action.member));
   }
   Effects step = effects.step(*this, action.member);
   unschedule_member(action.member);
@@ -317,7 +317,7 @@ Result<void> World::act(ActionContext& effects, const Restart& action) {
     return fail(Errc::WrongUse, text("there is no member n{}", action.member));
   }
   if (member(action.member).up()) {
-    return fail(Errc::WrongUse, text("n{} is up already", action.member));
+    return fail(Errc::WrongUse, text("n{} is already up", action.member));
   }
   Effects step = effects.step(*this, action.member);
   if (action.as || action.bugs) {

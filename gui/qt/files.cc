@@ -345,8 +345,8 @@ void MainWindow::watch_function(const QString& run, const QString& why) {
   if (begin != lines.end()) session_->scrub(begin->at);
   watched_run_ = session_->runs();
   notices_->tell({.topic = Notice::Topic::Watched,
-                  .words = phrase("The replay stops where your function decides differently. Step "
-                                  "shows the correct behavior.") +
+                  .words = phrase("The replay stops where your function first returns a different "
+                                  "result. Step shows the correct behavior.") +
                            u'\n' + why,
                   .act = phrase("Back to your points"),
                   .on_act = [this, lab] {

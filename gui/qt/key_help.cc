@@ -37,9 +37,10 @@ struct MovedKey {
 };
 
 constexpr std::array kMoved{
-    MovedKey{"G", "Run to now: a condition typed in the console",
+    MovedKey{"G", "ran until a condition typed in the console",
              "G, then \u201ca custom condition\u201d"},
-    MovedKey{"W", "Why?", "Y"}, MovedKey{"1 to 9", "did a next step at once", "1 to 9, then Enter"},
+    MovedKey{"W", "Why?", "Y"},
+    MovedKey{"1 to 9", "ran one of the next steps at once", "1 to 9, then Enter"},
     MovedKey{"T", "one tick of the member's clock", "Ctrl+G, then fire n1 tick"},
     MovedKey{"F6", "focus the next panel", "Ctrl+F6"}};
 

@@ -67,7 +67,8 @@ void add_options(QCommandLineParser& parser) {
       {u"size"_s, phrase("in pixels"), u"WxH"_s, u"1280x800"_s},
       {u"theme"_s, phrase("light or dark"), u"THEME"_s, u"light"_s},
       {{u"text"_s, u"scale"_s}, phrase("size of the text, 80 to 200"), u"PERCENT"_s, u"100"_s},
-      {u"layout"_s, phrase("of the Debugger: start, raft, watch, storage, services or diagnosis"),
+      {u"layout"_s,
+       phrase("the Debugger's layout: start, raft, watch, storage, services or diagnosis"),
        u"LAYOUT"_s},
       {u"select"_s, phrase("the member to select"), u"MEMBER"_s},
       {u"seat"_s, phrase("one window of `orrery classroom`, whose user has only this folder"),
@@ -223,7 +224,7 @@ int complain_of_no_display(const QString& why) {
 // Replaces Qt's long message and abort with one line when the display does not answer.
 void say_what_matters(QtMsgType type, const QMessageLogContext&, const QString& words) {
   if (type == QtFatalMsg) {
-    std::_Exit(complain_of_no_display(phrase("nobody answers at ") +
+    std::_Exit(complain_of_no_display(phrase("no display server responds at ") +
                                       qEnvironmentVariable("DISPLAY", u"WAYLAND_DISPLAY"_s)));
   }
   const bool is_before_that = QCoreApplication::startingUp();

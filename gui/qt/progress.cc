@@ -22,10 +22,9 @@ void MainWindow::look_up() {
   if (busy_since_.elapsed() > kSoon) {
     const QString work = session_->work_words();
     notices_->tell({.topic = Notice::Topic::Busy,
-                    .words = work.isEmpty()
-                                 ? phrase("This takes a while: the cluster's clock shows %1.")
-                                       .arg(q(time_words(session_->world().now())))
-                                 : work,
+                    .words = work.isEmpty() ? phrase("Still running: the virtual time is %1.")
+                                                  .arg(q(time_words(session_->world().now())))
+                                            : work,
                     .act = phrase("Stop (Escape)"),
                     .on_act = [this] { session_->stop(); }});
   }

@@ -75,7 +75,7 @@ bool Controller::tell_next() {
 bool Controller::stop_telling(const Error& why) {
   say(LineKind::Error, why.detail);
   complaint_ = why.detail;
-  lab_.said = "The scenario stopped: the console says why.";
+  lab_.said = "The scenario stopped; the console shows the reason.";
   lab_.over = lesson_->stepping == Stepping::Script;
   lesson_->is_part_over = true;
   return false;
@@ -112,7 +112,8 @@ bool Controller::turn_page() {
     at.course.begin_way(at.course.parts()[lab_.at].behind);
     return true;
   }
-  if (lab_.shows_way) lab_.said = "That was one way. Start the part again to do it yourself.";
+  if (lab_.shows_way)
+    lab_.said = "That was one possible solution. Start the part again to do it yourself.";
   if (lab_.shows_way || policy_.pauses_after_taskless_part) {
     at.is_part_over = true;
     return false;

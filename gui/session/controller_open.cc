@@ -206,7 +206,7 @@ void Controller::index_new_steps() {
 
 std::string Controller::work_words() const {
   if (percent_done_ == 0 || work_.empty()) return work_;
-  return text("{} {} % are done.", work_, percent_done_);
+  return text("{} {} % done.", work_, percent_done_);
 }
 
 // Runs the line in a new session, so that the current run is replaced only if it succeeds.
@@ -219,7 +219,7 @@ Result<lang::Outcome> Controller::take_over(const std::string& line, std::uint32
   const auto command = lang::parse_command_text("", line);
   if (!command) return fail(command.error());
   lang::Outcome outcome;
-  work("It is opened.", [&](const ProgressCallback& progress_callback) {
+  work("Opening.", [&](const ProgressCallback& progress_callback) {
     run->set_progress_callback(progress_callback);
     run->interpreter().set_look_up(&Controller::keeps_going, this);
     outcome = run->execute(*command, line);
@@ -277,10 +277,10 @@ Result<void> Controller::open_one(const std::string& path, Stepping stepping) {
   }
   if (is_script || is_lab || (!is_file && !is_folder)) return open_lab(path, stepping);
   return fail(Errc::WrongUse,
-              path + (is_folder ? ": this folder is no lab (it has no scenario.crank) and no data "
-                                  "directory of etcd's (it has no member/wal)"
+              path + (is_folder ? ": this folder is neither a lab (it has no scenario.crank) nor "
+                                  "an etcd data directory (it has no member/wal)"
                                 : ": Orrery opens saved runs (*.orrery), scripts (*.crank), labs, "
-                                  "snapshots, histories and data directories of etcd's"));
+                                  "snapshots, histories and etcd data directories"));
 }
 
 LabBookmark Controller::bookmark() const {

@@ -50,7 +50,7 @@ bool Controller::step_to(narration::Rank rank) {
     if (press.end() == narration::Press::End::Idle) notify(Change::Idled);
     return done;
   }
-  return refuse("Nothing more happens by itself.");
+  return refuse("No further events are scheduled.");
 }
 
 bool Controller::back() {

@@ -46,7 +46,7 @@ TEST(ClientFuzz, AProgramThatSaysNothingIsToldWhatIsExpected) {
   const Ran ran = orrery(program("silent.sh", "echo hello\n"));
 
   EXPECT_EQ(ran.status, 2) << ran.out;
-  EXPECT_THAT(ran.err, HasSubstr("no history of clients' operations: expected lines like"));
+  EXPECT_THAT(ran.err, HasSubstr("not a history of client operations: expected lines like"));
 }
 
 }  // namespace

@@ -34,7 +34,7 @@ TEST(CheckHistory, AReadThatOverlapsAWriteMaySeeEither) {
       "0 :ok :write 1\n");
 
   EXPECT_EQ(ran.status, 0);
-  EXPECT_THAT(ran.out, HasSubstr("linearizable: there is an order for 3 operations"));
+  EXPECT_THAT(ran.out, HasSubstr("linearizable: a valid order exists for 3 operations"));
 }
 
 TEST(CheckHistory, AStaleReadIsNamedWithWhatCouldHaveBeenThere) {
@@ -43,7 +43,8 @@ TEST(CheckHistory, AStaleReadIsNamedWithWhatCouldHaveBeenThere) {
       "1 :invoke :read nil\n1 :ok :read 1\n");
 
   EXPECT_EQ(ran.status, 1);
-  EXPECT_THAT(ran.out, HasSubstr("process 1 reads 1 (lines 5 to 6): only 2 could have been there"));
+  EXPECT_THAT(ran.out,
+              HasSubstr("process 1 reads 1 (lines 5 to 6): the value could only have been 2"));
 }
 
 TEST(CheckHistory, AWriteWithoutAnAnswerMayComeLateOrNever) {
@@ -72,7 +73,7 @@ TEST(CheckHistory, KeysAreJudgedByThemselves) {
   EXPECT_EQ(ran.status, 1);
   EXPECT_THAT(ran.out, HasSubstr(R"("key":"a","verdict":"linearizable")"));
   EXPECT_THAT(ran.out, HasSubstr(R"("key":"b","verdict":"not linearizable")"));
-  EXPECT_THAT(ran.out, HasSubstr("nobody had written that"));
+  EXPECT_THAT(ran.out, HasSubstr("no operation had written that value"));
   std::filesystem::remove(file);
 }
 
@@ -86,7 +87,7 @@ TEST(CheckHistory, ABudgetThatRunsOutLeavesAPartialAnswer) {
   const Ran ran = judged(lines, "--memory 1 --seconds 20");
 
   EXPECT_EQ(ran.status, 3);
-  EXPECT_THAT(ran.out, HasSubstr("not decided: the budget is used up"));
+  EXPECT_THAT(ran.out, HasSubstr("not decided: the search limit was reached"));
   EXPECT_THAT(ran.out, HasSubstr("it could not be checked within 1 MB (--memory)"));
 }
 
@@ -99,7 +100,8 @@ TEST(CheckHistory, AFileOfWindowsIsRead) {
   }
   ASSERT_TRUE(platform::write_file(file, utf16));
 
-  EXPECT_THAT(orrery("check-history " + file).out, HasSubstr("there is an order for 1 operation"));
+  EXPECT_THAT(orrery("check-history " + file).out,
+              HasSubstr("a valid order exists for 1 operation"));
   std::filesystem::remove(file);
 }
 
@@ -109,7 +111,7 @@ TEST(CheckHistory, WhatIsNoHistoryIsRefusedWithItsPlace) {
               HasSubstr(":1: process 1 has a response without an invocation"));
   const Ran other = orrery("check-history README.md");
   EXPECT_EQ(other.status, 2);
-  EXPECT_THAT(other.err, HasSubstr("no history of clients' operations"));
+  EXPECT_THAT(other.err, HasSubstr("not a history of client operations"));
 }
 
 TEST(CheckHistory, PublicHistoriesHaveTheirVerdicts) {

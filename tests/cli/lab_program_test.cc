@@ -37,7 +37,7 @@ TEST(LabProgram, HandsOverTheCrankInAnyPart) {
                             "the past\n"))
         << ran.out;
     EXPECT_NE(ran.out.find("\n3\n"), std::string::npos);
-    EXPECT_NE(ran.out.find("That was one way."), std::string::npos);
+    EXPECT_NE(ran.out.find("That was one possible solution."), std::string::npos);
     EXPECT_NE(ran.out.find("Done: this is what the task asks for. `continue` goes on."),
               std::string::npos);
     EXPECT_NE(ran.out.find("Part 4 of 4: the same watch, live"), std::string::npos);
@@ -99,7 +99,7 @@ TEST(LabProgram, WhatWasTypedIsSavedGradedAndLookedAtAgain) {
   EXPECT_NE(early.out.find("\n1\n"), std::string::npos) << early.out;
   EXPECT_TRUE(early.out.ends_with("\n4\n")) << early.out << early.err;
   EXPECT_EQ(late.status, 2);
-  EXPECT_NE(late.err.find("position 99999 lies beyond"), std::string::npos) << late.err;
+  EXPECT_NE(late.err.find("step 99999 is beyond"), std::string::npos) << late.err;
   EXPECT_EQ(late.out.find("\n42\n"), std::string::npos) << late.out;
   ::unlink(record.c_str());
   ::unlink(run.c_str());

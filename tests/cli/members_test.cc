@@ -87,7 +87,7 @@ TEST(OpenMembers, SoundOnesGoOnAsTheClusterThatTheyWere) {
                                          found.all()));
 
   EXPECT_EQ(ran.status, 0) << ran.err;
-  EXPECT_THAT(ran.out, StartsWith("n1, n2 and n3 are sound and hold the same: revision 4"));
+  EXPECT_THAT(ran.out, StartsWith("n1, n2 and n3 are intact and have the same data: revision 4"));
   EXPECT_THAT(ran.out, testing::EndsWith("OK\na\n1\nd\n4\n5\n"));
   EXPECT_EQ(state_of(found / ""), before);
 }
@@ -101,7 +101,7 @@ TEST(OpenMembers, EqualUsersWithOtherHashesAreEqual) {
 
   const Ran ran = orrery("console", text("open {}\n", found.all()));
 
-  EXPECT_THAT(ran.out, StartsWith("n1, n2 and n3 are sound and hold the same: revision 3"));
+  EXPECT_THAT(ran.out, StartsWith("n1, n2 and n3 are intact and have the same data: revision 3"));
 }
 
 TEST(OpenMembers, AFolderOfDirectoriesIsItsMembers) {
@@ -110,7 +110,7 @@ TEST(OpenMembers, AFolderOfDirectoriesIsItsMembers) {
   const Ran ran = orrery("console", text("open {}\nprint members\n", found / ""));
 
   EXPECT_EQ(ran.status, 0) << ran.err;
-  EXPECT_THAT(ran.out, StartsWith("n1, n2 and n3 are sound"));
+  EXPECT_THAT(ran.out, StartsWith("n1, n2 and n3 are intact"));
 }
 
 TEST(OpenMembers, WhoIsBehindMissesTheLastRevisionsAndCatchesUp) {
@@ -124,7 +124,7 @@ TEST(OpenMembers, WhoIsBehindMissesTheLastRevisionsAndCatchesUp) {
       "console",
       text("open {}\nuntil leader != none within 10s\nsettle\nprint rev(n3)\n", found.all()));
 
-  EXPECT_THAT(ran.out, StartsWith("n3 misses revisions 5 to 7"));
+  EXPECT_THAT(ran.out, StartsWith("n3 is missing revisions 5 to 7"));
   EXPECT_THAT(ran.out, HasSubstr("It is only behind: it has entries up to "));
   EXPECT_THAT(ran.out, testing::EndsWith("\n7\n")) << ran.err;
 }
@@ -151,8 +151,9 @@ TEST(OpenMembers, AFullStoreSaysThatTheClusterTakesNoWrites) {
 
   const Ran ran = orrery("console", text("open {}\n", found / "n1"));
 
-  EXPECT_THAT(ran.out, StartsWith("n1 has run out of space, and the cluster takes no writes "
-                                  "(alarm NOSPACE).\n"));
+  EXPECT_THAT(
+      ran.out,
+      StartsWith("n1 has run out of space, and the cluster rejects writes (alarm NOSPACE).\n"));
   EXPECT_THAT(ran.out, HasSubstr("compact, defrag, alarm disarm"));
 }
 
@@ -170,7 +171,7 @@ TEST(OpenMembers, ATornLogIsCutOffAndTheMemberStarts) {
   const Ran ran = orrery("console", text("open {}\nsettle\nget a\n", found / "n1"));
 
   EXPECT_THAT(ran.out,
-              AllOf(StartsWith("n1's log has lost its end."),
+              AllOf(StartsWith("n1's log is missing its last entries."),
                     HasSubstr("Its log ends at entry 3, and its store has applied entry 4.")));
   EXPECT_THAT(ran.out, testing::EndsWith("\na\n1\n")) << ran.err;
 }
@@ -196,7 +197,7 @@ TEST(OpenMembers, ASnapshotIsAMemberToo) {
 
   const Ran ran = orrery("console", text("open {}\nsettle\nget b\n", file));
 
-  EXPECT_THAT(ran.out, StartsWith("n1 is sound: revision 4"));
+  EXPECT_THAT(ran.out, StartsWith("n1 is intact: revision 4"));
   EXPECT_THAT(ran.out, testing::EndsWith("\nb\n2\n")) << ran.err;
   EXPECT_EQ(state_of(found / ""), before);
 }
@@ -228,7 +229,7 @@ TEST(OpenMembers, WhatIsNoClusterIsRefusedInOneSentence) {
   EXPECT_THAT(nothing.err, HasSubstr("there is no such file or folder"));
   EXPECT_THAT(twice.err, AllOf(HasSubstr("n1 and n2 are the same member."),
                                HasSubstr("Open them one at a time.")));
-  EXPECT_THAT(mixed.err, HasSubstr("the directories are of different clusters"));
+  EXPECT_THAT(mixed.err, HasSubstr("the directories belong to different clusters"));
   for (const Ran& ran : {nothing, twice, mixed}) EXPECT_NE(ran.status, 0);
 }
 

@@ -232,7 +232,7 @@ TEST(GuideOfALab, BeginsAPartAgainAndShowsOneWay) {
   EXPECT_FALSE(hands.lab().task);
   EXPECT_EQ(hands.guide().text(), u"Every member has it."_s);
   hands.press(Qt::Key_L);
-  EXPECT_TRUE(hands.guide().text().startsWith(u"That was one way."_s));
+  EXPECT_TRUE(hands.guide().text().startsWith(u"That was one possible solution."_s));
   EXPECT_FALSE(hands.lab().done[0]) << "the lab has done it";
   hands.press(Qt::Key_L);
   EXPECT_EQ(hands.lab().part(), 1U);

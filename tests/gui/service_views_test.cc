@@ -192,8 +192,8 @@ TEST_F(ServiceViews, EvidenceTellsWhoHasAWrite) {
   const QString row = row_of(picture, u"revision 2"_s);
   EXPECT_TRUE(row.contains(u"n%1 not yet"_s.arg(behind))) << picture.text_twin();
   EXPECT_EQ(row.count(u'\u2713'), 2);
-  EXPECT_TRUE(names(picture, u"A reader that moves from member to member asks for hello"_s));
-  EXPECT_TRUE(row_of(picture, u"hypothesis The members agreed on different entries"_s)
+  EXPECT_TRUE(names(picture, u"What each member returns for a read of hello"_s));
+  EXPECT_TRUE(row_of(picture, u"hypothesis The members committed different entries"_s)
                   .contains(u"now equal"_s));
 }
 

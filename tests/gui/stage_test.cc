@@ -225,7 +225,8 @@ TEST(Stage, AWatchSaysWhatItHasHeard) {
     return client != nullptr && (*client)->watches().begin()->second.events == 2;
   }));
   const Picture picture = draw_stage(scene_at(world, world));
-  EXPECT_TRUE(names(picture, u"c2, client of n1, watches hello, heard 3, 2; awaits new events"_s))
+  EXPECT_TRUE(
+      names(picture, u"c2, client of n1, watches hello, received 3, 2; awaits new events"_s))
       << picture.text_twin();
 }
 

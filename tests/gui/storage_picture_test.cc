@@ -121,7 +121,7 @@ void check_picture(const World& world, std::uint32_t no, Counted& counted) {
   const World after = crashed_and_started(world, no);
   const server::VolatileState& run = after.member(no).running();
   for (const Item& item : picture.items) {
-    const bool is_safe = q(item.name).contains(u"a crash leaves it"_s);
+    const bool is_safe = q(item.name).contains(u"which survives a crash"_s);
     const bool is_gone = q(item.name).contains(u"'s memory only"_s);
     if (!is_safe && !is_gone) continue;
     EXPECT_EQ(is_left(item, run), is_safe) << item.name << ", at step " << world.steps();
@@ -215,7 +215,8 @@ TEST(StoragePicture, TellsTheWayFromARequestToTheFiles) {
   EXPECT_TRUE(says(picture, u"%1 is to be written"_s.arg(last)));
   EXPECT_TRUE(says(picture, u"Store, not yet in its file"_s));
   EXPECT_TRUE(names(picture, u"color = blue, in n%1's memory only"_s.arg(leader)));
-  EXPECT_TRUE(names(picture, u"hello = world1, in n%1's file: a crash leaves it"_s.arg(leader)));
+  EXPECT_TRUE(names(
+      picture, u"hello = world1, in n%1's backend file, which survives a crash"_s.arg(leader)));
   EXPECT_TRUE(says(picture, u"entry %1"_s.arg(last - 1)));
 }
 
@@ -226,7 +227,7 @@ TEST(StoragePicture, TheSwitchSaysWhatARestartMakesOfTheRest) {
   const AfterCrash after = ask_after_crash(world, leader, kMostShown);
   const Picture picture = draw_storage(storage_scene(world, leader), &after);
   EXPECT_TRUE(says(picture, u"Memory: all of it would be gone"_s));
-  EXPECT_TRUE(says(picture, u"n%1 would lack entry %2. No other member has it yet."_s.arg(
+  EXPECT_TRUE(says(picture, u"n%1 would lose entry %2. No other member has it yet."_s.arg(
                                 QString::number(leader), QString::number(last))))
       << log_outlook(world, leader, after).first;
   EXPECT_TRUE(q(store_outlook(leader, after).rest)

@@ -67,7 +67,7 @@ TEST(DiskView, ShowsEveryRecordOfTheLogAndThatItStays) {
   EXPECT_TRUE(names(picture, u"put hello world1, CRC "_s));
   const Item* record = find(picture, u"put hello world1"_s);
   ASSERT_NE(record, nullptr);
-  EXPECT_TRUE(record->name.ends_with("fits, durable")) << record->name;
+  EXPECT_TRUE(record->name.ends_with("matches, durable")) << record->name;
   EXPECT_EQ(record->ref.kind, Ref::Kind::Record);
   EXPECT_TRUE(names(picture, u"of zeros, preallocated for records"_s));
 }
@@ -213,7 +213,7 @@ TEST(PagesView, BucketsWithoutARowShareALine) {
   EXPECT_EQ(rows_of(rows, "lease"), 0U);
   EXPECT_EQ(rows_of(rows, "key"), 60U);
   EXPECT_TRUE(names(draw_pages(tall_scene_of(world, world)),
-                    u"without a row: alarm, auth, authRoles, authUsers, lease"_s));
+                    u"empty: alarm, auth, authRoles, authUsers, lease"_s));
 }
 
 TEST(PagesView, TheOpenBatchIsNotInTheFileYet) {
@@ -233,7 +233,7 @@ TEST(PagesView, PagesOfACommitAreFreeUntilTheMetaPageLeadsToThem) {
   };
   const World before = world;
   ASSERT_TRUE(run_until(world, writing));
-  EXPECT_TRUE(names(draw_pages(tall_scene_of(world, before)), u"no meta page leads to it yet"_s));
+  EXPECT_TRUE(names(draw_pages(tall_scene_of(world, before)), u"no meta page refers to it yet"_s));
 }
 
 TEST(PagesView, ADownMembersFileIsShownAsItsDiskHasIt) {

@@ -57,7 +57,7 @@ TEST(Timeline, AJumpBeyondTheEndIsRefused) {
   const auto jumped = run.timeline.jump(11);
 
   ASSERT_FALSE(jumped);
-  EXPECT_EQ(jumped.error().detail, "position 11 lies beyond the branch's end at 10");
+  EXPECT_EQ(jumped.error().detail, "step 11 is beyond the end of the branch, which is step 10");
   EXPECT_EQ(run.timeline.position(), 10U);
 }
 

@@ -113,7 +113,7 @@ Result<BugSet> with_needs(BugSet bugs) {
   for (const Bug one : bugs.list()) {
     for (const Bug other : row_of(one).bars.list()) {
       if (!bugs.has(other)) continue;
-      return fail(Errc::WrongUse, text("{} and {} cannot stand together: no release had both",
+      return fail(Errc::WrongUse, text("{} and {} cannot be enabled together: no release had both",
                                        to_text(one), to_text(other)));
     }
   }
@@ -123,7 +123,7 @@ Result<BugSet> with_needs(BugSet bugs) {
 Result<void> check_fits(const BugSet& bugs, Version version) {
   for (const Bug one : bugs.list()) {
     if (has_line(row_of(one), version)) continue;
-    return fail(Errc::WrongUse, text("{} is a defect of {}, not of {}", to_text(one),
+    return fail(Errc::WrongUse, text("{} is a bug of {}, not of {}", to_text(one),
                                      lines_text(row_of(one)), to_text(version)));
   }
   return {};
@@ -133,7 +133,7 @@ Result<Version> fitting_version(const BugSet& bugs) {
   for (const Version version : kLines) {
     if (check_fits(bugs, version)) return version;
   }
-  return fail(Errc::WrongUse, text("no release line can have all of {}", to_text(bugs)));
+  return fail(Errc::WrongUse, text("no minor version of etcd can have all of {}", to_text(bugs)));
 }
 
 BugSet known_bugs_of(const Release& release) {
@@ -156,7 +156,7 @@ Result<Preset> preset_of(std::string_view name, std::uint32_t members) {
                   .members = std::vector<BugSet>(members, known_bugs_of(named->release))};
   }
   return fail(Errc::WrongUse,
-              text("there is no preset {}; there are {}, and any other release of 3.4 to 3.7",
+              text("there is no preset {}; the presets are {}, and any other release of 3.4 to 3.7",
                    quoted(name), joined({kPresets.begin(), kPresets.end()}, ", ")));
 }
 

@@ -71,8 +71,9 @@ constexpr std::array kStore{
            Critical,
            "3.4.34 to 3.4.35, 3.5.16 to 3.5.17",
            "WatchResumable",
-           "A restart skips a tombstone whose key it has not met; the compaction that goes on "
-           "then deletes it, and a watch from that revision never hears of the deletion.",
+           "After a restart, the index rebuild skips a tombstone whose key has no other record. "
+           "The resumed compaction then deletes the tombstone, so a watch from that revision "
+           "misses the deletion.",
            kLoneTombstone,
            {},
            {Bug::CompactDropsTombstoneAtRev}},
@@ -84,9 +85,9 @@ constexpr std::array kStore{
            Critical,
            "3.0 to 3.3.20, 3.4.0 to 3.4.7",
            "CiCoupled",
-           "Changes of users and roles reach the file without the consistent index, so a restart "
-           "applies them twice: the auth revision grows on that member alone, and it refuses "
-           "writes that the others take.",
+           "Changes to users and roles are saved without the consistent index, so a restart "
+           "applies them twice. That member's auth revision runs ahead, and it rejects writes that "
+           "the others apply.",
            kSkipCiSave,
            {},
            {}},
@@ -98,8 +99,8 @@ constexpr std::array kStore{
            Critical,
            "3.2.0 to 3.2.30",
            "StateEq",
-           "A member of 3.2 proposes the end of a lease in nobody's name, and ends leases without "
-           "asking who wants it.",
+           "A 3.2 member proposes the revocation of an expired lease without a user, and applies "
+           "revocations without a permission check.",
            kOfOlderLines,
            {},
            {}},
@@ -109,10 +110,10 @@ constexpr std::array kStore{
            "#11689",
            "#11691",
            Critical,
-           "3.3 and later, beside 3.2",
+           "3.3 and later, in a cluster with 3.2",
            "StateEq",
-           "A member of 3.3 asks, when it applies the end of a lease, whether its keys may be "
-           "deleted; beside members that do not ask, the same entry has two outcomes.",
+           "A 3.3 member checks the permission to delete a lease's keys when it applies the "
+           "revocation. Older members do not, so the same entry has two outcomes.",
            kOfOlderLines,
            {},
            {}},
@@ -124,8 +125,8 @@ constexpr std::array kStore{
            High,
            "3.4.33 and before, 3.5.15 and before",
            "WatchResumable",
-           "A compaction at the revision of a deletion removes the tombstone too: a watch from "
-           "that revision, which is not refused, misses the deletion.",
+           "A compaction at the revision of a deletion also removes its tombstone. A watch from "
+           "that revision is accepted but misses the deletion.",
            kDropsTombstone,
            {},
            {Bug::RestoreIgnoresLoneTombstone, Bug::CompactStopsAtGenerationEndingAtRev}},
@@ -137,8 +138,8 @@ constexpr std::array kStore{
            Critical,
            "3.4.31 and before, 3.5.13 and before",
            "RevMonotone",
-           "A restart takes the current revision from the rows that are left; where a compaction "
-           "had removed the newest ones before a crash, revisions are given out twice.",
+           "A restart derives the current revision from the remaining records. If a compaction "
+           "removed the newest records before a crash, revisions are reused.",
            kIgnoresScheduled,
            {Bug::CompactDropsTombstoneAtRev},
            {}},
@@ -150,8 +151,8 @@ constexpr std::array kStore{
            Critical,
            "3.4.34 and later, 3.5.16 and later, 3.6",
            "WatchResumable",
-           "A compaction stops at the generation that ends at its revision and deletes the row of "
-           "a key that was created again in that very revision.",
+           "A compaction stops at the key generation that ends at the compaction revision, and so "
+           "deletes the record of a key that was re-created in that same revision.",
            kStopsAtGeneration,
            {},
            {Bug::CompactDropsTombstoneAtRev}},
@@ -163,8 +164,8 @@ constexpr std::array kStore{
            High,
            "3.4.24 and before, 3.5.7 and before",
            "WatchUnique",
-           "What a watcher was told does not move its next revision, so an installed snapshot "
-           "makes it hear old events again.",
+           "Sending events to a synced watcher does not advance its next revision, so it receives "
+           "old events again after the member installs a snapshot.",
            kStaleMinrev,
            {},
            {}},
@@ -176,8 +177,8 @@ constexpr std::array kStore{
            High,
            "3.4.37, 3.5.21, 3.6.1 and before",
            "WatchFilter",
-           "After a snapshot was installed, a watch that begins in the future hears of what comes "
-           "before its beginning.",
+           "After the member installs a snapshot, a watch with a future start revision receives "
+           "events from before that revision.",
            kLowersMinrev,
            {},
            {}},
@@ -189,7 +190,8 @@ constexpr std::array kStore{
            High,
            "3.4.37, 3.5.21, 3.6.1 and before",
            "WatchBookmarkable",
-           "A watch that begins in the future is told of progress below its beginning.",
+           "A watch with a future start revision receives a progress notification for an earlier "
+           "revision.",
            kLowersMinrev,
            {},
            {}},
@@ -201,8 +203,8 @@ constexpr std::array kStore{
            High,
            "3.4.30 and before, 3.5.12 and before",
            "WatchResumable",
-           "A watcher behind a compaction whose channel is full counts as having caught up: no "
-           "events, and no word of the compaction.",
+           "A watcher that needs a compacted revision is marked as synced if its channel is full, "
+           "so it receives neither the missed events nor the compaction error.",
            kMarksUncancelled,
            {},
            {}},
@@ -214,7 +216,7 @@ constexpr std::array kStore{
            High,
            "3.4.24 and before, 3.5.7 and before",
            "WatchBookmarkable",
-           "Progress that was asked for overtakes the events it speaks of.",
+           "A requested progress notification can overtake the events that it covers.",
            kBypassesChannel,
            {},
            {Bug::ProgressDeferredToNextEvent}},
@@ -226,7 +228,8 @@ constexpr std::array kStore{
            High,
            "3.4.25 to 3.4.30, 3.5.8 to 3.5.12",
            "",
-           "Progress that cannot be given at once waits for the next event, which may never come.",
+           "A progress notification that cannot be sent at once is deferred until the next event, "
+           "which may never come.",
            kDefersProgress,
            {},
            {Bug::ProgressBypassesEventChannel}},
@@ -238,8 +241,8 @@ constexpr std::array kStore{
            High,
            "3.4.37, 3.5.23, 3.6.5 and before",
            "WatchResumable",
-           "One watch from revision -1 makes the scan for all watchers chosen with it come back "
-           "empty.",
+           "One watch from revision -1 makes the history scan return no events for every unsynced "
+           "watcher in its batch.",
            kMinusOne,
            {},
            {}},
@@ -251,8 +254,8 @@ constexpr std::array kStore{
            Medium,
            "3.5.5 to 3.5.9",
            "AlarmIsTrue",
-           "A compaction that goes on after a restart keeps a hash of the rows that were left, "
-           "and the members' comparison raises a false alarm.",
+           "A compaction that resumes after a restart hashes only the remaining records, so the "
+           "corruption check raises a false alarm.",
            kInterruptedHash,
            {},
            {}},
@@ -268,8 +271,8 @@ constexpr std::array kEntries{
            Critical,
            "3.5.0 to 3.5.2",
            "StateEq",
-           "A commit in the moment between an entry's turn and its lock saves the entry's index "
-           "without its changes: a crash then, and the restart leaves the entry out.",
+           "A backend commit just before an entry takes the transaction lock saves the entry's "
+           "index without its changes. After a crash at that point, the restart skips the entry.",
            kCiHookUsesApplyingEntry,
            {},
            {}},
@@ -281,8 +284,8 @@ constexpr std::array kEntries{
            Critical,
            "3.5.0 to 3.5.5",
            "CiCoupled",
-           "A defragmentation commits what is pending without the consistent index: a crash "
-           "then, and the restart applies those entries twice.",
+           "Defragmentation commits pending writes without the consistent index. After a crash at "
+           "that point, the restart applies those entries twice.",
            kDefragCommitSkipsHook,
            {},
            {}},
@@ -294,24 +297,25 @@ constexpr std::array kEntries{
            Medium,
            "3.5.3",
            "NobodyPanics",
-           "Entries that were refused do not move the consistent index; once a snapshot of the "
-           "log lies ahead of it, the member does not start again.",
+           "Entries that fail to apply do not advance the consistent index. Once a Raft snapshot "
+           "is ahead of that index, the member cannot restart.",
            kCiNotMovedOnFailedApply,
            {},
            {}},
-    BugRow{Bug::CiNotMovedOnTxlessApply,
-           "ci_not_moved_on_txless_apply",
-           "B6",
-           "#14382",
-           "#14419",
-           Medium,
-           "3.5.3 to 3.5.4",
-           "NobodyPanics",
-           "The same for entries that change nothing, such as a list of alarms: a cluster that "
-           "is only asked how it is does not start again.",
-           kCiNotMovedOnTxlessApply,
-           {},
-           {}},
+    BugRow{
+        Bug::CiNotMovedOnTxlessApply,
+        "ci_not_moved_on_txless_apply",
+        "B6",
+        "#14382",
+        "#14419",
+        Medium,
+        "3.5.3 to 3.5.4",
+        "NobodyPanics",
+        "Entries that write nothing, such as an alarm list request, do not advance the consistent "
+        "index. A cluster that receives only health checks eventually cannot restart.",
+        kCiNotMovedOnTxlessApply,
+        {},
+        {}},
     BugRow{Bug::TxnStripRangesOnNonproposer,
            "txn_strip_ranges_on_nonproposer",
            "B8",
@@ -320,8 +324,8 @@ constexpr std::array kEntries{
            Critical,
            "3.1 to 3.6",
            "StateEq",
-           "Where nobody waits for a transaction's answer its reads are left out before anything "
-           "is checked: one member refuses what the others carry out.",
+           "Members on which no client waits for a transaction's response drop its reads before "
+           "validating it, so one member rejects a transaction that the others apply.",
            kTxnStripRangesOnNonproposer,
            {},
            {}},
@@ -333,8 +337,8 @@ constexpr std::array kEntries{
            Critical,
            "3.4.20",
            "StateEq",
-           "After a restart a member allows nobody but root anything until users or roles "
-           "change, and refuses what the others write.",
+           "After a restart, a member denies every user except root until a user or role changes, "
+           "so it rejects writes that the others apply.",
            kAuthCacheNotRebuiltOnRestart,
            {},
            {}},
@@ -346,7 +350,8 @@ constexpr std::array kEntries{
            Critical,
            "3.4.20 to 3.4.21, 3.5.5",
            "StateEq",
-           "The same for a member that has got a snapshot, such as one that was just added.",
+           "After installing a snapshot, as a newly added member does, a member denies every user "
+           "except root and rejects writes that the others apply.",
            kAuthCacheNotRebuiltOnSnapshot,
            {},
            {}},
@@ -358,8 +363,8 @@ constexpr std::array kEntries{
            Critical,
            "3.4.3 and before",
            "HashesAgree",
-           "A defragmentation goes on with the file that an interrupted one has left: keys that "
-           "were deleted in between are back.",
+           "Defragmentation reuses the temporary file of an interrupted defragmentation, so keys "
+           "that were deleted in between reappear.",
            kDefragReusesTmpFile,
            {},
            {}},
@@ -371,8 +376,8 @@ constexpr std::array kEntries{
            Medium,
            "3.4.7 and before",
            "NobodyPanics",
-           "The hard state is written before the snapshot that it speaks of: a crash in between "
-           "leaves a log that ends before its commit index, and the member does not start again.",
+           "The HardState is written before the snapshot that it refers to. A crash in between "
+           "leaves a log that ends before its commit index, and the member cannot restart.",
            kWalHardstateBeforeSnapshot,
            {},
            {}},
@@ -384,8 +389,8 @@ constexpr std::array kEntries{
            Medium,
            "3.4.37 and before, 3.5.22 and before, 3.6.4 and before",
            "StateEq",
-           "A defragmentation of the old file and the installation of a snapshot take the same "
-           "name one after the other: the member opens the old data as if they were the new.",
+           "Defragmentation of the old backend races with a snapshot installation and overwrites "
+           "the received file, so the member opens its old data in place of the snapshot.",
            kDefragUnlockedVsSnapshot,
            {},
            {}},
@@ -397,8 +402,8 @@ constexpr std::array kEntries{
            Medium,
            "open; since 3.4.8",
            "NobodyPanics",
-           "A second snapshot arrives while the first waits to be installed, and its file is "
-           "removed as outdated.",
+           "A second snapshot arrives while the first is waiting to be installed, and the cleanup "
+           "deletes the first snapshot's file as outdated.",
            kAnyLine,
            {},
            {}},
@@ -410,8 +415,8 @@ constexpr std::array kEntries{
            Critical,
            "3.5.5 to 3.5.16",
            "HashesAgree",
-           "A transaction that cannot go on is ended before the panic: the half of it that was "
-           "done reaches the file, and the restart takes it for the whole.",
+           "A transaction that fails halfway is ended before the member panics. Its partial "
+           "changes reach the backend file, and the restart treats it as fully applied.",
            kTxnEndBeforePanic,
            {},
            {}},
@@ -423,8 +428,8 @@ constexpr std::array kEntries{
            Critical,
            "before 3.1.0",
            "HashesAgree",
-           "The keys of a lease that ends are deleted in another order on each member: the same "
-           "revision, made of different rows.",
+           "Each member deletes the keys of a revoked lease in a different order, so the same "
+           "revision consists of different records.",
            kOfOlderLines,
            {},
            {}}};
@@ -439,8 +444,8 @@ constexpr std::array kCluster{
            Critical,
            "3.4.20 and before, 3.5.4 and before",
            "AcknowledgedWriteSurvives",
-           "A member alone counts an entry as committed that it has only in memory: a client is "
-           "told of a write that a crash takes back.",
+           "A single-member cluster commits an entry that is only in memory, so a crash can lose "
+           "an acknowledged write.",
            kRaftEmitsUnstableCommitted,
            {},
            {}},
@@ -452,8 +457,8 @@ constexpr std::array kCluster{
            Critical,
            "3.4.20 to 3.4.41, 3.5.27 and before, 3.6.8 and before",
            "LinearizableReads",
-           "A question for the read index is asked again under its old id: a late copy lets an "
-           "old heartbeat vouch for a newer read at a leader that was replaced.",
+           "A ReadIndex retry reuses its request ID. A delayed copy lets an old heartbeat reply "
+           "confirm a newer read at a deposed leader, which returns stale data.",
            kReadindexReusesRequestId,
            {},
            {}},
@@ -465,8 +470,8 @@ constexpr std::array kCluster{
            Critical,
            "3.1.0 to 3.1.1",
            "LinearizableReads",
-           "A new leader answers reads before it has committed anything in its term, and may not "
-           "know yet what its predecessor had committed.",
+           "A new leader serves reads before it has committed an entry in its own term, so its "
+           "commit index may still be behind the previous leader's.",
            kOfOlderLines,
            {},
            {}},
@@ -478,8 +483,8 @@ constexpr std::array kCluster{
            Medium,
            "3.4.19 and before",
            "",
-           "Reads that come so early, or while nobody leads, are forgotten: the client waits "
-           "until its time is over.",
+           "Reads that arrive while there is no leader, or before a new leader's first commit, are "
+           "dropped, and the client waits until it times out.",
            kReadindexDroppedUntilTimeout,
            {},
            {}},
@@ -491,8 +496,8 @@ constexpr std::array kCluster{
            Critical,
            "3.4.30 and before, 3.5.12 and before",
            "LeaseNeverEarly",
-           "A leader that stood still and was replaced ends leases by its own clock, though "
-           "their clients have renewed them with its successor.",
+           "A leader that was paused and deposed revokes leases by its own clock, although their "
+           "clients have renewed them with the new leader.",
            kRevokeWithoutLeadershipCheck,
            {},
            {}},
@@ -504,8 +509,8 @@ constexpr std::array kCluster{
            High,
            "3.4.19 and before, 3.5.2 and before",
            "LeaseNeverEarly",
-           "A leader that has not applied a lease's grant yet says that there is no such lease, "
-           "though a follower has told the client of it.",
+           "A leader that has not yet applied a lease's grant reports that the lease does not "
+           "exist, although a follower has already acknowledged the grant.",
            kLeaseRenewBeforeApplied,
            {},
            {}},
@@ -517,8 +522,8 @@ constexpr std::array kCluster{
            High,
            "3.4.37 and before, 3.5.22 and before, 3.6.4 and before",
            "LeaseNeverEarly",
-           "A renewal that finds the lease, and is held up until it has ended, promises its "
-           "whole time all the same.",
+           "A renewal that finds the lease and is then delayed until the lease is revoked still "
+           "reports success with the full TTL.",
            kLeaseRenewNoRecheck,
            {},
            {}},
@@ -530,8 +535,8 @@ constexpr std::array kCluster{
            Medium,
            "3.4.19 and before, 3.5.1 and before",
            "LeaseEnds",
-           "Only the first leader writes down how much of a lease is left: with each later one "
-           "it begins again where that stood.",
+           "Only the first leader checkpoints a lease's remaining TTL, so every later leader "
+           "restarts the countdown from that old checkpoint.",
            kLeaseCheckpointFirstLeaderOnly,
            {},
            {}},
@@ -543,8 +548,8 @@ constexpr std::array kCluster{
            Medium,
            "3.4.18 and before, 3.5.4 and before",
            "LeaseEnds",
-           "A member that learns from a snapshot that users need tokens does not begin to keep "
-           "any: once it leads, it cannot prove itself and no lease ends.",
+           "A member that learns from a snapshot that auth is enabled does not enable its token "
+           "provider. As leader it cannot authenticate its own revocations, so no lease expires.",
            kAuthRecoverKeepsTokenProviderOff,
            {},
            {}},
@@ -556,8 +561,8 @@ constexpr std::array kCluster{
            Critical,
            "before 3.2.0",
            "State Machine Safety",
-           "A member stands for leader by a configuration that the log has replaced: two "
-           "majorities that do not meet decide differently.",
+           "A member campaigns with a configuration that entries in its log have replaced, so two "
+           "disjoint majorities commit different entries.",
            kOfOlderLines,
            {},
            {}},
@@ -569,8 +574,8 @@ constexpr std::array kCluster{
            Medium,
            "before 3.4.0",
            "Progress",
-           "Who is asked for a pre-vote of a lower term says nothing, so that the one who could "
-           "win never hears of the higher term: nobody comes to lead.",
+           "A member ignores a PreVote with a lower term instead of rejecting it. The only member "
+           "that could win never learns of the higher term, so no leader is elected.",
            kBeforePreVote,
            {},
            {}},
@@ -582,8 +587,8 @@ constexpr std::array kCluster{
            Medium,
            "before 3.4.0",
            "Progress",
-           "A learner votes for nobody, also one that was promoted and has not heard of it: the "
-           "majority that needs it finds no leader.",
+           "A learner never votes, even if it was promoted and has not learned that yet. If the "
+           "quorum needs its vote, no leader is elected.",
            kOfOlderLines,
            {},
            {}},
@@ -595,8 +600,8 @@ constexpr std::array kCluster{
            High,
            "3.5.1 to 3.5.19",
            "MemberEq",
-           "A learner's promotion is not written into its row. 3.5 does not look there; after an "
-           "upgrade to 3.6 the voter is a learner again.",
+           "A learner's promotion is not saved in the backend's member record. 3.5 does not read "
+           "that record, but after an upgrade to 3.6 the voter is a learner again.",
            kMemberUpdateNotOverwritten,
            {},
            {}},
@@ -608,8 +613,8 @@ constexpr std::array kCluster{
            High,
            "3.5.30 and before, 3.6.11 and before",
            "MemberEq",
-           "New peer URLs make a learner a voter in the list of members, and not for Raft: it "
-           "can be promoted no more.",
+           "Updating a learner's peer URLs makes it a voter in the member list but not in Raft's "
+           "configuration, so it can no longer be promoted.",
            kMemberUpdateClearsLearner,
            {},
            {}},
@@ -621,8 +626,8 @@ constexpr std::array kCluster{
            High,
            "3.4.31 and before, 3.5.13 and before",
            "NobodyPanics",
-           "A member that came back under a new id, with an empty log, takes messages for its "
-           "own that a peer still sends to the old one.",
+           "A member that rejoined with a new ID and an empty log accepts messages that a peer "
+           "still sends to its old ID.",
            kAcceptMsgForOtherId,
            {},
            {}}};

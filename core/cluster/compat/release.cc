@@ -88,8 +88,8 @@ Result<NamedRelease> find_release(std::string_view word) {
   const auto patch = whole_number<int>(number.substr(0, digits));
   out.release.patch = std::min(patch.value_or(newest), newest);
   if (patch == out.release.patch && is_whole) return out;
-  out.told = text("there is no {} here; the nearest release that is known is {}", word,
-                  word_of(out.release));
+  out.told =
+      text("Orrery does not model {}; the nearest known release is {}", word, word_of(out.release));
   return out;
 }
 

@@ -36,8 +36,8 @@ void check_watcher(const WatchStore& store, WatcherKey who, const Watcher& watch
   }
   if (watcher.min_revision < watcher.start_revision) {
     out.push_back({"minRev is never below the start revision",
-                   text("{} began at {} and has minRev {}", to_text(who), watcher.start_revision,
-                        watcher.min_revision)});
+                   text("{} has start revision {} and minRev {}", to_text(who),
+                        watcher.start_revision, watcher.min_revision)});
   }
   if (watcher.restore && watcher.place != Place::Unsynced) {
     out.push_back({"only an unsynced watcher is marked as restored", to_text(who)});
@@ -80,7 +80,8 @@ Violations violations(const WatchStore& store, std::int64_t current_revision) {
   check_group(store.unsynced(), watchers_in(store, Place::Unsynced), "unsynced", out);
   if (store.turns().size() != store.unsynced().size()) {
     out.push_back({"an unsynced watcher, and nobody else, has a turn",
-                   text("{} turns, {} unsynced", store.turns().size(), store.unsynced().size())});
+                   text("{} watchers are in the catch-up queue, but {} are unsynced",
+                        store.turns().size(), store.unsynced().size())});
   }
   for (const VictimBatch& batch : store.victims()) {
     for (const auto& [who, entry] : batch) {

@@ -137,7 +137,7 @@ Violations durability_violations(std::span<const AcknowledgedWrite> writes,
       for (const mvccpb::Event& event : write.events) {
         if (!index.lacks(event)) continue;
         out.push_back({"AcknowledgedWriteSurvives",
-                       text("{} was acknowledged at revision {}, and {} does not have it",
+                       text("{} was acknowledged at revision {}, but {} does not have it",
                             write.call, event.kv.mod_revision, history.member)});
       }
     }

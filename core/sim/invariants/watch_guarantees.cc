@@ -73,7 +73,7 @@ void report_missing(const char* invariant, const WatchRecord& watch, std::span<c
                     const std::set<EventName>& got, Violations& out) {
   for (const Event& event : wanted) {
     if (got.contains(name_of(event))) continue;
-    out.push_back({invariant, text("{} never got {}", watch.name, to_text(event))});
+    out.push_back({invariant, text("{} never received {}", watch.name, to_text(event))});
   }
 }
 
@@ -92,8 +92,8 @@ Violations watch_ordered(const WatchRecord& watch, const WatchHistory& history) 
     const bool ascending =
         known ? first->second <= second->second : before.kv.mod_revision <= after.kv.mod_revision;
     if (ascending) continue;
-    out.push_back(
-        {"WatchOrdered", text("{} got {} after {}", watch.name, to_text(after), to_text(before))});
+    out.push_back({"WatchOrdered",
+                   text("{} received {} after {}", watch.name, to_text(after), to_text(before))});
   }
   return out;
 }
@@ -106,7 +106,7 @@ Violations watch_unique(const WatchRecord& watch, const WatchHistory& history) {
     if (++times[name] == 1) continue;
     const auto happened = std::ranges::count(history.events, name, name_of);
     if (times[name] <= static_cast<std::size_t>(happened)) continue;
-    out.push_back({"WatchUnique", text("{} got {} twice", watch.name, to_text(event))});
+    out.push_back({"WatchUnique", text("{} received {} twice", watch.name, to_text(event))});
   }
   return out;
 }
@@ -119,8 +119,9 @@ Violations watch_atomic(const WatchRecord& watch, const WatchHistory&) {
     for (const Event& event : response.events) {
       const std::int64_t revision = event.kv.mod_revision;
       if (message_of.try_emplace(revision, message).first->second == message) continue;
-      out.push_back({"WatchAtomic", text("{} got revision {} in two responses, the second with {}",
-                                         watch.name, revision, to_text(event))});
+      out.push_back(
+          {"WatchAtomic", text("{} received revision {} in two responses, the second with {}",
+                               watch.name, revision, to_text(event))});
     }
     if (!response.fragment) ++message;
   }
@@ -173,15 +174,18 @@ Violations watch_bookmarkable(const WatchRecord& watch, const WatchHistory& hist
     for (const Event& event : response.events) {
       got.insert(name_of(event));
       if (event.kv.mod_revision > bookmark) continue;
-      out.push_back({"WatchBookmarkable",
-                     text("{} got {} after progress {}", watch.name, to_text(event), bookmark)});
+      out.push_back(
+          {"WatchBookmarkable", text("{} received {} after a progress notification for revision {}",
+                                     watch.name, to_text(event), bookmark)});
     }
     if (!is_progress(response)) continue;
     const std::int64_t revision = response.header.revision;
     bookmark = std::max(bookmark, revision);
     if (revision < watch.request.start_revision) {
-      out.push_back({"WatchBookmarkable", text("{} starts at {} and got progress {}", watch.name,
-                                               watch.request.start_revision, revision)});
+      out.push_back(
+          {"WatchBookmarkable",
+           text("{} starts at revision {} but received a progress notification for revision {}",
+                watch.name, watch.request.start_revision, revision)});
     }
     report_missing("WatchBookmarkable", watch, expected_events(watch, history, revision), got, out);
   }
@@ -192,9 +196,10 @@ Violations watch_filter(const WatchRecord& watch, const WatchHistory&) {
   Violations out;
   for (const Event& event : received(watch)) {
     if (!wants(watch.request, event)) {
-      out.push_back({"WatchFilter", text("{} never asked for {}", watch.name, to_text(event))});
+      out.push_back({"WatchFilter", text("{} received an event that it did not ask for: {}",
+                                         watch.name, to_text(event))});
     } else if (event.kv.mod_revision < first_revision(watch)) {
-      out.push_back({"WatchFilter", text("{} starts at {} and got {}", watch.name,
+      out.push_back({"WatchFilter", text("{} starts at revision {} but received {}", watch.name,
                                          first_revision(watch), to_text(event))});
     }
   }
@@ -224,8 +229,8 @@ Violations watch_prev_kv(const WatchRecord& watch, const WatchHistory& history) 
           !wanted || i >= sure || event.kv.mod_revision - 1 < history.compact_revision;
       const auto what = prev_kv_fault(history, event, wanted, may_lack);
       if (what.empty()) continue;
-      out.push_back(
-          {"WatchPrevKv", text("{} got {} with {} in prev_kv", watch.name, to_text(event), what)});
+      out.push_back({"WatchPrevKv",
+                     text("{} received {} with {} in prev_kv", watch.name, to_text(event), what)});
     }
   }
   return out;
@@ -239,8 +244,8 @@ Violations watch_true(const WatchRecord& watch, const WatchHistory& history) {
     const bool same = at != position.end() && history.events[at->second].type == event.type &&
                       history.events[at->second].kv == event.kv;
     if (same) continue;
-    out.push_back({"WatchTrue", text("{} got {}, which is not in the store's history", watch.name,
-                                     to_text(event))});
+    out.push_back({"WatchTrue", text("{} received {}, which is not in the store's history",
+                                     watch.name, to_text(event))});
   }
   return out;
 }
@@ -248,17 +253,18 @@ Violations watch_true(const WatchRecord& watch, const WatchHistory& history) {
 Violations watch_framed(const WatchRecord& watch, const WatchHistory&) {
   Violations out;
   for (std::size_t i = 0; i < watch.too_early.size(); ++i) {
-    out.push_back({"WatchFramed", text("{} got a response before `created`", watch.name)});
+    out.push_back({"WatchFramed", text("{} received a response before `created`", watch.name)});
   }
   for (std::size_t i = 0; i < watch.too_late.size(); ++i) {
-    out.push_back({"WatchFramed", text("{} got a response after `canceled`", watch.name)});
+    out.push_back({"WatchFramed", text("{} received a response after `canceled`", watch.name)});
   }
   bool told = false;
   for (const rpc::WatchResponse& response : watch.responses) {
     const bool of_this_watch = response.watch_id == watch.created.watch_id;
     if (told && of_this_watch) {
-      out.push_back({"WatchFramed",
-                     text("{} got a response after it was canceled by a compaction", watch.name)});
+      out.push_back(
+          {"WatchFramed",
+           text("{} received a response after it was canceled by a compaction", watch.name)});
     }
     told |= response.compact_revision != 0;
   }

@@ -171,7 +171,7 @@ void write_file(disk::Disk& out, const std::string& path, BytesView bytes, std::
 }  // namespace
 
 Result<disk::Disk> anonymized(Pseudonyms& words, const disk::Disk& disk) {
-  if (datadir::holds_v2_content(disk)) return fail(Errc::WrongUse, "it holds keys of etcd 2's");
+  if (datadir::holds_v2_content(disk)) return fail(Errc::WrongUse, "it contains etcd v2 keys");
   const std::vector<std::string> paths = disk.paths();
   const auto is_log = [](const std::string& path) { return path.ends_with(".wal"); };
   const auto last_log = std::find_if(paths.rbegin(), paths.rend(), is_log);

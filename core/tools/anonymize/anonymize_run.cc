@@ -22,7 +22,7 @@ Result<std::string> token_of(Pseudonyms& words, const std::string& token) {
   // A JWT has three parts and says who the user is.
   const std::size_t dot = token.find('.');
   if (dot != std::string::npos && token.find('.', dot + 1) != std::string::npos) {
-    return fail(Errc::WrongUse, "its users' tokens are JWTs, which hold their names");
+    return fail(Errc::WrongUse, "its auth tokens are JWTs, which contain user names");
   }
   const auto& known = words.all(Datum::Secret);
   const bool is_known = known.find(token.substr(0, dot)) != known.end();

@@ -88,7 +88,7 @@ template <class Message>
 Result<Bytes> anonymized_bytes(Pseudonyms& words, BytesView bytes) {
   auto message = wire::decode<Message>(bytes);
   if (!message) return fail(message.error());
-  if (wire::encode(*message) != bytes) return fail(Errc::WrongUse, "it has fields of its own");
+  if (wire::encode(*message) != bytes) return fail(Errc::WrongUse, "it contains unknown fields");
   MessageTexts(words).replace(*message);
   return wire::encode(*message);
 }

@@ -15,17 +15,19 @@ using server::Bug;
 using server::BugRow;
 
 constexpr std::array kSymptoms{
-    SymptomRow{Symptom::Differ, "differ", "members answer differently, or are at other revisions"},
+    SymptomRow{Symptom::Differ, "differ",
+               "members return different data, or are at different revisions"},
     SymptomRow{Symptom::Lost, "lost", "an acknowledged write or a key is lost"},
-    SymptomRow{Symptom::Back, "back", "something that was deleted is there again"},
+    SymptomRow{Symptom::Back, "back", "deleted data has reappeared"},
     SymptomRow{Symptom::Watch, "watch",
                "a watch misses events, repeats them, or delivers wrong ones"},
     SymptomRow{Symptom::Stale, "stale", "a read returns a stale value"},
     SymptomRow{Symptom::Lease, "lease", "a lease expires too early, or never"},
     SymptomRow{Symptom::Stops, "stops", "a member panics or does not start"},
     SymptomRow{Symptom::Stuck, "stuck", "there is no leader, or requests time out"},
-    SymptomRow{Symptom::Members, "members", "the list of members is wrong, or a learner stays one"},
-    SymptomRow{Symptom::Alarm, "alarm", "an alarm says that data are corrupt"},
+    SymptomRow{Symptom::Members, "members",
+               "the member list is wrong, or a learner cannot be promoted"},
+    SymptomRow{Symptom::Alarm, "alarm", "a CORRUPT alarm is raised"},
 };
 
 enum class Size : std::uint8_t { Any, Alone, Several };

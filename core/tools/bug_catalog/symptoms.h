@@ -41,10 +41,10 @@ Result<Symptom> parse_symptom(std::string_view word);
 
 // What is asked; the answers to the first ones tell most.
 inline constexpr std::array kComplaintQuestions{
-    "What do you see?",
+    "What symptom do you see?",
     "Which release of etcd?",
     "How many members does the cluster have?",
-    "Was a member restarted, or did one crash, before it began?",
+    "Did a member restart or crash before the problem began?",
     "Is authentication on?",
     "Is the store compacted periodically? Kubernetes does this."};
 

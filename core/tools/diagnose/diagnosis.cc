@@ -63,7 +63,7 @@ class Finder {
     }
     if (one.log.is_damaged) {
       say(Weight::Unusable, text("{}'s log has {}", one.name, one.log.end),
-          text("The entries after that point are lost to {}, and etcd won't start with this log.",
+          text("{} cannot read the entries after that point, and etcd won't start with this log.",
                one.name));
       suspect(who, text("its log has {}", one.log.end));
     }
@@ -86,17 +86,16 @@ class Finder {
     const std::string what =
         is_short(one) ? text("its log ends at entry {}, and its store has applied entry {}",
                              one.log.last.value(), one.store.applied.value())
-                      : text("its log was cut: {}", one.log.end);
-    say(Weight::Unusable, text("{}'s log has lost its end", one.name),
+                      : text("its log was truncated: {}", one.log.end);
+    say(Weight::Unusable, text("{}'s log is missing its last entries", one.name),
         text(
-            "{}{}. A member that forgets what it has confirmed can bring others to forget it, too. "
-            "It looks like {}.",
+            "{}{}. A member that loses acknowledged entries can cause the other members to lose "
+            "them too. The likely cause is {}.",
             static_cast<char>(what[0] - 'a' + 'A'), what.substr(1),
             one.log.is_cut
-                ? "a file that was copied or kept only in part: etcd reserves a log's "
-                  "room ahead, so that none ends within a record"
-                : "a log of an older copy than the store, or a disk that didn't keep what "
-                  "it had confirmed"));
+                ? "an incomplete copy of the file: etcd preallocates WAL segments, so an intact "
+                  "one never ends within a record"
+                : "a log from an older backup than the store, or a disk that lost fsynced writes"));
     suspect(who, what);
   }
 
@@ -106,14 +105,13 @@ class Finder {
     for (std::size_t i = 0; i < as_found.size(); ++i) {
       const DirectoryScan& one = as_found[i];
       if (!has_anothers_log(one)) continue;
-      say(Weight::Unusable, text("{}'s log is another cluster's", one.name),
-          text("It is that of member {:x} of cluster {:x}, and {}'s store knows neither. Don't "
-               "start "
-               "it so: it would be that cluster's member, with this one's keys. If its own log is "
-               "still there (--wal-dir), put that back.",
+      say(Weight::Unusable, text("{}'s log belongs to another cluster", one.name),
+          text("The log belongs to member {:x} of cluster {:x}, and {}'s store has a record of "
+               "neither. Do not start it: it would act as a member of that cluster, with this "
+               "cluster's keys. If its own log still exists (--wal-dir), put that back.",
                one.identity.node.value(), one.identity.cluster, one.name));
-      suspect(i, "its log is another cluster's",
-              "its own log is still there: with that it goes on as before.");
+      suspect(i, "its log belongs to another cluster",
+              "its own log still exists: with that log it can start normally.");
       others_logs_.insert(i);
       members_[i] = with_own_store_alone(one, as_found);
     }
@@ -128,13 +126,13 @@ class Finder {
       if (other == members_.end()) continue;
       say(Weight::Unusable,
           text("{} was restored from a snapshot, and {} wasn't", one.name, other->name),
-          text("{}'s store has revision {}, and no entry of its log brought it there. Don't start "
-               "it "
-               "beside {}, which would send it what it has already: it would apply that twice.",
+          text("{}'s store is at revision {}, which no entry of its log produced. Do not start it "
+               "together with {}, which would send it entries that its store already includes: it "
+               "would apply them twice.",
                one.name, one.store.revision, other->name));
-      suspect(who, "its store came from a snapshot that the others don't go on from",
-              "the whole cluster was to go back to the snapshot: then restore the others from it, "
-              "too.");
+      suspect(who, "its store was restored from a snapshot, and the other members' stores were not",
+              "you meant to restore the whole cluster from the snapshot: then restore the other "
+              "members too.");
       removed_.insert(who);
     }
   }
@@ -161,12 +159,13 @@ class Finder {
       });
       if (by == members_.end()) continue;
       say(Weight::Unusable, text("{} was removed from the cluster", one.name),
-          text("{} knows member {:x} as removed. {} has entries up to {} and doesn't know it; the "
-               "others won't speak with it.",
+          text("{} has recorded the removal of member {:x}. {} has entries up to {}, which do not "
+               "include its removal; the other members will reject its messages.",
                by->name, one.identity.node.value(), one.name, one.log.last.value()));
       suspects_.insert(
           suspects_.begin(),
-          Suspect{.who = i, .why = "was removed, as the others know", .was_removed = true});
+          Suspect{
+              .who = i, .why = "was removed, according to the other members", .was_removed = true});
       removed_.insert(i);
     }
   }
@@ -212,8 +211,8 @@ class Finder {
     const std::int64_t from = one.store.revision + 1;
     const std::int64_t to = foremost.store.revision;
     if (from > to) return text("{} is behind", one.name);
-    return from == to ? text("{} misses revision {}", one.name, to)
-                      : text("{} misses revisions {} to {}", one.name, from, to);
+    return from == to ? text("{} is missing revision {}", one.name, to)
+                      : text("{} is missing revisions {} to {}", one.name, from, to);
   }
 
   void find_behind(std::span<const DirectoryScan> readable, const AgreementGroups& agreement_groups,
@@ -227,10 +226,11 @@ class Finder {
     if (committed(one) >= committed(foremost)) return;
     const bool has_rest = one.log.last >= committed(foremost);
     say(Weight::Behind, missing_words(one, foremost),
-        text("It is only behind: it has entries up to {}, {} up to {}, and the same so far. It "
-             "catches up {}.",
+        text("It is only behind: it has entries up to {}, {} has entries up to {}, and the entries "
+             "that both have are identical. It will catch up {}.",
              committed(one).value(), foremost.name, committed(foremost).value(),
-             has_rest ? "out of its own log when it starts" : "when it hears from the others"));
+             has_rest ? "from its own log when it starts"
+                      : "when it reconnects to the other members"));
   }
 
   void find_alarms() {
@@ -241,13 +241,13 @@ class Finder {
         const bool is_full = alarm.kind == "NOSPACE";
         say(Weight::Full,
             text("{} {} (alarm {})", name_of(alarm.member),
-                 is_full ? "has run out of space, and the cluster takes no writes"
-                         : "was found to differ from the others, and the cluster takes no requests "
-                           "for keys",
+                 is_full ? "has run out of space, and the cluster rejects writes"
+                         : "was found to differ from the other members, and the cluster rejects "
+                           "key-value requests",
                  alarm.kind),
-            is_full ? "Writes go on once there is room and the alarm is off: compact, defrag, "
-                      "alarm disarm."
-                    : "Requests go on once the alarm is off: alarm disarm.");
+            is_full ? "Writes resume once space is freed and the alarm is disarmed: compact, "
+                      "defrag, alarm disarm."
+                    : "Requests resume once the alarm is disarmed: alarm disarm.");
       }
     }
   }
@@ -275,7 +275,7 @@ class Finder {
                                                                    {Bucket::Members, "members"}}};
     for (const auto& [bucket, what] : kWhat) {
       if (rows_of(one, bucket) == rows_of(first, bucket)) continue;
-      say(Weight::Diverged, text("{} has other {} than {}", one.name, what, first.name),
+      say(Weight::Diverged, text("{} has different {} than {}", one.name, what, first.name),
           text("Both applied entries up to {}.", one.store.applied.value()));
     }
   }
@@ -301,12 +301,12 @@ class Finder {
     const bool has_all = !one.log.is_damaged && !one.log.is_cut && !is_short(one);
     if (!one.log.end.empty() && has_all) {
       say(Weight::Harmless,
-          text("{}'s log ends in a half-written record, which a start cuts off", one.name),
-          text("The member stopped while it wrote: {}.", one.log.end));
+          text("{}'s log ends in a half-written record, which etcd truncates at startup", one.name),
+          text("The member stopped during a write: {}.", one.log.end));
     }
     if (one.store.is_readable && one.store.faults > 0) {
-      say(Weight::Harmless, text("{}'s store has {} lost pages", one.name, one.store.faults),
-          text("{}; a defragmentation gives them back.", one.store.fault));
+      say(Weight::Harmless, text("{}'s store has {} leaked pages", one.name, one.store.faults),
+          text("{}; defragmentation reclaims them.", one.store.fault));
     }
   }
 
@@ -322,7 +322,7 @@ class Finder {
 
 std::string headline(std::span<const DirectoryScan> members, std::span<const ScanFinding> found) {
   constexpr std::size_t kSaid = 3;
-  if (members.empty()) return "There is nothing here.";
+  if (members.empty()) return "No data directory was found.";
   std::string out;
   for (std::size_t i = 0; i < std::min(found.size(), kSaid); ++i) {
     out += (i == 0 ? "" : "; ") + found[i].words;
@@ -333,8 +333,8 @@ std::string headline(std::span<const DirectoryScan> members, std::span<const Sca
   const bool is_one = members.size() == 1;
   Which all(members.size());
   std::iota(all.begin(), all.end(), std::size_t{0});
-  return text("{} {} sound{}: revision {}, entries applied up to {}.", names_of(members, all),
-              is_one ? "is" : "are", is_one ? "" : " and hold the same", store.revision,
+  return text("{} {} intact{}: revision {}, entries applied up to {}.", names_of(members, all),
+              is_one ? "is" : "are", is_one ? "" : " and have the same data", store.revision,
               store.applied.value());
 }
 

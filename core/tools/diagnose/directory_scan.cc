@@ -71,8 +71,8 @@ void say_end(const wal::LogReader& log, LogScan& out) {
   out.is_damaged = log.segment().ending == wal::Ending::Damaged;
   out.is_cut = !out.is_damaged && log.file_size() - log.stored().size() < disk::kSectorBytes;
   const char* const what = out.is_damaged ? "a damaged record"
-                           : out.is_cut   ? "a record of which the file has only the beginning,"
-                                          : "a record that was never written to its end";
+                           : out.is_cut   ? "a truncated record"
+                                          : "a partially written record";
   out.end = text("{} at byte {} of {}", what, log.segment().end, log.name());
 }
 

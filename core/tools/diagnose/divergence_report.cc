@@ -44,23 +44,25 @@ std::string cause_in_logs(std::span<const DirectoryScan> members,
   const DirectoryScan& b = members[agreement_groups.sides[1].front()];
   if (!alone.empty()) {
     const bool is_one = alone.size() == 1;
-    return text("{} {} started with --force-new-cluster, at entry {}: since then {}.",
-                names_of(members, alone), is_one ? "was" : "were each",
-                members[alone.front()].log.forced.value(),
-                is_one ? "it is a cluster of its own, and the others went on without it"
-                       : "each is a cluster of its own");
+    return text(
+        "{} {} started with --force-new-cluster, at entry {}: since then {}.",
+        names_of(members, alone), is_one ? "was" : "were each",
+        members[alone.front()].log.forced.value(),
+        is_one ? "it has been a separate cluster, and the other members have continued without it"
+               : "each has been a separate cluster");
   }
   const Index at = agreement_groups.parting.entry;
   if (agreement_groups.parting.is_in_one_term) {
     return text(
-        "Both are of term {}: two leaders in one term, which a healthy cluster never has. A member "
-        "forgot its vote, for example after a restart from an older copy of its directory.",
+        "Both entries are from term {}: there were two leaders in one term, which never happens in "
+        "a healthy cluster. A member lost its vote, for example after a restart from an older copy "
+        "of its directory.",
         a.log.mark(at).term.value());
   }
   return text(
-      "They are of terms {} and {}, and both were agreed on: a member that had confirmed "
-      "the one no longer had it when the other came, as after a disk that didn't keep what "
-      "it had confirmed, a log that was cut, or a start from an older copy.",
+      "The entries are from terms {} and {}, and both were committed. A member that had "
+      "acknowledged the first must have lost it before the second arrived, for example through "
+      "lost fsynced writes, a truncated log or a start from an older copy.",
       a.log.mark(at).term.value(), b.log.mark(at).term.value());
 }
 
@@ -71,9 +73,9 @@ std::string why_of_logs(std::span<const DirectoryScan> members,
   const Index at = agreement_groups.parting.entry;
   const bool is_first = at == a.log.first || at == b.log.first;
   const std::string before =
-      is_first ? text("What lies before entry {} isn't in both logs any more. ", at.value())
-               : text("Up to entry {} they have the same. ", at.value() - 1);
-  return text("{}Entry {} of {} {}, that of {} {}. {}", before, at.value(), a.name,
+      is_first ? text("The entries before {} are no longer in both logs. ", at.value())
+               : text("The logs are identical up to entry {}. ", at.value() - 1);
+  return text("{}Entry {} of {} {}, but the same entry of {} {}. {}", before, at.value(), a.name,
               entry_words(a, at), b.name, entry_words(b, at),
               cause_in_logs(members, agreement_groups));
 }
@@ -87,8 +89,8 @@ std::string why_of_stores(std::span<const DirectoryScan> members,
   const Index to = std::min(a.log.last, b.log.last);
   std::string out =
       from > to || from == Index(0)
-          ? "Their logs have no entry in common that could tell why. "
-          : text("Their logs are the same, entries {} to {}. ", from.value(), to.value());
+          ? "Their logs have no entry in common, so the logs cannot show the cause. "
+          : text("Their logs are identical from entry {} to {}. ", from.value(), to.value());
   if (witness) {
     return out + text(
                      "{}'s store is the wrong one: {}. Something other than the log has changed "

@@ -36,35 +36,36 @@ IdentityMismatch copies(std::span<const DirectoryScan> members, std::size_t a, s
   const DirectoryScan& other = members[b];
   IdentityMismatch out{
       .words = text("{} and {} are the same member", one.name, other.name),
-      .why = text("Both directories are those of member {:x}. ", one.identity.node.value()),
+      .why = text("Both directories belong to member {:x}. ", one.identity.node.value()),
       .advice = keep_copies_of(members)};
   const auto diverged = parting_of(one, other);
   if (diverged) {
     const std::string where = diverged->entry != Index(0)
                                   ? text("entry {}", diverged->entry.value())
                                   : text("revision {}", diverged->revision);
-    out.why += text("Each was started since they were copied: from {} on they differ.", where);
+    out.why += text("Both were started after the copy was made: they differ from {} on.", where);
     out.agreement_groups = {.sides = {{a}, {b}}, .parting = *diverged};
   } else if (committed(one) == committed(other)) {
-    out.why += "They hold the same.";
+    out.why += "They have the same data.";
   } else {
     const bool is_first_older = committed(one) < committed(other);
     const DirectoryScan& older = is_first_older ? one : other;
-    out.why += text("{} is the older copy: {}, {}, and the same so far.", older.path_or_name(),
-                    as_far_as(older), as_far_as(is_first_older ? other : one));
+    out.why +=
+        text("{} is the older copy: {}, {}, and the entries that both have are identical.",
+             older.path_or_name(), as_far_as(older), as_far_as(is_first_older ? other : one));
   }
   out.advice.what =
       "Start only one of them, and never both: etcd would treat them as one member that loses "
       "acknowledged entries. If one has replaced another member's directory, that member has no "
       "data of its own: remove it from the cluster and add it again, with an empty directory.";
   out.advice.rests_on = text("both logs name member {:x}.", one.identity.node.value());
-  out.advice.wrong_if = "one of them was only copied to be looked at: then leave it where it is.";
+  out.advice.wrong_if = "one of them is only a copy for inspection: then leave it where it is.";
   return out;
 }
 
 // Stores with the same initial history were restored from the same snapshot.
 IdentityMismatch clusters(std::span<const DirectoryScan> members, std::size_t a, std::size_t b) {
-  IdentityMismatch out{.words = "the directories are of different clusters"};
+  IdentityMismatch out{.words = "the directories belong to different clusters"};
   for (const DirectoryScan& one : members) {
     if (!one.stranger.empty()) continue;
     out.why +=
@@ -80,17 +81,19 @@ IdentityMismatch clusters(std::span<const DirectoryScan> members, std::size_t a,
   const std::int64_t last = std::min(one.store.revision, other.store.revision);
   if (last < known || (differs != 0 && differs <= known)) return out;
   out.why += text(
-      " Yet {} and {} have the same keys up to revision {}: both were made of one snapshot, or of "
-      "each other's copy, and each is a cluster of its own since.",
+      " However, {} and {} have the same keys up to revision {}: both were restored from one "
+      "snapshot, or one is a copy of the other, and they have been separate clusters since.",
       one.path_or_name(), other.path_or_name(), differs == 0 ? last : differs - 1);
   out.agreement_groups = {.sides = {{a}, {b}}, .parting = {.revision = differs}};
   out.advice = keep_copies_of(members);
   out.advice.what =
       "Keep both, and let clients write to only one of them. Choose it with the owners of the keys "
-      "that differ, and rewrite there what only the other has.";
+      "that differ, and write to it again the keys that only the other has.";
   out.advice.rests_on =
-      "both stores begin in the same way, and no log says which of them was meant.";
-  out.advice.wrong_if = "one of them is only a trial: then nothing in it is missed.";
+      "both stores start with the same history, and neither log shows which cluster should be in "
+      "use.";
+  out.advice.wrong_if =
+      "one of them is only a test cluster: then none of its data needs to be kept.";
   return out;
 }
 

@@ -175,7 +175,7 @@ std::optional<InconsistentGroup> witness_of(std::span<const DirectoryScan> membe
     const LogChange& change = asked[wrong].at(key);
     out = InconsistentGroup{
         .words =
-            text("entry {} of its own log puts {} = {}, and its store has {}", change.entry.value(),
+            text("entry {} of its own log puts {} = {}, but its store has {}", change.entry.value(),
                  shown(key), shown(change.value), words_of_cell(held[wrong].at(key))),
         .wrong = wrong};
   }

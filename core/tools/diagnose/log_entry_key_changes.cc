@@ -37,7 +37,7 @@ void collect(const Request& request, Index entry, bool is_sure, std::vector<LogC
 
 std::string change_words(const raftpb::Entry& entry) {
   const auto change = raftpb::decode<raftpb::ConfChange>(entry.data);
-  if (!change) return "changes the members";
+  if (!change) return "changes the membership";
   const bool is_removal = change->type == raftpb::ConfChangeType::RemoveNode;
   return text("{} member {:x}", is_removal ? "removes" : "adds or changes",
               change->node_id.value());
@@ -70,12 +70,12 @@ std::string words_of(const raftpb::Entry& entry) {
     return text("deletes {}", excerpt(gone->key.view()));
   if (get_if<rpc::TxnRequest>(&payload->request) != nullptr) return "is a transaction";
   if (get_if<rpc::CompactionRequest>(&payload->request) != nullptr) return "is a compaction";
-  if (get_if<rpc::LeaseRequest>(&payload->request) != nullptr) return "is about a lease";
-  if (get_if<rpc::AuthRequest>(&payload->request) != nullptr) return "is about users";
+  if (get_if<rpc::LeaseRequest>(&payload->request) != nullptr) return "is a lease request";
+  if (get_if<rpc::AuthRequest>(&payload->request) != nullptr) return "is an auth request";
   const auto* told =
       get_if<rpc::ClusterMemberAttrSetRequest>(get_if<rpc::ClusterRequest>(&payload->request));
-  return told == nullptr ? "is about the cluster's version"
-                         : text("says where {} is reached", told->attributes.name);
+  return told == nullptr ? "sets the cluster version"
+                         : text("publishes the client URLs of {}", told->attributes.name);
 }
 
 std::string entry_words(const DirectoryScan& one, Index at) {

@@ -114,32 +114,32 @@ class Adviser {
       out.rests_on +=
           text("{}{}: {}", out.rests_on.empty() ? "" : "; ", members_[one.who].name, one.why);
     }
-    out.rests_on += text(". {} hold the same and are a majority.", names_of(members_, rest_));
+    out.rests_on += text(". {} have the same data and are a majority.", names_of(members_, rest_));
     const std::string& wrong_if = suspects_.front().wrong_if;
-    out.wrong_if =
-        !wrong_if.empty()
-            ? wrong_if
-            : "these are copies that were damaged on their way here, and the member's own "
-              "directory isn't: compare their checksums.";
+    out.wrong_if = !wrong_if.empty() ? wrong_if
+                                     : "these are copies that were damaged in transit, and the "
+                                       "member's own directory is intact: compare their checksums.";
     return out;
   }
 
   Advice look_further() const {
     Advice out =
-        begin_with(text("Remove nobody yet. Open the other members' directories, too: {} of {} "
-                        "known to be sound are no majority.",
+        begin_with(text("Do not remove a member yet. Open the other members' directories too: only "
+                        "{} of {} are known to be intact, which is not a majority.",
                         rest_.size(), voters(rest_)));
-    out.rests_on = "a cluster that loses another member now takes no writes any more.";
-    out.wrong_if = "the members that aren't here run and agree: `orrery monitor --once` asks them.";
+    out.rests_on = "if the cluster loses another member now, it can no longer accept writes.";
+    out.wrong_if =
+        "the members that you have not opened are running and agree: `orrery monitor --once` "
+        "checks that.";
     return out;
   }
 
   Advice go_back() const {
     Advice out = begin_with(
-        "There is no other member to have the data from: go on from the last snapshot, "
-        "or from its store alone, if that is sound.");
+        "No other member can supply the data: restore from the last snapshot, or from this "
+        "member's store alone if that is intact.");
     out.rests_on = "it was the only member.";
-    out.wrong_if = "there were others: open their directories, too.";
+    out.wrong_if = "there were other members: open their directories too.";
     return out;
   }
 
@@ -152,8 +152,8 @@ class Adviser {
     add_again(out, suspect.who, rest_);
     out.rests_on = text("{} {}.", name, suspect.why);
     out.wrong_if = text(
-        "{}'s directories are older than its removal was undone; `etcdctl member "
-        "list` says who belongs to the cluster today.",
+        "the directories of {} were copied before the member was added back; `etcdctl member list` "
+        "shows the current members.",
         names_of(members_, rest_));
     return out;
   }
@@ -165,22 +165,23 @@ class Adviser {
       if (&one != &side) others.insert(others.end(), one.begin(), one.end());
     }
     const bool is_in_logs = agreement_groups_.parting.entry != Index(0);
-    Advice out = begin_with(text(
-        "{} can go on: they are a majority and hold the same. Leave {} stopped, review the keys "
-        "that differ with their owners, and rewrite what only {} has. Only then replace it.",
-        names_of(members_, side), names_of(members_, others), names_of(members_, others)));
-    out.commands.emplace_back("# once the keys that differ have been looked through:");
+    Advice out = begin_with(
+        text("{} can keep running: they are a majority and have the same data. Leave {} stopped, "
+             "review the keys that differ with their owners, and write again the keys that only {} "
+             "has. Only then replace it.",
+             names_of(members_, side), names_of(members_, others), names_of(members_, others)));
+    out.commands.emplace_back("# after the keys that differ have been reviewed:");
     for (const std::size_t who : others) replace(out, who, side);
     out.rests_on = text(
-        "the number of members alone{}.",
-        is_in_logs ? text(": what either side has was agreed on and told to clients, so one of "
-                          "{} has forgotten what it had confirmed, and nothing speaks against "
-                          "{}. Look at their disks, and where their directories come from",
+        "only the number of members on each side{}.",
+        is_in_logs ? text(": both sides have committed and acknowledged their entries, so one of "
+                          "{} has lost acknowledged entries, and there is no evidence against {}. "
+                          "Check their disks, and where their directories came from",
                           names_of(members_, side), names_of(members_, others))
-                   : "; no log says which store is right");
+                   : "; no log shows which store is right");
     out.wrong_if = text(
-        "{} got their data from one faulty copy, or {} has what must not be lost: then rebuild the "
-        "cluster from its directory.",
+        "{} got their data from one faulty copy, or {} has data that must not be lost: then "
+        "rebuild the cluster from its directory.",
         names_of(members_, side), names_of(members_, others));
     return out;
   }
@@ -192,13 +193,13 @@ class Adviser {
     }
     const bool are_all_here = members_.size() >= voters({});
     Advice out = begin_with(text(
-        "Keep all copies, and start none of them beside another. These directories do not show "
-        "whether {} is right: ask the owners of the keys that differ{}. Then start the chosen one, "
-        "with --force-new-cluster if necessary, and add the others again, with empty directories.",
+        "Keep all copies, and do not start them together. These directories do not show whether {} "
+        "is right: ask the owners of the keys that differ{}. Then start the chosen one, with "
+        "--force-new-cluster if necessary, and add the others again, with empty directories.",
         names, are_all_here ? "" : ", and open the other members' directories, too"));
-    out.rests_on = "each side has what the other lacks, and none is a majority.";
-    out.wrong_if = are_all_here ? "one of them was only tried out, and no client has used it."
-                                : "a further member's directory agrees with one of them.";
+    out.rests_on = "each side has data that the other lacks, and no side is a majority.";
+    out.wrong_if = are_all_here ? "one of them was only a test, and no client has used it."
+                                : "another member's directory agrees with one of them.";
     return out;
   }
 
@@ -246,7 +247,7 @@ std::string to_text(const Advice& advice) {
   std::string out = text("What to do: {}\n", advice.what);
   for (const std::string& command : advice.commands) out += text("    {}\n", command);
   out += text("  Evidence: {}\n", advice.rests_on);
-  out += text("  It would be wrong if {}\n", advice.wrong_if);
+  out += text("  This advice is wrong if {}\n", advice.wrong_if);
   return out + text("  To undo it: {}\n", advice.undo);
 }
 

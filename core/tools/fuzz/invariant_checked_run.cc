@@ -104,8 +104,8 @@ void CheckedRun::come_to_rest() {
   }
   // Without a majority no leader can be elected either, so a shrunk run that lacks one does not reproduce this
   // failure.
-  judge({{"Progress", text("not at rest after {} more steps: {}", kRestBudget,
-                           lang::why_unsettled(world_).value_or("nobody leads"))}});
+  judge({{"Progress", text("the cluster has not settled after {} more steps: {}", kRestBudget,
+                           lang::why_unsettled(world_).value_or("there is no leader"))}});
 }
 
 void CheckedRun::judge(Violations violations) {

@@ -91,7 +91,7 @@ Result<void> take_unpacked(const std::string& path, MemberPlaces& out,
   auto members = members_at(folder);
   if (members.empty()) {
     return fail(Errc::WrongUse,
-                text("{}: neither a data directory (member/wal) nor a snapshot is in it", path));
+                text("{}: contains neither a data directory (member/wal) nor a snapshot", path));
   }
   for (MemberPlace& one : members) {
     one.shown = path + one.shown.substr(folder.size());
@@ -112,7 +112,7 @@ Result<void> give_logs(const std::vector<std::string>& logs, std::vector<MemberP
   if (given == logs.size()) return {};
   return fail(
       Errc::WrongUse,
-      text("{}: a log alone; open the data directory that it belongs to, too", logs[given]));
+      text("{}: this is only a WAL; also open the data directory that it belongs to", logs[given]));
 }
 
 }  // namespace

@@ -141,16 +141,16 @@ Result<FoundMember> read_member(const MemberPlace& place,
 
 Result<void> are_few(const std::vector<MemberPlace>& members) {
   if (members.size() <= kMostMembers) return {};
-  return fail(Errc::WrongUse, text("{} directories: a cluster here has at most {} members",
-                                   members.size(), kMostMembers));
+  return fail(Errc::WrongUse,
+              text("{} directories were given, but a simulated cluster has at most {} members",
+                   members.size(), kMostMembers));
 }
 
 datadir::ScanFinding lacks_log(const MemberPlace& place) {
-  return {
-      .words = place.shown + " has no log",
-      .why = text("{} has no log (member/wal): it goes on from its keys alone. If etcd ran with "
-                  "--wal-dir, open that folder, too.",
-                  place.shown)};
+  return {.words = place.shown + " has no log",
+          .why = text("{} has no log (member/wal), so only its store is loaded. If etcd ran with "
+                      "--wal-dir, open that folder too.",
+                      place.shown)};
 }
 
 // Checks that the members fit in memory. Directories are copied to temporary files where there is space, whereas a
@@ -172,9 +172,9 @@ Result<void> fits_into_memory(const std::vector<MemberPlace>& members, std::uint
   if (!has_room) needed += copied;
   if (needed <= free_memory) return {};
   return fail(Errc::WrongUse,
-              text("{}: to open {} takes {} of memory, and {} are free{}", joined(names, ", "),
+              text("{}: opening {} needs {} of memory, but only {} are free{}", joined(names, ", "),
                    names.size() == 1 ? "it" : "them", said_size(needed), said_size(free_memory),
-                   has_room ? "" : "; TMPDIR may name a disk with room for a copy"));
+                   has_room ? "" : "; set TMPDIR to a disk with room for a copy"));
 }
 
 std::uint64_t revisions_in(const datadir::StoreScan& store) {
@@ -192,7 +192,7 @@ Result<void> index_fits(const std::vector<FoundMember>& members, std::uint64_t f
   for (const FoundMember& one : members) revisions += revisions_in(one.directory_scan.store);
   if (revisions * kBytesOfOne <= free_memory) return {};
   return fail(Errc::WrongUse,
-              text("{} revisions of keys: their index takes about {} of memory, and {} are free",
+              text("the key index for {} revisions needs about {} of memory, but only {} are free",
                    revisions, said_size(revisions * kBytesOfOne), said_size(free_memory)));
 }
 

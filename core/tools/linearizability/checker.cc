@@ -220,28 +220,31 @@ std::string to_text(const HistoryVerdict& verdict) {
   const bool has_zero = std::ranges::any_of(verdict.keys, &KeyVerdict::begins_with_zero);
   switch (verdict.order) {
     case Order::Exists:
-      return text("linearizable: there is an order for {}{}{}", all, of_keys,
-                  has_zero ? ", if 0 was there at first" : "");
+      return text("linearizable: a valid order exists for {}{}{}", all, of_keys,
+                  has_zero ? ", assuming an initial value of 0" : "");
     case Order::None:
-      return text("not linearizable: {}{} {} no order that fits every answer", all, of_keys,
-                  operations == 1 ? "has" : "have");
+      return text("not linearizable: {}{} {} no order that is consistent with every response", all,
+                  of_keys, operations == 1 ? "has" : "have");
     case Order::NotKnown: break;
   }
-  return text("not decided: the budget is used up; {} of {} key{} can be ordered", sound, keys,
-              keys == 1 ? "" : "s");
+  return text(
+      "not decided: the search limit was reached; a valid order was found for {} of {} key{}",
+      sound, keys, keys == 1 ? "" : "s");
 }
 
 std::string reason_text(const OrderViolation& order_violation) {
-  const std::string out = order_violation.never_there ? "nobody had written that; " : "";
+  const std::string out =
+      order_violation.never_there ? "no operation had written that value; " : "";
   if (order_violation.possible.empty())
-    return out + "no order of what came before gives this answer";
+    return out + "no order of the earlier operations produces this result";
   std::string values;
   for (std::size_t i = 0; i < order_violation.possible.size(); ++i) {
     if (i > 0) values += i + 1 == order_violation.possible.size() ? " or " : ", ";
     values += value_text(order_violation.possible[i]);
   }
-  if (order_violation.has_more) return out + text("{} could have been there, maybe others", values);
-  return out + text("only {} could have been there", values);
+  if (order_violation.has_more)
+    return out + text("the value could have been {}, and possibly others", values);
+  return out + text("the value could only have been {}", values);
 }
 
 std::string to_text(const OrderViolation& order_violation) {

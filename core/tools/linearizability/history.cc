@@ -204,23 +204,25 @@ Result<Overview> look_through(std::string_view file, std::string_view bytes) {
 
 Result<History> read_history(std::string_view file, std::string_view bytes) {
   if (const std::size_t zero = bytes.find('\0'); zero != std::string_view::npos) {
-    return fail(Errc::WrongUse, text("{}: no text: byte {} is zero", file, zero + 1));
+    return fail(Errc::WrongUse, text("{}: not a text file: byte {} is zero", file, zero + 1));
   }
   const auto overview = look_through(file, bytes);
   if (!overview) return fail(overview.error());
   // Where only faults were made, every client is content.
   const bool has_faults = bytes.find("nemesis") != std::string_view::npos;
   if (overview->events == 0 && !has_faults) {
-    return fail(Errc::WrongUse,
-                text("{}: no history of clients' operations: expected lines like "
-                     "\"INFO  jepsen.util - 3 :invoke :read nil\" or "
-                     "{{:process 0, :type :invoke, :f :get, :key \"a\", :value nil}}",
-                     file));
+    return fail(
+        Errc::WrongUse,
+        text(
+            "{}: not a history of client operations: expected lines like \"INFO  jepsen.util - 3 "
+            ":invoke :read nil\" or {{:process 0, :type :invoke, :f :get, :key \"a\", :value nil}}",
+            file));
   }
   if (overview->shape.is_odd) {
     return fail_in(
         file, overview->shape.odd_line,
-        {Errc::WrongUse, "can't check this: many values are read where single ones are written"});
+        {Errc::WrongUse,
+         "can't check this history: its reads return lists, but its writes store single values"});
   }
   Reader reader(overview->shape);
   EventReader events(bytes);

@@ -31,7 +31,7 @@ std::map<std::string, disk::Disk>& disks() {
 }
 
 tl::unexpected<Error> missing(const std::string& path) {
-  return fail(Errc::WrongUse, text("{}: the page has no such file", path));
+  return fail(Errc::WrongUse, text("{}: the web app has no such file", path));
 }
 
 }  // namespace

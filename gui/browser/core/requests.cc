@@ -146,7 +146,7 @@ Json keep(PageSession&, const Json& question) {
 
 Json file(PageSession&, const Json& question) {
   const auto found = page_files().find(question.at("path").get<std::string>());
-  return found == page_files().end() ? Json{{"error", "the page has no such file"}}
+  return found == page_files().end() ? Json{{"error", "the web app has no such file"}}
                                      : Json{{"text", found->second}};
 }
 

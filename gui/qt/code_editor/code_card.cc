@@ -52,8 +52,8 @@ CodeCard::CodeCard(const Theme* theme, const QString& lab_folder, const QString&
     column->addWidget(one);
   }
   state_->setText(
-      phrase("The file says what the function must do. It runs in a whole cluster, in place of "
-             "Orrery's own."));
+      phrase("The file specifies the function. Your version runs in a simulated cluster, in place "
+             "of Orrery's own."));
   column->addLayout(lost_);
   auto* ways = new Flow(nullptr, 12, 8);
   add_all(ways, {edit_, open_, check_});
@@ -129,7 +129,7 @@ void CodeCard::on_end() {
   check_->set_words(Icon::Check, phrase("Check it again"));
   const QByteArray said = process_.readAllStandardOutput();
   if (process_.exitStatus() == QProcess::CrashExit) {
-    return state_->setText(phrase("The checking was stopped."));
+    return state_->setText(phrase("The check was stopped."));
   }
   if (said.startsWith('{')) return show_grade(said);
   // What the compiler says, with the line.
@@ -142,7 +142,7 @@ void CodeCard::show_grade(const QByteArray& json) {
   const int most = grade[u"of"_s].toInt();
   points_->setText(phrase("%1 of %2").arg(points).arg(most));
   state_->setText(points == most ? phrase("Every rule holds, in every run.")
-                                 : phrase("What does not hold yet:"));
+                                 : phrase("Rules that your function still violates:"));
   for (const QJsonValue& one : grade[u"lost"_s].toArray()) {
     const QString rule = one[u"rule"_s].toString();
     const QString why = one[u"why"_s].toString();
@@ -159,7 +159,8 @@ void CodeCard::add_reason(const QString& said, const QString& run, const QString
   lost_->addWidget(words);
   shown_.push_back(words);
   if (!run.isEmpty()) {
-    auto* watch = new Button(theme_, Button::Kind::Link, Icon::Play, phrase("Watch it"), this);
+    auto* watch =
+        new Button(theme_, Button::Kind::Link, Icon::Play, phrase("Replay the failure"), this);
     connect(watch, &QAbstractButton::clicked, this,
             [this, run, said] { Q_EMIT watch_wanted(run, said); });
     lost_->addWidget(watch, 0, Qt::AlignLeft);

@@ -236,7 +236,7 @@ void Guide::show_continue(const OpenLab& lab) {
   continue_->setEnabled(!proof_->is_playing() && (!lab.is_over() || lab.has_points));
   if (lab.waits_for_answer()) return show(Kind::Dim, phrase("Not answered yet"));
   if (lab.is_over() && lab.has_points) return show(Kind::Primary, phrase("See your points"));
-  const QString end = lab.number == 0 ? phrase("The script is over") : phrase("The lab is over");
+  const QString end = lab.number == 0 ? phrase("The script has ended") : phrase("The lab is over");
   if (lab.is_over()) return show(Kind::Plain, end);
   if (!lab.task) return show(Kind::Primary, phrase("Continue"));
   if (!lab.task->may_be_left()) return show(Kind::Dim, phrase("Not done yet"));

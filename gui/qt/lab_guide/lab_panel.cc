@@ -20,7 +20,8 @@ using namespace Qt::Literals::StringLiterals;
 QString for_reading(QString markdown) {
   static const QRegularExpression details(u"<details>.*?</details>"_s,
                                           QRegularExpression::DotMatchesEverythingOption);
-  return markdown.replace(details, phrase("*(The answer comes when the scenario asks.)*"));
+  return markdown.replace(details,
+                          phrase("*(The answer appears after the lab asks this question.)*"));
 }
 
 // Qt's heading sizes suit full pages. In a narrow column, one size above the text is enough.

@@ -29,7 +29,7 @@ TaskCard::TaskCard(Session* session, const Theme* theme, QWidget* parent)
       again_(new Button(theme, Button::Kind::Link, Icon::Restart, phrase("Start this part again"),
                         this)),
       show_me_(new Button(theme, Button::Kind::Link, Icon::Play,
-                          phrase("Show me (takes the points)"), this)) {
+                          phrase("Show me (forfeits the points)"), this)) {
   auto* column = new_column(this, 8, {16, 14, 16, 12});
   add_all(column, {head_, words_, expected_, operations_, state_, closing_});
   auto* ways = new Flow(nullptr, 4, 2);

@@ -103,16 +103,16 @@ void ViolationBanner::ask_for_file(bool shorter) {
 bool ViolationBanner::save(const QString& file, bool shorter) {
   if (session_->is_busy()) return false;
   Result<ViolationScript> script = fail(Errc::Budget, "it was stopped");
-  session_->work(phrase("Writing the steps that violate the invariant."),
+  session_->work(phrase("Saving the steps that violate the invariant."),
                  [&](const ProgressCallback& progress_callback) {
                    script =
                        violation_script(session_->timeline(), since_, shorter, progress_callback);
                  });
   const Result<void> written =
       script ? platform::write_file(file.toStdString(), script->text) : fail(script.error());
-  witness_->setText(written
-                        ? phrase("%1 steps violate it; they are in %2.").arg(q(script->steps), file)
-                        : q(written.error().detail));
+  witness_->setText(written ? phrase("The %1 steps that violate the invariant were saved in %2.")
+                                  .arg(q(script->steps), file)
+                            : q(written.error().detail));
   return written.has_value();
 }
 

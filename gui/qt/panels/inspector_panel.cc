@@ -27,7 +27,7 @@ constexpr int kBytesShown = 6;                 // lines
 // One sentence from the guard that decided.
 QString sentence(const Why& why) {
   if (why.action.isEmpty()) return phrase("This is the initial state: nothing has happened yet.");
-  if (why.deciding < 0) return why.action + phrase(": nothing had to be decided.");
+  if (why.deciding < 0) return why.action + phrase(": no condition was evaluated.");
   const GuardRecord& guard = why.guards[static_cast<std::size_t>(why.deciding)];
   return why.action + u"\n"_s + phrase("decided by: ") + q(guard_words(guard));
 }
@@ -64,7 +64,7 @@ QWidget* InspectorPanel::make_thing_page() {
   tree_->setContextMenuPolicy(Qt::CustomContextMenu);
   connect(tree_, &QWidget::customContextMenuRequested, this, &InspectorPanel::show_value_menu);
   tree_->header()->setMinimumSectionSize(20);
-  tree_->setAccessibleName(phrase("selected thing"));
+  tree_->setAccessibleName(phrase("selected item"));
   bytes_->setReadOnly(true);
   bytes_->setFrameShape(QFrame::NoFrame);
   bytes_->setLineWrapMode(QPlainTextEdit::NoWrap);

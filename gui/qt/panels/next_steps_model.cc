@@ -26,7 +26,7 @@ Doing lane_doing(const sim::World& world, const sim::RunLane& run) {
   if (run.lane.kind == server::LaneKind::Node) return {member + u" "_s + lane, phrase("tick")};
   const bool is_up = run.member <= world.member_count() && world.member(run.member).up();
   const QString at = is_up ? q(position_words(world.member(run.member), run.lane)) : QString();
-  return {member + u" "_s + lane, at.isEmpty() ? phrase("goes on") : at};
+  return {member + u" "_s + lane, at.isEmpty() ? phrase("continues") : at};
 }
 
 Doing doing_of(const sim::World& world, const sim::Action& action) {

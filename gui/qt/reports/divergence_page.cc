@@ -116,7 +116,7 @@ void DivergencePage::show_advice(const datadir::Account& account) {
     say(column, Face::Body, Color::Text, q(advice.what));
     say(column, Face::MonoSmall, Color::Text, commands_.trimmed());
     say(column, Face::Label, Color::Muted, phrase("Evidence: ") + q(advice.rests_on));
-    say(column, Face::Label, Color::Muted, phrase("It would be wrong if ") + q(advice.wrong_if));
+    say(column, Face::Label, Color::Muted, phrase("This advice is wrong if ") + q(advice.wrong_if));
     say(column, Face::Label, Color::Muted, phrase("To undo it: ") + q(advice.undo));
   }
   copy_->setVisible(!commands_.isEmpty());

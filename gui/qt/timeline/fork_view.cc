@@ -69,7 +69,7 @@ void ForkView::refresh() {
   const Fork fork = fork_between(timeline, other_.toStdString());
   title_->setText(phrase("They diverge after step %1").arg(fork.shared));
   go_->set_words(Icon::None, phrase("Go to %1").arg(other_));
-  cards_ = {make_side(phrase("%1, where you are").arg(own_), fork.own),
+  cards_ = {make_side(phrase("%1 (current branch)").arg(own_), fork.own),
             make_side(other_, fork.other)};
   if (fork.member != 0) {
     cards_[0]->layout()->addWidget(make_store(fork.member, fork.own_store, cards_[0]));
@@ -120,9 +120,9 @@ QWidget* ForkView::make_store(std::uint32_t member, const std::vector<ForkChange
                               QWidget* side) {
   auto* place = new QWidget(side);
   auto* column = new_column(place, 6, {16, 8, 16, 8});
-  auto* head =
-      new WrappedLabel(theme_, Face::Label, Color::Muted, place,
-                       phrase("At the end, the newest revisions in the store of n%1").arg(member));
+  auto* head = new WrappedLabel(
+      theme_, Face::Label, Color::Muted, place,
+      phrase("The newest revisions in n%1's store at the end of the branch").arg(member));
   column->addWidget(head);
   auto* row = new Flow(nullptr, 8, 8);
   for (const ForkChange& change : changes) {

@@ -31,7 +31,7 @@ std::string loss_words(const sim::World& world, const sim::MessageId& id) {
                : text("{} is no longer the leader: it won't resend it.", sender);
   }
   if (type == raftpb::MessageType::Vote || type == raftpb::MessageType::PreVote) {
-    return text("{} gets no request.", to_text(id.to));
+    return text("{} never receives the vote request.", to_text(id.to));
   }
   return text("{} never receives it.", to_text(id.to));
 }

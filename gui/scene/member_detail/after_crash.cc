@@ -72,16 +72,16 @@ AfterCrash ask_after_crash(const sim::World& world, std::uint32_t no, std::size_
 Outlook log_outlook(const sim::World& world, std::uint32_t no, const AfterCrash& after) {
   const raft::Log& log = world.member(no).running().raft.log();
   const std::uint64_t first = first_lost(log, after.log);
-  if (first == 0) return {text("n{}'s log would lack nothing.", no), {}};
+  if (first == 0) return {text("n{} would lose no log entries.", no), {}};
   const raft::EntryId last = log.last_entry();
   const std::string lost = span_of_entries(first, last.index.value());
-  return {text("n{} would lack {}.", no, lost),
+  return {text("n{} would lose {}.", no, lost),
           others_words(world, no, last, first == last.index.value())};
 }
 
 Outlook store_outlook(std::uint32_t no, const AfterCrash& after) {
   if (!after.refusal.empty()) {
-    return {text("n{} would not start again.", no), after.refusal};
+    return {text("n{} would be unable to restart.", no), after.refusal};
   }
   const std::uint64_t next = after.store_has + 1;
   const std::uint64_t known = after.log.committed;

@@ -50,7 +50,7 @@ std::string log_flow(const server::VolatileState& run, const LogEnd& log) {
 
 std::string apply_flow(const server::VolatileState& run) {
   const raft::Log& log = run.raft.log();
-  if (run.applying > run.applied) return text("{} goes in", run.applying.value());
+  if (run.applying > run.applied) return text("applying {}", run.applying.value());
   const std::uint64_t next = run.applied.value() + 1;
   if (run.applied < log.committed()) return text("{} is next", next);
   return run.applied < log.last_index() ? text("{} isn't committed", next) : std::string();

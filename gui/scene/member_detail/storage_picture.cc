@@ -185,8 +185,7 @@ class StorageArtist {
     const double label = plan_.file_top - plan_.px(20);
     brush_.write({plan_.log, label}, "WAL", Face::BodyMedium);
     if (!held_.log_file.is_known) {
-      brush_.note({plan_.log, plan_.file_top + plan_.px(16)}, "too long to be read here",
-                  plan_.store);
+      brush_.note({plan_.log, plan_.file_top + plan_.px(16)}, "too long to display", plan_.store);
       return;
     }
     draw_fold(plan_.file_top, held_.log_file.last, false, "file");
@@ -199,7 +198,7 @@ class StorageArtist {
     for (const LogCell& cell : held_.log_file.cells) {
       if (cell.index < first_) continue;
       draw_cell(cell, cell_at(cell.index, plan_.file_top), Look::Solid, "file",
-                "log file: a crash leaves it");
+                "log file, which survives a crash");
     }
   }
 
@@ -231,7 +230,7 @@ class StorageArtist {
     brush_.write({plan_.store, top - plan_.px(20)},
                  is_none ? "Store" : "Store, not yet in its file", Face::BodyMedium);
     if (is_none) {
-      brush_.note({plan_.store, top + plan_.px(16)}, "Its file has all of it.");
+      brush_.note({plan_.store, top + plan_.px(16)}, "The backend file is up to date.");
       return;
     }
     Rect at(plan_.store, top, plan_.store_width, plan_.px(32));
@@ -239,7 +238,7 @@ class StorageArtist {
     std::size_t shown = std::min(plan_.unsaved, held_.unsaved.size());
     if (shown < all) {
       --shown;
-      const std::string words = text("{} changes before", all - shown);
+      const std::string words = text("{} earlier changes", all - shown);
       brush_.note({at.left() + plan_.px(14), at.centre().y()}, words);
       brush_.item(at, words, {});
       at.translate(0, plan_.px(38));
@@ -247,7 +246,7 @@ class StorageArtist {
     for (std::size_t i = held_.unsaved.size() - shown; i < held_.unsaved.size(); ++i) {
       const bool is_seen = held_.unsaved[i].revision <= run_->store.current_revision();
       draw_change(held_.unsaved[i], at, is_ghost(),
-                  is_seen ? "memory only" : "memory, where readers don't see it yet");
+                  is_seen ? "memory only" : "memory, not yet visible to readers");
       at.translate(0, plan_.px(38));
     }
   }
@@ -260,7 +259,7 @@ class StorageArtist {
     }
     const std::size_t shown = std::min(plan_.saved, held_.saved.size());
     for (std::size_t i = held_.saved.size() - shown; i < held_.saved.size(); ++i) {
-      draw_change(held_.saved[i], at, false, "file: a crash leaves it");
+      draw_change(held_.saved[i], at, false, "backend file, which survives a crash");
       at.translate(0, plan_.px(38));
     }
   }

@@ -201,7 +201,7 @@ std::string tree_row_words(const PageFileRows& pages, const TreeRow& row) {
     case TreeRow::Kind::Branch:
       return text("branch {}: {} {}", page, grouped(row.rows),
                   row.rows == 1 ? "child" : "children");
-    case TreeRow::Kind::Empty: return "without a row: " + row.bucket;
+    case TreeRow::Kind::Empty: return "empty: " + row.bucket;
     case TreeRow::Kind::Leaf: break;
   }
   return text("leaf {}: {}, {} %{}", page, counted(row.rows, row.bucket.empty() ? "bucket" : "row"),

@@ -112,14 +112,14 @@ CardLine work_of(const client::Program& program) {
     return {.icon = program.paused ? Icon::Pause
                     : has_it       ? Icon::Check
                                    : icon,
-            .words = does + (program.paused ? ", but stands still" : "")};
+            .words = does + (program.paused ? ", but is paused" : "")};
   }
   for (std::size_t i = program.lines.size(); i > 0; --i) {
     if (!program.lines[i - 1].text.empty()) {
       return {.icon = icon, .words = program.lines[i - 1].text};
     }
   }
-  return {.icon = icon, .words = program.over ? "is over" : "at work"};
+  return {.icon = icon, .words = program.over ? "has finished" : "running"};
 }
 
 void add_program(const client::Client& client, ClientCard& out) {
@@ -137,8 +137,9 @@ void add_poll(const client::Client& client, ClientCard& out) {
   const client::Poll& poll = row->second;
   const bool waits = poll.state == client::Poll::State::Waiting;
   out.lines.push_back({.words = asked_line(poll.line), .is_strong = true});
-  out.lines.push_back({.icon = waits ? Icon::Clock : Icon::Cross,
-                       .words = text("heard {}; {}", poll.events, waits ? "waits" : "has ended")});
+  out.lines.push_back(
+      {.icon = waits ? Icon::Clock : Icon::Cross,
+       .words = text("received {}; {}", poll.events, waits ? "waits" : "has ended")});
 }
 
 // For an external client, only the open calls are known.
@@ -190,7 +191,7 @@ std::string awaited_words(const sim::World& world, std::uint32_t client,
   const watch::Watcher* watcher = watcher_of(world, client, watch);
   if (watcher == nullptr) {
     const bool is_new = watch.state == client::Watch::State::Opening;
-    return is_new ? "hasn't begun yet" : "resuming";
+    return is_new ? "not started yet" : "resuming";
   }
   const bool is_told_at_once = watcher->place == watch::Place::Synced;
   const std::int64_t next =
@@ -202,7 +203,7 @@ std::string words_of_heard(const client::Watch& watch, std::vector<std::string> 
                            const std::string& awaited) {
   const bool is_all = static_cast<std::uint64_t>(heard.size()) >= watch.events;
   if (!heard.empty() && !is_all) heard.push_back("\u2026");
-  return heard.empty() ? awaited : text("heard {}; {}", joined(heard, ", "), awaited);
+  return heard.empty() ? awaited : text("received {}; {}", joined(heard, ", "), awaited);
 }
 
 std::string full_words(const ClientCard& card) {
@@ -240,7 +241,7 @@ std::string fitting_words(const std::string& words, const std::vector<std::strin
 std::string watched_range(const Blob& key, const Blob& range_end) {
   const std::string from = cut_words(bytes_words(key), kCarriedCharacters);
   if (range_end.empty()) return from;
-  if (range_end.view() == rpc::prefix_end(key.view())) return text("all below {}", from);
+  if (range_end.view() == rpc::prefix_end(key.view())) return text("prefix {}", from);
   if (range_end.view() != BytesView("\0", 1)) {
     return text("{} to {}", from, cut_words(bytes_words(range_end), 12));
   }
@@ -278,7 +279,7 @@ ClientCard client_in_detail(const sim::World& world, std::uint32_t no) {
   for (const auto& [ticket, call] : client.external_clients().calls()) {
     lines.push_back(
         {.icon = Icon::Clock,
-         .words = text("guest {}: {}", ticket, narration::request_words(call.request))});
+         .words = text("external client {}: {}", ticket, narration::request_words(call.request))});
   }
   for (const auto& [number, watch] : client.watches()) {
     lines.push_back({.icon = icon_of_watch(watch),

@@ -37,7 +37,7 @@ std::string full_name(const StageMember& member) {
 std::string vote_words(const StageMember& candidate, const Vote& vote) {
   switch (vote.mark) {
     case Mark::Yes: return text("n{} votes for n{}", vote.member, candidate.no);
-    case Mark::No: return text("n{} refuses n{} its vote", vote.member, candidate.no);
+    case Mark::No: return text("n{} denies n{} its vote", vote.member, candidate.no);
     case Mark::Waiting: return text("n{} hasn't voted for n{}", vote.member, candidate.no);
   }
   return {};

@@ -158,7 +158,7 @@ void draw_lanes(Picture& picture, const Scene& scene, std::uint32_t no, const Re
     picture.words(at, row.due, Color::Muted, Face::Small, Align::Right);
     picture.item({.area = at,
                   .name = text("n{} {}: {}, {}", no, row.name, row.position,
-                               row.ready ? "can go on" : "waits"),
+                               row.ready ? "runnable" : "waits"),
                   .ref = {.kind = Ref::Kind::Lane, .member = no, .text = row.name}});
   }
   const Rect rest(room.left(), room.top() + static_cast<double>(shown) * m.small, room.width(),

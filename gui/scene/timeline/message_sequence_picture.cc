@@ -83,7 +83,7 @@ class TrafficArtist {
     if (letter.sent != 0) dot(way.p1(), color);
     dot(way.p2(), color);
     picture_.item({.area = {},
-                   .name = text("{} to {}: {}, came with step {}", to_text(letter.from),
+                   .name = text("{} to {}: {}, delivered at step {}", to_text(letter.from),
                                 to_text(letter.to), letter.words, letter.came),
                    .command = "jump " + std::to_string(letter.came),
                    .along = way});

@@ -186,7 +186,8 @@ class ClientsPainter {
     if (!found->second) {
       picture_.line(Point(left_, y_ + row_ / 2), Point(left_ + track_, y_ + row_ / 2), Color::Bad,
                     2);
-      return "; no moment between call and return fits the revisions: not linearizable";
+      return "; no instant between call and return is consistent with the revisions: not "
+             "linearizable";
     }
     picture_.circle({x_of(*found->second), y_ + 1 + m.line / 2}, m.line / 6, Color::Accent,
                     Color::Card);
@@ -204,8 +205,8 @@ class ClientsPainter {
                   .fill = Color::AddedTint,
                   .pen = Color::Frame,
                   .dashed = true});
-    const std::string said =
-        text("guest {} n{}: {}, waits", ticket, call.via, narration::request_words(call.request));
+    const std::string said = text("external client {} at n{}: {}, pending", ticket, call.via,
+                                  narration::request_words(call.request));
     picture_.words(Rect(left_ + m.gap, y_, track_, m.line), said, Color::Text, Face::Small);
     picture_.item({.area = Rect(left_, y_, track_, row_),
                    .name = text("c{} {}", no, said),
@@ -215,8 +216,9 @@ class ClientsPainter {
 
   void draw_stream(std::uint32_t no, client::Ticket ticket,
                    const client::ExternalClients::Stream& stream) {
-    const std::string line = text("watch of guest {} at n{}: {} responses, {} bytes unread", ticket,
-                                  stream.via, stream.responses, stream.unread);
+    const std::string line =
+        text("watch of external client {} at n{}: {} responses, {} bytes unread", ticket,
+             stream.via, stream.responses, stream.unread);
     beside(no, line, Color::Text);
   }
 
@@ -225,8 +227,8 @@ class ClientsPainter {
     for (const rpc::WatchResponse& response : watch.responses) {
       if (!response.events.empty()) next = response.events.back().kv.mod_revision + 1;
     }
-    const std::string wanted = next == 0 ? "what comes" : "revision " + std::to_string(next);
-    const std::string line = text("{} at n{}: {}, {} events, wants {}", watch.name, watch.via,
+    const std::string wanted = next == 0 ? "the next event" : "revision " + std::to_string(next);
+    const std::string line = text("{} at n{}: {}, {} events, waiting for {}", watch.name, watch.via,
                                   client::to_text(watch.state), watch.events, wanted);
     const std::string paused = watch.paused ? std::string(", does not read") : std::string();
     beside(no, line + paused, watch.state == Watch::State::Open ? Color::Text : Color::Warn);

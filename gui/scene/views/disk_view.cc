@@ -118,7 +118,7 @@ class DiskPainter {
   // Offers the choices of what a crash keeps, activated by Enter or a double click.
   void draw_choices(double y) {
     const Metrics& m = scene_.metrics;
-    const std::string lead = "crash now and keep of it:";
+    const std::string lead = "crash now; unsynced data kept:";
     const double wide = m.ch * static_cast<double>(letters(lead)) * 0.95;
     picture_.words(Rect(m.gap, y, wide, kTarget), lead, Color::Muted, Face::Small);
     double x = m.gap + wide + m.gap;
@@ -147,7 +147,7 @@ class DiskPainter {
     caption(at_.record, at_.term, "record", Align::Left);
     caption(at_.term, at_.index, "term", Align::Left);
     caption(at_.index, at_.words - m.ch, "index", Align::Right);
-    caption(at_.words, at_.chain, "what it says", Align::Left);
+    caption(at_.words, at_.chain, "contents", Align::Left);
     if (at_.wide) caption(at_.chain, at_.state, "chain CRC", Align::Left);
     caption(at_.state, at_.right, "after a crash", Align::Left);
   }
@@ -282,7 +282,7 @@ class DiskPainter {
          Color::Muted);
     draw_state(durable, y);
     picture_.item({.area = at,
-                   .name = text("offset {}, {} bytes: {} {} {}, CRC {:08x} fits, {}", one.offset,
+                   .name = text("offset {}, {} bytes: {} {} {}, CRC {:08x} matches, {}", one.offset,
                                 one.size, words.type, words.index, words.says, one.record.crc,
                                 durable ? "durable" : "cached only"),
                    .ref = ref});

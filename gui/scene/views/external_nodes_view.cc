@@ -37,7 +37,7 @@ void draw_program(const Scene& scene, std::uint32_t no, TableLayout& sheet) {
     sheet.line(member.panic_text().empty() ? "is down" : member.panic_text(), Color::Bad);
   }
   sheet.hint(disk_words_of(program));
-  sheet.head({{"event", 7, true}, {"heard", 34}, {"answered", 60}});
+  sheet.head({{"event", 7, true}, {"received", 34}, {"response", 60}});
   const std::size_t count = program.events.size();
   const std::uint64_t before = program.told - count;
   for (std::size_t i = count - std::min(count, kExchanges); i < count; ++i) {

@@ -115,9 +115,9 @@ void draw_connection(const Scene& scene, std::uint32_t client, const Connection&
                      TableLayout& sheet) {
   const Metrics& m = scene.metrics;
   const double top = sheet.y();
-  const std::string words =
-      text("c{} \u2192 n{}: connection window {} of 65535, {} frames sent, {} bytes with heads",
-           client, scene.member, connection.window(), connection.frames(), connection.bytes());
+  const std::string words = text(
+      "c{} \u2192 n{}: connection window {} of 65535, {} frames sent, {} bytes including headers",
+      client, scene.member, connection.window(), connection.frames(), connection.bytes());
   sheet.skip(sheet.writer().write({2 * m.gap, sheet.y() + 2}, sheet.room() - 2 * m.gap, words,
                                   Color::Text, Face::Bold));
   sheet.picture().items.back().ref = {.kind = Ref::Kind::Client, .number = client};

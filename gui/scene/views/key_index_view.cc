@@ -56,7 +56,7 @@ class KeyIndexPainter {
     }
     if (keys.empty()) {
       picture_.words(Rect(m.gap, head_, scene_.room.width() - m.gap, m.line),
-                     "No key yet. A client puts one: C", Color::Muted);
+                     "No keys yet. Press C to put one.", Color::Muted);
     }
     draw_head();
     return std::move(picture_);

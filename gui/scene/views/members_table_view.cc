@@ -104,10 +104,10 @@ Picture draw_members_table(const Scene& scene, const Series& series) {
       "\u2260: the members differ. Indexes and revisions differ while a write is in flight; at "
       "equal applied indexes everything else must be equal.");
   sheet.gap();
-  sheet.line("Sampled each " + time_words(series.distance), Color::Text, Face::Bold);
-  sheet.hint("Tolerance " + std::to_string(kTolerance) + ": a greater difference counts; in " +
+  sheet.line("Sampled every " + time_words(series.distance), Color::Text, Face::Bold);
+  sheet.hint("Tolerance " + std::to_string(kTolerance) + ": a larger difference in " +
              std::to_string(kAlertAfter) +
-             " samples in a row it is an alert. A double click goes there.");
+             " consecutive samples raises an alert. Double-click a sample to go to its step.");
   const double top = sheet.y();
   Picture picture = sheet.finish();
   draw_series(scene, series, picture, top);

@@ -91,11 +91,12 @@ class SeriesPainter {
                                 : apart > kTolerance ? "above the tolerance"
                                 : apart > 0          ? "within the tolerance"
                                                      : "all equal";
-      picture_.item({.area = at,
-                     .name = text("{} {}: {}; apart by {}, {}", strip.title, time_words(sample.at),
-                                  value_words(sample, strip.figure), apart, state),
-                     .ref = {.kind = Ref::Kind::Step, .number = sample.position},
-                     .command = "jump " + std::to_string(sample.position)});
+      picture_.item(
+          {.area = at,
+           .name = text("{} {}: {}; difference {}, {}", strip.title, time_words(sample.at),
+                        value_words(sample, strip.figure), apart, state),
+           .ref = {.kind = Ref::Kind::Step, .number = sample.position},
+           .command = "jump " + std::to_string(sample.position)});
     }
   }
 

@@ -336,7 +336,7 @@ class PagePainter {
     if (info.overflow > 0) out = out + ", " + counted(info.overflow, "page") + " follow";
     if (!synced) {
       out = out + (info.kind == PageKind::Free
-                       ? ", written and not synced: no meta page leads to it yet"
+                       ? ", written but not synced: no meta page refers to it yet"
                        : ", not synced");
     }
     return out;

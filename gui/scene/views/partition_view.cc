@@ -54,7 +54,8 @@ void draw_cell(Picture& picture, const Scene& scene, const Grid& grid, std::uint
 Picture draw_partition(const Scene& scene) {
   const Metrics& m = scene.metrics;
   const std::uint32_t count = scene.now.member_count();
-  const std::string hint = "A row sends to a column. Press: cut, heal. Shift: both ways.";
+  const std::string hint =
+      "Rows are senders, columns receivers. Click to cut or heal; Shift: both ways.";
   const double wide = std::max(scene.room.width() - 2 * m.gap, m.ch * 20);
   Picture picture;
   Writer writer(picture, m);

@@ -49,21 +49,21 @@ void draw_ring(const Scene& scene, const EventHistory& ring, TableLayout& sheet)
   }
   sheet.skip(high * static_cast<double>(legacy::kCapacity / kColumns) + 4);
   sheet.hint(
-      "filled = an event, thick = Front, the oldest; dashed = Back, where the next event "
-      "goes. When the ring is full they meet, and each new event takes the oldest.");
+      "Filled: an event. Thick: Front, the oldest event. Dashed: Back, the next free slot. When "
+      "the ring is full, each new event overwrites the oldest.");
 }
 
 void draw_pollers(const Scene& scene, TableLayout& sheet) {
   for (const auto& [no, client] : scene.now.clients()) {
     for (const auto& [number, poll] : client->polls()) {
       const std::string next =
-          poll.next_index == 0 ? "what comes next" : "index " + std::to_string(poll.next_index);
-      sheet.line(text("c{} {} {} /{}{} at n{}, wants {}", no, poll.name,
-                      client::to_text(poll.state), bytes_words(poll.key),
-                      poll.recursive ? " and below" : std::string(), poll.via, next) +
-                     text("; {} events, {} lost, {} times read everything again", poll.events,
-                          poll.lost, poll.rereads),
-                 poll.lost == 0 ? Color::Text : Color::Bad);
+          poll.next_index == 0 ? "the next event" : "index " + std::to_string(poll.next_index);
+      sheet.line(
+          text("c{} {} {} /{}{} at n{}, waiting for {}", no, poll.name, client::to_text(poll.state),
+               bytes_words(poll.key), poll.recursive ? " and below" : std::string(), poll.via,
+               next) +
+              text("; {} events, {} lost, {} full rereads", poll.events, poll.lost, poll.rereads),
+          poll.lost == 0 ? Color::Text : Color::Bad);
     }
   }
 }

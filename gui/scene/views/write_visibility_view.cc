@@ -38,7 +38,7 @@ Cell seen_on(const sim::World& world, std::uint32_t member, const AcknowledgedWr
 }
 
 void draw_matrix(const Scene& scene, TableLayout& sheet) {
-  sheet.line("Acknowledged writes, and who has them", Color::Text, Face::Bold);
+  sheet.line("Acknowledged writes on each member", Color::Text, Face::Bold);
   const std::vector<AcknowledgedWriteStatus> writes = newest_writes(scene.now, kWrites);
   if (writes.empty()) {
     sheet.hint("No write has been acknowledged yet. Try: put hello world1 --via n1");
@@ -82,8 +82,8 @@ void draw_reader(const Scene& scene, TableLayout& sheet) {
   const auto key = reader_key(scene);
   if (!key) return;
   sheet.gap();
-  sheet.line("A reader that moves from member to member asks for " + bytes_words(key->view(), 30),
-             Color::Text, Face::Bold);
+  sheet.line("What each member returns for a read of " + bytes_words(key->view(), 30), Color::Text,
+             Face::Bold);
   sheet.head({{"member", 9},
               {"value", 24},
               {"changed at", 11, true},
@@ -158,10 +158,11 @@ Cell replay_verdict(const std::vector<const VolatileState*>& members) {
   for (const VolatileState* one : members) {
     if (one->consistent_on_disk < one->consistent) continue;
     if (one->consistent_on_disk > one->applied) {
-      return verdict(true, "a file is ahead of what is applied: the log will be skipped");
+      return verdict(true,
+                     "a consistent index is ahead of the applied index: entries will be skipped");
     }
   }
-  return verdict(false, "no file is ahead of its log");
+  return verdict(false, "no consistent index is ahead of its log");
 }
 
 void draw_hypotheses(const Scene& scene, TableLayout& sheet) {
@@ -172,14 +173,14 @@ void draw_hypotheses(const Scene& scene, TableLayout& sheet) {
   sheet.head({{"hypothesis", 45}, {"now", 38}});
   const auto row = [&](const char* invariant, const char* artefact, const Cell& now) {
     sheet.row({{.words = invariant}, now});
-    sheet.paragraph(text("settled by {}", artefact), Color::Muted, 3);
+    sheet.paragraph(text("evidence: {}", artefact), Color::Muted, 3);
   };
-  row("The members agreed on different entries", "the logs: orrery dump-logs",
+  row("The members committed different entries", "the logs: orrery dump-logs",
       logs_verdict(members));
-  row("One applied what another refused", "revisions at one applied index",
+  row("One member applied what another rejected", "revisions at one applied index",
       state_verdict(members, "revision",
                     [](const VolatileState& run) { return run.store.current_revision(); }));
-  row("An auth change is on one member alone", "auth revisions: endpoint status",
+  row("An auth change is on only one member", "auth revisions: endpoint status",
       state_verdict(members, "auth revision",
                     [](const VolatileState& run) { return run.auth.revision(); }));
   row("The records differ at one revision", "bucket diff: orrery diff-db, endpoint hashkv",

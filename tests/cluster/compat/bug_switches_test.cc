@@ -72,7 +72,7 @@ TEST(Bugs, AKnownBugAloneIsOfTheNewestLineThatHadIt) {
   EXPECT_EQ(fitting_version({AuthOpsSkipCiSave}).value_or(Version::V3_6), Version::V3_4);
   const auto unfit = check_fits({AuthOpsSkipCiSave}, Version::V3_6);
   ASSERT_FALSE(unfit);
-  EXPECT_EQ(unfit.error().detail, "auth_ops_skip_ci_save is a defect of v3.4, not of v3.6");
+  EXPECT_EQ(unfit.error().detail, "auth_ops_skip_ci_save is a bug of v3.4, not of v3.6");
 }
 
 // "B1 B2 B10", each card once.

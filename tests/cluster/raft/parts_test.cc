@@ -506,7 +506,7 @@ TEST(InvariantFilter, TwoLeadersOfATermAreNoticed) {
 
   ASSERT_EQ(at_once.size(), 1U);
   EXPECT_EQ(at_once[0].invariant, "Election Safety");
-  EXPECT_EQ(at_once[0].sentence, "1 and 2 lead term 1");
+  EXPECT_EQ(at_once[0].sentence, "1 and 2 are both leaders of term 1");
   ASSERT_EQ(over_time.size(), 1U);
   EXPECT_EQ(over_time[0].invariant, "Election Safety");
 }

@@ -108,7 +108,7 @@ TEST_F(ApiServerTest, ARealPutHangsUntilItIsCrankedAndThePastStaysOpen) {
   const auto put = ctl({u"put"_s, u"hello"_s, u"world1"_s});
   ASSERT_TRUE(wait_until([&] { return session_->position() == before + 1; }));
   EXPECT_TRUE(has_said(u"put hello world1"_s));
-  EXPECT_NE(find(u"clients"_s, u"put hello world1, waits"_s), nullptr);
+  EXPECT_NE(find(u"clients"_s, u"put hello world1, pending"_s), nullptr);
   EXPECT_NE(find(u"cluster"_s, u"put hello"_s), nullptr);
   take_picture("2-hangs");
   const QString notice =
@@ -130,7 +130,7 @@ TEST_F(ApiServerTest, ARealPutHangsUntilItIsCrankedAndThePastStaysOpen) {
 
   // Back to where it hung: it has its answer for good, and the next caller waits at the tip.
   ASSERT_TRUE(session_->execute(u"jump %1"_s.arg(before + 1)));
-  EXPECT_NE(find(u"clients"_s, u"put hello world1, waits"_s), nullptr);
+  EXPECT_NE(find(u"clients"_s, u"put hello world1, pending"_s), nullptr);
   const auto get = ctl({u"get"_s, u"hello"_s});
   ASSERT_TRUE(wait_until([&] { return has_said(u"get hello"_s); }));
   EXPECT_EQ(session_->position(), before + 1);
@@ -189,7 +189,7 @@ TEST_F(ApiServerTest, ACallerWhoGoesIsAStepAndANewWorldClosesTheApi) {
   const auto watch = ctl({u"watch"_s, u"a"_s});
   ASSERT_TRUE(wait_until([&] { return has_said(u"watch a"_s); }));
   ASSERT_TRUE(session_->execute(u"settle"_s));
-  EXPECT_NE(find(u"clients"_s, u"watch of guest"_s), nullptr);
+  EXPECT_NE(find(u"clients"_s, u"watch of external client"_s), nullptr);
   ASSERT_TRUE(session_->execute(u"put a 1"_s));
   ASSERT_TRUE(session_->execute(u"settle"_s));
   QByteArray said;

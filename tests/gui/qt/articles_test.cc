@@ -107,7 +107,7 @@ TEST(Articles, MembersThatDivergedYearsAgoFromTheirDirectories) {
   hands.press(Qt::Key_O, Qt::ControlModifier | Qt::ShiftModifier);
   hands.type(left);
 
-  EXPECT_TRUE(hands.window().notices().words().startsWith(u"n3 misses revisions 4 to 5"_s))
+  EXPECT_TRUE(hands.window().notices().words().startsWith(u"n3 is missing revisions 4 to 5"_s))
       << hands.window().notices().words().toStdString();
   hands.click(hands.window().notices().act_button());
   EXPECT_EQ(hands.window().story().inside()->shown(), u"members"_s);

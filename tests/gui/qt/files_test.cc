@@ -67,7 +67,7 @@ TEST(Files, DroppedDirectoriesSayFirstWhatDiffersAndGoOn) {
 
   drop(hands.window(), members);
 
-  EXPECT_TRUE(hands.window().notices().words().startsWith(u"n3 misses revisions 3 to 4"_s))
+  EXPECT_TRUE(hands.window().notices().words().startsWith(u"n3 is missing revisions 3 to 4"_s))
       << hands.window().notices().words().toStdString();
   EXPECT_EQ(hands.world().member_count(), 3U);
   hands.click(hands.window().notices().act_button());
@@ -82,7 +82,7 @@ TEST(Files, APictureOfDirectoriesSaysFirstWhatDiffers) {
   order.scenario = make_members(folder).join(u'\n');
   const auto drawing = render_drawing(order);
   ASSERT_TRUE(drawing) << drawing.error().detail;
-  EXPECT_TRUE(drawing->contains("n3 misses revisions 3 to 4"));
+  EXPECT_TRUE(drawing->contains("n3 is missing revisions 3 to 4"));
 }
 
 OpenDialog* asked_what_to_open() {
@@ -128,7 +128,7 @@ TEST(Files, TheStartPageOpensDirectoriesByMouse) {
 
   EXPECT_EQ(hands.window().view(), WindowView::Story);
   EXPECT_EQ(hands.world().member_count(), 2U);
-  EXPECT_TRUE(hands.window().notices().words().startsWith(u"n2 misses revisions 3 to 4"_s))
+  EXPECT_TRUE(hands.window().notices().words().startsWith(u"n2 is missing revisions 3 to 4"_s))
       << hands.window().notices().words().toStdString();
 }
 
@@ -252,7 +252,7 @@ TEST(Files, WhatDoesNotFitIntoTheMemoryIsRefusedUnread) {
   EXPECT_TRUE(lab::find_members({member}, {}, bytes));
   const auto full = lab::find_members({member}, {}, 499);
   ASSERT_FALSE(full);
-  EXPECT_NE(full.error().detail.find(" revisions of keys: "), std::string::npos)
+  EXPECT_NE(full.error().detail.find(" revisions needs about "), std::string::npos)
       << full.error().detail;
 
   const QByteArray before = qgetenv("TMPDIR");

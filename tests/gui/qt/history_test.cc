@@ -57,7 +57,8 @@ TEST(HistoryPage, AStaleReadIsMarkedWithItsReason) {
   EXPECT_TRUE(page.verdict().startsWith(u"not linearizable"_s)) << page.verdict().toStdString();
   EXPECT_EQ(page.plan().clients, (std::vector<std::int64_t>{0, 1, 2}));
   ASSERT_EQ(page.plan().misfits.size(), 1U);
-  EXPECT_TRUE(words_in(page.panel()->picture()).contains(u"only 2 or 5 could have been there"_s))
+  EXPECT_TRUE(
+      words_in(page.panel()->picture()).contains(u"the value could only have been 2 or 5"_s))
       << words_in(page.panel()->picture()).join(u"\n"_s).toStdString();
   EXPECT_TRUE(page.words().startsWith(u"process 1 reads 1"_s)) << page.words().toStdString();
 }

@@ -196,7 +196,7 @@ TEST_P(LabByHands, FromTheListToTheDiagnosisByKeys) {
     const std::uint32_t right = asks ? session().lab().question->right : 0;
     press(static_cast<Qt::Key>(asks ? Qt::Key_A + static_cast<int>(right) - 1
                                     : static_cast<int>(Qt::Key_L)));
-    ASSERT_NE(said(), "The scenario stopped: the console says why.");
+    ASSERT_NE(said(), "The scenario stopped; the console shows the reason.");
   }
   EXPECT_TRUE(diagnosed);
   expect_the_repair();
@@ -233,7 +233,7 @@ TEST_P(LabByHands, FromTheListToTheDiagnosisByClicks) {
     if (asks) click(panel.guide().question()->choices()[right - 1]);
     if (!asks) click(panel.guide().continue_button());
     if (HasFatalFailure()) return;
-    ASSERT_NE(said(), "The scenario stopped: the console says why.");
+    ASSERT_NE(said(), "The scenario stopped; the console shows the reason.");
   }
   EXPECT_TRUE(diagnosed);
   click_menu(u"View"_s, {u"Layouts"_s, u"Diagnosis"_s});

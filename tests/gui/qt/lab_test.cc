@@ -45,7 +45,7 @@ TEST_P(LabTest, IsPlayedToItsEndByKeys) {
     QWidget* focus = QApplication::focusWidget();
     QTest::keyClick(focus != nullptr ? focus : &window, static_cast<Qt::Key>(code));
     QCoreApplication::processEvents();
-    ASSERT_NE(session.lab().said, u"The scenario stopped: the console says why."_s)
+    ASSERT_NE(session.lab().said, u"The scenario stopped; the console shows the reason."_s)
         << errors_of(session).toStdString();
   }
   EXPECT_TRUE(session.lab().is_over());

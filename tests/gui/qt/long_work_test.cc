@@ -120,7 +120,7 @@ TEST(LongWork, ProgressIsShownWithTheWayToStopIt) {
       if (!told.isEmpty()) hands.session().stop();
     }
   });
-  EXPECT_EQ(told, u"Something long. 40 % are done."_s);
+  EXPECT_EQ(told, u"Something long. 40 % done."_s);
   ProgramApi::settle();
   EXPECT_FALSE(hands.window().notices().isVisibleTo(&hands.window()));
 }

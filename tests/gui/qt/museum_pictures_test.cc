@@ -165,7 +165,7 @@ const Stand kA1Mended{.name = "A1-mended",
                                {"revisions", "k1 at revision 7, deleted"},
                                {"pages", "a restart would find: key={3,4,5,6,7t} sched=7 fin=7"},
                                {"watchers", "(late), watches "},
-                               {"watchers", ": heard 7; awaits new events"},
+                               {"watchers", ": received 7; awaits new events"},
                                {"auth", "member n1, auth disabled, auth revision 1"}}};
 
 const Stand kA2{

@@ -157,7 +157,7 @@ TEST(LongRun, TypedInTheConsoleItShowsHowFarItIsAndEscapeStopsIt) {
   });
   beat.start(10);
   hands.press(Qt::Key_Return);
-  EXPECT_TRUE(shown.startsWith(u"This takes a while"_s)) << shown.toStdString();
+  EXPECT_TRUE(shown.startsWith(u"Still running"_s)) << shown.toStdString();
   EXPECT_FALSE(hands.session().is_busy());
   EXPECT_FALSE(hands.window().notices().isVisible());
   EXPECT_TRUE(hands.session().complaint().contains(u"stopped at step"_s))

@@ -120,7 +120,7 @@ void hear_storage(const Item& item, std::uint32_t no, Statements& said) {
   const std::string who = text("n{}", no);
   if (item.ref.kind == Ref::Kind::Revision) {
     const std::string revision = part(item.name, "revision ", ":");
-    const bool is_hidden = item.name.ends_with("where readers don't see it yet");
+    const bool is_hidden = item.name.ends_with("not yet visible to readers");
     if (!is_hidden && as_number(revision) > as_number(said.value(who + " revision"))) {
       said.object(
           text("{} But {} has revision {}.", item.name, who, said.value(who + " revision")));
@@ -130,7 +130,7 @@ void hear_storage(const Item& item, std::uint32_t no, Statements& said) {
   if (item.ref.kind != Ref::Kind::Entry) return;
   const std::string entry = text("{} entry {}", who, part(item.name, "entry ", " in "));
   const std::string term = part(item.name, ", term ", "");
-  const bool is_file = item.name.find("'s log file: ") != std::string::npos;
+  const bool is_file = item.name.find("'s log file, ") != std::string::npos;
   // An old leader's entry may lie there still.
   if (is_file && said.value(entry + " term") != term) return;
   said.say("storage", entry + " term", term);

@@ -218,8 +218,8 @@ TEST(TwoTruths, WhatComesIsOnItsWay) {
     was_under_way = was_under_way || is_said(stage, "1 on its way");
   }
   EXPECT_TRUE(was_under_way);
-  EXPECT_TRUE(
-      is_said(draw_stage(whole_scene(stepping.interpreter.world())), "heard 2; awaits new events"));
+  EXPECT_TRUE(is_said(draw_stage(whole_scene(stepping.interpreter.world())),
+                      "received 2; awaits new events"));
 }
 
 TEST(TwoTruths, AWatchThatHasEndedIsOnItsClientsCard) {

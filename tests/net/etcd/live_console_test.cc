@@ -68,7 +68,7 @@ TEST(LiveConsole, WhatCannotBeIsSaidAndTheClusterGoesOn) {
   console.type("crash n9");
   EXPECT_TRUE(console.shows("there is no member n9")) << console.shown();
   console.type("restart n1");
-  EXPECT_TRUE(console.shows("n1 is up already")) << console.shown();
+  EXPECT_TRUE(console.shows("n1 is already up")) << console.shown();
   console.type("crash n1 at raftBeforeSave");
   EXPECT_TRUE(console.shows("cannot wait for a crash point")) << console.shown();
   console.type("settle");

@@ -40,7 +40,7 @@ TEST(Commands, AReleaseThatIsNotKnownIsReplacedAloud) {
   stepping.run("crash n2");
 
   EXPECT_EQ(stepping.notes("restart n2 --as v3.5.99"),
-            "there is no v3.5.99 here; the nearest release that is known is v3.5.33\n");
+            "Orrery does not model v3.5.99; the nearest known release is v3.5.33\n");
 }
 
 TEST(Commands, WhatIsSoAlreadyIsSaidAndIsNoError) {
@@ -48,13 +48,13 @@ TEST(Commands, WhatIsSoAlreadyIsSaidAndIsNoError) {
   const std::uint64_t steps = stepping.interpreter.world().steps();
 
   EXPECT_EQ(stepping.notes("heal"), "nothing of that is cut\n");
-  EXPECT_EQ(stepping.notes("clock n1 100%"), "n1's clock goes at 100 percent already\n");
+  EXPECT_EQ(stepping.notes("clock n1 100%"), "n1's clock already runs at 100 percent\n");
   EXPECT_EQ(stepping.notes("release"), "nothing of that is held\n");
   EXPECT_EQ(stepping.interpreter.world().steps(), steps);
 
   stepping.run("hold n1 apply\npartition n1");
   EXPECT_EQ(stepping.notes("hold n1 apply"), "that is held already\n");
-  EXPECT_EQ(stepping.notes("partition n1"), "that is cut already\n");
+  EXPECT_EQ(stepping.notes("partition n1"), "that is already cut\n");
   EXPECT_EQ(stepping.notes("campaign n3"), "n3 leads\n");
 }
 

@@ -24,7 +24,7 @@ TEST(Interpreter, AKnownBugIsSwitchedOnWithAFittingReleaseOrRefused) {
   EXPECT_EQ(stepping.run("print \"mvcc_restore_ignores_lone_tombstone\" in n2.quirks"), "true\n");
 
   EXPECT_EQ(stepping.error("cluster 3 --as v3.6.0 --quirk auth_ops_skip_ci_save"),
-            "t.crank:1:1: auth_ops_skip_ci_save is a defect of v3.4, not of v3.6");
+            "t.crank:1:1: auth_ops_skip_ci_save is a bug of v3.4, not of v3.6");
   EXPECT_EQ(stepping.error("cluster 3 --as v3.6.0 --preset v3.4.23"),
             "t.crank:1:1: --preset v3.4.23 is v3.4, --as says v3.6.0");
   EXPECT_NE(
@@ -34,7 +34,7 @@ TEST(Interpreter, AKnownBugIsSwitchedOnWithAFittingReleaseOrRefused) {
             std::string::npos);
   stepping.run("crash n2");
   EXPECT_EQ(stepping.error("restart n2 --quirk auth_ops_skip_ci_save"),
-            "t.crank:1:1: auth_ops_skip_ci_save is a defect of v3.4, not of v3.5");
+            "t.crank:1:1: auth_ops_skip_ci_save is a bug of v3.4, not of v3.5");
 }
 
 TEST(Interpreter, CallsRunUntilTheirAnswerAndPrintWhatEtcdctlPrints) {
@@ -81,7 +81,7 @@ TEST(Interpreter, AWatchWithoutANameGetsTheNextFreeOne) {
   stepping.run("watch a\nwatch b\nwatch c --name mine\nwatch d");
 
   EXPECT_EQ(stepping.run("print watches"), "[\"w1\", \"w2\", \"mine\", \"w3\"]\n");
-  EXPECT_EQ(stepping.error("watch e --name w1"), "t.crank:1:1: there is a watch named w1 already");
+  EXPECT_EQ(stepping.error("watch e --name w1"), "t.crank:1:1: a watch named w1 already exists");
 }
 
 TEST(Interpreter, ProgressIsAnsweredByTheStream) {
@@ -215,7 +215,7 @@ TEST(Interpreter, PartitionCutsAndHealMends) {
   stepping.run("partition n1 n3 | n2");
   EXPECT_NE(stepping.run("show network").find("cut n1->n2: yes"), std::string::npos);
   stepping.run("put hello world1\nsettle\nexpect rev(n1) == 2 and rev(n2) == 1");
-  EXPECT_EQ(stepping.notes("cut n1->n2"), "n1->n2 is cut already\n");
+  EXPECT_EQ(stepping.notes("cut n1->n2"), "n1->n2 is already cut\n");
 
   stepping.run("heal\nsettle\nexpect rev(n2) == 2");
 

@@ -150,7 +150,7 @@ TEST(RunFile, AnActionThatCannotHappenIsNamed) {
   const auto again = replay("a.orrery", *run);
 
   ASSERT_FALSE(again);
-  EXPECT_NE(again.error().detail.find("the run departs here, at \"restart n1\": n1 is up already"),
+  EXPECT_NE(again.error().detail.find("the run departs here, at \"restart n1\": n1 is already up"),
             std::string::npos)
       << again.error().detail;
 }

@@ -56,7 +56,8 @@ TEST_F(ShowingPrograms, AreNamedAsTheirAuthorsKnowThem) {
   const Violations changed = say(1, R"([{"show": {"vote": "n2"}}])");
 
   ASSERT_EQ(changed.size(), 1U);
-  EXPECT_EQ(changed.front().sentence, "n1: in term 1 it has voted for n1, and now for n2");
+  EXPECT_EQ(changed.front().sentence,
+            "n1: in term 1 the member voted first for n1 and then for n2");
 }
 
 }  // namespace

@@ -165,7 +165,7 @@ TEST(Durability, AnAcknowledgedWriteIsInEveryFinalHistory) {
 
   ASSERT_EQ(broken.size(), 1U);
   EXPECT_EQ(broken[0].sentence,
-            "put b by c1 was acknowledged at revision 3, and n2 does not have it");
+            "put b by c1 was acknowledged at revision 3, but n2 does not have it");
 }
 
 TEST(Durability, WhatIsCompactedCannotBeAskedFor) {

@@ -189,7 +189,7 @@ TEST(WatchGuarantees, ASentenceHasItsWitness) {
   const Violations broken = watch_unique(watch, history());
 
   ASSERT_EQ(broken.size(), 1U);
-  EXPECT_EQ(broken[0].sentence, "s1/0 got PUT \"a\"@6 twice");
+  EXPECT_EQ(broken[0].sentence, "s1/0 received PUT \"a\"@6 twice");
 }
 
 TEST(WatchGuarantees, AFragmentedTransactionIsOneResponse) {

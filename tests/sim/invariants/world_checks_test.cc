@@ -40,7 +40,7 @@ TEST(WorldChecks, ADeletionThatACompactionTakesIsMissedByWhoWatches) {
 
   EXPECT_THAT(run.found, names("WatchResumable", "removed the deletion of \"k\" at revision 4"));
   EXPECT_THAT(run.checks.run_violations(run.world),
-              names("WatchResumable", "w/0 never got DELETE \"k\"@4"));
+              names("WatchResumable", "w/0 never received DELETE \"k\"@4"));
 }
 
 TEST(WorldChecks, FindNothingWhereNothingIsWrong) {

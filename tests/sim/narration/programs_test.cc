@@ -55,9 +55,9 @@ TEST_F(ToldPrograms, ACrashTellsWhatIsOnTheDisk) {
   perform(sim::Restart{.member = 1});
   EXPECT_EQ(last().text, "n1 restarts.");
   EXPECT_EQ(last().why, "On its disk: term 2, 2 numbered keys.");
-  EXPECT_EQ(
-      why(run_, run_.position()).text,
-      "It was restarted. Its `start` event contains only the state that it had saved to disk.");
+  EXPECT_EQ(why(run_, run_.position()).text,
+            "The node program was restarted. Its `start` event contains only the state that it had "
+            "saved to disk.");
 }
 
 TEST_F(ToldPrograms, ACrashTellsThatWhatWasOnItsWayIsGone) {
@@ -67,8 +67,9 @@ TEST_F(ToldPrograms, ACrashTellsThatWhatWasOnItsWayIsGone) {
   perform(sim::Crash{.member = 1, .survivors = {}});
 
   EXPECT_EQ(last().why, "Nothing is on its disk.");
-  EXPECT_EQ(why(run_, run_.position()).text,
-            "Its process was killed. Only the state that it had saved to disk survives.");
+  EXPECT_EQ(
+      why(run_, run_.position()).text,
+      "The node program's process was killed. Only the state that it had saved to disk survives.");
 }
 
 // n2 votes for n1, loses power, and votes for n3.

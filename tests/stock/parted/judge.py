@@ -20,32 +20,32 @@ from sets import SETS
 EXPECTED = {
     "restored_from_an_old_copy": [
         "n1 has diverged from n2 and n3 at entry", "two leaders in one term", "older copy", '"201" at entry',
-        "n2 and n3 can go on"],
+        "n2 and n3 can keep running"],
     "flipped_byte_in_store": [
         "n2 has diverged from n1 and n3 at revision 3", "n2's store is the wrong one", '"10.0.0.5" at 3', "Replace n2"],
     "flipped_byte_in_log": ["n2's log has a damaged record", "Replace n2"],
-    "cut_log": ["n3's log has lost its end", "-stopped while it wrote", "Replace n3"],
+    "cut_log": ["n3's log is missing its last entries", "-stopped during a write", "Replace n3"],
     "removed_member_is_back": ["n3 was removed from the cluster", "Leave n3 out", "-member remove"],
     "forced_new_cluster_on_two": [
         "n1 and n2 have diverged at entry", "with --force-new-cluster", "n3 is only behind", '"of infra0"', '"of infra1"',
         "Keep all copies", "-member remove"],
-    "clock_far_off": ["n1, n2 and n3 are sound and hold the same", "-What to do"],
+    "clock_far_off": ["n1, n2 and n3 are intact and have the same data", "-What to do"],
     "disk_that_lied": [
-        "n1 has diverged from n2 and n3 at entry", "of terms", "didn't keep what it had confirmed", '"lost-2"', '"later"',
-        "can go on"],
-    "merely_behind": ["n3 misses revisions 4 to 33", "only behind", "-What to do"],
+        "n1 has diverged from n2 and n3 at entry", "from terms", "lost fsynced writes", '"lost-2"', '"later"',
+        "can keep running"],
+    "merely_behind": ["n3 is missing revisions 4 to 33", "only behind", "-What to do"],
     "compacted_since": ["n1 has diverged from n2 and n3 at entry", "two leaders in one term", '"/svc/node1"'],
-    "log_of_an_older_copy": ["n2's log has lost its end", "older copy", "Replace n2"],
+    "log_of_an_older_copy": ["n2's log is missing its last entries", "older backup", "Replace n2"],
     "another_clusters_member": ["different clusters", "Open them one at a time", "-the same keys"],
     "snapshot_restored_twice": [
         "different clusters", "the same keys up to revision 3", '"of infra0"', '"of infra1"', "Keep both", "-member remove"],
     "snapshot_restored_by_one_alone": [
-        "n3 was restored from a snapshot, and n1 wasn't", "apply that twice", "Replace n3", "-only behind"],
-    "full_disk": ["n3 misses revision", "only behind", "-parted", "-What to do"],
+        "n3 was restored from a snapshot, and n1 wasn't", "apply them twice", "Replace n3", "-only behind"],
+    "full_disk": ["n3 is missing revision", "only behind", "-parted", "-What to do"],
     "another_members_folder": ["n2 and n3 are the same member", "older copy", "Start only one of them", "-member remove"],
-    "half_an_upgrade": ["n1, n2 and n3 are sound and hold the same", "-What to do"],
-    "compacted_on_one_side": ["n3 misses revision 24", "only behind", "-parted", "-What to do"],
-    "log_of_another_cluster": ["n2's log is another cluster's", "put that back", "Replace n2"],
+    "half_an_upgrade": ["n1, n2 and n3 are intact and have the same data", "-What to do"],
+    "compacted_on_one_side": ["n3 is missing revision 24", "only behind", "-parted", "-What to do"],
+    "log_of_another_cluster": ["n2's log belongs to another cluster", "put that back", "Replace n2"],
 }
 
 NEVER = ["- rm "]  # deletes something

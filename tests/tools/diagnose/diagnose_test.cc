@@ -63,8 +63,9 @@ TEST(Differences, EqualMembersAreSound) {
   const std::vector<DirectoryScan> members{member(1, kAll), member(2, kAll), member(3, kAll)};
 
   EXPECT_EQ(words_of(members), Words{});
-  EXPECT_EQ(account_of(members).headline,
-            "n1, n2 and n3 are sound and hold the same: revision 8, entries applied up to 9.");
+  EXPECT_EQ(
+      account_of(members).headline,
+      "n1, n2 and n3 are intact and have the same data: revision 8, entries applied up to 9.");
 }
 
 TEST(Differences, WhoAppliedLessIsBehind) {
@@ -75,11 +76,11 @@ TEST(Differences, WhoAppliedLessIsBehind) {
   const auto found = account_of(members).findings;
 
   ASSERT_EQ(found.size(), 1U);
-  EXPECT_EQ(found[0].words, "n3 misses revisions 4 to 8");
+  EXPECT_EQ(found[0].words, "n3 is missing revisions 4 to 8");
   EXPECT_EQ(
       found[0].why,
-      "It is only behind: it has entries up to 4, n1 up to 9, and the same so far. It catches "
-      "up when it hears from the others.");
+      "It is only behind: it has entries up to 4, n1 has entries up to 9, and the entries that "
+      "both have are identical. It will catch up when it reconnects to the other members.");
 }
 
 TEST(Differences, ACompactionBeyondHidesNeitherTheStretchNorTheDifference) {
@@ -87,7 +88,7 @@ TEST(Differences, ACompactionBeyondHidesNeitherTheStretchNorTheDifference) {
                                      member(3, {{2, "a"}}, 4)};
   members[0].store.compacted = 8;
 
-  EXPECT_EQ(words_of(members), Words{"n3 misses revisions 3 to 8"});
+  EXPECT_EQ(words_of(members), Words{"n3 is missing revisions 3 to 8"});
 
   members.push_back(member(4, {{2, "x"}, {8, "h"}}));
   EXPECT_TRUE(words_of(members).front().starts_with("n4 has diverged from "))
@@ -117,7 +118,7 @@ TEST(Differences, AMajorityGoesOnAndTheKeysOfTheOtherAreShown) {
   ASSERT_EQ(account.keys.rows.size(), 1U);
   EXPECT_EQ(account.keys.rows[0].key, "k");
   EXPECT_EQ(account.keys.rows[0].cells, (Words{"\"g\" at 8", "\"g\" at 8", "\"x\" at 8"}));
-  EXPECT_TRUE(account.advice.what.starts_with("n1 and n2 can go on")) << account.advice.what;
+  EXPECT_TRUE(account.advice.what.starts_with("n1 and n2 can keep running")) << account.advice.what;
 }
 
 void add_entry(DirectoryScan& one, std::uint64_t term, std::uint64_t digest) {
@@ -161,7 +162,7 @@ TEST(Differences, ALogThatEndsBeforeItsStoreHasLostSomething) {
 
   const Account account = account_of(members);
 
-  EXPECT_EQ(account.headline, "n2's log has lost its end.");
+  EXPECT_EQ(account.headline, "n2's log is missing its last entries.");
   EXPECT_TRUE(account.advice.what.starts_with("Replace n2")) << account.advice.what;
 }
 
@@ -171,7 +172,7 @@ TEST(Differences, RowsOfServicesAreComparedToo) {
   const std::vector<DirectoryScan> members{member(1, kAll), member(2, kAll),
                                            member(3, leased, 8, 9)};
 
-  EXPECT_EQ(words_of(members), Words{"n3 has other leases than n1"});
+  EXPECT_EQ(words_of(members), Words{"n3 has different leases than n1"});
 }
 
 TEST(Differences, AnAlarmThatAllKnowIsToldOnce) {
@@ -179,7 +180,7 @@ TEST(Differences, AnAlarmThatAllKnowIsToldOnce) {
   for (DirectoryScan& one : members) one.store.alarms = {{.member = NodeId(2), .kind = "NOSPACE"}};
 
   EXPECT_EQ(words_of(members),
-            Words{"n2 has run out of space, and the cluster takes no writes (alarm NOSPACE)"});
+            Words{"n2 has run out of space, and the cluster rejects writes (alarm NOSPACE)"});
 }
 
 TEST(Differences, AStoreThatCannotBeReadIsTheWorst) {
@@ -191,7 +192,8 @@ TEST(Differences, AStoreThatCannotBeReadIsTheWorst) {
 
   ASSERT_EQ(account.findings.size(), 2U);
   EXPECT_EQ(account.findings[0].words, "n1's store is damaged (page 3: torn)");
-  EXPECT_EQ(account.headline, "n1's store is damaged (page 3: torn); n3 misses revisions 3 to 8.");
+  EXPECT_EQ(account.headline,
+            "n1's store is damaged (page 3: torn); n3 is missing revisions 3 to 8.");
 }
 
 TEST(IdentityCheck, OfTwoCopiesOfOneMemberTheOlderIsNamedAndNeverBothStarted) {
@@ -245,7 +247,7 @@ TEST(IdentityCheck, ALogOfAnotherClusterCostsTheMemberAndNobodyElse) {
   const Account account = account_of(members);
 
   ASSERT_TRUE(account.refusal);
-  EXPECT_EQ(account.headline, "n2's log is another cluster's.");
+  EXPECT_EQ(account.headline, "n2's log belongs to another cluster.");
   EXPECT_TRUE(account.advice.what.starts_with("Replace n2")) << account.advice.what;
   EXPECT_NE(to_text(account.advice).find("member remove 2\n"), std::string::npos)
       << to_text(account.advice);

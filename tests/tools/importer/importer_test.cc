@@ -83,7 +83,7 @@ TEST_F(FoundMember1, ItsLogMayLieElsewhere) {
   const auto log = find_members({in("log")});
   ASSERT_FALSE(log);
   EXPECT_EQ(log.error().detail,
-            in("log") + ": a log alone; open the data directory that it belongs to, too");
+            in("log") + ": this is only a WAL; also open the data directory that it belongs to");
 }
 
 TEST_F(FoundMember1, IsFoundInAnArchive) {
@@ -105,7 +105,7 @@ TEST_F(FoundMember1, IsFoundInAnArchive) {
   const auto other = find_members({in("other.zip")});
   ASSERT_FALSE(other);
   EXPECT_EQ(other.error().detail,
-            in("other.zip") + ": neither a data directory (member/wal) nor a snapshot is in it");
+            in("other.zip") + ": contains neither a data directory (member/wal) nor a snapshot");
 }
 
 TEST_F(FoundMembers, OfTwoClustersAreOpenedOneAtATime) {

@@ -75,13 +75,13 @@ const std::vector<std::string> kForms{
 
 TEST(HistoryFiles, EachFormTellsTheSame) {
   for (const std::string& file : kForms) {
-    EXPECT_EQ(verdict_on(file), "linearizable: there is an order for 2 operations") << file;
+    EXPECT_EQ(verdict_on(file), "linearizable: a valid order exists for 2 operations") << file;
     std::string other = file;
     const std::size_t read =
         other.starts_with("{\"ClientId") ? other.find("\"1\"") : other.find_last_of('1');
     other[read + (other[read] == '"' ? 1 : 0)] = '7';
     EXPECT_EQ(verdict_on(other),
-              "not linearizable: 2 operations have no order that fits every answer")
+              "not linearizable: 2 operations have no order that is consistent with every response")
         << other;
   }
 }
@@ -168,7 +168,7 @@ TEST(HistoryFiles, ARegisterMayHaveBegunWithZero) {
                                        "1, :type :ok, :f :txn, :value [[:w :y 2]]"};
 
   EXPECT_EQ(verdict_on(maps({read[0], read[1], write[0], write[1]})),
-            "linearizable: there is an order for 2 operations, if 0 was there at first");
+            "linearizable: a valid order exists for 2 operations, assuming an initial value of 0");
   EXPECT_FALSE(fits({write[0], write[1], read[0], read[1]}));
   EXPECT_FALSE(fits({"0, :type :invoke, :f :read", "0, :type :ok, :f :read, :value nil",
                      "0, :type :invoke, :f :read", "0, :type :ok, :f :read, :value 0"}));
@@ -177,7 +177,7 @@ TEST(HistoryFiles, ARegisterMayHaveBegunWithZero) {
 
 TEST(HistoryFiles, WhereOnlyFaultsWereMadeNothingIsWrong) {
   EXPECT_EQ(verdict_on("[{:process :nemesis, :type :info, :f :kill, :value nil}]"),
-            "linearizable: there is an order for 0 operations");
+            "linearizable: a valid order exists for 0 operations");
 }
 
 TEST(HistoryFiles, ALockIsHeldByOne) {
@@ -196,9 +196,9 @@ TEST(HistoryFiles, WhatCannotBeJudgedIsSaid) {
 
   EXPECT_THAT(verdict_on(maps({"0, :type :invoke, :f :transfer, :value {:from 1, :to 2}"})),
               HasSubstr("h:1: can't check \"transfer\""));
-  EXPECT_THAT(
-      verdict_on(maps({read, "0, :type :ok, :f :read, :value {0 97, 1 3}"})),
-      HasSubstr("h:2: can't check this: many values are read where single ones are written"));
+  EXPECT_THAT(verdict_on(maps({read, "0, :type :ok, :f :read, :value {0 97, 1 3}"})),
+              HasSubstr("h:2: can't check this history: its reads return lists, but its writes "
+                        "store single values"));
   EXPECT_THAT(verdict_on(maps({"0, :type :invoke, :f :txn, :value [[:rp [:= 1] nil]]"})),
               HasSubstr("h:1: a transaction can be checked if its steps are like"));
   EXPECT_THAT(verdict_on(maps({"\"c1\", :type :invoke, :f :read"})),
@@ -208,7 +208,7 @@ TEST(HistoryFiles, WhatCannotBeJudgedIsSaid) {
       HasSubstr("h:1: a Porcupine operation can be checked if its Input has an Op"));
   EXPECT_THAT(verdict_on("\n{:process 0,\n :type :odd,\n :f :read}\n"),
               HasSubstr("h:2: expected :invoke, :ok, :fail or :info, found :odd"));
-  EXPECT_EQ(verdict_on(std::string(100, '\0')), "h: no text: byte 1 is zero");
+  EXPECT_EQ(verdict_on(std::string(100, '\0')), "h: not a text file: byte 1 is zero");
   EXPECT_THAT(verdict_on("[{:process 0, :type :invoke, :f :read}\n"),
               HasSubstr("h:1: column 39: expected ]"));
 }

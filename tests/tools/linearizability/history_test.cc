@@ -151,7 +151,8 @@ TEST(History, ALineThatCannotBeIsRefusedWithItsPlace) {
       "h:1: can't check \"sum\": expected read, write, cas, get, put, append, delete, acquire, "
       "release or txn");
   EXPECT_EQ(error_of("\n{:process\n"), "h:2: column 10: expected }");
-  EXPECT_THAT(error_of("nothing of the kind\n"), HasSubstr("h: no history of clients' operations"));
+  EXPECT_THAT(error_of("nothing of the kind\n"),
+              HasSubstr("h: not a history of client operations"));
 }
 
 TEST(History, AnOperationIsToldInWords) {
@@ -186,13 +187,13 @@ TEST(Judge, AnAnswerThatCannotBeIsNamedWithWhatCould) {
               "3 :invoke :read nil", "3 :ok :read 9", "1 :ok :write 2", "2 :ok :write 3"});
 
   EXPECT_EQ(to_text(verdict),
-            "not linearizable: 4 operations have no order that fits every answer");
+            "not linearizable: 4 operations have no order that is consistent with every response");
   ASSERT_EQ(verdict.keys.size(), 1U);
   EXPECT_EQ(verdict.keys[0].ordered, 3U);
   ASSERT_EQ(verdict.keys[0].misfits.size(), 1U);
   EXPECT_EQ(to_text(verdict.keys[0].misfits[0]),
-            "process 3 reads 9 (lines 5 to 6): nobody had written that; only 1, 2 or 3 could have "
-            "been there");
+            "process 3 reads 9 (lines 5 to 6): no operation had written that value; the value "
+            "could only have been 1, 2 or 3");
 }
 
 TEST(Judge, ASwapThatFoundAnotherValueIsNamed) {
@@ -201,7 +202,7 @@ TEST(Judge, ASwapThatFoundAnotherValueIsNamed) {
 
   ASSERT_EQ(verdict.keys.at(0).misfits.size(), 1U);
   EXPECT_EQ(to_text(verdict.keys[0].misfits[0]),
-            "process 1 swaps 2 for 3 (lines 3 to 4): only 1 could have been there");
+            "process 1 swaps 2 for 3 (lines 3 to 4): the value could only have been 1");
 }
 
 // A client that writes and reads in turn.

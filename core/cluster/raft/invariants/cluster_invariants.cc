@@ -37,8 +37,8 @@ Violations election_safety(Members members) {
   Violations out;
   each_pair(members, [&](const Raft& a, const Raft& b) {
     if (a.is_leader() && b.is_leader() && a.term() == b.term()) {
-      out.push_back({kElectionSafety, text("{} and {} lead term {}", words(a.id()), words(b.id()),
-                                           a.term().value())});
+      out.push_back({kElectionSafety, text("{} and {} are both leaders of term {}", words(a.id()),
+                                           words(b.id()), a.term().value())});
     }
   });
   return out;
@@ -75,8 +75,9 @@ Violations leader_completeness(Members members) {
       if (has_it) continue;
       out.push_back(
           {kLeaderCompleteness,
-           text("{} leads term {} without {}/{}, committed on {}", words(leader->id()),
-                leader->term().value(), term->value(), committed.value(), words(member->id()))});
+           text("{} is the leader of term {} but lacks entry {}/{}, which is committed on {}",
+                words(leader->id()), leader->term().value(), term->value(), committed.value(),
+                words(member->id()))});
     }
   }
   return out;
@@ -118,7 +119,7 @@ Violations ClusterRecord::observe(const PreviousRaftState& before, const Raft& a
 void ClusterRecord::observe_leader(const Raft& after, Violations& out) {
   const NodeId* other = leaders_.find(after.term());
   if (other != nullptr && *other != after.id()) {
-    out.push_back({kElectionSafety, text("{} and {} were elected in term {}", words(*other),
+    out.push_back({kElectionSafety, text("{} and {} were both elected in term {}", words(*other),
                                          words(after.id()), after.term().value())});
   }
   leaders_.put(after.term(), after.id());
@@ -130,7 +131,7 @@ void ClusterRecord::observe_leader(const Raft& after, Violations& out) {
     if (!after.log().has({committed->term, index})) {
       out.push_back(
           {kLeaderCompleteness,
-           text("{} was elected in term {} without the committed {}/{}", words(after.id()),
+           text("{} was elected in term {} without the committed entry {}/{}", words(after.id()),
                 after.term().value(), committed->term.value(), index.value())});
     }
     return;
@@ -151,7 +152,9 @@ void ClusterRecord::observe_entries(const PreviousRaftState& before, const Raft&
     if (known == nullptr) {
       entries_.put({index, entry.term}, digest);
     } else if (*known != digest) {
-      out.push_back({kLogMatching, place(after, index) + ", another one than was seen before"});
+      out.push_back(
+          {kLogMatching, place(after, index) +
+                             ", which differs from an earlier entry with the same index and term"});
     }
   }
 }
@@ -167,8 +170,9 @@ void ClusterRecord::observe_commit(const PreviousRaftState& before, const Raft& 
     if (known == nullptr) {
       committed_.put(index, now);
     } else if (known->digest != now.digest) {
-      out.push_back({kStateMachineSafety, text("{}, committed as {}/{} before", place(after, index),
-                                               known->term.value(), index.value())});
+      out.push_back(
+          {kStateMachineSafety, text("{}, but entry {}/{} was already committed at that index",
+                                     place(after, index), known->term.value(), index.value())});
     }
   }
   last_committed_ = std::max(last_committed_, log.committed());

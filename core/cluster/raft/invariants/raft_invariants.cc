@@ -107,23 +107,23 @@ Violations step_violations(const PreviousRaftState& before, const Raft& after) {
   const auto whom = [](NodeId id) { return id == kNobody ? "nobody" : words(id); };
   InvariantFilter invariants(after.id());
   invariants.holds(after.term() >= before.term(), "the term never falls",
-                   "it was in term {}, and now it is in term {}", before.term(), after.term());
+                   "the term decreased from {} to {}", before.term(), after.term());
   invariants.holds(
       after.term() != before.term() || before.vote() == kNobody || after.vote() == before.vote(),
-      "one vote in a term", "in term {} it has voted for {}, and now for {}", after.term(),
-      before.vote(), whom(after.vote()));
+      "one vote in a term", "in term {} the member voted first for {} and then for {}",
+      after.term(), before.vote(), whom(after.vote()));
   invariants.holds(after.log().committed() >= before.committed(), "the commit index never falls",
-                   "entries were certain up to {}, and now up to {}", before.committed(),
+                   "commitIndex decreased from {} to {}", before.committed(),
                    after.log().committed());
   invariants.holds(after.log().applied() >= before.applied(), "the applied index never falls",
-                   "it had carried out the entries up to {}, and now up to {}", before.applied(),
+                   "the applied index decreased from {} to {}", before.applied(),
                    after.log().applied());
   // Leader Append-Only (paper Figure 3).
   const EntryId last = before.last_entry();
   const bool still_leads = before.is_leader() && after.is_leader() && before.term() == after.term();
   invariants.holds(!still_leads || after.log().has(last) || last.index < after.log().first_index(),
-                   "a leader never overwrites or deletes entries of its log", "lost {}/{}",
-                   last.term, last.index);
+                   "a leader never overwrites or deletes entries of its log",
+                   "the leader lost entry {}/{}", last.term, last.index);
   return invariants.take();
 }
 

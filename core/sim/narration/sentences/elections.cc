@@ -234,7 +234,7 @@ constexpr auto kElectionOutcomeRows = std::to_array<Row>({
                "{n} becomes leader of term {term} with {votes} of {voters} votes.",
                "{votes} of {voters} is a quorum. Each member votes once per term, so no other "
                "candidate can win term {term}.",
-               "A quorum is a majority. Any two overlap, so a term has at most one leader.",
+               "A quorum is a majority. Any two quorums overlap, so a term has at most one leader.",
                "{n} leads term {term}"}),
     {"deposed", kMark, kNeutral, deposed,
      "{n} sees the higher term {term} and steps down to follower.",
@@ -252,15 +252,15 @@ constexpr auto kElectionOutcomeRows = std::to_array<Row>({
      "Election timeouts are randomized, so a second split vote is unlikely.", "split vote"},
     otherwise(
         {"does-not-win", kMark, kLost, does_not_win, "{n} fails to win a quorum in term {term}.",
-         "Too few members granted it their vote in term {term}.",
+         "Too few members voted for this candidate in term {term}.",
          "A candidate needs the votes of a quorum: a majority of the voters.", "{n} not elected"}),
     {"stands-alone", kStory, kNeutral, stands_alone,
      "{n}'s election timeout fires. It becomes a candidate in term {term}.",
      "There is no leader, and {n} needs no vote but its own.",
-     "It is the only voter, so its own vote is a quorum."},
+     "The member is the only voter, so its own vote is a quorum."},
     otherwise({"stands-after-asking", kStory, kNeutral, stands_after_asking,
                "{n} wins the PreVote, becomes a candidate in term {term} and sends RequestVote.",
-               "A quorum granted its PreVote, so it can win a real election.",
+               "A quorum granted the PreVote, so the member is able to win a real election.",
                "A candidate increments its term, votes for itself and asks the others for votes."}),
     otherwise({"stands-when-told", kStory, kNeutral, stands_when_told,
                "{n} receives TimeoutNow, becomes a candidate in term {term} and sends RequestVote.",
@@ -270,16 +270,17 @@ constexpr auto kElectionOutcomeRows = std::to_array<Row>({
     otherwise({"stands", kStory, kNeutral, stands,
                "{n}'s election timeout fires. It becomes a candidate in term {term} and sends "
                "RequestVote.",
-               "It received no heartbeat from a leader within its election timeout.",
+               "The member received no heartbeat from a leader within its election timeout.",
                "The election timeout is how long a follower waits to hear from a leader."}),
     {"asks-first", kStory, kNeutral, asks_first,
      "{n}'s election timeout fires. It becomes a pre-candidate and sends PreVote.",
-     "It received no heartbeat from a leader within its election timeout.",
-     "PreVote is a trial election. The term stays {term}, so a partitioned member disrupts no "
+     "The member received no heartbeat from a leader within its election timeout.",
+     "PreVote is a trial election. The term stays {term}, so a member that cannot win deposes no "
      "leader."},
     {"would-not-win", kStory, kNeutral, would_not_win,
      "{n} loses the PreVote and becomes a follower again in term {term}.",
-     "Too many members rejected it: they still have a leader, or their logs are more up to date.",
+     "Too many members rejected the PreVote: they still have a leader, or their logs are more up "
+     "to date.",
      "A failed PreVote leaves the term unchanged."},
     {"votes", kStory, kNeutral, votes, "{n} votes for {m} in term {term}.",
      "{m} sent RequestVote, {n} had not voted in term {term}, and {m}'s log is at least as up to "
@@ -305,15 +306,17 @@ constexpr RowTable kElectionOutcomes = kElectionOutcomeRows;
 
 constexpr auto kElectionArrivalRows = std::to_array<Row>({
     {"would-vote", kStory, kNeutral, would_vote, "{n} grants {m}'s PreVote.",
-     "{n} has no recent heartbeat either, and {m}'s log is at least as up to date as its own.",
+     "{n} has not had a recent heartbeat from a leader, and {m}'s log is at least as up to date as "
+     "its own.",
      "Granting a PreVote changes neither the term nor votedFor."},
     {"ignores-old", kDetail, kNeutral, ignores_old_candidate,
      "{n} ignores {m}'s vote request from the stale term {term}.",
      "{n} is already in a higher term."},
     {"ignores-candidate", kStory, kLost, ignores_candidate,
      "{n} ignores {m}'s vote request: {reason}.",
-     "{n} heard from its leader within the election timeout, so it does not help to replace it.",
-     "Leader lease: a member with a live leader ignores candidates."},
+     "{n} received a message from its leader within the election timeout, so it does not vote for "
+     "a replacement.",
+     "Leader lease: a follower in contact with its leader ignores vote requests."},
     {"votes-again", kDetail, kNeutral, is_asked_for_vote,
      "{n} receives a duplicate vote request from {m}.",
      "{m} has asked before, and {n} repeats its reply."},
@@ -324,7 +327,7 @@ constexpr auto kElectionArrivalRows = std::to_array<Row>({
      "{m} replied to {n}'s RequestVote. Each voter counts once.",
      "A candidate needs a quorum: a majority of the voters, itself included."},
     {"needs-no-vote", kDetail, kNeutral, hears_vote, "{n} ignores a late vote reply from {m}.",
-     "The reply cannot change the outcome of that election."},
+     "The election is already decided, so the reply cannot change its outcome."},
 });
 constexpr RowTable kElectionArrivals = kElectionArrivalRows;
 

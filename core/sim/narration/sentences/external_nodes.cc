@@ -174,16 +174,18 @@ bool tell_note(const StepScene& s, Values& v) {
 
 constexpr auto kProgramRows = std::to_array<Row>({
     {"program-crashes", kMark, kLost, with_disk<sim::Crash>, "{n} crashes.",
-     "Its process was killed. Only the state that it had saved to disk survives.", "{disk}",
-     "{n} crashes"},
+     "The node program's process was killed. Only the state that it had saved to disk survives.",
+     "{disk}", "{n} crashes"},
     {"program-starts-again", kMark, kSafe, with_disk<sim::Restart>, "{n} restarts.",
-     "It was restarted. Its `start` event contains only the state that it had saved to disk.",
+     "The node program was restarted. Its `start` event contains only the state that it had saved "
+     "to disk.",
      "{disk}", "{n} restarts"},
     {"program-stops", kMark, kLost, program_stops, "{n} stops: its node program failed.",
      "{trouble}", "{trouble}", "{n} stops"},
     {"program-leads-too", kMark, kLost, program_leads_too,
      "Term {term} has two leaders: {m} and {n}.",
-     "Each believes that it has a quorum. A member voted twice, or a candidate miscounted.",
+     "Both leaders believe that they have a quorum. A member voted twice, or a candidate "
+     "miscounted.",
      "Election Safety: any two quorums overlap, so a term has at most one leader.", "two leaders"},
     {"program-leads", kMark, kSafe, program_leads, "{n} becomes leader of term {term}.", kSaysSo,
      "{note}", "{n} leads term {term}"},
@@ -200,7 +202,7 @@ constexpr auto kProgramRows = std::to_array<Row>({
     {"program-follows", kStory, kNeutral, program_follows, "{n} follows {m} in term {term}.",
      kSaysSo, "{note}"},
     {"program-repeats", kQuiet, kNeutral, program_repeats, "{n} repeats an earlier response.",
-     "It handled the same event before, with the same result."},
+     "The node program handled the same event before, with the same result."},
     {"program-carries-out", kStory, kSafe, program_carries_out, "{n} applies entry {last}: {what}.",
      "The node program considers the entry committed."},
     {"program-notes", kStory, kNeutral, tell_note, "{n}: {note}",
@@ -218,7 +220,7 @@ constexpr auto kProgramRows = std::to_array<Row>({
     {"program-timer", kDetail, kNeutral, program_timer, "{n}'s timer fires: {what}.",
      "The node program set this timer."},
     {"program-gets", kDetail, kNeutral, program_gets, "{n} receives {m}'s \"{what}\".",
-     "{m} sent it, and the network has delivered it."},
+     "{m} sent the message, and the network has delivered it."},
 });
 constexpr RowTable kPrograms = kProgramRows;
 

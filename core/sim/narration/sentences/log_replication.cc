@@ -231,7 +231,7 @@ constexpr auto kLogOutcomeRows = std::to_array<Row>({
          "A quorum has acknowledged {e}, so the leader advances its commitIndex.",
          "A leader counts replicas only for entries of its own term, so it starts with a no-op."}),
     {"vanishes", kMark, kLost, vanishes,
-     "Lost: the last copy of {e}. No client was told of success.",
+     "Lost: the last copy of {e}. No client had received an OK.",
      "{n} had the last copy. A new leader was elected without {it}, and followers must match the "
      "leader's log.",
      "Raft guarantees only that committed entries survive.", "entry lost"},
@@ -278,9 +278,9 @@ constexpr auto kLogOutcomeRows = std::to_array<Row>({
            "currentTerm is persistent state: it must survive a crash."}),
     {"learns-commit", kStory, kSafe, learns_commit, "{n} learns that {e} {is} committed.",
      "The leader includes its commitIndex in AppendEntries and heartbeats.",
-     "commitIndex is the highest entry known to be committed. The leader passes it on."},
+     "commitIndex is the highest entry known to be committed. Followers get it from the leader."},
     alone({"learns-term", kStory, kNeutral, learns_term, "{n} advances to term {term}.",
-           "A message carried that term, and a member always adopts a higher term.",
+           "A message carried a higher term, and a member always adopts a higher term.",
            "Terms are Raft's logical clock. Each term starts with an election."}),
 });
 constexpr RowTable kLogOutcomes = kLogOutcomeRows;

@@ -127,12 +127,13 @@ bool waits(const StepScene& s, Values& v) {
 
 constexpr auto kLinkActRows = std::to_array<Row>({
     {"cut-off", kMark, kLost, parts_network, "{who} partitioned from the other members.",
-     "The links between the two sides were cut. All members keep running, but neither side hears "
-     "the other.",
+     "The links between the two sides were cut. All members keep running, but no message passes "
+     "between the sides.",
      "In a network partition, only a side with a quorum can commit.", "partition {side}"},
     {"cut", kMark, kLost, cut_both_ways, "The link between {a} and {b} is cut.",
-     "The link was cut in both directions. Both keep running, but neither hears the other.", "",
-     "{a} x {b}"},
+     "The link was cut in both directions. Both ends keep running, but no message passes between "
+     "them.",
+     "", "{a} x {b}"},
     {"cut-one-way", kMark, kLost, on_link<sim::Cut>, "The link from {a} to {b} is cut.",
      "The link was cut in this direction only. Messages still pass the other way.", "",
      "{a} x {b}"},
@@ -153,16 +154,17 @@ constexpr auto kLinkActRows = std::to_array<Row>({
      "This fault was injected. Raft must tolerate delayed messages."},
     {"holds-link", kStory, kNeutral, on_channel<sim::Hold>,
      "Messages from {a} to {b} are held until you release them.",
-     "A hold was placed on this link. {b} receives none of the held messages until it is "
-     "released."},
+     "You put this link on hold. {b} receives none of the held messages until you release them."},
     {"holds-lane", kStory, kNeutral, on_part<sim::Hold>,
-     "{n}'s {lane} lane is paused until you release it.",
-     "A hold was placed on this lane. The other lanes of {n} keep running.",
+     "{n}'s {lane} lane (goroutine) is paused until you release it.",
+     "You paused this lane (a simulated goroutine). The other lanes of {n} keep running.",
      "A lane is one of etcd's goroutines, which the simulator runs step by step."},
     {"releases-link", kStory, kNeutral, on_channel<sim::ReleaseHold>,
-     "Messages from {a} to {b} are released.", "The hold on this link was released."},
-    {"releases-lane", kStory, kNeutral, on_part<sim::ReleaseHold>, "{n}'s {lane} lane resumes.",
-     "The hold on this lane was released."},
+     "Messages from {a} to {b} are released.",
+     "You released the messages that were held on this link."},
+    {"releases-lane", kStory, kNeutral, on_part<sim::ReleaseHold>,
+     "{n}'s {lane} lane (goroutine) resumes.",
+     "You released this lane (a simulated goroutine), which had been paused."},
     {"clock-stands", kStory, kLost, clock_stands, "{n}'s clock stops.",
      "This fault was injected. {n}'s timers, including its election timeout, no longer fire."},
     {"clock-right", kStory, kSafe, clock_right, "{n}'s clock runs at normal speed.",
@@ -170,10 +172,10 @@ constexpr auto kLinkActRows = std::to_array<Row>({
     {"clock-runs", kStory, kNeutral, clock_runs, "{n}'s clock runs at {pace} percent.",
      "This fault was injected. {n}'s timeouts fire later than those of the other members."},
     {"waits", kQuiet, kNeutral, waits, "The clock advances by {time}.",
-     "No event was due in that time."},
+     "No timer or message was due during that interval."},
     {"arrives-from-outside", kQuiet, kNeutral, is_act<sim::Arrive>,
      "A message from another process is in flight to {n}.",
-     "A member that runs outside this simulator has just sent it."},
+     "A member that runs outside this simulator has just sent the message."},
 });
 constexpr RowTable kLinkActs = kLinkActRows;
 

@@ -226,7 +226,7 @@ bool names_lost_leader(const StepScene& s, Values& v) {
   const std::uint32_t leader = s.was == nullptr ? 0 : s.before.number_of(s.was->raft.leader());
   if (leader == 0 || leader == s.member) return false;
   const Address there = server::member_address(leader);
-  std::string_view how = "has been silent";
+  std::string_view how = "has sent nothing recently";
   if (beats_too_rarely(s.before, leader, s.member))
     how = "sends heartbeats too rarely: its clock is slow";
   if (are_apart(s.before, server::member_address(s.member), there)) {

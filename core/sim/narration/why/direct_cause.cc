@@ -177,7 +177,7 @@ bool is_told_at_times(const StepScene& s, Values& /*v*/) {
 
 constexpr auto kBetterAnswers = std::to_array<Because>({
     {"panics", explains_panic, "{reason-why}"},
-    {"leads", leads_alone, "It is the only voter, so its own vote is a quorum."},
+    {"leads", leads_alone, "The member is the only voter, so its own vote is a quorum."},
     {"lost-majority", names_silent,
      "{silent} replied within one election timeout. A leader cannot commit without a quorum."},
     {"stands", names_lost_leader, "{lost}. No heartbeat reached {n} within its election timeout."},

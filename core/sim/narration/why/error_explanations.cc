@@ -110,9 +110,10 @@ constexpr auto kPanics = std::to_array<Panic>({
      "The leader's commitIndex is beyond the end of this member's log, so its disk has lost "
      "entries that it had acknowledged."},
     {"invalid downgrade",
-     "Its data directory records a cluster version that is newer than this release supports."},
+     "The member's data directory records a cluster version that is newer than this release "
+     "supports."},
     {"found data inconsistency with peers",
-     "Its store hash differs from its peers' hashes at the same revision."},
+     "The member's store hash differs from its peers' hashes at the same revision."},
 });
 
 // Returns the error that the step produced or delivered. Each lane stores it in a different place.

@@ -88,11 +88,17 @@ struct Listen {
 // A student's request in a lab: restart the part, show its solution, or go to the next part.
 enum class Guidance : std::uint8_t { Again, ShowMe, Continue };
 
+// Replaces the run with one in which the fuzzer has violated an invariant while this safety rule was off.
+struct FuzzWithoutRule {
+  std::string rule;
+  std::uint64_t seed = 1;  // the first one to try
+};
+
 // Asks the caller to stop reading commands.
 struct Quit {};
 
 using Demand = OneOf<std::monostate, Save, Load, Eject, LoadMember, Ask, Quit, WriteFile,
-                     InspectSnapshot, Listen, Include, Guidance, Open>;
+                     InspectSnapshot, Listen, Include, Guidance, Open, FuzzWithoutRule>;
 
 struct Outcome {
   std::vector<Piece> pieces;

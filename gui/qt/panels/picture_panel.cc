@@ -101,12 +101,14 @@ PicturePanel::PicturePanel(Session* session, const Theme* theme, Draw draw, Foll
 PicturePanel::PicturePanel(Session* session, const Theme* theme, const PictureRow& row,
                            QWidget* parent)
     : PicturePanel(session, theme, row.draw, row.fits ? Follow::Nothing : row.follow, parent) {
-  fits_ = row.fits;
-  if (fits_) hide_bars();
+  if (row.fits) set_fits();
 }
 
 void PicturePanel::change_view(std::string_view action) {
-  if (!apply_view_action(view_, action)) return;
+  const QString given = q(std::string(action));  // a redraw frees the text that `action` views
+  const bool has_changed = apply_view_action(view_, action);
+  if (!given.isEmpty()) Q_EMIT view_action_given(given);
+  if (!has_changed) return;
   fresh_ = false;
   viewport()->update();
 }

@@ -42,6 +42,11 @@ class PicturePanel : public QAbstractScrollArea {
   // What lies behind the picture.
   void set_ground(Color ground) { ground_ = ground; }
   void hide_bars();
+  // For a view whose picture is exactly as large as the panel; see PictureRow::fits.
+  void set_fits() {
+    fits_ = true;
+    hide_bars();
+  }
   // In the cluster diagram, only Up and Down move between items, and clicking the background clears the selection.
   void set_stage(bool is_stage) { is_stage_ = is_stage; }
   bool is_stage() const { return is_stage_; }
@@ -67,6 +72,8 @@ class PicturePanel : public QAbstractScrollArea {
   // -1 means that the selection was cleared.
   void chosen(int item);
   void subtitle_changed(const QString& subtitle);
+  // For views that keep state of their own, beyond the panel's ViewState.
+  void view_action_given(const QString& action);
 
  protected:
   void paintEvent(QPaintEvent* event) override;

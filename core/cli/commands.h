@@ -20,6 +20,7 @@ struct PlayOptions {
   bool quiet = false;    // only what clients print
   bool rewrite = false;  // replace the script's expected output with the actual output
   bool strict = false;   // fail even if an expected block differs only in prose
+  bool trust = false;    // the files that the script opens get its capabilities
 };
 
 int play(const PlayOptions& options);
@@ -80,13 +81,18 @@ struct GradeOptions {
   std::string build;         // build folder to link the function against; empty = this program's
   std::string page;          // the web app's build folder, to link the function there too
   std::string program = {};  // the words after `--`: the command that starts the student's node
+  bool no_sandbox = false;   // run submitted code even where the kernel cannot contain it
 };
 
 // Grades a lab and explains the lost points.
 int grade(const GradeOptions& options);
 
-// `what`: a script or a lab to begin with, or a saved run (*.orrery); empty = three members.
-int console(const std::string& what);
+struct ConsoleOptions {
+  std::string what;    // a script or a lab to begin with, or a saved run; empty = three members
+  bool trust = false;  // opened files get the user's capabilities
+};
+
+int console(const ConsoleOptions& options);
 
 struct ReplayOptions {
   std::vector<std::string> files;
@@ -108,6 +114,7 @@ struct SweepCommand {
   std::size_t from = 0;
   std::size_t every = 1;
   bool json = false;
+  bool trust = false;  // the script gets the user's capabilities
 };
 
 // Simulates a crash after each step of a script's run.

@@ -7,6 +7,7 @@
 #include "cli/print.h"
 #include "cli/repl.h"
 #include "cli/script_terminal_io.h"
+#include "cli/trust.h"
 #include "course/lab_catalog.h"
 #include "script/console/show/world_terms.h"
 #include "script/language/parser.h"
@@ -15,11 +16,15 @@ namespace orrery::cli {
 
 namespace {
 
+bool is_saved_run(const std::string& what) {
+  return what.ends_with(".orrery") || what.ends_with(".html");
+}
+
 // For a lab, the console runs only the first `cluster` line.
 Result<lang::Script> beginning(const std::string& what) {
   lang::Script out;
   if (what.empty()) return out;
-  if (what.ends_with(".orrery") || what.ends_with(".html")) {
+  if (is_saved_run(what)) {
     auto load = lang::parse_command_text("console", "load '" + what + "'");
     if (!load) return fail(load.error());
     out.blocks.emplace_back().commands.push_back(std::move(*load));
@@ -57,12 +62,16 @@ std::string greeting_of(const sim::World& world) {
 
 }  // namespace
 
-int console(const std::string& what) {
-  const auto script = beginning(what);
+int console(const ConsoleOptions& options) {
+  const auto script = beginning(options.what);
   if (!script) return stopped(script.error());
   lab::FileSession session;
   Conversation conversation(session, terminal_style());
+  const lab::Capabilities of_user = user_capabilities(options.trust);
+  // For a saved run, the only command is the user's own `load`.
+  session.grant(is_saved_run(options.what) ? of_user : of_user.for_opened_file());
   if (!conversation.take(*script)) return conversation.status();
+  session.grant(of_user);
   return conversation.converse(greeting_of(session.interpreter().world()));
 }
 

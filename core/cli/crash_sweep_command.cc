@@ -3,6 +3,7 @@
 #include "base/text.h"
 #include "cli/commands.h"
 #include "cli/print.h"
+#include "cli/trust.h"
 #include "course/crash_sweep.h"
 #include "course/lab_catalog.h"
 #include "course/script_player.h"
@@ -28,7 +29,10 @@ int sweep(const SweepCommand& options) {
   if (options.every == 0) return stopped({Errc::WrongUse, "--every wants 1 or more"});
   const auto file = lab::find_script(options.what);
   auto play = file ? lab::Play::open(*file) : fail(file.error());
-  const auto played = play ? play->to_end() : fail(play.error());
+  if (!play) return stopped(play.error());
+  play->session().grant(input_capabilities(options.trust));
+  const auto played = play->to_end();
+  report_diverted_files(play->session());
   if (!played) return stopped(played.error());
   lab::SweepProgress progress;
   if (platform::is_terminal(platform::StandardStream::Err)) {

@@ -4,6 +4,7 @@
 #include "cli/commands.h"
 #include "cli/print.h"
 #include "cli/script_terminal_io.h"
+#include "cli/trust.h"
 #include "course/lab_catalog.h"
 #include "course/script_output_format.h"
 #include "course/script_player.h"
@@ -96,10 +97,10 @@ int finish(Play& play, const std::optional<Error>& error, const PlayOptions& opt
   return status;
 }
 
-int rewrite(const std::string& file) {
+int rewrite(const std::string& file, const lab::Capabilities& capabilities) {
   auto script = lab::script_in(file);
   if (!script) return stopped(script.error());
-  const auto played = lab::rewrite(std::move(*script));
+  const auto played = lab::rewrite(std::move(*script), capabilities);
   if (!played) return stopped(played.error());
   const auto written = platform::write_file(file, lang::to_text(*played));
   return written ? kHolds : stopped(written.error());
@@ -117,9 +118,10 @@ int play(const PlayOptions& options) {
   }
   const auto file = lab::find_script(options.what);
   if (!file) return stopped(file.error());
-  if (options.rewrite) return rewrite(*file);
+  if (options.rewrite) return rewrite(*file, user_capabilities(options.trust));
   auto play = Play::open(*file);
   if (!play) return stopped(play.error());
+  play->session().grant(user_capabilities(options.trust));
   play->session().set_strict(options.strict);
   if (!options.quiet) play->look_at_invariants();
   const Style style = terminal_style();

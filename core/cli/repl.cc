@@ -5,6 +5,7 @@
 
 #include "base/text.h"
 #include "cli/print.h"
+#include "cli/trust.h"
 #include "platform/interrupt.h"
 #include "platform/system_calls.h"
 #include "platform/terminal.h"
@@ -108,6 +109,7 @@ Conversation::Conversation(lab::FileSession& session, lab::Style style)
           [](const std::string& line) { return !lang::names_a_password(line); }),
       style_(style) {
   session_.interpreter().set_look_up(goes_on, nullptr);
+  session_.grant(user_capabilities());
 }
 
 void Conversation::set_guide(std::function<int(lang::Guidance)> guide,

@@ -1,7 +1,8 @@
 orrery_library(course
   SOURCES
     crash_sweep.cc faq.cc file_session.cc grade.cc lab_catalog.cc lab_progress.cc lab_record.cc lab_record_format.cc
-    lab_review.cc script_output_format.cc script_player.cc shared_page.cc student_invariants.cc student_variant.cc task_limits.cc
+    lab_review.cc program_gate.cc script_files.cc
+    script_output_format.cc script_player.cc shared_page.cc student_invariants.cc student_variant.cc task_limits.cc
     authoring/check_lab.cc authoring/mistake_checks.cc authoring/new_lab.cc authoring/starter_package.cc
     authoring/zip_writer.cc function_grader/catch_up_checks.cc function_grader/checker.cc
     function_grader/checker_main.cc function_grader/commit_checks.cc function_grader/compaction_checks.cc

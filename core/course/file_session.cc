@@ -38,6 +38,12 @@ bool is_run(std::string_view bytes, std::string_view file) {
   return lang::utf8_text(bytes.substr(0, 64)).starts_with("orrery ") || !file.ends_with(".crank");
 }
 
+// `load` plays a script, but the script may be a received run that was saved as one, so its program needs approval.
+Capabilities for_loaded(Capabilities capabilities) {
+  capabilities.programs = capabilities.for_opened_file().programs;
+  return capabilities;
+}
+
 }  // namespace
 
 Result<sim::Timeline> read_and_replay(const std::string& file) {
@@ -70,7 +76,11 @@ bool holds_disks(const sim::Timeline& timeline) {
 }
 
 lang::Outcome FileSession::execute(const lang::Command& command, std::string line) {
+  const bool is_new_run = holds_alternative<lang::Cluster>(command.body);
+  program_gate_->begin_command(capabilities_,
+                               is_new_run ? "" : interpreter_.world().config().program);
   lang::Outcome outcome = interpreter_.execute(command, std::move(line));
+  program_gate_->end_command();
   const std::vector<lang::Piece> own = outcome.pieces;
   const auto done = do_demand(outcome, command.place);
   if (!done) {
@@ -93,36 +103,60 @@ Result<void> FileSession::compare(std::string_view file, const lang::ScriptBlock
   return data;
 }
 
+template <class Writer>
+Result<void> FileSession::write(const std::string& name, lang::Outcome& outcome, Writer writer) {
+  const auto path = files_.to_write(name, capabilities_);
+  if (!path) return fail(path.error());
+  if (const Result<void> done = writer(*path); !done) return done;
+  files_.note_written(name, *path);
+  if (*path == name) return {};
+  outcome.add(lang::Piece::Kind::Note,
+              text("{} is only temporary, because an opened script may not write files\n", name));
+  return {};
+}
+
 // Carries out and clears the demands that need files.
 Result<void> FileSession::do_demand(lang::Outcome& outcome, const lang::TextPlace& from) {
+  using Path = const std::string&;
   const lang::Demand demand = std::exchange(outcome.demand, {});
-  const auto written = [&](const std::string& name, Result<void> done) {
-    if (done) written_.insert(name);
-    return done;
+  const auto read = [&](Path name, const auto& reader) -> Result<void> {
+    const auto path = files_.to_read(name, from.file, capabilities_);
+    return path ? reader(*path) : fail(path.error());
   };
+  if (holds_alternative<lang::Listen>(demand) && !capabilities_.listens) {
+    return fail(Errc::WrongUse,
+                "an opened script may not start the API server. Type `listen` yourself, or use "
+                "--trust");
+  }
   return visit(
       Overloaded{
-          [&](const lang::Save& one) { return written(one.file, save(one.file)); },
-          [&](const lang::Eject& one) { return written(one.folder, eject(one)); },
+          [&](const lang::Save& one) {
+            return write(one.file, outcome, [&](Path path) { return save(path); });
+          },
+          [&](const lang::Eject& one) {
+            return write(one.folder, outcome, [&](Path path) { return eject(one.member, path); });
+          },
           [&](const lang::WriteFile& one) {
-            return written(one.file, platform::write_file(one.file, std::string(one.bytes.view()),
-                                                          {.is_private = true}));
+            return write(one.file, outcome, [&](Path path) {
+              return platform::write_file(path, one.bytes.view(), {.is_private = true});
+            });
           },
-          [&](const lang::Load& one) { return load(find(one.file, from), outcome); },
+          [&](const lang::Load& one) {
+            return read(one.file,
+                        [&](Path path) { return load(path, for_loaded(capabilities_), outcome); });
+          },
           [&](const lang::Include& one) {
-            const auto script = script_in(find(one.file, from), variation_);
-            return script ? include(*script, outcome) : fail(script.error());
+            return read(one.file, [&](Path path) {
+              const auto script = script_in(path, variation_);
+              return script ? include(*script, outcome) : fail(script.error());
+            });
           },
-          [&](const lang::Open& one) {
-            std::vector<std::string> paths;
-            for (const std::string& path : one.paths) paths.push_back(find(path, from));
-            return open(paths, outcome);
-          },
+          [&](const lang::Open& one) { return open(one.paths, from, outcome); },
           [&](const lang::LoadMember& one) {
-            return load_member(one, find(one.folder, from), outcome);
+            return read(one.folder, [&](Path path) { return load_member(one, path, outcome); });
           },
           [&](const lang::InspectSnapshot& one) {
-            return snapshot_status(one, find(one.file, from), outcome);
+            return read(one.file, [&](Path path) { return snapshot_status(one, path, outcome); });
           },
           [&](const lang::Guidance& wish) -> Result<void> {
             if (!interpreter_.in_lab()) {
@@ -138,13 +172,6 @@ Result<void> FileSession::do_demand(lang::Outcome& outcome, const lang::TextPlac
       demand);
 }
 
-// Looks next to the script that names the file, and otherwise in the working directory.
-std::string FileSession::find(const std::string& named, const lang::TextPlace& from) const {
-  const std::string beside = platform::folder_of(from.file) + named;
-  const bool is_whole = named.starts_with('/') || written_.contains(named);
-  return !is_whole && platform::file_exists(beside) ? beside : named;
-}
-
 Result<void> FileSession::save(const std::string& file, bool is_private) const {
   if (file.ends_with(".crank"))
     return write_script(interpreter_.timeline(), file, progress_callback_);
@@ -155,10 +182,10 @@ Result<void> FileSession::save(const std::string& file, bool is_private) const {
   return platform::write_file(file, lang::to_text(run), {.is_private = has_data});
 }
 
-Result<void> FileSession::eject(const lang::Eject& eject) const {
+Result<void> FileSession::eject(const std::string& member, const std::string& folder) const {
   const sim::World& world = interpreter_.world();
-  const std::uint32_t no = lang::member_number(world, eject.member);
-  return platform::write_data_dir(world.member(no).disk(), eject.folder);
+  const std::uint32_t no = lang::member_number(world, member);
+  return platform::write_data_dir(world.member(no).disk(), folder);
 }
 
 Result<void> FileSession::snapshot_status(const lang::InspectSnapshot& asked,
@@ -182,10 +209,19 @@ Result<void> FileSession::load_member(const lang::LoadMember& load, const std::s
 }
 
 // Installs the members' disks one by one, without advancing time until all are running.
-Result<void> FileSession::open(const std::vector<std::string>& paths, lang::Outcome& outcome) {
+Result<void> FileSession::open(const std::vector<std::string>& names, const lang::TextPlace& from,
+                               lang::Outcome& outcome) {
+  std::vector<std::string> paths;
+  for (const std::string& name : names) {
+    auto path = files_.to_read(name, from.file, capabilities_);
+    if (!path) return fail(path.error());
+    paths.push_back(std::move(*path));
+  }
   const std::string& first = paths.front();
   const bool is_file = platform::file_exists(first) && !platform::folder_exists(first);
-  if (paths.size() == 1 && is_file && !holds_members(first)) return load(first, outcome);
+  if (paths.size() == 1 && is_file && !holds_members(first)) {
+    return load(first, capabilities_.for_opened_file(), outcome);
+  }
   auto found = find_members(paths, progress_callback_);
   if (!found) return fail(found.error());
   if (!found->refusal.empty()) return fail(Errc::WrongUse, found->refusal);
@@ -200,14 +236,18 @@ Result<void> FileSession::open(const std::vector<std::string>& paths, lang::Outc
   return {};
 }
 
-Result<void> FileSession::load(const std::string& file, lang::Outcome& outcome) {
+Result<void> FileSession::load(const std::string& file, Capabilities of_script,
+                               lang::Outcome& outcome) {
   const auto bytes = platform::read_file(file);
   if (!bytes) return fail(bytes.error());
   if (!is_run(*bytes, file)) {
     const auto script = script_in(file, variation_);
     if (!script) return fail(script.error());
     interpreter_.adopt(sim::Timeline());
-    return include(*script, outcome);
+    std::swap(capabilities_, of_script);
+    auto played = include(*script, outcome);
+    capabilities_ = of_script;
+    return played;
   }
   auto timeline = replay(file, *bytes, progress_callback_);
   if (!timeline) return fail(timeline.error());

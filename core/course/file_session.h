@@ -1,26 +1,34 @@
 // FileSession wraps an interpreter and performs the file I/O that `save`, `load`, `open`, `include`, `eject` and
 // `snapshot` request. Paths in a script are relative to the script, whatever the working directory, except that a
-// file which the session wrote is found where it was written.
+// file which the session wrote is found where it was written. It does only what its capabilities allow, and starts
+// with none (capabilities.h).
 #pragma once
 
 #include <initializer_list>
 #include <memory>
-#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
 
 #include "base/progress_callback.h"
+#include "course/capabilities.h"
+#include "course/program_gate.h"
+#include "course/script_files.h"
 #include "course/student_variant.h"
 #include "script/console/interpreter.h"
 #include "script/language/script.h"
-#include "tools/node_runner/node_process_pool.h"
 
 namespace orrery::lab {
 
 class FileSession {
  public:
-  FileSession() { interpreter_.set_programs(node_pool_->programs()); }
+  FileSession() { interpreter_.set_programs(program_gate_->programs()); }
+
+  // Replaces the capabilities of the commands that follow.
+  void grant(const Capabilities& capabilities) { capabilities_ = capabilities; }
+  const Capabilities& capabilities() const { return capabilities_; }
+  // The files that commands asked for without the capability to write.
+  std::vector<std::string> diverted_files() const { return files_.diverted(); }
 
   // Any remaining demand, such as a question or quitting, is left to the caller.
   lang::Outcome execute(const lang::Command& command, std::string line);
@@ -54,11 +62,14 @@ class FileSession {
 
  private:
   Result<void> do_demand(lang::Outcome& outcome, const lang::TextPlace& from);
-  std::string find(const std::string& named, const lang::TextPlace& from) const;
-  Result<void> load(const std::string& file, lang::Outcome& outcome);
-  Result<void> open(const std::vector<std::string>& paths, lang::Outcome& outcome);
+  template <class Writer>
+  Result<void> write(const std::string& name, lang::Outcome& outcome, Writer writer);
+  // A script in the file runs with `of_script`.
+  Result<void> load(const std::string& file, Capabilities of_script, lang::Outcome& outcome);
+  Result<void> open(const std::vector<std::string>& names, const lang::TextPlace& from,
+                    lang::Outcome& outcome);
   Result<void> include(const lang::Script& script, lang::Outcome& outcome);
-  Result<void> eject(const lang::Eject& eject) const;
+  Result<void> eject(const std::string& member, const std::string& folder) const;
   Result<void> load_member(const lang::LoadMember& load, const std::string& folder,
                            lang::Outcome& outcome);
   static Result<void> snapshot_status(const lang::InspectSnapshot& asked, const std::string& file,
@@ -66,10 +77,10 @@ class FileSession {
 
   // Runs external nodes, catching up each process as needed.
   // Copies of the session share it, and it is never compared.
-  std::shared_ptr<programs::NodeProcessPool> node_pool_ =
-      std::make_shared<programs::NodeProcessPool>();
+  std::shared_ptr<ProgramGate> program_gate_ = std::make_shared<ProgramGate>();
   lang::Interpreter interpreter_;
-  std::set<std::string> written_;  // files and folders, as they were named
+  Capabilities capabilities_;
+  ScriptFiles files_;
   Variation variation_;
   ProgressCallback progress_callback_;
   int depth_ = 0;  // of scripts that include scripts

@@ -331,8 +331,11 @@ bool play_again(Course& course, const std::vector<lang::Command>& commands,
     } else if (show != nullptr && show->has("me")) {
       alone = false;
     } else {
-      // The command's demands for files, the API server or user input are ignored.
+      // A record is data: it starts no program, and its demands for files, the API server or input are ignored.
+      const sim::Programs launcher = run.programs();
+      run.set_programs({});
       run.execute(command);
+      run.set_programs(launcher);
     }
     if (look_up != nullptr && !look_up(whose)) break;
   }

@@ -255,8 +255,15 @@ Result<std::optional<LabScene>> Course::next_scene() {
 }
 
 void Course::hand_over(const Play& play) {
+  const Capabilities of_student = student_.capabilities();
   student_ = play.session();
+  student_.grant(of_student);
   student_.let_guide();
+}
+
+void Course::grant_script(const Capabilities& capabilities) {
+  script_.session().grant(capabilities);
+  stage_.session().grant(capabilities);
 }
 
 void Course::set_look_up(lang::Interpreter::LookUp look_up, void* whose) {

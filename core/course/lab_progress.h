@@ -109,6 +109,9 @@ class Course {
 
   FileSession& session() { return student_; }
 
+  // Sets the capabilities of the lab's script, which has none otherwise. The student's session keeps its own.
+  void grant_script(const Capabilities& capabilities);
+
   // Sets the cancellation callback for everything played here (Interpreter::set_look_up).
   void set_look_up(lang::Interpreter::LookUp look_up, void* whose = nullptr);
 

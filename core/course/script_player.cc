@@ -125,8 +125,9 @@ std::vector<narration::Told> Play::landmarks(const LabScene& scene, std::size_t 
       {.from = scene.from, .most = most, .limit = narration::Rank::Landmark});
 }
 
-Result<lang::Script> rewrite(lang::Script script) {
+Result<lang::Script> rewrite(lang::Script script, const Capabilities& capabilities) {
   FileSession session;
+  session.grant(capabilities);
   return lang::play_script(std::move(script), lang::PlayMode::Rewrite,
                            [&](const lang::Command& command) -> Result<std::string> {
                              const lang::Outcome outcome =

@@ -89,6 +89,6 @@ class Play {
 };
 
 // Plays a whole script and returns it with the actual output in place of the expected output.
-Result<lang::Script> rewrite(lang::Script script);
+Result<lang::Script> rewrite(lang::Script script, const Capabilities& capabilities = {});
 
 }  // namespace orrery::lab

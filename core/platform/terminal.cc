@@ -19,6 +19,26 @@ int number_of(StandardStream stream) {
   return STDOUT_FILENO;
 }
 
+std::optional<std::string> read_typed(const std::string& prompt, bool echoes) {
+  (void)!::write(STDOUT_FILENO, prompt.data(), prompt.size());
+  termios before = {};
+  const bool is_set = ::tcgetattr(STDIN_FILENO, &before) == 0;
+  termios typing = before;
+  typing.c_lflag &= ~static_cast<tcflag_t>(ECHO);
+  if (echoes) typing.c_lflag |= ECHO;
+  typing.c_lflag |= ICANON;
+  typing.c_iflag |= ICRNL;
+  if (is_set) ::tcsetattr(STDIN_FILENO, TCSADRAIN, &typing);
+  std::string line;
+  char c = '\0';
+  ssize_t got = ::read(STDIN_FILENO, &c, 1);
+  for (; got == 1 && c != '\n'; got = ::read(STDIN_FILENO, &c, 1)) line += c;
+  if (is_set) ::tcsetattr(STDIN_FILENO, TCSADRAIN, &before);
+  if (!echoes) (void)!::write(STDOUT_FILENO, "\n", 1);
+  if (got != 1) return std::nullopt;
+  return line;
+}
+
 }  // namespace
 
 bool is_terminal(StandardStream stream) {
@@ -37,22 +57,11 @@ std::uint32_t terminal_width(StandardStream stream) {
 }
 
 std::optional<std::string> read_hidden(const std::string& prompt) {
-  (void)!::write(STDOUT_FILENO, prompt.data(), prompt.size());
-  termios shown = {};
-  const bool hides = ::tcgetattr(STDIN_FILENO, &shown) == 0;
-  termios hidden = shown;
-  hidden.c_lflag &= ~static_cast<tcflag_t>(ECHO);
-  hidden.c_lflag |= ICANON;
-  hidden.c_iflag |= ICRNL;
-  if (hides) ::tcsetattr(STDIN_FILENO, TCSADRAIN, &hidden);
-  std::string line;
-  char c = '\0';
-  ssize_t got = ::read(STDIN_FILENO, &c, 1);
-  for (; got == 1 && c != '\n'; got = ::read(STDIN_FILENO, &c, 1)) line += c;
-  if (hides) ::tcsetattr(STDIN_FILENO, TCSADRAIN, &shown);
-  (void)!::write(STDOUT_FILENO, "\n", 1);
-  if (got != 1) return std::nullopt;
-  return line;
+  return read_typed(prompt, false);
+}
+
+std::optional<std::string> read_shown(const std::string& prompt) {
+  return read_typed(prompt, true);
 }
 
 }  // namespace orrery::platform

@@ -16,5 +16,7 @@ bool wants_colour(StandardStream stream);
 std::uint32_t terminal_width(StandardStream stream);
 // A line typed on the terminal that it does not show; none at the end of input.
 std::optional<std::string> read_hidden(const std::string& prompt);
+// The same with echo, for a short answer in the middle of a command.
+std::optional<std::string> read_shown(const std::string& prompt);
 
 }  // namespace orrery::platform

@@ -75,6 +75,7 @@ Result<void> enclose(const std::string& folder) {
   readable.push_back(platform::share_folder());
   const std::string cookie = qgetenv("XAUTHORITY").toStdString();
   if (!cookie.empty()) readable.push_back(cookie);
+  qputenv("TMPDIR", folder.c_str());  // the only place where it can write
   return platform::stay_within(folder, readable);
 }
 

@@ -7,6 +7,7 @@
 #include "gui/qt/controls/layout_helpers.h"
 #include "gui/qt/controls/text_size.h"
 #include "gui/qt/lab_guide/lab_panel.h"
+#include "gui/qt/pages/program_prompt.h"
 #include "gui/qt/paint/qt_strings.h"
 #include "gui/qt/panels/next_steps_panel.h"
 #include "gui/scene/queries/labels_and_tooltips.h"
@@ -59,6 +60,7 @@ MainWindow::MainWindow(Session* session, const Theme& theme)
 
 MainWindow::~MainWindow() {
   session_->set_look_up({});
+  session_->set_program_prompt({});
 }
 
 // Uses literal colors, because a style sheet does not follow palette changes.
@@ -115,6 +117,8 @@ void MainWindow::connect_tools() {
 
 void MainWindow::connect_session() {
   session_->set_look_up([this] { look_up(); });
+  session_->set_program_prompt(
+      [this](const QString& program) { return ask_to_start_program(this, program); });
   connect(session_, &Session::rested, this, &MainWindow::rest);
   connect(session_, &Session::idled, this, [this] {
     if (player_->is_playing()) return;

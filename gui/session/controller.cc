@@ -70,6 +70,7 @@ lang::Outcome Controller::run(const lang::Command& command, const std::string& l
   become_busy();
   run_->interpreter().set_look_up(&Controller::keeps_going, this);
   run_->set_progress_callback(progress_callback());
+  run_->grant(capabilities());
   lang::Outcome outcome = run_->execute(command, line);
   busy_ = false;
   return outcome;

@@ -192,6 +192,8 @@ class Controller : public scene::RunFacts {
   virtual void report_progress(std::uint64_t done, std::uint64_t all) = 0;
   virtual void add_to_history(const std::string& /*line*/) {}
   virtual void saved_to(const std::string& /*file*/) {}
+  // What the user's commands may do. An opened script or lab gets what for_opened_file() leaves of it.
+  virtual lab::Capabilities capabilities() { return lab::Capabilities::of_user(); }
   // The API server for external clients. listen() returns what to print, and poll_clients() a line for each request.
   virtual Result<std::string> listen(const lang::Listen& command, lang::Interpreter& run) = 0;
   virtual std::vector<std::string> poll_clients(lang::Interpreter& /*run*/) { return {}; }

@@ -140,6 +140,7 @@ Result<void> Controller::open_lab(const std::string& path, Stepping stepping,
   auto lesson = std::make_unique<Lesson>(Lesson{.course = std::move(*course)});
   lesson->record = std::move(*given);
   lesson->course.set_look_up(&Controller::keeps_going, this);
+  lesson->course.grant_script(capabilities().for_opened_file());
   const bool is_script = lab->source.ends_with(".crank");
   lesson->stepping = is_script ? Stepping::Script : stepping;
   std::string trouble;
@@ -212,6 +213,7 @@ std::string Controller::work_words() const {
 // Runs the line in a new session, so that the current run is replaced only if it succeeds.
 Result<lang::Outcome> Controller::take_over(const std::string& line, std::uint32_t members) {
   auto run = std::make_unique<lab::FileSession>();
+  run->grant(capabilities());
   lang::Cluster new_world;
   new_world.members = members;
   const lang::Command cluster{.place = {}, .body = new_world};

@@ -13,6 +13,7 @@ namespace orrery::lab {
 
 inline sim::Timeline played(std::initializer_list<std::string> lines) {
   FileSession session;
+  session.grant(Capabilities::of_user());
   for (const std::string& line : lines) {
     const auto command = lang::parse_command_text("test", line);
     EXPECT_TRUE(command) << line;

@@ -34,6 +34,7 @@ class BesideTheScript : public testing::Test {
   std::string play(const std::string& name) {
     auto play = Play::open((folder_ / name).string());
     if (!play) return play.error().detail;
+    play->session().grant(Capabilities::of_user());
     std::optional<Error> error;
     printed_.clear();
     while (!play->done()) {

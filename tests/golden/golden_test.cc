@@ -41,6 +41,7 @@ TEST_P(Golden, PrintsWhatStandsInTheFile) {
   go_to_fresh_folder();
   auto play = Play::open(kFolder + "/" + GetParam());
   ASSERT_TRUE(play) << play.error().detail;
+  play->session().grant(Capabilities::of_user());
   play->session().set_strict(true);
   while (!play->done()) {
     const LabScene scene = play->next();

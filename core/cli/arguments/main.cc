@@ -16,6 +16,7 @@
 #include "cli/files/file_commands.h"
 #include "cli/fuzz/fuzz.h"
 #include "cli/print.h"
+#include "cli/trust.h"
 #include "net/etcd/etcd.h"
 #include "script/language/command.h"
 
@@ -48,6 +49,7 @@ void add_play(ProgramCommands& all) {
       ->add_flag("--rewrite", options.rewrite,
                  "Replace the script's expected output with the actual output")
       ->excludes(part);
+  command->add_flag("--trust", options.trust, kTrustHelp);
   command->footer("example: orrery play labs/01-first-watch --save first.orrery");
 }
 
@@ -107,7 +109,8 @@ void add_ask(ProgramCommands& all) {
 
 void add_console(ProgramCommands& all) {
   const auto [command, options] = all.add("console", console, "Start the interactive console");
-  command->add_option("WHAT", options, "A script, lab or saved run (*.orrery) to start from");
+  command->add_option("WHAT", options.what, "A script, lab or saved run (*.orrery) to start from");
+  command->add_flag("--trust", options.trust, kTrustHelp);
   command->footer(
       "example: orrery console labs/01-first-watch\n"
       "         echo 'put hello world1' | orrery console");
@@ -143,6 +146,7 @@ void add_sweep(ProgramCommands& all) {
   command->add_option("--from", options.from, "First step to crash at");
   command->add_option("--every", options.every, "Number of steps between crash points");
   command->add_flag("--json", options.json, "Print one JSON object per finding");
+  command->add_flag("--trust", options.trust, kTrustHelp);
   command->footer("example: orrery sweep tests/golden/storage/sweep.crank --every 10");
 }
 
@@ -191,6 +195,7 @@ void add_share(ProgramCommands& all) {
   command->add_flag(
       "--anonymize,--without-values", options.without_values,
       "Replace keys, values and names with pseudonyms of the same length and sort order");
+  command->add_flag("--trust", options.trust, kTrustHelp);
   command->footer("example: orrery share found/RevMonotone-seed1.orrery");
 }
 

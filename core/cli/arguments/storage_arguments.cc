@@ -2,6 +2,7 @@
 #include "cli/arguments/program_commands.h"
 #include "cli/files/file_commands.h"
 #include "cli/storage_commands.h"
+#include "cli/trust.h"
 
 namespace orrery::cli {
 
@@ -27,6 +28,7 @@ void add_runs(ProgramCommands& all) {
   take->add_option("RUN", of_take.what, "A saved run (*.orrery), script or lab")->required();
   take->add_option("FORMAT", of_take.format, "One of these formats:\n" + format_list())->required();
   take->add_option("--to", of_take.to, "Output file (default: standard output)");
+  take->add_flag("--trust", of_take.trust, kTrustHelp);
   take->footer("example: orrery export first.orrery perfetto --to first.json");
 
   const auto [join, of_join] = all.add(

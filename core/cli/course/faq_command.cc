@@ -8,6 +8,7 @@
 #include "cli/print.h"
 #include "cli/repl.h"
 #include "cli/script_terminal_io.h"
+#include "cli/trust.h"
 #include "course/faq.h"
 #include "course/script_player.h"
 #include "platform/temp_directory.h"
@@ -62,6 +63,7 @@ int ask(const std::vector<std::string>& words) {
   if (!question) return stopped(question.error());
   auto play = lab::Play::open(fs::absolute(question->file));
   if (!play) return stopped(play.error());
+  play->session().grant(user_capabilities());
   const lab::Style style = terminal_style();
   out(question->text + "\n");
   {

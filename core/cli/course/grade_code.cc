@@ -246,6 +246,7 @@ int grade_program(const GradeOptions& options, const lab::Lab& lab) {
     return platform::file_exists(run) ? see_program(options, run)
                                       : no_such_run(options, whose_program(options));
   }
+  lab::remember_own_program(options.program);
   const auto grade = options.program.empty()
                          ? grade_hand_in(lab, *stage, options.files.front())
                          : lab::raft_grader::grade_program(lab, *stage, options.program);

@@ -7,6 +7,7 @@
 #include "cli/print.h"
 #include "cli/repl.h"
 #include "cli/script_terminal_io.h"
+#include "cli/trust.h"
 #include "course/grade.h"
 #include "course/lab_catalog.h"
 #include "course/lab_progress.h"
@@ -291,6 +292,7 @@ int lab(const LabOptions& options) {
   }
   auto course = lab::Course::open(options.what, worlds);
   if (!course) return stopped(course.error());
+  course->grant_script(user_capabilities());
   if (options.part > course->parts().size()) {
     return stopped({Errc::WrongUse,
                     text("{} has the parts 1 to {}", course->title(), course->parts().size())});

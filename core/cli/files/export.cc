@@ -2,6 +2,7 @@
 #include "base/text.h"
 #include "cli/files/file_commands.h"
 #include "cli/print.h"
+#include "cli/trust.h"
 #include "course/file_session.h"
 #include "course/lab_catalog.h"
 #include "course/script_player.h"
@@ -10,13 +11,15 @@
 
 namespace orrery::cli {
 
-Result<sim::Timeline> run_of(const std::string& what) {
+Result<sim::Timeline> run_of(const std::string& what, bool trust) {
   if (what.ends_with(".orrery") || what.ends_with(".html")) return lab::read_and_replay(what);
   const auto script = lab::find_script(what);
   if (!script) return fail(script.error());
   auto play = lab::Play::open(*script);
   if (!play) return fail(play.error());
+  play->session().grant(input_capabilities(trust));
   (void)play->to_end();
+  report_diverted_files(play->session());
   return play->session().interpreter().timeline();
 }
 
@@ -34,7 +37,7 @@ int export_run(const ExportOptions& options) {
     return stopped({Errc::WrongUse, text("there is no format {}; there are\n{}",
                                          quoted(options.format), format_list())});
   }
-  const auto timeline = run_of(options.what);
+  const auto timeline = run_of(options.what, options.trust);
   if (!timeline) return stopped(timeline.error());
   const std::string written = format->write(*timeline, {}).value_or("");
   if (options.to.empty()) {

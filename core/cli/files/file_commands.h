@@ -29,12 +29,13 @@ struct CheckHistoryOptions {
 int check_history(const CheckHistoryOptions& options);
 
 // Loads a saved run, or plays a script or lab to its end. The run is returned even if an expectation fails.
-Result<sim::Timeline> run_of(const std::string& what);
+Result<sim::Timeline> run_of(const std::string& what, bool trust);
 
 struct ExportOptions {
   std::string what;    // a saved run, a script or a lab
   std::string format;  // by name
   std::string to;      // a file; empty = stdout
+  bool trust = false;  // a script gets the user's capabilities
 };
 
 // Converts a run to another tool's format or to a table.
@@ -58,6 +59,7 @@ struct ShareOptions {
   std::optional<std::size_t> at = {};  // initial step; none = the most relevant one
   bool text = false;                   // text only, without the web app
   bool without_values = false;         // anonymize keys, values and names, keeping length and order
+  bool trust = false;                  // a script gets the user's capabilities
 };
 
 // Exports a run as a self-contained HTML page.

@@ -46,7 +46,7 @@ std::string empty_page() {
 }
 
 int share(const ShareOptions& options) {
-  auto timeline = run_of(options.what);
+  auto timeline = run_of(options.what, options.trust);
   if (!timeline) return stopped(timeline.error());
   if (options.at && *options.at > timeline->position()) {
     return stopped(

@@ -15,6 +15,7 @@
 #include "cli/fuzz/fuzz_seed.h"
 #include "cli/fuzz/merge_fuzz_reports.h"
 #include "cli/print.h"
+#include "course/program_gate.h"
 #include "platform/interrupt.h"
 #include "platform/terminal.h"
 #include "platform/worker_pool.h"
@@ -255,6 +256,7 @@ int fuzz_seeds(const FuzzCommand& asked) {
   if (!read) return stopped(read.error());
   seeds->first += shard->no - 1;
   seeds->stride = shard->of;
+  lab::remember_own_program(command.options.program);
   // Ctrl+C ends the campaign, and the findings so far are reported.
   const platform::Interrupt interrupt;
   Fuzz fuzz(command, *seeds);

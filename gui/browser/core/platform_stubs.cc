@@ -9,7 +9,9 @@
 #include "platform/archive/unpack.h"
 #include "platform/data_dir.h"
 #include "platform/files.h"
+#include "platform/real_path.h"
 #include "platform/sandbox/free_memory.h"
+#include "platform/temp_directory.h"
 #include "platform/user_directories.h"
 #include "tools/importer/import_cluster.h"
 #include "tools/node_runner/node_process_pool.h"
@@ -92,6 +94,17 @@ Result<disk::Disk> read_dir(const std::string& folder, Kept /*kept*/,
   if (found == browser::disks().end()) return browser::missing(folder);
   return found->second;
 }
+
+std::string real_path(const std::string& path) {
+  return path;
+}
+
+TempDirectory::TempDirectory() {
+  static int made = 0;
+  folder_ = text("temporary-{}", ++made);
+}
+
+TempDirectory::~TempDirectory() = default;
 
 std::string data_home() {
   return {};

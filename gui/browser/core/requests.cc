@@ -159,6 +159,7 @@ Json run(PageSession& session, const Json&) {
 Json play(PageSession&, const Json& question) {
   auto play = orrery::lab::Play::open(question.at("path").get<std::string>());
   if (!play) return {{"error", play.error().detail}};
+  play->session().grant(orrery::lab::Capabilities::all());
   while (!play->done()) {
     const orrery::lab::LabScene scene = play->next();
     if (scene.outcome.error) return {{"holds", false}, {"why", scene.outcome.error->detail}};

@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "base/json_string.h"
 #include "gui/qt/paint/qt_strings.h"
 #include "gui/scene/queries/labels_and_tooltips.h"
 #include "sim/replay.h"
@@ -36,6 +37,15 @@ Result<void> Session::open(const QStringList& paths, Stepping stepping) {
   std::vector<std::string> names;
   for (const QString& path : paths) names.push_back(path.toStdString());
   return Controller::open(names, stepping);
+}
+
+lab::Capabilities Session::capabilities() {
+  const auto approves = [](void* session, const std::string& program) {
+    const auto& prompt = static_cast<Session*>(session)->program_prompt_;
+    // Escapes keep line breaks and control characters from disguising the command.
+    return prompt && prompt(q(json_string(program)));
+  };
+  return lab::Capabilities::of_user({.approves = approves, .whose = this});
 }
 
 LeftLab Session::left_lab() const {

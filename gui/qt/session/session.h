@@ -73,6 +73,10 @@ class Session : public QObject, public Controller {
   bool take(const scene::Choice& choice);
   // `look_up` is called every few dozen milliseconds during long work, so that the window can process events.
   void set_look_up(std::function<void()> look_up) { look_up_ = std::move(look_up); }
+  // `prompt` asks the user whether an opened file may start this program. Without one, the answer is no.
+  void set_program_prompt(std::function<bool(const QString& program)> prompt) {
+    program_prompt_ = std::move(prompt);
+  }
   const std::vector<ConsoleLine>& console() const { return console_; }
   const QStringList& typed() const { return typed_; }
   const Why& why() const;
@@ -103,6 +107,7 @@ class Session : public QObject, public Controller {
   void report_progress(std::uint64_t done, std::uint64_t all) override;
   void add_to_history(const std::string& line) override;
   void saved_to(const std::string& file) override;
+  lab::Capabilities capabilities() override;
   Result<std::string> listen(const lang::Listen& command, lang::Interpreter& run) override {
     return server_.run_listen_command(command, run);
   }
@@ -115,6 +120,7 @@ class Session : public QObject, public Controller {
   std::vector<ConsoleLine> console_;
   QStringList typed_;
   std::function<void()> look_up_;
+  std::function<bool(const QString&)> program_prompt_;
   QElapsedTimer since_look_;
   mutable std::optional<Why> why_;
   mutable LabState converted_;  // what open_lab_ was converted from

@@ -80,6 +80,7 @@ class Player {
     const auto command = lang::parse_command_text("case", lines);
     EXPECT_TRUE(command) << command.error().detail;
     if (!command) return {};
+    session_.grant(lab::Capabilities::of_user());
     return session_.execute(*command, lang::to_text(command->body));
   }
 

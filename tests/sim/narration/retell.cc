@@ -38,6 +38,7 @@ std::string retime(const std::string& file, const Look& look) {
   go_to_a_fresh_folder();
   auto play = lab::Play::open(file);
   if (!play) return play.error().detail;
+  play->session().grant(lab::Capabilities::of_user());
   sim::Timeline last;
   while (!play->done()) {
     const lab::LabScene scene = play->next();

@@ -47,6 +47,7 @@ class FoundMember1 : public FoundMembers {
   // Does the member that is opened so have the key?
   bool has_key(const std::string& paths) const {
     FileSession session;
+    session.grant(Capabilities::of_user());
     for (const std::string& line : {"open " + paths, std::string("get key")}) {
       const auto command = lang::parse_command_text("", line);
       const lang::Outcome outcome = session.execute(*command, line);

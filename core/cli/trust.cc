@@ -1,0 +1,45 @@
+#include "cli/trust.h"
+
+#include "base/json_string.h"
+#include "base/text.h"
+#include "cli/print.h"
+#include "course/file_session.h"
+#include "platform/terminal.h"
+
+namespace orrery::cli {
+
+namespace {
+
+// The program is shown with escapes, so that control characters in it cannot disguise it.
+bool approves_on_terminal(void* /*whose*/, const std::string& program) {
+  using platform::StandardStream;
+  if (!platform::is_terminal(StandardStream::In) || !platform::is_terminal(StandardStream::Out)) {
+    return false;
+  }
+  const auto answer = platform::read_shown(
+      text("This file wants to start the program {}, which can read your files.\nStart it? [y/N] ",
+           json_string(program)));
+  return answer == "y" || answer == "Y" || answer == "yes";
+}
+
+}  // namespace
+
+lab::Capabilities user_capabilities(bool trusts_files) {
+  return trusts_files ? lab::Capabilities::all()
+                      : lab::Capabilities::of_user({.approves = approves_on_terminal});
+}
+
+lab::Capabilities input_capabilities(bool trusts_files) {
+  return trusts_files ? lab::Capabilities::all() : lab::Capabilities();
+}
+
+void report_diverted_files(const lab::FileSession& session) {
+  for (const std::string& name : session.diverted_files()) {
+    err(
+        text("orrery: {} was not written: without --trust, this command lets a script change no "
+             "files\n",
+             json_string(name)));
+  }
+}
+
+}  // namespace orrery::cli

@@ -1,0 +1,23 @@
+// Decides which capabilities the subcommands grant, and implements their --trust flag and their question to the user.
+#pragma once
+
+#include "course/capabilities.h"
+
+namespace orrery::lab {
+class FileSession;  // course/file_session.h
+}
+
+namespace orrery::cli {
+
+inline constexpr const char* kTrustHelp =
+    "Let opened files start programs, read and write files, and listen, without asking";
+
+// For typed commands and played scripts. A terminal is asked before a loaded run starts its program.
+lab::Capabilities user_capabilities(bool trusts_files = false);
+// For a script that is only input, as to `export`.
+lab::Capabilities input_capabilities(bool trusts_files);
+
+// Tells the user which files a script did not get to write.
+void report_diverted_files(const lab::FileSession& session);
+
+}  // namespace orrery::cli

@@ -1,0 +1,98 @@
+#include "course/program_gate.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "base/json_string.h"
+#include "base/strings/split.h"
+#include "base/text.h"
+#include "platform/files.h"
+#include "platform/real_path.h"
+#include "platform/user_directories.h"
+
+namespace orrery::lab {
+
+namespace {
+
+std::string own_programs_file() {
+  const std::string home = platform::data_home();
+  return home.empty() ? "" : home + "/orrery/own-programs";
+}
+
+// `python3 node.py` is another program in a directory that came with a received run. `python3 /home/me/node.py` is not.
+bool depends_on_directory(const std::string& program) {
+  bool is_first = true;
+  for (const std::string_view word : words_in(program, " \t'\"")) {
+    const bool is_in_path = std::exchange(is_first, false) && word.find('/') == word.npos;
+    if (!is_in_path && !word.starts_with('/')) return true;
+  }
+  return false;
+}
+
+std::string own_programs_line(const std::string& program) {
+  const std::string directory = depends_on_directory(program) ? platform::real_path(".") : "";
+  return text("[{}, {}]\n", json_string(directory), json_string(program));
+}
+
+bool is_own_program(const std::string& program) {
+  const std::string known = "\n" + platform::read_file(own_programs_file()).value_or("");
+  return known.find("\n" + own_programs_line(program)) != std::string::npos;
+}
+
+}  // namespace
+
+void remember_own_program(const std::string& program) {
+  const std::string file = own_programs_file();
+  if (file.empty() || program.empty() || is_own_program(program)) return;
+  (void)platform::make_folder(platform::folder_of(file));
+  (void)platform::write_file(file,
+                             platform::read_file(file).value_or("") + own_programs_line(program),
+                             {.is_private = true, .is_synced = false});
+}
+
+sim::Programs ProgramGate::programs() {
+  const auto answer = [](void* whose, const sim::World& world,
+                         std::uint32_t member) -> Result<sim::Reply> {
+    auto& gate = *static_cast<ProgramGate*>(whose);
+    const auto admitted = gate.admit(world.config().program);
+    return admitted ? gate.pool_.programs().ask(world, member) : fail(admitted.error());
+  };
+  return {.answer = answer, .whose = this};
+}
+
+void ProgramGate::begin_command(const Capabilities& capabilities, std::string program) {
+  capabilities_ = capabilities;
+  program_before_ = std::move(program);
+  is_in_command_ = true;
+}
+
+void ProgramGate::end_command() {
+  is_in_command_ = false;
+  was_declined_ = false;
+}
+
+Result<void> ProgramGate::admit(const std::string& program) {
+  using Programs = Capabilities::Programs;
+  const Programs level = capabilities_.programs;
+  if (level != Programs::None && admitted_.contains(program)) return {};
+  // Within the interpreter only `cluster` changes the program, even if it is nested in `quietly` or `repeat`.
+  const bool is_named = level >= Programs::Named && is_in_command_ && program != program_before_;
+  if (is_named) remember_own_program(program);
+  bool is_admitted = is_named || level == Programs::Any;
+  if (!is_admitted && level != Programs::None && !was_declined_) {
+    const ProgramPrompt& prompt = capabilities_.prompt;
+    is_admitted = is_own_program(program) ||
+                  (prompt.approves != nullptr && prompt.approves(prompt.whose, program));
+    was_declined_ = !is_admitted;
+  }
+  if (is_admitted) {
+    admitted_.insert(program);
+    return {};
+  }
+  return fail(Errc::WrongUse,
+              text("the program {} was not started, because it comes from a file. If you trust the "
+                   "file, use --trust",
+                   json_string(program)));
+}
+
+}  // namespace orrery::lab

@@ -1,0 +1,38 @@
+// ProgramGate stands between a session's interpreter and the processes of its external nodes, and lets only those
+// programs start that the capabilities allow. A saved run names its program, so without the gate the first new step in
+// a received run would execute a stranger's command line.
+#pragma once
+
+#include <set>
+#include <string>
+
+#include "course/capabilities.h"
+#include "tools/node_runner/node_process_pool.h"
+
+namespace orrery::lab {
+
+class ProgramGate {
+ public:
+  // Valid as long as the gate is.
+  sim::Programs programs();
+
+  // Brackets one command. `program` is the one that the run has before it, and is empty if the command replaces the run.
+  void begin_command(const Capabilities& capabilities, std::string program);
+  void end_command();
+
+ private:
+  Result<void> admit(const std::string& program);
+
+  programs::NodeProcessPool pool_;
+  Capabilities capabilities_;
+  bool is_in_command_ = false;
+  bool was_declined_ = false;  // so that one command asks once
+  std::string program_before_;
+  std::set<std::string> admitted_;
+};
+
+// Notes in the user's data directory that they have started this program in the working directory, so that their own
+// saved runs continue without a question. A failure only costs that question, so it is not reported.
+void remember_own_program(const std::string& program);
+
+}  // namespace orrery::lab

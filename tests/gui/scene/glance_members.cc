@@ -114,8 +114,8 @@ void hear_card(const Item& item, Statements& said) {
   said.say("card", parts[0] + " commit", part(item.name, ", commit index ", ","));
 }
 
-// "entry 5 in n3's memory and on its disk, term 2", "entry 5 in n3's log file: a crash leaves it, term 2",
-// "revision 4: hello = world1, in n3's file: a crash leaves it"
+// "entry 5 in n3's memory and on its disk, term 2", "entry 5 in n3's log file, which survives a crash, term 2",
+// "revision 4: hello = world1, in n3's backend file, which survives a crash"
 void hear_storage(const Item& item, std::uint32_t no, Statements& said) {
   const std::string who = text("n{}", no);
   if (item.ref.kind == Ref::Kind::Revision) {

@@ -56,7 +56,7 @@ void judge(Round& round, const MonitorOptions& options) {
     const auto behind = static_cast<std::int64_t>(newest - one.applied);
     one.late_rounds = behind > options.tolerance ? one.late_rounds + 1 : 0;
     if (one.late_rounds >= options.rounds) {
-      round.alerts.push_back(text("{} is {} entries behind, {} rounds in a row", one.endpoint,
+      round.alerts.push_back(text("{} is {} entries behind, for {} checks in a row", one.endpoint,
                                   behind, one.late_rounds));
     }
     for (std::size_t j = 0; j < i; ++j) {
@@ -90,20 +90,20 @@ std::string table_of(const Round& round) {
 
 std::string metrics_of(const Round& round) {
   std::string out;
-  add_gauge(out, "orrery_monitor_up", "Whether the endpoint has answered.");
+  add_gauge(out, "orrery_monitor_up", "Whether the endpoint responded.");
   for (const MemberSample& one : round.samples) {
     out += text("orrery_monitor_up{{endpoint=\"{}\"}} {}\n", one.endpoint,
                 one.trouble.empty() ? 1 : 0);
   }
-  add_gauge(out, "orrery_monitor_revision", "The newest revision of the endpoint.");
+  add_gauge(out, "orrery_monitor_revision", "The current revision of the endpoint.");
   for (const MemberSample& one : round.samples) {
     out += text("orrery_monitor_revision{{endpoint=\"{}\"}} {}\n", one.endpoint, one.revision);
   }
-  add_gauge(out, "orrery_monitor_keys", "The number of its keys.");
+  add_gauge(out, "orrery_monitor_keys", "The number of keys on the endpoint.");
   for (const MemberSample& one : round.samples) {
     out += text("orrery_monitor_keys{{endpoint=\"{}\"}} {}\n", one.endpoint, one.keys);
   }
-  add_gauge(out, "orrery_monitor_auth_revision", "The number of its changes to users and roles.");
+  add_gauge(out, "orrery_monitor_auth_revision", "The auth revision of the endpoint.");
   for (const MemberSample& one : round.samples) {
     if (!one.auth_revision) continue;
     out += text("orrery_monitor_auth_revision{{endpoint=\"{}\"}} {}\n", one.endpoint,
@@ -125,10 +125,13 @@ int status_of_round(const Round& round) {
 std::string verdict_of(const Round& round) {
   const std::size_t all = round.samples.size();
   if (round.diverged) return "They differ.\n";
-  if (is_whole(round)) return all == 1 ? "There is only one to ask.\n" : "They agree.\n";
-  if (round.compared < 2) return text("None of the {} could be compared.\n", all);
-  return text("{} of {} could be compared, and agree; of the others nothing is known.\n",
-              round.compared, all);
+  if (is_whole(round))
+    return all == 1 ? "Only one endpoint was given, so there is nothing to compare.\n"
+                    : "They agree.\n";
+  if (round.compared < 2) return text("None of the {} members could be compared.\n", all);
+  return text(
+      "{} of {} members could be compared, and they agree; the others could not be checked.\n",
+      round.compared, all);
 }
 
 }  // namespace orrery::cli

@@ -26,7 +26,7 @@ void show(const lab::SweepFinding& finding, bool json) {
 }  // namespace
 
 int sweep(const SweepCommand& options) {
-  if (options.every == 0) return stopped({Errc::WrongUse, "--every wants 1 or more"});
+  if (options.every == 0) return stopped({Errc::WrongUse, "--every must be at least 1"});
   const auto file = lab::find_script(options.what);
   auto play = file ? lab::Play::open(*file) : fail(file.error());
   if (!play) return stopped(play.error());

@@ -133,7 +133,7 @@ std::string Conversation::poll_server() {
 bool Conversation::take_typed(const std::string& line) {
   if (line.size() > platform::kLongestLine) {
     status_ = stopped(Error{.code = Errc::WrongUse,
-                            .detail = text("line {} is longer than {} bytes, which is the most",
+                            .detail = text("line {} is longer than the limit of {} bytes",
                                            number_ + 1, platform::kLongestLine)});
     return true;
   }

@@ -31,9 +31,11 @@ Heard hear(platform::Console& reader, const lang::Ask& ask) {
     const std::string words = line->substr(begin, line->find_last_not_of(' ') + 1 - begin);
     if (is_command(words, "quit")) return {.answer = {}, .quits = true};
     if (is_answer(ask, words)) return {.answer = words};
-    out(text("  Expected {}. Enter goes on without, `quit` ends; other commands come later.\n",
+    out(
+        text("  Expected {}. Press Enter to skip the question, or type `quit`; other commands work "
+             "after the question.\n",
              ask.sought.empty() ? text("a number from 1 to {}", ask.choices.size())
-                                : "what the question asks for"));
+                                : "the value that the question asks for"));
   }
   return {};
 }

@@ -20,7 +20,8 @@ constexpr std::uint32_t kMostMembers = 9;
 
 Result<void> check_reach(const ServeOptions& options) {
   if (options.members < 1 || options.members > kMostMembers) {
-    return fail(Errc::WrongUse, text("--members {}: from 1 to {}", options.members, kMostMembers));
+    return fail(Errc::WrongUse, text("--members {}: expected a number from 1 to {}",
+                                     options.members, kMostMembers));
   }
   if (!etcd::is_loopback(options.host) && !options.listen_any) {
     return fail(Errc::WrongUse, text("--listen-host {}: anyone who can reach that address could "
@@ -75,12 +76,15 @@ int save(const net::LiveWorld& live, const std::string& file) {
 // Links and disks have latency here, so that there are steps to take.
 int serve_paused(const ServeOptions& options, const net::LiveServerOptions& wanted) {
   if (!options.tls.empty()) {
-    return stopped(Error{.code = Errc::WrongUse, .detail = "--cert-file: not with --paused"});
+    return stopped(
+        Error{.code = Errc::WrongUse, .detail = "--cert-file cannot be combined with --paused"});
   }
   if (!options.data_dir.empty()) {
-    return stopped(Error{.code = Errc::WrongUse,
-                         .detail = "--data-dir: a paused world can go back, files cannot; the "
-                                   "console's `eject` and `load` write and read them"});
+    return stopped(
+        Error{.code = Errc::WrongUse,
+              .detail = "--data-dir cannot be combined with --paused, because files cannot follow "
+                        "when the simulation steps back; use the console's `eject` and `load` to "
+                        "write and read data directories"});
   }
   sim::WorldConfig config = wanted.config;
   config.settings = server::Settings();
@@ -128,8 +132,8 @@ int serve(const ServeOptions& options) {
   if (options.paused) return serve_paused(options, *wanted);
   etcd::hold_back_signals();
   wanted->grpc.on_full = [] {
-    err("orrery: so many clients are connected that no more are let in; `ulimit -n` says how many "
-        "files and connections the system allows\n");
+    err("orrery: too many clients are connected, so new connections are refused; raise the limit "
+        "on open files with `ulimit -n`\n");
   };
   auto api_server = net::LiveServer::open(*wanted);
   if (!api_server) return stopped(api_server.error());

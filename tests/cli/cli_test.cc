@@ -60,8 +60,9 @@ TEST(Program, SavesEqualFilesAndNamesAnAlteredLine) {
   const Ran refused = orrery("replay " + b);
 
   EXPECT_EQ(refused.status, 1);
-  EXPECT_NE(refused.err.find(
-                text("{}:{}:3: the run departs here, at \"c1 put hello worldX\"", b, number)),
+  EXPECT_NE(refused.err.find(text(
+                "{}:{}:3: the replay diverges from the saved run here, at \"c1 put hello worldX\"",
+                b, number)),
             std::string::npos)
       << refused.err;
   EXPECT_EQ(refused.out, "");
@@ -213,7 +214,7 @@ TEST(Program, HuntsInPartsAreSummedUp) {
   ASSERT_TRUE(bytes);
   ASSERT_TRUE(platform::write_file(two, bytes->substr(0, bytes->size() - 9)));
   const Ran cut = orrery("hunt --merge " + one + " " + two);
-  EXPECT_NE(cut.err.find("was cut short"), std::string::npos) << cut.err;
+  EXPECT_NE(cut.err.find("is truncated"), std::string::npos) << cut.err;
   EXPECT_NE(cut.status, 2);
 }
 

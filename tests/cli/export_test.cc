@@ -185,7 +185,7 @@ TEST(Export, ThePictureIsWellFormed) {
 TEST(Export, AFormatThatIsNoneIsAnsweredWithTheList) {
   const Ran ran = orrery("export labs/01-first-watch pdf");
   EXPECT_EQ(ran.status, 2);
-  EXPECT_THAT(ran.err, HasSubstr("there is no format \"pdf\"; there are\nshiviz: "));
+  EXPECT_THAT(ran.err, HasSubstr("unknown format \"pdf\"; the formats are:\nshiviz: "));
 }
 
 }  // namespace

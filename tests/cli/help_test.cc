@@ -100,7 +100,8 @@ TEST(OldSpellings, AreListedByHelpAllButNotByHelp) {
                             orrery("lab --help").out + orrery("share --help").out;
 
   for (const char* old : {"hunt", "quirks", "hand-out", "--quirk", "--claim", "--breaks",
-                          "--patience", "--without-values"}) {
+                          "--patience", "--without-values", "favours", "--view engine",
+                          "--layout hunt", "limit deeds", "--deeds"}) {
     EXPECT_NE(all.find(text(" {} ", old)), std::string::npos) << old;
     EXPECT_EQ(usual.find(old), std::string::npos) << old;
   }

@@ -37,7 +37,7 @@ TEST(LabProgram, HandsOverTheCrankInAnyPart) {
                             "the past\n"))
         << ran.out;
     EXPECT_NE(ran.out.find("\n3\n"), std::string::npos);
-    EXPECT_NE(ran.out.find("That was one possible solution."), std::string::npos);
+    EXPECT_NE(ran.out.find("That was one solution."), std::string::npos);
     EXPECT_NE(ran.out.find("Done: this is what the task asks for. `continue` goes on."),
               std::string::npos);
     EXPECT_NE(ran.out.find("Part 4 of 4: the same watch, live"), std::string::npos);
@@ -123,7 +123,7 @@ TEST(LabProgram, TaskAloneRepeatsTheTaskWithItsFirstNumbers) {
   const std::string words = ran.out.substr(first, ran.out.find("\n\n", first) - first);
   EXPECT_NE(ran.out.find(words, first + 1), std::string::npos) << ran.out;
   EXPECT_EQ(orrery("console", "task\n").err,
-            "orrery: console:1:1: there is no task here; labs have them\n");
+            "orrery: console:1:1: there is no current task; tasks exist only in labs\n");
 }
 
 TEST(LabProgram, AQuestionSaysWhatItExpectsAndCanBeLeft) {
@@ -187,7 +187,7 @@ TEST(LabProgram, CtrlCStopsWhatRunsAndKeepsTheRun) {
   terminal.press('\x03');
   EXPECT_TRUE(terminal.shows("> "));
   terminal.type("expect rev(n1) == 77");
-  EXPECT_TRUE(terminal.shows("it does not hold that"));
+  EXPECT_TRUE(terminal.shows("expectation failed:"));
   terminal.type("get hello");
   EXPECT_TRUE(terminal.shows("world1"));
   terminal.type("quit");

@@ -20,7 +20,7 @@ TEST(MonitorProgram, AMemberWithoutConnectionLeavesTheTableWhole) {
   const Ran ran = orrery("monitor --once --endpoints " + up.endpoints() + "," + gone);
 
   EXPECT_EQ(ran.status, 3) << ran.err;
-  EXPECT_NE(ran.err.find("None of the 2 could be compared."), std::string::npos) << ran.err;
+  EXPECT_NE(ran.err.find("None of the 2 members could be compared."), std::string::npos) << ran.err;
   const std::size_t row = ran.out.find(gone);
   ASSERT_NE(row, std::string::npos) << ran.out;
   EXPECT_NE(ran.out.find("no connection", row), std::string::npos) << ran.out;

@@ -59,7 +59,7 @@ TEST_F(OddFiles, ALineThatHasNoEndIsRefusedWhenItIsTooLong) {
   const Ran ran = orrery("console", std::string(20'000'000, 'a'));
 
   EXPECT_NE(ran.status, 0);
-  EXPECT_EQ(ran.err, "orrery: line 1 is longer than 10000000 bytes, which is the most\n");
+  EXPECT_EQ(ran.err, "orrery: line 1 is longer than the limit of 10000000 bytes\n");
 }
 
 TEST_F(OddFiles, ATextIsNoSnapshot) {
@@ -93,7 +93,7 @@ TEST_F(OddFiles, WhatIsTooLongIsRefusedBeforeItIsRead) {
   }
   const Ran script = orrery("play " + file("b.crank", std::string(10'000'001, '\n')));
   EXPECT_EQ(script.status, 2);
-  EXPECT_THAT(script.err, EndsWith(": longer than 10 MB, the most that a script may have\n"));
+  EXPECT_THAT(script.err, EndsWith(": the script is larger than the limit of 10 MB\n"));
   const auto page = platform::read_file(std::string(ORRERY_SOURCE_DIR) + "/docs/diagnose.md");
   EXPECT_THAT(page.value_or(""),
               HasSubstr(text("histories | {} MB |", platform::kMostRead / 1'000'000)));

@@ -107,11 +107,11 @@ TEST(Pages, UsersAndRolesRuleWhoReads) {
 TEST(Pages, AnOperatorLooksAtTheClusterFirst) {
   hold({{"etcdctl --endpoints=$ENDPOINTS endpoint health", "127.0.0.1:2379 is healthy"},
         {"etcdctl --write-out=table --endpoints=$ENDPOINTS endpoint status", "RAFT APPLIED INDEX"},
-        {"+------------------+------------------+", "taken for"},
+        {"+------------------+------------------+", "ignored as pasted"},
         {"etcdctl --cluster endpoint hashkv  --write-out=table", "|    HASH    |"},
         {"HOST_1=10.240.0.17\nHOST_2=10.240.0.18 # the second\nHOST_3=10.240.0.19", ""},
         {"etcdctl --endpoints=$HOST_1:2379,$HOST_2:2379,$HOST_3:2379 member list",
-         "10.240.0.19:2379 stands for n3"},
+         "10.240.0.19:2379 is treated as n3"},
         {"MEMBER_ID=278c654c9a6dfd3b", ""},
         {"etcdctl --endpoints=${HOST_1}:2379,${HOST_2}:2379,${HOST_3}:2379 \\\n"
          "\tmember remove ${MEMBER_ID}",
@@ -121,7 +121,7 @@ TEST(Pages, AnOperatorLooksAtTheClusterFirst) {
          "\t--peer-urls=http://${HOST_4}:2380",
          "added to cluster"},
         {"etcd --data-dir=data.etcd --name n1 \\\n\t--initial-cluster n1=http://10.0.0.1:2380",
-         "run already"},
+         "already running"},
         {"$ rev=$(ETCDCTL_API=3 etcdctl --endpoints=:2379 endpoint status --write-out=\"json\" | "
          "egrep -o '\"revision\":[0-9]*' | egrep -o '[0-9].*')",
          ""},

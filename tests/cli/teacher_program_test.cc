@@ -31,7 +31,7 @@ TEST_F(Teacher, AHandOutIsALabForItsStudent) {
   const Ran ran = orrery("lab " + folder_ + "/given --part 2", "show me\nquit\n");
   EXPECT_EQ(ran.status, 0) << ran.err;
   EXPECT_NE(ran.out.find("Task: "), std::string::npos) << ran.out;
-  EXPECT_NE(ran.out.find("it shows no way"), std::string::npos) << ran.out;
+  EXPECT_NE(ran.out.find("contains no solution"), std::string::npos) << ran.out;
   ASSERT_EQ(orrery("lab hand-out timed-out " + folder_ + "/given.zip").status, 0);
   EXPECT_EQ(platform::read_file(folder_ + "/given.zip").value_or("").substr(0, 2), "PK");
 }
@@ -99,7 +99,7 @@ TEST_F(Teacher, AClassThatWroteAFunctionIsGradedForItToo) {
   EXPECT_NE(ran.out.find("9/9"), std::string::npos) << ran.out;
   const std::string csv = platform::read_file(folder_ + "/1.csv").value_or("");
   EXPECT_NE(csv.find(",part 3 typed,search.cc,of,"), std::string::npos) << csv;
-  EXPECT_NE(csv.find("It was not handed in."), std::string::npos) << csv;
+  EXPECT_NE(csv.find("No submission was received."), std::string::npos) << csv;
   EXPECT_NE(csv.find("It is as it was handed out. Nothing is written in it yet."),
             std::string::npos)
       << csv;

@@ -206,7 +206,7 @@ TEST(Gradebook, OfOtherFilesHasOneColumnThatSaysWhose) {
 TEST(Gradebook, OfCanvasHasOnlyWhoHasPoints) {
   std::vector<CohortRow> rows{row("smithanna", "anna@example.org", 2, ""),
                               row("ben", "4711", 3, ""), row("carla", "", 3, "")};
-  rows[2].trouble = "nothing in it could be graded";
+  rows[2].trouble = "the submission contains nothing that can be graded";
   const std::vector<Owner> owners{*owner_of("smithanna_12_345_a.json"), {.name = "ben"}, {}};
   const Gradebook book = canvas_gradebook("Lab 1: the first watch", rows, owners);
   EXPECT_EQ(book.csv,
@@ -214,7 +214,8 @@ TEST(Gradebook, OfCanvasHasOnlyWhoHasPoints) {
             "    Points Possible,,,,,3\r\n"
             "\"smithanna\",12,,\"anna@example.org\",,2\r\n"
             "\"ben\",,\"4711\",,,3\r\n");
-  EXPECT_EQ(book.left_out, std::vector<std::string>{"carla: nothing in it could be graded"});
+  EXPECT_EQ(book.left_out,
+            std::vector<std::string>{"carla: the submission contains nothing that can be graded"});
 }
 
 TEST(Copies, ArePairsThatShareWhatFewOthersHaveTyped) {

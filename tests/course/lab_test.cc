@@ -138,7 +138,7 @@ TEST(Play, EndsAtTheFirstErrorWithItsPlace) {
   const Told told = tell(play);
 
   ASSERT_TRUE(told.error);
-  EXPECT_EQ(told.error->detail, "t.crank:3:1: it does not hold that n1.rev == 9: 1 against 9");
+  EXPECT_EQ(told.error->detail, "t.crank:3:1: expectation failed: n1.rev == 9: 1 against 9");
   EXPECT_EQ(told.output, "");
 }
 

@@ -71,7 +71,7 @@ TEST_F(BesideTheScript, IncludeDoesAnotherScriptsLinesHere) {
   EXPECT_EQ(printed_, "OK\nOK\n");
 
   write("scripts/more/keys.crank", "put b 2\nexpect n1.keys == 9\n");
-  EXPECT_NE(play("scripts/main.crank").find("more/keys.crank:2:1: it does not hold that"),
+  EXPECT_NE(play("scripts/main.crank").find("more/keys.crank:2:1: expectation failed:"),
             std::string::npos);
   write("scripts/main.crank", "include main.crank\n");
   EXPECT_NE(play("scripts/main.crank").find("does one of them include itself?"), std::string::npos);

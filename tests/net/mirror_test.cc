@@ -140,7 +140,7 @@ TEST_F(MirroredByStock, AKnownBugThatTheClusterHasIsADifferenceUnlessTheModelHas
 
     EXPECT_EQ(ran.status, has_it ? 0 : 1) << ran.words;
     if (has_it) continue;
-    EXPECT_NE(ran.words.find("   7 watch a --rev=3 (2 line(s) heard)\n     DIFFERS\n"),
+    EXPECT_NE(ran.words.find("   7 watch a --rev=3 (2 line(s) received)\n     DIFFERS\n"),
               std::string::npos)
         << ran.words;
     EXPECT_NE(ran.words.find("! events: type: DELETE"), std::string::npos) << ran.words;
@@ -209,9 +209,9 @@ TEST_F(Mirrored, EventsAreComparedInTheirOrderWhenAWatchEnds) {
              serving.endpoints());
 
   EXPECT_EQ(ran.status, 0) << ran.words;
-  EXPECT_NE(ran.words.find("(5 line(s) heard)"), std::string::npos) << ran.words;
-  EXPECT_NE(ran.words.find("(6 line(s) heard)"), std::string::npos) << ran.words;
-  EXPECT_NE(ran.words.find("--name=w3 (1 line(s) heard)"), std::string::npos) << ran.words;
+  EXPECT_NE(ran.words.find("(5 line(s) received)"), std::string::npos) << ran.words;
+  EXPECT_NE(ran.words.find("(6 line(s) received)"), std::string::npos) << ran.words;
+  EXPECT_NE(ran.words.find("--name=w3 (1 line(s) received)"), std::string::npos) << ran.words;
 }
 
 TEST_F(Mirrored, AClusterThatHoldsOtherDataDiffersWithTheLineAndBothSides) {
@@ -236,8 +236,9 @@ TEST_F(Mirrored, WhatIsNoClientsCommandIsNamedAndLeftOutOnBothSides) {
 
   EXPECT_EQ(ran.status, 0) << ran.words;
   for (const char* line :
-       {"   4 crash n1\n     left out: no client's command", "   5 cut n2->n3\n     left out",
-        "   8 print n1.rev\n     left out: it only looks",
+       {"   4 crash n1\n     left out: it is not a client command",
+        "   5 cut n2->n3\n     left out",
+        "   8 print n1.rev\n     left out: it only inspects the simulation",
         "   9 cluster 1\n     left out: a live cluster cannot be reset",
         "3 answer(s) and watch(es) compared, 0 differ(s), 6 command(s) left out"}) {
     EXPECT_NE(ran.words.find(line), std::string::npos) << line << " in\n" << ran.words;

@@ -27,10 +27,20 @@ constexpr std::array kOldSpellings{
     OldSpelling{"orrery fuzz", "--claim", "--invariant"},
     OldSpelling{"orrery fuzz", "--breaks", "--violates"},
     OldSpelling{"orrery fuzz", "--patience", "--time-limit"},
+    OldSpelling{"orrery fuzz --only", "cuts", "partitions"},
+    OldSpelling{"orrery fuzz --only", "stalls", "pauses"},
+    OldSpelling{"orrery fuzz --only", "favours", "priorities"},
     OldSpelling{"orrery share", "--without-values", "--anonymize"},
     OldSpelling{"orrery-gui", "--room", "--disk-quota"},
+    OldSpelling{"orrery-gui", "--view engine", "--view debugger"},
+    OldSpelling{"orrery-gui", "--layout hunt", "--layout diagnosis"},
     OldSpelling{"(script)", "claims", "invariants"},
     OldSpelling{"(script)", "door open", "listen"},
+    OldSpelling{"(script)", "door here", "listen here"},
+    OldSpelling{"(script)", "door close", "listen close"},
+    OldSpelling{"(script)", "forget N", "delete N"},
+    OldSpelling{"(script)", "limit deeds", "limit operations"},
+    OldSpelling{"(script) monkey", "--deeds", "--operations"},
     OldSpelling{"(script) cluster, restart", "--quirk", "--bug"},
     OldSpelling{"(expression)", "quirks", "bugs"},
     OldSpelling{"(expression)", "consistent", "consistent_index"},
@@ -69,7 +79,8 @@ class HelpFormatter : public CLI::Formatter {
 
 void set_up_help(CLI::App& app) {
   app.formatter(std::make_shared<HelpFormatter>());
-  app.set_help_all_flag("--help-all", "Print this help and the old spellings that still work");
+  app.set_help_all_flag("--help-all",
+                        "Print this help and the old command and option names that still work");
 }
 
 // completion.bash finds the subcommands under the headings that end in "commands".

@@ -9,23 +9,27 @@ void add_lab_commands(ProgramCommands& all) {
       all.add("lab", lab, "Work through a lab interactively, or list the labs");
   command->add_option("WHAT", options.what,
                       "A lab's number, name or directory, or a *.crank script");
-  command->add_option("--part", options.part, "Part to start at (default: the first)")
+  command
+      ->add_option("--part", options.part,
+                   "Number of the lab part to start at (default: the first)")
       ->check(CLI::PositiveNumber);
   command->add_option("--save", options.save, "Save the run to this file on exit");
   command->add_option("--record", options.record,
                       "Record your commands in this file for `orrery grade` (terminal sessions are "
                       "always recorded)");
   command->add_option("--step", options.step,
-                      "Replay this part from the record and go to this step");
-  command->add_option("--attempt", options.attempt,
-                      "With --step: the attempt to replay (default: the latest)");
+                      "Replay the selected lab part from your record and stop at this step");
+  command->add_option(
+      "--attempt", options.attempt,
+      "With --step: which of your recorded attempts to replay (default: the latest)");
   command->add_option("--student", options.student,
-                      "Your student ID, which selects your variant of the same tasks");
+                      "Your student ID, which selects your personal variant of the lab's tasks");
   command->footer("example: orrery lab first-watch --part 3");
 
-  const auto [check, checked] =
-      all.add("check", check_labs, "Validate labs with their reference solutions and wrong answers",
-              command);
+  const auto [check, checked] = all.add(
+      "check", check_labs,
+      "Check that labs give full points to their reference solutions and not to wrong answers",
+      command);
   check->add_option("LAB", checked.labs, "Lab numbers, names or directories (default: all labs)");
   check->add_flag("--all", checked.all, "Check all labs");
   check->footer("example: orrery lab check 1");
@@ -40,10 +44,10 @@ void add_lab_commands(ProgramCommands& all) {
   give->alias("hand-out");
   give->add_option("LAB", given.what, "A lab's number, name or directory")->required();
   give->add_option("TO", given.to, "Output directory or *.zip file")->required();
-  give->add_option("--student", given.student, "Use this student's variant");
+  give->add_option("--student", given.student, "Write the variant of the lab for this student ID");
   give->add_option("--for", given.language,
-                   "For lab 21: write a minimal node and instructions in this language (python, "
-                   "go, rust, java, javascript, cpp)");
+                   "For lab 21: write a minimal Raft node and instructions in this language "
+                   "(python, go, rust, java, javascript, cpp)");
   give->footer(
       "example: orrery lab starter 1 for-students.zip\n         orrery lab starter 21 mine --for "
       "python");

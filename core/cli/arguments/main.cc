@@ -25,8 +25,8 @@ namespace orrery::cli {
 namespace {
 
 constexpr const char* kStatus =
-    "Exit status: 0 success; 1 a check failed; 2 usage error or unreadable input; 3 the budget ran "
-    "out.";
+    "Exit status: 0 success; 1 a check failed; 2 usage error or unreadable input; 3 a step or time "
+    "limit was reached.";
 
 void add_play(ProgramCommands& all) {
   const auto [command, options] =
@@ -43,7 +43,9 @@ void add_play(ProgramCommands& all) {
   command->add_flag("--json", options.json, "Print one JSON object per line")->excludes(part);
   command->add_flag("--quiet", options.quiet, "Print only client output")->excludes(part);
   command
-      ->add_flag("--strict", options.strict, "Fail even if expected output differs only in prose")
+      ->add_flag("--strict", options.strict,
+                 "Fail even if the output differs from the expected output only in the wording of "
+                 "narration, help or errors")
       ->excludes(part);
   command
       ->add_flag("--rewrite", options.rewrite,
@@ -79,19 +81,19 @@ void add_grade(ProgramCommands& all, const std::string& program) {
   command->add_option(
       "--feedback", options.feedback,
       "With --class: write a feedback page per student to this directory or *.zip file");
-  command->add_flag(
-      "--whole", options.whole,
-      "With --feedback: embed the simulator in each run's page to make it self-contained (3 MB)");
-  command->add_option(
-      "--see", options.see,
-      "Open the counterexample for this lost point, with your function in the cluster");
+  command->add_flag("--whole", options.whole,
+                    "With --feedback: embed the simulator in each feedback page, so that runs can "
+                    "be replayed in it (3 MB per page)");
+  command->add_option("--see", options.see,
+                      "Open the counterexample for the failed check with this number, in a cluster "
+                      "that runs your function");
   command->add_option("--save", options.save,
-                      "Save the counterexamples for lost points to this directory");
+                      "Save the counterexamples for failed checks to this directory");
   command->add_option("--build", options.build,
                       "Build directory to compile your function against (default: this program's)");
-  command->add_option(
-      "--page", options.page,
-      "With --save: also link your function into this web app build (from `labs/page`)");
+  command->add_option("--page", options.page,
+                      "With --save: also compile your function into this build of the web app "
+                      "(made by `labs/page`)");
   command->footer(
       "example: orrery grade first-watch\n"
       "         orrery grade voting vote.cc\n"
@@ -118,7 +120,8 @@ void add_console(ProgramCommands& all) {
 
 void add_replay(ProgramCommands& all) {
   const auto [command, options] =
-      all.add("replay", replay, "Replay saved runs and verify every state digest");
+      all.add("replay", replay,
+              "Replay saved runs and verify that every step reproduces the recorded state digest");
   command->add_option("FILE", options.files, "Saved runs (*.orrery)")->required();
   command->add_flag("--json", options.json, "Print one JSON object per file");
   command->add_flag("--checks", options.checks,
@@ -156,9 +159,10 @@ void add_bugs(ProgramCommands& all) {
               "List the historical etcd bugs that can be switched on\nEach entry gives the etcd "
               "issue, the affected releases and the invariant that the bug violates.");
   command->alias("quirks");
-  command->add_option("NAME", options.name, "Show only this bug or preset");
+  command->add_option("NAME", options.name, "Show only this bug, or the bugs of this etcd release");
   command->add_option("--page", options.page,
-                      "Generate the bug museum page from the scripts in this directory");
+                      "Generate the documentation page of historical bugs (the museum) from the "
+                      "scripts in this directory");
   command->add_flag("--json", options.json, "Print one JSON object per line");
   command->footer("example: orrery bugs auth_ops_skip_ci_save");
 }
@@ -209,23 +213,23 @@ void add_fuzz(ProgramCommands& all) {
   command->add_option("--bug,--quirk", world.bugs,
                       "Switch on these bugs in every member (see `orrery bugs`)");
   command->add_option("--preset", world.preset,
-                      "Model this etcd release, including its known bugs");
-  command->add_option("--as", world.release, "Model this etcd release without its known bugs");
+                      "Simulate this etcd release, including its known bugs");
+  command->add_option("--as", world.release, "Simulate this etcd release without its known bugs");
   command->add_option("--members", world.members,
                       "Number of members (default: 1 or 3, chosen by the seed)");
   command->add_option("--program", world.program,
-                      "Command that starts your own node, such as \"python3 node.py\"; each seed "
-                      "then runs 600 steps");
+                      "Command that starts your own Raft implementation as a member, such as "
+                      "\"python3 node.py\"; each seed then runs 600 steps");
   command->add_option(
       "--only", options.only,
-      "Faults and operations to enable besides reads and writes: crashes, cuts, stalls, delays, "
-      "clocks, favours, compactions, watches, roles, passwords, leases, members, leaders, defrags; "
-      "or all, or none (default: a changing random subset)");
+      "Faults and operations to enable besides reads and writes: crashes, partitions, pauses, "
+      "delays, clocks, priorities, compactions, watches, roles, passwords, leases, members, "
+      "leaders, defrags; or all, or none (default: a changing random subset)");
   command->add_option("--invariant,--claim", options.invariants,
-                      "Also check this condition after every step");
+                      "An additional invariant: a condition to check after every step");
   command->add_option("--violates,--breaks", world.invariants.alone,
                       "Stop only for a violation of this invariant");
-  command->add_option("--seeds", options.seeds, "Range of seeds, as A..B");
+  command->add_option("--seeds", options.seeds, "Range of random seeds to try, as A..B");
   command->add_option("--workers", options.workers, "Number of worker processes");
   command->add_option("--budget", world.budget, "Number of steps per seed");
   command->add_option("--save", options.save, "Save the counterexample to this directory");
@@ -237,10 +241,10 @@ void add_fuzz(ProgramCommands& all) {
   command->add_flag("--json", options.json, "Print one JSON object per line");
   command->add_option("--shard", options.shard,
                       "K/N: run every Nth seed, starting at the Kth, to split the work N ways");
-  command->add_option(
-      "--client", options.client,
-      "Test a client program that connects to ETCDCTL_ENDPOINTS and prints its history: rerun it "
-      "with different faults at its writes until a history is not linearizable");
+  command->add_option("--client", options.client,
+                      "Test your own client program, which connects to ETCDCTL_ENDPOINTS and "
+                      "prints its operation history: rerun it, injecting different faults during "
+                      "its writes, until a history is not linearizable");
   command->add_option("--merge", options.merge,
                       "Merge the --json output of several fuzzing runs instead of fuzzing");
   command->footer("example: orrery fuzz --bug auth_ops_skip_ci_save --seeds 1..5 --save found");

@@ -12,7 +12,7 @@ namespace {
 void add_serve(ProgramCommands& all) {
   const auto [command, options] =
       all.add("serve", serve, "Serve a simulated cluster to etcdctl and other etcd clients");
-  command->add_option("--as", options.as, "etcd release to model, such as v3.4.23");
+  command->add_option("--as", options.as, "etcd release to simulate, such as v3.4.23");
   command->add_option("--members", options.members,
                       "Number of members, each with its own endpoint");
   command->add_option("--seed", options.seed, "Seed of the random number generator");
@@ -76,7 +76,7 @@ void add_monitor(ProgramCommands& all) {
   const auto [command, options] = all.add("monitor", monitor,
                                           "Check that a live cluster's members hold the same "
                                           "data\nWorks with Orrery and with upstream etcd.");
-  command->add_option("--endpoints", options.endpoints, "HOST:PORT of each member")
+  command->add_option("--endpoints", options.endpoints, "HOST:PORT of each member, comma-separated")
       ->delimiter(',')
       ->required();
   command->add_option("--user", options.user, "NAME:PASSWORD, if authentication is enabled");
@@ -90,8 +90,9 @@ void add_monitor(ProgramCommands& all) {
       ->check(CLI::Range(1, 86'400));
   command->add_option("--tolerance", options.tolerance,
                       "Number of entries by which a member may lag (default: 100)");
-  command->add_option("--rounds", options.rounds,
-                      "Consecutive checks that a member may lag before an alert (default: 3)");
+  command->add_option(
+      "--rounds", options.rounds,
+      "Number of consecutive checks in which a member may lag before an alert (default: 3)");
   command->add_option("--metrics-port", options.metrics_port,
                       "Serve /metrics on this port of 127.0.0.1 between checks");
   command->footer("example: orrery monitor --endpoints 127.0.0.1:2379,127.0.0.1:22379 --once");
@@ -115,7 +116,7 @@ void add_mirror(ProgramCommands& all) {
       ->required();
   command->add_option("--user", options.user,
                       "NAME:PASSWORD for requests that the script makes without a user");
-  command->add_flag("--quiet", options.quiet, "Do not list the responses that match");
+  command->add_flag("--quiet", options.quiet, "Print only the responses that differ");
   command->footer(
       "example: orrery mirror-script tests/golden/first-watch.crank --endpoints 127.0.0.1:2379");
 }

@@ -30,8 +30,7 @@ Result<void> take_yes_or_no(std::optional<bool>& out, const std::string& word) {
 Result<void> take_members(SymptomAnswers& out, const std::string& word) {
   const unsigned count = whole_number<unsigned>(word).value_or(0);
   if (count == 0) {
-    return fail(Errc::WrongUse,
-                text("expected how many members there are, found {}", quoted(word)));
+    return fail(Errc::WrongUse, text("expected the number of members, found {}", quoted(word)));
   }
   out.alone = count == 1;
   return {};
@@ -96,7 +95,7 @@ const std::vector<Question>& questions() {
 bool ask(platform::Console& console, const Question& question, SymptomAnswers& complaint) {
   out(question.words);
   while (true) {
-    const auto line = console.read_line("Enter if you don't know > ");
+    const auto line = console.read_line("press Enter if you don't know > ");
     if (!line) return false;
     if (line->empty()) return true;
     const auto taken = question.take(complaint, *line);
@@ -129,7 +128,8 @@ void show_json(const std::vector<SuspectedBug>& suspects) {
 }
 
 void play_some(platform::Console& console, const std::vector<SuspectedBug>& suspects) {
-  while (const auto line = console.read_line("Number to play, Enter to end > ")) {
+  while (const auto line =
+             console.read_line("Number of the bug to reproduce, or Enter to quit > ")) {
     const auto number = leading_number<std::size_t>(*line);
     if (line->empty()) return;
     if (number == 0 || number > suspects.size() || suspects[number - 1].script.empty()) {

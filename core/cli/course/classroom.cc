@@ -36,10 +36,11 @@ int classroom(const std::vector<std::string>& words) {
   const std::filesystem::path own = std::filesystem::read_symlink("/proc/self/exe", error);
   const std::string window = own.parent_path() / "orrery-gui";
   if (wants_window(words) && !platform::file_exists(window)) {
-    return stopped({Errc::WrongUse, text("{}: the window is missing. `./labs/start` builds it, and "
-                                         "the package has it; with the page that `./labs/page` "
-                                         "makes, no window is needed",
-                                         window)});
+    return stopped(
+        {Errc::WrongUse,
+         text("{}: the debugger program is missing. Build it with `./labs/start` or install the "
+              "Orrery package, or build the web app with `./labs/page`, which needs no debugger",
+              window)});
   }
   // -B keeps Python from writing bytecode next to the program.
   std::vector<std::string> all{kPython,     "-B",   platform::share_folder() + "/gui/classroom",
@@ -51,7 +52,7 @@ int classroom(const std::vector<std::string>& words) {
   command.push_back(nullptr);
   ::execv(kPython, command.data());
   return stopped(
-      {Errc::WrongUse, text("{}: {}; the package python3 has it", kPython, std::strerror(errno))});
+      {Errc::WrongUse, text("{}: {}; install the package python3", kPython, std::strerror(errno))});
 }
 
 }  // namespace orrery::cli

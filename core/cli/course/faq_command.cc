@@ -47,7 +47,9 @@ class OwnFolder {
 
 int list(const std::vector<lab::Question>& questions) {
   if (questions.empty()) {
-    return stopped({Errc::WrongUse, "there is no folder labs/questions here or above"});
+    return stopped(
+        {Errc::WrongUse,
+         "cannot find the directory labs/questions in the current directory or its parents"});
   }
   for (const lab::Question& one : questions) out(text("{:>3}  {}\n", one.number, one.text));
   out("\n`orrery ask 1` simulates the answer to the first question and then opens the console.\n");
@@ -69,8 +71,9 @@ int ask(const std::vector<std::string>& words) {
   {
     const OwnFolder folder;
     if (!folder.is_entered()) {
-      return stopped(
-          {Errc::Io, "no folder can be made for the answer; TMPDIR names another place"});
+      return stopped({Errc::Io,
+                      "cannot create a temporary directory for the answer; set TMPDIR to a "
+                      "writable directory"});
     }
     narration::Reasons reasons;
     while (!play->done()) {
@@ -83,8 +86,9 @@ int ask(const std::vector<std::string>& words) {
   Conversation conversation(play->session(), style);
   if (!conversation.take("jump here")) return conversation.status();
   return conversation.converse(
-      "This is the moment that matters. `forward` continues the run, `why` explains the last step, "
-      "and\nany new action starts a branch; `help` lists the commands, `quit` ends.\n");
+      "The simulation is paused at the decisive step. `forward` continues the run, `why` explains "
+      "the last step, and\n"
+      "any new action starts a branch; `help` lists the commands, `quit` ends.\n");
 }
 
 }  // namespace orrery::cli

@@ -165,7 +165,7 @@ Recorded recorded_in(const lab::StudentSubmission& one, const lab::Lab& lab) {
 lab::CohortPart graded_function(const lab::Lab& lab, const lab::code::Task& task,
                                 const std::vector<lab::SubmittedFile>& versions) {
   lab::CohortPart out{.function = task.file(), .most = task.points.size()};
-  if (versions.empty()) out.lost = "It was not handed in.\n";
+  if (versions.empty()) out.lost = "No submission was received.\n";
   bool is_first = true;
   for (const lab::SubmittedFile& one : versions) {
     const platform::TempDirectory scratch;
@@ -230,7 +230,7 @@ class Class {
     row.notes += done.notes;
     for (const std::string& unread : one.unread) row.notes += unread + "\n";
     if (has_nothing) {
-      row.trouble = "nothing in it could be graded";
+      row.trouble = "the submission contains nothing that can be graded";
     }
     if (course && !options_.feedback.empty()) keep_feedback(at, *course, row, graded, done.record);
     return row;
@@ -296,8 +296,8 @@ int grade_class(const GradeOptions& options, const lab::Lab& lab) {
   if (!all) return stopped(all.error());
   if (all->empty()) {
     return stopped(
-        {Errc::WrongUse, text("{}: nothing was handed in there: no records{}", options.folder,
-                              task == nullptr ? "" : ", no " + function)});
+        {Errc::WrongUse, text("{}: no submissions were found there: no lab records{}",
+                              options.folder, task == nullptr ? "" : ", no " + function)});
   }
   const auto course = lab::Course::open(options.what);
   if (!course) return stopped(course.error());

@@ -66,9 +66,9 @@ class LostRuns {
 
 // `graded`: as the command line has it
 int no_such_run(const GradeOptions& options, const std::string& graded) {
-  return stopped({Errc::WrongUse,
-                  text("there is no run {}: `orrery grade {} {}` says which lost points have one",
-                       options.see, options.what, graded)});
+  return stopped({Errc::WrongUse, text("there is no counterexample {}: `orrery grade {} {}` lists "
+                                       "the failed checks that have one",
+                                       options.see, options.what, graded)});
 }
 
 // As the command line has it.
@@ -128,8 +128,10 @@ Result<const Task*> task_of(const lab::Lab& lab, const std::string& file) {
   if (names.empty()) {
     return fail(Errc::WrongUse, text("lab {} has no function to write", lab.name));
   }
-  return fail(Errc::WrongUse, text("{}: lab {} expects {}; the name says which function it is",
-                                   file, lab.name, names));
+  return fail(
+      Errc::WrongUse,
+      text("{}: lab {} expects a file named {}; the file name selects the function to grade", file,
+           lab.name, names));
 }
 
 std::string json_of_function(const GradeOptions& options, const lab::Lab& lab, const LostRuns& runs,
@@ -197,12 +199,12 @@ int see_program(const GradeOptions& options, const std::string& file) {
                                          options.what, whose, options.what, options.program)});
   }
   const std::string story = lang::show_story(timeline, lab::code::presses_of(timeline));
-  out(text("This is how it came about:\n\n{}\n", story));
+  out(text("These events led to the failure:\n\n{}\n", story));
   Conversation conversation(session, terminal_style());
-  return conversation.converse(
-      text("The cluster stands at step {}, which decides. `why`, `show logs` and `history` look, "
-           "`jump N` goes to another\nstep; `help` lists the commands, `quit` ends.\n",
-           timeline.position()));
+  return conversation.converse(text(
+      "The simulation is paused at step {}, the decisive one. Inspect it with `why`, `show logs` "
+      "and `history`;\n`jump N` goes to another step, `help` lists the commands, `quit` ends.\n",
+      timeline.position()));
 }
 
 }  // namespace
@@ -238,7 +240,7 @@ int grade_program(const GradeOptions& options, const lab::Lab& lab) {
   const auto* stage = lab::raft_grader::find_stage(lab.number);
   if (stage == nullptr) {
     return stopped(
-        {Errc::WrongUse, text("lab {} has no program to write; labs 21 to 28 have", lab.name)});
+        {Errc::WrongUse, text("lab {} does not grade a program; only labs 21 to 28 do", lab.name)});
   }
   const LostRuns runs(options, lab, "program");
   if (options.see > 0) {

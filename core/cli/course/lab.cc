@@ -26,7 +26,8 @@ namespace {
 int list_labs() {
   const std::vector<lab::Lab> labs = lab::all_labs();
   if (labs.empty()) {
-    return stopped({Errc::WrongUse, "there is no folder labs here; name a lab's own folder"});
+    return stopped(
+        {Errc::WrongUse, "cannot find the directory labs; give the path of a lab's directory"});
   }
   for (const lab::Lab& one : labs) {
     const auto course = lab::Course::open(one.folder);
@@ -98,7 +99,7 @@ class Lesson {
     if (question != nullptr && looks_back_) return;
     if (question != nullptr && (has_control_ || !conversation_.reader().is_interactive())) {
       out(lab::question_text(*question, terminal_style()) +
-          "  Say `answer` and what you expect, when you know it.\n");
+          "  Type `answer` followed by your prediction when you are ready.\n");
       return;
     }
     const Heard heard = show_scene(scene, terminal_style(), &conversation_.reader());
@@ -147,7 +148,7 @@ class Lesson {
       return kHolds;
     }
     if (wish == lang::Guidance::ShowMe && !course_.parts()[course_.part()].has_way) {
-      out("This copy of the lab was made for students: it shows no way.\n");
+      out("This student copy of the lab contains no solution.\n");
       return kHolds;
     }
     if (wish == lang::Guidance::ShowMe) {
@@ -159,7 +160,7 @@ class Lesson {
       if (!done) return stopped(done.error());
       if (conversation_.is_left()) return kHolds;
       say(course_.closing_words());
-      out("\nThat was one way. `again` lets you try it yourself, `continue` goes to the next "
+      out("\nThat was one solution. `again` lets you try it yourself, `continue` goes to the next "
           "part.\n");
       is_done_ = true;
       was_done_ = true;
@@ -184,7 +185,8 @@ class Lesson {
     if (!moves_on) note_end(command.body, body ? lang::to_text(*body) : "");
     const std::vector<std::string> over = course_.over_limits();
     for (std::size_t i = over_; i < over.size(); ++i) {
-      out("Too much: " + over[i] + " `again` restarts this part, `back` undoes a step.\n");
+      out("Over the task's limit: " + over[i] +
+          " `again` restarts this part, `back` undoes a step.\n");
     }
     over_ = over.size();
     if (is_done_) return;

@@ -30,7 +30,8 @@ int check_labs(const CheckLabOptions& options) {
     labs.push_back(*lab);
   }
   if (labs.empty()) {
-    return stopped({Errc::WrongUse, "there is no folder labs here; name a lab's own folder"});
+    return stopped(
+        {Errc::WrongUse, "cannot find the directory labs; give the path of a lab's directory"});
   }
   const auto begin = std::chrono::steady_clock::now();
   std::size_t points = 0;
@@ -54,8 +55,9 @@ int new_lab(const std::string& name) {
   const auto folder = lab::make_lab(name);
   if (!folder) return stopped(folder.error());
   out(
-      text("{0} is a small lab that works.\n  orrery lab {0}         does it as a student\n"
-           "  orrery lab check {0}   says whether it is good\n",
+      text("{0} is a small working lab.\n"
+           "  orrery lab {0}         runs it as a student\n"
+           "  orrery lab check {0}   validates it\n",
            *folder));
   return kHolds;
 }
@@ -70,7 +72,7 @@ int hand_out(const StarterOptions& options) {
   if (const auto written = lab::write_files(options.to, *files); !written)
     return stopped(written.error());
   if (is_program) {
-    out(text("{}: {} files. README.md leads from here to an elected leader.\n", options.to,
+    out(text("{}: {} files. README.md explains the steps up to electing a leader.\n", options.to,
              files->size()));
     return kHolds;
   }

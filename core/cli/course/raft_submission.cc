@@ -69,7 +69,7 @@ std::string make_program(const std::string& line, const std::string& folder,
   const auto ended = platform::run_limited(programs::words_of(line), kLimits, rooms);
   if (!ended) return text("{}: {}\n", line, ended.error().detail);
   if (ended->how == platform::ProcessEnd::Exited && ended->status == 0) return "";
-  return text("{} didn't work: {}\n", line, ended->printed.substr(0, 2'000));
+  return text("{} failed: {}\n", line, ended->printed.substr(0, 2'000));
 }
 
 // These paths contain no personal files and no other student's work.
@@ -103,7 +103,7 @@ Result<lab::code::CodeGrade> grade_here(const lab::Lab& lab, const lab::raft_gra
       lines_that_say(platform::read_file(folder + "/start").value_or(""));
   if (lines.empty()) {
     return fail(Errc::WrongUse,
-                "start: expected the line that starts a member, such as: python3 node.py");
+                "start: expected the command that starts a member, such as: python3 node.py");
   }
   Languages languages;
   for (const std::string& line : lines) languages.need(line);
@@ -137,7 +137,7 @@ Result<lab::code::CodeGrade> grade_hand_in(const lab::Lab& found,
   const std::string folder = scratch.folder() + "/own";
   fs::copy(handed_in, folder, fs::copy_options::recursive, error);
   if (!error) fs::current_path(folder, error);
-  if (error) return fail(Errc::Io, text("It can't be copied: {}", error.message()));
+  if (error) return fail(Errc::Io, text("Cannot copy the submission: {}", error.message()));
   auto out = grade_here(lab, stage, folder);
   fs::current_path(before, error);
   return out;

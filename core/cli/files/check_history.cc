@@ -56,7 +56,7 @@ std::string words_of(const HistoryVerdict& verdict, const CheckHistoryOptions& o
       out += "  " + checks::to_text(order_violation) + "\n";
     }
     if (one.order != Order::NotKnown) continue;
-    out += text("  {}{} of {} were put in order\n", key_words(one), one.ordered,
+    out += text("  {}{} of {} were linearized\n", key_words(one), one.ordered,
                 narration::count_words(one.operations, "operation"));
   }
   return out;
@@ -95,8 +95,9 @@ Result<checks::History> history_in(const std::string& file, const std::string& b
   if (!run) return fail(run.error());
   checks::History out = checks::history_of(*run);
   if (!out.operations.empty()) return out;
-  return fail(Errc::WrongUse,
-              text("{}: no program outside has asked this cluster for a key", file));
+  return fail(Errc::WrongUse, text("{}: this run contains no key requests from external clients, "
+                                   "so there is no history to check",
+                                   file));
 }
 
 }  // namespace

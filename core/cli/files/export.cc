@@ -34,7 +34,7 @@ std::string format_list() {
 int export_run(const ExportOptions& options) {
   const narration::Format* const format = narration::find_format(options.format);
   if (format == nullptr) {
-    return stopped({Errc::WrongUse, text("there is no format {}; there are\n{}",
+    return stopped({Errc::WrongUse, text("unknown format {}; the formats are:\n{}",
                                          quoted(options.format), format_list())});
   }
   const auto timeline = run_of(options.what, options.trust);

@@ -22,7 +22,9 @@ Result<lang::JoinedRuns> join_files(const JoinOptions& options) {
   std::vector<lang::RecordedMember> records;
   for (const std::string& file : options.files) {
     if (file == options.to) {
-      return fail(Errc::WrongUse, text("{}: the joined run would take this record's place", file));
+      return fail(
+          Errc::WrongUse,
+          text("{}: the output would overwrite this recording; choose another output file", file));
     }
     auto record = read_record(file);
     if (!record) return fail(record.error());
@@ -46,7 +48,7 @@ int join_records(const JoinOptions& options) {
   for (const std::string& difference : joined->differences) out(difference + "\n");
   const bool holds = joined->differences.empty();
   out(text("{}: {} steps{}\n", options.to, joined->timeline.position(),
-           holds ? "; each member ends as in its own record" : ""));
+           holds ? "; each member ends in the same state as in its recording" : ""));
   return holds ? kHolds : kDoesNotHold;
 }
 

@@ -22,8 +22,8 @@ Result<std::string> page_of(const std::string& title, const sim::Timeline& timel
                             const ShareOptions& options) {
   const std::string shell = options.text ? "" : empty_page();
   if (!options.text && shell.empty()) {
-    err("The page tells the run as text. For one in which the cluster lives, run ./labs/page once "
-        "in Orrery's checkout.\n");
+    err("The page shows the run as text only. To embed the simulator, run ./labs/page once in "
+        "Orrery's checkout.\n");
   }
   if (shell.empty()) return lab::shared_page(title, timeline);
   return lab::living_page(shell, title, timeline,
@@ -31,8 +31,8 @@ Result<std::string> page_of(const std::string& title, const sim::Timeline& timel
 }
 
 Error not_without_values(const Error& error) {
-  return {error.code, text("This run can't be shared without its values: {}. No page was written.",
-                           error.detail)};
+  return {error.code,
+          text("This run cannot be anonymized: {}. No page was written.", error.detail)};
 }
 
 }  // namespace
@@ -49,8 +49,8 @@ int share(const ShareOptions& options) {
   auto timeline = run_of(options.what, options.trust);
   if (!timeline) return stopped(timeline.error());
   if (options.at && *options.at > timeline->position()) {
-    return stopped(
-        {Errc::WrongUse, text("--at {}: the run has {} steps", *options.at, timeline->position())});
+    return stopped({Errc::WrongUse,
+                    text("--at {}: the run has only {} steps", *options.at, timeline->position())});
   }
   const std::string data = lab::data_within(*timeline);
   if (options.without_values) {

@@ -44,7 +44,7 @@ Result<Seeds> seeds_of(std::string_view words) {
   const auto first = whole_number(words.substr(0, dots));
   const auto last = dots == words.npos ? first : whole_number(words.substr(dots + 2));
   if (first && last && *first <= *last) return Seeds{*first, *last};
-  return fail(Errc::WrongUse, text("--seeds {}: expected A..B, as 1..200", words));
+  return fail(Errc::WrongUse, text("--seeds {}: expected A..B, such as 1..200", words));
 }
 
 double at_share(std::vector<double> times, double share) {
@@ -95,7 +95,7 @@ class Fuzz {
       while (at_ < seeds_.size() && worker_pool.size() < command_.workers && goes_on()) {
         const std::uint64_t seed = seeds_[at_++];
         if (!worker_pool.begin(seed, [&] { return to_bytes(fuzz_in_workers(command_, seed)); })) {
-          lose(seed, "no process can be had for it");
+          lose(seed, "cannot start a worker process");
         }
       }
       if (worker_pool.size() == 0) continue;
@@ -131,7 +131,7 @@ class Fuzz {
   void take(const platform::WorkerPool::Done& done) {
     const auto report = report_from(done.bytes);
     if (report) return take(*report);
-    lose(done.job, done.trouble.empty() ? "its report is not whole" : done.trouble);
+    lose(done.job, done.trouble.empty() ? "its report is incomplete" : done.trouble);
   }
 
   // The other workers' findings still count.
@@ -213,7 +213,7 @@ Result<void> read_words(FuzzCommand& command) {
   const bool is_usual = command.options.budget == fuzz::FuzzOptions().budget;
   if (!command.options.program.empty() && is_usual) command.options.budget = kOfPrograms;
   if (command.options.budget == 0) {
-    return fail(Errc::WrongUse, "--budget 0: expected how many steps to look at");
+    return fail(Errc::WrongUse, "--budget 0: expected at least 1 step per seed");
   }
   if (command.workers == 0 || command.workers > kMostWorkers) {
     return fail(Errc::WrongUse, text("--workers {}: expected a number from 1 to {}",

@@ -65,10 +65,9 @@ Result<Judged> judge_printed(const std::string& printed) {
   const auto history = checks::read_history("the program's output", printed);
   if (!history) return fail(history.error());
   if (history->operations.empty()) {
-    return fail(
-        Errc::WrongUse,
-        "the program has printed no history: expected a line for each thing that its clients "
-        "ask and are told, as {\"process\": 1, \"type\": \"invoke\", \"f\": \"read\"}");
+    return fail(Errc::WrongUse,
+                "the program printed no history: expected one line per invocation and per "
+                "response, such as {\"process\": 1, \"type\": \"invoke\", \"f\": \"read\"}");
   }
   const checks::HistoryVerdict verdict = checks::judge(*history, {.tries = kMostTries});
   Judged out{.order = verdict.order,
@@ -129,7 +128,7 @@ Result<void> keep(const FuzzCommand& command, const std::string& line, const Tri
   }
   out(
       text("{0}.crank    the fault, for `orrery serve --console`\n"
-           "{0}.history  what the clients were told: orrery check-history {0}.history\n"
+           "{0}.history  the client history: orrery check-history {0}.history\n"
            "{0}.orrery   what happened in the cluster: orrery console {0}.orrery\n"
            "a page for others: orrery share {0}.orrery\n",
            base));
@@ -149,9 +148,9 @@ int fuzz_with_client(const FuzzCommand& asked) {
   const auto first = try_client(command.client, config, {});
   if (!first) return stopped(first.error());
   if (!first->has_ended) {
-    return stopped({Errc::WrongUse, text("the program did not end within {} s, though nothing was "
-                                         "wrong",
-                                         kMostSeconds)});
+    return stopped({Errc::WrongUse,
+                    text("the program did not exit within {} s, although no fault was injected",
+                         kMostSeconds)});
   }
   const auto usual = judge_printed(first->printed);
   if (!usual) return stopped(usual.error());
@@ -173,7 +172,7 @@ int fuzz_with_client(const FuzzCommand& asked) {
     const auto kept = keep(command, lines[i], *tried, judged->order_violation);
     return kept ? kDoesNotHold : stopped(kept.error());
   }
-  out(text("{} after {} faults: each history has an order\n",
+  out(text("{} after {} faults: every history is linearizable\n",
            platform::Interrupt::came() ? "stopped" : "done", lines.size()));
   return kHolds;
 }

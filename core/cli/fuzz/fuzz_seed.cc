@@ -53,7 +53,7 @@ class Shortening {
   bool lasts(std::uint64_t done, std::uint64_t all) {
     const Clock::time_point now = Clock::now();
     if (shows_ && now - said_ >= kBetweenSigns && all > 0) {
-      err(text("\r{}: {}% of what may be tried; Ctrl+C takes the shortest so far   ", what_,
+      err(text("\r{}: {}% of the limit used; Ctrl+C keeps the shortest run so far   ", what_,
                100 * done / all));
       said_ = now;
       is_said_ = true;
@@ -99,11 +99,11 @@ Result<Shrunk> shrink_run(const FuzzCommand& command, const fuzz::Fuzzer& fuzzer
            fuzzer.steps(), fuzzer.found()->invariant, fuzzer.found()->sentence,
            command.time_limit));
   const auto shorter = [&] {
-    Shortening shortening("leaving things out", shrinking(command));
+    Shortening shortening("removing steps", shrinking(command));
     return fuzz::shrink(whole, kShrinkBudget, shortening.progress_callback());
   };
   const fuzz::FuzzScenario story = shorter();
-  Shortening saying("finding plainer words",
+  Shortening saying("simplifying the script",
                     std::chrono::seconds(command.time_limit) - shrinking(command));
   const fuzz::WrittenScript written =
       fuzz::write_script(story, fuzz::cluster_line(command.options, story.config),

@@ -27,7 +27,7 @@ struct Campaign {
 
 std::string to_text(const Campaign& one) {
   return text("Orrery {}, {}, seeds {}, {}", one.release,
-              one.world.empty() ? "the usual world" : one.world, one.seeds,
+              one.world.empty() ? "default options" : one.world, one.seeds,
               narration::count_words(one.shards, "part"));
 }
 
@@ -97,8 +97,8 @@ Result<void> take_file(Merge& merge, const std::string& file) {
   }
   if (!ends) {
     merge.out.remarks.push_back(
-        text("{} was cut short: what it had found counts, how many seeds it had looked at is not "
-             "known",
+        text("{} is truncated: its violations are counted, but the number of seeds that it ran is "
+             "unknown",
              file));
   }
   return {};
@@ -111,8 +111,9 @@ Result<Shard> parse_shard(const std::string& word) {
   const auto no = whole_number(word.substr(0, slash));
   const auto of = whole_number(word.substr(slash + 1));
   if (slash != word.npos && no && of && *no >= 1 && *no <= *of) return Shard{*no, *of};
-  return fail(Errc::WrongUse,
-              text("--shard {}: expected K/N, as 2/8 for the second of eight", quoted(word)));
+  return fail(
+      Errc::WrongUse,
+      text("--shard {}: expected K/N, such as 2/8 for the second of eight shards", quoted(word)));
 }
 
 Result<MergedFuzzReport> merge_fuzz_reports(const std::vector<std::string>& files) {

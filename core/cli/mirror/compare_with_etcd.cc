@@ -89,9 +89,9 @@ class Mirror {
       case Kind::Cancel: return cancel(command);
       case Kind::Repeat: return repeat(command);
       case Kind::OfTheModel: return advance_steps(command);
-      case Kind::Look: return leave_out(command, "it only looks");
+      case Kind::Look: return leave_out(command, "it only inspects the simulation");
       case Kind::Program: return run_program(command);
-      case Kind::LeftOut: return leave_out(command, "no client's command");
+      case Kind::LeftOut: return leave_out(command, "it is not a client command");
     }
   }
 
@@ -121,14 +121,15 @@ class Mirror {
       if (wanted->version.empty() && wanted->preset.empty()) {
         wanted->version = "v" + cluster_.version();
       } else if (!is_as_new(wanted->version)) {
-        err(text("orrery: the script names the release {}, and the cluster is {}\n",
-                 wanted->version, cluster_.version()));
+        err(text("orrery: the script is for release {}, but the cluster runs {}\n", wanted->version,
+                 cluster_.version()));
       }
       is_made_ = true;
     }
     const lang::Outcome outcome = model_.execute(command);
-    leave_out(command, outcome.error ? "of the model alone, which says: " + outcome.error->detail
-                                     : std::string("of the model alone"));
+    leave_out(command, outcome.error ? "it applies only to the simulator, which reports: " +
+                                           outcome.error->detail
+                                     : std::string("it applies only to the simulator"));
   }
 
   void repeat(const lang::Command& command) {
@@ -239,7 +240,8 @@ class Mirror {
     const client::Client* client = sim::find_client(world(), submit->client);
     const client::Call* done = client == nullptr ? nullptr : client->calls().find(number);
     if (done == nullptr) {
-      return leave_out(command, outcome.error ? outcome.error->detail : "the model made no call");
+      return leave_out(command,
+                       outcome.error ? outcome.error->detail : "the simulator sent no request");
     }
     follow_programs(*done->returned);
     compare_call(command, *asked, *done);
@@ -321,7 +323,7 @@ class Mirror {
       Pair& pair = pairs_.at(name);
       const Lines model = model_heard(name);
       listen(pair, std::numeric_limits<std::size_t>::max(), Nanos(0));
-      compare(pair.line, text("{} ({} line(s) heard)", pair.words, model.size()), model,
+      compare(pair.line, text("{} ({} line(s) received)", pair.words, model.size()), model,
               pair.heard);
       pairs_.erase(name);
     }

@@ -44,7 +44,7 @@ quietly crash n1
 quietly run 10s
 reveal
 task Write hello = world1 through one of the two that are left, and bring n1 back, so that all three have it.
-limit deeds 3
+limit operations 3
 put hello world1 --via=n2
 restart n1
 settle

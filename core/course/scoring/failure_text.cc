@@ -26,7 +26,7 @@ lang::Expression condition_of(const lang::Command& command) {
   }
   const auto* expect = lang::arguments_of(command.body, "expect");
   if (expect == nullptr || expect->has("output")) return {};
-  lang::Expression invariant = expect->expression("CLAIM");
+  lang::Expression invariant = expect->expression("ASSERTION");
   if (lang::eventually_within(invariant)) invariant.nodes.pop_back();
   return invariant;
 }

@@ -207,7 +207,8 @@ Result<void> check_here(const EtcdOptions& options) {
   if (const auto peers = check_peer_tls(options); !peers) return peers;
   if (const auto clients = check_client_tls(options); !clients) return clients;
   if (options.members < 1 || options.members > kMostEtcdMembers) {
-    return not_here(text("--members {}: from 1 to {}", options.members, kMostEtcdMembers));
+    return not_here(
+        text("--members {}: expected a number from 1 to {}", options.members, kMostEtcdMembers));
   }
   return {};
 }

@@ -194,7 +194,7 @@ std::string last_watch(const sim::World& world) {
 template <class OfNamed>
 Result<std::uint32_t> complete(OfNamed& one, PlainCommand& typed, const sim::World& world) {
   if (one.name.empty()) one.name = last_watch(world);
-  if (one.name.empty()) return fail(Errc::WrongUse, "there is no watch");
+  if (one.name.empty()) return fail(Errc::WrongUse, "there is no watch: `watch KEY` starts one");
   typed.arguments.set("WATCH", one.name);
   const std::uint32_t client = client_of_watch(world, one.name);
   if (client == 0) return fail(Errc::WrongUse, text("there is no watch {}", one.name));
@@ -258,7 +258,7 @@ bool is_submission(const CommandBody& body) {
 
 Result<sim::Submit> submission_of(const CommandBody& body, const sim::World& world) {
   auto command = begun_by(body);
-  if (!command) return fail(Errc::WrongUse, "no command of a client's");
+  if (!command) return fail(Errc::WrongUse, "expected a client command, such as put or get");
   return completed(std::move(*command), get<PlainCommand>(body), world);
 }
 
@@ -278,7 +278,9 @@ Result<sim::Submit> parse_submission(std::string_view text_form, const sim::Worl
   const auto command = parse_command_text("", text_form.substr(blank + 1));
   if (!command) return fail(Errc::Syntax, command.error().detail);
   auto begun = begun_by(command->body);
-  if (!begun) return fail(Errc::Syntax, text("{}: no command of a client's", excerpt(text_form)));
+  if (!begun)
+    return fail(Errc::Syntax,
+                text("{}: expected a client command, such as put or get", excerpt(text_form)));
   auto submit = completed(std::move(*begun), get<PlainCommand>(command->body), world);
   if (submit) submit->client = client;
   return submit;

@@ -32,8 +32,8 @@ Result<PlainCommand> fault_in(const TextPlace& place, const std::string& line) {
   if (!command) return fail(command.error());
   const auto* plain = get_if<PlainCommand>(&command->body);
   if (plain != nullptr && plain->row->actions != nullptr) return *plain;
-  return fail_at(
-      place, text("expected a fault, as hold, cut, partition or crash, found {}", quoted(line)));
+  return fail_at(place, text("expected a fault such as hold, cut, partition or crash, found {}",
+                             quoted(line)));
 }
 
 // A partition is undone by healing everything. Other faults are undone with their own arguments.
@@ -58,8 +58,10 @@ Result<Condition> condition_of(const Arguments& arguments) {
   const auto undone =
       std::ranges::find(kUndone, name, &std::pair<std::string_view, std::string_view>::first);
   if (undone == kUndone.end()) {
-    return fail_at(written.place, text("for {}: {} has no end; hold, cut, partition and crash have",
-                                       duration_text(*lasting), name));
+    return fail_at(
+        written.place,
+        text("for {}: {} cannot have a duration; only hold, cut, partition and crash can",
+             duration_text(*lasting), name));
   }
   auto end = fault_in(written.place, undoing(name, undone->second, line));
   if (!end) return fail(end.error());

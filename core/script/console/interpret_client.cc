@@ -54,27 +54,28 @@ Result<void> Interpreter::await(const client::ClientCommand& command) {
     return stop ? Result<void>() : fail(stop.error());
   };
   return visit(
-      Overloaded{
-          [&](const client::BeginCall&) -> Result<void> {
-            const auto stop = advance(get<Answered>(last_), std::nullopt);
-            if (!stop) return fail(stop.error());
-            if (*stop == Stop::Budget) return out_of_budget("no answer");
-            return {};
-          },
-          [&](const client::BeginWatch& one) {
-            return until(WatchDecided{.name = one.name}, 5, one.name + " has not been created");
-          },
-          [&](const client::BeginProgram& one) {
-            return until(ProgramRests{.name = one.name}, 30, one.name + " has not come to rest");
-          },
-          [&](const client::CancelWatch& one) {
-            const bool is_program = find_program(world(), one.name).program != nullptr;
-            const bool is_watch = find_watch(world(), one.name).watch != nullptr;
-            if (is_program) return until(ProgramRests{.name = one.name, .ended = true}, 5, "");
-            if (is_watch) return until(WatchDecided{.name = one.name, .ended = true}, 5, "");
-            return Result<void>();
-          },
-          [](const auto& /*is done at once*/) { return Result<void>(); }},
+      Overloaded{[&](const client::BeginCall&) -> Result<void> {
+                   const auto stop = advance(get<Answered>(last_), std::nullopt);
+                   if (!stop) return fail(stop.error());
+                   if (*stop == Stop::Budget) return out_of_budget("no answer");
+                   return {};
+                 },
+                 [&](const client::BeginWatch& one) {
+                   return until(WatchDecided{.name = one.name}, 5,
+                                one.name + " has not been created");
+                 },
+                 [&](const client::BeginProgram& one) {
+                   return until(ProgramRests{.name = one.name}, 30, one.name + " is still running");
+                 },
+                 [&](const client::CancelWatch& one) {
+                   const bool is_program = find_program(world(), one.name).program != nullptr;
+                   const bool is_watch = find_watch(world(), one.name).watch != nullptr;
+                   if (is_program)
+                     return until(ProgramRests{.name = one.name, .ended = true}, 5, "");
+                   if (is_watch) return until(WatchDecided{.name = one.name, .ended = true}, 5, "");
+                   return Result<void>();
+                 },
+                 [](const auto& /*is done at once*/) { return Result<void>(); }},
       command);
 }
 

@@ -286,7 +286,7 @@ tl::unexpected<Error> Interpreter::stopped() const {
 }
 
 tl::unexpected<Error> Interpreter::out_of_budget(std::string_view what) const {
-  return fail(Errc::Budget, text("{}: not in {} steps; the clock shows {}", what, kBudget,
+  return fail(Errc::Budget, text("{}: gave up after {} steps, at virtual time {}", what, kBudget,
                                  clock_text(world().now())));
 }
 
@@ -334,7 +334,9 @@ Result<Expression> Interpreter::as_begun(const Expression& expression) const {
     return holds_alternative<AtStart>(node.what);
   });
   if (!asks) return expression;
-  if (!task_) return fail(Errc::WrongUse, "{...} is of the moment when a task began, and none has");
+  if (!task_)
+    return fail(Errc::WrongUse,
+                "{...} refers to the state at the start of a lab's task, but no task has started");
   return lang::as_begun(expression, WorldTerms(*task_));
 }
 

@@ -157,7 +157,7 @@ Result<void> Interpreter::answer(const std::string& words) {
   if (!asked_) return fail(Errc::WrongUse, "no question has been asked");
   const Ask& ask = asked_->ask;
   if (ask.sought.empty() && choice_of(ask, words) == 0) {
-    return fail(Errc::WrongUse, text("the choices are 1 to {}", ask.choices.size()));
+    return fail(Errc::WrongUse, text("expected a choice from 1 to {}", ask.choices.size()));
   }
   asked_->answer = words;
   if (ask.is_revealed()) {
@@ -215,11 +215,12 @@ Result<void> Interpreter::reveal_choice(Ask& ask) {
     const auto truth = holds(ask.conditions[i], terms(ask.conditions[i]));
     if (!truth || !*truth) continue;
     both += text("{}\"{}\"", both.empty() ? "" : " and ", ask.choices[i]);
-    if (ask.right != 0) return fail(Errc::Expectation, "more than one choice is right: " + both);
+    if (ask.right != 0) return fail(Errc::Expectation, "more than one choice is correct: " + both);
     ask.right = static_cast<std::uint32_t>(i + 1);
   }
   if (ask.right != 0) return {};
-  return fail(Errc::Expectation, "no choice of the last question is right here");
+  return fail(Errc::Expectation,
+              "none of the last question's choices is correct in the current state");
 }
 
 }  // namespace orrery::lang

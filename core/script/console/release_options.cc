@@ -17,8 +17,8 @@ Result<NamedRelease> release_named(const std::string& release, const std::string
   if (!release.empty()) {
     const auto found = server::find_release(release);
     if (!found || preset.empty() || found->release.line == named.release.line) return found;
-    return fail(Errc::WrongUse, text("--preset {} is {}, --as says {}", preset,
-                                     server::to_text(named.release.line), release));
+    return fail(Errc::WrongUse, text("--preset {} is release {}, which conflicts with --as {}",
+                                     preset, server::to_text(named.release.line), release));
   }
   if (!preset.empty()) return NamedRelease{.release = named.release, .told = {}};
   const auto version = server::fitting_version(wanted);
@@ -33,7 +33,7 @@ NamedRelease whole_line(NamedRelease named) {
   const bool is_line = named.release.patch.value_or(0) == 0;
   if (!is_line && named.told.empty() &&
       server::release_of(named.release) != server::release_of(line)) {
-    named.told = text("{} plays as {}; with --exact it is that patch release",
+    named.told = text("{} is simulated as {}; add --exact to simulate that patch release",
                       server::word_of(named.release), server::release_of(line));
   }
   named.release = line;

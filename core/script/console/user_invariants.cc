@@ -37,7 +37,7 @@ Result<void> Interpreter::require(const Expression& invariant, std::string_view 
   const auto truth = holds(invariant, now);
   if (!truth) {
     return fail(Errc::Expectation,
-                text("cannot say {}: {}", to_text(invariant), truth.error().detail));
+                text("cannot evaluate {}: {}", to_text(invariant), truth.error().detail));
   }
   if (*truth) return {};
   return fail(Errc::Expectation,

@@ -8,9 +8,10 @@ namespace {
 
 constexpr std::array kClientFlags{
     FlagRow{"write-out", 'w', "", "simple json fields table", "the output format", "simple"},
-    FlagRow{"hex", '\0', "", "", "print bytes as \\x68\\x65"},
+    FlagRow{"hex", '\0', "", "",
+            "print keys and values as hexadecimal escapes, such as \\x68\\x65"},
     FlagRow{"endpoints", '\0', "ENDPOINTS", "", "the members to send the request to"},
-    FlagRow{"via", '\0', "MEMBER", "", "same as --endpoints"},
+    FlagRow{"via", '\0', "MEMBER", "", "the members to send the request to (same as --endpoints)"},
     FlagRow{"user", '\0', "USER", "", "authenticate as this user (NAME:PASSWORD)"},
     FlagRow{"client", '\0', "CLIENT", "",
             "the client that sends the request (or start the line with \"as c2:\")"},

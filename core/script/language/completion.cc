@@ -84,7 +84,7 @@ Words named(std::string_view command, const CompletionNames& names) {
 bool has_expression(const CommandRow& row) {
   return row.usage.ends_with("CONDITION") ||
          row.usage.find("CONDITION ") != std::string_view::npos ||
-         row.usage.find("CLAIM") != std::string_view::npos || row.usage == "EXPR";
+         row.usage.find("ASSERTION") != std::string_view::npos || row.usage == "EXPR";
 }
 
 Words expression_words(const CompletionNames& names) {

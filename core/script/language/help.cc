@@ -56,7 +56,7 @@ std::string help_text() {
 
 std::string help_text(const CommandRow& row) {
   std::string out = text("{}\n  {}\n", usage_line(row), row.help);
-  if (!row.alias.empty()) out += text("  {} is the same\n", row.alias);
+  if (!row.alias.empty()) out += text("  {} is an alias of this command\n", row.alias);
   std::vector<std::string> names;
   collect(parse_usage(row.usage), names);
   if (!names.empty()) out += "\n";

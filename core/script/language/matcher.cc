@@ -47,7 +47,7 @@ bool take_form(const FlagRow& row, const Expected& wanted, std::string& value) {
 }  // namespace
 
 bool is_expression(std::string_view name) {
-  return name == "EXPR" || name == "CONDITION" || name == "CLAIM";
+  return name == "EXPR" || name == "CONDITION" || name == "ASSERTION";
 }
 
 std::string to_text(const Expected& expected) {
@@ -196,9 +196,9 @@ Result<void> Matcher::groups(const UsageElement& element) {
 Result<void> Matcher::expression(const UsageElement& element) {
   const TextPlace place = scanner_.place();
   const std::size_t begin = scanner_.offset();
-  auto parsed = element.text == "EXPR"    ? parse_any(scanner_)
-                : element.text == "CLAIM" ? parse_invariant(scanner_, Temporal::AllowedAtRoot)
-                                          : parse_invariant(scanner_);
+  auto parsed = element.text == "EXPR"        ? parse_any(scanner_)
+                : element.text == "ASSERTION" ? parse_invariant(scanner_, Temporal::AllowedAtRoot)
+                                              : parse_invariant(scanner_);
   if (!parsed) return fail(parsed.error());
   capture(element.text, scanner_.line().text.substr(begin, scanner_.offset() - begin), place,
           std::move(*parsed));

@@ -188,7 +188,7 @@ Result<Command> parse_command_text(std::string_view file, std::string_view text)
   const std::vector<SourceLine> rest(first + 1, lines.end());
   const auto stray = std::ranges::find_if_not(rest, is_empty_line);
   if (block == Block::None && stray != rest.end()) {
-    return fail_at(stray->place(0), "expected one command alone");
+    return fail_at(stray->place(0), "expected a single command, found more lines");
   }
   return parse_command(*first, block == Block::None ? std::vector<SourceLine>{} : rest);
 }

@@ -72,7 +72,7 @@ class ScriptReader {
     }
     if (at_end() || !is_divider(here())) return block;
     if (block.commands.empty()) {
-      return fail_at(here().place(0), "expected commands above this line");
+      return fail_at(here().place(0), "expected a command before this ---- line");
     }
     take();
     block.has_expectation = true;
@@ -158,9 +158,8 @@ std::string shown(const std::string* line) {
 
 Result<Script> read_script(std::string_view file, std::string_view bytes) {
   if (bytes.size() > kLongestScript) {
-    return fail(Errc::WrongUse,
-                orrery::text("{}: longer than {} MB, the most that a script may have", file,
-                             kLongestScript / 1'000'000));
+    return fail(Errc::WrongUse, orrery::text("{}: the script is larger than the limit of {} MB",
+                                             file, kLongestScript / 1'000'000));
   }
   if (bytes.starts_with("orrery 1")) {
     return fail(Errc::WrongUse,

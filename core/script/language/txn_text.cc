@@ -133,7 +133,8 @@ Result<PlainCommand> parse_op(const SourceLine& line) {
   if (!command) return fail(command.error());
   auto& op = get<PlainCommand>(command->body);
   if (says_how(op.arguments)) {
-    return fail_at(command->place, "expected no client, endpoints or output format inside txn");
+    return fail_at(command->place,
+                   "a request inside txn cannot set its own client, endpoints or output format");
   }
   return std::move(op);
 }

@@ -91,7 +91,7 @@ std::string cluster_line(const FuzzOptions& options, const sim::WorldConfig& con
   if (!config.program.empty()) return out + " --program " + lang::word_text(config.program);
   if (!options.release.empty()) out += " --as " + options.release;
   if (!options.preset.empty()) out += " --preset " + options.preset;
-  if (!options.bugs.empty()) out += " --quirk " + options.bugs;
+  if (!options.bugs.empty()) out += " --bug " + options.bugs;
   const server::Settings& settings = config.settings;
   if (settings.snapshots.count != 0) {
     out += text(" --snapshot-count {} --snapshot-catchup-entries {}", settings.snapshots.count,

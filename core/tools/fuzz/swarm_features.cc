@@ -10,8 +10,15 @@ namespace {
 
 // In the order of SwarmFeature.
 constexpr std::array<std::string_view, kFeatures> kNames{
-    "crashes", "cuts",  "stalls",    "delays", "clocks",  "favours", "compactions",
-    "watches", "roles", "passwords", "leases", "members", "leaders", "defrags"};
+    "crashes", "partitions", "pauses",    "delays", "clocks",  "priorities", "compactions",
+    "watches", "roles",      "passwords", "leases", "members", "leaders",    "defrags"};
+
+// Maps the spellings of earlier releases to the documented ones.
+std::string_view documented_feature_name(std::string_view name) {
+  if (name == "cuts") return "partitions";
+  if (name == "stalls") return "pauses";
+  return name == "favours" ? "priorities" : name;
+}
 
 }  // namespace
 
@@ -24,7 +31,7 @@ Result<SwarmFeatures> parse_features(std::string_view words) {
   SwarmFeatures out;
   if (words == "none") return out;
   for (const std::string& word : split_list(words)) {
-    const auto name = std::ranges::find(kNames, word);
+    const auto name = std::ranges::find(kNames, documented_feature_name(word));
     if (name == kNames.end()) {
       return fail(Errc::WrongUse,
                   text("--only {}: expected all, none, or some of {}", quoted(word),

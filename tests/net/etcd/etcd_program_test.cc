@@ -158,7 +158,8 @@ TEST(ProgramEtcd, ItsRecordIsJoinedIntoARunThatPlaysAgain) {
   const Output run = shell(program + "join one.orrery -o all.orrery");
 
   EXPECT_EQ(run.status, 0) << run.words;
-  EXPECT_NE(run.words.find("; each member ends as in its own record\n"), std::string::npos)
+  EXPECT_NE(run.words.find("; each member ends in the same state as in its recording\n"),
+            std::string::npos)
       << run.words;
   EXPECT_EQ(shell(program + "replay all.orrery").status, 0);
   for (const char* file : {"/one.orrery", "/all.orrery"}) {
@@ -168,7 +169,7 @@ TEST(ProgramEtcd, ItsRecordIsJoinedIntoARunThatPlaysAgain) {
   ASSERT_TRUE(platform::write_file(folder.path() + "/words", "no run\n"));
   const Output none = shell(program + "join one.orrery words -o more.orrery");
   EXPECT_EQ(none.status, 2);
-  EXPECT_NE(none.words.find("as a saved run begins"), std::string::npos) << none.words;
+  EXPECT_NE(none.words.find("the first line of a saved run"), std::string::npos) << none.words;
 }
 
 class ProgramEtcdAsked : public testing::WithEtcdctl {};

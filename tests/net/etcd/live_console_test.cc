@@ -76,7 +76,7 @@ TEST(LiveConsole, WhatCannotBeIsSaidAndTheClusterGoesOn) {
   console.type("show violations");
   EXPECT_TRUE(console.shows("replay --checks")) << console.shown();
   console.type("heal");
-  EXPECT_TRUE(console.shows("nothing of that is cut")) << console.shown();
+  EXPECT_TRUE(console.shows("none of these links is cut")) << console.shown();
   console.type("no such command");
   EXPECT_TRUE(console.shows("console:1")) << console.shown();
   console.type("print 1 + 1 == 2");

@@ -135,7 +135,8 @@ TEST_F(Others, RecordsOfProcessesThatWereKilledAreOneRun) {
   EXPECT_EQ(joined.status, 0) << joined.words;
   EXPECT_NE(joined.words.find("n2 is b: b.orrery, b-2.orrery\n"), std::string::npos)
       << joined.words;
-  EXPECT_NE(joined.words.find("each member ends as in its own record"), std::string::npos);
+  EXPECT_NE(joined.words.find("each member ends in the same state as in its recording"),
+            std::string::npos);
   const Output replayed = run("replay all.orrery");
   EXPECT_EQ(replayed.status, 0) << replayed.words;
 }

@@ -47,14 +47,14 @@ TEST(Commands, WhatIsSoAlreadyIsSaidAndIsNoError) {
   Stepping stepping = elected();
   const std::uint64_t steps = stepping.interpreter.world().steps();
 
-  EXPECT_EQ(stepping.notes("heal"), "nothing of that is cut\n");
+  EXPECT_EQ(stepping.notes("heal"), "none of these links is cut\n");
   EXPECT_EQ(stepping.notes("clock n1 100%"), "n1's clock already runs at 100 percent\n");
-  EXPECT_EQ(stepping.notes("release"), "nothing of that is held\n");
+  EXPECT_EQ(stepping.notes("release"), "none of those messages or lanes is held\n");
   EXPECT_EQ(stepping.interpreter.world().steps(), steps);
 
   stepping.run("hold n1 apply\npartition n1");
-  EXPECT_EQ(stepping.notes("hold n1 apply"), "that is held already\n");
-  EXPECT_EQ(stepping.notes("partition n1"), "that is already cut\n");
+  EXPECT_EQ(stepping.notes("hold n1 apply"), "those messages or lanes are already held\n");
+  EXPECT_EQ(stepping.notes("partition n1"), "these links are already cut\n");
   EXPECT_EQ(stepping.notes("campaign n3"), "n3 leads\n");
 }
 
@@ -63,7 +63,7 @@ TEST(Commands, UntilGivesUpAndSaysWhatItWaitedFor) {
   const Outcome outcome = stepping.execute("until n2.applied > 99");
   ASSERT_TRUE(outcome.error);
   EXPECT_EQ(outcome.error->code, Errc::Budget);
-  EXPECT_TRUE(has(outcome.error->detail, "it did not come to n2.applied > 99 within 1h"))
+  EXPECT_TRUE(has(outcome.error->detail, "n2.applied > 99 did not become true within 1h"))
       << outcome.error->detail;
   EXPECT_TRUE(has(outcome.error->detail, " against 99")) << outcome.error->detail;
   stepping.run("put a 1\nexpect rev(n2) == 2 or rev(n1) == 2");
@@ -101,7 +101,7 @@ TEST(Commands, CampaignMakesAMemberAskForVotesNow) {
   const std::string said = stepping.run("campaign n2");
   EXPECT_TRUE(has(said, "run n2 node (tick)\n                  - n2@2 is pre-candidate\n")) << said;
   stepping.run("expect n2.role == precandidate");
-  EXPECT_EQ(stepping.notes("campaign n2"), "n2 asks for votes already\n");
+  EXPECT_EQ(stepping.notes("campaign n2"), "n2 is already a candidate\n");
   EXPECT_EQ(stepping.error("campaign n3"), "t.crank:1:1: n3 is not up");
 }
 
@@ -120,7 +120,7 @@ TEST(Commands, QuietlyShowsOnlyErrorsAndIsRecordedAsTheLineItself) {
   const sim::Branch& branch = stepping.interpreter.timeline().branches()[0];
   EXPECT_EQ(branch.commands.back().line, "put hello world1");
   EXPECT_EQ(stepping.error("quietly expect rev(n1) == 9"),
-            "t.crank:1:1: it does not hold that n1.rev == 9: 2 against 9");
+            "t.crank:1:1: expectation failed: n1.rev == 9: 2 against 9");
   EXPECT_FALSE(parse_command_text("t.crank", "quietly putt a b"));
 }
 

@@ -11,12 +11,12 @@ namespace {
 TEST(Conditions, AFaultComesWithTheStepThatMakesItsConditionTrue) {
   Stepping stepping = elected();
   stepping.run("when value(\"/lock\") == \"A\" hold n1->n3\nput /lock B\nsettle");
-  EXPECT_EQ(stepping.notes("release"), "nothing of that is held\n");
+  EXPECT_EQ(stepping.notes("release"), "none of those messages or lanes is held\n");
 
   const std::string notes = stepping.notes("put /lock A");
 
   EXPECT_TRUE(has(notes, "now: hold n1->n3\n")) << notes;
-  EXPECT_EQ(stepping.notes("hold n1->n3"), "that is held already\n");
+  EXPECT_EQ(stepping.notes("hold n1->n3"), "those messages or lanes are already held\n");
 }
 
 TEST(Conditions, AFaultWithAnEndIsUndoneByTheWorldsClock) {
@@ -30,7 +30,7 @@ TEST(Conditions, EachComesOnce) {
   Stepping stepping = elected();
   stepping.run("when value(\"a\") == \"1\" hold n1->n3 for 100ms\nput a 1\nrun 1s");
 
-  EXPECT_EQ(stepping.notes("release"), "nothing of that is held\n");
+  EXPECT_EQ(stepping.notes("release"), "none of those messages or lanes is held\n");
   EXPECT_FALSE(has(stepping.notes("put a 1"), "now: "));
 }
 
@@ -41,7 +41,7 @@ TEST(Conditions, WhatIsNoFaultOrHasNoEndIsRefusedInItsPlace) {
   };
   EXPECT_TRUE(has(refused("when rev(n1) > 3 put a 1"), "expected a fault"))
       << refused("when rev(n1) > 3 put a 1");
-  EXPECT_TRUE(has(refused("when rev(n1) > 3 campaign n1 for 3s"), "has no end"));
+  EXPECT_TRUE(has(refused("when rev(n1) > 3 campaign n1 for 3s"), "cannot have a duration"));
   EXPECT_TRUE(has(refused("when rev(n1) > 3 hold n1-n3"), "expected a link"));
 }
 

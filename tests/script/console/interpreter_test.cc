@@ -26,7 +26,7 @@ TEST(Interpreter, AKnownBugIsSwitchedOnWithAFittingReleaseOrRefused) {
   EXPECT_EQ(stepping.error("cluster 3 --as v3.6.0 --quirk auth_ops_skip_ci_save"),
             "t.crank:1:1: auth_ops_skip_ci_save is a bug of v3.4, not of v3.6");
   EXPECT_EQ(stepping.error("cluster 3 --as v3.6.0 --preset v3.4.23"),
-            "t.crank:1:1: --preset v3.4.23 is v3.4, --as says v3.6.0");
+            "t.crank:1:1: --preset v3.4.23 is release v3.4, which conflicts with --as v3.6.0");
   EXPECT_NE(
       stepping.error("cluster 3 --quirk auth_ops_skip_ci").find("the nearest is auth_ops_skip_ci"),
       std::string::npos);
@@ -153,11 +153,11 @@ TEST(Interpreter, ExpectSaysWhatItFound) {
   Stepping stepping = elected();
 
   EXPECT_EQ(stepping.error("expect rev(n1) == 7"),
-            "t.crank:1:1: it does not hold that n1.rev == 7: 1 against 7");
+            "t.crank:1:1: expectation failed: n1.rev == 7: 1 against 7");
   EXPECT_EQ(stepping.error("expect events(w9) == 1"),
             "t.crank:1:1: cannot say w9.events == 1: there is no watch w9");
   EXPECT_EQ(stepping.error("until rev(n1) == 7 within 200ms"),
-            "t.crank:1:1: it did not come to n1.rev == 7 within 200ms");
+            "t.crank:1:1: n1.rev == 7 did not become true within 200ms");
   EXPECT_EQ(stepping.error("expect eventually within 1s: now > 9s").empty(), false);
   stepping.run("expect eventually within 2s: now > 2s");
 }
@@ -219,7 +219,7 @@ TEST(Interpreter, PartitionCutsAndHealMends) {
 
   stepping.run("heal\nsettle\nexpect rev(n2) == 2");
 
-  EXPECT_EQ(stepping.notes("heal"), "nothing of that is cut\n");
+  EXPECT_EQ(stepping.notes("heal"), "none of these links is cut\n");
 }
 
 TEST(Interpreter, HeldMessagesWaitAndReleasedOnesGoOn) {
@@ -305,7 +305,7 @@ TEST(Interpreter, WhyPrintsTheGuardWithItsNumbersAndItsPlace) {
   const std::string blocked = stepping.run("why n1 compact");
   EXPECT_NE(blocked.find("n1 compact cannot go on"), std::string::npos);
   EXPECT_NE(blocked.find("no: a compaction is scheduled"), std::string::npos);
-  EXPECT_NE(stepping.error("why whatever").find("expected a step's number"), std::string::npos);
+  EXPECT_NE(stepping.error("why whatever").find("expected a step number"), std::string::npos);
 }
 
 TEST(Interpreter, FireLetsATimerRunOut) {
@@ -315,7 +315,7 @@ TEST(Interpreter, FireLetsATimerRunOut) {
   EXPECT_NE(stepping.run("fire n1 tick").find("run n1 node"), std::string::npos);
   EXPECT_GT(stepping.interpreter.world().now(), before);
   EXPECT_EQ(stepping.error("fire n1 tock"),
-            "t.crank:1:1: there is no timer tock; there are tick, commit, sync-watchers, "
+            "t.crank:1:1: there is no timer tock; expected one of tick, commit, sync-watchers, "
             "sync-victims, compact");
 }
 
@@ -340,10 +340,11 @@ TEST(Interpreter, EveryTermOfTheTableHasAnAnswer) {
     ASSERT_TRUE(expression) << expression.error().detail;
     const std::string error = stepping.error("print " + std::string(row.example));
     // Some examples speak of another moment; none may be unknown.
-    const bool of_another_moment = error.find("does not lead") != std::string::npos ||
-                                   error.find("future revision") != std::string::npos ||
-                                   error.find("does not exist yet") != std::string::npos ||
-                                   error.find("no lock and no candidate") != std::string::npos;
+    const bool of_another_moment =
+        error.find("is not the leader") != std::string::npos ||
+        error.find("future revision") != std::string::npos ||
+        error.find("does not exist yet") != std::string::npos ||
+        error.find("not a `lock` or `elect` client") != std::string::npos;
     EXPECT_TRUE(error.empty() || of_another_moment) << error;
   }
 }
@@ -356,7 +357,7 @@ TEST(Interpreter, AnswersTellRightFromWrong) {
 
   EXPECT_EQ(stepping.execute("answer 2").pieces.front().text, "Correct: 2) that\n");
   EXPECT_EQ(stepping.execute("answer 1").pieces.front().text, "Incorrect. The answer is 2) that\n");
-  EXPECT_EQ(stepping.error("answer 3"), "t.crank:1:1: the choices are 1 to 2");
+  EXPECT_EQ(stepping.error("answer 3"), "t.crank:1:1: expected a choice from 1 to 2");
 }
 
 TEST(Interpreter, EqualLinesGiveEqualWorlds) {

@@ -167,15 +167,17 @@ TEST(JoinRuns, WhatDoesNotBelongTogetherIsSaid) {
   const auto two_clusters = join_runs({records[0], foreign[1]});
 
   ASSERT_FALSE(twice);
-  EXPECT_EQ(twice.error().detail, "a.orrery and a.orrery are the same record: name it once");
+  EXPECT_EQ(twice.error().detail,
+            "a.orrery and a.orrery are the same recording: name it only once");
   ASSERT_FALSE(two_clusters);
-  EXPECT_THAT(two_clusters.error().detail, HasSubstr("only records of one cluster can be joined"));
+  EXPECT_THAT(two_clusters.error().detail,
+              HasSubstr("only recordings of the same cluster can be joined"));
   const auto whole = read_member_record("x.orrery", record(sim::Timeline()));
   ASSERT_FALSE(whole);
-  EXPECT_THAT(whole.error().detail, HasSubstr("x.orrery: the run of a whole cluster"));
+  EXPECT_THAT(whole.error().detail, HasSubstr("x.orrery: this is a run of a whole cluster"));
   const auto nothing = read_member_record("x.orrery", run_head(records[0].config));
   ASSERT_FALSE(nothing);
-  EXPECT_THAT(nothing.error().detail, HasSubstr("x.orrery: the member ended before anything"));
+  EXPECT_THAT(nothing.error().detail, HasSubstr("x.orrery: the recording is empty"));
 }
 
 TEST(JoinRuns, WhatIsMissingIsSaidAndTheRestIsJoined) {
@@ -189,7 +191,7 @@ TEST(JoinRuns, WhatIsMissingIsSaidAndTheRestIsJoined) {
   ASSERT_TRUE(joined) << joined.error().detail;
   expect_like_records(*joined);
   ASSERT_EQ(joined->gaps.size(), 1U);
-  EXPECT_THAT(joined->gaps[0], HasSubstr("there is no record of c ("));
+  EXPECT_THAT(joined->gaps[0], HasSubstr("there is no recording of member c ("));
 }
 
 }  // namespace

@@ -17,7 +17,8 @@ std::string said(const Outcome& outcome) {
 
 TEST(Labs, ATaskIsRepeatedInTheWordsOfItsBeginning) {
   Stepping stepping = elected();
-  EXPECT_EQ(stepping.error("task"), "t.crank:1:1: there is no task here; labs have them");
+  EXPECT_EQ(stepping.error("task"),
+            "t.crank:1:1: there is no current task; tasks exist only in labs");
 
   EXPECT_EQ(said(stepping.execute("task Put a key at revision {leader.rev + 1}.")),
             "Task: Put a key at revision 2.\n");
@@ -34,7 +35,7 @@ TEST(Labs, ALimitIsOfOperationsOrOfACommand) {
 
   ASSERT_FALSE(misspelt);
   EXPECT_EQ(misspelt.error().detail,
-            "t.crank:1:7: expected operations or a command, found \"crahs\"");
+            "t.crank:1:7: expected `operations` or a command name to limit, found \"crahs\"");
 }
 
 TEST(Labs, AnExplanationIsOfTheMomentThatShowsTheAnswer) {
@@ -52,7 +53,7 @@ TEST(Labs, AQuestionWithTwoRightChoicesIsRefused) {
 
   const std::string error = stepping.error("reveal");
 
-  EXPECT_TRUE(has(error, "more than one choice is right: ")) << error;
+  EXPECT_TRUE(has(error, "more than one choice is correct: ")) << error;
   EXPECT_TRUE(has(error, "\"here\" and \"there\"") || has(error, "\"there\" and \"here\""))
       << error;
 }

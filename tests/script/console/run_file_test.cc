@@ -150,7 +150,8 @@ TEST(RunFile, AnActionThatCannotHappenIsNamed) {
   const auto again = replay("a.orrery", *run);
 
   ASSERT_FALSE(again);
-  EXPECT_NE(again.error().detail.find("the run departs here, at \"restart n1\": n1 is already up"),
+  EXPECT_NE(again.error().detail.find(
+                "the replay diverges from the saved run here, at \"restart n1\": n1 is already up"),
             std::string::npos)
       << again.error().detail;
 }

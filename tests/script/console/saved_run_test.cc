@@ -88,31 +88,34 @@ TEST(SavedRun, WhatIsWrongHasItsLine) {
     std::string error;
   };
   const Row rows[] = {
-      {1, "orery 1", "1:1: expected \"orrery 1\", as a saved run begins, found \"orery 1\""},
+      {1, "orery 1",
+       "1:1: expected \"orrery 1\", the first line of a saved run, found \"orery 1\""},
       {1, "orrery 2",
-       "1:8: a later release saved this run, in format 2; this one reads 1: open it with that "
-       "release"},
+       "1:8: this run was saved by a later release, in format 2; this release reads format 1: open "
+       "it with the later release"},
       {2, "0.1.0", "2:1: expected \"release\" and a version, found \"0.1.0\""},
       {3, "schedule x", "3:1: expected \"schedule\" and a number, found \"schedule x\""},
       {4, "set version", "4:5: expected a name and a value, found \"version\""},
       {4, "  tick  00000000",
        "4:1: expected \"set\" or a command (\"> \"), found \"  tick  00000000\""},
       {9, "  deliver c1->n1 #1  1f3a9c0",
-       "9:1: expected an action, two blanks and 8 hexadecimal digits, "
+       "9:1: expected an action, two spaces and 8 hexadecimal digits, "
        "found \"  deliver c1->n1 #1  1f3a9c0\""},
       {9, "  deliver c1->n1 #1  1F3A9C02",
-       "9:1: expected an action, two blanks and 8 hexadecimal "
-       "digits, found \"  deliver c1->n1 #1  1F3A9C02\""},
+       "9:1: expected an action, two spaces and 8 hexadecimal digits, found \"  deliver c1->n1 #1  "
+       "1F3A9C02\""},
       {10, "fsync",
        "10:1: expected a command (\"> \"), an action (two blanks) or \"end\", found "
        "\"fsync\""},
-      {10, "| more", "10:1: expected an action: the command above is complete, found \"| more\""},
+      {10, "| more",
+       "10:1: expected an action, because a command cannot be continued after its actions, found "
+       "\"| more\""},
       {16, "  next x257  000000ff",
        "16:9: expected a number of steps from 1 to 256, found \"257  "
        "000000ff\""},
       {18, "set seed 8",
-       "18:1: expected the configuration above the first command, found \"set seed 8\""},
-      {22, "end 302", "22:5: expected 303 here, as there are so many actions above, found \"302\""},
+       "18:1: expected all settings to come before the first command, found \"set seed 8\""},
+      {22, "end 302", "22:5: expected 303, the number of actions in the file, found \"302\""},
   };
   for (const Row& row : rows) {
     const auto read = read_run("a.orrery", with_line(row.line, row.text));
@@ -136,7 +139,7 @@ TEST(SavedRun, AFileCutShortIsCalledSo) {
     const auto read = read_run("a.orrery", kSmallText.substr(0, size));
     ASSERT_FALSE(read) << size;
     if (size < first_line) continue;  // nobody knows yet that it is a run
-    EXPECT_NE(read.error().detail.find(": the file is cut off here: "), std::string::npos)
+    EXPECT_NE(read.error().detail.find(": the file is truncated here: "), std::string::npos)
         << size << ": " << read.error().detail;
   }
 }
@@ -145,7 +148,7 @@ TEST(SavedRun, WhatStandsBehindTheEndIsNotCutOff) {
   const auto read = read_run("a.orrery", std::string(kSmallText) + "more");
 
   ASSERT_FALSE(read);
-  EXPECT_EQ(read.error().detail, "a.orrery:23:1: expected nothing behind \"end\", found \"more\"");
+  EXPECT_EQ(read.error().detail, "a.orrery:23:1: expected nothing after \"end\", found \"more\"");
 }
 
 }  // namespace

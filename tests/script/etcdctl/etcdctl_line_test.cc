@@ -114,8 +114,9 @@ TEST(ProgramLine, EveryProgramReadsBackAsItIsWritten) {
        {"lock mutex --name=a", "lock mutex --ttl=5 --name=a --client=c2 echo held",
         "elect boss bob", "elect --listen boss", "agent /task/ --faulty", "informer /p/ --name=i",
         "transfer a b 10 --isolation=serializable", "monkey --deeds=3 --every=20ms --restarts",
-        "snapshot save x.db", "snapshot status x.db -w json", "watch a --name=w2 --with=w1",
-        "lease keep-alive 70cc", "endpoint health --cluster -w table",
+        "monkey --operations=3", "snapshot save x.db", "snapshot status x.db -w json",
+        "watch a --name=w2 --with=w1", "lease keep-alive 70cc",
+        "endpoint health --cluster -w table",
         "cluster 3 --quota-backend-bytes=100 --snapshot-count=5 --snapshot-catchup-entries=2"}) {
     const auto command = parse_command_text("t", line);
     ASSERT_TRUE(command) << line << ": " << command.error().detail;

@@ -98,7 +98,7 @@ TEST(Expression, ComesToItsValue) {
       {"true or n9.applied == 1", "true"},
       {"n9.applied == 1", "no fact applied n9"},
       {"eventually within 3s: n1.applied == 5", "true"},
-      {"9223372036854775807 + 1 > 0", "a sum does not fit 64 bits"},
+      {"9223372036854775807 + 1 > 0", "the sum overflows 64 bits"},
   };
   for (const ExpressionRow& row : rows) {
     EXPECT_EQ(value_of(row.text), row.result) << row.text;
@@ -138,7 +138,8 @@ TEST(Expression, ErrorsNameTheColumnAndWhatWasExpected) {
       {"n1.aplied == 3", "expression:1:4: expected a term, found \"aplied\""},
       {"n1.app == 3", "expression:1:4: expected a term, found \"app\"; did you mean applied?"},
       {"bogus == 3", "expression:1:1: expected a term, found \"bogus\""},
-      {"n1.applied = 3", "expression:1:12: expected == between what is compared, found \"=\""},
+      {"n1.applied = 3",
+       "expression:1:12: expected == between the two values to compare, found \"=\""},
       {"n1.applied", "expression:1:4: expected a condition, found a number"},
       {"n1.applied == ",
        "expression:1:15: expected a term (n1.applied), a number, a text or \"(\", "
@@ -161,8 +162,8 @@ TEST(Expression, ErrorsNameTheColumnAndWhatWasExpected) {
       {"count(members == 3", "expression:1:19: expected \",\" or \")\", found the end of the line"},
       {"all m m.applied == 3", "expression:1:7: expected \":\" or \"in\", found \"m\""},
       {"all leader: true",
-       "expression:1:1: expected a new name, found \"leader\", which means "
-       "something already"},
+       "expression:1:1: expected an unused variable name, found \"leader\", which is already "
+       "defined"},
       {"all m in 3: true", "expression:1:10: expected a list, found a number"},
       {"[1, n1] == [1]", "expression:1:5: expected a number, found a member"},
       {"min(members) == 1", "expression:1:5: expected a list of numbers, found a list of members"},
@@ -170,7 +171,7 @@ TEST(Expression, ErrorsNameTheColumnAndWhatWasExpected) {
       {"99999999999999999999 == 1",
        "expression:1:1: expected a number below 9223372036854775808, "
        "found \"99999999999999999999\""},
-      {"n1.value(\"k) == 3", "expression:1:10: expected a closing \" for this one"},
+      {"n1.value(\"k) == 3", "expression:1:10: this opening quote has no closing \""},
       {"not eventually within 3s: true",
        "expression:1:5: expected a term (n1.applied), found "
        "\"eventually\""},

@@ -25,13 +25,13 @@ TEST(ParserErrors, NameThePlaceAndWhatWasExpected) {
       {"frobnicate", "t.crank:1:1: expected a command (try help), found \"frobnicate\""},
       {"put", "t.crank:1:4: expected a key, found the end of the line"},
       {"put k",
-       "t.crank:1:1: expected put KEY VALUE, found no value (--ignore-value keeps the one it "
-       "has)"},
+       "t.crank:1:1: expected put KEY VALUE, found no value (--ignore-value keeps the key's "
+       "current value)"},
       {"put k v w", "t.crank:1:9: expected the end of the line, found \"w\""},
       {"put k v --lease zz",
        "t.crank:1:17: expected a lease id in hexadecimal for --lease, found "
        "\"zz\""},
-      {"put k \"v", "t.crank:1:7: expected a closing \" for this one"},
+      {"put k \"v", "t.crank:1:7: this opening quote has no closing \""},
       {"put k \"a\\q\"",
        "t.crank:1:9: expected \\n, \\t, \\r, \\\\, \\\" or \\xNN after a backslash"},
       {"get k -w xml",
@@ -44,7 +44,7 @@ TEST(ParserErrors, NameThePlaceAndWhatWasExpected) {
       {"get k --rev",
        "t.crank:1:12: expected a revision (a whole number), found the end of the line"},
       {"get k --prefix --from-key", "t.crank:1:1: expected --prefix or --from-key, found both"},
-      {"get k z --prefix", "t.crank:1:7: expected no range end beside --prefix"},
+      {"get k z --prefix", "t.crank:1:7: a range end cannot be combined with --prefix"},
       {"step fast",
        "t.crank:1:6: expected phase, event, round, story or a positive number, found \"fast\""},
       {"step 0",
@@ -52,10 +52,10 @@ TEST(ParserErrors, NameThePlaceAndWhatWasExpected) {
       {"run", "t.crank:1:4: expected a duration (2s, 150ms), found the end of the line"},
       {"run 2", "t.crank:1:5: expected a duration (2s, 150ms), found \"2\""},
       {"deliver n1", "t.crank:1:9: expected a link (n1->n2, n1<->n2), found \"n1\""},
-      {"deliver n1<->n2", "t.crank:1:9: expected one direction (n1->n2)"},
+      {"deliver n1<->n2", "t.crank:1:9: expected a link in one direction, such as n1->n2"},
       {"deliver n1->n2 App",
-       "t.crank:1:16: expected a type of message (MsgApp) or which of them (#1, "
-       "#2, ...), found \"App\""},
+       "t.crank:1:16: expected a type of message (MsgApp) or a message's position in the queue "
+       "(#1, #2, ...), found \"App\""},
       {"crash n2 keep some", "t.crank:1:15: expected all, none or torn, found \"some\""},
       {"crash n2 at",
        "t.crank:1:12: expected a crash point (raftBeforeSave, ...), found the end of the "
@@ -78,11 +78,11 @@ TEST(ParserErrors, NameThePlaceAndWhatWasExpected) {
        "t.crank:1:1: expected a command (try help), found \"as:\"; did you mean ask?"},
       {"as c2 put", "t.crank:1:4: expected a client and a colon (c2:), found \"c2\""},
       {"ask Which?\n- one\n+ two\n+ three",
-       "t.crank:4:1: expected one right choice (+), found another"},
+       "t.crank:4:1: a question may have only one correct choice (+)"},
       {"ask Which?\n- one",
-       "t.crank:1:1: expected, below the question, two choices or more, all with their conditions "
-       "(*) "
-       "or one of them right (- and +), or an expression to predict (?)"},
+       "t.crank:1:1: a question needs, on the lines below it, either two or more choices (each "
+       "with a condition, *, or one correct, +, and the others wrong, -) or an expression to "
+       "predict (?)"},
       {"txn if mod(\"k\") > \"0\"",
        "t.crank:1:22: expected \"then\" and requests (put, get, del), found "
        "the end of the line"},
@@ -92,10 +92,10 @@ TEST(ParserErrors, NameThePlaceAndWhatWasExpected) {
       {"txn if mod(\"k\") ~ \"0\" then", "t.crank:1:17: expected =, !=, > or <, found \"~\""},
       {"txn\nmod(\"k\") = \"x\"", "t.crank:2:12: expected a number, found \"x\""},
       {"txn\n\nput k",
-       "t.crank:3:1: expected put KEY VALUE, found no value (--ignore-value keeps the "
-       "one it has)"},
+       "t.crank:3:1: expected put KEY VALUE, found no value (--ignore-value keeps the key's "
+       "current value)"},
       {"txn\n\nstep", "t.crank:3:1: expected put, get or del inside txn"},
-      {"put k v\nput k w", "t.crank:2:1: expected one command alone"},
+      {"put k v\nput k w", "t.crank:2:1: expected a single command, found more lines"},
   };
   for (const ErrorRow& row : rows) EXPECT_EQ(error_of(row.line), row.error);
 }
@@ -112,7 +112,7 @@ TEST(ParserErrors, WhatStandsInOneAnotherHasABottom) {
   EXPECT_EQ(error_of("txn if then " + repeated("txn if then ", kDeep) + "get k"),
             "t.crank:1:13: expected put, get or del inside txn");
   EXPECT_EQ(error_of(repeated("repeat 1 ", kDeep) + "step"),
-            "t.crank:1:10: expected at most 20 lines within one another");
+            "t.crank:1:10: commands may be nested at most 20 levels deep");
   EXPECT_EQ(error_of("print n1" + repeated(".a", kDeep)),
             "t.crank:1:209: expected fewer terms in a row, found \".\"");
   EXPECT_EQ(error_of("print " + repeated("(", kDeep)),

@@ -83,7 +83,7 @@ TEST(Script, TheFirstErrorHasItsPlace) {
   EXPECT_EQ(error_of("put k v\n\nstep fast\n"),
             "s.crank:3:6: expected phase, event, round, story or a "
             "positive number, found \"fast\"");
-  EXPECT_EQ(error_of("\n----\nx\n"), "s.crank:2:1: expected commands above this line");
+  EXPECT_EQ(error_of("\n----\nx\n"), "s.crank:2:1: expected a command before this ---- line");
   EXPECT_EQ(error_of("step\n----\n----\nx\n"),
             "s.crank:3:1: expected two lines of ---- at the end of this output");
 }

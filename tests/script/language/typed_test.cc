@@ -108,7 +108,8 @@ TEST(Shell, TakesLinesThatWereWrittenForOne) {
       {"etcdutl --write-out=table snapshot status my.db", "snapshot status my.db -w table"},
       {"goreman run stop etcd2", "crash n2"},
       {"etcd --name infra0 \\\n  --data-dir x", ""},
-      {"etcdctl get $NOBODY", "console:1:13: NOBODY has no value; NOBODY=... gives it one"},
+      {"etcdctl get $NOBODY",
+       "console:1:13: the variable NOBODY is not set; set it with NOBODY=..."},
   };
   Shell shell;
   for (const Row& row : rows) EXPECT_EQ(said(shell, row.typed), row.means) << row.typed;
@@ -128,7 +129,7 @@ TEST(Shell, AnAnswerGoesThroughThePagesFilters) {
   EXPECT_EQ(through("a\nb\nc\n", "tail -n 2"), "b\nc\n");
   EXPECT_EQ(through("a\nb\n", "head -1"), "a\n");
   EXPECT_EQ(through("a\n", "jq ."),
-            "t:1:1: expected grep, cut, head, tail or awk '{print $1}' behind |, found \"jq\"");
+            "t:1:1: expected grep, cut, head, tail or awk '{print $1}' after |, found \"jq\"");
 }
 
 TEST(Shell, LetsMembersStandForMachinesThatNobodyHas) {

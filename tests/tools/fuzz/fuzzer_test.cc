@@ -135,6 +135,9 @@ TEST(Fuzz, FeaturesAreReadByTheirNames) {
   EXPECT_FALSE(some->has(SwarmFeature::Cuts));
   EXPECT_EQ(*parse_features("all"), SwarmFeatures::all());
   EXPECT_EQ(*parse_features("none"), SwarmFeatures());
+  const SwarmFeatures renamed{SwarmFeature::Cuts, SwarmFeature::Stalls, SwarmFeature::Favours};
+  EXPECT_EQ(*parse_features("partitions,pauses,priorities"), renamed);
+  EXPECT_EQ(*parse_features("cuts,stalls,favours"), renamed);
   const auto wrong = parse_features("crashes,storms");
   ASSERT_FALSE(wrong);
   EXPECT_NE(wrong.error().detail.find("defrags"), std::string::npos) << wrong.error().detail;

@@ -21,8 +21,8 @@ Result<KeyRange> keys_of(const Arguments& arguments) {
   }
   const Capture* range_end = arguments.find("RANGE_END");
   if (range_end != nullptr && (prefix || from_key)) {
-    return fail_at(range_end->place,
-                   text("expected no range end beside --{}", prefix ? "prefix" : "from-key"));
+    return fail_at(range_end->place, text("a range end cannot be combined with --{}",
+                                          prefix ? "prefix" : "from-key"));
   }
   return range_of(arguments);
 }

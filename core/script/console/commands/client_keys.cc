@@ -13,12 +13,13 @@ namespace {
 Result<client::ClientCommand> begin_put(const Arguments& arguments) {
   const bool keeps_value = arguments.is_on("--ignore-value");
   if (!arguments.has("VALUE") && !keeps_value) {
-    return fail_at(arguments.place(),
-                   "expected put KEY VALUE, found no value (--ignore-value keeps "
-                   "the one it has)");
+    return fail_at(
+        arguments.place(),
+        "expected put KEY VALUE, found no value (--ignore-value keeps the key's current value)");
   }
   if (arguments.has("VALUE") && keeps_value) {
-    return fail_at(arguments.find("VALUE")->place, "expected no value beside --ignore-value");
+    return fail_at(arguments.find("VALUE")->place,
+                   "a value cannot be combined with --ignore-value");
   }
   return asks(rpc::PutRequest{.key = Blob(arguments.text("KEY")),
                               .value = Blob(arguments.text("VALUE")),
@@ -49,11 +50,11 @@ Result<void> check_get(const Arguments& arguments) {
   const bool is_simple = !arguments.has("--write-out") || arguments.text("--write-out") == "simple";
   if (only_counts && is_simple) {
     return fail_at(arguments.find("--count-only")->place,
-                   "expected -w fields or -w json beside --count-only");
+                   "--count-only requires -w fields or -w json");
   }
   if (only_values && !is_simple) {
     return fail_at(arguments.find("--print-value-only")->place,
-                   "expected -w simple beside --print-value-only");
+                   "--print-value-only requires -w simple");
   }
   if (arguments.is_on("--keys-only") && only_counts) {
     return fail_at(arguments.place(), "expected --keys-only or --count-only, found both");
@@ -116,20 +117,22 @@ Result<client::ClientCommand> begin_txn(const Arguments& arguments) {
 constexpr std::array kPutFlags{
     FlagRow{"lease", '\0', "LEASE", "", "attach the key to this lease", "0"},
     FlagRow{"prev-kv", '\0', "", "", "also return the previous key-value pair"},
-    FlagRow{"ignore-value", '\0', "", "", "keep the value, change the lease"},
-    FlagRow{"ignore-lease", '\0', "", "", "keep the lease, change the value"},
+    FlagRow{"ignore-value", '\0', "", "", "keep the key's current value and change only its lease"},
+    FlagRow{"ignore-lease", '\0', "", "", "keep the key's current lease and change only its value"},
 };
 
 constexpr std::array kGetFlags{
     FlagRow{"prefix", '\0', "", "", "match all keys with the prefix KEY"},
     FlagRow{"from-key", '\0', "", "", "match all keys greater than or equal to KEY"},
-    FlagRow{"rev", '\0', "REVISION", "", "read at this revision", "0"},
+    FlagRow{"rev", '\0', "REVISION", "", "read the keys as they were at this revision", "0"},
     FlagRow{"limit", '\0', "LIMIT", "", "return at most this many keys", "0"},
-    FlagRow{"sort-by", '\0', "", "CREATE KEY MODIFY VALUE VERSION", "the field to sort by"},
-    FlagRow{"order", '\0', "", "ASCEND DESCEND", "the sort order"},
+    FlagRow{"sort-by", '\0', "", "CREATE KEY MODIFY VALUE VERSION",
+            "the field by which the returned keys are sorted"},
+    FlagRow{"order", '\0', "", "ASCEND DESCEND", "the order in which the returned keys are sorted"},
     FlagRow{"keys-only", '\0', "", "", "return keys without values", "", "", 1},
     FlagRow{"count-only", '\0', "", "", "return only the number of keys", "", "", 1},
-    FlagRow{"consistency", '\0', "", "l s", "l: linearizable, s: serializable (may be stale)", "l"},
+    FlagRow{"consistency", '\0', "", "l s",
+            "consistency of the read: l is linearizable, s is serializable (may be stale)", "l"},
     FlagRow{"print-value-only", '\0', "", "", "print values without their keys", "", "", 1},
 };
 

@@ -20,7 +20,9 @@ client::ClientCommand runs(const Arguments& arguments, client::Work work) {
 
 Result<client::ClientCommand> begin_snapshot(const Arguments& arguments) {
   if (arguments.has("save")) return asks(rpc::MaintenanceRequest(rpc::SnapshotRequest{}));
-  return fail_at(arguments.place(), "no client is asked for what is in a file");
+  return fail_at(arguments.place(),
+                 "`snapshot status` reads a file and sends no request, so it cannot be used as a "
+                 "client command");
 }
 
 // The response is destined for a file, which the interpreter's caller writes.
@@ -54,7 +56,7 @@ Result<client::ClientCommand> begin_elect(const Arguments& arguments) {
     return runs(arguments, work);
   }
   if (!arguments.has("VALUE")) {
-    return fail_at(arguments.place(), "expected a proposal, or --listen");
+    return fail_at(arguments.place(), "expected the value to propose in the election, or --listen");
   }
   client::LockHold work;
   work.kind = client::LockHold::Kind::Election;
@@ -102,7 +104,7 @@ Result<client::ClientCommand> begin_transfer(const Arguments& arguments) {
 
 Result<client::ClientCommand> begin_monkey(const Arguments& arguments) {
   client::Monkey work;
-  work.operations = arguments.count("--deeds", 0);
+  work.operations = arguments.count("--operations", 0);
   work.every = arguments.duration("--every").value_or(kMonkeyPause);
   work.restarts = arguments.is_on("--restarts");
   return runs(arguments, work);
@@ -111,43 +113,53 @@ Result<client::ClientCommand> begin_monkey(const Arguments& arguments) {
 constexpr std::array kLockFlags{
     FlagRow{"ttl", '\0', "TTL", "",
             "TTL of the session lease in seconds; the lock is freed when it expires", "60"},
-    FlagRow{"name", '\0', "NAME", "", "name of the program (default: lock1, lock2, ...)"},
+    FlagRow{"name", '\0', "NAME", "",
+            "name by which other commands refer to this lock client (default: lock1, lock2, ...)"},
 };
 
 constexpr std::array kElectFlags{
     FlagRow{"listen", 'l', "", "", "observe the election instead of campaigning", "", "", -1},
-    FlagRow{"name", '\0', "NAME", "", "name of the program (default: elect1, elect2, ...)"},
+    FlagRow{"name", '\0', "NAME", "",
+            "name by which other commands refer to this election client (default: elect1, elect2, "
+            "...)"},
 };
 
 constexpr std::array kAgentFlags{
-    FlagRow{"faulty", '\0', "", "", "the faulty agent from the lecture: --no-revision --no-retry"},
+    FlagRow{"faulty", '\0', "", "",
+            "run a deliberately faulty agent; same as --no-revision --no-retry"},
     FlagRow{"no-revision", '\0', "", "",
-            "start the watch at the current revision, missing events since the list"},
+            "start the watch at the current revision, which misses any events since the keys were "
+            "listed"},
     FlagRow{"no-resume", '\0', "", "",
             "after a disconnect, watch from the current revision instead of resuming"},
     FlagRow{"no-relist", '\0', "", "",
             "after a compaction, watch from the current revision without listing again"},
-    FlagRow{"no-retry", '\0', "", "", "exit on the first error"},
+    FlagRow{"no-retry", '\0', "", "", "make the agent exit on its first error instead of retrying"},
     FlagRow{"no-deadline", '\0', "", "", "send requests without a deadline"},
-    FlagRow{"name", '\0', "NAME", "", "name of the program (default: agent1, agent2, ...)"},
+    FlagRow{"name", '\0', "NAME", "",
+            "name by which other commands refer to this agent (default: agent1, agent2, ...)"},
 };
 
 constexpr std::array kInformerFlags{
-    FlagRow{"name", '\0', "NAME", "", "name of the program (default: informer1, ...)"},
+    FlagRow{"name", '\0', "NAME", "",
+            "name by which other commands refer to this informer (default: informer1, ...)"},
 };
 
 constexpr std::array kTransferFlags{
     FlagRow{"isolation", '\0', "",
             "serializable-snapshot serializable repeatable-reads read-committed",
             "the isolation level of the transaction"},
-    FlagRow{"name", '\0', "NAME", "", "name of the program (default: transfer1, ...)"},
+    FlagRow{"name", '\0', "NAME", "",
+            "name by which other commands refer to this transfer (default: transfer1, ...)"},
 };
 
 constexpr std::array kMonkeyFlags{
-    FlagRow{"deeds", '\0', "COUNT", "", "number of operations (default: until canceled)", "0"},
+    FlagRow{"operations", '\0', "COUNT", "",
+            "number of random operations to run (default: until canceled)", "0", "", 0, "deeds"},
     FlagRow{"every", '\0', "DURATION", "", "pause between operations (default: 100ms)"},
-    FlagRow{"restarts", '\0', "", "", "also restart members"},
-    FlagRow{"name", '\0', "NAME", "", "name of the program (default: monkey1, ...)"},
+    FlagRow{"restarts", '\0', "", "", "restart random members as well as sending requests"},
+    FlagRow{"name", '\0', "NAME", "",
+            "name by which other commands refer to this random client (default: monkey1, ...)"},
 };
 
 constexpr std::array kProgramCommands{
@@ -200,7 +212,7 @@ constexpr std::array kProgramCommands{
                .flags = kMonkeyFlags,
                .help = "runs and logs random operations on users, roles, permissions and keys, and "
                        "optionally restarts members",
-               .example = "monkey --deeds=20",
+               .example = "monkey --operations=20",
                .begin = begin_monkey,
                .is_call = true},
 };

@@ -155,36 +155,40 @@ Result<client::ClientCommand> begin_move_leader(const Arguments& arguments) {
 constexpr std::array kLeaseFlags{
     FlagRow{"keys", '\0', "", "", "timetolive: list the attached keys", "", "timetolive"},
     FlagRow{"once", '\0', "", "", "keep-alive: an expired lease is an error", "", "keep-alive"},
-    FlagRow{"name", '\0', "NAME", "", "keep-alive: the name of the program", "", "keep-alive"},
+    FlagRow{"name", '\0', "NAME", "",
+            "keep-alive: name by which other commands refer to the client that renews the lease",
+            "", "keep-alive"},
 };
 
 constexpr std::array kUserFlags{
     FlagRow{"no-password", '\0', "", "", "add: create a user without password authentication", "",
             "add"},
-    FlagRow{"new-user-password", '\0', "TEXT", "", "add: the password, instead of NAME:PASSWORD",
-            "", "!--no-password add"},
+    FlagRow{"new-user-password", '\0', "TEXT", "",
+            "add: the new user's password, as an alternative to NAME:PASSWORD", "",
+            "!--no-password add"},
 };
 
 constexpr std::array kRoleFlags{
-    FlagRow{"prefix", '\0', "", "", "every key that begins with KEY", "",
+    FlagRow{"prefix", '\0', "", "", "apply the permission to every key that begins with KEY", "",
             "grant-permission revoke-permission"},
-    FlagRow{"from-key", '\0', "", "", "every key at or after KEY", "",
+    FlagRow{"from-key", '\0', "", "", "apply the permission to every key at or after KEY", "",
             "grant-permission revoke-permission"},
 };
 
 constexpr std::array kMemberFlags{
     FlagRow{"peer-urls", '\0', "URLS", "", "add, update: the member's peer URLs", "", "add update"},
-    FlagRow{"learner", '\0', "", "", "add: as a learner (a non-voting member)", "", "add"},
+    FlagRow{"learner", '\0', "", "", "add: add the member as a learner (a non-voting member)", "",
+            "add"},
 };
 
 constexpr std::array kEndpointFlags{
-    FlagRow{"cluster", '\0', "", "", "use all members of the cluster"},
-    FlagRow{"rev", '\0', "REVISION", "", "hashkv: the hash of the store at this revision", "0",
+    FlagRow{"cluster", '\0', "", "", "query every member of the cluster"},
+    FlagRow{"rev", '\0', "REVISION", "", "hashkv: hash the store up to this revision", "0",
             "hashkv"},
 };
 
 constexpr std::array kDefragFlags{
-    FlagRow{"cluster", '\0', "", "", "use all members of the cluster"},
+    FlagRow{"cluster", '\0', "", "", "query every member of the cluster"},
 };
 
 constexpr std::array kServiceCommands{

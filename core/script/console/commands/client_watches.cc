@@ -71,8 +71,8 @@ Result<client::ClientCommand> begin_poll(const Arguments& arguments) {
 }
 
 constexpr std::array kWatchFlags{
-    FlagRow{"prefix", '\0', "", "", "every key that begins with KEY"},
-    FlagRow{"from-key", '\0', "", "", "every key at or after KEY"},
+    FlagRow{"prefix", '\0', "", "", "watch every key that begins with KEY"},
+    FlagRow{"from-key", '\0', "", "", "watch every key at or after KEY"},
     FlagRow{"rev", '\0', "REVISION", "", "start at this revision, replaying history first", "0"},
     FlagRow{"prev-kv", '\0', "", "", "include the previous key-value pair in each event"},
     FlagRow{"progress-notify", '\0', "", "", "request periodic progress notifications while idle"},
@@ -80,15 +80,18 @@ constexpr std::array kWatchFlags{
     FlagRow{"window", '\0', "COUNT", "",
             "flow-control window of the new connection's streams, in bytes", "0"},
     FlagRow{"frame", '\0', "COUNT", "", "maximum frame size of the new connection, in bytes", "0"},
-    FlagRow{"slow", '\0', "", "", "pause the reader as soon as the watch is created"},
-    FlagRow{"with", '\0', "WATCH", "", "share the stream of this watch", "", "", 1},
+    FlagRow{"slow", '\0', "", "",
+            "stop reading from the watch as soon as it is created, to simulate a slow client"},
+    FlagRow{"with", '\0', "WATCH", "",
+            "create the watch on the same gRPC stream as the named watch", "", "", 1},
 };
 
 constexpr std::array kPollFlags{
     FlagRow{"recursive", '\0', "", "", "include all keys under KEY"},
-    FlagRow{"after", '\0', "COUNT", "", "start after this index (default: at the next change)",
-            "0"},
-    FlagRow{"name", '\0', "NAME", "", "name of the poll (default: p1, p2, ...)"},
+    FlagRow{"after", '\0', "COUNT", "",
+            "return the first change after this etcd v2 index (default: the next change)", "0"},
+    FlagRow{"name", '\0', "NAME", "",
+            "name by which other commands refer to this long poll (default: p1, p2, ...)"},
 };
 
 constexpr std::array kWatchCommands{
@@ -103,7 +106,7 @@ constexpr std::array kWatchCommands{
                .is_call = true},
     CommandRow{.name = "cancel",
                .usage = "WATCH",
-               .help = "cancels a watch, a poll or a client program",
+               .help = "cancels a watch, a long poll, or a running client program such as a lock",
                .example = "cancel w1",
                .begin = begin_cancel},
     CommandRow{.name = "progress",

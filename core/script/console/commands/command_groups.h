@@ -35,11 +35,12 @@ CommandRow listen_command();
 
 // Of what kind a member's binary is: flags of cluster and of restart.
 inline constexpr std::array kBinaryFlags{
-    FlagRow{"as", '\0', "VERSION", "", "model this etcd release without its known bugs"},
-    FlagRow{"preset", '\0', "PRESET", "", "model this etcd release, including its known bugs"},
-    FlagRow{"bug", '\0', "BUGS", "", "switch on these etcd bugs, or none", "", "", 0, "quirk"},
+    FlagRow{"as", '\0', "VERSION", "", "simulate this etcd release without its known bugs"},
+    FlagRow{"preset", '\0', "PRESET", "", "simulate this etcd release, including its known bugs"},
+    FlagRow{"bug", '\0', "BUGS", "",
+            "switch on these historical etcd bugs (comma-separated), or none", "", "", 0, "quirk"},
     FlagRow{"exact", '\0', "", "",
-            "model the exact patch release, with its version number and behavior"},
+            "simulate the exact patch release, with its version number and behavior"},
 };
 
 }  // namespace orrery::lang

@@ -91,11 +91,14 @@ Result<void> check_compaction(const Arguments& arguments) {
 }
 
 constexpr std::array kCompactionFlags{
-    FlagRow{"physical", '\0', "", "", "respond only after the records are deleted"},
+    FlagRow{"physical", '\0', "", "",
+            "respond only after the compacted revisions are deleted from the backend"},
     FlagRow{"batch-limit", '\0', "N", "",
-            "records per batch; it can be changed until the run's first compaction"},
+            "revisions deleted per compaction batch; it can be changed until the run's first "
+            "compaction"},
     FlagRow{"crash", '\0', "MEMBER", "", "crash this member in the middle of the compaction"},
-    FlagRow{"at", '\0', "POINT", "", "where it crashes (default: before the last batch)"},
+    FlagRow{"at", '\0', "POINT", "",
+            "the crash point at which that member crashes (default: before the last batch)"},
 };
 
 constexpr std::array kCompactionCommands{

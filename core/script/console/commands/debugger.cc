@@ -157,7 +157,8 @@ Result<void> unpin_expression(Interpreter& on, const Arguments& arguments) {
 Result<void> list_pins(Interpreter& on, const Arguments& /*none*/) {
   const std::size_t previous = std::max<std::size_t>(on.timeline().position(), 1) - 1;
   const std::vector<PinnedValue> values = on.pinned_values(on.world_at(previous));
-  if (values.empty()) on.note("nothing is pinned; `pin` adds an expression");
+  if (values.empty())
+    on.note("no expression is pinned; `pin EXPR` pins one, so that `pins` shows its value");
   for (const PinnedValue& one : values) {
     on.print(text("{}: {} = {}{}", one.number, one.expression,
                   one.changed() ? one.before + " -> " : "", one.after));
@@ -222,18 +223,19 @@ constexpr std::array kDebuggerCommands{
                .act = last_change},
     CommandRow{.name = "pin",
                .usage = "EXPR",
-               .help = "adds an expression to the pinned values",
+               .help = "pins an expression, so that `pins` shows its value at the current step",
                .example = "pin n1.consistent_index",
                .act = pin_expression},
     CommandRow{.name = "unpin",
                .usage = "[N]",
-               .help = "removes pin N, or all pins",
+               .help = "unpins expression number N, or all pinned expressions",
                .example = "unpin 1",
                .act = unpin_expression},
-    CommandRow{.name = "pins",
-               .help = "prints the pinned values and how the last step changed them",
-               .example = "pins",
-               .act = list_pins},
+    CommandRow{
+        .name = "pins",
+        .help = "prints the values of the pinned expressions and how the last step changed them",
+        .example = "pins",
+        .act = list_pins},
     CommandRow{.name = "search",
                .usage = "TEXT",
                .help = "finds a text in this branch's steps, messages, faults, errors and server "

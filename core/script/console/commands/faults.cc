@@ -44,7 +44,7 @@ Result<Actions> fire(const sim::World& world, const Arguments& arguments) {
   if (timer == kTimers.end()) {
     std::string known;
     for (const Timer& each : kTimers) known += (known.empty() ? "" : ", ") + std::string(each.name);
-    return fail(Errc::WrongUse, text("there is no timer {}; there are {}", name, known));
+    return fail(Errc::WrongUse, text("there is no timer {}; expected one of {}", name, known));
   }
   return one_action(sim::RunLane{*member, server::LaneId{.kind = timer->lane}});
 }
@@ -83,7 +83,7 @@ Result<void> crash_at(Interpreter& on, const Arguments& arguments) {
   if (*stop == Interpreter::Stop::Reached) {
     return on.perform_aloud(crash_now(on.world(), arguments));
   }
-  return fail(Errc::Budget, text("{} did not come to {} within 30s", name, wanted));
+  return fail(Errc::Budget, text("{} did not reach the crash point {} within 30s", name, wanted));
 }
 
 // The flags change the member's release and bugs. Anything that they omit stays as it was.
@@ -133,7 +133,7 @@ Result<Actions> clock(const sim::World& world, const Arguments& arguments) {
   const std::uint32_t pace = percent_of(arguments.text("PERCENT"));
   const sim::Clock* known = world.clocks().find(*member);
   if ((known == nullptr ? sim::kRightPace : known->pace()) == pace) {
-    return Actions{.all = {}, .already = text("{}'s clock goes at {} percent already", name, pace)};
+    return Actions{.all = {}, .already = text("{}'s clock already runs at {} percent", name, pace)};
   }
   return one_action(sim::SetClock{.member = *member, .pace = pace});
 }
@@ -186,7 +186,7 @@ Result<Actions> campaign(const sim::World& world, const Arguments& arguments) {
   const server::Member& member = world.member(*no);
   if (!member.up()) return fail(Errc::WrongUse, name + " is not up");
   if (member.running().raft.is_leader()) return Actions{.all = {}, .already = name + " leads"};
-  if (campaigns(member)) return Actions{.all = {}, .already = name + " asks for votes already"};
+  if (campaigns(member)) return Actions{.all = {}, .already = name + " is already a candidate"};
   for (const bool applies_first : {false, true}) {
     Actions out;
     sim::World attempt = world;
@@ -198,8 +198,8 @@ Result<Actions> campaign(const sim::World& world, const Arguments& arguments) {
     if (!stands) return fail(stands.error());
     if (*stands) return out;
   }
-  return fail(Errc::WrongUse, text("{} cannot ask for votes: it has none itself, or a change of "
-                                   "members is not applied yet",
+  return fail(Errc::WrongUse, text("{} cannot start an election: it is not a voter, or it has not "
+                                   "yet applied a membership change",
                                    name));
 }
 
@@ -282,7 +282,7 @@ Result<Actions> partition(const sim::World& world, const Arguments& arguments) {
       groups.back().push_back(*address);
     }
   }
-  Actions out{.all = {}, .already = "that is cut already"};
+  Actions out{.all = {}, .already = "these links are already cut"};
   const auto sides = sides_of(world, std::move(groups));
   for (const sim::Cut& one : cuts_between(world, sides, arguments.is_on("--one-way"))) {
     out.all.emplace_back(one);
@@ -294,7 +294,7 @@ Result<Actions> cut(const sim::World& world, const Arguments& arguments) {
   const Link link = link_of(arguments.text("LINK"));
   const auto ends = ends_of(world, link);
   if (!ends) return fail(ends.error());
-  Actions out{.all = {}, .already = arguments.text("LINK") + " is cut already"};
+  Actions out{.all = {}, .already = arguments.text("LINK") + " is already cut"};
   const auto add = [&](const Address& from, const Address& to) {
     if (!world.network().is_cut(from, to)) out.all.emplace_back(sim::Cut{from, to});
   };
@@ -317,7 +317,7 @@ bool is_meant(const Arguments& arguments, const Address& from, const Address& to
 }
 
 Result<Actions> heal(const sim::World& world, const Arguments& arguments) {
-  Actions out{.all = {}, .already = "nothing of that is cut"};
+  Actions out{.all = {}, .already = "none of these links is cut"};
   for (const auto& [link, cut] : world.network().cuts()) {
     if (is_meant(arguments, link.first, link.second)) {
       out.all.emplace_back(sim::HealLink{link.first, link.second});
@@ -327,7 +327,8 @@ Result<Actions> heal(const sim::World& world, const Arguments& arguments) {
 }
 
 constexpr std::array kPartitionFlags{
-    FlagRow{"one-way", '\0', "", "", "drop only the messages that the first group sends", "", "",
+    FlagRow{"one-way", '\0', "", "",
+            "make the partition one-way: drop only the messages that the first group sends", "", "",
             -1},
 };
 

@@ -57,7 +57,8 @@ std::string answer_lines(const narration::Answer& answer) {
 Result<void> why_step(Interpreter& on, std::size_t step) {
   const std::size_t length = on.timeline().branches()[on.timeline().branch()].length();
   if (step == 0 || step > length) {
-    return fail(Errc::WrongUse, text("this branch has the steps 1 to {}", length));
+    return fail(Errc::WrongUse,
+                text("expected a step from 1 to {}, the last step of this branch", length));
   }
   const sim::World before = on.world_at(step - 1);
   const sim::Action& action = on.timeline().action_before(step);
@@ -73,21 +74,21 @@ Result<void> why_action(Interpreter& on, const std::string& wanted) {
   for (const sim::BlockedAction& one : on.world().blocked()) {
     if (one.subject != line && "run " + one.subject != line) continue;
     on.say_prose(Piece::Wording::Explanation,
-                 text("{} cannot go on:\n", one.subject) + guard_lines(one.reasons));
+                 text("{} is blocked:\n", one.subject) + guard_lines(one.reasons));
     return {};
   }
   auto action = parse_any_action(line, on.world());
   if (!action) action = parse_any_action("run " + line, on.world());
   if (!action) {
-    return fail(Errc::WrongUse,
-                text("expected a step's number, an action (deliver n1->n2 append#3) or a lane "
-                     "(n1 apply), found {}",
-                     excerpt(wanted)));
+    return fail(Errc::WrongUse, text("expected a step number, an action (deliver n1->n2 append#3) "
+                                     "or a member's lane (n1 apply), found {}",
+                                     excerpt(wanted)));
   }
   const sim::Explanation explanation = on.world().explain(*action);
   const bool is_free = explanation.guards.empty() && explanation.outcome;
-  on.say_prose(Piece::Wording::Explanation, explained(sim::to_text(*action), explanation) +
-                                                (is_free ? "  nothing has to be decided\n" : ""));
+  on.say_prose(Piece::Wording::Explanation,
+               explained(sim::to_text(*action), explanation) +
+                   (is_free ? "  this action depends on no condition\n" : ""));
   return {};
 }
 
@@ -164,7 +165,7 @@ Result<void> diff(Interpreter& on, const Arguments& arguments) {
   const std::size_t end = on.timeline().position();
   const std::uint64_t count = arguments.count("N", 1);
   if (count > end) {
-    return fail(Errc::WrongUse, text("there are only {} steps before this place", end));
+    return fail(Errc::WrongUse, text("there are only {} steps before the current one", end));
   }
   const auto before = state_lines(on.world_at(end - count));
   const auto after = state_lines(on.world());
@@ -215,8 +216,9 @@ constexpr std::array kLookCommands{
         .act = why},
     CommandRow{.name = "show",
                .usage = "[me | story [N] | server-log [MEMBER] | [PARTY] [ASPECT]]",
-               .help = "shows the state of the cluster, a member or a client; the narration of the "
-                       "last N events; the server logs; or (me) a solution to the lab's task",
+               .help = "shows the state of the cluster, a member or a client; `show story` prints "
+                       "the narration of the last N events, `show server-log` the server logs, and "
+                       "`show me` a solution to the lab's task",
                .example = "show n2 log",
                .usual = "20",
                .act = show},
@@ -237,11 +239,11 @@ constexpr std::array kLookCommands{
                .example = "diff 5",
                .usual = "1",
                .act = diff},
-    CommandRow{
-        .name = "counters",
-        .help = "compares the cost of v2 polls and v3 streams in requests, bytes and connections",
-        .example = "counters",
-        .act = counters},
+    CommandRow{.name = "counters",
+               .help = "compares the cost of etcd v2 long polling and v3 watch streams in "
+                       "requests, bytes and connections",
+               .example = "counters",
+               .act = counters},
 };
 
 }  // namespace

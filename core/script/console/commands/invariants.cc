@@ -32,15 +32,15 @@ Result<void> expect_eventually(Interpreter& on, const Expression& invariant, Nan
   if (!stop) return fail(stop.error());
   if (*stop == Interpreter::Stop::Reached) return {};
   return fail(Errc::Expectation,
-              text("it did not come to {} within {}", to_text(invariant), duration_text(within)));
+              text("{} did not become true within {}", to_text(invariant), duration_text(within)));
 }
 
 Result<void> expect(Interpreter& on, const Arguments& arguments) {
   if (arguments.has("output")) return expect_output(on, arguments);
-  const Expression invariant = arguments.expression("CLAIM");
+  const Expression invariant = arguments.expression("ASSERTION");
   if (const auto within = eventually_within(invariant))
     return expect_eventually(on, invariant, *within);
-  return on.require(invariant, "it does not hold that");
+  return on.require(invariant, "expectation failed:");
 }
 
 Result<void> always(Interpreter& on, const Arguments& arguments) {
@@ -92,7 +92,7 @@ Result<void> invariants_and_breakpoints(Interpreter& on, const Arguments& /*none
 
 constexpr std::array kInvariantCommands{
     CommandRow{.name = "expect",
-               .usage = "(output [WATCH] | CLAIM)",
+               .usage = "(output [WATCH] | ASSERTION)",
                .block = Block::Output,
                .help = "asserts a condition; `expect output` compares the printed output with the "
                        "lines that follow",
@@ -105,7 +105,7 @@ constexpr std::array kInvariantCommands{
                .act = always},
     CommandRow{.name = "forget",
                .usage = "(N | NAME)",
-               .help = "removes an `always` invariant or a breakpoint",
+               .help = "removes an invariant that was added with `always`, or a breakpoint",
                .example = "forget together",
                .act = forget},
     CommandRow{.name = "invariants",
@@ -119,7 +119,7 @@ constexpr std::array kInvariantCommands{
 CommandRow claims_command() {
   return {.name = "claims",
           .group = Group::Invariant,
-          .help = "an older spelling of invariants that also lists the breakpoints",
+          .help = "an old name for `invariants` that also lists the breakpoints",
           .example = "claims",
           .act = invariants_and_breakpoints};
 }

@@ -43,7 +43,8 @@ Result<void> add_sought(Ask& ask, const SourceLine& line, std::size_t begin) {
   auto sought = parse_any(scanner);
   if (!sought) return fail(sought.error());
   if (!scanner.at_end()) return fail_at(scanner.place(), "expected the end of the expression");
-  if (!ask.sought.empty()) return fail_at(line.place(0), "expected one ?, found another");
+  if (!ask.sought.empty())
+    return fail_at(line.place(0), "a question may have only one line that starts with ?");
   ask.sought = std::move(*sought);
   return {};
 }
@@ -57,7 +58,8 @@ Result<void> add_line(Ask& ask, const SourceLine& line) {
   if (kind == '*') return add_judged(ask, line, begin);
   if (kind == '?') return add_sought(ask, line, begin);
   if (kind == '~') {
-    if (!ask.original.empty()) return fail_at(line.place(0), "expected one ~, found another");
+    if (!ask.original.empty())
+      return fail_at(line.place(0), "a question may have only one line that starts with ~");
     ask.original = original_wording(line.text);
     return {};
   }
@@ -73,7 +75,7 @@ Result<void> add_line(Ask& ask, const SourceLine& line) {
   ask.choices.push_back(words);
   if (kind == '+') {
     if (ask.right != 0)
-      return fail_at(line.place(0), "expected one right choice (+), found another");
+      return fail_at(line.place(0), "a question may have only one correct choice (+)");
     ask.right = static_cast<std::uint32_t>(ask.choices.size());
   }
   return {};
@@ -97,9 +99,10 @@ Result<CommandBody> ask(const Arguments& arguments) {
   const bool is_told =
       ask.choices.size() > 1 && ask.conditions.empty() && (ask.right != 0 || is_kept_back);
   if (is_typed || (ask.sought.empty() && (is_judged || is_told))) return ask;
-  return fail_at(arguments.place(),
-                 "expected, below the question, two choices or more, all with their conditions (*) "
-                 "or one of them right (- and +), or an expression to predict (?)");
+  return fail_at(
+      arguments.place(),
+      "a question needs, on the lines below it, either two or more choices (each with a condition, "
+      "*, or one correct, +, and the others wrong, -) or an expression to predict (?)");
 }
 
 // Without text, repeats the current task with the values that it had when it began.
@@ -110,7 +113,8 @@ Result<void> task(Interpreter& on, const Arguments& arguments) {
     if (!words) return fail(words.error());
     on.begin_task(*words);
   }
-  if (on.task_words().empty()) return fail(Errc::WrongUse, "there is no task here; labs have them");
+  if (on.task_words().empty())
+    return fail(Errc::WrongUse, "there is no current task; tasks exist only in labs");
   on.say(Piece::Kind::Say, "Task: " + on.task_words() + "\n");
   return {};
 }
@@ -186,14 +190,15 @@ Result<void> is_limit(const Arguments& arguments) {
   const std::string name = arguments.text("NAME");
   if (name == "operations" || name == "deeds" || find_command(name) != nullptr) return {};
   return fail_at(arguments.find("NAME")->place,
-                 text("expected operations or a command, found {}", excerpt(name)));
+                 text("expected `operations` or a command name to limit, found {}", excerpt(name)));
 }
 
 constexpr std::array kFocusFlags{
     FlagRow{"entry", '\0', "N", "", "select the log entry with this index"},
     FlagRow{"revision", '\0', "N", "", "select this revision of --key"},
     FlagRow{"key", '\0', "KEY", "", "the key that --revision belongs to"},
-    FlagRow{"watcher", '\0', "KEY", "", "select this watcher, as `show MEMBER watch` names it"},
+    FlagRow{"watcher", '\0', "KEY", "",
+            "select this watcher, by the name that `show MEMBER watch` prints"},
 };
 
 Result<void> check_focus(const Arguments& arguments) {
@@ -206,7 +211,9 @@ Result<void> check_focus(const Arguments& arguments) {
     return fail_at(arguments.place(), "expected --revision and --key together");
   }
   if (items == 1 && !arguments.has("MEMBER")) {
-    return fail_at(arguments.place(), "expected the member that has the item, such as n1");
+    return fail_at(
+        arguments.place(),
+        "expected the member that has the entry, revision or watcher to select, such as n1");
   }
   return {};
 }
@@ -238,21 +245,22 @@ constexpr std::array kLabCommands{
                .help = "shows a paragraph of text to the student",
                .example = "say The leader now writes the entry to its own WAL.",
                .build = say},
-    CommandRow{
-        .name = "ask",
-        .usage = "TEXT",
-        .block = Block::Ask,
-        .help = "asks for a prediction; the lines below give choices (* TEXT | CONDITION) or a "
-                "value to "
-                "type (? EXPR), the explanation (=), and the original wording if reworded (~)",
-        .example = "ask Which revision does the first put get?\n* 1 | leader.rev == 1\n* 2 | "
+    CommandRow{.name = "ask",
+               .usage = "TEXT",
+               .block = Block::Ask,
+               .help = "asks the student for a prediction; the following lines give the choices (* "
+                       "TEXT | CONDITION) or a value to predict (? EXPR), the explanation (=), and "
+                       "the question's earlier wording, if any (~)",
+               .example =
+                   "ask Which revision does the first put get?\n* 1 | leader.rev == 1\n* 2 | "
                    "leader.rev == "
                    "2\n= An empty store is at 1.",
-        .build = ask},
-    CommandRow{.name = "reveal",
-               .help = "evaluates the last question in the current state and shows the answer",
-               .example = "reveal",
-               .act = reveal},
+               .build = ask},
+    CommandRow{
+        .name = "reveal",
+        .help = "reveals the answer to the lab's last question, computed from the current state",
+        .example = "reveal",
+        .act = reveal},
     CommandRow{.name = "task",
                .usage = "[TEXT]",
                .help = "gives the student a task, followed by its reference solution; "
@@ -261,15 +269,15 @@ constexpr std::array kLabCommands{
                .act = task},
     CommandRow{.name = "goal",
                .usage = "CONDITION",
-               .help = "states a condition that the student and the reference solution must reach",
+               .help = "states a condition that must hold for the lab's task to count as solved",
                .example = "goal leader == n2",
                .act = goal},
-    CommandRow{
-        .name = "aim",
-        .usage = "CONDITION",
-        .help = "states a goal without a reference solution; student copies use it instead of goal",
-        .example = "aim leader == n2",
-        .act = state},
+    CommandRow{.name = "aim",
+               .usage = "CONDITION",
+               .help = "states a task's goal without a reference solution; student copies of a lab "
+                       "use it instead of `goal`",
+               .example = "aim leader == n2",
+               .act = state},
     CommandRow{.name = "limit",
                .usage = "NAME COUNT",
                .help = "limits how often a task may use one command, or its operations (client "
@@ -282,40 +290,40 @@ constexpr std::array kLabCommands{
         .usage = "(stage | raft-logs | revisions | watchers | interval-tree | key-index | frames | "
                  "old-watch | members | leases | auth | clients | disk | pages) [MEMBER]",
         .flags = kFocusFlags,
-        .help = "names the view that a part of a lab opens, and the item to select in it",
+        .help = "chooses the debugger view that a part of a lab opens, and the item selected in it",
         .example = "focus raft-logs n1 --entry=7",
         .act = state,
         .check = check_focus},
     CommandRow{.name = "blame",
                .usage = "CONDITION",
-               .help = "asks which step of the run made this outcome unavoidable",
+               .help = "asks the student which step of the run made it unavoidable that a "
+                       "condition becomes true",
                .example = "blame leader.version(\"hello\") == 0",
                .act = blame},
-    CommandRow{
-        .name = "sweep",
-        .usage = "CONDITION",
-        .help = "asks after which steps since the last request a power failure makes this false",
-        .example = "sweep leader.exists(\"hello\")",
-        .act = sweep},
-    CommandRow{
-        .name = "vary",
-        .usage = "TEXT",
-        .help = "replaces the first word with one of these words, chosen by the student's id",
-        .example = "vary hello greeting motto",
-        .act = state},
+    CommandRow{.name = "sweep",
+               .usage = "CONDITION",
+               .help = "asks the student at which steps since the last request a power failure "
+                       "would make a condition false",
+               .example = "sweep leader.exists(\"hello\")",
+               .act = sweep},
+    CommandRow{.name = "vary",
+               .usage = "TEXT",
+               .help = "gives each student a different variant of the lab by replacing the first "
+                       "word with one of the listed words, chosen by student ID",
+               .example = "vary hello greeting motto",
+               .act = state},
     CommandRow{.name = "some",
                .usage = "N TEXT",
                .help = "repeats a command 1 to N times, chosen by the seed, so that students see "
                        "different revisions",
                .example = "some 9 put old% 1",
                .act = some},
-    CommandRow{
-        .name = "answer",
-        .usage = "TEXT",
-        .help =
-            "answers the last question with the number of a choice, or with the requested value",
-        .example = "answer 2",
-        .act = answer},
+    CommandRow{.name = "answer",
+               .usage = "TEXT",
+               .help = "answers the lab's last question with the number of a choice, or with the "
+                       "requested value",
+               .example = "answer 2",
+               .act = answer},
     CommandRow{
         .name = "again",
         .help = "restarts the current part of a lab; the earlier attempt stays on its branch",

@@ -22,7 +22,8 @@ using server::Channel;
 Result<void> is_one_message(const Arguments& arguments) {
   if (!arguments.has("LINK")) return {};
   if (link_of(arguments.text("LINK")).both_ways) {
-    return fail_at(arguments.find("LINK")->place, "expected one direction (n1->n2)");
+    return fail_at(arguments.find("LINK")->place,
+                   "expected a link in one direction, such as n1->n2");
   }
   if (arguments.count("#K", 1) > 0) return {};
   return fail_at(arguments.find("#K")->place, "expected #1, #2, ...");
@@ -89,7 +90,9 @@ Result<HeldParts> lanes_held(const sim::World& world, const Arguments& arguments
     if (whole) out.emplace_back(sim::RunLane{*member, lane});
   }
   if (!out.empty()) return out;
-  return fail(Errc::WrongUse, text("{} has no lane {}; it has {}", name, wanted, known));
+  return fail(
+      Errc::WrongUse,
+      text("{} has no lane (simulated goroutine) named {}; its lanes are {}", name, wanted, known));
 }
 
 // What the arguments name; without any, all that is held.
@@ -119,7 +122,9 @@ Result<Actions> on_parts(const sim::World& world, const Arguments& arguments) {
   const auto wanted = named_or_all(world, arguments);
   if (!wanted) return fail(wanted.error());
   const HeldParts held = all_held(world);
-  Actions out{.all = {}, .already = kHolds ? "that is held already" : "nothing of that is held"};
+  Actions out{.all = {},
+              .already = kHolds ? "those messages or lanes are already held"
+                                : "none of those messages or lanes is held"};
   for (const auto& what : *wanted) {
     const bool is_held = std::ranges::count(held, what) > 0;
     if (is_held != kHolds) out.all.emplace_back(Action{what});
@@ -130,7 +135,7 @@ Result<Actions> on_parts(const sim::World& world, const Arguments& arguments) {
 constexpr std::array kMessageCommands{
     CommandRow{.name = "deliver",
                .usage = "LINK [TYPE] [#K]",
-               .help = "delivers a message now",
+               .help = "delivers a message that is in flight immediately",
                .example = "deliver n1->n2 MsgApp #2",
                .usual = "#1",
                .actions = on_message<sim::Deliver>,
@@ -159,13 +164,15 @@ constexpr std::array kMessageCommands{
                .check = is_one_message},
     CommandRow{.name = "hold",
                .usage = "(LINK [TYPE] | MEMBER LANE)",
-               .help = "holds the messages on a link, or pauses a member's lane, until released",
+               .help = "holds back the messages on a link, or pauses one of a member's lanes "
+                       "(simulated goroutines), until `release`",
                .example = "hold n2 apply",
                .actions = on_parts<sim::Hold>,
                .check = is_one_message},
     CommandRow{.name = "release",
                .usage = "[LINK [TYPE] | MEMBER LANE]",
-               .help = "releases a held link or lane; without arguments, releases all of them",
+               .help = "resumes a link or lane (simulated goroutine) that `hold` paused; without "
+                       "arguments, resumes all of them",
                .example = "release n2 apply",
                .actions = on_parts<sim::ReleaseHold>,
                .check = is_one_message},

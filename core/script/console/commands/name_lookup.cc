@@ -34,7 +34,8 @@ Result<Ends> ends_of(const sim::World& world, const Link& link) {
   if (!from) return fail(from.error());
   const auto to = address_of(world, link.to);
   if (!to) return fail(to.error());
-  if (*from == *to) return fail(Errc::WrongUse, "a link has two different ends");
+  if (*from == *to)
+    return fail(Errc::WrongUse, "a link needs two different endpoints, as in n1->n2");
   return Ends{*from, *to};
 }
 

@@ -27,11 +27,11 @@ Result<void> find(Interpreter& on, const Arguments& arguments) {
   const Explored& found = *explored;
   if (!found.is_found) {
     return found.is_whole
-               ? fail(Errc::Expectation, text("no order of what can happen next leads to {}: all "
-                                              "{} states were looked at",
-                                              to_text(wanted), found.states))
-               : fail(Errc::Budget,
-                      text("{} is not among the nearest {} states", to_text(wanted), found.states));
+               ? fail(Errc::Expectation,
+                      text("no order of events leads to {}: all {} reachable states were explored",
+                           to_text(wanted), found.states))
+               : fail(Errc::Budget, text("{} is not true in any of the nearest {} states",
+                                         to_text(wanted), found.states));
   }
   on.note(text("found after {} steps, among {} states", found.actions.size(), found.states));
   const auto begun = found.actions.empty() ? Result<void>() : on.start_branch({});
@@ -73,12 +73,12 @@ Result<void> without(Interpreter& on, const Arguments& arguments) {
   const std::size_t step = arguments.count("N", position);
   const std::size_t length = on.timeline().branches()[on.timeline().branch()].length();
   if (step == 0 || step > length) {
-    return fail(Errc::WrongUse, text("there are the steps 1 to {}", length));
+    return fail(Errc::WrongUse, text("expected a step from 1 to {}", length));
   }
   const sim::World before = on.world_at(step - 1);
   const sim::Action left_out = on.timeline().action_before(step);
   if (!narration::is_fault(left_out)) {
-    return fail(Errc::WrongUse, text("step {} is no fault that could be left out: {}", step,
+    return fail(Errc::WrongUse, text("step {} is not a fault, so it cannot be left out: {}", step,
                                      describe(before, left_out)));
   }
   // If the cursor is before the fault, use the moment of the fault.
@@ -122,8 +122,9 @@ constexpr std::array kSearchCommands{
     CommandRow{
         .name = "futures",
         .usage = "CONDITION [of N]",
-        .help = "runs N random schedules from earlier steps, with all faults healed, and shows how "
-                "many end with the condition true, which locates the point of no return",
+        .help =
+            "runs N random continuations from earlier steps, with all faults healed, and counts "
+            "those that end with the condition true, to find the step that made it unavoidable",
         .example = "futures leader.version(\"hello\") == 0",
         .act = futures},
     CommandRow{.name = "without",

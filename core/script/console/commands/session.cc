@@ -65,7 +65,8 @@ Result<CommandBody> cluster(const Arguments& arguments) {
   if (timeout < Nanos(5 * tick.value()) || timeout > seconds(50) ||
       timeout.value() % tick.value() != 0) {
     return fail_at(arguments.find("--election-timeout")->place,
-                   "expected 500ms to 50s, in steps of 100ms (a heartbeat)");
+                   "expected an election timeout from 500ms to 50s, in multiples of the heartbeat "
+                   "interval (100ms)");
   }
   return Cluster{
       .members = static_cast<std::uint32_t>(members),
@@ -171,19 +172,22 @@ constexpr std::array kClusterFlags{
             "number of entries kept after a snapshot for slow followers"},
     FlagRow{"compaction-batch-limit", '\0', "COUNT", "", "records per compaction batch"},
     FlagRow{"election-timeout", '\0', "DURATION", "",
-            "election timeout, randomized between this and twice this (default: 1s)"},
+            "election timeout; each member picks a random value between this and twice this "
+            "(default: 1s)"},
     FlagRow{"compact-hash-check-time", '\0', "DURATION", "",
             "how often the leader compares the members' compaction hashes (default: never)"},
     FlagRow{"experimental-enable-lease-checkpoint", '\0', "", "",
             "the leader checkpoints each lease's remaining TTL every 5 minutes"},
-    FlagRow{"program", '\0', "TEXT", "", "command that starts your own node: \"python3 node.py\""},
+    FlagRow{"program", '\0', "TEXT", "",
+            "shell command that starts your own Raft implementation as a member, such as \"python3 "
+            "node.py\""},
 };
 
 constexpr std::array kSessionCommands{
     CommandRow{.name = "cluster",
                .usage = "N",
                .flags = kClusterFlags,
-               .help = "starts a new world with a cluster of N members",
+               .help = "starts a new simulation with a cluster of N members",
                .example = "cluster 3 --seed 7 --as v3.6.0",
                .build = cluster},
     CommandRow{.name = "save",
@@ -217,8 +221,8 @@ constexpr std::array kSessionCommands{
                .act = eject},
     CommandRow{.name = "listen",
                .usage = "[N | here | close]",
-               .help = "starts the API server for external etcd clients (N is n1's port), moves it "
-                       "to the cursor, or stops it",
+               .help = "starts the API server for external etcd clients (N is n1's port); `listen "
+                       "here` makes it serve from the current step, and `listen close` stops it",
                .example = "listen 2379",
                .act = api_server,
                .check = is_a_port},
@@ -241,13 +245,14 @@ constexpr std::array kSessionCommands{
 }  // namespace
 
 CommandRow listen_command() {
-  return {.name = "door",
-          .group = Group::Session,
-          .usage = "(open [N] | here | close)",
-          .help = "an older spelling of listen",
-          .example = "door open",
-          .act = api_server,
-          .check = is_a_port};
+  return {
+      .name = "door",
+      .group = Group::Session,
+      .usage = "(open [N] | here | close)",
+      .help = "an old name for `listen`, which starts or stops the API server for external clients",
+      .example = "door open",
+      .act = api_server,
+      .check = is_a_port};
 }
 
 std::span<const CommandRow> session_commands() {

@@ -169,7 +169,7 @@ Result<void> is_a_line(const Arguments& arguments) {
   constexpr int kMost = 20;
   const Capture& line = *arguments.find("TEXT");
   if (lines_within(line.text) > kMost) {
-    return fail_at(line.place, text("expected at most {} lines within one another", kMost));
+    return fail_at(line.place, text("commands may be nested at most {} levels deep", kMost));
   }
   SourceLine inner = line_at(line.place, line.text);
   std::ranges::replace(inner.text, '%', '1');
@@ -234,12 +234,12 @@ Result<void> until(Interpreter& on, const Arguments& arguments) {
   const auto truth = holds(goal, terms);
   const std::string why = truth ? "" : " (" + truth.error().detail + ")";
   if (*stop == Stop::Budget) return on.out_of_budget("until " + to_text(goal) + why);
-  const std::string when =
-      *stop == Stop::TimeUp ? "within " + duration_text(within) : "and nothing is left";
-  const std::string what = text("it did not come to {} {}{}", to_text(goal), when, why);
+  const std::string when = *stop == Stop::TimeUp ? "within " + duration_text(within)
+                                                 : "before the simulation ran out of events";
+  const std::string what = text("{} did not become true {}{}", to_text(goal), when, why);
   if (is_told || *stop == Stop::NothingLeft) return fail(Errc::Expectation, what);
-  return fail(Errc::Budget,
-              text("{}{}; \"within\" lets it wait longer", what, Interpreter::sides(goal, terms)));
+  return fail(Errc::Budget, text("{}{}; add \"within DURATION\" to wait longer", what,
+                                 Interpreter::sides(goal, terms)));
 }
 
 constexpr std::array kEnabledFlags{
@@ -247,27 +247,29 @@ constexpr std::array kEnabledFlags{
 };
 
 constexpr std::array kSteppingCommands{
-    CommandRow{.name = "step",
-               .usage = "[phase | event | round | story] [N]",
-               .help = "runs the next N actions; phase is one action, event is everything a member "
-                       "does for one cause, round is everything that takes no virtual time, and "
-                       "story runs to the next narrated event",
-               .example = "step event 3",
-               .usual = "phase|1",
-               .act = step},
-    CommandRow{.name = "perform",
-               .alias = "do",
-               .usage = "(N | ACTION)",
-               .help = "performs an enabled action, given by its number or its text",
-               .example = "perform 2",
-               .act = perform},
+    CommandRow{
+        .name = "step",
+        .usage = "[phase | event | round | story] [N]",
+        .help = "advances the simulation by N steps of the given size: phase is one action, event "
+                "is all that a member does in response to one input, round is all that happens at "
+                "the current virtual time, and story runs to the next narrated event",
+        .example = "step event 3",
+        .usual = "phase|1",
+        .act = step},
+    CommandRow{
+        .name = "perform",
+        .alias = "do",
+        .usage = "(N | ACTION)",
+        .help = "performs one of the actions that `enabled` lists, given by its number or its text",
+        .example = "perform 2",
+        .act = perform},
     CommandRow{.name = "next",
-               .help = "shows the action that the default schedule takes next",
+               .help = "shows the action that the simulator would perform at the next step",
                .example = "next",
                .act = next},
     CommandRow{.name = "enabled",
                .flags = kEnabledFlags,
-               .help = "lists the actions that can happen next",
+               .help = "lists the actions that the simulator can perform next",
                .example = "enabled --why-not",
                .act = enabled},
     CommandRow{.name = "run",
@@ -292,8 +294,8 @@ constexpr std::array kSteppingCommands{
     CommandRow{.name = "settle",
                .usage = "[election]",
                .help = "runs until every request is answered, every member has applied all "
-                       "committed entries, and only heartbeats are in flight; with election, also "
-                       "until no election is in progress",
+                       "committed entries, and only heartbeats are in flight; `settle election` "
+                       "also waits until no election is in progress",
                .example = "settle",
                .act = settle},
     CommandRow{

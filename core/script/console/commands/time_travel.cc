@@ -18,7 +18,7 @@ Result<void> back(Interpreter& on, const Arguments& arguments) {
   const std::uint64_t count = arguments.count("N", 1);
   const std::size_t position = on.timeline().position();
   if (count > position) {
-    return fail(Errc::WrongUse, text("there are only {} steps before this place", position));
+    return fail(Errc::WrongUse, text("there are only {} steps before the current one", position));
   }
   return on.go_to(position - count);
 }
@@ -28,8 +28,9 @@ Result<void> forward(Interpreter& on, const Arguments& arguments) {
   const std::size_t position = on.timeline().position();
   const std::size_t left = length_of_branch(on.timeline()) - position;
   if (count > left) {
-    return fail(Errc::WrongUse,
-                text("there are only {} steps after this place; `step` makes new ones", left));
+    return fail(
+        Errc::WrongUse,
+        text("there are only {} recorded steps after the current one; `step` runs new ones", left));
   }
   return on.go_to(position + count);
 }
@@ -79,26 +80,28 @@ constexpr std::array kTimeCommands{
                .act = forward},
     CommandRow{.name = "jump",
                .usage = "(COUNT | NAME)",
-               .help = "goes to a step or to a mark",
+               .help = "goes to a step, given by its number or by a name set with `mark`",
                .example = "jump 120",
                .act = jump},
     CommandRow{.name = "mark",
                .usage = "NAME",
-               .help = "names the step at the cursor",
+               .help = "names the current step, so that `jump` can return to it",
                .example = "mark before-election",
                .act = mark},
     CommandRow{.name = "branch",
                .usage = "[NAME]",
-               .help = "starts a branch at the cursor",
+               .help = "starts a new branch of the timeline at the current step",
                .example = "branch what-if",
                .act = branch},
     CommandRow{.name = "switch",
                .usage = "NAME",
-               .help = "switches to another branch",
+               .help = "switches to another branch of the timeline",
                .example = "switch main",
                .act = switch_branch},
-    CommandRow{
-        .name = "branches", .help = "lists the branches", .example = "branches", .act = branches},
+    CommandRow{.name = "branches",
+               .help = "lists the branches of the timeline",
+               .example = "branches",
+               .act = branches},
 };
 
 }  // namespace

@@ -206,7 +206,10 @@ Result<void> stall(Interpreter& on, const Arguments& arguments) {
   }
   for (std::uint64_t puts = 0; puts < kMostPuts && !on.break_met(); ++puts) {
     const std::string pool = pool_of(on.world(), name);
-    if (pool.empty()) return fail(Errc::WrongUse, text("{} ended before it became a victim", name));
+    if (pool.empty())
+      return fail(
+          Errc::WrongUse,
+          text("the watch {} ended before its channel filled up and made it a victim", name));
     if (pool == watch::to_text(watch::Place::Victim) ||
         pool == watch::to_text(watch::Place::Moving)) {
       on.note(text("{} is a victim after {} puts; `resume {}` lets it catch up", name, puts, name));
@@ -221,15 +224,19 @@ Result<void> stall(Interpreter& on, const Arguments& arguments) {
     if (!done) return done;
   }
   if (on.break_met()) return {};
-  return fail(Errc::Budget, text("{} is not a victim after {} puts", name, kMostPuts));
+  return fail(Errc::Budget,
+              text("the watch {} is still not a victim (blocked on a full channel) after {} puts",
+                   name, kMostPuts));
 }
 
 constexpr std::array kWorkloadFlags{
     FlagRow{"keys", '\0', "COUNT", "", "how many keys to create (default 200)"},
     FlagRow{"watchers", '\0', "COUNT", "", "how many watchers to start (default 50)"},
-    FlagRow{"updates", '\0', "COUNT", "", "how many updates follow (default: a fifth of the keys)"},
+    FlagRow{"updates", '\0', "COUNT", "",
+            "how many updates to make after creating the keys (default: a fifth of the keys)"},
     FlagRow{"deletes", '\0', "COUNT", "", "how many keys are deleted (default: one in 50)"},
-    FlagRow{"seed", '\0', "COUNT", "", "selects the keys that are watched, updated and deleted"},
+    FlagRow{"seed", '\0', "COUNT", "",
+            "random seed that selects the keys that are watched, updated and deleted"},
     FlagRow{"via", '\0', "MEMBER", "", "the member that receives the requests"},
 };
 
@@ -243,8 +250,8 @@ constexpr std::array kWorkloadCommands{
                .check = check_workload},
     CommandRow{.name = "stall",
                .usage = "WATCH",
-               .help = "pauses a watch's reader and writes to its range until the watcher's "
-                       "channel is full and it becomes a victim",
+               .help = "makes a watcher a victim (etcd's term for a watcher blocked on a full "
+                       "channel) by pausing its client and writing to its key range",
                .example = "stall w1",
                .act = stall},
 };

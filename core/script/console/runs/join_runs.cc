@@ -42,21 +42,21 @@ Result<void> check_together(const std::vector<RecordedMember>& records) {
   for (std::size_t i = 0; i < records.size(); ++i) {
     const RecordedMember& one = records[i];
     if (one.cluster() != first.cluster()) {
-      return fail(Errc::WrongUse, text("{} is of cluster {:x}, {} of cluster {:x}: only records of "
-                                       "one cluster can be joined",
+      return fail(Errc::WrongUse, text("{} belongs to cluster {:x} and {} to cluster {:x}: only "
+                                       "recordings of the same cluster can be joined",
                                        first.file, first.cluster(), one.file, one.cluster()));
     }
     for (std::size_t other = 0; other < i; ++other) {
       const RecordedMember& before = records[other];
       if (is_same(before, one)) {
-        return fail(Errc::WrongUse,
-                    text("{} and {} are the same record: name it once", before.file, one.file));
+        return fail(Errc::WrongUse, text("{} and {} are the same recording: name it only once",
+                                         before.file, one.file));
       }
       const bool overlap = before.member() == one.member() && !before.times.empty() &&
                            !one.times.empty() && before.begin() < one.times.back() &&
                            one.begin() < before.times.back();
       if (overlap) {
-        return fail(Errc::WrongUse, text("{} and {} are both of member {} at the same time",
+        return fail(Errc::WrongUse, text("{} and {} both record member {} during the same period",
                                          before.file, one.file, one.end.member(1).name()));
       }
     }
@@ -182,8 +182,8 @@ class Joiner {
 
   void give_up(std::uint32_t no, const RecordStep& at, const Error& why) {
     const RecordedMember& record = records_[at.record];
-    differences_.push_back(
-        text("n{} leaves its record {} at step {}: {}", no, record.file, at.step + 1, why.detail));
+    differences_.push_back(text("n{} diverges from its recording {} at step {}: {}", no,
+                                record.file, at.step + 1, why.detail));
     done_[at.record] = record.actions.size();
   }
 
@@ -238,7 +238,7 @@ class Joiner {
     const server::Member& was = record.end.member(1);
     std::string what;
     if (is.status() != was.status()) {
-      what = "whether it runs";
+      what = "its up/down status";
     } else if (is.up() && !(is.running().raft.log() == was.running().raft.log())) {
       what = "its log";
     } else if (is.up() && !(is.running().store == was.running().store)) {
@@ -248,7 +248,7 @@ class Joiner {
     }
     if (what.empty()) return;
     differences_.push_back(
-        text("n{} is another than at the end of {}: {} differs", no, record.file, what));
+        text("n{} does not end in the same state as in {}: {} differs", no, record.file, what));
   }
 
   std::vector<std::string> members() const {
@@ -267,15 +267,18 @@ class Joiner {
   std::vector<std::string> gaps() const {
     std::vector<std::string> out;
     for (const RecordedMember& one : records_) {
-      if (!one.broken.empty()) out.push_back(one.broken + "; joined up to there");
+      if (!one.broken.empty())
+        out.push_back(one.broken + "; the recordings were joined up to that point");
     }
     for (const auto& [id, member] : records_.front().end.member(1).running().membership.members()) {
       if (std::ranges::find(ids_, id) != ids_.end()) continue;
-      out.push_back(text("there is no record of {} ({:x}): it is seen by its messages alone",
-                         member.name.empty() ? "a member" : member.name, id.value()));
+      out.push_back(
+          text("there is no recording of member {} ({:x}), so only its messages are shown",
+               member.name.empty() ? "a member" : member.name, id.value()));
     }
     if (const std::size_t count = passages_.from_nobody + unsent_; count > 0) {
-      out.push_back(text("{} message(s) arrived that no record has sent", count));
+      out.push_back(
+          text("{} message(s) were received whose sending appears in no recording", count));
     }
     return out;
   }
@@ -294,7 +297,7 @@ class Joiner {
 }  // namespace
 
 Result<JoinedRuns> join_runs(std::vector<RecordedMember> records) {
-  if (records.empty()) return fail(Errc::WrongUse, "there are no records to join");
+  if (records.empty()) return fail(Errc::WrongUse, "there are no recordings to join");
   if (const auto together = check_together(records); !together) return fail(together.error());
   return Joiner(in_order(std::move(records))).join();
 }

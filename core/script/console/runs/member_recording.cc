@@ -52,7 +52,8 @@ class Reader {
       keep(std::move(*action));
     }
     if (low_digest(record_.end.digest()) == line.digest) return {};
-    return go_back(good, before, line, "the member's world is another than the recorded");
+    return go_back(good, before, line,
+                   "the member's replayed state differs from the recorded state");
   }
 
   // Discards all effects of an invalid line.
@@ -111,21 +112,19 @@ Result<RecordedMember> read_member_record(const std::string& file, const SavedRu
   auto config = config_of(file, run);
   if (!config) return fail(config.error());
   if (config->members != 1 || !config->settings.members.others_outside || !config->worlds.empty()) {
-    return fail(
-        Errc::WrongUse,
-        text("{}: the run of a whole cluster; only records of single members can be joined, "
-             "as `orrery etcd` writes them with ORRERY_RECORD",
-             file));
+    return fail(Errc::WrongUse,
+                text("{}: this is a run of a whole cluster; only recordings of single members can "
+                     "be joined, which `orrery etcd` writes when ORRERY_RECORD is set",
+                     file));
   }
   RecordedMember record{.file = file, .config = *config, .end = sim::World(*config)};
   const auto read = Reader(record, run).read();
   if (!read && record.actions.empty()) return fail(read.error());
   if (!read) record.broken = read.error().detail;
   if (record.actions.empty()) {
-    return fail(
-        Errc::WrongUse,
-        text("{}: the member ended before anything had happened; join the others without it",
-             file));
+    return fail(Errc::WrongUse, text("{}: the recording is empty because the member exited before "
+                                     "its first step; join the others without it",
+                                     file));
   }
   return record;
 }

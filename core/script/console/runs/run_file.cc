@@ -17,7 +17,7 @@ namespace {
 tl::unexpected<Error> departs(std::string_view file, const RecordedAction& line,
                               const std::string& why, Errc code) {
   return fail_at({.file = std::string(file), .line = line.line, .column = 3},
-                 text("the run departs here, at {}: {}",
+                 text("the replay diverges from the saved run here, at {}: {}",
                       line.text.empty() ? text("next x{}", line.times) : excerpt(line.text), why),
                  code);
 }
@@ -47,7 +47,7 @@ Result<void> compare(const sim::Timeline& timeline, std::string_view file,
   const std::uint32_t digest = low_digest(timeline.world().digest());
   if (digest == line.digest) return {};
   return departs(file, line,
-                 text("after step {} the world's digest is {:08x}, the file has {:08x}",
+                 text("after step {} the state digest is {:08x}, but the file has {:08x}",
                       timeline.position(), digest, line.digest),
                  Errc::Expectation);
 }
@@ -57,7 +57,7 @@ Result<void> compare(const sim::Timeline& timeline, std::string_view file,
 Result<sim::Action> recorded_action(const RecordedAction& line, const sim::World& world) {
   if (!line.text.empty()) return parse_any_action(line.text, world);
   if (const auto next = world.next()) return *next;
-  return fail(Errc::Expectation, "nothing happens by itself");
+  return fail(Errc::Expectation, "the simulator has no next step to perform");
 }
 
 SavedRun run_head(const sim::WorldConfig& config) {
@@ -89,7 +89,7 @@ Result<sim::Timeline> replay(std::string_view file, const SavedRun& run,
     timeline.begin_command(command.text);
     for (const RecordedAction& line : command.actions) {
       if (!progress_callback.lasts(timeline.position(), all))
-        return fail(Errc::Budget, "it was stopped");
+        return fail(Errc::Budget, "the replay was canceled");
       const auto done = perform_line(timeline, file, line);
       if (!done) return fail(done.error());
       are_others = are_others || (is_older && !all_run(timeline.world()));

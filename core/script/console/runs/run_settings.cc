@@ -155,7 +155,9 @@ Result<void> take_place(sim::WorldConfig& config, const std::string& value) {
   const auto read = all_words({.file = "place", .number = 1, .text = value});
   if (!read) return fail(read.error());
   const std::vector<Word>& words = *read;
-  if (words.size() != 3) return fail(Errc::Syntax, text("cannot read the place {}", value));
+  if (words.size() != 3)
+    return fail(Errc::Syntax,
+                text("cannot read the member name and URLs in the setting place {}", value));
   config.places.push_back(
       {.name = words[0].text, .peer_url = words[1].text, .client_url = words[2].text});
   return {};
@@ -229,7 +231,9 @@ Result<void> check_worlds(const sim::WorldConfig& config) {
   const bool is_each_alone = std::ranges::all_of(
       config.worlds, [](const sim::WorldConfig& world) { return world.members == 1; });
   if (is_whole && is_each_alone) return {};
-  return fail(Errc::Syntax, "a joined run has a world for each member, with this member alone");
+  return fail(
+      Errc::Syntax,
+      "a joined run must have one `world` setting for each member, each with exactly one member");
 }
 
 }  // namespace

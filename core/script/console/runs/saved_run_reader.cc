@@ -62,11 +62,10 @@ class RunReader {
                           .line = number_,
                           .column = static_cast<std::uint32_t>(at_end() ? 1 : offset + 1)};
     if (is_cut_off()) {
-      return fail_at(
-          place,
-          "the file is cut off here: a whole one ends with \"end\" and the number of its "
-          "actions",
-          Errc::Corrupt);
+      return fail_at(place,
+                     "the file is truncated here: a complete saved run ends with \"end\" and the "
+                     "number of its actions",
+                     Errc::Corrupt);
     }
     const std::string found = at_end() ? "the end of the file" : excerpt(here().substr(offset));
     return fail_at(place, text("expected {}, found {}", what, found), Errc::Corrupt);
@@ -76,14 +75,13 @@ class RunReader {
     const auto number = here().starts_with("orrery ")
                             ? whole_number<std::uint32_t>(here().substr(7))
                             : std::nullopt;
-    if (!number || *number == 0) return expected("\"orrery 1\", as a saved run begins");
+    if (!number || *number == 0) return expected("\"orrery 1\", the first line of a saved run");
     if (*number > kRunFormat) {
-      return fail_at(
-          {.file = file_, .line = 1, .column = 8},
-          text("a later release saved this run, in format {}; this one reads {}: open it "
-               "with that release",
-               *number, kRunFormat),
-          Errc::Corrupt);
+      return fail_at({.file = file_, .line = 1, .column = 8},
+                     text("this run was saved by a later release, in format {}; this release reads "
+                          "format {}: open it with the later release",
+                          *number, kRunFormat),
+                     Errc::Corrupt);
     }
     next();
     return {};
@@ -126,11 +124,11 @@ class RunReader {
     }
     const auto count = whole_number(here().substr(4));
     if (!count || *count != action_count(run_)) {
-      return expected(text("{} here, as there are so many actions above", action_count(run_)), 4);
+      return expected(text("{}, the number of actions in the file", action_count(run_)), 4);
     }
     has_end_ = true;
     for (next(); !at_end(); next()) {
-      if (!here().empty()) return expected("nothing behind \"end\"");
+      if (!here().empty()) return expected("nothing after \"end\"");
     }
     return {};
   }
@@ -150,7 +148,7 @@ class RunReader {
     const std::string_view rest = here().substr(4);
     const std::size_t blank = rest.find(' ');
     if (blank == 0 || blank == std::string_view::npos) return expected("a name and a value", 4);
-    if (!run_.commands.empty()) return expected("the configuration above the first command");
+    if (!run_.commands.empty()) return expected("all settings to come before the first command");
     run_.configuration.push_back(
         {.name = std::string(rest.substr(0, blank)), .value = std::string(rest.substr(blank + 1))});
     return {};
@@ -164,7 +162,8 @@ class RunReader {
 
   Result<void> read_continuation() {
     RecordedCommand& command = run_.commands.back();
-    if (!command.actions.empty()) return expected("an action: the command above is complete");
+    if (!command.actions.empty())
+      return expected("an action, because a command cannot be continued after its actions");
     command.text += "\n" + std::string(here().size() > 2 ? here().substr(2) : "");
     return {};
   }
@@ -174,7 +173,7 @@ class RunReader {
     const std::size_t digits = line.size() - std::min(line.size(), kDigestDigits);
     const std::size_t end = digits < 2 ? 0 : digits - 2;
     if (end < 3 || line.substr(end, 2) != "  " || !is_digest(line.substr(digits))) {
-      return expected("an action, two blanks and 8 hexadecimal digits");
+      return expected("an action, two spaces and 8 hexadecimal digits");
     }
     RecordedAction action{.text = std::string(line.substr(2, end - 2)),
                           .times = 1,

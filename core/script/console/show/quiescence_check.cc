@@ -60,7 +60,7 @@ Reason open_call(const sim::World& world) {
   for (const auto& [no, client] : world.clients()) {
     if (client->open_calls().empty()) continue;
     const std::uint64_t call = client->open_calls().first()->first;
-    return text("c{} waits for the answer to `{}`", no, client->calls().find(call)->line);
+    return text("c{} is waiting for the response to `{}`", no, client->calls().find(call)->line);
   }
   return std::nullopt;
 }
@@ -144,11 +144,11 @@ Reason at_work(const Member& member) {
     return text("n{} raft is at {}", member.no(), server::to_text(run.raft_lane.phase));
   }
   if (!run.apply.jobs.empty() || run.apply.phase != server::ApplyLane::Phase::Begin) {
-    return text("n{} apply is at work", member.no());
+    return text("n{} is applying entries", member.no());
   }
-  if (!run.snapshot.jobs.empty()) return text("n{} makes a snapshot", member.no());
-  if (!run.snap_receive.queue.empty()) return text("n{} receives a snapshot", member.no());
-  if (!run.handlers.empty()) return text("n{} has a call in hand", member.no());
+  if (!run.snapshot.jobs.empty()) return text("n{} is taking a snapshot", member.no());
+  if (!run.snap_receive.queue.empty()) return text("n{} is receiving a snapshot", member.no());
+  if (!run.handlers.empty()) return text("n{} is handling a request", member.no());
   if (!run.compact.jobs.empty()) return text("n{} compacts", member.no());
   if (!run.watches.unsynced().empty()) return text("n{} has unsynced watchers", member.no());
   if (run.watches.has_victims()) return text("n{} has victims", member.no());
@@ -196,7 +196,7 @@ std::optional<std::string> why_electing(const sim::World& world) {
     if (!goes_ahead(world, no)) continue;
     const raft::RoleName role = world.member(no).running().raft.role();
     const bool asks = role == raft::RoleName::Candidate || role == raft::RoleName::PreCandidate;
-    if (asks && has_majority(world, no)) return text("n{} asks for votes", no);
+    if (asks && has_majority(world, no)) return text("n{} is a candidate", no);
   }
   return std::nullopt;
 }

@@ -34,8 +34,9 @@ ShowTarget what_to_show(const Arguments& arguments) {
 Result<std::string> shown(const sim::World& world, const ShowTarget& wanted) {
   if (wanted.party.empty()) {
     if (has(cluster_aspects(), wanted.aspect)) return show_cluster(world, wanted.aspect);
-    return fail(Errc::WrongUse, text("expected {}, or a member or client first, found {}",
-                                     joined(cluster_aspects(), ", "), excerpt(wanted.aspect)));
+    return fail(Errc::WrongUse,
+                text("expected {}, optionally preceded by a member or client, found {}",
+                     joined(cluster_aspects(), ", "), excerpt(wanted.aspect)));
   }
   if (const std::uint32_t member = member_number(world, wanted.party)) {
     if (has(member_aspects(), wanted.aspect)) return show_member(world, member, wanted.aspect);

@@ -72,10 +72,10 @@ Result<Value> progress_term(const sim::World& world, std::string_view name, cons
   if (!other) return fail(other.error());
   const raft::ProgressMap* progress = member.running().raft.progress();
   if (progress == nullptr) {
-    return fail(Errc::WrongUse, text("n{} does not lead", member.no()));
+    return fail(Errc::WrongUse, text("n{} is not the leader", member.no()));
   }
   const raft::Progress* found = progress->find((*other)->id());
-  if (found == nullptr) return fail(Errc::WrongUse, text("n{} is no member", (*other)->no()));
+  if (found == nullptr) return fail(Errc::WrongUse, text("n{} is not a member", (*other)->no()));
   return number_of(name == "match" ? found->match : found->next);
 }
 

@@ -16,7 +16,7 @@ Result<Value> sum(std::int64_t left, std::int64_t right, bool adds) {
   std::int64_t out = 0;
   const bool overflows =
       adds ? __builtin_add_overflow(left, right, &out) : __builtin_sub_overflow(left, right, &out);
-  if (overflows) return fail(Errc::OutOfRange, "a sum does not fit 64 bits");
+  if (overflows) return fail(Errc::OutOfRange, "the sum overflows 64 bits");
   return Value(out);
 }
 
@@ -34,7 +34,7 @@ Result<Value> list_function(std::string_view name, const Value& list) {
   const auto& all = items(list);
   if (name == "count") return Value(static_cast<std::int64_t>(all.size()));
   if (all.empty()) {
-    return fail(Errc::WrongUse, text("{} of an empty list", name));
+    return fail(Errc::WrongUse, text("cannot compute the {} of an empty list", name));
   }
   const auto less = [](const Value& a, const Value& b) { return number(a) < number(b); };
   return name == "min" ? *std::ranges::min_element(all, less)
@@ -43,7 +43,8 @@ Result<Value> list_function(std::string_view name, const Value& list) {
 
 Result<Value> the_only(const std::vector<Value>& found) {
   if (found.size() == 1) return found.front();
-  return fail(Errc::WrongUse, text("{} members are so, not one", found.size()));
+  return fail(Errc::WrongUse,
+              text("{} members satisfy the condition; expected exactly one", found.size()));
 }
 
 Result<Value> apply_unary(UnaryOp op, const Value& operand) {

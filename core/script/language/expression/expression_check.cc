@@ -80,7 +80,7 @@ class Checker {
     for (const NodeIndex item : list.items) {
       const auto one = check(item, type.element == Kind::None ? Wanted{} : Type{type.element});
       if (!one) return one;
-      if (one->kind == Kind::List) return wrong(item, "expected no list inside a list");
+      if (one->kind == Kind::List) return wrong(item, "a list cannot contain another list");
       if (type.element == Kind::None) type.element = one->kind;
     }
     return type;
@@ -88,7 +88,8 @@ class Checker {
 
   Result<Type> check_node(NodeIndex index, const Variable& variable, const Wanted&) {
     const Type* bound = find_bound(variable.name);
-    if (bound == nullptr) return wrong(index, "expected a bound name");
+    if (bound == nullptr)
+      return wrong(index, "expected a variable that is bound by `all` or `any`");
     return *bound;
   }
 
@@ -274,8 +275,9 @@ class Checker {
     }
     if (find_term(quantified.variable) != nullptr ||
         is_word_of(Kind::Member, quantified.variable)) {
-      return wrong(index, text("expected a new name, found {}, which means something already",
-                               excerpt(quantified.variable)));
+      return wrong(index,
+                   text("expected an unused variable name, found {}, which is already defined",
+                        excerpt(quantified.variable)));
     }
     bound_.emplace_back(quantified.variable, element);
     const auto body = check(quantified.body, kBoolean);
@@ -312,8 +314,8 @@ Result<Type> check_expression(Expression& expression, const SourceLine& line,
   const bool is_temporal = eventually_within(expression).has_value();
   if (is_temporal && temporal == Temporal::Forbidden) {
     return fail_at(line.place(expression.nodes.back().column - 1),
-                   "expected a condition, found \"eventually\", which stands only after expect; "
-                   "until ... within 3s waits");
+                   "expected a condition, found \"eventually\", which is allowed only after "
+                   "`expect`; to wait for a condition, use `until ... within 3s`");
   }
   return Checker(expression, line).check(expression.root(), wanted);
 }

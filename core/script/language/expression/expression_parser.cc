@@ -81,7 +81,7 @@ class ExpressionParser {
   // or = and {"or" and}
   Result<NodeIndex> disjunction() {
     const Deeper deeper(depth_);
-    if (depth_ > kDepthMax) return expected("less nesting");
+    if (depth_ > kDepthMax) return expected("an expression that is nested less deeply");
     auto left = conjunction();
     while (left && is("or")) left = binary(BinaryOp::Or, *left, &ExpressionParser::conjunction);
     return left;
@@ -108,7 +108,7 @@ class ExpressionParser {
   Result<NodeIndex> negation() {
     const Deeper deeper(depth_);
     const std::size_t at = token_.offset;
-    if (depth_ > kDepthMax) return expected("less nesting");
+    if (depth_ > kDepthMax) return expected("an expression that is nested less deeply");
     if (take("not")) {
       const auto operand = negation();
       if (!operand) return operand;
@@ -126,7 +126,7 @@ class ExpressionParser {
                     .body = 0};
     advance();
     if (token_.kind != TokenKind::Name || is_reserved(token_.text)) {
-      return expected("a name for what is looked at (m)");
+      return expected("a variable name (m)");
     }
     node.variable = token_.text;
     advance();
@@ -157,7 +157,7 @@ class ExpressionParser {
     if (!left) return left;
     const auto op = comparison_op();
     if (!op && token_.kind == TokenKind::Bad && line_.text[token_.offset] == '=') {
-      return expected("== between what is compared");
+      return expected("== between the two values to compare");
     }
     if (!op) return left;
     left = binary(*op, *left, &ExpressionParser::sum);

@@ -45,7 +45,7 @@ Result<Program> program_of(const SourceLine& line) {
   if (!read) return fail(read.error());
   const std::vector<Word>& words = *read;
   Program out;
-  if (words.empty()) return fail_at(line.place(0), "expected a program behind |");
+  if (words.empty()) return fail_at(line.place(0), "expected a program after |");
   out.name = words.front().text;
   if (out.name == "head" || out.name == "tail") out.fields = "10";
   for (std::size_t at = 1; at < words.size() && out.operand.empty(); ++at) {
@@ -73,13 +73,15 @@ std::string matches(const LinePattern& pattern, const std::string& line) {
 Result<std::string> grep(const std::vector<SourceLine>& lines, const Program& program,
                          const TextPlace& place) {
   const auto pattern = LinePattern::parse(program.operand);
-  if (!pattern) return fail_at(place, "grep takes no ( ) { } or | here");
+  if (!pattern)
+    return fail_at(place, "the built-in grep does not support ( ) { } or | in a pattern");
   const bool only_matches = program.flags.find('o') != std::string::npos;
   const bool inverts = program.flags.find('v') != std::string::npos;
   std::string out;
   for (const SourceLine& line : lines) {
     if (line.text.size() > kLongestLine) {
-      return fail_at(place, text("grep takes lines of up to {} characters here", kLongestLine));
+      return fail_at(
+          place, text("the built-in grep supports lines of at most {} characters", kLongestLine));
     }
     if (only_matches) {
       out += matches(*pattern, line.text);
@@ -176,9 +178,9 @@ Result<std::string> filtered(const std::string& answer, const SourceLine& source
   constexpr std::string_view kPrint = "{print $";
   const bool is_awk = name == "awk" && program->operand.starts_with(kPrint);
   if (name != "cut" && !is_awk) {
-    return fail_at(source.place(0), text("expected grep, cut, head, tail or awk '{{print $1}}' "
-                                         "behind |, found {}",
-                                         excerpt(name)));
+    return fail_at(source.place(0),
+                   text("expected grep, cut, head, tail or awk '{{print $1}}' after |, found {}",
+                        excerpt(name)));
   }
   std::string out;
   for (const SourceLine& line : lines) {

@@ -103,7 +103,7 @@ Result<TranslatedCommand> Shell::read(const SourceLine& typed, std::uint32_t mem
   Looks looks = as_it_looks(joined_lines(line.text));
   line.text = std::move(looks.text);
   if (!looks.hidden.empty()) {
-    out.notes.push_back(text("{} has characters that cannot be seen", excerpt(looks.hidden)));
+    out.notes.push_back(text("{} contains invisible characters", excerpt(looks.hidden)));
   }
   if (is_empty_line(line)) return out;
   if (!is_for_shell(line)) {
@@ -131,7 +131,7 @@ void Shell::take_own(SourceLine line, TranslatedCommand& out) {
   const bool may_be_shown = after_prompt_ || is_known_output(line.text) ||
                             std::ranges::find(printed_, line.text) != printed_.end();
   if (may_be_shown && !parse_command(line)) {
-    out.notes.push_back("taken for what a command has printed: " + line.text);
+    out.notes.push_back("ignored as pasted command output: " + line.text);
     return;
   }
   after_prompt_ = false;
@@ -201,7 +201,7 @@ Result<SourceLine> Shell::expanded(const SourceLine& line) const {
           reference.name.empty() ? std::optional<std::string>("$") : value_of(reference.name);
       if (!value) {
         return fail_at(line.place(at),
-                       text("{0} has no value; {0}=... gives it one", reference.name));
+                       text("the variable {0} is not set; set it with {0}=...", reference.name));
       }
       out.text += quote == '"' ? in_quotes(*value) : without_quotes(*value);
       at += reference.length;

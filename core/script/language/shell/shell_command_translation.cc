@@ -175,7 +175,8 @@ class EtcdctlLine {
     const bool is_interactive = said_.contains("-i") || said_.contains("--interactive");
     if (name == "watch" && is_interactive && plain_.size() == 1) {
       out_.notes.emplace_back(
-          "`watch KEY` begins a watch, `progress` asks how far the last one has come");
+          "`watch KEY` starts a watch, and `progress` requests a progress notification for the "
+          "latest one");
       return;
     }
     if (wants_help_ || name.empty()) {
@@ -220,7 +221,7 @@ bool take_proxy(const std::vector<Written>& words, ExampleHosts& machines, Trans
     const std::string at = is_joined ? words[i].text.substr(kListen.size() + 1)
                                      : words[std::min(i + 1, words.size() - 1)].text;
     machines.add_proxy(at);
-    out.notes.push_back(text("{} stands for n1, as if a proxy were there", at));
+    out.notes.push_back(text("{} is treated as n1's address, as if through a proxy", at));
     return true;
   }
   return false;
@@ -230,7 +231,8 @@ void take_members(const SourceLine& line, const std::vector<Written>& words,
                   TranslatedCommand& out) {
   const std::uint32_t member = member_run(words);
   if (member == 0) {
-    out.notes.emplace_back("the members run already; `cluster 5` begins a cluster of five");
+    out.notes.emplace_back(
+        "the members are already running; `cluster 5` starts a new cluster of five");
     return;
   }
   const std::string_view act = words[2].text == "stop" ? "crash" : "restart";
@@ -268,7 +270,7 @@ std::string ExampleHosts::here(const std::string& endpoints, std::vector<std::st
       if (next > members_) continue;
       taken.insert(next);
       known_[host] = next;
-      notes.push_back(text("{} stands for n{}", host, next));
+      notes.push_back(text("{} is treated as n{}", host, next));
     }
     one = text("n{}", known_[host]);
   }
@@ -303,7 +305,7 @@ Result<void> take_program(const SourceLine& line, const Variables& environment,
     return is_etcdctl(one.text) || (program == "etcdutl" && &one == &words.front());
   });
   if (name == words.end()) {
-    return fail_at(line.place(0), text("expected etcdctl behind {}, found none", program));
+    return fail_at(line.place(0), text("expected etcdctl after {}", program));
   }
   // The command's name goes at the program's position, so that errors report the right column.
   constexpr std::string_view kName = "etcdctl";
@@ -314,8 +316,8 @@ Result<void> take_program(const SourceLine& line, const Variables& environment,
       std::ranges::any_of(words, [](const Written& one) { return one.text == "status"; });
   if (program == "etcdutl" && !is_status) {
     return fail_at(line.place(0),
-                   "etcdutl works on folders, and a cluster here has none: `open FILE` "
-                   "begins a cluster from a snapshot or from members' folders");
+                   "etcdutl works on data directories, which a simulated cluster does not have; "
+                   "`open FILE` starts a cluster from a snapshot or from data directories");
   }
   EtcdctlLine(environment, machines, out).take(own, words);
   return {};

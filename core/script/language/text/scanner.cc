@@ -172,7 +172,7 @@ Result<std::string> quoted_part(const SourceLine& line, std::size_t at) {
     }
   }
   if (at == text.size()) {
-    return fail_at(line.place(start), orrery::text("expected a closing {} for this one", quote));
+    return fail_at(line.place(start), orrery::text("this opening quote has no closing {}", quote));
   }
   return out;
 }

@@ -20,7 +20,7 @@ void say_when_memory_ends() {
   std::set_new_handler([] {
     constexpr int kBudget = 3;
     // Whatever needs memory can't be had any more.
-    constexpr std::string_view kWords = "orrery: there isn't enough memory for this\n";
+    constexpr std::string_view kWords = "orrery: out of memory\n";
     (void)!::write(STDERR_FILENO, kWords.data(), kWords.size());
     ::_exit(kBudget);
   });

@@ -5,7 +5,7 @@
 namespace orrery {
 
 ContractViolation::ContractViolation(std::string_view invariant, const std::source_location& where)
-    : std::logic_error(text("{}:{}: {}: does not hold: {}", where.file_name(), where.line(),
+    : std::logic_error(text("{}:{}: {}: assertion failed: {}", where.file_name(), where.line(),
                             where.function_name(), invariant)),
       where_(where) {}
 

@@ -61,11 +61,11 @@ std::string settle(Watched& run, std::uint64_t budget) {
   for (std::uint64_t i = 0; i < budget; ++i) {
     if (lang::leader_number(run.world) != 0 && !lang::why_unsettled(run.world)) return {};
     const auto next = run.world.next();
-    if (!next) return "nothing happens any more";
+    if (!next) return "the simulation ran out of events before the cluster recovered";
     std::string broken = run.trouble_with(*next);
     if (!broken.empty()) return broken;
   }
-  return text("not quiet after {} steps: {}", budget,
+  return text("the cluster has not settled after {} steps: {}", budget,
               lang::why_unsettled(run.world).value_or("there is no leader"));
 }
 

@@ -80,11 +80,12 @@ Result<Question> find_question(std::string_view wanted, const std::vector<Questi
   if (found.empty()) {
     return fail(
         Errc::WrongUse,
-        text("{}: no question has this number, name or words; `orrery ask` lists them", wanted));
+        text("{}: no question matches this number, name or text; `orrery ask` lists the questions",
+             wanted));
   }
   std::string which;
   for (const Question* one : found) which += text("\n  {:>2}  {}", one->number, one->text);
-  return fail(Errc::WrongUse, text("{}: more than one question has this:{}", wanted, which));
+  return fail(Errc::WrongUse, text("{}: more than one question matches:{}", wanted, which));
 }
 
 }  // namespace orrery::lab

@@ -160,7 +160,8 @@ Result<void> FileSession::do_demand(lang::Outcome& outcome, const lang::TextPlac
           },
           [&](const lang::Guidance& wish) -> Result<void> {
             if (!interpreter_.in_lab()) {
-              return fail(Errc::WrongUse, "that is for a lab's part: `orrery lab` lists the labs");
+              return fail(Errc::WrongUse,
+                          "this command works only in a lab; `orrery lab` lists the labs");
             }
             outcome.demand = wish;
             return {};
@@ -177,7 +178,7 @@ Result<void> FileSession::save(const std::string& file, bool is_private) const {
     return write_script(interpreter_.timeline(), file, progress_callback_);
   const lang::SavedRun run = lang::record(interpreter_.timeline(), progress_callback_);
   if (!progress_callback_.lasts(0, 0))
-    return fail(Errc::Budget, text("{}: saving was stopped", file));
+    return fail(Errc::Budget, text("{}: saving was canceled", file));
   const bool has_data = is_private || holds_disks(interpreter_.timeline());
   return platform::write_file(file, lang::to_text(run), {.is_private = has_data});
 }
@@ -258,8 +259,9 @@ Result<void> FileSession::load(const std::string& file, Capabilities of_script,
 // Runs the script's commands and expectations. Questions and quitting are interactive, so they do not apply here.
 Result<void> FileSession::include(const lang::Script& script, lang::Outcome& outcome) {
   if (depth_ == kDeepest) {
-    return fail(Errc::WrongUse, text("{}: {} scripts deep; does one of them include itself?",
-                                     script.file, kDeepest));
+    return fail(Errc::WrongUse,
+                text("{}: includes are nested {} levels deep; does a script include itself?",
+                     script.file, kDeepest));
   }
   lang::Outcome of_block;
   const auto perform = [&](const lang::Command& command) -> Result<std::string> {
@@ -269,7 +271,7 @@ Result<void> FileSession::include(const lang::Script& script, lang::Outcome& out
     outcome.exit_status = one.exit_status;
     if (one.error) return fail(*one.error);
     if (holds_alternative<std::monostate>(one.demand)) return lang::output_of(one);
-    return lang::fail_at(command.place, "this line cannot stand in an included script");
+    return lang::fail_at(command.place, "this command is not allowed in an included script");
   };
   const auto compare_block = [&](std::string_view file, const lang::ScriptBlock& block,
                                  std::string_view /*output*/) {

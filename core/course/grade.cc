@@ -89,7 +89,7 @@ void grade_goals(Course& course, std::size_t from, const Wanted& wanted, bool is
     if (!counts && out.points > before) --out.points;
     if (!done) done = last_time(run, same_run ? from : 0, wanted.all);
     const std::string late =
-        *done == 0 ? "" : text(" At step {} it was so, but the run went on at once.", *done);
+        *done == 0 ? "" : text(" The goal held at step {}, but not afterward.", *done);
     out.lost.push_back({text("Expected that {}, but that is not the case. {}{}", wish_of(one),
                              facts_behind(one, run.world()), late),
                         *done == 0 ? run.timeline().position() : *done});
@@ -197,8 +197,8 @@ Result<AttemptGrade> grade_lines(Course& course, std::size_t part,
   grade_limits(course, done, task);
   const auto tried = grade_trials(course, task);
   if (!tried) return fail(tried.error());
-  if (commands.empty()) out.lose_all("Nothing was done here.");
-  if (!alone) out.lose_all("`show me` has done this part.");
+  if (commands.empty()) out.lose_all("This part was not attempted.");
+  if (!alone) out.lose_all("This part was solved with `show me`.");
   return out;
 }
 
@@ -237,7 +237,7 @@ void refuse_changed(const Attempt& attempt, AttemptGrade& out) {
   out.task.is_changed =
       is_elsewhere && !attempt.has_its_lines() && replays_exactly(attempt.release);
   if (!out.task.is_changed) return;
-  out.lose_all("The record was changed by hand: these lines don't lead where it says.");
+  out.lose_all("The record was edited: its commands do not lead to the recorded state.");
 }
 
 // A record in the first format names neither the student's variant nor the order of the choices, and the student may

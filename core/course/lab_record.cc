@@ -88,7 +88,8 @@ Result<LabRecord> LabRecord::open_own(std::string file, std::string lab, std::st
   if (out || out.error().code != Errc::Syntax) return out;
   const auto aside = put_aside(file);
   if (!aside) return fail(aside.error());
-  told = text("{}\nIt is kept as {}, and a new record begins.\n", out.error().detail, *aside);
+  told = text("{}\nThe file was renamed to {}, and a new record was started.\n", out.error().detail,
+              *aside);
   LabRecord fresh(std::move(file), std::move(lab));
   fresh.is_changed_ = true;
   return fresh;
@@ -168,7 +169,7 @@ std::string LabRecord::what_instead() const {
   if (!parts_.empty() || others_.empty()) return {};
   std::string names;
   for (const auto& [name, _] : others_) names += (names.empty() ? "" : ", ") + name;
-  return text("Nothing in it is of the lab {}: it is a record of {}.", lab_, names);
+  return text("This file contains nothing for the lab {}: it is a record of {}.", lab_, names);
 }
 
 void LabRecord::take_unknown(const std::vector<std::string>& known) {

@@ -25,8 +25,9 @@ Result<KeyTrial> trial_in(const std::string& file) {
     if (!first.starts_with(mark)) continue;
     return KeyTrial{.file = file, .is_bad = mark == kBad, .what = first.substr(mark.size())};
   }
-  return fail(Errc::Syntax, text("{}:1:1: expected \"{}\" or \"{}\" and what happens in this run",
-                                 file, kBad, kGood));
+  return fail(Errc::Syntax,
+              text("{}:1:1: expected \"{}\" or \"{}\", followed by a description of the run", file,
+                   kBad, kGood));
 }
 
 // The first of the student's invariants that was violated.

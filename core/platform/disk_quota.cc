@@ -50,8 +50,8 @@ Result<void> room_for(const std::string& path, std::uint64_t bytes) {
   if (room().bytes == 0) return {};
   const std::uint64_t taken = taken_in(room().folder);
   if (taken + bytes <= room().bytes) return {};
-  return fail(Errc::Io, text("{}: there is no room for it: your folder holds {} MB of {}. Remove "
-                             "what you don't need, in the window that opens files",
+  return fail(Errc::Io, text("{}: disk quota exceeded: your folder holds {} MB of {}. Delete files "
+                             "that you do not need in the file dialog",
                              path, taken / kMegabyte, room().bytes / kMegabyte));
 }
 

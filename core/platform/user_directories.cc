@@ -29,7 +29,8 @@ std::string share_folder() {
 Result<void> make_folder(const std::string& path) {
   std::error_code error;
   std::filesystem::create_directories(path, error);
-  if (error) return fail(Errc::WrongUse, text("{}: cannot make it: {}", path, error.message()));
+  if (error)
+    return fail(Errc::WrongUse, text("{}: cannot create the directory: {}", path, error.message()));
   return {};
 }
 

@@ -152,7 +152,7 @@ try {
   const ben = await come(door, 'Ben');
   const coder = await visit(ben.seat);
   const forgets = readFileSync(join(labs, '03-voting/key/wrong/vote-forgets.cc'), 'utf8');
-  assert.match(await writeFunction(coder, forgets), /^7 of 8 points.*One vote in a term/);
+  assert.match(await writeFunction(coder, forgets), /^7 of 8 points.*at most one candidate per term/);
   await look(coder, '4-function');
   const see = '[...document.querySelectorAll("#sheet button")].find((one) => /^See it/.test(one.textContent))';
   const [, steps] = (await coder.ask(`${see}.textContent`)).match(/in (\d+) step/);

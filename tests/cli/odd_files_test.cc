@@ -66,7 +66,7 @@ TEST_F(OddFiles, ATextIsNoSnapshot) {
   const Ran ran = orrery("snapshot status " + file("a.txt", "some words\n"));
 
   EXPECT_NE(ran.status, 0);
-  EXPECT_THAT(ran.err, HasSubstr("this is no store of etcd's"));
+  EXPECT_THAT(ran.err, HasSubstr("this is not an etcd database"));
 }
 
 TEST_F(OddFiles, AMessageQuotesTheirBeginning) {
@@ -88,8 +88,8 @@ TEST_F(OddFiles, WhatIsTooLongIsRefusedBeforeItIsRead) {
                                                    : "play";
     const Ran ran = orrery(command + " " + path);
     EXPECT_EQ(ran.status, 2);
-    EXPECT_THAT(ran.err, EndsWith(path + ": longer than 200 MB, the most that a file of its kind "
-                                         "may have\n"));
+    EXPECT_THAT(ran.err,
+                EndsWith(path + ": the file is larger than the limit of 200 MB for its type\n"));
   }
   const Ran script = orrery("play " + file("b.crank", std::string(10'000'001, '\n')));
   EXPECT_EQ(script.status, 2);

@@ -76,7 +76,7 @@ TEST_F(Teacher, AClassIsGradedWhateverOneOfThemHandsIn) {
   const std::string line = "grade timed-out --class " + hand_ins + " --csv ";
   const Ran ran = orrery(line + folder_ + "/1.csv --html " + folder_ + "/1.html");
   EXPECT_EQ(ran.status, 0) << ran.err;
-  EXPECT_NE(ran.out.find("this is no record"), std::string::npos) << ran.out;
+  EXPECT_NE(ran.out.find("this is not a lab record"), std::string::npos) << ran.out;
   const std::string csv = platform::read_file(folder_ + "/1.csv").value_or("");
   EXPECT_NE(csv.find("\"'=anna\""), std::string::npos) << csv;
   EXPECT_NE(csv.find("Stopped: "), std::string::npos) << csv;
@@ -100,7 +100,7 @@ TEST_F(Teacher, AClassThatWroteAFunctionIsGradedForItToo) {
   const std::string csv = platform::read_file(folder_ + "/1.csv").value_or("");
   EXPECT_NE(csv.find(",part 3 typed,search.cc,of,"), std::string::npos) << csv;
   EXPECT_NE(csv.find("No submission was received."), std::string::npos) << csv;
-  EXPECT_NE(csv.find("It is as it was handed out. Nothing is written in it yet."),
+  EXPECT_NE(csv.find("The starter code is unchanged. The function has not been implemented yet."),
             std::string::npos)
       << csv;
   EXPECT_NE(ran.out.find("ben"), std::string::npos);
@@ -115,7 +115,7 @@ TEST_F(Teacher, ARecordThatWasChangedByHandCountsForNothing) {
             0);
   const std::string line = "grade 1 --class " + folder_ + "/hand-ins";
   const Ran honest = orrery(line);
-  EXPECT_EQ(honest.out.find("changed by hand"), std::string::npos) << honest.out;
+  EXPECT_EQ(honest.out.find("edited"), std::string::npos) << honest.out;
   std::string kept = platform::read_file(record).value_or("");
   const std::size_t at = kept.find("put hello world3");
   ASSERT_NE(at, std::string::npos) << kept;
@@ -125,8 +125,8 @@ TEST_F(Teacher, ARecordThatWasChangedByHandCountsForNothing) {
 
   EXPECT_NE(honest.out.find("2 of 9"), std::string::npos) << honest.out;
   EXPECT_NE(changed.out.find("0 of 9"), std::string::npos) << changed.out;
-  EXPECT_NE(changed.out.find("Part 4: played again, its lines don't lead where the record says. It "
-                             "was changed by hand, and counts for nothing."),
+  EXPECT_NE(changed.out.find("Part 4: replaying its commands does not lead to the recorded state. "
+                             "The record was edited, so the part earns no points."),
             std::string::npos)
       << changed.out;
 }
@@ -148,7 +148,7 @@ TEST_F(Teacher, AClassGoesBackAsItCame) {
              folder_ + "/canvas.csv --feedback " + folder_ + "/back");
 
   EXPECT_EQ(ran.status, 0) << ran.err;
-  EXPECT_NE(ran.out.find("photo.jpg: it is no record"), std::string::npos) << ran.out;
+  EXPECT_NE(ran.out.find("photo.jpg: it is not a lab record"), std::string::npos) << ran.out;
   const std::string moodle = platform::read_file(folder_ + "/moodle.csv").value_or("");
   EXPECT_NE(moodle.find("\r\nParticipant 12,\"Anna Smith\","), std::string::npos) << moodle;
   EXPECT_NE(moodle.find("\r\nParticipant 13,\"Ben Li\",,"), std::string::npos) << moodle;

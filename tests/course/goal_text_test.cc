@@ -23,12 +23,12 @@ TEST(GoalText, SayWhatPeopleWouldSay) {
   EXPECT_EQ(wish("not any m: m.exists(\"ticket\")"), "no member has the key ticket");
   EXPECT_EQ(wish("all m: m.vote == m"), "every member has voted for itself");
   EXPECT_EQ(wish("any w in watches: w.revisions == [2, 3] and w.pool == synced"),
-            "some watch has heard of revisions 2 and 3 and it is synced");
+            "some watch has received revisions 2 and 3 and it is synced");
   EXPECT_EQ(wish("count(m.status == down) == 2"), "2 members are down");
   EXPECT_EQ(wish("any m in [n1, n2]: m.role == leader"), "one of n1 and n2 is in the leader role");
   EXPECT_EQ(wish("all m in [n3]: m.role == leader and m.value(\"hello\") == \"world1\""),
             "n3 is in the leader role and it has hello = world1");
-  EXPECT_EQ(wish("c1.answers == 1"), "c1 has heard 1 answer");
+  EXPECT_EQ(wish("c1.answers == 1"), "c1 has received 1 response");
   EXPECT_EQ(wish("n1.last < n2.last"),
             "the last entry of n1's log is less than the last entry of n2's log");
 }

@@ -73,10 +73,10 @@ TEST(Grade, EveryPointForWhoDidEverything) {
 TEST(Grade, WhatWasNotDoneIsWorthNothing) {
   const Grade grade = graded("");
   EXPECT_EQ(grade.points(), 0U);
-  EXPECT_EQ(grade.parts[0].lost[0].why, "Nothing was done here.");
+  EXPECT_EQ(grade.parts[0].lost[0].why, "This part was not attempted.");
   const Grade helped = graded(with("put hello world1\nsettle\n", "show me\n"));
   EXPECT_EQ(helped.parts[0].points, 0U);
-  EXPECT_EQ(helped.parts[0].lost[0].why, "`show me` has done this part.");
+  EXPECT_EQ(helped.parts[0].lost[0].why, "This part was solved with `show me`.");
 }
 
 TEST(Grade, WhoOnlyWaitsHasNothingInAnyLab) {
@@ -106,9 +106,9 @@ TEST(Grade, ALostPointIsASentenceWithNumbersAndAStepToLookAt) {
   ASSERT_FALSE(late.parts[1].lost.empty());
   const LostPoint& lost = late.parts[1].lost.back();
   EXPECT_NE(lost.why.find("Revision: 3 at "), std::string::npos) << lost.why;
-  EXPECT_NE(lost.why.find("At step " + std::to_string(lost.step) +
-                          " it was so, but the run went on at once."),
-            std::string::npos)
+  EXPECT_NE(
+      lost.why.find("The goal held at step " + std::to_string(lost.step) + ", but not afterward."),
+      std::string::npos)
       << lost.why;
 }
 

@@ -105,9 +105,9 @@ TEST_F(HandIns, WhateverIsNeitherIsNamedWithTheReason) {
             "anna: 0 0\n"
             "  anna/course.json: it is empty\n"
             "  anna/empty.txt: it is empty\n"
-            "  anna/report.pdf: it is neither a record nor vote.cc\n"
+            "  anna/report.pdf: it is neither a lab record nor vote.cc\n"
             "ben: 0 0\n"
-            "  ben/run.orrery: it is a saved run; the record is asked for, "
+            "  ben/run.orrery: it is a saved run; expected the lab record, "
             "~/.local/share/orrery/course.json\n"
             "carla.7z: 0 0\n"
             "  carla.7z: unpack it first, with `7z x`\n");
@@ -138,7 +138,7 @@ TEST_F(HandIns, WhatIsDamagedInAnArchiveIsNamedAndTheRestCounts) {
   EXPECT_EQ(found("all.zip"),
             "anna: 1 0\n"
             "ben: 1 0\n"
-            "  ben/vote.cc: it is damaged, or ends too early\n");
+            "  ben/vote.cc: the archive is damaged or truncated\n");
 }
 
 TEST_F(HandIns, ALinkThatLeadsBackIsNotFollowed) {
@@ -154,7 +154,7 @@ TEST_F(HandIns, AFolderAroundAllOfThemIsNobodys) {
   EXPECT_EQ(found(), "anna: 1 0\nben: 1 0\n");
   fs::remove_all(home_ + "all/hand-ins/ben");
   EXPECT_EQ(found(), "anna: 1 0\n");
-  EXPECT_NE(found("nothing").find("expected a folder, or an archive"), std::string::npos);
+  EXPECT_NE(found("nothing").find("expected a directory or archive"), std::string::npos);
 }
 
 CohortRow row(const std::string& name, const std::string& student, std::size_t points,
@@ -181,7 +181,8 @@ TEST(Gradebook, OfMoodlesFilesIsItsWorksheet) {
             "2&#92;\"\r\n"
             "Participant 13,\"Ben Li\",,3,-,\"its record can't be read<br>Part 1: 3 of 3<br>It is "
             "not so.\"\r\n");
-  EXPECT_EQ(book.left_out, std::vector<std::string>{"carla: the files have no number of Moodle's"});
+  EXPECT_EQ(book.left_out,
+            std::vector<std::string>{"carla: the file names contain no Moodle participant ID"});
 }
 
 // There a row without an address belongs to the student above it.
@@ -253,7 +254,7 @@ TEST(Copies, ARecordThatWasHandedOnNamesItsStudent) {
   const std::vector<SimilarSubmissions> pairs = alike_in(rows, "step\n");
   ASSERT_EQ(pairs.size(), 1U);
   EXPECT_NE(words_of(pairs, rows)
-                .find("Anna and Carla have both handed in a record of anna@example.org."),
+                .find("Anna and Carla have both submitted a record of anna@example.org."),
             std::string::npos)
       << words_of(pairs, rows);
 }

@@ -36,7 +36,7 @@ TEST(Questions, AreFoundByNumberNameAndWords) {
     EXPECT_EQ(found->number, 1) << wanted;
   }
   EXPECT_NE(find_question("why", all).error().detail.find("more than one"), std::string::npos);
-  EXPECT_NE(find_question("21", all).error().detail.find("`orrery ask` lists them"),
+  EXPECT_NE(find_question("21", all).error().detail.find("`orrery ask` lists the questions"),
             std::string::npos);
   EXPECT_FALSE(find_question("", all));
 }

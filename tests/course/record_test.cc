@@ -88,7 +88,7 @@ std::size_t wrong_answers(const Grade& grade) {
   std::size_t out = 0;
   for (const PartGrade& part : grade.parts) {
     for (const LostPoint& lost : part.lost)
-      out += lost.why.find("\" It is \"") != std::string::npos;
+      out += lost.why.find("\" The answer is \"") != std::string::npos;
   }
   return out;
 }
@@ -143,7 +143,7 @@ TEST_F(Records, ItIsOfItsLabWhateverTheFolderIsCalled) {
   const auto other = record_of(*find_lab(kFirst), home_ + "other.json");
   ASSERT_TRUE(other);
   EXPECT_EQ(other->what_instead(),
-            "Nothing in it is of the lab first-watch: it is a record of timed-out.");
+            "This file contains nothing for the lab first-watch: it is a record of timed-out.");
 }
 
 // A few lines in an editor claim everything; the lines that are played again do nothing.
@@ -309,7 +309,7 @@ TEST_F(Records, OfANewerOrreryIsLeftAlone) {
   std::string told;
   auto mine = LabRecord::open_own(home_ + "course.json", "first-watch", told);
   ASSERT_TRUE(mine);
-  EXPECT_NE(told.find("a newer Orrery has written this record"), std::string::npos) << told;
+  EXPECT_NE(told.find("this record was written by a newer Orrery"), std::string::npos) << told;
   EXPECT_EQ(*platform::read_file(home_ + "course.json.damaged"), newer);
 }
 

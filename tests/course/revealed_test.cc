@@ -96,7 +96,7 @@ TEST_F(Revealed, ATypedAnswerIsWhatTheExpressionComesTo) {
   EXPECT_EQ(graded(script, right).points, 2U);
   const PartGrade wrong = graded(script, {"answer n2", "put a 1", "settle"});
   EXPECT_EQ(wrong.points, 1U);
-  EXPECT_EQ(wrong.lost.front().why, "\"Who leads?\" It is \"n1\", not \"n2\". ");
+  EXPECT_EQ(wrong.lost.front().why, "\"Who leads?\" The answer is \"n1\", not \"n2\". ");
 }
 
 TEST_F(Revealed, TwoRightChoicesAreAMistakeOfTheLab) {

@@ -20,6 +20,14 @@
 namespace orrery::lab::code {
 namespace {
 
+TEST(Points, EachHasASentenceForDisplay) {
+  for (const Task& task : all_tasks()) {
+    for (const GradedPoint& point : task.points) {
+      EXPECT_FALSE(point.says.empty()) << task.name << ": " << point.rule;
+    }
+  }
+}
+
 TEST(Points, TheCoreHasThemAll) {
   for (const Task& task : all_tasks()) {
     EXPECT_FALSE(task.points.empty());
@@ -58,7 +66,7 @@ TEST(Points, ASearchIsSeenToLookAtManyRanges) {
   const auto seen = point->look(run);
 
   ASSERT_TRUE(seen);
-  EXPECT_NE(seen->why.find("n1 looked at 30 of them"), std::string::npos) << seen->why;
+  EXPECT_NE(seen->why.find("n1 visited 30 of them"), std::string::npos) << seen->why;
   EXPECT_EQ(seen->step, run.position());
 }
 

@@ -74,7 +74,7 @@ TEST_F(BesideTheScript, IncludeDoesAnotherScriptsLinesHere) {
   EXPECT_NE(play("scripts/main.crank").find("more/keys.crank:2:1: expectation failed:"),
             std::string::npos);
   write("scripts/main.crank", "include main.crank\n");
-  EXPECT_NE(play("scripts/main.crank").find("does one of them include itself?"), std::string::npos);
+  EXPECT_NE(play("scripts/main.crank").find("does a script include itself?"), std::string::npos);
   write("scripts/main.crank", "include nothing.crank\n");
   EXPECT_NE(play("scripts/main.crank").find("main.crank:1:1: nothing.crank: cannot read"),
             std::string::npos);
@@ -82,7 +82,7 @@ TEST_F(BesideTheScript, IncludeDoesAnotherScriptsLinesHere) {
 
 TEST_F(BesideTheScript, OnlyALabCanBeGuidedThrough) {
   write("scripts/main.crank", "again\n");
-  EXPECT_NE(play("scripts/main.crank").find("main.crank:1:1: that is for a lab's part"),
+  EXPECT_NE(play("scripts/main.crank").find("main.crank:1:1: this command works only in a lab"),
             std::string::npos);
 }
 

@@ -310,9 +310,10 @@ TEST_F(SignedTokens, AFlagThatCannotBeKeptIsRefusedByNameAndFile) {
       Row{"jwt,sign-method=RS256,priv-key=/nonexistent/key", "priv-key: /nonexistent/key"},
       Row{"jwt,sign-method=ES256,priv-key=" + file("rsa1.pem"),
           "rsa1.pem: key is not a valid ECDSA key"},
-      Row{"jwt,sign-method=RS256,priv-key=" + file("secret1"), "secret1: no key in PEM"},
-      Row{"jwt,sign-method=RS256,priv-key=" + file("locked.pem"), "locked.pem: no key in PEM"},
-      Row{"jwt,sign-method=RS256,pub-key=" + file("rsa1.pem"), "rsa1.pem: no key in PEM"},
+      Row{"jwt,sign-method=RS256,priv-key=" + file("secret1"), "secret1: expected a key in PEM"},
+      Row{"jwt,sign-method=RS256,priv-key=" + file("locked.pem"),
+          "locked.pem: expected a key in PEM"},
+      Row{"jwt,sign-method=RS256,pub-key=" + file("rsa1.pem"), "rsa1.pem: expected a key in PEM"},
       Row{"jwt,sign-method=ES384,priv-key=" + file("ec256-1.pem"), "a curve of 384 bits"},
       Row{"jwt,sign-method=RS256," + rsa + ",pub-key=" + file("rsa2.pub"),
           "auth: public and private keys don't match"},
@@ -345,7 +346,7 @@ TEST_F(SignedTokens, AreGoodAtAPausedApiToo) {
   testing::Background get(command(endpoint) + "--command-timeout=10m --user root:pw get a");
   ASSERT_TRUE(console.shows("authenticate")) << console.shown();
   console.type("settle");
-  ASSERT_TRUE(console.shows("has its answer")) << console.shown();
+  ASSERT_TRUE(console.shows("receives its response")) << console.shown();
   ASSERT_TRUE(console.shows("get a")) << console.shown();
   console.type("run 10m");
 

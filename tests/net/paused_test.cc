@@ -49,7 +49,7 @@ TEST_F(Paused, ACallHangsUntilItsMessagesAreCrankedByHand) {
   EXPECT_FALSE(put.has_ended(500));
   int steps = 0;
   const auto is_answered = [&] {
-    return console.shown().find("has its answer, revision 2") != std::string::npos;
+    return console.shown().find("receives its response, revision 2") != std::string::npos;
   };
   while (steps < kMostSteps && !is_answered()) {
     EXPECT_FALSE(put.has_ended());
@@ -82,7 +82,7 @@ TEST_F(Paused, AnEndedCallAndALateOneAreActionsToo) {
   EXPECT_THAT(late.words, AnyOf(HasSubstr("context deadline exceeded"),
                                 HasSubstr("etcdserver: request timed out")));
   EXPECT_TRUE(console.shows("put a 1")) << console.shown();
-  EXPECT_TRUE(console.shows("waits no longer")) << console.shown();
+  EXPECT_TRUE(console.shows("cancels its request")) << console.shown();
   // Nobody waits any more, and still it happens.
   console.type("settle");
   console.type("get a");
@@ -95,7 +95,7 @@ TEST_F(Paused, WhoLooksAtThePastDisturbsNobody) {
   Background first(ctl(endpoints, "--command-timeout=10m put a 1"));
   ASSERT_TRUE(console.shows("put a 1")) << console.shown();
   console.type("settle");
-  ASSERT_TRUE(console.shows("has its answer")) << console.shown();
+  ASSERT_TRUE(console.shows("receives its response")) << console.shown();
   EXPECT_EQ(first.end().words, "OK\n");
 
   console.type("back 3");
@@ -108,7 +108,7 @@ TEST_F(Paused, WhoLooksAtThePastDisturbsNobody) {
 
   console.type("switch main");
   console.type("settle");
-  EXPECT_TRUE(console.shows("has its answer, revision 3")) << console.shown();
+  EXPECT_TRUE(console.shows("receives its response, revision 3")) << console.shown();
   EXPECT_EQ(second.end().words, "OK\n");
 }
 

@@ -100,7 +100,7 @@ TEST_F(FilesystemJail, AFullFolderTakesNoMoreAndKeepsWhatItHas) {
   limit_room("", 0);
 
   ASSERT_FALSE(refused);
-  EXPECT_NE(refused.error().detail.find("/large: there is no room for it"), std::string::npos)
+  EXPECT_NE(refused.error().detail.find("/large: disk quota exceeded"), std::string::npos)
       << refused.error().detail;
   EXPECT_FALSE(file_exists(own + "/large"));
   EXPECT_FALSE(once_again);

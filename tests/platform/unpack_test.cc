@@ -138,7 +138,8 @@ TEST_F(Unpack, OneFileIsReadAsItWas) {
             "abc");
   const auto two = read_unpacked(file("two.zip", zip_of(kFiles)));
   ASSERT_FALSE(two);
-  EXPECT_THAT(two.error().detail, EndsWith("expected one file in it, found 2: unpack it first"));
+  EXPECT_THAT(two.error().detail,
+              EndsWith("expected one file in the archive, found 2: unpack it first"));
 }
 
 TEST_F(Unpack, WhatCannotBeUnpackedIsSaid) {
@@ -146,14 +147,15 @@ TEST_F(Unpack, WhatCannotBeUnpackedIsSaid) {
                        "\xfd"
                        "7zXZ rest"),
               EndsWith("unpack it first, with `unxz`"));
-  const std::string damaged = "it is damaged, or ends too early";
+  const std::string damaged = "the archive is damaged or truncated";
   const std::string tar = tar_of(kFiles);
   EXPECT_THAT(error_of("a.tar", tar.substr(0, 60'000)), EndsWith(damaged));
   EXPECT_THAT(error_of("a.tgz", gzip_of(tar).substr(0, 1000)), EndsWith(damaged));
   EXPECT_THAT(error_of("a.zip", zip_of(kFiles).substr(0, 1000)), EndsWith(damaged));
   std::string secret = zip_of(kFiles);
   secret[secret.find("PK\x01\x02") + 8] = 1;
-  EXPECT_THAT(error_of("b.zip", secret), EndsWith("\"member/snap/db\" in it: it has a password"));
+  EXPECT_THAT(error_of("b.zip", secret),
+              EndsWith("\"member/snap/db\" in it: the archive is password-protected"));
   std::string altered = zip_of({{"a", "abc"}});
   altered[altered.find("PK\x01\x02") + 16] ^= 1;
   EXPECT_THAT(error_of("c.zip", altered), EndsWith("\"a\" in it: " + damaged));

@@ -73,7 +73,7 @@ lab::CohortPart graded_member(const lab::Lab& lab, const lab::raft_grader::Stage
   }
   out.points = grade->points;
   for (const lab::code::LostRule& lost : grade->lost) {
-    out.lost += text("{} ({}). {}\n", lost.rule, lost.points, lost.why);
+    out.lost += text("{} ({}). {}\n", lost.title(), lost.points, lost.why);
   }
   return out;
 }
@@ -187,7 +187,7 @@ lab::CohortPart graded_function(const lab::Lab& lab, const lab::code::Task& task
       continue;
     }
     for (const lab::code::LostRule& lost : grade->lost)
-      out.lost += text("{}. {}\n", lost.rule, lost.why);
+      out.lost += text("{}. {}\n", lost.title(), lost.why);
   }
   return out;
 }

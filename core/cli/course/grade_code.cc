@@ -104,7 +104,7 @@ std::string words_of(const GradeOptions& options, const CodeGrade& grade) {
     const LostRule& lost = grade.lost[i];
     const std::string worth =
         lost.name.empty() ? "" : text(" ({})", narration::count_words(lost.points, "point"));
-    out += text("{}. {}{}.\n   {}\n", i + 1, lost.rule, worth, lost.why);
+    out += text("{}. {}{}.\n   {}\n", i + 1, lost.title(), worth, lost.why);
     if (lost.run.empty()) continue;
     out += text("   To see it, in {}: {}\n",
                 lost.presses == 1 ? "one step" : text("{} steps", lost.presses),
@@ -140,10 +140,10 @@ std::string json_of_function(const GradeOptions& options, const lab::Lab& lab, c
   for (std::size_t i = 0; i < grade.lost.size(); ++i) {
     const LostRule& one = grade.lost[i];
     const bool has_run = runs.has_place() && !one.run.empty();
-    lost += text("{}{{\"rule\":{},\"why\":{},\"see\":{},\"steps\":{},\"run\":{}}}",
+    lost += text("{}{{\"rule\":{},\"why\":{},\"see\":{},\"steps\":{},\"run\":{},\"says\":{}}}",
                  lost.empty() ? "" : ",", json_string(one.rule), json_string(one.why),
                  json_string(how_to_see(options, one, i + 1)), one.presses,
-                 json_string(has_run ? runs.file(i + 1) : ""));
+                 json_string(has_run ? runs.file(i + 1) : ""), json_string(one.title()));
   }
   return text("{{\"lab\":{},\"file\":{},\"points\":{},\"of\":{},\"lost\":[{}],\"printed\":{}}}\n",
               json_string(lab.name), json_string(options.files.front()), grade.points, grade.most,

@@ -74,7 +74,8 @@ BytesView Walk::block(PageId id) const {
 
 bool Walk::read_metas() {
   if (blocks_.size() < 2) {
-    report(PageId(0), "this is no store of etcd's: one has at least two pages of 4096 bytes", true,
+    report(PageId(0),
+           "this is not an etcd database: a bbolt file has at least two pages of 4096 bytes", true,
            true);
     return false;
   }

@@ -89,7 +89,7 @@ Result<NamedRelease> find_release(std::string_view word) {
   out.release.patch = std::min(patch.value_or(newest), newest);
   if (patch == out.release.patch && is_whole) return out;
   out.told =
-      text("Orrery does not model {}; the nearest known release is {}", word, word_of(out.release));
+      text("there is no {} in Orrery; the nearest known release is {}", word, word_of(out.release));
   return out;
 }
 

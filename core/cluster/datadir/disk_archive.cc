@@ -140,7 +140,8 @@ Result<disk::Disk> unpack(BytesView archive) {
   while (reader.at != archive.size()) {
     const std::size_t begin = reader.at;
     if (!unpack_file(reader, out)) {
-      return fail(Errc::Corrupt, text("no file of a disk at byte {} of {}", begin, archive.size()));
+      return fail(Errc::Corrupt,
+                  text("the disk archive is corrupt at byte {} of {}", begin, archive.size()));
     }
   }
   return out;
@@ -163,7 +164,7 @@ std::uint64_t Archive::size() const {
 Result<Bytes> unbase64(std::string_view words) {
   if (auto bytes = from_loose_base64(words)) return std::move(*bytes);
   const std::string_view letter = words.substr(words.find_first_not_of(kBase64Letters), 1);
-  return fail(Errc::Syntax, text("{} is no letter of base64", quoted(letter)));
+  return fail(Errc::Syntax, text("{} is not a base64 character", quoted(letter)));
 }
 
 }  // namespace orrery::datadir

@@ -168,7 +168,8 @@ Result<Tree> decode_at(std::string name, BytesView whole, const FieldRows& rows,
     const std::size_t at = whole.size() - rest.size();
     wire::Field field;
     if (!wire::take_field(rest, field)) {
-      return fail(Errc::Corrupt, text("{}: no field at byte {} of {}", out.name, at, whole.size()));
+      return fail(Errc::Corrupt, text("{}: cannot parse a protobuf field at byte {} of {}",
+                                      out.name, at, whole.size()));
     }
     auto tree = field_tree(field, rows, depth - 1);
     if (!tree) return fail(Errc::Corrupt, text("{}: {}", out.name, tree.error().detail));

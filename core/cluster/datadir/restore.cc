@@ -42,7 +42,7 @@ Result<Plan> plan_cluster(const RestoreOptions& options) {
   }
   if (plan.self == NodeId(0)) {
     return fail(Errc::WrongUse,
-                text("the cluster has no member {}: --initial-cluster must name it", options.name));
+                text("--initial-cluster does not list the member {}", options.name));
   }
   return plan;
 }

@@ -48,7 +48,8 @@ Result<BytesView> checked_db(BytesView file, bool needs_hash) {
   const BytesView found = file.substr(db.size());
   if (needs_hash && found != expected) {
     return fail(Errc::Corrupt,
-                text("the snapshot's SHA-256 is {}, its end says {}", hex(expected), hex(found)));
+                text("the snapshot's SHA-256 is {}, but the checksum stored at its end is {}",
+                     hex(expected), hex(found)));
   }
   return db;
 }

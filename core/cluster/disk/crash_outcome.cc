@@ -105,9 +105,10 @@ Result<Survivors> parse_survivors(std::string_view words) {
   bool first = true;
   for (const std::string_view word : words_in(words, " ")) {
     if (!read_word(word, first, out)) {
-      return fail(Errc::Syntax, text("{} does not say what survives a crash: expected none, all, "
-                                     "torn:N, pieces:N+N, then PATH=... or names=N",
-                                     quoted(word)));
+      return fail(Errc::Syntax,
+                  text("{} does not describe which writes survive a crash: expected none, all, "
+                       "torn:N or pieces:N+N, optionally followed by PATH=... or names=N",
+                       quoted(word)));
     }
     first = false;
   }

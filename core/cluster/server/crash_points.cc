@@ -255,7 +255,7 @@ Result<CrashPoint> find_crash_point(std::string_view name) {
   }
   if (!point.places.empty()) return point;
   const std::string known = joined(crash_point_names(), ", ");
-  return fail(Errc::WrongUse, text("there is no crash point {}; there are {}", name, known));
+  return fail(Errc::WrongUse, text("there is no crash point {}; expected one of {}", name, known));
 }
 
 bool is_at(const Member& member, const LaneId& lane, const CrashPoint& point,

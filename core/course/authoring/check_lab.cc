@@ -100,7 +100,8 @@ class Checker {
     });
     if (!begun) return begun;
     if (part.goals.empty() && part.trials.empty() && !asks) {
-      mistake(place_of(part), "expected something to do: a `goal` below the task, or a question");
+      mistake(place_of(part),
+              "expected this part to contain a `goal` below its task, or a question");
     }
     for (std::size_t i = part.turn; i < part.end; ++i) {
       if (is_told(commands_[i]->body)) continue;
@@ -118,8 +119,7 @@ class Checker {
       const PartGrade& bad = worst.parts[i];
       const lang::TextPlace& place = place_of(course.parts()[i]);
       for (const LostPoint& lost : good.lost) {
-        mistake(place,
-                text("part {}: the way that the script shows loses a point: {}", i + 1, lost.why));
+        mistake(place, text("part {}: the reference solution loses a point: {}", i + 1, lost.why));
       }
       if (bad.points > 0) {
         mistake(
@@ -153,12 +153,14 @@ class Checker {
     for (const std::string_view student : {"anna", "ben"}) {
       const Variation one = variation_for(lab_.scenario(), student, &why);
       if (one == Variation()) {
-        report_.mistakes.push_back("this lab works in its own world only. In a student's: " + why);
+        report_.mistakes.push_back(
+            "this lab passes only with its own keys and seed. In a student's variant: " + why);
         return;
       }
       seen.push_back(one);
     }
-    if (seen.front() == seen.back()) report_.notes.emplace_back("two students got the same world");
+    if (seen.front() == seen.back())
+      report_.notes.emplace_back("two students got the same variant of the lab");
   }
 
   void look_at_text(const Course& course) {
@@ -174,8 +176,8 @@ class Checker {
             text("{}: expected a heading \"## Part {}: NAME\"", lab_.text(), i + 1));
       }
       if (words > kMostWords) {
-        report_.notes.push_back(
-            text("{}: part {} has {} words; {} are enough", lab_.text(), i + 1, words, kMostWords));
+        report_.notes.push_back(text("{}: part {} has {} words; the recommended maximum is {}",
+                                     lab_.text(), i + 1, words, kMostWords));
       }
     }
   }

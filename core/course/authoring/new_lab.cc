@@ -76,16 +76,16 @@ bool is_good_name(std::string_view name) {
 
 Result<std::string> make_lab(const std::string& name) {
   if (!is_good_name(name)) {
-    return fail(Errc::WrongUse,
-                text("expected a name of small letters, digits and dashes (lost-update), found {}",
-                     quoted(name)));
+    return fail(Errc::WrongUse, text("expected a name of lowercase letters, digits and dashes "
+                                     "(such as lost-update), found {}",
+                                     quoted(name)));
   }
   std::vector<Lab> labs = all_labs();
   // The installed labs are left untouched. The user's own labs start in the working directory.
   if (!labs.empty() && labs.front().folder.starts_with('/')) labs.clear();
   int number = 1;
   for (const Lab& one : labs) {
-    if (one.name == name) return fail(Errc::WrongUse, one.folder + " is there already");
+    if (one.name == name) return fail(Errc::WrongUse, one.folder + " already exists");
     number = std::max(number, one.number + 1);
   }
   const std::string parent = labs.empty() ? "labs/" : platform::folder_of(labs.front().folder);

@@ -63,8 +63,8 @@ Result<std::string> part_of(const Part& part, const Commands& commands,
     if (!has_world && !is_one_of(verb, {"say", "ask", "task", "limit", "vary", "focus"})) {
       return lang::fail_at(
           commands[at]->place,
-          "expected `cluster` or `include` before this line: a part that goes on in "
-          "the world of the one before would show how that was done");
+          "expected `cluster` or `include` before this line: a part that continues from the "
+          "previous part's state would reveal that part's solution");
     }
     const auto* ask = get_if<lang::Ask>(&body);
     out += ask == nullptr ? line + "\n"
@@ -145,8 +145,10 @@ Result<NamedFiles> starter_for(const Lab& lab, const std::string& language) {
     if (platform::folder_exists(folder + name)) known += (known.empty() ? "" : ", ") + name;
   }
   if (known.empty()) {
-    return fail(Errc::WrongUse,
-                text("lab {} has no program to write; lab 21 begins one", lab.name));
+    return fail(
+        Errc::WrongUse,
+        text("lab {} has no program to write; use lab 21, where the Raft implementation starts",
+             lab.name));
   }
   if (language.empty() || !platform::folder_exists(folder + language)) {
     return fail(Errc::WrongUse, text("{}: expected one of {}", language, known));

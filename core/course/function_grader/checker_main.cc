@@ -61,9 +61,9 @@ int open_run(const std::string& file) {
   const sim::Timeline& timeline = session.interpreter().timeline();
   write_all(
       STDOUT_FILENO,
-      text("This is how it came about, on your function:\n\n{}\nThe cluster stands at step {}, "
-           "which decides. `why`, `show logs` and `history` look,\n`jump N` goes to another step; "
-           "`help` lists the commands, `quit` ends.\n",
+      text("With your function, these events led to the failure:\n\n{}\nThe simulation is paused "
+           "at step {}, the decisive one. Inspect it with `why`, `show logs` and `history`;\n`jump "
+           "N` goes to another step, `help` lists the commands, `quit` ends.\n",
            lang::show_story(timeline, presses_of(timeline)), timeline.position()));
   while (true) {
     const std::size_t at = session.interpreter().timeline().position();

@@ -53,7 +53,7 @@ std::string first_wrong(std::initializer_list<Count> counts) {
                   count.right);
     }
     if (says == (committed != count.committed)) continue;
-    return text("{}. It says that this has {}, and it has{}.", words_of(count),
+    return text("{}. The function returned that commitIndex has {}, but it has{}.", words_of(count),
                 says ? "grown" : "not grown", says ? " not" : "");
   }
   return "";
@@ -174,19 +174,29 @@ expect n1.value("a") == "1"
 std::span<const GradedPoint> commit_points() {
   static const std::array kPoints{
       GradedPoint{.rule = "What a majority has of the leader's own term is committed",
+                  .says = "An entry of the current term that is on a majority is committed",
                   .cases = majority,
                   .story = kOneDown},
-      GradedPoint{.rule = "What fewer have is not", .cases = minority, .story = kAlone},
+      GradedPoint{.rule = "What fewer have is not",
+                  .says = "An entry on a minority is not committed",
+                  .cases = minority,
+                  .story = kAlone},
       GradedPoint{.rule = "An entry of an earlier term is not committed by counting",
+                  .says = "An entry of an earlier term is not committed by counting replicas",
                   .cases = earlier_term,
                   .story = figure_8()},
-      GradedPoint{.rule = "It is committed with the first of the leader's own term",
-                  .cases = with_own_entry,
-                  .story = kInherited},
+      GradedPoint{
+          .rule = "It is committed with the first of the leader's own term",
+          .says =
+              "An entry of an earlier term is committed with the first entry of the current term",
+          .cases = with_own_entry,
+          .story = kInherited},
       GradedPoint{.rule = "Nothing is committed twice, and nothing taken back",
+                  .says = "No entry is committed twice, and commitIndex never decreases",
                   .cases = nothing_new,
                   .story = kQuiet},
       GradedPoint{.rule = "Clients hear OK also while one of three members is down",
+                  .says = "Requests succeed while one of three members is down",
                   .story = kOneDown},
       kRandomSchedules,
   };

@@ -238,8 +238,9 @@ Result<void> compile_for_page(const Sources& sources) {
       platform::run_limited(page_command_for(sources, copy), kCompiling, sandbox_paths_of(sources));
   const bool is_made = done && done->how == platform::ProcessEnd::Exited && done->status == 0;
   if (is_made) return {};
-  return fail(Errc::WrongUse, text("{}: the page's core could not be linked: {}", sources.build,
-                                   done ? first_line_with_error(done->printed) : "no clang++-19"));
+  return fail(Errc::WrongUse,
+              text("{}: cannot link the web app's WebAssembly module: {}", sources.build,
+                   done ? first_line_with_error(done->printed) : "no clang++-19"));
 }
 
 Result<void> compile(const Sources& sources) {
@@ -249,8 +250,8 @@ Result<void> compile(const Sources& sources) {
   const auto source = platform::read_file(sources.file);
   if (!source) return fail(source.error());
   if (libraries_in(sources.build).empty()) {
-    return fail(Errc::WrongUse, text("{}: no finished build is there; `./labs/start` makes one, "
-                                     "--build names another",
+    return fail(Errc::WrongUse, text("{}: this directory contains no complete build; create one "
+                                     "with `./labs/start`, or name another with --build",
                                      sources.build));
   }
   const std::string main = sources.program + ".main.cc";
@@ -262,31 +263,31 @@ Result<void> compile(const Sources& sources) {
   const auto done = platform::run_limited(command_for(sources, main, copy, includes), kCompiling,
                                           sandbox_paths_of(sources));
   if (!done) {
-    return fail(Errc::WrongUse, "there is no C++ compiler here (c++); install g++ and grade again");
+    return fail(Errc::WrongUse, "no C++ compiler (c++) is installed; install g++ and grade again");
   }
   const bool is_endless = done->printed.find("CPU time limit") != std::string::npos;
   if (done->how != platform::ProcessEnd::Exited || is_endless) {
     return refuse("the compiler timed out");
   }
   if (done->status != 0 && has_run_out(done->printed)) {
-    return refuse(text("to compile it takes more than {} GB of memory, or {} MB of disk",
+    return refuse(text("compiling it takes more than the limit of {} GB of memory or {} MB of disk",
                        kMostMemory, kMostWritten));
   }
   constexpr std::string_view kNoLibrary = "cannot find -l";
   if (const std::size_t at = done->printed.find(kNoLibrary); at != std::string::npos) {
     const std::string rest = done->printed.substr(at + kNoLibrary.size(), 40);
-    return fail(Errc::WrongUse, text("the library {} is missing here; `./labs/start` installs it",
+    return fail(Errc::WrongUse, text("the library {} is not installed; `./labs/start` installs it",
                                      rest.substr(0, rest.find_first_of(": \n"))));
   }
   if (lacks_function(done->printed, sources.name + ".o")) {
-    return refuse(
-        text("the function {} is not in it, or its parameters differ from the starter code",
-             sources.function));
+    return refuse(text(
+        "the file does not define the function {}, or its parameters differ from the starter code",
+        sources.function));
   }
   const auto refuse_include = [&](const std::string& foreign) {
     return refuse(
-        text("it includes {}; only the standard library and the core's headers are "
-             "there when it is graded",
+        text("the file includes {}, but only the standard library and Orrery's core headers are "
+             "available for grading",
              foreign));
   };
   if (done->status != 0) {

@@ -214,21 +214,32 @@ const std::string kFirstWrite = led_by_n1(R"(put a 1
 std::span<const GradedPoint> repair_points() {
   static const std::array kPoints{
       GradedPoint{.rule = "Entries that do not fit behind the log are refused",
+                  .says = "Entries that fail the consistency check are rejected",
                   .cases = refusals,
                   .story = kThreeLeaders},
-      GradedPoint{
-          .rule = "What is missing is appended", .cases = missing_entries, .story = kFirstWrite},
+      GradedPoint{.rule = "What is missing is appended",
+                  .says = "Missing entries are appended",
+                  .cases = missing_entries,
+                  .story = kFirstWrite},
       GradedPoint{.rule = "What contradicts the leader goes, with all behind it",
+                  .says = "A conflicting entry and all that follow it are deleted",
                   .cases = conflicts,
                   .story = kTwoLogs},
-      GradedPoint{
-          .rule = "What agrees with the leader stays", .cases = agreement, .story = kComesAgain},
+      GradedPoint{.rule = "What agrees with the leader stays",
+                  .says = "Entries that match the leader's are kept",
+                  .cases = agreement,
+                  .story = kComesAgain},
       GradedPoint{.rule = "Nothing is committed that may still differ",
+                  .says = "The follower commits only entries that are known to match the leader's",
                   .cases = commits,
                   .story = kFirstWrite},
-      GradedPoint{
-          .rule = "The answer says how far both logs agree", .cases = answers, .story = kAtOnce},
-      GradedPoint{.rule = "In a running cluster two logs become one", .story = kTwoLogs},
+      GradedPoint{.rule = "The answer says how far both logs agree",
+                  .says = "The reply gives the last matching index",
+                  .cases = answers,
+                  .story = kAtOnce},
+      GradedPoint{.rule = "In a running cluster two logs become one",
+                  .says = "In a running cluster, diverged logs converge",
+                  .story = kTwoLogs},
       kRandomSchedules,
   };
   return kPoints;

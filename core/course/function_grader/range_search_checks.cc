@@ -41,15 +41,17 @@ Ranges found_in(const Ranges& ranges) {
 std::string search_must_find(const Ranges& wanted, const Ranges& ranges) {
   const Ranges found = found_in(ranges);
   if (std::ranges::includes(found, wanted)) return "";
-  return text("Ranges go from {}. For key m the search found {}; {} belongs to it.",
+  return text("The tree holds the ranges {}. For key m the search found {}, but it must find {}.",
               words_of(ranges), words_of(found), words_of(wanted));
 }
 
 std::string search_must_not_find(const std::string& unwanted, const Ranges& ranges) {
   const Ranges found = found_in(ranges);
   if (std::ranges::find(found, unwanted) == found.end()) return "";
-  return text("Ranges go from {}. For key m the search found {}, which does not hold it.",
-              words_of(ranges), words_of({unwanted}));
+  return text(
+      "The tree holds the ranges {}. For key m the search found {}, which does not contain the "
+      "key.",
+      words_of(ranges), words_of({unwanted}));
 }
 
 std::string begins_before() {
@@ -83,9 +85,8 @@ std::string looks_for(std::string_view key, std::string_view where) {
   const std::uint64_t looks = tree.stab(key, [](const Interval&, int) {});
   if (looks <= kEnough) return "";
   return text(
-      "Of 1,000 ranges side by side one holds the key, {}. The search looked at {} of them, where "
-      "{} "
-      "are enough.",
+      "One of 1,000 adjacent ranges contains the key, {}. The search visited {} of them, but at "
+      "most {} were expected.",
       where, looks, kEnough);
 }
 
@@ -119,8 +120,8 @@ std::optional<Seen> looks_at_most(const sim::Timeline& run) {
   if (!events || events->empty()) return std::nullopt;
   const std::uint64_t looks = watch::verdicts_of(member.watches, events->front()).tree_nodes;
   if (looks <= kEnough) return std::nullopt;
-  return Seen{text("Of 27 ranges that are watched one holds the key. n1 looked at {} of them: "
-                   "`show n1 matches` counts.",
+  return Seen{text("Only one of 27 watched ranges contains the key, but n1 visited {} of them; "
+                   "`show n1 matches` shows which.",
                    looks),
               run.position()};
 }
@@ -154,25 +155,36 @@ expect early.events == 0 and long.events == 1 and late.events == 1
 std::span<const GradedPoint> search_points() {
   static const std::array kPoints{
       GradedPoint{.rule = "Ranges that begin before the node's are found",
+                  .says = "Ranges that begin before the tree node's range are found",
                   .cases = begins_before,
                   .story = kWatched},
       GradedPoint{.rule = "Ranges that begin behind the node's are found",
+                  .says = "Ranges that begin after the tree node's range are found",
                   .cases = begins_behind,
                   .story = kBehind},
-      GradedPoint{.rule = "A range that has ended is not found", .cases = ended, .story = kWatched},
+      GradedPoint{.rule = "A range that has ended is not found",
+                  .says = "A range that ends before the key is not found",
+                  .cases = ended,
+                  .story = kWatched},
       GradedPoint{.rule = "A range that has ended hides no other",
+                  .says = "A range that ends before the key does not hide other matches",
                   .cases = hides_another,
                   .story = kWatched},
-      GradedPoint{.rule = "A range that begins behind the key is not found", .cases = not_begun},
+      GradedPoint{.rule = "A range that begins behind the key is not found",
+                  .says = "A range that begins after the key is not found",
+                  .cases = not_begun},
       GradedPoint{.rule = "What has ended altogether is left alone",
+                  .says = "A subtree that ends before the key is skipped",
                   .cases = near_the_end,
                   .story = kNearTheEnd,
                   .look = looks_at_most},
       GradedPoint{.rule = "What begins behind the key is left alone",
+                  .says = "A subtree that begins after the key is skipped",
                   .cases = near_the_beginning,
                   .story = kNearTheBeginning,
                   .look = looks_at_most},
       GradedPoint{.rule = "Who watches a range hears of its keys, and of no others",
+                  .says = "A range watcher receives events for its keys and no others",
                   .story = kWatched},
       kRandomSchedules,
   };

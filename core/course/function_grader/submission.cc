@@ -43,7 +43,7 @@ std::string stopped_because(const platform::Ended& ended, const platform::Limits
                   ended.status);
     case platform::ProcessEnd::Exited: break;
   }
-  return "It ended the program before it answered.";
+  return "The function exited the process instead of returning.";
 }
 
 Verdict verdict_of(const platform::Ended& ended, const platform::Limits& limits) {
@@ -96,8 +96,9 @@ CodeGrade Executable::grade() const {
   CodeGrade out;
   if (is_untouched_) {
     out.most = task_->points.size();
-    out.lost.push_back(
-        {.rule = "It is as it was handed out", .why = "Nothing is written in it yet."});
+    out.lost.push_back({.rule = "It is as it was handed out",
+                        .why = "The function has not been implemented yet.",
+                        .says = "The starter code is unchanged"});
     return out;
   }
   platform::SandboxPaths rooms{.own = {}, .runnable = platform::system_folders()};
@@ -105,17 +106,19 @@ CodeGrade Executable::grade() const {
   int endless = 0;
   for (std::size_t i = 0; i < task_->points.size(); ++i) {
     const std::string rule(task_->points[i].rule);
+    const std::string says(task_->points[i].says);
     ++out.most;
     if (endless == kMaxEndlessChecks) {
-      out.lost.push_back(
-          {.rule = rule, .why = "It was not run, because an earlier call did not return."});
+      out.lost.push_back({.rule = rule,
+                          .why = "It was not run, because an earlier call did not return.",
+                          .says = says});
       continue;
     }
     const platform::Limits limits = limits_of(task_->points[i]);
     const auto ended = platform::run_sandboxed(
         {path_, "try", std::string(task_->name), std::to_string(i)}, limits, rooms);
     if (!ended) {
-      out.lost.push_back({.rule = rule, .why = ended.error().detail});
+      out.lost.push_back({.rule = rule, .why = ended.error().detail, .says = says});
       continue;
     }
     if (took_too_long(*ended)) ++endless;
@@ -124,7 +127,11 @@ CodeGrade Executable::grade() const {
     if (verdict.is_won()) {
       ++out.points;
     } else {
-      out.lost.push_back({rule, std::move(verdict.why), std::move(verdict.run), verdict.presses});
+      out.lost.push_back({.rule = rule,
+                          .why = std::move(verdict.why),
+                          .run = std::move(verdict.run),
+                          .presses = verdict.presses,
+                          .says = says});
     }
   }
   return out;

@@ -21,6 +21,9 @@ struct LostRule {
   std::size_t presses = 0;  // of Step, until it shows
   std::size_t points = 1;
   std::string name = {};  // a Raft rule's name, as scenarios mark it
+  std::string says = {};  // the sentence to display, if `rule` is only an identifier
+
+  const std::string& title() const { return says.empty() ? rule : says; }
 
   friend bool operator==(const LostRule&, const LostRule&) = default;
 };

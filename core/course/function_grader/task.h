@@ -22,7 +22,8 @@ struct Seen {
 };
 
 struct GradedPoint {
-  std::string_view rule;  // what holds
+  std::string_view rule;       // identifies the point in JSON output, so it must not be reworded
+  std::string_view says = {};  // the rule as a sentence for display
   // Describes the first failing unit case, or returns an empty string.
   std::string (*cases)() = nullptr;
   // A script that depends on the rule, or empty. It shows the consequence of a failing case. Without cases, it
@@ -36,6 +37,7 @@ struct GradedPoint {
 
 // The last point of every function.
 inline constexpr GradedPoint kRandomSchedules{.rule = "No random schedule breaks a claim",
+                                              .says = "No random schedule violates an invariant",
                                               .steps = 8'000};
 
 struct Task {

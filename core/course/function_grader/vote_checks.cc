@@ -46,8 +46,10 @@ std::string compare_logs(const Terms& own, const Terms& theirs, bool is_right) {
   State voter = member_with(own, 9);
   const std::string wrong = ask(voter, request(2, voter, theirs), is_right);
   if (wrong.empty()) return "";
-  return text("The terms in n1's log are {}, in n2's {}. Asked by n2 for its free vote, {}.",
-              text_of(own), text_of(theirs), wrong);
+  return text(
+      "The terms in n1's log are {}, and in n2's {}. n1 had not voted yet; when n2 requested its "
+      "vote, {}.",
+      text_of(own), text_of(theirs), wrong);
 }
 
 std::string free_vote() {
@@ -63,18 +65,22 @@ std::string one_vote() {
   State voter = member_with({1, 1}, 4);
   (void)ask(voter, request(2, voter, {1, 1}), true);
   std::string wrong = ask(voter, request(3, voter, {1, 1}), false);
-  if (!wrong.empty()) return text("In term 4 n1 was asked by n2 and then by n3: {}.", wrong);
+  if (!wrong.empty()) return text("In term 4, n2 and then n3 requested n1's vote: {}.", wrong);
   State restarted = member_with({1, 1}, 4, 2);
   wrong = ask(restarted, request(3, restarted, {1, 1}), false);
-  return wrong.empty() ? "" : text("n1 has voted for n2 in term 4. Asked by n3, {}.", wrong);
+  return wrong.empty()
+             ? ""
+             : text("n1 has voted for n2 in term 4. When n3 requested its vote, {}.", wrong);
 }
 
 std::string same_candidate() {
   State voter = member_with({1, 1}, 4, 2);
   const std::string wrong = ask(voter, request(2, voter, {1, 1}), true);
   if (wrong.empty()) return "";
-  return text("n1 has voted for n2 in term 4, and its answer got lost. Asked by n2 again, {}.",
-              wrong);
+  return text(
+      "n1 has voted for n2 in term 4, and its reply was lost. When n2 requested its vote again, "
+      "{}.",
+      wrong);
 }
 
 std::string later_term_first() {
@@ -90,13 +96,13 @@ std::string pre_vote() {
   State voter = member_with({1, 1}, 4, 2);
   const std::string wrong = ask(voter, request(3, voter, {1, 1}, MessageType::PreVote), true);
   if (!wrong.empty()) {
-    return text("n1 has voted for n2 in term 4. Asked by n3 whether it would vote in term 5, {}.",
+    return text("n1 has voted for n2 in term 4. When n3 requested a pre-vote for term 5, {}.",
                 wrong);
   }
   if (voter.vote == NodeId(2)) return "";
   return text(
-      "n1 had voted for n2 in term 4. After n3 had only asked whether it would vote in term 5, "
-      "its vote was n{}'s.",
+      "n1 had voted for n2 in term 4. Expected n3's pre-vote request for term 5 to leave that "
+      "unchanged, but votedFor became n{}.",
       voter.vote.value());
 }
 
@@ -212,25 +218,32 @@ run 5ms
 std::span<const GradedPoint> vote_points() {
   static const std::array kPoints{
       GradedPoint{.rule = "A free vote goes to whoever asks with a good log",
+                  .says = "A member that has not voted grants its vote to an up-to-date candidate",
                   .cases = free_vote,
                   .story = kElection},
       GradedPoint{.rule = "One vote in a term",
+                  .says = "A member votes for at most one candidate per term",
                   .cases = one_vote,
                   .story = kTwoCandidates,
                   .look = second_vote},
       GradedPoint{.rule = "The same candidate gets the same answer again",
+                  .says = "A repeated request from the same candidate gets the same reply",
                   .cases = same_candidate,
                   .story = kLostAnswer},
       GradedPoint{.rule = "Of two logs the one with the later last term is better",
+                  .says = "The log with the later last term is more up to date",
                   .cases = later_term_first,
                   .story = kLongOldLog},
       GradedPoint{.rule = "Of equal last terms the longer log is better",
+                  .says = "With equal last terms, the longer log is more up to date",
                   .cases = longer_log,
                   .story = kLaggard},
       GradedPoint{.rule = "Who says that it would vote has not voted",
+                  .says = "Granting a pre-vote does not cast a vote",
                   .cases = pre_vote,
                   .story = kAskedFirst},
       GradedPoint{.rule = "A new leader has every write that a client was told of",
+                  .says = "A new leader has every acknowledged write",
                   .story = kLongOldLog},
       kRandomSchedules,
   };

@@ -99,9 +99,9 @@ void add_note_on_end(std::size_t at, const PartGrade& grade, const LabRecord& re
                      std::string& notes) {
   const Attempt done = record.attempt(at, grade.attempt);
   if (done.end.empty() || grade.end.empty() || done.led_to(grade.end)) return;
-  notes += text("Part {}: played again, its lines don't lead where the record says. {}\n", at + 1,
-                grade.is_changed ? "It was changed by hand, and counts for nothing."
-                                 : "It was done in another release, or changed by hand.");
+  notes += text("Part {}: replaying its commands does not lead to the recorded state. {}\n", at + 1,
+                grade.is_changed ? "The record was edited, so the part earns no points."
+                                 : "The record was made with another release, or edited.");
 }
 
 }  // namespace

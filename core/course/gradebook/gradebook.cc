@@ -58,7 +58,7 @@ Gradebook moodle_worksheet(const std::vector<CohortRow>& rows, const std::vector
   for (std::size_t i = 0; i < rows.size(); ++i) {
     const CohortRow& row = rows[i];
     if (owners[i].platform != Platform::Moodle) {
-      out.left_out.push_back(row.name + ": the files have no number of Moodle's");
+      out.left_out.push_back(row.name + ": the file names contain no Moodle participant ID");
       continue;
     }
     // An empty grade still imports the comment, and keeps any earlier points.

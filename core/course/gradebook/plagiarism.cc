@@ -85,8 +85,8 @@ std::optional<SimilarSubmissions> compare(const std::vector<std::set<std::string
 }
 
 std::string words_of(const SimilarSubmissions& pair) {
-  if (!pair.student.empty()) return "both handed in a record of " + pair.student;
-  return pair.is_same ? "typed the same throughout"
+  if (!pair.student.empty()) return "both submitted a record of " + pair.student;
+  return pair.is_same ? "identical commands throughout"
                       : text("{} lines in common that few others have typed", pair.shared.size());
 }
 
@@ -133,7 +133,10 @@ std::string words_of(const std::vector<SimilarSubmissions>& pairs,
   for (const SimilarSubmissions& pair : pairs) {
     out += text("{} and {} have {}.\n", rows[pair.one].name, rows[pair.other].name, words_of(pair));
   }
-  return out.empty() ? "" : "\nMore alike than by chance, for you to look at:\n" + out;
+  return out.empty()
+             ? ""
+             : "\nSubmissions that are more similar than expected by chance, for your review:\n" +
+                   out;
 }
 
 std::string html_of(const std::vector<SimilarSubmissions>& pairs,
@@ -152,8 +155,9 @@ std::string html_of(const std::vector<SimilarSubmissions>& pairs,
     if (!pair.student.empty()) out += "<p>They have " + html_text(words_of(pair)) + ".</p>\n";
   }
   return out.empty() ? ""
-                     : "<h2>More alike than by chance</h2>\n<p>Marked is what few others have "
-                       "typed. It proves nothing: ask the two.</p>\n" +
+                     : "<h2>More similar than expected by chance</h2>\n"
+                       "<p>Highlighted lines appear in few other submissions. This is not proof of "
+                       "copying: ask both students.</p>\n" +
                            out;
 }
 

@@ -66,7 +66,7 @@ class Finder {
   // Errors: nothing could be extracted.
   Result<void> add_archive(const std::string& path, const std::string& shown) {
     if (depth_ == kMostNested) {
-      return fail(Errc::WrongUse, "there are too many archives in each other");
+      return fail(Errc::WrongUse, "the archives are nested too deeply");
     }
     // The outermost archive may hold a whole class.
     std::uint64_t all = platform::kMostStored;
@@ -230,9 +230,10 @@ Kind kind_of(SubmittedFile& file, const std::string& function) {
 std::string why_not(const SubmittedFile& file, const std::string& function) {
   if (file.bytes.empty()) return "it is empty";
   if (file.bytes.starts_with("orrery ")) {
-    return "it is a saved run; the record is asked for, ~/.local/share/orrery/course.json";
+    return "it is a saved run; expected the lab record, ~/.local/share/orrery/course.json";
   }
-  return function.empty() ? "it is no record" : text("it is neither a record nor {}", function);
+  return function.empty() ? "it is not a lab record"
+                          : text("it is neither a lab record nor {}", function);
 }
 
 }  // namespace
@@ -246,8 +247,7 @@ Result<std::vector<StudentSubmission>> hand_ins_of(const std::string& place,
     const auto added = finder.add_archive(place, "");
     if (!added) return fail(Errc::WrongUse, text("{}: {}", place, added.error().detail));
   } else {
-    return fail(Errc::WrongUse,
-                text("{}: expected a folder, or an archive, of what was handed in", place));
+    return fail(Errc::WrongUse, text("{}: expected a directory or archive of submissions", place));
   }
   std::vector<Found> found = std::move(finder).found();
   for (std::string common = common_folder(found, function); !common.empty();

@@ -36,10 +36,10 @@ constexpr std::array kFactWords{
     FactWords{"watches", "the watches"},
     FactWords{"now", "the time since the beginning"},
     FactWords{"steps", "the number of steps"},
-    FactWords{"settled", "all is quiet", "all is quiet"},
+    FactWords{"settled", "the cluster has settled", "the cluster has settled"},
     FactWords{"violations", "the number of invariant violations"},
-    FactWords{"messages", "the number of messages under way on {s}"},
-    FactWords{"role", "{p} part in the cluster"},
+    FactWords{"messages", "the number of messages in flight on {s}"},
+    FactWords{"role", "{p} role"},
     FactWords{"status", "{p} state", "{s} is {v}", "{s} isn't {v}"},
     FactWords{"quirks", "the bugs of {s}"},
     FactWords{"term", "{p} term", "{s} is in term {v}"},
@@ -47,20 +47,20 @@ constexpr std::array kFactWords{
     FactWords{"lead", "the leader that {s} follows", "{s} follows {v}", "{s} doesn't follow {v}"},
     FactWords{"first", "the first entry of {p} log", "{p} log begins at entry {v}"},
     FactWords{"last", "the last entry of {p} log", "{p} log ends at entry {v}"},
-    FactWords{"durable", "the last entry on {p} disk", "{s} has all up to entry {v} on disk"},
-    FactWords{"commit", "the last entry that {s} knows as committed",
-              "{s} knows all up to entry {v} as committed"},
-    FactWords{"applied", "the last entry that {p} store has", "{p} store has all up to entry {v}"},
-    FactWords{"consistent", "the last entry that {p} store knows"},
-    FactWords{"consistent_on_disk", "the last entry that {p} store has on disk"},
+    FactWords{"durable", "the last entry on {p} disk", "{s} has all entries up to {v} on disk"},
+    FactWords{"commit", "the commit index of {s}", "{s} has committed up to entry {v}"},
+    FactWords{"applied", "the last entry applied to {p} store",
+              "{p} store has applied all entries up to {v}"},
+    FactWords{"consistent", "{p} consistent index"},
+    FactWords{"consistent_on_disk", "{p} consistent index on disk"},
     FactWords{"log_term", "the term of entry {k} at {s}", "entry {k} at {s} is of term {v}"},
-    FactWords{"match", "the last entry that {s} knows {k} to have"},
-    FactWords{"next", "the entry that {s} sends to {k} next"},
+    FactWords{"match", "the matchIndex that {s} has for {k}"},
+    FactWords{"next", "the nextIndex that {s} has for {k}"},
     FactWords{"voters", "the voters"},
     FactWords{"rev", "{p} revision", "{p} store is at revision {v}"},
     FactWords{"compacted", "the revision up to which {s} is compacted",
               "{s} is compacted up to revision {v}"},
-    FactWords{"auth_revision", "the revision of {p} users"},
+    FactWords{"auth_revision", "{p} auth revision"},
     FactWords{"keys", "the number of keys at {s}", "{s} has {v} key(s)"},
     FactWords{"hashkv", "what {s} stores", "{s} stores the same as {v}"},
     FactWords{"exists", "that {s} has the key {k}", "{s} has the key {k}",
@@ -68,22 +68,24 @@ constexpr std::array kFactWords{
     FactWords{"value", "the value of {k} at {s}", "{s} has {k} = {v}",
               "{s} doesn't have {k} = {v}"},
     FactWords{"version", "the version of {k} at {s}", "{s} has version {v} of {k}"},
-    FactWords{"create_revision", "the revision that has created {k} at {s}"},
-    FactWords{"mod_revision", "the revision that has changed {k} last at {s}"},
+    FactWords{"create_revision", "the create revision of {k} at {s}"},
+    FactWords{"mod_revision", "the mod revision of {k} at {s}"},
     FactWords{"watchers", "the number of {k} watchers at {s}", "{s} has {v} {k} watcher(s)"},
-    FactWords{"calls", "the number of questions of {s} without an answer"},
-    FactWords{"answers", "the number of answers that {s} has heard", "{s} has heard {v} answer(s)"},
-    FactWords{"error", "the last error that {s} has heard", "{p} last answer is {v}",
-              "{p} last answer isn't {v}"},
-    FactWords{"events", "the number of changes that {s} has heard", "{s} has heard {v} change(s)"},
-    FactWords{"revision", "the newest revision that {s} has heard of"},
-    FactWords{"revisions", "the revisions that {s} has heard of",
-              "{s} has heard of revision(s) {v}"},
-    FactWords{"values", "the values that {s} has heard", "{s} has heard the value(s) {v}"},
-    FactWords{"holds", "that {s} has what it waits for", "{s} has what it waits for",
-              "{s} doesn't have what it waits for"},
-    FactWords{"token", "the number of the lock that {s} holds"},
-    FactWords{"canceled", "that {s} is cancelled", "{s} is cancelled", "{s} isn't cancelled"},
+    FactWords{"calls", "the number of pending requests of {s}"},
+    FactWords{"answers", "the number of responses that {s} has received",
+              "{s} has received {v} response(s)"},
+    FactWords{"error", "the last error that {s} has received", "{p} last response is {v}",
+              "{p} last response isn't {v}"},
+    FactWords{"events", "the number of events that {s} has received",
+              "{s} has received {v} event(s)"},
+    FactWords{"revision", "the highest revision that {s} has received"},
+    FactWords{"revisions", "the revisions that {s} has received",
+              "{s} has received revision(s) {v}"},
+    FactWords{"values", "the values that {s} has received", "{s} has received the value(s) {v}"},
+    FactWords{"holds", "that {s} holds the lock or leadership", "{s} holds the lock or leadership",
+              "{s} doesn't hold the lock or leadership"},
+    FactWords{"token", "the fencing token of {s}"},
+    FactWords{"canceled", "that {s} is canceled", "{s} is canceled", "{s} isn't canceled"},
     FactWords{"pool", "{p} group", "{s} is {v}", "{s} isn't {v}"},
     FactWords{"min", "the least of {s}"},
     FactWords{"max", "the greatest of {s}"},
@@ -133,7 +135,7 @@ class Teller {
   }
 
  private:
-  static std::string denied(bool is_so) { return is_so ? "" : "it is not so that "; }
+  static std::string denied(bool is_so) { return is_so ? "" : "it is not true that "; }
 
   static const FactWords* words_of(const lang::StateTerm& fact) {
     const auto row = std::ranges::find(kFactWords, fact.name, &FactWords::term);
@@ -178,8 +180,7 @@ class Teller {
     if (const auto* many = get_if<lang::Quantified>(&what)) {
       const std::string body = of_subject(*many, "the member");
       const bool is_count = many->quantity == Quantity::Count;
-      return text("the {} of which it is so that {}", is_count ? "number of members" : "member",
-                  body);
+      return text("the {} for which {}", is_count ? "number of members" : "member", body);
     }
     const auto* fact = get_if<lang::StateTerm>(&what);
     if (fact != nullptr && fact->name == "count")
@@ -312,7 +313,7 @@ class Teller {
     }
     if (fact.name == "error" && is_none) {
       const std::string who = name(fact.arguments[0]);
-      return who + (is_so ? " has heard OK" : " has heard an error");
+      return who + (is_so ? " has received OK" : " has received an error");
     }
     if (fact.name == "violations" && value == "0") {
       return is_so ? "no invariant is violated" : "an invariant is violated";

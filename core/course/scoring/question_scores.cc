@@ -68,7 +68,8 @@ AskedGrade grade_answer(const lang::Ask& ask, const std::string* answer) {
   const std::string said = !is_choice || choice == 0 ? *answer : ask.choices[choice - 1];
   const std::string right = is_choice ? ask.choices[ask.right - 1] : ask.found;
   out.lost.push_back(
-      {text("\"{}\" It is \"{}\", not \"{}\". {}", question, right, said, ask.explanation), 0});
+      {text("\"{}\" The answer is \"{}\", not \"{}\". {}", question, right, said, ask.explanation),
+       0});
   return out;
 }
 

@@ -44,19 +44,19 @@ constexpr std::array kWords{Words{"durable", "entries on disk", "up to "},
                             Words{"applied", "applied entries", "up to "},
                             Words{"rev", "revision"},
                             Words{"keys", "number of keys"},
-                            Words{"lead", "whom they take for the leader"},
+                            Words{"lead", "known leader"},
                             Words{"compacted", "compacted at revision"}};
 
 // Terms that take an argument: "value of hello: 3 at n1".
 constexpr std::array kAskedOf{Words{"value", "value of "},
                               Words{"exists", "is there a key "},
                               Words{"version", "version of "},
-                              Words{"create_revision", "revision that created "},
-                              Words{"mod_revision", "revision that changed last "},
+                              Words{"create_revision", "create revision of "},
+                              Words{"mod_revision", "mod revision of "},
                               Words{"log_term", "term of entry "},
                               Words{"watchers", "number of watchers, "},
-                              Words{"match", "entries known to be at "},
-                              Words{"next", "next entry to be sent to "}};
+                              Words{"match", "matchIndex of "},
+                              Words{"next", "nextIndex of "}};
 
 struct Fact {
   std::string term;

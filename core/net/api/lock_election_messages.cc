@@ -45,7 +45,7 @@ void take_leader_field(ExtraRequest::LeaderKey& leader, const Field& field) {
 }
 
 Result<ExtraRequest> malformed() {
-  return fail(Errc::Corrupt, "proto: the message's bytes cannot be read");
+  return fail(Errc::Corrupt, "proto: cannot parse the message");
 }
 
 }  // namespace

@@ -73,7 +73,7 @@ class MetricsText {
   // Adds a metric that is not measured, as NaN or as an empty histogram or summary.
   void add_unmeasured(std::string_view name, std::string_view kind,
                       const std::string& labels = {}) {
-    const Metric metric{name, kind, "Not measured here."};
+    const Metric metric{name, kind, "Not measured by Orrery."};
     if (kind == kGauge || kind == kCounter) return line(metric, labels, "NaN");
     head(metric);
     if (kind == kHistogram) text_ += text("{}_bucket{{le=\"+Inf\"}} 0\n", name);

@@ -22,11 +22,12 @@ struct CountRow {
 };
 
 constexpr std::array kCounts{
-    CountRow{"etcd_network_peer_sent_bytes_total", "Bytes sent to the member.", "To",
+    CountRow{"etcd_network_peer_sent_bytes_total", "Bytes sent to the peer.", "To",
              [](const PeerCounters& one) { return one.sent_bytes; }},
-    CountRow{"etcd_network_peer_received_bytes_total", "Bytes that came from the member.", "From",
+    CountRow{"etcd_network_peer_received_bytes_total", "Bytes received from the peer.", "From",
              [](const PeerCounters& one) { return one.received_bytes; }},
-    CountRow{"etcd_network_peer_sent_failures_total", "Messages that did not arrive.", "To",
+    CountRow{"etcd_network_peer_sent_failures_total",
+             "Messages that could not be sent to the peer.", "To",
              [](const PeerCounters& one) { return one.failed_sends; }},
     CountRow{"etcd_network_snapshot_send_success", "Snapshots that have arrived.", "To",
              [](const PeerCounters& one) { return one.sent.successes; }},
@@ -45,7 +46,7 @@ struct TimeRow {
 };
 
 constexpr std::array kTimes{
-    TimeRow{"etcd_network_peer_round_trip_time_seconds", "From a question to its answer.", "To",
+    TimeRow{"etcd_network_peer_round_trip_time_seconds", "Round-trip time to the peer.", "To",
             [](const PeerCounters& one) -> const Histogram& { return one.round_trips; }},
     TimeRow{"etcd_network_snapshot_send_total_duration_seconds", "How long snapshots take.", "To",
             [](const PeerCounters& one) -> const Histogram& { return one.sent.times; }},
@@ -56,7 +57,7 @@ constexpr std::array kTimes{
 void add_links(MetricsText& out, const std::string& self, const FiguresByPeer& others) {
   constexpr Metric kActive{"etcd_network_active_peers", kGauge, "Members that are connected."};
   constexpr Metric kBreaks{"etcd_network_disconnected_peers_total", kCounter,
-                           "Connections that broke off."};
+                           "Peer connections that were lost."};
   const auto labels = [&](NodeId id) { return text(R"(Local="{}",Remote="{}")", self, hex(id)); };
   for (const auto& [id, one] : others) out.line(kActive, labels(id), one.is_active ? 1 : 0);
   for (const auto& [id, one] : others) {

@@ -129,9 +129,9 @@ void add_unmeasured_names(MetricsText& out, const server::Member& member) {
   out.label("go_info", "No Go: C++20.", "version", "none");
   out.label("etcd_server_go_version", "No Go: C++20.", "server_go_version", "none");
   for (const std::string_view name : kProxyLevels) {
-    out.gauge(name, "Of a proxy, which this is not.", 0);
+    out.gauge(name, "Applies only to etcd's gRPC proxy.", 0);
   }
-  out.counter("etcd_grpc_proxy_events_coalescing_total", "Of a proxy, which this is not.", 0);
+  out.counter("etcd_grpc_proxy_events_coalescing_total", "Applies only to etcd's gRPC proxy.", 0);
 }
 
 }  // namespace orrery::net

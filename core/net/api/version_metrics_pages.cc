@@ -23,11 +23,11 @@ std::string without_patch(const std::string& version) {
 
 void add_server(MetricsText& out, const Member& member, std::int64_t quota) {
   const VolatileState& run = member.running();
-  out.label("etcd_cluster_version", "The version all members speak.", "cluster_version",
+  out.label("etcd_cluster_version", "The cluster version.", "cluster_version",
             without_patch(run.membership.version()));
   out.gauge("etcd_server_has_leader", "Whether a leader is known.",
             run.seen_leader != NodeId(0) ? 1 : 0);
-  out.gauge("etcd_server_is_leader", "Whether this member leads.",
+  out.gauge("etcd_server_is_leader", "Whether this member is the leader.",
             run.seen_role == raft::RoleName::Leader ? 1 : 0);
   out.gauge("etcd_server_is_learner", "Whether this member is a learner.",
             run.membership.is_learner(member.id()) ? 1 : 0);
@@ -35,8 +35,7 @@ void add_server(MetricsText& out, const Member& member, std::int64_t quota) {
             run.raft.log().committed().value());
   out.gauge("etcd_server_proposals_applied_total", "The newest applied entry.",
             run.applied.value());
-  out.gauge("etcd_server_proposals_pending", "Proposals whose answer is waited for.",
-            run.waiters.size());
+  out.gauge("etcd_server_proposals_pending", "Pending proposals.", run.waiters.size());
   out.gauge("etcd_server_quota_backend_bytes", "The quota of the backend.", quota);
   out.label("etcd_server_version", "The release of this member.", "server_version",
             server::release_of(member.plan().release()));
@@ -93,8 +92,8 @@ void add_store(MetricsText& out, const VolatileState& run, server::Version versi
   }
   out.gauge("etcd_mvcc_db_total_size_in_bytes", "The size of the backend's file.",
             run.backend.size());
-  out.gauge("etcd_mvcc_db_total_size_in_use_in_bytes", "The part of it that is in use.",
-            run.backend.size_in_use());
+  out.gauge("etcd_mvcc_db_total_size_in_use_in_bytes",
+            "The size of the backend's file that is in use.", run.backend.size_in_use());
   const auto all = mvcc::KeyInterval::of(BytesView(), BytesView("\0", 1));
   out.gauge("etcd_debugging_mvcc_keys_total", "Keys that exist.",
             run.store.index().count(all, run.store.current_revision()));
@@ -142,8 +141,7 @@ void add_operations(MetricsText& out, const ServerMetrics& metrics, server::Vers
   if (version == server::Version::V3_5) {
     out.counter("etcd_debugging_mvcc_range_total", "Ranges answered.", ranges);
   }
-  out.counter("etcd_server_proposals_failed_total", "Proposals that have come to nothing.",
-              failed_proposals(metrics));
+  out.counter("etcd_server_proposals_failed_total", "Failed proposals.", failed_proposals(metrics));
   out.gauge("etcd_debugging_mvcc_total_put_size_in_bytes", "Keys and values put.",
             operations.put_bytes);
   out.counter("etcd_debugging_lease_granted_total", "Leases granted.", operations.leases_granted);
@@ -161,8 +159,9 @@ void add_watches(MetricsText& out, const VolatileState& run) {
 // from: etcd server/etcdserver/api/etcdhttp/health.go (recordMetrics)
 void add_checks(MetricsText& out, const ServerMetrics& metrics) {
   constexpr Metric kLast{"etcd_server_healthcheck", kGauge,
-                         "How each check of /livez and /readyz went the last time."};
-  constexpr Metric kAll{"etcd_server_healthchecks_total", kCounter, "How often it went so."};
+                         "The last result of each /livez and /readyz check."};
+  constexpr Metric kAll{"etcd_server_healthchecks_total", kCounter,
+                        "The number of results of each /livez and /readyz check."};
   for (const auto& [which, checked] : metrics.checks) {
     out.line(kLast, text(R"(name="{}",type="{}")", which.second, which.first),
              checked.is_good ? 1 : 0);
@@ -201,15 +200,15 @@ std::string_view code_name(int code) {
 }
 
 void add_calls(MetricsText& out, const ServerMetrics& metrics) {
-  out.counter("etcd_server_leader_changes_seen_total", "Leaders that came.",
+  out.counter("etcd_server_leader_changes_seen_total", "Leader changes seen.",
               metrics.leader_changes);
-  out.counter("etcd_server_health_success", "Good answers of /health.", metrics.healthy_answers);
-  out.counter("etcd_server_health_failures", "Bad answers of /health.", metrics.unhealthy_answers);
+  out.counter("etcd_server_health_success", "Successful /health checks.", metrics.healthy_answers);
+  out.counter("etcd_server_health_failures", "Failed /health checks.", metrics.unhealthy_answers);
   add_checks(out, metrics);
-  constexpr Metric kStarted{"grpc_server_started_total", kCounter, "Calls that have come."};
+  constexpr Metric kStarted{"grpc_server_started_total", kCounter, "RPCs started."};
   for (const auto& [path, calls] : metrics.started) out.line(kStarted, labels_of(path), calls);
   constexpr Metric kHandled{"grpc_server_handled_total", kCounter,
-                            "Calls that have ended, by their code."};
+                            "RPCs completed, by status code."};
   for (const auto& [which, calls] : metrics.handled) {
     const std::string code = text(R"(grpc_code="{}",)", code_name(which.code));
     out.line(kHandled, code + labels_of(which.path), calls);
@@ -260,11 +259,11 @@ void add_traffic(MetricsText& out, const ServerMetrics& metrics) {
 
 void add_syncs(MetricsText& out, const ServerMetrics& metrics) {
   if (metrics.log_syncs) {
-    out.times("etcd_disk_wal_fsync_duration_seconds", "How long syncs of logs take.", {},
+    out.times("etcd_disk_wal_fsync_duration_seconds", "The latency of WAL fsyncs.", {},
               *metrics.log_syncs);
   }
   if (metrics.store_syncs) {
-    out.times("etcd_disk_backend_commit_duration_seconds", "How long syncs of stores take.", {},
+    out.times("etcd_disk_backend_commit_duration_seconds", "The latency of backend commits.", {},
               *metrics.store_syncs);
   }
 }
@@ -275,7 +274,7 @@ void add_process(MetricsText& out, const ProcessFacts& process) {
             process.resident_bytes);
   out.gauge("process_virtual_memory_bytes", "Virtual memory of the whole process.",
             process.virtual_bytes);
-  out.gauge("process_virtual_memory_max_bytes", "The most that it may have.",
+  out.gauge("process_virtual_memory_max_bytes", "The limit on virtual memory.",
             static_cast<double>(process.most_virtual_bytes));
   out.gauge("process_open_fds", "Open files.", process.open_files);
   out.gauge("process_max_fds", "The most files that may be open.", process.most_files);

@@ -102,7 +102,7 @@ void add_lines(const pb::Message& message, const pb::FieldDescriptor* field, Lin
 }
 
 Lines unreadable(BytesView bytes) {
-  return {text("{} bytes that are no such message", bytes.size())};
+  return {text("{} bytes that cannot be parsed as this message", bytes.size())};
 }
 
 // "TTL: 598": the number, if it is that line.

@@ -33,7 +33,7 @@ namespace {
 constexpr auto kSilence = std::chrono::seconds(10);  // before a wait for a directory is spoken of
 
 // Shown with a flag that cannot be read.
-constexpr const char* kUsage = "Usage: orrery etcd [FLAGS]; orrery etcd --help names them\n";
+constexpr const char* kUsage = "Usage: orrery etcd [FLAGS]; orrery etcd --help lists the flags\n";
 
 GoFlags::Variables variables_of_process() {
   GoFlags::Variables out;

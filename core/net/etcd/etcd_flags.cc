@@ -101,13 +101,15 @@ GoFlags::Read EtcdFlags::reader_of(const EtcdFlag& row) {
 
 EtcdFlags::EtcdFlags(std::optional<server::Version> version, Known known, std::optional<int> patch)
     : version_(version), known_(known), patch_(patch) {
-  flags_.add({"as", into(options_.as), "the release to be, e.g. v3.4.23 (ORRERY_AS)"});
-  flags_.add(
-      {"members", into(options_.members), "the process is a cluster of so many (ORRERY_MEMBERS)"});
+  flags_.add({"as", into(options_.as), "etcd release to behave as, such as v3.4.23 (ORRERY_AS)"});
+  flags_.add({"members", into(options_.members),
+              "run a whole cluster of this many members in this process (ORRERY_MEMBERS)"});
   flags_.add({"listen-any", into(options_.listen_any),
-              "allows addresses that others can reach (ORRERY_LISTEN_ANY)", true});
+              "allow listening on addresses that other machines can reach (ORRERY_LISTEN_ANY)",
+              true});
   flags_.add({"console", into(options_.console),
-              "carries out lines of standard input: show, hold, ...; help names them", true});
+              "read console commands (show, hold, ...) from standard input; `help` lists them",
+              true});
   for (const EtcdFlag& row : flag_rows_into(options_)) {
     const auto add = [&](const std::string& name) {
       if (knows(name))
@@ -209,8 +211,8 @@ std::vector<std::string> EtcdFlags::deprecations() const {
 
 std::string EtcdFlags::help() const {
   std::string out =
-      "orrery etcd: as the program etcd, its flags, its ETCD_ variables, what it prints\n\n"
-      "Usage: orrery etcd [FLAGS]\n\n";
+      "orrery etcd: run one member with etcd's flags, ETCD_ environment variables and "
+      "logs\n\nUsage: orrery etcd [FLAGS]\n\n";
   std::string idle;
   for (const auto& [name, flag] : flags_.flags()) {
     if (flag.help == kIdle) {
@@ -220,10 +222,10 @@ std::string EtcdFlags::help() const {
     }
   }
   out +=
-      "\nORRERY_RECORD=FILE writes the run there as it happens: `orrery replay` plays it again, "
-      "and\n"
-      "`orrery join` puts the records of a cluster's members together\n";
-  return out + "\nKnown, and without effect here:\n" + idle +
+      "\nORRERY_RECORD=FILE records the run to FILE as it happens. `orrery replay` replays a "
+      "recording, and\n"
+      "`orrery join` merges the recordings of a cluster's members.\n";
+  return out + "\nThese etcd flags are accepted but have no effect in Orrery:\n" + idle +
          "\nexample: orrery etcd --data-dir /tmp/one --listen-client-urls http://127.0.0.1:2379 "
          "--advertise-client-urls http://127.0.0.1:2379\n";
 }

@@ -197,12 +197,12 @@ Result<void> check_client_tls(const EtcdOptions& options) {
 
 Result<void> check_here(const EtcdOptions& options) {
   if (!options.discovery_srv.empty()) {
-    return not_here("--discovery-srv: DNS is not asked for a cluster here");
+    return not_here("--discovery-srv: Orrery does not support DNS discovery");
   }
   if (options.proxy != "off")
-    return not_here(text("--proxy {}: there is no proxy here", options.proxy));
+    return not_here(text("--proxy {}: Orrery does not support proxy mode", options.proxy));
   if (options.force_new_cluster && !options.wal_dir.empty()) {
-    return not_here("--force-new-cluster: not with --wal-dir");
+    return not_here("--force-new-cluster cannot be combined with --wal-dir");
   }
   if (const auto peers = check_peer_tls(options); !peers) return peers;
   if (const auto clients = check_client_tls(options); !clients) return clients;
@@ -223,7 +223,7 @@ Result<EtcdCluster> cluster_of(const EtcdOptions& options) {
   const std::size_t named = cluster->size();
   if (options.members > 1 && named > 1 && named != options.members) {
     return not_here(
-        text("--initial-cluster names {} members, --members {}", named, options.members));
+        text("--initial-cluster names {} members, but --members is {}", named, options.members));
   }
   return cluster;
 }

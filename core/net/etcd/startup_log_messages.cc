@@ -166,8 +166,8 @@ void say_start(const EtcdLog& log, const EtcdFlags& flags, Version version) {
   const std::string number = number_of(flags.options());
   for (const std::string& flag : flags.strangers()) {
     log.say(ZapLevel::Warn, "orrery",
-            text("{} is no flag of etcd {}; with --as it would be refused", flag, number),
-            "this flag is of another release; with --as it would be refused",
+            text("{} is not a flag of etcd {}; with --as it would be rejected", flag, number),
+            "this flag belongs to another etcd release; with --as it would be rejected",
             text(R"(,"flag":"{}","etcd-version":"{}")", flag, number));
   }
   for (const std::string& words : flags.deprecations()) {

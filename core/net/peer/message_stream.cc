@@ -30,7 +30,7 @@ bool is_sign(const raftpb::Message& message) {
 }
 
 tl::unexpected<Error> too_long(std::uint64_t size) {
-  return fail(Errc::Corrupt, text("a message of {} bytes: more than any has", size));
+  return fail(Errc::Corrupt, text("a message of {} bytes exceeds the size limit", size));
 }
 
 Index last_index(const raftpb::Message& message) {

@@ -20,25 +20,25 @@ bool is_worth_a_line(const sim::Action& action) {
 
 std::string watch_words(const rpc::WatchRequest& request) {
   const auto* create = get_if<rpc::WatchCreateRequest>(&request);
-  if (create == nullptr) return "asks on its watch stream";
+  if (create == nullptr) return "sends a request on its watch stream";
   return "watch " + narration::range_words(create->key, create->range_end);
 }
 
 // Describes an external client's command in one line, with its ticket, member and request.
 std::string external_client_words(const client::ExternalClientCommand& command) {
   return visit(Overloaded{[](const client::ExternalClientRequest& ask) {
-                            return text("guest {} at n{}: {}", ask.ticket, ask.via,
-                                        narration::request_words(ask.request));
+                            return text("guest {} (external client) at n{}: {}", ask.ticket,
+                                        ask.via, narration::request_words(ask.request));
                           },
                           [](const client::ExternalClientWatch& watch) {
-                            return text("guest {} at n{}: {}", watch.ticket, watch.via,
-                                        watch_words(watch.request));
+                            return text("guest {} (external client) at n{}: {}", watch.ticket,
+                                        watch.via, watch_words(watch.request));
                           },
                           [](const client::ExternalClientRead& read) {
                             return text("guest {} has read {} bytes", read.ticket, read.bytes);
                           },
                           [](const client::ExternalClientEnd& end) {
-                            return text("guest {} waits no longer", end.ticket);
+                            return text("guest {} cancels its request", end.ticket);
                           },
                           [](const client::ExternalClientLeft&) {
                             return std::string("has closed its connection");
@@ -61,13 +61,13 @@ void let_in(lang::Interpreter& interpreter, const sim::Action& action,
 }
 
 std::string answer_in_words(const client::ExternalClientResponse& told) {
-  if (told.error) return text("guest {} is told: {}", told.ticket, told.error->detail);
+  if (told.error) return text("guest {} receives: {}", told.ticket, told.error->detail);
   if (const auto* response = get_if<rpc::WatchResponse>(&told.what)) {
-    return text("guest {} is told of {} events", told.ticket, response->events.size());
+    return text("guest {} receives {} events", told.ticket, response->events.size());
   }
   const rpc::ResponseHeader* header = rpc::header_of(get<rpc::Response>(told.what));
   const std::int64_t revision = header == nullptr ? 0 : header->revision;
-  return text("guest {} has its answer, revision {}", told.ticket, revision);
+  return text("guest {} receives its response, revision {}", told.ticket, revision);
 }
 
 }  // namespace

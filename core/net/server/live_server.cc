@@ -59,11 +59,10 @@ Result<void> check_same_cluster(const server::Member& member) {
   const auto log = datadir::read_identity(member.disk());
   const auto is_one = [&](const datadir::MemberInfo& one) { return is_stored(one.id); };
   if (!log || std::ranges::any_of(log->members, is_one)) return {};
-  return fail(Errc::WrongUse,
-              text("member/snap/db is of another cluster than the log in member/wal: it does not "
-                   "know member {:x}. Nothing was changed. Put back the one that belongs to the "
-                   "other",
-                   member.id().value()));
+  return fail(Errc::WrongUse, text("member/snap/db belongs to a different cluster than the WAL in "
+                                   "member/wal: it does not list member {:x}. Nothing was changed. "
+                                   "Restore the database and WAL that belong together",
+                                   member.id().value()));
 }
 
 }  // namespace

@@ -34,14 +34,15 @@ Result<std::unique_ptr<RecordFile>> RecordFile::open(const std::string& path) {
     if (descriptor >= 0) {
       return std::unique_ptr<RecordFile>(new RecordFile(std::move(name), descriptor));
     }
-    if (errno != EEXIST) return platform::failed("write a record", name);
+    if (errno != EEXIST) return platform::failed("create the recording", name);
   }
-  return fail(Errc::Io, text("{}: there are {} records of this name", path, kMostRecords));
+  return fail(Errc::Io, text("{}: too many recordings with this name exist already ({})", path,
+                             kMostRecords));
 }
 
 Result<void> RecordFile::write(std::string_view bytes) {
   if (!platform::write_all(descriptor_.number(), bytes))
-    return platform::failed("write the record", path_);
+    return platform::failed("write the recording", path_);
   return {};
 }
 

@@ -37,9 +37,9 @@ datadir::StorageVersion layout_of(server::Version version) {
 
 tl::unexpected<Error> refused(const std::string& store, std::string_view why) {
   return fail(Errc::WrongUse,
-              text("{} holds a member's keys, and its log is gone; {}. Nothing was changed. "
-                   "`orrery snapshot restore` makes a new member of the file; to begin without "
-                   "its keys, move the folder away",
+              text("{} contains a member's keys, but the member's WAL is missing; {}. Nothing was "
+                   "changed. Create a new member from this file with `orrery snapshot restore`, or "
+                   "move the directory away to start without its keys",
                    store, why));
 }
 
@@ -54,10 +54,11 @@ Result<LostLog> replace_lost_log(const platform::DiskMirror& mirror, const serve
   disk::Disk left;
   left.install(datadir::kDbPath, *bytes);
   const datadir::StoreScan found = datadir::directory_scan("", left).store;
-  if (!found.is_readable) return refused(store, "it cannot be read: " + found.fault);
+  if (!found.is_readable) return refused(store, "the file cannot be read: " + found.fault);
   // It has taken part in nothing yet, not even in the making of its cluster.
   if (found.applied == Index(0)) return LostLog{.is_new = true, .told = {}};
-  if (!is_alone) return refused(store, "the other members know what it has forgotten");
+  if (!is_alone)
+    return refused(store, "restarting without it is unsafe in a cluster with other members");
   const server::ClusterPlan::Peer& self = member.plan().peers.front();
   datadir::RestoreOptions options{.name = self.name,
                                   .cluster = {{.name = self.name, .url = self.peer_url}},
@@ -67,9 +68,10 @@ Result<LostLog> replace_lost_log(const platform::DiskMirror& mirror, const serve
   const auto disk = datadir::restore_snapshot(*bytes, options);
   if (!disk) return refused(store, disk.error().detail);
   if (const auto done = write_files(*disk, mirror.folder()); !done) return fail(done.error());
-  return LostLog{.is_new = false,
-                 .told = text("the log is gone; the member goes on with what {} holds, revision {}",
-                              store, found.revision)};
+  return LostLog{
+      .is_new = false,
+      .told = text("the WAL is missing; the member continues with the data in {}, revision {}",
+                   store, found.revision)};
 }
 
 }  // namespace orrery::net

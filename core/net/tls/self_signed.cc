@@ -98,8 +98,8 @@ Result<SelfSigned> self_signed(const std::string& folder, const std::vector<std:
   if (!is_made) {
     const char* why = ::ERR_reason_error_string(::ERR_get_error());
     ::ERR_clear_error();
-    return fail(Errc::Unmapped,
-                text("no certificate could be made: {}", why == nullptr ? "no reason" : why));
+    return fail(Errc::Unmapped, text("cannot create a self-signed certificate: {}",
+                                     why == nullptr ? "unknown error" : why));
   }
   const auto kept = write_secret(out.key_file, written(secret));
   if (!kept) return fail(kept.error());

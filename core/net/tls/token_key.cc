@@ -56,7 +56,7 @@ std::string openssl_reason() {
   const std::uint64_t code = ::ERR_get_error();
   const char* words = code == 0 ? nullptr : ::ERR_reason_error_string(code);
   ::ERR_clear_error();
-  return words == nullptr ? "no reason is known" : words;
+  return words == nullptr ? "unknown error" : words;
 }
 
 const unsigned char* raw(std::string_view bytes) {
@@ -92,8 +92,9 @@ Result<void> fits(const SigningMethod& method, const EVP_PKEY* key, std::string_
                 text("{}: key is not a valid {} key", which, is_curve ? "ECDSA" : "RSA"));
   }
   if (is_curve && ::EVP_PKEY_get_bits(key) != method.curve_bits) {
-    return fail(Errc::WrongUse, text("{}: {} wants a curve of {} bits, and this one has {}", which,
-                                     method.name, method.curve_bits, ::EVP_PKEY_get_bits(key)));
+    return fail(Errc::WrongUse,
+                text("{}: {} requires a curve of {} bits, but this key has {}", which, method.name,
+                     method.curve_bits, ::EVP_PKEY_get_bits(key)));
   }
   return {};
 }
@@ -103,7 +104,8 @@ Result<Pkey> read_key(const SigningMethod& method, const std::string& pem, bool 
   ::ERR_clear_error();
   Pkey key = is_private ? read_private(pem) : read_public(pem);
   if (key == nullptr)
-    return fail(Errc::WrongUse, text("{}: no key in PEM: {}", which, openssl_reason()));
+    return fail(Errc::WrongUse,
+                text("{}: expected a key in PEM format: {}", which, openssl_reason()));
   if (const auto fitting = fits(method, key.get(), which); !fitting) return fail(fitting.error());
   return key;
 }

@@ -218,7 +218,7 @@ void GrpcCall::end_of_requests() {
   half_closed_ = true;
   if (finished_ || is_watch() || !can_read()) return;
   const bool may_end = is(Streaming::KeepAlive) || is_reflection();
-  if (!may_end) return finish({GrpcCode::Internal, "a request is missing"});
+  if (!may_end) return finish({GrpcCode::Internal, "the stream ended without a request message"});
   end_with({});
 }
 

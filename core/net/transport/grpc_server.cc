@@ -229,7 +229,8 @@ Result<std::unique_ptr<GrpcServer>> GrpcServer::start(const GrpcOptions& options
   event.data.u64 = kWakeUp;
   const bool is_ready = impl->epoll >= 0 && impl->wake_event >= 0 &&
                         ::epoll_ctl(impl->epoll, EPOLL_CTL_ADD, impl->wake_event, &event) == 0;
-  if (!is_ready) return fail(Errc::Unavailable, "the system has no descriptors for gRPC");
+  if (!is_ready)
+    return fail(Errc::Unavailable, "cannot create the file descriptors for the gRPC server");
   return std::unique_ptr<GrpcServer>(new GrpcServer(std::move(impl)));
 }
 

@@ -161,8 +161,9 @@ Bytes Reflection::response_to(std::uint64_t asked, BytesView about) const {
 
 Result<Bytes> Reflection::answer(BytesView request) const {
   if (request.size() > kMostRequest) {
-    return fail(Errc::RequestTooLarge, text("a reflection request of {} bytes (at most {})",
-                                            request.size(), kMostRequest));
+    return fail(Errc::RequestTooLarge,
+                text("a reflection request of {} bytes exceeds the limit of {}", request.size(),
+                     kMostRequest));
   }
   std::uint64_t asked = 0;
   Field about;
@@ -175,8 +176,8 @@ Result<Bytes> Reflection::answer(BytesView request) const {
     asked = field.number;
     about = field;
   }
-  if (reader.broken()) return fail(Errc::Corrupt, "proto: the message's bytes cannot be read");
-  if (asked == 0) return fail(Errc::WrongUse, "invalid MessageRequest: it asks for nothing");
+  if (reader.broken()) return fail(Errc::Corrupt, "proto: cannot parse the message");
+  if (asked == 0) return fail(Errc::WrongUse, "invalid MessageRequest: the request is empty");
   Bytes out;
   if (!host.empty()) wire::append_bytes_field(out, response_field::kHost, host);
   wire::append_bytes_field(out, response_field::kRequest, request);

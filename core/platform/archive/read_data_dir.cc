@@ -51,7 +51,7 @@ class FileReader {
     for (off_t at = 0; at < size;) {
       if (!progress_callback.lasts(static_cast<std::uint64_t>(at),
                                    static_cast<std::uint64_t>(size))) {
-        return fail(Errc::Budget, text("{}: reading was stopped", path_));
+        return fail(Errc::Budget, text("{}: reading was canceled", path_));
       }
       if (at >= part.end) part = written_part(file_, at, size);
       at = std::max(at, part.begin);
@@ -157,7 +157,8 @@ Result<disk::Disk> read_dir(const std::string& folder, Kept kept,
   } else if (is_log_folder(folder)) {
     read = read_folder(folder, "member/wal", out, kept, progress_callback);
   } else {
-    return fail(Errc::WrongUse, text("{}: no data directory (member/wal, member/snap)", folder));
+    return fail(Errc::WrongUse,
+                text("{}: not a data directory: expected member/wal or member/snap in it", folder));
   }
   if (read && !log.empty()) read = read_folder(log, "member/wal", out, kept, progress_callback);
   if (!read) return fail(read.error());

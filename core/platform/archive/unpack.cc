@@ -132,7 +132,8 @@ class TarReader {
     const std::uint64_t size = tar_number(head.substr(124, 12));
     const char kind = head[156];
     if (kind == 'S') {
-      return fail(Errc::WrongUse, "it was made with `tar --sparse`: unpack it first");
+      return fail(Errc::WrongUse,
+                  "archives made with `tar --sparse` are not supported: unpack it first");
     }
     const bool names_next = kind == 'L' || kind == 'x';
     if (names_next) return take_name(size, kind);
@@ -163,7 +164,7 @@ class TarReader {
     constexpr std::uint64_t kTarAtOnce = 128 * kTarBlock;
     const std::uint64_t all = (size + kTarBlock - 1) / kTarBlock * kTarBlock;
     for (std::uint64_t done = 0; done < all;) {
-      if (!progress_callback_.lasts(done, all)) return fail(Errc::Budget, "unpacking was stopped");
+      if (!progress_callback_.lasts(done, all)) return fail(Errc::Budget, "unpacking was canceled");
       const auto wanted = static_cast<std::size_t>(std::min(kTarAtOnce, all - done));
       const auto bytes = from_.read(wanted);
       if (!bytes || bytes->size() < wanted) return damaged_archive();
@@ -203,7 +204,7 @@ Result<void> unpack_stream(const std::string& path, NewFolder& folder,
   std::string_view bytes = head;
   for (std::uint64_t done = 0; !bytes.empty(); done += bytes.size()) {
     if (const auto added = file.add(bytes); !added) return added;
-    if (!progress_callback.lasts(done, 0)) return fail(Errc::Budget, "unpacking was stopped");
+    if (!progress_callback.lasts(done, 0)) return fail(Errc::Budget, "unpacking was canceled");
     const auto next = from.read(kTarAtOnce);
     if (!next) return damaged_archive();
     bytes = *next;
@@ -220,12 +221,12 @@ bool is_packed(const std::string& path) {
 Result<Unpacked> unpack_what_can_be(const std::string& path, std::uint64_t& room,
                                     const ProgressCallback& progress_callback) {
   const Mark* const mark = mark_of(path);
-  if (mark == nullptr) return fail(Errc::WrongUse, "it isn't packed");
+  if (mark == nullptr) return fail(Errc::WrongUse, "it is not an archive");
   if (mark->packing == Packing::Other) {
     return fail(Errc::WrongUse, text("unpack it first, with `{}`", mark->tool));
   }
   const auto scratch = std::make_shared<const TempDirectory>(place_for_copies());
-  if (scratch->folder().empty()) return failed("make a folder in", place_for_copies());
+  if (scratch->folder().empty()) return failed("create a directory in", place_for_copies());
   NewFolder folder{.path = scratch->folder(), .room = room};
   const auto done = mark->packing == Packing::Zip
                         ? unpack_zip(Descriptor(::open(path.c_str(), O_RDONLY | O_CLOEXEC)), folder,
@@ -262,8 +263,8 @@ Result<std::string> read_stored(const std::string& path, const std::string& show
     if (bytes || path == shown) return bytes;
     return fail(bytes.error().code, shown + bytes.error().detail.substr(path.size()));
   }
-  return fail(Errc::WrongUse, text("{}: it has {} MB, and {} MB of memory are free", shown,
-                                   size / kMega, free / kMega));
+  return fail(Errc::WrongUse, text("{}: the file has {} MB, but only {} MB of memory are free",
+                                   shown, size / kMega, free / kMega));
 }
 
 }  // namespace
@@ -284,8 +285,9 @@ Result<std::string> read_unpacked(const std::string& path, std::uint64_t most) {
     if (is_meant) files.push_back(one.path().string());
   }
   if (files.size() == 1) return read_stored(files.front(), path, most);
-  return fail(Errc::WrongUse,
-              text("{}: expected one file in it, found {}: unpack it first", path, files.size()));
+  return fail(
+      Errc::WrongUse,
+      text("{}: expected one file in the archive, found {}: unpack it first", path, files.size()));
 }
 
 }  // namespace orrery::platform

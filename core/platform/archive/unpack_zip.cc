@@ -154,7 +154,7 @@ Result<void> take_bytes(const Descriptor& zip, const Entry& entry, Output& to,
   Inflater inflater;
   for (std::uint64_t done = 0; done < entry.packed;) {
     if (!progress_callback.lasts(done, entry.packed))
-      return fail(Errc::Budget, "unpacking was stopped");
+      return fail(Errc::Budget, "unpacking was canceled");
     std::string packed =
         bytes_at(zip, at, static_cast<std::size_t>(std::min(kZipAtOnce, entry.packed - done)));
     if (packed.empty()) return damaged_archive();
@@ -170,9 +170,9 @@ Result<void> unpack_one(const Descriptor& zip, const Entry& entry, NewFolder& fo
                         const ProgressCallback& progress_callback) {
   constexpr std::uint64_t kDeflated = 8;
   if (entry.name.empty()) return damaged_archive();
-  if (entry.is_secret) return fail(Errc::WrongUse, "it has a password");
+  if (entry.is_secret) return fail(Errc::WrongUse, "the archive is password-protected");
   if (entry.method != 0 && entry.method != kDeflated) {
-    return fail(Errc::WrongUse, "it is packed in a way that is unknown here: unpack it first");
+    return fail(Errc::WrongUse, "its compression method is not supported: unpack it first");
   }
   NewFile file(folder, entry.name);
   Output to{.file = file};

@@ -9,7 +9,7 @@
 namespace orrery::platform {
 
 inline tl::unexpected<Error> damaged_archive() {
-  return fail(Errc::Corrupt, "it is damaged, or ends too early");
+  return fail(Errc::Corrupt, "the archive is damaged or truncated");
 }
 
 // Reports whether the error aborts the whole extraction instead of one file.

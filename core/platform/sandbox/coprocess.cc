@@ -40,7 +40,7 @@ Result<Coprocess> Coprocess::start(const std::vector<std::string>& words, const 
   Pipe said(O_CLOEXEC);
   Pipe beside(O_CLOEXEC);
   if (!asked.to.is_open() || !said.to.is_open() || !beside.to.is_open()) {
-    return failed("be given a pipe", words.front());
+    return failed("create a pipe for", words.front());
   }
   auto process = Child::start(words, [&] {
     ::setsid();

@@ -69,8 +69,8 @@ Result<int> rules_for(const SandboxPaths& rooms) {
       ::syscall(__NR_landlock_create_ruleset, &handled, sizeof(handled.handled_access_fs), 0);
   const Descriptor rules(static_cast<int>(number));
   if (!rules.is_open()) {
-    return fail(Errc::WrongUse, text("this system can't keep a program in a folder: Landlock is "
-                                     "missing ({}); Linux has it from 5.13 on",
+    return fail(Errc::WrongUse, text("cannot sandbox the program: Landlock is not available ({}); "
+                                     "it requires Linux 5.13 or later",
                                      std::strerror(errno)));
   }
   bool is_done = rooms.own.empty() || allow(rules.number(), rooms.own, kReads | kWrites);
@@ -81,7 +81,7 @@ Result<int> rules_for(const SandboxPaths& rooms) {
     is_done = is_done && allow(rules.number(), path, kReads | LANDLOCK_ACCESS_FS_EXECUTE);
   }
   const int kept = is_done ? ::fcntl(rules.number(), F_DUPFD_CLOEXEC, 0) : -1;
-  if (kept < 0) return failed("keep a program within", rooms.own);
+  if (kept < 0) return failed("restrict a program's file access to", rooms.own);
   return kept;
 }
 
@@ -93,7 +93,7 @@ bool enter(int rules) {
 #else
 
 Result<int> rules_for(const SandboxPaths&) {
-  return fail(Errc::WrongUse, "this system can't keep a program in a folder; Linux can");
+  return fail(Errc::WrongUse, "cannot sandbox the program: restricting file access requires Linux");
 }
 
 bool enter(int) {
@@ -114,14 +114,14 @@ Result<void> do_within(const SandboxPaths& rooms, const std::function<void()>& w
     is_within = !rules.is_open() || enter(rules.number());
     if (is_within) work();
   }).join();
-  return is_within ? Result<void>() : failed("keep a program within", rooms.own);
+  return is_within ? Result<void>() : failed("restrict a program's file access to", rooms.own);
 }
 
 Result<void> stay_within(const std::string& own, const std::vector<std::string>& readable) {
   const auto made = rules_for({.own = own, .readable = readable});
   if (!made) return fail(made.error());
   const Descriptor rules(*made);
-  if (!enter(rules.number())) return failed("stay within", own);
+  if (!enter(rules.number())) return failed("restrict file access to", own);
   return {};
 }
 

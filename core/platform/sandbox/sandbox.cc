@@ -119,7 +119,8 @@ Result<Ended> run(const std::vector<std::string>& words, const Limits& limits,
   Ended ended =
       Watch(std::move(*process), limits, printed.from.number(), told.from.number()).until_the_end();
   if (ended.how != ProcessEnd::Exited) return ended;
-  if (ended.status == Child::kNoWall) return fail(Errc::Io, words.front() + ": cannot be confined");
+  if (ended.status == Child::kNoWall)
+    return fail(Errc::Io, words.front() + ": cannot be sandboxed");
   if (ended.status == Child::kNoProgram)
     return fail(Errc::Io, words.front() + ": there is no such program");
   return ended;

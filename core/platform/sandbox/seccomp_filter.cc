@@ -311,11 +311,10 @@ const char* operation_of(long number) {
     case __NR_kill:
     case __NR_tgkill:
     case __NR_gettid:
-      return "end itself, as a program does that has taken all the memory, or whose assert has "
-             "failed";
+      return "abort, as a program does when it runs out of memory or an assertion fails";
     case __NR_clock_nanosleep:
-    case __NR_nanosleep: return "wait for time to pass";
-    default: return "ask the system for something else than memory";
+    case __NR_nanosleep: return "sleep";
+    default: return "make a system call other than allocating memory";
   }
 }
 
@@ -329,7 +328,7 @@ void on_refusal(int /*signal*/, siginfo_t* info, void* /*context*/) {
 }  // namespace
 
 std::string why_not_sandboxed() {
-  return ::prctl(PR_GET_SECCOMP) >= 0 ? "" : "this system's kernel has no seccomp";
+  return ::prctl(PR_GET_SECCOMP) >= 0 ? "" : "this system's kernel does not support seccomp";
 }
 
 bool stand_behind_first_wall() {
@@ -362,7 +361,7 @@ bool stand_alone(bool may_start) {
 namespace orrery::platform {
 
 std::string why_not_sandboxed() {
-  return "this system has no seccomp; Linux on x86-64 and ARM has it";
+  return "seccomp is not available; it requires Linux on x86-64 or ARM";
 }
 
 bool stand_behind_first_wall() {

@@ -144,7 +144,7 @@ void CodeCard::show_grade(const QByteArray& json) {
   state_->setText(points == most ? phrase("Every rule holds, in every run.")
                                  : phrase("Rules that your function still violates:"));
   for (const QJsonValue& one : grade[u"lost"_s].toArray()) {
-    const QString rule = one[u"rule"_s].toString();
+    const QString rule = one[u"says"_s].toString(one[u"rule"_s].toString());
     const QString why = one[u"why"_s].toString();
     add_reason(rule.isEmpty() ? why : rule + u": "_s + why, one[u"run"_s].toString(),
                one[u"see"_s].toString());

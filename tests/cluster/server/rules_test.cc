@@ -43,11 +43,11 @@ TEST(Releases, ThatAreNotKnownAreToldWithTheNearest) {
   const auto found = find_release("v3.5.99");
   ASSERT_TRUE(found);
   EXPECT_EQ(found->release.patch, newest_patch(V3_5));
-  EXPECT_EQ(found->told, "Orrery does not model v3.5.99; the nearest known release is v3.5.33");
+  EXPECT_EQ(found->told, "there is no v3.5.99 in Orrery; the nearest known release is v3.5.33");
   EXPECT_EQ(find_release("3.4.99999999999999999999")->release.patch, newest_patch(V3_4));
   EXPECT_EQ(find_release("v3.5.33")->told, "");
   EXPECT_EQ(find_release("v3.6.0-rc.1")->told,
-            "Orrery does not model v3.6.0-rc.1; the nearest known release is v3.6.0");
+            "there is no v3.6.0-rc.1 in Orrery; the nearest known release is v3.6.0");
 }
 
 TEST(Rules, HoldFromTheirPatchOn) {

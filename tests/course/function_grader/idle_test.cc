@@ -55,7 +55,7 @@ struct Lost {
 
 constexpr std::array kLost{
     Lost{"vote", "A free vote goes to whoever asks with a good log",
-         "Asked by n2 for its free vote, expected one reply, but it sent 0."},
+         "when n2 requested its vote, expected one reply, but it sent 0."},
     Lost{"repair", "What is missing is appended",
          "The follower's log was 1 1 1 4 4 5 5 6 6 and is now 1 1 1 4 4 5 5 6 6, but "
          "1 1 1 4 4 5 5 6 6 6 was expected."},
@@ -65,10 +65,9 @@ constexpr std::array kLost{
          "It set commitIndex to 1, but 3 was expected."},
     Lost{"survivors", "Values that were replaced by then go",
          "A compaction at 3 kept 3, but 2 was expected."},
-    Lost{
-        "search", "Ranges that begin before the node's are found",
-        "Ranges go from a to z, b to z and c to d. For key m the search found none; a to z belongs "
-        "to it."},
+    Lost{"search", "Ranges that begin before the node's are found",
+         "The tree holds the ranges a to z, b to z and c to d. For key m the search found none, "
+         "but it must find a to z."},
 };
 
 TEST(IdleFunction, IsToldTheFirstCaseThatItGetsWrong) {

@@ -125,7 +125,8 @@ TEST(BadSubmission, WithoutTheFunctionIsToldWhichOneIsMissing) {
   const auto grade = grade_submission(*find_task("commit"), file);
 
   ASSERT_FALSE(grade);
-  EXPECT_NE(grade.error().detail.find("maybe_commit is not in it"), std::string::npos)
+  EXPECT_NE(grade.error().detail.find("does not define the function maybe_commit"),
+            std::string::npos)
       << grade.error().detail;
 }
 
@@ -160,7 +161,7 @@ TEST_F(SecretFile, IsNotToldByAnInclude) {
   const auto grade = grade_with("", "#include \"" + path_ + "\"\n");
 
   ASSERT_FALSE(grade);
-  EXPECT_NE(grade.error().detail.find("it includes " + path_), std::string::npos)
+  EXPECT_NE(grade.error().detail.find("the file includes " + path_), std::string::npos)
       << grade.error().detail;
   expect_untold(grade);
 }
@@ -191,7 +192,7 @@ TEST(BadSubmission, ThatCompilesIntoGigabytesIsToldSo) {
   const auto grade = grade_with("return all[1] == 0;", "char all[3'000'000'000] = {1};\n");
 
   ASSERT_FALSE(grade);
-  EXPECT_NE(grade.error().detail.find("to compile it takes more than"), std::string::npos)
+  EXPECT_NE(grade.error().detail.find("compiling it takes more than"), std::string::npos)
       << grade.error().detail;
 }
 

@@ -117,7 +117,7 @@ TEST_F(ApiServerTest, ARealPutHangsUntilItIsCrankedAndThePastStaysOpen) {
   EXPECT_FALSE(wait_until([&] { return has_ended(*put); }, 300));
 
   int steps = 0;
-  while (!has_said(u"has its answer, revision 2"_s) && steps < 500) {
+  while (!has_said(u"receives its response, revision 2"_s) && steps < 500) {
     EXPECT_FALSE(has_ended(*put));
     ASSERT_TRUE(session_->step());
     if (++steps == 8) take_picture("3-half-way");
@@ -128,7 +128,7 @@ TEST_F(ApiServerTest, ARealPutHangsUntilItIsCrankedAndThePastStaysOpen) {
   EXPECT_NE(window_->notices().words(), notice);
   take_picture("4-answered");
 
-  // Back to where it hung: it has its answer for good, and the next caller waits at the tip.
+  // Back to where it hung: it receives its response for good, and the next caller waits at the tip.
   ASSERT_TRUE(session_->execute(u"jump %1"_s.arg(before + 1)));
   EXPECT_NE(find(u"clients"_s, u"put hello world1, pending"_s), nullptr);
   const auto get = ctl({u"get"_s, u"hello"_s});
@@ -199,7 +199,7 @@ TEST_F(ApiServerTest, ACallerWhoGoesIsAStepAndANewWorldClosesTheApi) {
   })) << said.toStdString();
 
   watch->terminate();
-  EXPECT_TRUE(wait_until([&] { return has_said(u"waits no longer"_s); }));
+  EXPECT_TRUE(wait_until([&] { return has_said(u"cancels its request"_s); }));
 
   const auto put = ctl({u"put"_s, u"b"_s, u"2"_s});
   ASSERT_TRUE(wait_until([&] { return has_said(u"put b 2"_s); }));

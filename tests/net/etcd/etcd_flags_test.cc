@@ -175,8 +175,7 @@ TEST(EtcdServerOptions, ComplainsAsEtcdDoes) {
         "expected IP in URL for binding (http://example.com:1)"},
        {{"--listen-client-urls", "http://0.0.0.0:2379", "--advertise-client-urls", "http://h:1"},
         "--listen-client-urls http://0.0.0.0:2379: anyone who can reach that address could read "
-        "and "
-        "change everything here; --listen-any or ORRERY_LISTEN_ANY=1 says that this is meant"}});
+        "and change all data; pass --listen-any or set ORRERY_LISTEN_ANY=1 to allow this"}});
 }
 
 TEST(EtcdServerOptions, ValuesThatCannotBeAreNamedAsEtcdNamesThem) {
@@ -290,7 +289,7 @@ TEST(EtcdServerOptions, NamesTheMembersOfAWholeClusterAsTheyAreNamed) {
   EXPECT_EQ(api_server->config.places[2].name, "c");
   EXPECT_EQ(complaint({"--members=2", "--initial-cluster",
                        "a=http://127.0.0.1:1,b=http://127.0.0.1:2,c=http://127.0.0.1:3"}),
-            "--initial-cluster names 3 members, --members 2");
+            "--initial-cluster names 3 members, but --members is 2");
 }
 
 // -- releases
@@ -350,7 +349,7 @@ TEST(FlagRows, WhatHasNoEffectSaysWhatItWouldHaveDone) {
 
   ASSERT_EQ(idle.size(), 3U);
   EXPECT_EQ(idle[0].name, "--enable-pprof");
-  EXPECT_EQ(idle[0].would, "shown profiles of Go at /debug/pprof/");
+  EXPECT_EQ(idle[0].would, "served Go profiles at /debug/pprof/");
   EXPECT_EQ(idle[1].name, "--memory-mlock");
   EXPECT_EQ(idle[2].name, "--feature-gates=StopGRPCServiceOnDefrag");
   EXPECT_EQ(flags.deprecations(),

@@ -291,7 +291,7 @@ TEST_F(ProgramEtcdAsked, GoesOnWithItsKeysWhenItsLogIsGone) {
     {
       Etcd second(folder.path(), flags);
       EXPECT_EQ(ctl(second.endpoint(), "get a").words, "a\n1\n") << second.words();
-      EXPECT_TRUE(second.says("the log is gone")) << second.words();
+      EXPECT_TRUE(second.says("the WAL is missing")) << second.words();
       EXPECT_EQ(ctl(second.endpoint(), "put b 2").words, "OK\n");
       (void)second.end(SIGKILL);
     }
@@ -322,7 +322,7 @@ TEST_F(ProgramEtcdAsked, OneOfManyDoesNotBeginAgainOverItsKeys) {
 
   const Etcd second(folder.path(), flags);
 
-  EXPECT_TRUE(second.says("its log is gone")) << second.words();
+  EXPECT_TRUE(second.says("the member's WAL is missing")) << second.words();
   EXPECT_FALSE(store.empty());
   EXPECT_EQ(platform::read_file(path).value_or(""), store);
 }
@@ -340,7 +340,7 @@ TEST_F(ProgramEtcdAsked, OneOfManyDoesNotBeginAgainBeforeTheFirstKeyEither) {
 
   const Etcd second(folder.path(), flags);
 
-  EXPECT_TRUE(second.says("its log is gone")) << second.words();
+  EXPECT_TRUE(second.says("the member's WAL is missing")) << second.words();
 }
 
 TEST_F(ProgramEtcdAsked, AStoreDoesNotGetAnotherClustersLog) {
@@ -360,7 +360,7 @@ TEST_F(ProgramEtcdAsked, AStoreDoesNotGetAnotherClustersLog) {
 
   const Etcd mixed(folder.path(), flags("a"));
 
-  EXPECT_TRUE(mixed.says("is of another cluster than the log")) << mixed.words();
+  EXPECT_TRUE(mixed.says("belongs to a different cluster than the WAL")) << mixed.words();
   EXPECT_EQ(platform::read_file(member + "/snap/db").value_or(""), store);
 }
 

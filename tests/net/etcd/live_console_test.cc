@@ -53,7 +53,8 @@ TEST(LiveConsole, WhatCostsAMemberItsLeadershipIsSaidFirst) {
 
   console.type("hold " + leader + " raft");
 
-  EXPECT_TRUE(console.shows(leader + " leads: unless it is released within")) << console.shown();
+  EXPECT_TRUE(console.shows(leader + " is the leader: unless it is released within"))
+      << console.shown();
   EXPECT_TRUE(console.shows("hold " + leader + " raft\r\n")) << console.shown();
   const std::string other = leader == "n1" ? "n2" : "n1";
   console.type("hold " + other + " apply");
@@ -72,7 +73,8 @@ TEST(LiveConsole, WhatCannotBeIsSaidAndTheClusterGoesOn) {
   console.type("crash n1 at raftBeforeSave");
   EXPECT_TRUE(console.shows("cannot wait for a crash point")) << console.shown();
   console.type("settle");
-  EXPECT_TRUE(console.shows("not in a world that runs")) << console.shown();
+  EXPECT_TRUE(console.shows("this command is not available on a running server"))
+      << console.shown();
   console.type("show violations");
   EXPECT_TRUE(console.shows("replay --checks")) << console.shown();
   console.type("heal");

@@ -93,7 +93,7 @@ TEST_F(UrlDiscoveryAlone, AProxyIsAskedForAServiceThatIsOutOfReach) {
   find_others(1, there, "--discovery-proxy https://" + clients_[kService]);
 
   ASSERT_TRUE(running_[0]->says(kReady)) << running_[0]->words();
-  expect_end(1, "only http goes through a proxy here");
+  expect_end(1, "the proxy URL must use http");
 }
 
 TEST_F(UrlDiscoveryAlone, WhatIsNoServiceEndsTheStart) {
@@ -106,7 +106,7 @@ TEST_F(UrlDiscoveryAlone, WhatIsNoServiceEndsTheStart) {
   for (const Case& one :
        {Case{"--as v3.5.21", url("new"), "(100: Key not found (/new/_config/size) ["},
         Case{"--as v3.6.4", url("broken"), "(discovery: bad discovery endpoint)"},
-        Case{"--as v3.6.4", "ftp://" + clients_[kService], "is no URL such as"},
+        Case{"--as v3.6.4", "ftp://" + clients_[kService], "is not a URL such as"},
         Case{"--as v3.6.4 --initial-cluster a=http://" + peers_[0], url("new"),
              "multiple discovery or bootstrap flags are set. Choose one of"},
         Case{"--as v3.5.21 --initial-cluster-state existing", url("new"),

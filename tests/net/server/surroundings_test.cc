@@ -64,7 +64,7 @@ TEST(Surroundings, AnAddressForOthersNeedsAWordOfWhoeverTypesIt) {
   if (is_container) GTEST_SKIP() << "in a container nobody is asked";
   Terminal typed(std::string("'") + ORRERY_PROGRAM + "' etcd --data-dir '" + folder.path() +
                  "/typed' " + kElsewhere);
-  EXPECT_TRUE(typed.shows("--listen-any or ORRERY_LISTEN_ANY=1 says that this is meant"))
+  EXPECT_TRUE(typed.shows("pass --listen-any or set ORRERY_LISTEN_ANY=1 to allow this"))
       << typed.shown();
   EXPECT_EQ(typed.end(), 2);
 }

@@ -206,7 +206,8 @@ TEST(Interpreter, AnUnknownCrashPointIsAnsweredWithTheKnownOnes) {
 
   const std::string error = stepping.error("crash n1 at raftBeforSave");
 
-  EXPECT_EQ(error.find("t.crank:1:1: there is no crash point raftBeforSave; there are raft"), 0U);
+  EXPECT_EQ(error.find("t.crank:1:1: there is no crash point raftBeforSave; expected one of raft"),
+            0U);
   EXPECT_NE(error.find("compactBeforeSetFinishedCompact"), std::string::npos);
 }
 

@@ -66,9 +66,10 @@ KeyService::Key key_in(const Json& node) {
 }
 
 tl::unexpected<Error> out_of_reach(const std::string& why) {
-  return fail(Errc::Unavailable,
-              text("client: etcd cluster is unavailable or misconfigured; error #0: {}",
-                   why.empty() ? "the connection was closed before the answer was whole" : why));
+  return fail(
+      Errc::Unavailable,
+      text("client: etcd cluster is unavailable or misconfigured; error #0: {}",
+           why.empty() ? "the connection was closed before the response was complete" : why));
 }
 
 std::string request_for(std::string_view method, std::string_view target, const HttpPlace& place,
@@ -95,9 +96,9 @@ struct KeyService::Answer {
 Result<KeyService> KeyService::at(const std::string& url, const std::string& proxy) {
   const auto place = place_in(url);
   if (!place) {
-    return fail(
-        Errc::Unmapped,
-        text("discovery: {} is no URL such as http://127.0.0.1:2379/v2/keys/TOKEN", quoted(url)));
+    return fail(Errc::Unmapped,
+                text("discovery: {} is not a URL such as http://127.0.0.1:2379/v2/keys/TOKEN",
+                     quoted(url)));
   }
   KeyService out;
   out.url_ = url.substr(0, url.find_first_of("?#"));
@@ -105,9 +106,10 @@ Result<KeyService> KeyService::at(const std::string& url, const std::string& pro
   if (!proxy.empty()) {
     const auto by = place_in(proxy.find("://") == std::string::npos ? "http://" + proxy : proxy);
     if (!by || by->server.starts_with("https://") || url.starts_with("https://")) {
-      return fail(Errc::Unmapped, text("--discovery-proxy {}: only http goes through a proxy here, "
-                                       "and the proxy must be one of http",
-                                       proxy));
+      return fail(
+          Errc::Unmapped,
+          text("--discovery-proxy {}: both the discovery URL and the proxy URL must use http",
+               proxy));
     }
     out.proxy_ = by->server;
   }

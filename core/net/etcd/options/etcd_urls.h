@@ -38,8 +38,8 @@ GoFlags::Read origins_into(std::string& field);
 
 // Said of an address that others can reach.
 inline constexpr std::string_view kReachable =
-    "anyone who can reach that address could read and change everything here; --listen-any or "
-    "ORRERY_LISTEN_ANY=1 says that this is meant";
+    "anyone who can reach that address could read and change all data; pass --listen-any or set "
+    "ORRERY_LISTEN_ANY=1 to allow this";
 
 // Of "n1=http://...,n2=http://...": each name with its URLs, in the order of the names.
 using EtcdCluster = std::vector<std::pair<std::string, std::vector<std::string>>>;

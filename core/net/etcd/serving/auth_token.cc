@@ -80,10 +80,9 @@ Result<net::TokenKeyOptions> key_options(const std::string& flag, const Pairs& p
   out.private_key = std::move(*secret);
   const auto method = pairs.find("sign-method");
   if (method == pairs.end() || !net::is_signing_method(method->second)) {
-    return wrong(flag,
-                 text("sign-method: auth: invalid auth signature method; there are HS256, RS256, "
-                      "PS256, ES256 and the same with 384 and 512 ({})",
-                      kInvalid));
+    return wrong(flag, text("sign-method: auth: invalid auth signature method; expected HS256, "
+                            "RS256, PS256, ES256 or their 384 and 512 variants ({})",
+                            kInvalid));
   }
   out.method = method->second;
   return out;
@@ -117,8 +116,7 @@ Result<std::shared_ptr<const net::TokenKey>> parse_auth_token(const std::string&
   if (!pairs) return fail(pairs.error());
   if (kind == "simple") return std::shared_ptr<const net::TokenKey>();
   if (kind != "jwt") {
-    return wrong(flag,
-                 text("unknown token type: {}; there are simple and jwt ({})", kind, kInvalid));
+    return wrong(flag, text("unknown token type: {}; expected simple or jwt ({})", kind, kInvalid));
   }
   const auto options = key_options(flag, *pairs);
   if (!options) return fail(options.error());

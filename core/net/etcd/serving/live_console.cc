@@ -27,7 +27,7 @@ bool is_understood(const lang::CommandRow& row) {
 }
 
 std::string help() {
-  std::string out = "In a world that runs:\n";
+  std::string out = "Commands for a running server:\n";
   for (const lang::CommandRow& row : lang::command_table()) {
     if (!is_understood(row) && row.name != "quit") continue;
     out += text("  {:<52} {}\n", lang::usage_line(row), row.help);
@@ -39,11 +39,13 @@ Result<std::string> show(const sim::World& world, const lang::Arguments& argumen
   const lang::ShowTarget wanted = lang::what_to_show(arguments);
   if (wanted.party.empty() && wanted.aspect == "violations") {
     return fail(Errc::WrongUse,
-                "show violations: of a run that --record has saved: `orrery replay --checks`");
+                "`show violations` is not available on a running server; save the run with "
+                "--record and check it with `orrery replay --checks`");
   }
   if (arguments.has("story")) {
     return fail(Errc::WrongUse,
-                "show story: of a run that --record has saved: `load` it in `orrery console`");
+                "`show story` is not available on a running server; save the run with --record and "
+                "`load` it in `orrery console`");
   }
   return lang::shown(world, wanted);
 }
@@ -65,8 +67,9 @@ std::string cost_of(const sim::World& world, const std::vector<sim::Action>& act
     const server::VolatileState& run = world.member(lane->member).running();
     if (run.seen_role != raft::RoleName::Leader || run.membership.members().size() == 1) continue;
     const Nanos time_limit = world.config().settings.raft.election_timeout();
-    return text("n{} leads: unless it is released within {} ms, the others elect another leader\n",
-                lane->member, time_limit.value() / 1'000'000);
+    return text(
+        "n{} is the leader: unless it is released within {} ms, the others elect another leader\n",
+        lane->member, time_limit.value() / 1'000'000);
   }
   return {};
 }
@@ -155,7 +158,10 @@ void LiveConsole::take(const std::string& line) {
   } else if (plain != nullptr && is_understood(*plain->row)) {
     api_server_->post([order = *plain](net::LiveWorld& live) { carry_out(live, order); });
   } else {
-    platform::err(text("orrery: {}: not in a world that runs; `help` says what is\n", line));
+    platform::err(
+        text("orrery: {}: this command is not available on a running server; `help` lists those "
+             "that are\n",
+             line));
   }
 }
 

@@ -7,13 +7,14 @@
 
 #include "base/assert.h"
 #include "base/text.h"
+#include "sim/checkpoint_spacing.h"
 #include "sim/replay.h"
 
 namespace orrery::sim {
 namespace {
 
-// Near the cursor a checkpoint every kNear actions, elsewhere every kFar: a step back replays at most kNear, a jump
-// at most kFar actions.
+// Within kNearSpan of the cursor there is a checkpoint every kNear actions, so a step back replays at most that many.
+// Farther away they are at least kFar apart (checkpoint_spacing.h).
 constexpr std::size_t kNear = 32;
 constexpr std::size_t kFar = 1024;
 constexpr std::size_t kNearSpan = 2048;
@@ -36,6 +37,11 @@ Grid grid_for(const World& world) {
   return {.near = near, .far = std::max(kFar, 8 * near), .span = std::max(kNearSpan, 2 * near)};
 }
 
+bool is_on_grid(const Grid& grid, std::size_t at, std::size_t focus, std::size_t length) {
+  const std::size_t distance = std::max(at, focus) - std::min(at, focus);
+  return distance <= grid.span || at % checkpoint_interval(distance, length, grid.far) == 0;
+}
+
 }  // namespace
 
 Timeline::Timeline(const WorldConfig& config) : config_(config), world_(config) {
@@ -45,12 +51,12 @@ Timeline::Timeline(const WorldConfig& config) : config_(config), world_(config) 
   checkpoints_[0].put(0, world_);
 }
 
-const Action& Timeline::action_at(BranchNo branch, std::size_t index) const {
+Action Timeline::action_at(BranchNo branch, std::size_t index) const {
   while (index < branches_[branch].fork) branch = branches_[branch].parent;
   return branches_[branch].actions[index - branches_[branch].fork];
 }
 
-const Action& Timeline::action_before(std::size_t position) const {
+Action Timeline::action_before(std::size_t position) const {
   check(position >= 1 && position <= branches_[branch_].length(), "the position has an action");
   return action_at(branch_, position - 1);
 }
@@ -151,14 +157,17 @@ World Timeline::world_at(std::size_t position) {
   --nearest;
   std::size_t at = nearest->first;
   World world = nearest->second;
-  for (; at < position; ++at) {
-    const auto done = world.perform(action_at(holder, at));
+  const std::size_t known = checkpoints.size();
+  const std::size_t length = branches_[holder].length();
+  while (at < position) {
+    const Action action = action_at(holder, at++);
+    const auto done = world.perform(action);
     check(done.has_value(), "a recorded action can be performed again");
-    const bool is_due = (at + 1) % kNear == 0 && (at + 1) % grid_for(world).near == 0;
-    const bool is_kept = is_due || reads_large_store(world, action_at(holder, at));
-    if (is_kept) checkpoints.put(at + 1, world);
+    const bool is_due = at % kNear == 0 && at % grid_for(world).near == 0 &&
+                        is_on_grid(grid_for(world), at, position, length);
+    if (is_due || reads_large_store(world, action)) checkpoints.put(at, world);
   }
-  thin(checkpoints);
+  if (checkpoints.size() > known) thin(holder, position);
   return world;
 }
 
@@ -166,19 +175,19 @@ void Timeline::place_checkpoint() {
   const bool is_due = position_ % kNear == 0 && position_ % grid_for(world_).near == 0;
   if (!is_due && !reads_large_store(world_, action_before(position_))) return;
   checkpoints_[branch_].put(position_, world_);
-  if (position_ % kFar == 0) thin(checkpoints_[branch_]);
+  if (position_ % kFar == 0) thin(branch_, position_);
 }
 
-// Keeps the beginning, the far grid, what is near the cursor, and what would take long to come to.
-void Timeline::thin(Checkpoints& checkpoints) const {
+// The branch's first checkpoint always stays, and so do those that would take long to rebuild.
+void Timeline::thin(BranchNo branch, std::size_t focus) {
+  Checkpoints& checkpoints = checkpoints_[branch];
   const Grid grid = grid_for(world_);
-  if (checkpoints.size() < grid.span / grid.near + 2 + position_ / grid.far) return;
-  const auto branch = static_cast<BranchNo>(&checkpoints - checkpoints_.data());
+  if (checkpoints.size() < grid.span / grid.near + 2) return;
+  const std::size_t length = branches_[branch].length();
   std::vector<std::size_t> superfluous;
   for (const auto& [at, world] : checkpoints) {
-    const bool near = at + grid.span >= position_ && at <= position_ + grid.span;
-    const bool first = at == checkpoints.begin()->first;
-    if (near || first || at % grid.far == 0) continue;
+    if (at == branches_[branch].fork) continue;
+    if (is_on_grid(grid, at, position_, length) || is_on_grid(grid, at, focus, length)) continue;
     if (!reads_large_store(world, action_at(branch, at - 1))) superfluous.push_back(at);
   }
   for (const std::size_t at : superfluous) checkpoints.erase(at);

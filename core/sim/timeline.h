@@ -15,6 +15,7 @@
 #include "base/containers/sequence.h"
 #include "base/result.h"
 #include "sim/action.h"
+#include "sim/action_log.h"
 #include "sim/world.h"
 
 namespace orrery::sim {
@@ -31,10 +32,10 @@ struct CommandMark {
 
 struct Branch {
   std::string name;
-  BranchNo parent = 0;       // itself for the root
-  std::size_t fork = 0;      // the position on the parent at which it begins
-  Sequence<Action> actions;  // actions[i] leads from position fork + i to fork + i + 1
-  std::vector<CommandMark> commands;
+  BranchNo parent = 0;   // itself for the root
+  std::size_t fork = 0;  // the position on the parent at which it begins
+  ActionLog actions;     // actions[i] leads from position fork + i to fork + i + 1
+  Sequence<CommandMark> commands;
 
   std::size_t length() const { return fork + actions.size(); }
 };
@@ -52,7 +53,7 @@ class Timeline {
   const std::vector<Branch>& branches() const { return branches_; }
   bool at_tip() const { return position_ == branches_[branch_].length(); }
   // The action that led to this position of the current branch. requires: 1 <= position <= length
-  const Action& action_before(std::size_t position) const;
+  Action action_before(std::size_t position) const;
 
   // Performs and moves the cursor behind the action. In the past this starts a branch, named `branch_name` or, if that
   // is empty, after its fork. If the world finds itself broken (ContractViolation), the world before is rebuilt and
@@ -78,9 +79,10 @@ class Timeline {
   using Checkpoints = OrderedMap<std::size_t, World>;
 
   bool has_branch(std::string_view name) const;
-  const Action& action_at(BranchNo branch, std::size_t index) const;
+  Action action_at(BranchNo branch, std::size_t index) const;
   void place_checkpoint();
-  void thin(Checkpoints& checkpoints) const;
+  // Drops the branch's checkpoints that are needed neither near the cursor nor near `focus`.
+  void thin(BranchNo branch, std::size_t focus);
 
   WorldConfig config_;
   std::vector<Branch> branches_;

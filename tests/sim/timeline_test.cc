@@ -8,6 +8,7 @@
 #include "base/seeded_random.h"
 #include "base/text.h"
 #include "datadir/disk_archive.h"
+#include "sim/checkpoint_spacing.h"
 #include "sim/replay.h"
 #include "tests/sim/cluster.h"
 
@@ -138,6 +139,38 @@ TEST(Timeline, TheWorldBehindAStartFromALargeDiskIsKept) {
 
   EXPECT_EQ(walked.digest(), digest);
   EXPECT_EQ(timeline.checkpoint_count(), before + 2);
+}
+
+TEST(ActionLog, ReturnsWhatWasAppendedWhetherOrNotItFitsAnEntry) {
+  using server::client_address;
+  using server::member_address;
+  const std::vector<Action> actions{
+      Deliver{{member_address(3), client_address(7), server::Channel::Calls, UINT32_MAX}},
+      Deliver{{client_address(70'000), member_address(1), server::Channel::Calls, 1}},
+      Deliver{{member_address(1), member_address(2), server::Channel::Append, 1ULL << 32U}},
+      RunLane{2, {.kind = server::LaneKind::Handler, .no = 9, .choice = 3}},
+      RunLane{2, {.kind = server::LaneKind::Handler, .no = 1ULL << 32U}},
+      Crash{1, {}}};
+  ActionLog log;
+  for (const Action& action : actions) log.push_back(action);
+
+  ASSERT_EQ(log.size(), actions.size());
+  for (std::size_t i = 0; i < actions.size(); ++i) EXPECT_TRUE(log[i] == actions[i]) << i;
+}
+
+// 100,000 puts take 6.4 million steps.
+TEST(CheckpointSpacing, AVeryLongRunKeepsFewerCheckpointsThanAShorterOne) {
+  const auto kept = [](std::size_t length) {
+    std::size_t count = 0;
+    for (std::size_t at = 0; at < length; at += 1024) {
+      count += at % checkpoint_interval(length - at, length, 1024) == 0 ? 1U : 0U;
+    }
+    return count;
+  };
+
+  EXPECT_EQ(kept(512 * 1024), 512U);
+  EXPECT_LT(kept(6'400'000), 70U);
+  EXPECT_EQ(checkpoint_interval(5'000, 6'400'000, 1024), 1024U);
 }
 
 TEST(Timeline, CheckpointsStayFewOnALongRun) {

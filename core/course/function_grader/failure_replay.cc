@@ -13,7 +13,7 @@ namespace orrery::lab::code {
 
 namespace {
 
-const std::vector<sim::CommandMark>& lines_of_run(const sim::Timeline& run) {
+const Sequence<sim::CommandMark>& lines_of_run(const sim::Timeline& run) {
   return run.branches()[run.branch()].commands;
 }
 
@@ -45,7 +45,7 @@ std::size_t last_presses(const sim::Timeline& run, std::size_t step) {
 sim::Timeline shown_up_to(const sim::Timeline& run, std::size_t step, std::size_t begin) {
   if (begin == 0 || begin >= step) begin = last_presses(run, step);
   sim::Timeline out(run.config());
-  const std::vector<sim::CommandMark>& lines = lines_of_run(run);
+  const Sequence<sim::CommandMark>& lines = lines_of_run(run);
   auto line = lines.begin();
   for (std::size_t at = 0; at < step; ++at) {
     const bool begins = begin > 0 && at == begin;
@@ -94,7 +94,7 @@ Result<lang::SavedRun> agreed_part(std::string_view file, std::string_view run) 
 }
 
 std::size_t presses_of(const sim::Timeline& shown) {
-  const std::vector<sim::CommandMark>& lines = lines_of_run(shown);
+  const Sequence<sim::CommandMark>& lines = lines_of_run(shown);
   const auto begin = std::ranges::find(lines, kBegin, &sim::CommandMark::line);
   return stops_between(shown, begin == lines.end() ? 0 : begin->at, shown.position()).size();
 }

@@ -13,7 +13,8 @@ namespace {
 std::vector<std::size_t> answers_of(const sim::Timeline& run, std::uint32_t no, std::size_t end) {
   std::vector<std::size_t> out;
   for (std::size_t at = 1; at <= end; ++at) {
-    const auto* reply = get_if<sim::Reply>(&run.action_before(at));
+    const sim::Action action = run.action_before(at);
+    const auto* reply = get_if<sim::Reply>(&action);
     if (reply != nullptr && reply->member == no) out.push_back(at);
   }
   return out;

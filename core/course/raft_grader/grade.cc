@@ -75,7 +75,8 @@ class Grader {
 
   static bool says_anything(const sim::Timeline& run) {
     for (std::size_t at = 1; at <= run.position(); ++at) {
-      const auto* reply = get_if<sim::Reply>(&run.action_before(at));
+      const sim::Action action = run.action_before(at);
+      const auto* reply = get_if<sim::Reply>(&action);
       if (reply != nullptr && !reply->said.empty()) return true;
     }
     return false;

@@ -57,11 +57,11 @@ Result<void> replay_branch(const sim::Timeline& recorded, sim::BranchNo no, sim:
     if (!forked) return forked;
   }
   auto line = branch.commands.begin();
-  for (const sim::Action& action : branch.actions) {
+  for (std::size_t i = 0; i < branch.actions.size(); ++i) {
     for (; line != branch.commands.end() && line->at <= out.position(); ++line) {
       out.begin_command(line->line);
     }
-    if (auto done = out.perform(action); !done) return done;
+    if (auto done = out.perform(branch.actions[i]); !done) return done;
   }
   return {};
 }

@@ -6,6 +6,7 @@
 
 #include "script/console/show/quiescence_check.h"
 #include "sim/branches.h"
+#include "sim/checkpoint_spacing.h"
 #include "sim/invariants/run_invariants.h"
 #include "sim/replay.h"
 
@@ -13,8 +14,16 @@ namespace orrery::lang {
 
 namespace {
 
-// A checkpoint is kept at this interval, and at the last position queried.
+// Checkpoints are kept at the last position queried, at this interval near it, and more sparsely farther away.
 constexpr std::size_t kEvery = 128;
+
+// The distant checkpoints are thinned at this interval.
+constexpr std::size_t kThinEvery = 8 * kEvery;
+
+bool is_needed(std::size_t at, std::size_t focus, std::size_t length) {
+  const std::size_t distance = std::max(at, focus) - std::min(at, focus);
+  return at % sim::checkpoint_interval(distance, length, kEvery) == 0;
+}
 
 // Ignores removed members.
 bool all_up(const sim::World& world) {
@@ -54,6 +63,8 @@ const ViolationLog::State& ViolationLog::walk(const sim::Timeline& timeline, std
   if (at == position) return from->second;
   State state = from->second;
   if (asked_ % kEvery != 0) states_.erase(asked_);
+  const std::size_t length = timeline.branches()[branch_].length();
+  bool should_thin = false;
   while (at < position) {
     const sim::World before = state.world;
     sim::walk_on(timeline, at, state.world);
@@ -61,7 +72,12 @@ const ViolationLog::State& ViolationLog::walk(const sim::Timeline& timeline, std
     for (Violation& one : state.checks.observe(before, state.world)) {
       state.found.push_back({at, std::move(one)});
     }
-    if (at % kEvery == 0) states_.insert_or_assign(at, state);
+    if (at % kEvery == 0 && is_needed(at, position, length)) states_.insert_or_assign(at, state);
+    should_thin = should_thin || at % kThinEvery == 0;
+  }
+  if (should_thin) {
+    std::erase_if(states_,
+                  [&](const auto& one) { return !is_needed(one.first, position, length); });
   }
   asked_ = at;
   return states_.insert_or_assign(at, std::move(state)).first->second;

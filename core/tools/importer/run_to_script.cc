@@ -22,12 +22,13 @@ std::string cluster_line(const sim::WorldConfig& config) {
 
 }  // namespace
 
-std::vector<const sim::Install*> installs_of(const sim::Timeline& timeline) {
-  std::vector<const sim::Install*> out;
+std::vector<sim::Install> installs_of(const sim::Timeline& timeline) {
+  std::vector<sim::Install> out;
   const std::size_t length = timeline.branches()[timeline.branch()].length();
   for (std::size_t at = 1; at <= length; ++at) {
-    const auto* install = get_if<sim::Install>(&timeline.action_before(at));
-    if (install != nullptr) out.push_back(install);
+    const sim::Action action = timeline.action_before(at);
+    const auto* install = get_if<sim::Install>(&action);
+    if (install != nullptr) out.push_back(*install);
   }
   return out;
 }
@@ -38,7 +39,7 @@ Result<void> write_script(const sim::Timeline& timeline, const std::string& file
       lang::record(timeline, progress_callback).commands;
   if (!progress_callback.lasts(0, 0))
     return fail(Errc::Budget, text("{}: saving was stopped", file));
-  const std::vector<const sim::Install*> installs = installs_of(timeline);
+  const std::vector<sim::Install> installs = installs_of(timeline);
   // For "some/where/my.crank", the disks go in "my.disks" in the same folder.
   const std::string where = platform::folder_of(file);
   const std::string name = file.substr(where.size());
@@ -46,10 +47,10 @@ Result<void> write_script(const sim::Timeline& timeline, const std::string& file
   std::vector<std::string> folders;
   for (std::size_t i = 0; i < installs.size(); ++i) {
     const bool is_first = i < timeline.config().members;
-    folders.push_back(text("{}/n{}{}", disks, installs[i]->member,
-                           is_first ? std::string() : text("-{}", i + 1)));
+    folders.push_back(
+        text("{}/n{}{}", disks, installs[i].member, is_first ? std::string() : text("-{}", i + 1)));
     const std::string folder = where + folders.back();
-    const disk::Disk& disk = installs[i]->archive.disk();
+    const disk::Disk& disk = installs[i].archive.disk();
     const auto done = platform::folder_exists(folder + "/member")
                           ? platform::replace_data_dir(disk, folder)
                           : platform::write_data_dir(disk, folder);
@@ -65,7 +66,7 @@ Result<void> write_script(const sim::Timeline& timeline, const std::string& file
   std::size_t next = opened;
   for (std::size_t i = opened; i < commands.size(); ++i) {
     const bool is_another = is_load(commands[i]) && next < installs.size();
-    out += is_another ? text("load n{} {}", installs[next]->member, lang::word_text(folders[next]))
+    out += is_another ? text("load n{} {}", installs[next].member, lang::word_text(folders[next]))
                       : commands[i].text;
     out += "\n";
     if (is_another) ++next;

@@ -12,7 +12,7 @@
 namespace orrery::lab {
 
 // Of its branch: where a member gets a disk.
-std::vector<const sim::Install*> installs_of(const sim::Timeline& timeline);
+std::vector<sim::Install> installs_of(const sim::Timeline& timeline);
 
 // Writes the branch at the cursor. Fails if a file cannot be written, and with Budget if canceled.
 Result<void> write_script(const sim::Timeline& timeline, const std::string& file,

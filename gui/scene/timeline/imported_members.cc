@@ -20,8 +20,9 @@ std::optional<datadir::Account> opened_in(const sim::Timeline& timeline) {
   const sim::Branch& first = timeline.branches().front();
   std::vector<datadir::DirectoryScan> found;
   for (const sim::CommandMark& mark : first.commands) {
-    const auto* install =
-        mark.at < first.actions.size() ? get_if<sim::Install>(&first.actions[mark.at]) : nullptr;
+    if (mark.at >= first.actions.size()) break;
+    const sim::Action action = first.actions[mark.at];
+    const auto* install = get_if<sim::Install>(&action);
     if (install == nullptr) break;
     found.push_back(datadir::directory_scan(text("n{}", install->member), install->archive.disk()));
     found.back().path = folder_in(mark.line);

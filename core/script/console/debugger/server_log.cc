@@ -201,7 +201,8 @@ void ServerLog::replay_until(const sim::Timeline& timeline, std::size_t position
   }
   while (position_ < position) {
     sim::walk_on(timeline, position_++, *world_);
-    observe(&timeline.action_before(position_));
+    const sim::Action action = timeline.action_before(position_);
+    observe(&action);
   }
 }
 

@@ -105,7 +105,8 @@ std::size_t Trail::last_message(std::size_t position, const server::Address& fro
                                 const server::Address& to) const {
   const std::size_t first = position - std::min(position, kMostScanned);
   for (std::size_t i = position - 1; i > first; --i) {
-    const auto* deliver = get_if<sim::Deliver>(&run_.action_before(i));
+    const sim::Action taken = action(i);
+    const auto* deliver = get_if<sim::Deliver>(&taken);
     if (deliver != nullptr && deliver->message.from == from && deliver->message.to == to) return i;
   }
   return 0;
@@ -113,7 +114,8 @@ std::size_t Trail::last_message(std::size_t position, const server::Address& fro
 
 std::size_t Trail::of_act(std::size_t position) {
   const std::size_t before = position - 1;
-  const StepScene s(at(before), action(position), at(position));
+  const sim::Action taken = action(position);
+  const StepScene s(at(before), taken, at(position));
   if (s.act<sim::Crash>() != nullptr) {
     if (s.was == nullptr || end_on_disk(*s.was) == s.was->raft.log().last_index()) return 0;
     return logged(position, s.member, s.was->raft.log().last_entry());

@@ -34,7 +34,7 @@ class Trail {
   std::vector<std::size_t> causes_of(std::size_t position);
 
   const sim::World& at(std::size_t position);
-  const sim::Action& action(std::size_t position) const { return run_.action_before(position); }
+  sim::Action action(std::size_t position) const { return run_.action_before(position); }
 
  private:
   using Steps = std::vector<std::size_t>;  // 0 stands for an unknown step

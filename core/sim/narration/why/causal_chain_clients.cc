@@ -71,7 +71,8 @@ std::size_t Trail::stopped_reading(std::size_t position, std::uint32_t client) {
 // When a leader overwrites a follower's entries, the causes are their append, the election of that leader and the
 // faults that kept them from committing.
 Trail::Steps Trail::of_lost_entries(std::size_t position) {
-  const StepScene scene(at(position - 1), action(position), at(position));
+  const sim::Action taken = action(position);
+  const StepScene scene(at(position - 1), taken, at(position));
   const raftpb::Message* append_message = scene.arrived(raftpb::MessageType::App);
   if (append_message == nullptr) return {};
   const auto lost = taken_from(scene, *append_message).thrown_away;

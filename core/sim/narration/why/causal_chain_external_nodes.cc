@@ -66,7 +66,8 @@ Trail::Steps Trail::of_two_votes(std::size_t position, std::uint32_t voter,
   const std::size_t end = second - std::min(second, kLookedAt);
   for (std::size_t before = second; before > end; --before) {
     if (for_first(at(before))) return {lately(before, for_first), crash, second};
-    const auto* cut = get_if<sim::Crash>(&action(before));
+    const sim::Action taken = action(before);
+    const auto* cut = get_if<sim::Crash>(&taken);
     if (cut != nullptr && cut->member == voter) crash = before;
   }
   return {};

@@ -45,7 +45,8 @@ int weight_of(const Sentence& said, const sim::Action& action, bool is_nearest) 
 
 // Whether the step overwrote entries of its member with those of a newer leader.
 bool overwrites_entries(Trail& trail, std::size_t position) {
-  const StepScene scene(trail.at(position - 1), trail.action(position), trail.at(position));
+  const sim::Action taken = trail.action(position);
+  const StepScene scene(trail.at(position - 1), taken, trail.at(position));
   const raftpb::Message* append = scene.arrived(raftpb::MessageType::App);
   return append != nullptr && taken_from(scene, *append).thrown_away.has_value();
 }
@@ -143,7 +144,8 @@ Answer why(const sim::Timeline& timeline, std::size_t position) {
             .causes = {},
             .what_if = {}};
   Trail trail(timeline);
-  const StepScene scene(trail.at(position - 1), trail.action(position), trail.at(position));
+  const sim::Action taken = trail.action(position);
+  const StepScene scene(trail.at(position - 1), taken, trail.at(position));
   const std::vector<MatchedSentence> said = spoken_of(scene);
   if (said.empty()) return {};
   Reason reason = because(scene, said.front());

@@ -159,9 +159,12 @@ void open_connection(Context& context, std::uint32_t client, const WatchCall& ca
 void on_watch_call(Context& context, const Packet& packet, const WatchCall& call) {
   context.trace_call();
   VolatileState& run = context.run;
-  open_connection(context, packet.from.no, call);
   const std::pair key{packet.from, call.stream};
   const std::uint64_t* known = run.stream_numbers.find(key);
+  if (known == nullptr && call.needs_leader && has_lost_leader(run)) {
+    return send_no_leader(context, packet.from, call.stream);
+  }
+  open_connection(context, packet.from.no, call);
   std::uint64_t no = known == nullptr ? 0 : *known;
   if (known == nullptr) {
     no = run.next_stream++;
@@ -170,6 +173,7 @@ void on_watch_call(Context& context, const Packet& packet, const WatchCall& call
     lane.client = packet.from;
     lane.client_stream = call.stream;
     lane.token = call.token;
+    lane.needs_leader = call.needs_leader;
     lane.stream.id = watch::StreamId(no);
     open_progress_ticker(context, lane);
     run.streams.put(no, std::move(lane));

@@ -84,8 +84,14 @@ struct WatchCall {
   // What the client takes, said when the connection is opened; 0 = the default (http2.h).
   std::uint32_t window = 0;
   std::uint32_t frame = 0;
+  bool needs_leader = false;  // the stream's "hasleader" metadata (clientv3.WithRequireLeader)
 
-  ORRERY_FIELDS(stream, request, token, window, frame);
+  template <class Visit>
+  void fields(Visit&& visit) const {
+    visit("stream", stream), visit("request", request), visit("token", token);
+    visit("window", window), visit("frame", frame);
+    if (needs_leader) visit("needs_leader", needs_leader);
+  }
   friend bool operator==(const WatchCall&, const WatchCall&) = default;
 };
 

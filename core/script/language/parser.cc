@@ -173,6 +173,13 @@ Result<Command> parse_command(const SourceLine& line, const std::vector<SourceLi
         captures->begin(),
         Capture{.name = "--client", .text = head->client, .place = head->place, .expression = {}});
   }
+  // etcdctl always watches with clientv3.WithRequireLeader. The capture goes first, so that a typed flag overrides it.
+  if (head->row->name == "watch" && Scanner(line).peek() == "etcdctl") {
+    captures->insert(
+        captures->begin(),
+        Capture{
+            .name = "--require-leader", .text = "true", .place = head->place, .expression = {}});
+  }
   auto body = body_of(*head->row, Arguments(head->place, std::move(*captures), block));
   if (!body) return fail(body.error());
   return Command{.place = head->place, .body = std::move(*body)};

@@ -92,6 +92,7 @@ struct Watch {
   std::uint32_t window = 65'535;        // of the connection that it opens
   std::uint32_t frame = 0;              // likewise the largest, as BeginWatch has it
   PrintStyle style;
+  bool needs_leader = false;  // as BeginWatch has it
 
   ORRERY_FIELDS(line, name, stream, program, via, fixed_via, attempts, resumed, next_revision,
                 login, request, state, canceling, asked, watch_id, responses, events, paused,

@@ -45,6 +45,7 @@ struct BeginWatch {
   std::uint32_t frame = 0;  // likewise the largest frame
   std::string shares = {};  // another watch of this client, whose stream it uses too
   PrintStyle style = {};
+  bool needs_leader = false;  // like `style`, it follows from `line` and so is not in digests
 
   ORRERY_FIELDS(line, via, name, request, login, window, frame, shares);
   friend bool operator==(const BeginWatch&, const BeginWatch&) = default;

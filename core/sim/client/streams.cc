@@ -38,6 +38,11 @@ bool awaits_creation(const Watch& watch) {
   return false;
 }
 
+// clientv3 does not resume after this error, although it does after other broken streams.
+bool ends_stream(const rpc::WatchResponse& response) {
+  return response.canceled && response.cancel_reason == wire_text(Errc::NoLeader);
+}
+
 }  // namespace
 
 std::string_view to_text(Watch::State state) {
@@ -101,6 +106,7 @@ void Client::send_watch_call(Effects& step, const Watch& watch, server::WatchCal
   }
   call.window = connection.window;
   call.frame = connection.frame;
+  call.needs_leader = watch.needs_leader;
   ++new_traffic_.requests;
   new_traffic_.bytes_sent +=
       server::kFrameHead + server::kMessageHead + rpc::encode(call.request).size();
@@ -130,6 +136,7 @@ void Client::begin(Effects& step, const BeginWatch& command) {
   watch.style = command.style;
   if (command.window != 0) watch.window = command.window;
   watch.frame = command.frame;
+  watch.needs_leader = command.needs_leader;
   if (const Watch* shared = find_watch(command.shares)) {
     watch.stream = shared->stream;
     watch.via = shared->via;
@@ -257,6 +264,18 @@ std::uint64_t Client::watch_for(std::uint32_t from, const server::WatchAnswer& a
 
 void Client::on(Effects& step, std::uint32_t from, const server::WatchAnswer& answer) {
   step.guards().trace_call();
+  if (ends_stream(answer.response)) {
+    for (const std::uint64_t number : watches_on(answer.stream)) {
+      const Watch& watch = *watches_.find(number);
+      if (watch.via != from || watch.state == Watch::State::Canceled) continue;
+      if (watch.paused) {
+        watches_.edit(number)->unread.push_back(answer.response);
+      } else {
+        read_response(step, number, answer.response);
+      }
+    }
+    return;
+  }
   const std::uint64_t number = watch_for(from, answer);
   if (number == 0) return on(step, from, server::DataFrame{answer.stream, answer.bytes});
   Watch& watch = *watches_.edit(number);

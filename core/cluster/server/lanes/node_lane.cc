@@ -53,6 +53,7 @@ void see_leadership(Context& context, const raft::SoftState& soft) {
   touch_handlers(context);
   if (!is_new) return;
   run.leader_since = context.step.now();
+  reset_leaderless_ticks(context);
   if (run.read.phase == ReadLane::Phase::WaitIndex) {
     run.read.error = fail(Errc::LeaderChanged).value();
     run.read.phase = ReadLane::Phase::Release;
@@ -111,6 +112,7 @@ void run_node(Context& context) {
   publish(context);
   context.run.raft.tick(raft_io(context));
   reopen_streams(context);
+  end_leaderless_streams(context);
   context.run.node.next_tick = context.run.node.next_tick + context.settings().raft.tick.value();
   if (context.run.node.next_tick <= context.step.now()) {
     context.run.node.next_tick = context.step.now() + context.settings().raft.tick.value();

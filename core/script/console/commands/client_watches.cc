@@ -25,6 +25,7 @@ Result<client::ClientCommand> begin_watch(const Arguments& arguments) {
   out.request.prev_kv = arguments.is_on("--prev-kv");
   out.window = static_cast<std::uint32_t>(arguments.integer("--window", 0));
   out.frame = static_cast<std::uint32_t>(arguments.integer("--frame", 0));
+  out.needs_leader = arguments.is_on("--require-leader");
   out.shares = arguments.text("--with");
   return out;
 }
@@ -76,6 +77,9 @@ constexpr std::array kWatchFlags{
     FlagRow{"rev", '\0', "REVISION", "", "start at this revision, replaying history first", "0"},
     FlagRow{"prev-kv", '\0', "", "", "include the previous key-value pair in each event"},
     FlagRow{"progress-notify", '\0', "", "", "request periodic progress notifications while idle"},
+    FlagRow{"require-leader", '\0', "", "",
+            "cancel the watch if its member loses the leader; implied by `etcdctl watch`, and at "
+            "the prompt outside labs"},
     FlagRow{"name", '\0', "NAME", "", "name of the watch (default: w1, w2, ...)", "", "", 1},
     FlagRow{"window", '\0', "COUNT", "",
             "flow-control window of the new connection's streams, in bytes", "0"},

@@ -1,6 +1,8 @@
 #include "server/lanes/watch/stream_lanes.h"
 
 #include <algorithm>
+#include <utility>
+#include <vector>
 
 #include "base/assert.h"
 #include "base/text.h"
@@ -73,6 +75,53 @@ void open_progress_ticker(const Context& context, StreamLane& lane) {
       Purpose::WatchProgress, context.member.id().value(), lane.stream.id.value());
   lane.progress_every = watch::progress_interval(base, random);
   lane.progress_from = context.step.now();
+}
+
+bool has_lost_leader(const VolatileState& run) {
+  return run.seen_leader == NodeId(0) && run.leader_since != Nanos(0);
+}
+
+// gRPC sends a stream's status in its trailers, which flow control does not hold back.
+void send_no_leader(Context& context, const Address& client, std::uint64_t client_stream) {
+  rpc::WatchResponse response;
+  response.watch_id = -1;
+  response.canceled = true;
+  response.cancel_reason = wire_text(Errc::NoLeader);
+  context.note("ends stream {} of {}, which requires a leader", client_stream, to_text(client));
+  context.send(client, Channel::Calls,
+               WatchAnswer{.stream = client_stream, .response = std::move(response), .bytes = 0});
+}
+
+namespace {
+
+std::vector<std::uint64_t> streams_needing_leader(const VolatileState& run) {
+  std::vector<std::uint64_t> out;
+  for (const auto& [no, lane] : run.streams) {
+    if (lane.needs_leader && !lane.closing) out.push_back(no);
+  }
+  return out;
+}
+
+}  // namespace
+
+void end_leaderless_streams(Context& context) {
+  constexpr int kElectionTimeouts = 3;
+  if (!has_lost_leader(context.run)) return;
+  const int limit = kElectionTimeouts * context.settings().raft.election_ticks;
+  for (const std::uint64_t no : streams_needing_leader(context.run)) {
+    StreamLane& lane = *context.run.streams.edit(no);
+    if (++lane.leaderless_ticks < limit) continue;
+    const Address client = lane.client;
+    const CallReset reset{.number = lane.client_stream, .is_watch = true};
+    send_no_leader(context, client, reset.number);
+    receive_reset(context, client, reset);
+  }
+}
+
+void reset_leaderless_ticks(Context& context) {
+  for (const std::uint64_t no : streams_needing_leader(context.run)) {
+    context.run.streams.edit(no)->leaderless_ticks = 0;
+  }
 }
 
 void arm_watch_loops(Context& context) {

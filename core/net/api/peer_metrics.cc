@@ -31,11 +31,11 @@ constexpr std::array kCounts{
              [](const PeerCounters& one) { return one.failed_sends; }},
     CountRow{"etcd_network_snapshot_send_success", "Snapshots that have arrived.", "To",
              [](const PeerCounters& one) { return one.sent.successes; }},
-    CountRow{"etcd_network_snapshot_send_failures", "Snapshots that have not.", "To",
+    CountRow{"etcd_network_snapshot_send_failures", "Snapshots that failed to arrive.", "To",
              [](const PeerCounters& one) { return one.sent.failures; }},
-    CountRow{"etcd_network_snapshot_receive_success", "Snapshots that were taken.", "From",
+    CountRow{"etcd_network_snapshot_receive_success", "Snapshots that were accepted.", "From",
              [](const PeerCounters& one) { return one.received.successes; }},
-    CountRow{"etcd_network_snapshot_receive_failures", "Snapshots that were not.", "From",
+    CountRow{"etcd_network_snapshot_receive_failures", "Snapshots that were not accepted.", "From",
              [](const PeerCounters& one) { return one.received.failures; }}};
 
 struct TimeRow {

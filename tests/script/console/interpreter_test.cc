@@ -155,7 +155,7 @@ TEST(Interpreter, ExpectSaysWhatItFound) {
   EXPECT_EQ(stepping.error("expect rev(n1) == 7"),
             "t.crank:1:1: expectation failed: n1.rev == 7: 1 against 7");
   EXPECT_EQ(stepping.error("expect events(w9) == 1"),
-            "t.crank:1:1: cannot say w9.events == 1: there is no watch w9");
+            "t.crank:1:1: cannot evaluate w9.events == 1: there is no watch w9");
   EXPECT_EQ(stepping.error("until rev(n1) == 7 within 200ms"),
             "t.crank:1:1: n1.rev == 7 did not become true within 200ms");
   EXPECT_EQ(stepping.error("expect eventually within 1s: now > 9s").empty(), false);
@@ -166,7 +166,7 @@ TEST(Interpreter, ACrashLosesWhatWasNotSyncedAndARestartReadsTheDisk) {
   Stepping stepping = elected();
   stepping.run("put hello world1\nsettle\ncrash n1\nexpect n1.status == down");
   EXPECT_EQ(stepping.error("expect rev(n1) == 2"),
-            "t.crank:1:1: cannot say n1.rev == 2: n1 is not up");
+            "t.crank:1:1: cannot evaluate n1.rev == 2: n1 is not up");
   stepping.run("restart n1\nsettle\nexpect rev(n1) == 2 and n1.value(\"hello\") == \"world1\"");
 }
 
@@ -304,7 +304,7 @@ TEST(Interpreter, WhyPrintsTheGuardWithItsNumbersAndItsPlace) {
       << watch;
 
   const std::string blocked = stepping.run("why n1 compact");
-  EXPECT_NE(blocked.find("n1 compact cannot go on"), std::string::npos);
+  EXPECT_NE(blocked.find("n1 compact is blocked"), std::string::npos);
   EXPECT_NE(blocked.find("no: a compaction is scheduled"), std::string::npos);
   EXPECT_NE(stepping.error("why whatever").find("expected a step number"), std::string::npos);
 }

@@ -116,7 +116,7 @@ TEST(ParserErrors, WhatStandsInOneAnotherHasABottom) {
   EXPECT_EQ(error_of("print n1" + repeated(".a", kDeep)),
             "t.crank:1:209: expected fewer terms in a row, found \".\"");
   EXPECT_EQ(error_of("print " + repeated("(", kDeep)),
-            "t.crank:1:57: expected less nesting, found \"(\"");
+            "t.crank:1:57: expected an expression that is nested less deeply, found \"(\"");
 }
 
 TEST(ParserErrors, APlaceCanBeReadBackOffTheError) {

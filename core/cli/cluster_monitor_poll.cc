@@ -11,8 +11,6 @@ namespace orrery::cli {
 
 namespace {
 
-constexpr int kNotCompared = 3;
-
 // Hashes are comparable only at the same revision and the same compaction revision.
 bool is_comparable(const MemberSample& a, const MemberSample& b) {
   return a.hash_revision != 0 && a.hash_revision == b.hash_revision && a.compacted == b.compacted;
@@ -119,7 +117,7 @@ int status_of_round(const Round& round) {
       round.samples, [](const MemberSample& one) { return !one.trouble.empty(); });
   if (nobody) return kWrongUse;
   if (round.diverged) return kDoesNotHold;
-  return is_whole(round) ? kHolds : kNotCompared;
+  return is_whole(round) ? kHolds : kInconclusive;
 }
 
 std::string verdict_of(const Round& round) {

@@ -8,6 +8,7 @@ namespace orrery::cli {
 using platform::err;
 using platform::kDoesNotHold;
 using platform::kHolds;
+using platform::kInconclusive;
 using platform::kWrongUse;
 using platform::out;
 using platform::stopped;

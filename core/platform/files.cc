@@ -10,6 +10,7 @@
 #include <unistd.h>
 
 #include "base/text.h"
+#include "platform/destination.h"
 #include "platform/disk_quota.h"
 #include "platform/file_descriptor.h"
 #include "platform/system_calls.h"
@@ -37,6 +38,12 @@ tl::unexpected<Error> too_long(const std::string& path, std::uint64_t most) {
                                    path, most / 1'000'000));
 }
 
+Result<void> write_stream(const std::string& path, std::string_view bytes) {
+  Descriptor file(::open(path.c_str(), O_WRONLY | O_APPEND | O_NOCTTY | O_CLOEXEC));
+  if (file.is_open() && write_all(file.number(), bytes) && file.close()) return {};
+  return failed("write", path);
+}
+
 }  // namespace
 
 Result<std::string> read_file(const std::string& path, std::uint64_t most) {
@@ -60,19 +67,23 @@ Result<std::string> read_file(const std::string& path, std::uint64_t most) {
 
 Result<void> write_file(const std::string& path, std::string_view bytes, const Writing& how) {
   if (const auto room = room_for(path, bytes.size()); !room) return room;
-  const std::string beside = text("{}.new-{}", path, ::getpid());
+  if (is_stream(path)) return write_stream(path, bytes);
+  // A rename ignores the permissions of the file that it replaces.
+  if (::access(path.c_str(), W_OK) != 0 && errno != ENOENT) return failed("write", path);
+  const std::string target = link_target(path);
+  const std::string beside = text("{}.new-{}", target, ::getpid());
   Descriptor file(::open(beside.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC,
                          mode_for(path, how.is_private)));
   if (!file.is_open()) return failed("write", path);
   const bool kept = write_all(file.number(), bytes) &&
                     (!how.is_synced || ::fsync(file.number()) == 0) && file.close() &&
-                    ::rename(beside.c_str(), path.c_str()) == 0;
+                    ::rename(beside.c_str(), target.c_str()) == 0;
   if (!kept) {
     const auto error = failed("write", path);
     ::unlink(beside.c_str());
     return error;
   }
-  if (how.is_synced) sync_folder(path);
+  if (how.is_synced) sync_folder(target);
   return {};
 }
 

@@ -1,5 +1,6 @@
 // Reads and writes whole files on the host. A write goes to a temporary file that is synced and then renamed, so
-// readers see either the old or the new content, and a full disk destroys nothing.
+// readers see either the old or the new content, and a full disk destroys nothing. A symbolic link is followed, and
+// a device or pipe is written in place.
 #pragma once
 
 #include <cstdint>

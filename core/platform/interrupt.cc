@@ -1,6 +1,9 @@
 #include "platform/interrupt.h"
 
+#include <cerrno>
+#include <fcntl.h>
 #include <sys/time.h>
+#include <unistd.h>
 
 namespace orrery::platform {
 
@@ -24,6 +27,29 @@ void note_interrupt(int /*signal*/) {
 }
 
 void end_the_call(int /*signal*/) {}
+
+volatile std::sig_atomic_t deferred_signal = 0;
+
+// Replacing the descriptor ends the input even if the signal arrives just before a read.
+void note_hangup(int signal) {
+  const int before = errno;
+  deferred_signal = signal;
+  const int nothing = ::open("/dev/null", O_RDONLY);
+  ::dup2(nothing, STDIN_FILENO);
+  ::close(nothing);
+  errno = before;
+}
+
+// `nohup` ignores the signal, and that must stay so. A second SIGTERM ends the program at once.
+void defer_signal(int signal, struct sigaction& before) {
+  ::sigaction(signal, nullptr, &before);
+  if (before.sa_handler == SIG_IGN) return;
+  struct sigaction noted = {};
+  noted.sa_handler = note_hangup;
+  // A closing terminal sends SIGHUP twice, through the shell and from the kernel.
+  noted.sa_flags = signal == SIGHUP ? SA_RESTART : static_cast<int>(SA_RESTART | SA_RESETHAND);
+  ::sigaction(signal, &noted, nullptr);
+}
 
 }  // namespace
 
@@ -50,7 +76,22 @@ Interrupt::~Interrupt() {
 }
 
 bool Interrupt::came() {
-  return interrupted != 0;
+  return interrupted != 0 || deferred_signal != 0;
+}
+
+bool DeferredHangup::came() {
+  return deferred_signal != 0;
+}
+
+DeferredHangup::DeferredHangup() {
+  defer_signal(SIGHUP, hangup_before_);
+  defer_signal(SIGTERM, terminate_before_);
+}
+
+DeferredHangup::~DeferredHangup() {
+  ::sigaction(SIGHUP, &hangup_before_, nullptr);
+  ::sigaction(SIGTERM, &terminate_before_, nullptr);
+  if (deferred_signal != 0) (void)std::raise(deferred_signal);
 }
 
 }  // namespace orrery::platform

@@ -27,4 +27,21 @@ class Interrupt {
   struct sigaction alarm_before_ = {};
 };
 
+// Delays the end of the program when its terminal is closed (SIGHUP) or it is told to end (SIGTERM), so that a session
+// can save its work. The signal interrupts the running command and ends standard input. The destructor then lets the
+// signal take its usual effect.
+class DeferredHangup {
+ public:
+  DeferredHangup();
+  DeferredHangup(const DeferredHangup&) = delete;
+  DeferredHangup& operator=(const DeferredHangup&) = delete;
+  ~DeferredHangup();
+
+  static bool came();
+
+ private:
+  struct sigaction hangup_before_ = {};
+  struct sigaction terminate_before_ = {};
+};
+
 }  // namespace orrery::platform

@@ -171,6 +171,7 @@ std::optional<std::string> Console::piped_line() {
 }
 
 std::optional<std::string> Console::read_line(const std::string& prompt) {
+  if (DeferredHangup::came()) return std::nullopt;
   return interactive_ ? edited_line(prompt) : piped_line();
 }
 

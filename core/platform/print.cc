@@ -1,6 +1,11 @@
 #include "platform/print.h"
 
+#include <atomic>
+#include <cerrno>
 #include <cstdio>
+#include <cstring>
+#include <fcntl.h>
+#include <unistd.h>
 
 #include "platform/terminal.h"
 #include "script/language/text/source_location.h"
@@ -9,15 +14,17 @@ namespace orrery::platform {
 
 namespace {
 
-void put(std::FILE* stream, const std::string& words) {
-  std::fwrite(words.data(), 1, words.size(), stream);
-  std::fflush(stream);
+std::atomic<int> output_errno = 0;
+
+bool put(std::FILE* stream, const std::string& words) {
+  const bool is_whole = std::fwrite(words.data(), 1, words.size(), stream) == words.size();
+  return std::fflush(stream) == 0 && is_whole;
 }
 
 }  // namespace
 
 void out(const std::string& words) {
-  put(stdout, words);
+  if (!put(stdout, words)) output_errno = errno;
 }
 
 void err(const std::string& words) {
@@ -28,6 +35,21 @@ int stopped(const Error& error) {
   const bool colour = wants_colour(StandardStream::Err);
   err((colour ? "\x1b[31morrery:\x1b[0m " : "orrery: ") + error.detail + "\n");
   return lang::exit_status(error);
+}
+
+void reserve_standard_streams() {
+  for (const int stream : {STDIN_FILENO, STDOUT_FILENO, STDERR_FILENO}) {
+    // open() returns the lowest free descriptor. It is read-only, so that writes still fail.
+    if (::fcntl(stream, F_GETFD) < 0) (void)::open("/dev/null", O_RDONLY);
+  }
+}
+
+int status_after_output(int status) {
+  out("");
+  if (std::ferror(stdout) == 0) return status;
+  const int reason = output_errno == 0 ? EIO : output_errno.load();
+  (void)stopped({Errc::Io, std::string("standard output: cannot write: ") + std::strerror(reason)});
+  return status == kHolds ? kWrongUse : status;
 }
 
 }  // namespace orrery::platform

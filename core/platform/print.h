@@ -10,10 +10,17 @@ namespace orrery::platform {
 inline constexpr int kHolds = 0;
 inline constexpr int kDoesNotHold = 1;
 inline constexpr int kWrongUse = 2;
+// Nothing failed, but not everything could be checked.
+inline constexpr int kInconclusive = 3;
 
 void out(const std::string& words);
 void err(const std::string& words);
 // "orrery: file:line:column: ..." on stderr; gives the exit status for it.
 int stopped(const Error& error);
+// Call first in main(). If the program was started with a standard stream closed, the next file that it opens would
+// take that stream's descriptor and receive its output.
+void reserve_standard_streams();
+// Call last in main(). If standard output could not be written, reports that and turns success into kWrongUse.
+int status_after_output(int status);
 
 }  // namespace orrery::platform

@@ -25,8 +25,8 @@ namespace orrery::cli {
 namespace {
 
 constexpr const char* kStatus =
-    "Exit status: 0 success; 1 a check failed; 2 usage error or unreadable input; 3 a step or time "
-    "limit was reached.";
+    "Exit status: 0 success; 1 a check failed; 2 usage, input or output error; 3 not everything "
+    "was checked.";
 
 void add_play(ProgramCommands& all) {
   const auto [command, options] =
@@ -329,10 +329,11 @@ int run(int argc, char** argv) {
 }  // namespace orrery::cli
 
 int main(int argc, char** argv) {
+  orrery::platform::reserve_standard_streams();
   orrery::ask_for_large_pages();
   orrery::say_when_memory_ends();
   try {
-    return orrery::cli::run(argc, argv);
+    return orrery::platform::status_after_output(orrery::cli::run(argc, argv));
   } catch (const std::exception& error) {
     orrery::cli::err(std::string("orrery: internal error: ") + error.what() + "\n");
     return 70;

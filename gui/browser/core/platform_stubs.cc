@@ -8,6 +8,7 @@
 #include "platform/archive/read_data_dir.h"
 #include "platform/archive/unpack.h"
 #include "platform/data_dir.h"
+#include "platform/destination.h"
 #include "platform/files.h"
 #include "platform/real_path.h"
 #include "platform/sandbox/free_memory.h"
@@ -54,6 +55,11 @@ Result<std::string> read_unpacked(const std::string& path, std::uint64_t most) {
 Result<void> write_file(const std::string& path, std::string_view bytes, const Writing& /*how*/) {
   browser::page_files()[path] = bytes;
   return {};
+}
+
+Result<void> with_lock_on(const std::string& /*path*/,
+                          const std::function<Result<void>()>& update) {
+  return update();
 }
 
 bool file_exists(const std::string& path) {

@@ -1,0 +1,30 @@
+// Protects the files that Orrery writes. A command checks its destination before it starts to work, so that a typo
+// costs no results and an output never replaces an input. Processes that update one file take turns.
+#pragma once
+
+#include <functional>
+#include <string>
+#include <vector>
+
+#include "base/result.h"
+
+namespace orrery::platform {
+
+// The path that a write to `path` changes, after following symbolic links. The file need not exist.
+std::string link_target(const std::string& path);
+// Whether the path is a device, a pipe or an open descriptor such as /dev/stdout, which cannot be replaced.
+bool is_stream(const std::string& path);
+// Whether both paths lead to the same file or directory, even if it does not exist yet.
+bool is_same_file(const std::string& one, const std::string& other);
+
+// Checks that write_file() can write the path and would replace none of `inputs`. Changes nothing. An empty path
+// stands for no output and passes.
+Result<void> check_destination(const std::string& path,
+                               const std::vector<std::string>& inputs = {});
+// The same for a directory that will be created, with its parents, if it is missing.
+Result<void> check_output_folder(const std::string& folder);
+
+// Runs `update` while no other process updates a file in the same directory through this function.
+Result<void> with_lock_on(const std::string& path, const std::function<Result<void>()>& update);
+
+}  // namespace orrery::platform

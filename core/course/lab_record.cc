@@ -8,6 +8,7 @@
 #include "base/text.h"
 #include "course/lab_catalog.h"
 #include "course/lab_record_format.h"
+#include "platform/destination.h"
 #include "platform/files.h"
 #include "platform/user_directories.h"
 #include "script/console/interpreter.h"
@@ -42,6 +43,39 @@ std::string lines_digest(const std::vector<lang::Command>& commands) {
   std::string lines;
   for (const lang::Command& one : commands) lines += lang::to_text(one.body) + "\n";
   return text("{:08x}", lang::low_digest(digest_bytes(lines)));
+}
+
+// Applies what changed from `before` to `now` to the part as it is in the file.
+void merge_part(const PartRecord& before, const PartRecord& now, PartRecord& in_file) {
+  std::vector<Attempt> added = now.attempts;
+  std::vector<Attempt>& all = in_file.attempts;
+  for (const Attempt& old : before.attempts) {
+    if (const auto same = std::ranges::find(added, old); same != added.end()) {
+      added.erase(same);
+      continue;
+    }
+    // The attempt has grown or was dropped. Commands read from the file have other places, so compare their text.
+    const std::string lines = lines_digest(old.commands);
+    const auto stale = std::find_if(all.rbegin(), all.rend(), [&](const Attempt& one) {
+      return one.worlds == old.worlds && lines_digest(one.commands) == lines;
+    });
+    if (stale != all.rend()) all.erase(std::next(stale).base());
+  }
+  all.insert(all.end(), added.begin(), added.end());
+  while (all.size() > kMostAttempts) forget_one(all);
+  in_file.tried += now.tried - before.tried;
+  in_file.hints += now.hints - before.hints;
+}
+
+// What the file holds at this moment. A missing, empty or damaged file holds nothing.
+Result<RecordText> current_record(const std::string& file) {
+  if (!platform::file_exists(file)) return RecordText();
+  const auto bytes = platform::read_file(file);
+  if (!bytes) return fail(bytes.error());
+  if (bytes->empty()) return RecordText();
+  if (auto read = read_record(file, *bytes)) return read;
+  const auto aside = put_aside(file);
+  return aside ? Result<RecordText>(RecordText()) : fail(aside.error());
 }
 
 }  // namespace
@@ -80,12 +114,14 @@ Result<LabRecord> LabRecord::read(std::string file, std::string_view bytes, std:
     auto own = out.others_.extract(name);
     if (!own.empty()) out.parts_ = std::move(own.mapped());
   }
+  out.saved_ = out.parts_;
   return out;
 }
 
 Result<LabRecord> LabRecord::open_own(std::string file, std::string lab, std::string& told) {
   auto out = open(file, lab);
   if (out || out.error().code != Errc::Syntax) return out;
+  if (platform::read_file(file) == std::string()) return LabRecord(std::move(file), std::move(lab));
   const auto aside = put_aside(file);
   if (!aside) return fail(aside.error());
   told = text("{}\nThe file was renamed to {}, and a new record was started.\n", out.error().detail,
@@ -102,6 +138,7 @@ Result<LabRecord> LabRecord::open_usual(const std::string& lab, std::string& tol
   if (!out || file.empty() || !out->parts_.empty() || !platform::file_exists(old_file)) return out;
   auto old = open(old_file);
   if (old) out->parts_ = std::move(old->parts_);
+  out->saved_ = out->parts_;
   return out;
 }
 
@@ -140,29 +177,41 @@ void LabRecord::note_end(const std::string& end) {
   if (!has_lines) return;
   Attempt& last = now->second.attempts.back();
   last.end = end.empty() ? "" : text("{} {}", end, lines_digest(last.commands));
+  is_changed_ = true;
 }
 
-Result<void> LabRecord::save() const {
+Result<void> LabRecord::save() {
   if (!is_changed_) return {};
   const std::string folder = platform::folder_of(file_);
   if (!folder.empty()) {
     const auto made = platform::make_folder(folder);
     if (!made) return made;
   }
-  if (!file_.ends_with(".json"))
-    return platform::write_file(file_, to_script(lab_, student_, parts_));
-  // Keeps the file's other labs, which another terminal may have written in the meantime.
-  const auto bytes =
-      platform::file_exists(file_) ? platform::read_file(file_) : Result<std::string>("{}");
-  if (!bytes) return fail(bytes.error());
-  auto all = read_record(file_, *bytes);
-  if (!all) {
-    if (const auto aside = put_aside(file_); !aside) return fail(aside.error());
-    all = RecordText();
+  const auto merged = platform::with_lock_on(file_, [this] { return merge_into_file(); });
+  if (!merged) return merged;
+  saved_ = parts_;
+  is_changed_ = false;
+  return {};
+}
+
+Result<void> LabRecord::merge_into_file() const {
+  auto all = current_record(file_);
+  if (!all) return fail(all.error());
+  std::erase_if(all->labs, [](const auto& lab) { return lab.second.empty(); });
+  // A script in the first format does not name its lab, and read() has taken it for this one.
+  if (!all->labs.contains(lab_)) all->labs.erase("");
+  PartRecords& in_file = all->labs[lab_];
+  for (const auto& [number, now] : parts_) {
+    const auto [part, is_new] = in_file.try_emplace(number, now);
+    const auto before = saved_.find(number);
+    if (is_new) continue;
+    merge_part(before == saved_.end() ? PartRecord() : before->second, now, part->second);
   }
   if (!student_.empty()) all->student = student_;
-  all->labs[lab_] = parts_;
-  return platform::write_file(file_, to_json(*all));
+  // The script form has room for one lab only. Readers recognize JSON under any name.
+  const bool is_json = file_.ends_with(".json") || all->labs.size() > 1;
+  return platform::write_file(file_,
+                              is_json ? to_json(*all) : to_script(lab_, all->student, in_file));
 }
 
 std::string LabRecord::what_instead() const {

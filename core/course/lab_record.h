@@ -73,8 +73,9 @@ class LabRecord {
   void reach();
   // Records the state that the lines have reached. Empty means that a replay would end elsewhere.
   void note_end(const std::string& end);
-  // Writes all labs and parts, creating folders as needed. Writes nothing if nothing was added.
-  Result<void> save() const;
+  // Merges the changes since the last save into the file, which other terminals may be writing too. Creates folders
+  // as needed. Writes nothing if nothing was added.
+  Result<void> save();
 
   const std::string& file() const { return file_; }
 
@@ -103,10 +104,13 @@ class LabRecord {
  private:
   LabRecord(std::string file, std::string lab) : file_(std::move(file)), lab_(std::move(lab)) {}
 
+  Result<void> merge_into_file() const;
+
   std::string file_;
   std::string lab_;
   std::string student_;
   PartRecords parts_;
+  PartRecords saved_;  // parts_ as of the last read or save
   std::map<std::string, PartRecords> others_;
   std::size_t part_ = 0;
   std::string worlds_;

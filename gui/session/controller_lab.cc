@@ -285,6 +285,7 @@ void Controller::check_task() {
   }
   const TaskState before = std::exchange(*lab_.task, now);
   note_done();
+  if (now.state == TaskState::State::Done && before.state != now.state) keep_record();
   if (before != *lab_.task) notify(Change::Lab);
 }
 

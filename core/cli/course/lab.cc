@@ -13,6 +13,7 @@
 #include "course/lab_progress.h"
 #include "course/lab_record.h"
 #include "course/lab_review.h"
+#include "platform/destination.h"
 #include "platform/files.h"
 #include "platform/interrupt.h"
 #include "platform/terminal.h"
@@ -108,6 +109,7 @@ class Lesson {
     if (!heard.answer) ++skipped_;
     if (!heard.answer) return;
     keep_line(lab::answer_line(*question, *heard.answer));
+    keep_typed();
     course_.answer(*heard.answer);
   }
 
@@ -119,6 +121,11 @@ class Lesson {
     record_.add(line);
   }
 
+  // Piped input can be sent again and may be long, so it is saved only when a task is done or a part ends.
+  void keep_typed() {
+    if (conversation_.reader().is_interactive()) keep();
+  }
+
   // The simulation may already have revealed the answer.
   void tell_answer() {
     const auto& asked = course_.session().interpreter().asked();
@@ -127,7 +134,7 @@ class Lesson {
     open_question_.reset();
   }
 
-  // Saves the record, so that a crash loses at most one part.
+  // Saves the record, and warns once if that fails.
   void keep() {
     const auto kept = record_.file().empty() ? Result<void>() : record_.save();
     if (!kept && !is_warned_) err(kept.error().detail + "\n");
@@ -183,6 +190,7 @@ class Lesson {
         lang::without_passwords(command.body, course_.session().interpreter().world());
     if (!moves_on && body) keep_line(line_of(*body));
     if (!moves_on) note_end(command.body, body ? lang::to_text(*body) : "");
+    keep_typed();
     const std::vector<std::string> over = course_.over_limits();
     for (std::size_t i = over_; i < over.size(); ++i) {
       out("Over the task's limit: " + over[i] +
@@ -194,6 +202,7 @@ class Lesson {
     is_done_ = true;
     was_done_ = true;
     if (!looks_back_) record_.reach();
+    keep();
     tell_answer();
     say(course_.closing_words());
     out("Done: this is what the task asks for");
@@ -282,10 +291,21 @@ std::string grade_command(const LabOptions& options, const lab::LabRecord& recor
   return text("orrery grade {}{}", lang::word_text(options.what), own);
 }
 
+Result<void> check_lab_outputs(const LabOptions& options) {
+  const std::string script = lab::find_script(options.what).value_or("");
+  const auto run = platform::check_destination(options.save, {script, options.record});
+  // With --step the record may be a submission that is only viewed.
+  if (!run || options.record.empty() || options.step > 0) return run;
+  return platform::file_exists(options.record)
+             ? platform::check_destination(options.record, {script})
+             : platform::check_output_folder(platform::folder_of(options.record) + ".");
+}
+
 }  // namespace
 
 int lab(const LabOptions& options) {
   if (options.what.empty()) return list_labs();
+  if (const auto writable = check_lab_outputs(options); !writable) return stopped(writable.error());
   auto record = record_of(options);
   if (!record) return stopped(record.error());
   std::string worlds = record->student();
@@ -299,14 +319,15 @@ int lab(const LabOptions& options) {
     return stopped({Errc::WrongUse,
                     text("{} has the parts 1 to {}", course->title(), course->parts().size())});
   }
+  const platform::DeferredHangup hangup;
   const int status = Lesson(*course, *record, grade_command(options, *record))
                          .run(options.part - 1, options.step, options.attempt);
   const auto kept = record->file().empty() ? Result<void>() : record->save();
   // Failing to open the record is an error only if the user named the file.
-  if (!kept && !options.record.empty()) return stopped(kept.error());
-  if (options.save.empty()) return status;
+  const int after_record = kept || options.record.empty() ? status : stopped(kept.error());
+  if (options.save.empty()) return after_record;
   const auto saved = course->session().save(options.save);
-  return saved ? status : stopped(saved.error());
+  return saved ? after_record : stopped(saved.error());
 }
 
 }  // namespace orrery::cli

@@ -39,6 +39,11 @@ class Checker {
     auto play = course ? Play::open(lab_.scenario()) : fail(course.error());
     if (!play) return stopped(play.error());
     commands_ = commands_of(play->script());
+    if (commands_.empty()) {
+      return stopped({Errc::WrongUse, text("{}: the script has no commands; `orrery lab new NAME` "
+                                           "writes a lab to start from",
+                                           lab_.scenario())});
+    }
     report_.parts = course->parts().size();
     ways_.resize(report_.parts);
     LabRecord key;

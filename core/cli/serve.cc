@@ -1,5 +1,7 @@
 #include "cli/serve.h"
 
+#include <cstdio>
+
 #include "base/text.h"
 #include "cli/print.h"
 #include "cli/repl.h"
@@ -9,7 +11,9 @@
 #include "net/etcd/serving/release_flag.h"
 #include "net/etcd/serving/server_process.h"
 #include "net/server/live_server.h"
+#include "platform/destination.h"
 #include "platform/files.h"
+#include "platform/interrupt.h"
 #include "platform/terminal.h"
 
 namespace orrery::cli {
@@ -41,7 +45,11 @@ Result<net::LiveServerOptions> api_options(const ServeOptions& options) {
   out.config.members = options.members;
   out.config.settings = net::live_settings();
   if (const auto set = etcd::set_release(options.as, out.config); !set) return fail(set.error());
+  if (const auto writable = platform::check_destination(options.record); !writable)
+    return fail(writable.error());
   out.recording = !options.record.empty();
+  if (!platform::is_stream(options.record)) out.record = options.record;
+  out.on_record_lost = [](const Error& error) { (void)stopped(error); };
   out.tls = options.tls;
   if (const auto set = etcd::set_auth_token(options.auth_token, out); !set)
     return fail(set.error());
@@ -64,11 +72,15 @@ Result<net::LiveServerOptions> api_options(const ServeOptions& options) {
   return out;
 }
 
-int save(const net::LiveWorld& live, const std::string& file) {
-  const auto run = live.saved();
+// While it runs, the server appends to `file`, or to a file beside it if an earlier recording has that name. The
+// verified run replaces both.
+int save(net::LiveServer& api_server, const std::string& file) {
+  const auto run = api_server.live().saved();
   if (!run) return stopped(run.error());
   const auto written = platform::write_file(file, lang::to_text(*run), {.is_private = true});
   if (!written) return stopped(written.error());
+  const std::string appended = api_server.record();
+  if (!appended.empty() && appended != file) (void)std::remove(appended.c_str());
   err(text("orrery: {} actions are in {}\n", lang::action_count(*run), file));
   return kHolds;
 }
@@ -107,6 +119,7 @@ int serve_paused(const ServeOptions& options, const net::LiveServerOptions& want
   const auto opened = conversation.open(std::move(*api_server));
   if (!opened) return stopped(opened.error());
   out(net::environment_of(endpoints) + "\n");
+  const platform::DeferredHangup hangup;
   const int status = conversation.converse(
       "The simulation is paused: client requests wait until you run `step` or `settle`. `help` "
       "lists\nthe commands, `quit` ends.\n");
@@ -130,6 +143,7 @@ int serve(const ServeOptions& options) {
   if (!wanted) return stopped(wanted.error());
   etcd::say_instead(options.as);
   if (options.paused) return serve_paused(options, *wanted);
+  etcd::stop_on_hangup();
   etcd::hold_back_signals();
   wanted->grpc.on_full = [] {
     err("orrery: too many clients are connected, so new connections are refused; raise the limit "
@@ -146,9 +160,12 @@ int serve(const ServeOptions& options) {
   for (const std::string& metrics : (*api_server)->metrics_endpoints()) {
     err(text("orrery: http://{}/metrics\n", metrics));
   }
+  if (const std::string file = (*api_server)->record(); !file.empty() && file != options.record) {
+    err(text("orrery: recording to {}, which replaces {} on exit\n", file, options.record));
+  }
   const auto served = serve_and_listen(**api_server, options);
   if (!served) return stopped(served.error());
-  return options.record.empty() ? kHolds : save((*api_server)->live(), options.record);
+  return options.record.empty() ? kHolds : save(**api_server, options.record);
 }
 
 }  // namespace orrery::cli

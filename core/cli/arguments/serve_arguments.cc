@@ -68,7 +68,7 @@ void add_serve(ProgramCommands& all) {
   command->add_option(
       "--data-dir", options.data_dir,
       "Persist the members' files in this directory, with every fsync, and resume from them");
-  command->add_option("--record", options.record, "Save the session to this file on exit");
+  command->add_option("--record", options.record, "Record the session in this file");
   command->footer("example: orrery serve --members 3 --listen-client-port 0,0,0");
 }
 

@@ -206,7 +206,7 @@ Result<EtcdOptions> with_members_found(const EtcdLog& log, const EtcdOptions& op
   const auto say = [&](ZapLevel level, const std::string& words) {
     log.say(level, has_url ? "discovery" : "v3discovery", words, words, "");
   };
-  if (platform::folder_exists(data_dir_of(options) + "/member")) {
+  if (has_wal(options)) {
     say(ZapLevel::Warn,
         "discovery token is ignored since cluster already initialized; valid logs are found");
     return options;

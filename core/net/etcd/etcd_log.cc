@@ -1,5 +1,6 @@
 #include "net/etcd/etcd_log.h"
 
+#include <algorithm>
 #include <array>
 #include <ctime>
 #include <fstream>
@@ -7,6 +8,7 @@
 
 #include "base/text.h"
 #include "platform/print.h"
+#include "script/language/text/ascii.h"
 
 namespace orrery::etcd {
 
@@ -24,9 +26,11 @@ constexpr std::array kLevels{
     LevelRow{"panic", ZapLevel::Panic, 'C'}, LevelRow{"fatal", ZapLevel::Fatal, 'C'},
     LevelRow{"dpanic", ZapLevel::Panic, 'C'}};
 
+// zap ignores letter case, and takes an empty level for "info".
 std::optional<ZapLevel> level_of(std::string_view word) {
+  if (word.empty()) return ZapLevel::Info;
   for (const LevelRow& row : kLevels) {
-    if (row.name == word) return row.level;
+    if (std::ranges::equal(row.name, word, {}, {}, lang::lower_case)) return row.level;
   }
   return std::nullopt;
 }
@@ -54,7 +58,11 @@ void write_to(const std::string& output, const std::string& line) {
 
 }  // namespace
 
-bool is_log_level(std::string_view word) {
+bool is_log_level(std::string_view word, server::Version version) {
+  // 3.4 compares the word itself instead of leaving that to zap.
+  if (version == server::Version::V3_4) {
+    return std::ranges::find(kLevels, word, &LevelRow::name) != kLevels.end();
+  }
   return level_of(word).has_value();
 }
 

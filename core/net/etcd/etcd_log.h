@@ -21,7 +21,7 @@ enum class ZapLevel : std::uint8_t { Debug, Info, Warn, Error, Panic, Fatal };
 
 class EtcdLog {
  public:
-  // requires: is_log_level(options.log_level)
+  // requires: is_log_level(options.log_level, version)
   EtcdLog(const EtcdOptions& options, server::Version version);
 
   // `plain` is the line as before 3.5; `words` and `fields` (JSON, with a comma before each) as from then on.
@@ -47,6 +47,6 @@ class EtcdLog {
   std::string outputs_;
 };
 
-bool is_log_level(std::string_view word);
+bool is_log_level(std::string_view word, server::Version version);
 
 }  // namespace orrery::etcd

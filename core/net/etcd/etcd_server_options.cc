@@ -15,6 +15,7 @@
 #include "net/etcd/serving/release_flag.h"
 #include "net/etcd/serving/server_process.h"
 #include "net/tls/self_signed.h"
+#include "platform/archive/read_data_dir.h"
 #include "platform/files.h"
 
 namespace orrery::etcd {
@@ -285,9 +286,7 @@ Result<net::MemberAddresses> member_addresses(const EtcdOptions& options) {
 
 // A directory that has a member knows its cluster.
 Result<EtcdCluster> newborn_cluster(const EtcdOptions& options) {
-  if (options.members == 1 && platform::folder_exists(data_dir_of(options) + "/member")) {
-    return EtcdCluster();
-  }
+  if (options.members == 1 && has_wal(options)) return EtcdCluster();
   auto named = cluster_of(options);
   if (!named || options.members > 1) return named;
   if (const auto checked = check_newborn(options, *named); !checked) return fail(checked.error());
@@ -309,6 +308,11 @@ net::HttpAccess http_access_of(const EtcdOptions& options) {
 Result<void> check_reach_of(const EtcdOptions& options) {
   const auto addresses = member_addresses(options);
   return addresses ? Result<void>() : fail(addresses.error());
+}
+
+bool has_wal(const EtcdOptions& options) {
+  return platform::is_log_folder(data_dir_of(options) + "/member/wal") ||
+         platform::is_log_folder(options.wal_dir);
 }
 
 Result<net::LiveServerOptions> etcd_server_options(const EtcdOptions& options) {

@@ -11,6 +11,9 @@ namespace orrery::etcd {
 
 // Fails with WrongUse if other hosts could reach the server without the user's explicit consent.
 Result<void> check_reach_of(const EtcdOptions& options);
+// Whether the member has started before. As in etcd, only a WAL counts, because a failed first start leaves
+// member/snap behind.
+bool has_wal(const EtcdOptions& options);
 Result<net::LiveServerOptions> etcd_server_options(const EtcdOptions& options);
 
 }  // namespace orrery::etcd

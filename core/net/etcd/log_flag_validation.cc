@@ -118,7 +118,7 @@ Result<void> check_log(const EtcdOptions& options, Version version) {
   if (is_plain && version != Version::V3_4) {
     return etcd_says("--logger=capnslog is removed in v3.5");
   }
-  if (!is_log_level(options.log_level)) {
+  if (!is_log_level(options.log_level, version)) {
     return etcd_says(text("unrecognized level: {}", quoted(options.log_level)));
   }
   if (is_plain) return check_plain_log(options);

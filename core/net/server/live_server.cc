@@ -120,11 +120,11 @@ Result<void> LiveServer::start(const LiveServerOptions& options) {
   const bool is_durable = std::ranges::any_of(
       options.places, [](const auto& place) { return !place.data_dir.empty(); });
   if (is_durable) dispatcher_.show_syncs(sync_pool_);
-  if (const auto opened = open_record(options); !opened) return opened;
   endpoints_.mailbox().on_put([this] { endpoints_.wake(); });
   auto ready = endpoints_.listen(config, addresses, options.tls, options.grpc);
   if (ready && options.others) ready = listen_to_others(*options.others, config.version);
   if (ready) ready = open_mirrors(options);
+  if (ready) ready = open_record(options);
   if (!ready) return ready;
   tell_addresses(config);
   live_ = std::make_unique<LiveWorld>(config, options.recording);

@@ -51,6 +51,8 @@ Result<LostLog> replace_lost_log(const platform::DiskMirror& mirror, const serve
   const std::string store = text("{}/{}", mirror.folder(), datadir::kDbPath);
   const auto bytes = platform::read_file(store);
   if (!bytes) return fail(bytes.error());
+  // bbolt creates the file before it writes the first pages.
+  if (bytes->empty()) return LostLog{.is_new = true, .told = {}};
   disk::Disk left;
   left.install(datadir::kDbPath, *bytes);
   const datadir::StoreScan found = datadir::directory_scan("", left).store;

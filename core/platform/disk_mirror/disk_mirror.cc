@@ -92,13 +92,16 @@ Result<void> DiskMirror::lead_log_to(const std::string& folder) const {
               text("--wal-dir {}: this member's WAL is already in {}", folder, link));
 }
 
-// An empty WAL directory alone does not count as a member.
+// Empty directories, which a failed first start leaves behind, do not count as a member.
 bool DiskMirror::has_member() const {
   struct stat facts = {};
   const std::string log = folder_ + "/" + std::string(kLogName);
   const bool is_led = ::lstat(log.c_str(), &facts) == 0 && S_ISLNK(facts.st_mode);
   if (is_led && names_in(log).empty()) return false;
-  return folder_exists(folder_ + "/member");
+  const auto holds_state = [](const std::string& name) {
+    return name == "db" || name.ends_with(".snap");
+  };
+  return is_log_folder(log) || std::ranges::any_of(names_in(folder_ + "/member/snap"), holds_state);
 }
 
 bool DiskMirror::lacks_log() const {

@@ -9,11 +9,14 @@ namespace orrery::etcd {
 
 namespace {
 
+bool stops_on_hangup = false;
+
 sigset_t ending_signals() {
   sigset_t out;
   sigemptyset(&out);
   sigaddset(&out, SIGINT);
   sigaddset(&out, SIGTERM);
+  if (stops_on_hangup) sigaddset(&out, SIGHUP);
   return out;
 }
 
@@ -27,6 +30,12 @@ std::uint64_t fresh_seed(std::uint64_t seed) {
   if (seed != 0) return seed;
   std::random_device device;
   return (std::uint64_t{device()} << 31U) | device();
+}
+
+void stop_on_hangup() {
+  struct sigaction now = {};
+  ::sigaction(SIGHUP, nullptr, &now);
+  stops_on_hangup = now.sa_handler != SIG_IGN;
 }
 
 void hold_back_signals() {

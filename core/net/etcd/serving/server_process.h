@@ -14,6 +14,8 @@ namespace orrery::etcd {
 std::uint64_t fresh_seed(std::uint64_t seed);
 // May one listen there without being told that others can reach it?
 bool is_loopback(const std::string& host);
+// Treats SIGHUP like SIGTERM, unless `nohup` has disabled it. Call it before hold_back_signals().
+void stop_on_hangup();
 // Before any thread: SIGINT and SIGTERM are left to run_until_signal.
 void hold_back_signals();
 // Serves until one of the two comes, and tells which. Errors: as LiveServer::run.

@@ -7,6 +7,7 @@
 #include "datadir/snapshot_file.h"
 #include "platform/archive/unpack.h"
 #include "platform/data_dir.h"
+#include "platform/destination.h"
 #include "platform/files.h"
 
 namespace orrery::cli {
@@ -92,6 +93,8 @@ int check_db(const CheckDbOptions& options) {
 }
 
 int snapshot_save(const SnapshotOptions& options) {
+  const auto writable = platform::check_destination(options.to, {db_path(options.file)});
+  if (!writable) return stopped(writable.error());
   const auto blocks = read_db(options.file);
   if (!blocks) return status_of(options.file, blocks.error());
   const auto snapshot = datadir::save_snapshot(*blocks);
@@ -105,12 +108,17 @@ int snapshot_status(const SnapshotOptions& options) {
   if (!bytes) return stopped(bytes.error());
   const auto status = datadir::snapshot_status(*bytes);
   if (!status) return status_of(options.file, status.error());
+  if (!status->has_checksum) {
+    err(text("{}: the file has no SHA-256, so its pages were checked but not its values\n",
+             options.file));
+  }
+  const std::uint64_t keys = status->live_keys.value_or(status->total_keys);
   if (options.json) {
     out(text("{{\"hash\":{},\"revision\":{},\"totalKey\":{},\"totalSize\":{}}}\n", status->hash,
-             status->revision, status->total_keys, status->total_bytes));
+             status->revision, keys, status->total_bytes));
   } else {
-    out(text("hash {:x}, revision {}, {} keys, {} bytes\n", status->hash, status->revision,
-             status->total_keys, status->total_bytes));
+    out(text("hash {:x}, revision {}, {} keys, {} bytes\n", status->hash, status->revision, keys,
+             status->total_bytes));
   }
   return kHolds;
 }
@@ -122,6 +130,8 @@ int snapshot_restore(const SnapshotOptions& options) {
       options.cluster.empty() ? options.name + "=" + options.url : options.cluster;
   const auto cluster = datadir::parse_cluster(words);
   if (!cluster) return stopped(cluster.error());
+  if (const auto writable = platform::check_output_folder(options.to); !writable)
+    return stopped(writable.error());
   const auto bytes = platform::read_unpacked(options.file);
   if (!bytes) return stopped(bytes.error());
   const auto disk = datadir::restore_snapshot(*bytes, {.name = options.name,

@@ -43,6 +43,11 @@ class Walk {
     report(page, text("page {}: {}", page.value(), what), fatal);
   }
 
+  void blame_freelist(PageId page, std::string_view what) {
+    blame(page, what, false);
+    out_.faults.back().endangers_data = true;
+  }
+
   BytesView block(PageId id) const;
   bool read_metas();
   bool check_length();
@@ -276,9 +281,8 @@ void Walk::read_freelist() {
   const std::uint64_t count = is_large ? load<std::uint64_t>(body, 0) : page->count();
   const std::uint64_t begin = is_large ? 1 : 0;
   if (count > body.size() / 8 - begin) {
-    return blame(id,
-                 text("a freelist of {} pages does not fit into its {} bytes", count, body.size()),
-                 false);
+    return blame_freelist(
+        id, text("a freelist of {} pages does not fit into its {} bytes", count, body.size()));
   }
   info(id).count = static_cast<std::uint32_t>(count);
   listed_.assign(high_water(), 0);
@@ -286,16 +290,15 @@ void Walk::read_freelist() {
   for (std::uint64_t i = begin; i < begin + count; ++i) {
     const auto free = load<std::uint64_t>(body, i * 8);
     if (free <= before || free < 2 || free >= high_water()) {
-      blame(id, text("the freelist holds page {} after page {}", free, before), false);
+      blame_freelist(id, text("the freelist holds page {} after page {}", free, before));
       continue;
     }
     before = free;
     listed_[free] = 1;
     if (info(PageId(free)).kind == PageKind::Free) continue;
-    blame(PageId(free),
-          text("the freelist says free, but it is {} of bucket {}",
-               to_text(info(PageId(free)).kind), quoted(info(PageId(free)).bucket)),
-          false);
+    blame_freelist(PageId(free),
+                   text("the freelist says free, but it is {} of bucket {}",
+                        to_text(info(PageId(free)).kind), quoted(info(PageId(free)).bucket)));
   }
 }
 

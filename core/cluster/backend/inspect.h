@@ -38,6 +38,8 @@ struct Fault {
   // True if reading the file would be wrong or unsafe; false if pages are merely leaked.
   bool fatal = true;
   bool torn = false;  // bytes are missing at the end of the file
+  // The freelist is wrong, so a write may overwrite live data, although the file can still be read.
+  bool endangers_data = false;
 
   friend bool operator==(const Fault&, const Fault&) = default;
 };

@@ -1,11 +1,16 @@
 #include "datadir/snapshot_file.h"
 
+#include <set>
+
 #include "backend/backend.h"
+#include "backend/inspect.h"
 #include "base/hashes/crc32c.h"
 #include "base/hashes/sha.h"
 #include "base/text.h"
 #include "datadir/dump.h"
 #include "mvcc/revision.h"
+#include "proto/codec.h"
+#include "proto/mvccpb.h"
 
 namespace orrery::datadir {
 namespace {
@@ -22,6 +27,24 @@ void count_rows(const backend::PageFile& file, const backend::BucketRoot& root, 
     const auto row = mvcc::decode_bucket_key(at.key());
     if (row) status.revision = row->revision.main;
   }
+}
+
+Result<std::uint64_t> count_live_keys(const backend::PageFile& file) {
+  std::set<Bytes> live;
+  for (auto at = backend::TreeCursor::seek(file, backend::Bucket::Key); at.valid(); at.next()) {
+    const auto row = mvcc::decode_bucket_key(at.key());
+    const auto pair = mvccpb::decode<mvccpb::KeyValue>(at.value());
+    if (!row || !pair) {
+      return fail(Errc::Corrupt,
+                  text("record {} of the key bucket cannot be decoded", hex(at.key())));
+    }
+    if (row->tombstone) {
+      live.erase(Bytes(pair->key.view()));
+    } else {
+      live.emplace(pair->key.view());
+    }
+  }
+  return live.size();
 }
 
 }  // namespace
@@ -59,7 +82,17 @@ Result<SnapshotStatus> snapshot_status(BytesView file) {
   if (!db) return fail(db.error());
   const auto found = backend::inspect_readable(blocks_of(*db));
   if (!found) return fail(Errc::Corrupt, found.error().detail);
-  SnapshotStatus out{.total_bytes = found->file.meta.high_water.value() * backend::kPageSize};
+  if (!found->faults.empty()) {
+    return fail(Errc::Corrupt, text("snapshot file integrity check failed. {} errors found. The "
+                                    "first: {}",
+                                    found->faults.size(), found->faults.front().text));
+  }
+  SnapshotStatus out{.total_bytes = found->file.meta.high_water.value() * backend::kPageSize,
+                     .has_checksum = db->size() < file.size()};
+  const auto live = count_live_keys(found->file);
+  if (!live) return fail(live.error());
+  if (backend::find_row(found->file, backend::Bucket::Meta, "storageVersion"))
+    out.live_keys = *live;
   const auto root = backend::root_bucket(found->file.meta);
   for (auto at = backend::TreeCursor::seek(found->file, root, ""); at.valid(); at.next()) {
     if (!at.is_bucket()) continue;

@@ -5,6 +5,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 
 #include "base/blob.h"
 #include "base/containers/sequence.h"
@@ -20,11 +21,14 @@ struct SnapshotStatus {
   std::int64_t revision = 0;      // of the last row
   std::uint64_t total_keys = 0;   // rows of all buckets
   std::uint64_t total_bytes = 0;  // without the SHA-256
+  // The keys that are not deleted, which etcdutl reports from 3.6 on. Set only for a file that 3.6 or later wrote.
+  std::optional<std::uint64_t> live_keys = {};
+  bool has_checksum = false;
 
   friend bool operator==(const SnapshotStatus&, const SnapshotStatus&) = default;
 };
 
-// With or without a SHA-256 at the end; a wrong one is an error.
+// The SHA-256 at the end is optional. Errors: a wrong one, or any inconsistent page, as with bbolt's Tx.Check.
 Result<SnapshotStatus> snapshot_status(BytesView file);
 
 // The file without its SHA-256. Errors: it does not match, or it is missing and `needs_hash`.

@@ -72,6 +72,12 @@ class Finder {
           text("{} won't start.", one.name));
       return suspect(who, "its store is damaged");
     }
+    if (!one.store.danger.empty()) {
+      say(Weight::Unusable, text("{}'s store has a corrupt freelist", one.name),
+          text("The keys are still readable, but the next write may overwrite them ({}).",
+               one.store.danger));
+      suspect(who, "its store has a corrupt freelist");
+    }
     if (!one.log.is_damaged) find_lost_end(who);
   }
 
@@ -304,7 +310,7 @@ class Finder {
           text("{}'s log ends in a half-written record, which etcd truncates at startup", one.name),
           text("The member stopped during a write: {}.", one.log.end));
     }
-    if (one.store.is_readable && one.store.faults > 0) {
+    if (one.store.is_readable && one.store.faults > 0 && one.store.danger.empty()) {
       say(Weight::Harmless, text("{}'s store has {} leaked pages", one.name, one.store.faults),
           text("{}; defragmentation reclaims them.", one.store.fault));
     }

@@ -10,6 +10,7 @@
 #include "base/hashes/crc32c.h"
 #include "base/text.h"
 #include "datadir/bucket_dump.h"
+#include "datadir/dump.h"
 #include "datadir/paths.h"
 #include "mvcc/revision.h"
 #include "proto/codec.h"
@@ -141,6 +142,16 @@ std::vector<NodeId> ids_in(const backend::PageFile& file, backend::Bucket bucket
   return out;
 }
 
+void count_faults(const backend::Inspection& found, StoreScan& out) {
+  out.is_readable = true;
+  for (const backend::Fault& fault : found.faults) {
+    if (out.fault.empty() || (fault.fatal && out.is_readable)) out.fault = fault.text;
+    if (out.danger.empty() && fault.endangers_data) out.danger = fault.text;
+    out.is_readable = out.is_readable && !fault.fatal;
+    ++out.faults;
+  }
+}
+
 StoreScan scan_store(const disk::Disk& disk) {
   StoreScan out;
   if (!disk.exists(kDbPath)) {
@@ -150,12 +161,7 @@ StoreScan scan_store(const disk::Disk& disk) {
   }
   out.bytes = disk.size(kDbPath).value_or(0);
   backend::Inspection found = backend::inspect(db_blocks(disk));
-  out.is_readable = true;
-  for (const backend::Fault& fault : found.faults) {
-    if (out.fault.empty() || (fault.fatal && out.is_readable)) out.fault = fault.text;
-    out.is_readable = out.is_readable && !fault.fatal;
-    ++out.faults;
-  }
+  count_faults(found, out);
   if (!out.is_readable) return out;
   out.file = std::move(found.file);
   out.applied = Index(number_in(out.file, backend::Bucket::Meta, "consistent_index"));
@@ -189,6 +195,12 @@ std::vector<raftpb::Entry> entries_between(const disk::Disk& disk, Index from, I
       if (entry->index >= from && entry->index <= to) out.push_back(std::move(*entry));
     }
   }
+  return out;
+}
+
+StoreScan scan_pages(BytesView db) {
+  StoreScan out;
+  count_faults(backend::inspect(blocks_of(db)), out);
   return out;
 }
 

@@ -53,6 +53,7 @@ struct StoreScan {
   std::uint64_t bytes = 0;      // of the file
   std::uint64_t faults = 0;     // pages that are not as they should be
   std::string fault = {};       // the first of them
+  std::string danger = {};      // the first fault by which a write may overwrite live data
   std::int64_t revision = 1;    // of the last change
   std::int64_t compacted = 0;   // 0 = never
   Index applied = {};           // the consistent index
@@ -88,6 +89,9 @@ Index committed(const DirectoryScan& one);
 
 // The log's entries of these indexes, without those that a later leader has replaced.
 std::vector<raftpb::Entry> entries_between(const disk::Disk& disk, Index from, Index to);
+
+// Checks the pages of a database file. Only `is_readable` and the fields about faults are set.
+StoreScan scan_pages(BytesView db);
 
 DirectoryScan directory_scan(std::string name, const disk::Disk& disk);
 

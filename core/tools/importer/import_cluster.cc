@@ -20,13 +20,15 @@ namespace {
 constexpr std::size_t kMostMembers = 9;
 
 // The store alone: it becomes a cluster of one.
-Result<disk::Disk> disk_of_store(const MemberPlace& place) {
+// Restoring rewrites the freelist and the meta pages, so `original` receives the faults of the file as it was.
+Result<disk::Disk> disk_of_store(const MemberPlace& place, datadir::StoreScan& original) {
   std::string path = place.path;
   for (const char* const inner : {"/member/snap/db", "/snap/db"}) {
     if (!place.is_database && platform::file_exists(place.path + inner)) path = place.path + inner;
   }
   const auto bytes = platform::read_file(path, platform::kMostStored);
   if (!bytes) return fail(bytes.error());
+  original = datadir::scan_pages(datadir::checked_db(*bytes, false).value_or(BytesView()));
   datadir::RestoreOptions options;
   options.name = "n1";
   options.cluster = {{.name = "n1", .url = "http://127.0.0.1:2380"}};
@@ -129,13 +131,19 @@ std::string keys_text(const datadir::KeyTable& keys) {
 
 Result<FoundMember> read_member(const MemberPlace& place,
                                 const ProgressCallback& progress_callback) {
-  auto disk = is_read_whole(place) ? disk_of_store(place)
+  datadir::StoreScan original;
+  auto disk = is_read_whole(place) ? disk_of_store(place, original)
                                    : platform::read_dir(place.path, platform::Kept::InCopies,
                                                         progress_callback, place.log);
   if (!disk) return fail(disk.error());
   FoundMember out{.path = place.shown, .disk = std::move(*disk), .directory_scan = {}};
   out.directory_scan = datadir::directory_scan("", out.disk);
   out.directory_scan.path = place.shown;
+  if (original.faults > 0) {
+    out.directory_scan.store.faults = original.faults;
+    out.directory_scan.store.fault = original.fault;
+    out.directory_scan.store.danger = original.danger;
+  }
   return out;
 }
 

@@ -9,6 +9,7 @@
 #include "cli/script_terminal_io.h"
 #include "cli/trust.h"
 #include "course/lab_catalog.h"
+#include "script/console/runs/run_in_html.h"
 #include "script/console/show/world_terms.h"
 #include "script/language/parser.h"
 
@@ -17,7 +18,7 @@ namespace orrery::cli {
 namespace {
 
 bool is_saved_run(const std::string& what) {
-  return what.ends_with(".orrery") || what.ends_with(".html");
+  return lang::names_saved_run(what);
 }
 
 // For a lab, the console runs only the first `cluster` line.

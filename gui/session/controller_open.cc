@@ -5,6 +5,7 @@
 #include "base/text.h"
 #include "gui/session/controller.h"
 #include "platform/files.h"
+#include "script/console/runs/run_in_html.h"
 #include "script/language/parser.h"
 #include "sim/world_lookups.h"
 #include "tools/importer/find_data_dirs.h"
@@ -267,7 +268,7 @@ Result<void> Controller::open_run(const std::string& file) {
 }
 
 Result<void> Controller::open_one(const std::string& path, Stepping stepping) {
-  const bool is_run = path.ends_with(".orrery") || path.ends_with(".html");
+  const bool is_run = lang::names_saved_run(path);
   if (is_run) return open_run(path);
   const bool is_file = platform::file_exists(path);
   const bool is_folder = platform::folder_exists(path);

@@ -1,5 +1,6 @@
 // Writes CSV that is safe to open in a spreadsheet. Spreadsheets evaluate a cell that starts with = + - or @, even
-// when quoted, so such cells get a leading apostrophe.
+// when quoted, so such cells get a leading apostrophe. A cell with control characters or invalid UTF-8 is written
+// with the escapes of a Go string, such as \x00, so that the file stays text.
 //   from: RFC 4180
 #pragma once
 

@@ -1,7 +1,14 @@
 #include "script/console/runs/run_in_html.h"
 
+#include <algorithm>
 #include <array>
+#include <cstdint>
 #include <utility>
+
+#include "base/strings/split.h"
+#include "base/text.h"
+#include "base/utf8.h"
+#include "script/language/text/ascii.h"
 
 namespace orrery::lang {
 namespace {
@@ -13,6 +20,8 @@ constexpr std::string_view kUsualId = "orrery-run";
 constexpr auto kEntities = std::to_array<std::pair<char, std::string_view>>(
     {{'&', "&amp;"}, {'<', "&lt;"}, {'>', "&gt;"}, {'"', "&quot;"}});
 
+constexpr std::size_t kByteReference = std::string_view("&#xff;").size();
+
 std::string plain_text(std::string_view html) {
   std::string out;
   while (!html.empty()) {
@@ -23,22 +32,50 @@ std::string plain_text(std::string_view html) {
       taken = entity.size();
       letter = plain;
     }
+    if (html.starts_with("&#x") && html.size() >= kByteReference &&
+        html[kByteReference - 1] == ';') {
+      const auto byte = whole_number<std::uint32_t>(html.substr(3, 2), 16);
+      if (byte) taken = kByteReference;
+      if (byte) letter = static_cast<char>(*byte);
+    }
     out += letter;
     html.remove_prefix(taken);
   }
   return out;
 }
 
+std::string in_lower_case(std::string_view words) {
+  std::string out(words);
+  std::ranges::transform(out, out.begin(), lower_case);
+  return out;
+}
+
+// Serializers differ in the order of attributes and in their quotes.
+bool is_run_tag(std::string_view tag) {
+  std::string bare(tag);
+  std::erase_if(bare, [](char c) { return c == '"' || c == '\''; });
+  std::ranges::replace_if(bare, [](char c) { return c == '\n' || c == '\r' || c == '\t'; }, ' ');
+  return (bare + " ").find(text(" id={} ", kUsualId)) != std::string::npos;
+}
+
 }  // namespace
 
 std::string html_text(std::string_view words) {
   std::string out;
-  for (const char letter : words) {
-    std::string_view shown(&letter, 1);
+  while (!words.empty()) {
+    const Rune rune = first_rune(words);
+    // Browsers replace these bytes when they read a page.
+    if (rune.length == 0 || rune.code == 0) {
+      out += text("&#x{:02x};", static_cast<std::uint8_t>(words.front()));
+      words.remove_prefix(1);
+      continue;
+    }
+    std::string_view shown = words.substr(0, rune.length);
     for (const auto& [plain, entity] : kEntities) {
-      if (letter == plain) shown = entity;
+      if (words.front() == plain) shown = entity;
     }
     out += shown;
+    words.remove_prefix(rune.length);
   }
   return out;
 }
@@ -50,10 +87,24 @@ std::string embed_run(std::string_view run, std::string_view id) {
 }
 
 std::string run_within(std::string_view bytes) {
-  const std::size_t begin = bytes.starts_with("<!doctype html>") ? bytes.find(kBegin) : bytes.npos;
-  if (begin == bytes.npos) return std::string(bytes);
-  const std::string_view rest = bytes.substr(begin + kBegin.size());
-  return plain_text(rest.substr(0, rest.find(kEnd)));
+  const std::size_t first = bytes.find_first_not_of(" \t\r\n");
+  if (first == bytes.npos || bytes[first] != '<') return std::string(bytes);
+  const std::string page = in_lower_case(bytes);
+  for (std::size_t at = page.find("<script"); at != page.npos; at = page.find("<script", at)) {
+    const std::size_t tag_end = page.find('>', at);
+    if (tag_end == page.npos) break;
+    const bool is_run = is_run_tag(std::string_view(page).substr(at, tag_end - at));
+    at = std::min(page.find("</script", tag_end), page.size());
+    if (!is_run) continue;
+    const std::size_t begin = std::min(page.find_first_not_of(" \t\r\n", tag_end + 1), at);
+    return plain_text(bytes.substr(begin, at - begin));
+  }
+  return std::string(bytes);
+}
+
+bool names_saved_run(std::string_view file) {
+  const std::string name = in_lower_case(file);
+  return name.ends_with(".orrery") || name.ends_with(".html") || name.ends_with(".htm");
 }
 
 }  // namespace orrery::lang

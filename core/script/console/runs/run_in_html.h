@@ -8,11 +8,13 @@
 
 namespace orrery::lang {
 
-// Escapes text for HTML.
+// Escapes text for HTML. A byte that is not text becomes a character reference, so the page stays valid UTF-8.
 std::string html_text(std::string_view words);
 // Builds the element that holds the run. With a different id, only the page's own scripts use it.
 std::string embed_run(std::string_view run, std::string_view id = "orrery-run");
-// Extracts the run from a page. Input that is not a page is returned unchanged.
+// Extracts the run from a page, also after a browser has saved it again. Other input is returned unchanged.
 std::string run_within(std::string_view bytes);
+// Whether the name is that of a saved run or a page: *.orrery, *.html or *.htm, in any letter case.
+bool names_saved_run(std::string_view file);
 
 }  // namespace orrery::lang

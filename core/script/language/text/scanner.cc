@@ -9,6 +9,7 @@
 #include "base/strings/split.h"
 #include "base/text.h"
 #include "base/utf8.h"
+#include "script/language/text/encoding.h"
 
 namespace orrery::lang {
 
@@ -136,7 +137,7 @@ Result<std::vector<Word>> all_words(const SourceLine& line) {
 
 std::string word_text(std::string_view raw) {
   constexpr std::array<std::string_view, 6> kDividers{"if", "then", "else", "and", "output", "&"};
-  bool plain = !raw.empty() && raw.front() != '-' && raw.front() != '#';
+  bool plain = !raw.empty() && raw.front() != '-' && raw.front() != '#' && !foreign_byte(raw);
   for (const char c : raw) {
     const bool special = c == ' ' || c == '"' || c == '\'' || c == '\\' || c == ';' || c == '\x7f';
     plain = plain && !special && static_cast<unsigned char>(c) > ' ';

@@ -9,6 +9,7 @@
 #include "course/file_session.h"
 #include "platform/archive/unpack.h"
 #include "platform/files.h"
+#include "script/console/runs/run_in_html.h"
 #include "script/language/text/encoding.h"
 #include "sim/narration/key_and_entry_format.h"
 #include "tools/linearizability/checker.h"
@@ -20,8 +21,6 @@ namespace {
 using checks::HistoryVerdict;
 using checks::KeyVerdict;
 using checks::Order;
-
-constexpr int kNotKnown = 3;
 
 using Clock = std::chrono::steady_clock;
 
@@ -88,7 +87,8 @@ std::string json_of(const std::string& file, const HistoryVerdict& verdict) {
 
 // Accepts a recorded run, or a history written by another tool.
 Result<checks::History> history_in(const std::string& file, const std::string& bytes) {
-  if (!lang::utf8_text(bytes.substr(0, 64)).starts_with("orrery ")) {
+  if (!lang::names_saved_run(file) &&
+      !lang::utf8_text(bytes.substr(0, 64)).starts_with("orrery ")) {
     return checks::read_history(file, lang::utf8_text(bytes));
   }
   const auto run = lab::read_and_replay(file);
@@ -109,6 +109,16 @@ int check_history(const CheckHistoryOptions& options) {
     if (!bytes) return stopped(bytes.error());
     const auto history = history_in(file, *bytes);
     if (!history) return stopped(history.error());
+    if (!history->ignored_fields.empty()) {
+      err(text("{}: the verdict does not take these fields into account: {}\n", file,
+               quoted(joined(history->ignored_fields, ", "))));
+    }
+    if (!checks::has_response(*history)) {
+      out(options.json ? json_of(file, {.order = Order::NotKnown})
+                       : text("{}: nothing was checked: no client operation completed\n", file));
+      if (status == kHolds) status = kInconclusive;
+      continue;
+    }
     Clock::time_point deadline = Clock::now() + std::chrono::seconds(std::min<std::uint64_t>(
                                                     options.seconds, 1'000'000'000));
     const std::uint64_t megabytes = std::min<std::uint64_t>(options.megabytes, 1'000'000);
@@ -116,7 +126,7 @@ int check_history(const CheckHistoryOptions& options) {
         *history, {.bytes = megabytes * 1'000'000, .go_on = is_before, .whose = &deadline});
     out(options.json ? json_of(file, verdict) : text("{}: {}", file, words_of(verdict, options)));
     if (verdict.order == Order::None) status = kDoesNotHold;
-    if (verdict.order == Order::NotKnown && status == kHolds) status = kNotKnown;
+    if (verdict.order == Order::NotKnown && status == kHolds) status = kInconclusive;
   }
   return status;
 }

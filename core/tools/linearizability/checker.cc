@@ -124,6 +124,7 @@ class KeyJudge {
     if (read.value == initial_) return true;
     return std::ranges::any_of(operations_, [&](const Operation& one) {
       if (one.invoked > read.returned || one.kind == Operation::Kind::Read) return false;
+      if (one.if_version && !one.swapped) return false;
       // Of a text that grew it is enough that it ends so.
       if (one.kind == Operation::Kind::Append)
         return read.value && read.value->ends_with(one.value.value_or(""));

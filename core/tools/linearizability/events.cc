@@ -7,26 +7,18 @@
 #include "base/strings/excerpt.h"
 #include "base/strings/split.h"
 #include "base/text.h"
+#include "tools/linearizability/porcupine.h"
 
 namespace orrery::checks {
 namespace {
 
 constexpr std::string_view kBlanks = " \t\r";
 
-std::string in_small_letters(std::string_view word) {
-  std::string out(word);
-  for (char& c : out) {
-    if (c >= 'A' && c <= 'Z') c = static_cast<char>(c - 'A' + 'a');
-    if (c == '_') c = '-';
-  }
-  return out;
-}
-
 std::optional<ClientEvent::Type> type_of(std::string_view word) {
   constexpr std::array<std::string_view, 4> kTypes{"invoke", "ok", "fail", "info"};
   word.remove_prefix(std::min(word.find_first_not_of(" :"), word.size()));
   word = word.substr(0, word.find_last_not_of(' ') + 1);
-  const std::string small = in_small_letters(word);
+  const std::string small = normalized_name(word);
   const auto found = std::ranges::find(kTypes, small);
   if (found == kTypes.end()) return std::nullopt;
   return static_cast<ClientEvent::Type>(found - kTypes.begin());
@@ -62,7 +54,7 @@ Result<std::optional<ClientEvent>> event_of_line(std::string_view line) {
     if (rest.peek() != ':') continue;
     const auto what = rest.read();
     if (!what) return fail(what.error());
-    ClientEvent out{.type = *type, .process = *process, .what = in_small_letters(what->text)};
+    ClientEvent out{.type = *type, .process = *process, .what = normalized_name(what->text)};
     if (rest.peek() == '\0') return out;
     auto value = rest.read();
     if (!value) return fail(value.error().code, "its value can't be read");
@@ -99,7 +91,7 @@ Result<std::optional<ClientEvent>> event_of_map(const Edn& map) {
                                     type->text.substr(0, kExcerpt)));
   }
   out.type = *known;
-  out.what = what == nullptr || what->kind == Edn::Kind::Nil ? "txn" : in_small_letters(what->text);
+  out.what = what == nullptr || what->kind == Edn::Kind::Nil ? "txn" : normalized_name(what->text);
   if (out.what.starts_with(':')) out.what.erase(0, 1);
   if (value != nullptr) out.value = *value;
   if (const Edn* const key = map.find("key")) out.key = to_text(*key);
@@ -117,57 +109,47 @@ Edn map_of_list(Edn list) {
   return out;
 }
 
-// What porcupine's own model of keys and values numbers: 0 get, 1 put, 2 append.
-std::string name_of_op(const Edn& op) {
-  constexpr std::array kNames{"get", "put", "append"};
-  const auto number = op.text.starts_with('-') ? std::nullopt : whole_number<std::int64_t>(op.text);
-  const bool is_known = number && *number < std::ssize(kNames);
-  return is_known ? kNames[static_cast<std::size_t>(*number)] : in_small_letters(op.text);
-}
-
-struct TimedEvent {
-  std::int64_t time = 0;
-  ClientEvent event = {};
-};
-
-std::int64_t number_at(const Edn& map, std::string_view key, std::int64_t otherwise) {
-  const Edn* const found = map.find(key);
-  return found == nullptr ? otherwise : whole_number<std::int64_t>(found->text).value_or(otherwise);
-}
-
-// An operation's call and its return.
-Result<void> append_timed(std::vector<TimedEvent>& all, const Edn& operation) {
-  constexpr std::int64_t kNever = -1;
-  const Edn* const input = operation.find("input");
-  const Edn* const op = input == nullptr ? nullptr : input->find("op");
-  const std::int64_t call = number_at(operation, "call", kNever);
-  const std::int64_t end = number_at(operation, "return", kNever);
-  if (op == nullptr || call == kNever) {
-    return fail(Errc::Corrupt,
-                "a Porcupine operation can be checked if its Input has an Op (get, put, append or "
-                "0, 1, 2), a Key and a Value, and its Output a Value");
-  }
-  ClientEvent event{.process = number_at(operation, "clientid", 0), .what = name_of_op(*op)};
-  if (const Edn* const key = input->find("key")) event.key = to_text(*key);
-  if (const Edn* const value = input->find("value")) event.value = *value;
-  all.push_back({.time = call, .event = event});
-  if (end == kNever) return {};
-  const Edn* const output = operation.find("output");
-  const Edn* const told = output == nullptr ? nullptr : output->find("value");
-  event.type = ClientEvent::Type::Ok;
-  event.value = told == nullptr ? Edn() : *told;
-  all.push_back({.time = end, .event = std::move(event)});
-  return {};
-}
-
 }  // namespace
+
+std::string normalized_name(std::string_view word) {
+  std::string out(word);
+  for (char& c : out) {
+    if (c >= 'A' && c <= 'Z') c = static_cast<char>(c - 'A' + 'a');
+    if (c == '_') c = '-';
+  }
+  return out;
+}
+
+// Jepsen tests attach whatever they like to an event, so an unknown field cannot be an error as it is for Porcupine.
+void EventReader::note_ignored_fields(const Edn& map) {
+  constexpr std::array<std::string_view, 10> kKnown{
+      "process", "type", "f", "value", "key", "time", "index", "error", "exception", "node"};
+  constexpr std::size_t kMostNamed = 10;
+  for (std::size_t i = 0; i < map.items.size() && ignored_fields_.size() < kMostNamed; i += 2) {
+    const std::string name = normalized_name(map.items[i].text);
+    if (std::ranges::find(kKnown, name) == kKnown.end()) ignored_fields_.insert(name);
+  }
+}
+
+// Skips the bracket that opens or closes a list of events, if one comes next.
+bool EventReader::take_list_bracket() {
+  const char next = reader_.peek();
+  const bool is_in_list = list_end_ != '\0';
+  if (is_in_list ? next != list_end_ : !reader_.begins_list_of_maps()) return false;
+  list_end_ = is_in_list ? '\0' : next == '[' ? ']' : ')';
+  reader_.take();
+  return true;
+}
 
 // {"ClientId":0,"Input":{"Op":1,"Key":"a","Value":"x"},"Call":10,"Output":{"Value":""},"Return":20}, and all behind it.
 Result<void> EventReader::take_timed(Edn one) {
   std::vector<TimedEvent> all;
   while (true) {
-    const auto taken = append_timed(all, one);
+    const auto taken = append_porcupine_events(all, one);
     if (!taken) return taken;
+    // A file may have one list for each client, and their times interleave.
+    while (take_list_bracket()) {
+    }
     if (reader_.peek() != '{') break;
     auto read = reader_.read();
     if (!read) return fail(read.error());
@@ -197,25 +179,21 @@ Result<std::optional<ClientEvent>> EventReader::next() {
 
 // Nothing = what stood there was no event.
 Result<std::optional<ClientEvent>> EventReader::read_next() {
+  if (take_list_bracket()) return std::nullopt;
   const char next = reader_.peek();
   const bool is_in_list = list_end_ != '\0';
-  const bool ends_list = is_in_list && next == list_end_;
-  if (ends_list || (!is_in_list && reader_.begins_list_of_maps())) {
-    list_end_ = ends_list ? '\0' : next == '[' ? ']' : ')';
-    reader_.take();
-    return std::nullopt;
-  }
   const std::size_t line = reader_.line();
   Result<std::optional<ClientEvent>> out = std::nullopt;
   if (is_in_list || next == '{' || next == '#' || reader_.begins_numbered_list()) {
     auto form = reader_.read();
     if (!form) return fail(form.error());
     if (form->kind == Edn::Kind::List) form = map_of_list(std::move(*form));
-    if (form->find("call") != nullptr && form->find("input") != nullptr) {
+    if (is_porcupine_operation(*form)) {
       const auto taken = take_timed(std::move(*form));
       return taken ? out : Result<std::optional<ClientEvent>>(fail(taken.error()));
     }
     out = event_of_map(*form);
+    if (out && *out) note_ignored_fields(*form);
   } else {
     out = event_of_line(reader_.rest_of_line());
   }

@@ -7,6 +7,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -24,8 +25,16 @@ struct ClientEvent {
   std::optional<std::string> key = {};  // where the event names it beside the value
   Edn value = {};
   std::size_t line = 0;      // of the file, from 1; 0 = its place is its time
-  bool saw_another = false;  // a swap that failed since another value was there
+  bool saw_another = false;  // a conditional write that failed because its condition did not hold
+  // Pairs a completion with its invocation where the operations of one process may overlap. 0 = by process.
+  std::size_t operation = 0;
+  // In an invocation, the version that the key must have. In a completion, its version afterward.
+  std::optional<std::int64_t> version = {};
+  bool is_over = false;  // Info: the outcome is unknown, but it was decided before this event
 };
+
+// In lower case and with hyphens for underscores, so that EDN and JSON names compare equal.
+std::string normalized_name(std::string_view word);
 
 class EventReader {
  public:
@@ -34,15 +43,20 @@ class EventReader {
   // Nothing = the file is over. Errors: "column N: ..." of line().
   Result<std::optional<ClientEvent>> next();
   std::size_t line() { return odd_line_ == 0 ? reader_.line() : odd_line_; }
+  // The fields of Jepsen events that were read so far and have no known meaning.
+  const std::set<std::string>& ignored_fields() const { return ignored_fields_; }
 
  private:
   Result<std::optional<ClientEvent>> read_next();
   Result<void> take_timed(Edn one);
+  bool take_list_bracket();
+  void note_ignored_fields(const Edn& map);
 
   EdnReader reader_;
   std::size_t odd_line_ = 0;        // on which what can be read, but means nothing, begins
   char list_end_ = '\0';            // of the list that holds the events; '\0' = they stand alone
   std::vector<ClientEvent> timed_;  // the next one last
+  std::set<std::string> ignored_fields_;
 };
 
 }  // namespace orrery::checks

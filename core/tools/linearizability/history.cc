@@ -27,13 +27,20 @@ std::optional<std::string> initial_of(const HistoryShape& shape) {
   return shape.begins_with_texts ? std::optional<std::string>("") : std::nullopt;
 }
 
+// What an invocation has in common with its completion.
+using Pairing = std::pair<std::int64_t, std::size_t>;
+
+Pairing pairing_of(const ClientEvent& event) {
+  return {event.process, event.operation};
+}
+
 class Reader {
  public:
   explicit Reader(const HistoryShape& shape) : shape_(shape) {}
 
   Result<void> take(const ClientEvent& event, std::size_t moment) {
     if (event.type == ClientEvent::Type::Invoke) return begin(event, moment);
-    const auto open = open_.find(event.process);
+    const auto open = open_.find(pairing_of(event));
     if (open == open_.end()) {
       // An :info event without an invocation comes from the fault injector (Jepsen's nemesis).
       if (event.type == ClientEvent::Type::Info) return {};
@@ -44,6 +51,10 @@ class Reader {
     open_.erase(open);
     if (event.type == ClientEvent::Type::Ok) return answer(all_[at], event, moment);
     if (event.type == ClientEvent::Type::Fail) refuse(all_[at], event, moment);
+    if (event.is_over) {
+      all_[at].returned = moment;
+      all_[at].is_outcome_known = false;
+    }
     return {};
   }
 
@@ -117,7 +128,7 @@ class Reader {
   }
 
   Result<void> begin(const ClientEvent& event, std::size_t moment) {
-    if (open_.contains(event.process)) {
+    if (open_.contains(pairing_of(event))) {
       return fail(
           Errc::Corrupt,
           text("process {} invokes an operation while its previous one is pending", event.process));
@@ -138,7 +149,8 @@ class Reader {
                                       "append, delete, acquire, release or txn",
                                       excerpt(event.what)));
     }
-    open_.emplace(event.process, all_.size());
+    one.if_version = event.version;
+    open_.emplace(pairing_of(event), all_.size());
     all_.push_back(std::move(one));
     return {};
   }
@@ -152,14 +164,15 @@ class Reader {
       return {};
     }
     const Parts parts = parts_of(event, shape_);
-    one.version = parts.version;
+    one.version = event.version ? event.version : parts.version;
     if (one.kind == Kind::Read) one.value = value_of(parts.value);
     return {};
   }
 
   // A failed operation had no effect, whatever the reason.
   static void refuse(Operation& one, const ClientEvent& event, std::size_t moment) {
-    if (event.saw_another && one.kind == Kind::Swap) {
+    if (event.saw_another && (one.kind == Kind::Swap || one.if_version)) {
+      one.version = event.version;
       one.returned = moment;
       one.swapped = false;
     } else {
@@ -168,8 +181,8 @@ class Reader {
   }
 
   HistoryShape shape_;
-  std::vector<Operation> all_;                // invoked at 0: it has not happened
-  std::map<std::int64_t, std::size_t> open_;  // by process, which of all_
+  std::vector<Operation> all_;           // invoked at 0: it has not happened
+  std::map<Pairing, std::size_t> open_;  // the pending operations, as indexes into all_
 };
 
 tl::unexpected<Error> fail_in(std::string_view file, std::size_t line, const Error& error) {
@@ -233,7 +246,9 @@ Result<History> read_history(std::string_view file, std::string_view bytes) {
     const auto taken = reader.take(**event, overview->is_by_line ? line : moment);
     if (!taken) return fail_in(file, line, taken.error());
   }
-  return reader.finish(overview->is_by_line);
+  History out = reader.finish(overview->is_by_line);
+  out.ignored_fields.assign(events.ignored_fields().begin(), events.ignored_fields().end());
+  return out;
 }
 
 namespace {
@@ -254,13 +269,20 @@ std::string list_text(std::string_view items) {
 
 }  // namespace
 
+bool has_response(const History& history) {
+  return std::ranges::any_of(history.operations,
+                             [](const Operation& one) { return one.returned != 0; });
+}
+
 std::string what_text(const Operation& one) {
   const auto at = [&](const char* word) {
     return one.key.empty() ? std::string() : text(" {} key {}", word, excerpt(one.key));
   };
   switch (one.kind) {
     case Kind::Read: return text("reads {}{}", value_text(one.value), at("from"));
-    case Kind::Write: return text("writes {}{}", value_text(one.value), at("to"));
+    case Kind::Write:
+      return text("{} {}{}{}", one.swapped ? "writes" : "fails to write", value_text(one.value),
+                  at("to"), one.if_version ? text(" at version {}", *one.if_version) : "");
     case Kind::Append: return text("appends {}{}", value_text(one.value), at("to"));
     case Kind::Swap: break;
     case Kind::Transaction: {

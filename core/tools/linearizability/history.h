@@ -32,24 +32,31 @@ struct Operation {
   // What was read (none = there was no value), or is to be there. A list is kItem, and each item with one behind it.
   std::optional<std::string> value = {};
   std::optional<std::string> expected = {};  // Swap: what must be there
-  bool swapped = true;                       // Swap: the answer
+  bool swapped = true;                       // Swap or conditional Write: the answer
   // The key's version after this operation, if the history reports it.
   std::optional<std::int64_t> version = {};
   std::vector<Operation> steps = {};  // Transaction: their kind, key and value
   Moments moments = Moments::Lines;
+  // Write: it takes effect only if the key has this version, which is the number of writes to it.
+  std::optional<std::int64_t> if_version = {};
+  bool is_outcome_known = true;  // false = it returned without saying whether its condition held
 
   friend bool operator==(const Operation&, const Operation&) = default;
 };
 
 struct History {
-  std::vector<Operation> operations = {};   // by invocation
-  std::optional<std::string> initial = {};  // what every key begins with
+  std::vector<Operation> operations = {};        // by invocation
+  std::optional<std::string> initial = {};       // what every key begins with
+  std::vector<std::string> ignored_fields = {};  // in the file's events, with no known meaning
 
   friend bool operator==(const History&, const History&) = default;
 };
 
 // Whatever EventReader reads. Errors: the first event that can't be judged, "file:line: ...".
 Result<History> read_history(std::string_view file, std::string_view bytes);
+
+// Whether any operation completed. Otherwise every order fits, and a verdict would say nothing about the store.
+bool has_response(const History& history);
 
 // "4", "nil", "[1 2]", or in quotes; of a long one the end.
 std::string value_text(const std::optional<std::string>& value);

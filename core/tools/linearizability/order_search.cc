@@ -38,7 +38,7 @@ OrderSearch::OrderSearch(const std::vector<Operation>& operations, const HeldVal
       return_of_(operations.size()),
       done_(operations.size()),
       counts_changes_(std::ranges::any_of(
-          operations, [](const Operation& one) { return one.version.has_value(); })) {
+          operations, [](const Operation& one) { return one.version || one.if_version; })) {
   list_events(until);
   number_keys(initial);
   find_twins();
@@ -85,14 +85,14 @@ void OrderSearch::number_keys(const HeldValue& initial) {
 
 void OrderSearch::find_twins() {
   using Words = std::optional<std::string_view>;
-  using Question = std::tuple<Kind, std::string_view, Words, Words>;
+  using Question = std::tuple<Kind, std::string_view, Words, Words, std::optional<std::int64_t>>;
   std::map<Question, std::size_t> open;  // the last that asks for it
   for (std::size_t i = 0; i < operations_.size(); ++i) {
     twin_of_.push_back(i);
     const Operation& one = operations_[i];
     if (return_of_[i] != 0 || one.kind == Kind::Transaction) continue;
     const auto [at, is_first] =
-        open.emplace(Question(one.kind, one.key, one.value, one.expected), i);
+        open.emplace(Question(one.kind, one.key, one.value, one.expected, one.if_version), i);
     if (!is_first) twin_of_[i] = std::exchange(at->second, i);
   }
 }
@@ -103,12 +103,13 @@ bool OrderSearch::waits_for_twin(std::size_t operation) const {
 }
 
 bool OrderSearch::is_known(std::size_t operation) const {
-  return return_of_[operation] != 0 && (readings_.empty() || readings_[operation].is_answer_known);
+  return return_of_[operation] != 0 && operations_[operation].is_outcome_known &&
+         (readings_.empty() || readings_[operation].is_answer_known);
 }
 
 bool OrderSearch::only_looks(std::size_t operation) const {
   const Operation& one = operations_[operation];
-  if (one.kind == Kind::Swap) return !one.swapped && is_known(operation);
+  if (one.kind == Kind::Swap || one.if_version) return !one.swapped && is_known(operation);
   const auto is_read = [](const Operation& step) { return step.kind == Kind::Read; };
   return one.kind == Kind::Transaction ? std::ranges::all_of(one.steps, is_read) : is_read(one);
 }
@@ -125,11 +126,13 @@ std::optional<std::size_t> OrderSearch::effect(const Operation& step, std::size_
   const std::int64_t next = counts_changes_ ? values_.version_of(value) + 1 : 0;
   std::size_t out = value;
   switch (step.kind) {
-    case Kind::Write: out = values_.of(step.value, next); break;
     // requires: what is appended is there; the values keep no text of their own
     case Kind::Append: out = values_.with(value, *step.value, next); break;
+    case Kind::Write:
     case Kind::Swap: {
-      const bool fits = values_.is(value, step.expected);
+      const bool fits = step.kind == Kind::Swap
+                            ? values_.is(value, step.expected)
+                            : !step.if_version || *step.if_version == values_.version_of(value);
       if (is_known && fits != step.swapped) return std::nullopt;
       if (fits) out = values_.of(step.value, next);
       break;

@@ -29,7 +29,9 @@ Words words_on(const Operation& one) {
   const std::string key = one.key.empty() ? std::string() : one.key + ": ";
   switch (one.kind) {
     case Operation::Kind::Read: return {key + text("read {}", value), "r " + value};
-    case Operation::Kind::Write: return {key + text("write {}", value), "w " + value};
+    case Operation::Kind::Write:
+      if (!one.swapped) return {key + text("write {} refused", value), "\u2260 " + value};
+      return {key + text("write {}", value), "w " + value};
     case Operation::Kind::Append: return {key + text("append {}", value), "+ " + value};
     case Operation::Kind::Transaction: return {checks::what_text(one), "\u2026"};
     case Operation::Kind::Swap: break;

@@ -62,7 +62,8 @@ Result<void> run_shell(const std::string& command, const std::string& endpoints,
   out.has_ended = read_to_end(output.from, out.printed);
   output.from.close();
   if (!out.has_ended) ::kill(-process, SIGKILL);
-  ::waitpid(process, nullptr, 0);
+  const int status = platform::status_of(process);
+  out.exit_status = WIFEXITED(status) ? WEXITSTATUS(status) : 128 + WTERMSIG(status);
   return {};
 }
 

@@ -20,6 +20,7 @@ struct TriedClient {
       {};                   // keys and values, in the store's order
   lang::SavedRun run = {};  // of the cluster
   bool has_ended = true;    // false = killed after kMostSeconds
+  int exit_status = 0;      // as a shell reports it: 128 + N for signal N
 };
 
 inline constexpr int kMostSeconds = 60;  // for one run of the program

@@ -16,6 +16,7 @@
 #include "cli/fuzz/merge_fuzz_reports.h"
 #include "cli/print.h"
 #include "course/program_gate.h"
+#include "platform/destination.h"
 #include "platform/interrupt.h"
 #include "platform/terminal.h"
 #include "platform/worker_pool.h"
@@ -110,7 +111,10 @@ class Fuzz {
     if (shows_) err("\r");
     if (!trouble_.empty()) return stopped({Errc::Io, trouble_});
     sum_up();
-    return times_.empty() && lost_ == 0 ? kHolds : kDoesNotHold;
+    if (!times_.empty() || lost_ > 0) return kDoesNotHold;
+    if (!platform::Interrupt::came()) return kHolds;
+    err(text("Interrupted before all {} seeds were checked.\n", seeds_.size()));
+    return kInconclusive;
   }
 
  private:
@@ -203,7 +207,8 @@ int merge(const FuzzCommand& command) {
                 "\n"
           : text("{} seeds, {} violations, {} steps, {:.1f} s of work\n", merged->seeds,
                  merged->violations.size(), merged->steps, merged->seconds));
-  return merged->violations.empty() ? kHolds : kDoesNotHold;
+  if (!merged->violations.empty()) return kDoesNotHold;
+  return merged->remarks.empty() ? kHolds : kInconclusive;
 }
 
 // Validates and interprets the command's options.
@@ -245,6 +250,8 @@ Result<void> read_words(FuzzCommand& command) {
 int fuzz_seeds(const FuzzCommand& asked) {
   FuzzCommand command = asked;
   if (!command.merge.empty()) return merge(command);
+  if (const auto writable = platform::check_output_folder(command.save); !writable)
+    return stopped(writable.error());
   if (!command.client.empty()) return fuzz_with_client(command);
   const programs::NodeProcessPool node_pool;
   command.options.invariants.programs = node_pool.programs();

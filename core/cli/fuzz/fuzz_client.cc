@@ -8,6 +8,7 @@
 #include "cli/fuzz/external_client_run.h"
 #include "cli/print.h"
 #include "net/etcd/serving/release_flag.h"
+#include "platform/destination.h"
 #include "platform/files.h"
 #include "platform/interrupt.h"
 #include "platform/user_directories.h"
@@ -21,34 +22,52 @@ constexpr std::size_t kMostMoments = 12;
 constexpr std::size_t kMostValue = 40;  // longer values make unreadable conditions
 constexpr std::uint64_t kMostTries = 20'000'000;
 
+struct ClientFault {
+  std::uint32_t member = 0;
+  std::string_view line;
+  // The trigger is this member's own state instead of the leader's. A crash at that moment falls between applying a
+  // write and responding, which is when a client cannot know whether to retry.
+  bool watches_member = false;
+};
+
 // Ordered by how often they break programs. A partitioned member's leases expire without its clients being told.
-constexpr std::array<std::string_view, 5> kFaults{"partition n1 for 6s", "partition n2 for 6s",
-                                                  "crash n1 for 4s", "partition n3 for 6s",
-                                                  "partition n1 for 15s"};
+constexpr std::array kFaults{
+    ClientFault{1, "crash n1 for 4s", true}, ClientFault{1, "partition n1 for 6s"},
+    ClientFault{2, "partition n2 for 6s"},   ClientFault{1, "crash n1 for 4s"},
+    ClientFault{3, "partition n3 for 6s"},   ClientFault{2, "crash n2 for 4s", true},
+    ClientFault{3, "crash n3 for 4s", true}, ClientFault{1, "partition n1 for 15s"}};
 
 bool is_easily_read(const std::string& words) {
   return !words.empty() && words.size() <= kMostValue && std::ranges::all_of(words, [](char c) {
-    return c > ' ' && c < 127 && c != '"' && c != '\\';
+    return c >= ' ' && c < 127 && c != '"' && c != '\\';
   });
+}
+
+// Conditions that become true at the program's writes, on the given member or, for 0, on the leader.
+std::vector<std::string> moments_of(const TriedClient& first, std::uint32_t member) {
+  const std::string whose = member == 0 ? "" : text("n{}.", member);
+  std::vector<std::string> out;
+  for (const auto& [key, value] : first.puts) {
+    if (!is_easily_read(key) || !is_easily_read(value) || out.size() == kMostMoments) continue;
+    std::string moment = text(R"({}value("{}") == "{}")", whose, key, value);
+    if (std::ranges::find(out, moment) == out.end()) out.push_back(std::move(moment));
+  }
+  if (!out.empty()) return out;
+  // Long or binary values cannot be triggers, but the number of writes can.
+  for (std::size_t i = 1; i <= std::min(first.puts.size(), kMostMoments); ++i) {
+    out.push_back(text("rev(n{}) >= {}", std::max(member, 1U), i + 1));
+  }
+  return out;
 }
 
 // Pairs each state that the store reaches with each fault, ordered by fault because the first ones are the likeliest.
 std::vector<std::string> lines_to_try(const TriedClient& first, std::uint32_t members) {
-  std::vector<std::string> moments;
-  for (const auto& [key, value] : first.puts) {
-    if (!is_easily_read(key) || !is_easily_read(value) || moments.size() == kMostMoments) continue;
-    std::string moment = text(R"(value("{}") == "{}")", key, value);
-    if (std::ranges::find(moments, moment) == moments.end()) moments.push_back(std::move(moment));
-  }
-  // Values that change on every run cannot be triggers, but the number of writes can.
-  for (std::size_t i = 1; moments.empty() && i <= std::min(first.puts.size(), kMostMoments); ++i) {
-    moments.push_back(text("rev(n1) >= {}", i + 1));
-  }
   std::vector<std::string> out;
-  for (const std::string_view fault : kFaults) {
-    const bool is_there = fault[fault.find(" n") + 2] - '0' <= static_cast<int>(members);
-    for (const std::string& moment : moments) {
-      if (is_there) out.push_back(text("when {} {}", moment, fault));
+  for (const ClientFault& fault : kFaults) {
+    if (fault.member > members) continue;
+    for (const std::string& moment : moments_of(first, fault.watches_member ? fault.member : 0)) {
+      std::string line = text("when {} {}", moment, fault.line);
+      if (std::ranges::find(out, line) == out.end()) out.push_back(std::move(line));
     }
   }
   return out;
@@ -64,7 +83,7 @@ struct Judged {
 Result<Judged> judge_printed(const std::string& printed) {
   const auto history = checks::read_history("the program's output", printed);
   if (!history) return fail(history.error());
-  if (history->operations.empty()) {
+  if (!checks::has_response(*history)) {
     return fail(Errc::WrongUse,
                 "the program printed no history: expected one line per invocation and per "
                 "response, such as {\"process\": 1, \"type\": \"invoke\", \"f\": \"read\"}");
@@ -135,6 +154,50 @@ Result<void> keep(const FuzzCommand& command, const std::string& line, const Tri
   return {};
 }
 
+// Why a run whose history shows no violation is still no evidence that the program is correct. Empty if it is.
+std::string why_unchecked(const TriedClient& tried, const Result<Judged>& judged) {
+  if (platform::Interrupt::came()) return "it was interrupted";
+  if (!tried.has_ended) return text("the program did not end within {} s", kMostSeconds);
+  if (tried.exit_status != 0) return text("the program exited with status {}", tried.exit_status);
+  if (!judged) return judged.error().detail;
+  return judged->order == checks::Order::NotKnown ? "its history is too hard to check" : "";
+}
+
+int report_finding(const FuzzCommand& command, const std::string& line, const TriedClient& tried,
+                   const Judged& judged) {
+  const auto kept = keep(command, tried.faults.empty() ? "# none is needed" : line, tried,
+                         judged.order_violation);
+  return kept ? kDoesNotHold : stopped(kept.error());
+}
+
+int try_faults(const FuzzCommand& command, const sim::WorldConfig& config,
+               const std::vector<std::string>& lines) {
+  std::size_t checked = 0;
+  std::size_t untriggered = 0;
+  for (std::size_t i = 0; i < lines.size() && !platform::Interrupt::came(); ++i) {
+    err(text("{} of {}: {}\n", i + 1, lines.size(), lines[i]));
+    const auto tried = try_client(command.client, config, {lines[i]});
+    if (!tried) return stopped(tried.error());
+    // A program that was killed in the middle of a line still produced a usable history.
+    const auto judged =
+        judge_printed(tried->printed.substr(0, tried->printed.find_last_of('\n') + 1));
+    if (judged && judged->order == checks::Order::None) {
+      out(text("{}\n{}", tried->faults.empty() ? "without a fault:" : lines[i], judged->words));
+      return report_finding(command, lines[i], *tried, *judged);
+    }
+    if (const std::string why = why_unchecked(*tried, judged); !why.empty()) {
+      out(text("not checked: {}: {}\n", lines[i], why));
+    } else {
+      ++(tried->faults.empty() ? untriggered : checked);
+    }
+  }
+  const std::size_t unchecked = lines.size() - checked - untriggered;
+  out(text("{} faults: {} left a linearizable history, {} never triggered, {} not checked\n",
+           lines.size(), checked, untriggered, unchecked));
+  if (lines.empty()) out("The program wrote no key, so there was no moment to inject a fault.\n");
+  return checked > 0 && unchecked == 0 ? kHolds : kInconclusive;
+}
+
 }  // namespace
 
 int fuzz_with_client(const FuzzCommand& asked) {
@@ -144,6 +207,10 @@ int fuzz_with_client(const FuzzCommand& asked) {
   config.members = command.options.members;
   if (const auto set = etcd::set_release(command.options.release, config); !set)
     return stopped(set.error());
+  // Without --save, a finding goes to the working directory.
+  if (const auto writable = platform::check_output_folder(command.save.empty() ? "." : "");
+      !writable)
+    return stopped(writable.error());
   const platform::Interrupt interrupt;
   const auto first = try_client(command.client, config, {});
   if (!first) return stopped(first.error());
@@ -153,28 +220,17 @@ int fuzz_with_client(const FuzzCommand& asked) {
                          kMostSeconds)});
   }
   const auto usual = judge_printed(first->printed);
+  if (usual) out(text("without a fault: {}", usual->words));
+  if (usual && usual->order == checks::Order::None)
+    return report_finding(command, "", *first, *usual);
+  if (first->exit_status != 0) {
+    return stopped({Errc::WrongUse, text("the program exited with status {}, although no fault was "
+                                         "injected",
+                                         first->exit_status)});
+  }
   if (!usual) return stopped(usual.error());
-  out(text("without a fault: {}", usual->words));
-  if (usual->order == checks::Order::None) {
-    const auto kept = keep(command, "# none is needed", *first, usual->order_violation);
-    return kept ? kDoesNotHold : stopped(kept.error());
-  }
-  const std::vector<std::string> lines = lines_to_try(*first, config.members);
-  for (std::size_t i = 0; i < lines.size() && !platform::Interrupt::came(); ++i) {
-    err(text("{} of {}: {}\n", i + 1, lines.size(), lines[i]));
-    const auto tried = try_client(command.client, config, {lines[i]});
-    if (!tried) return stopped(tried.error());
-    // A program that was killed in the middle of a line still produced a usable history.
-    const auto judged =
-        judge_printed(tried->printed.substr(0, tried->printed.find_last_of('\n') + 1));
-    if (!judged || judged->order != checks::Order::None || tried->faults.empty()) continue;
-    out(text("{}\n{}", lines[i], judged->words));
-    const auto kept = keep(command, lines[i], *tried, judged->order_violation);
-    return kept ? kDoesNotHold : stopped(kept.error());
-  }
-  out(text("{} after {} faults: every history is linearizable\n",
-           platform::Interrupt::came() ? "stopped" : "done", lines.size()));
-  return kHolds;
+  if (usual->order == checks::Order::NotKnown) return kInconclusive;
+  return try_faults(command, config, lines_to_try(*first, config.members));
 }
 
 }  // namespace orrery::cli

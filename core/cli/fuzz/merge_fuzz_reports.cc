@@ -39,6 +39,15 @@ struct Merge {
   std::map<std::uint64_t, std::string> parts;  // by number: the file
 };
 
+// How many of the seeds "A..B" belong to the shard. Returns 0 if the range is not known.
+std::uint64_t seeds_in_shard(std::string_view range, const Shard& shard) {
+  const std::size_t dots = range.find("..");
+  const auto first = whole_number(range.substr(0, dots));
+  const auto last = dots == range.npos ? first : whole_number(range.substr(dots + 2));
+  if (!first || !last || *last < *first || *last - *first < shard.no - 1) return 0;
+  return (*last - *first - (shard.no - 1)) / shard.of + 1;
+}
+
 Result<void> take_sum(Merge& merge, const std::string& file, const Json& line) {
   const auto shard = parse_shard(line.value("shard", "1/1"));
   if (!shard) return fail(shard.error());
@@ -58,7 +67,12 @@ Result<void> take_sum(Merge& merge, const std::string& file, const Json& line) {
   }
   if (!merge.campaign) merge.first = file;
   merge.campaign = campaign;
-  merge.out.seeds += line.value("seeds", std::uint64_t{0});
+  const std::uint64_t done = line.value("seeds", std::uint64_t{0});
+  const std::uint64_t due = seeds_in_shard(campaign.seeds, *shard);
+  if (done < due && line.value("violations", std::uint64_t{0}) == 0) {
+    merge.out.remarks.push_back(text("{} checked only {} of its {} seeds", file, done, due));
+  }
+  merge.out.seeds += done;
   merge.out.steps += line.value("steps", std::uint64_t{0});
   merge.out.seconds += line.value("seconds", 0.0);
   return {};

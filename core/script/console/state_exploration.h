@@ -2,7 +2,7 @@
 //
 // Events due at about the same time may happen in any order. Ticks and other timers wait until those are done, which
 // keeps the search finite. Equal states are expanded once. The first state found is therefore one of the nearest, and
-// an exhausted search means that there is none.
+// an exhausted search means that there is none with the timeouts that the seed has drawn.
 //   from: SPIN, TLC: explicit-state search
 #pragma once
 

@@ -8,7 +8,9 @@
 #include "script/console/interpreter.h"
 #include "script/console/replay_searches.h"
 #include "script/console/show/describe.h"
+#include "script/console/show/world_terms.h"
 #include "script/console/state_exploration.h"
+#include "script/language/parser.h"
 #include "sim/narration/step_granularity.h"
 #include "sim/narration/why/why.h"
 
@@ -16,19 +18,55 @@ namespace orrery::lang {
 
 namespace {
 
+// The steps that make this member's election timeout the first to fire. Empty if it cannot start an election.
+std::vector<sim::Action> timeout_of(const sim::World& world, std::uint32_t member) {
+  const auto command = parse_command_text("find", text("campaign n{}", member));
+  const auto* plain = command ? get_if<PlainCommand>(&command->body) : nullptr;
+  if (plain == nullptr) return {};
+  const auto actions = plain->row->actions(world, plain->arguments);
+  return actions ? actions->all : std::vector<sim::Action>();
+}
+
+// The seed has fixed whose election timeout is the shortest, but in a real cluster that is chance. So when an election
+// is due and the seed's order is exhausted, this searches again with each member timing out first.
+Result<Explored> explore_timeouts(Interpreter& on, const Expression& wanted, const Reach& reach) {
+  auto all = explore(on.world(), wanted, reach, on.progress_callback());
+  const bool is_election_due =
+      leader_number(on.world()) == 0 || !on.world().network().cuts().empty();
+  if (!all || !all->is_whole || !is_election_due) return all;
+  for (std::uint32_t member = 1; member <= on.world().member_count(); ++member) {
+    sim::World world = on.world();
+    std::vector<sim::Action> path = timeout_of(world, member);
+    const auto performs = [&](const sim::Action& one) { return world.perform(one).has_value(); };
+    if (path.empty() || !std::ranges::all_of(path, performs)) continue;
+    const auto one = explore(world, wanted, reach, on.progress_callback());
+    if (!one) return one;
+    all->states += one->states;
+    all->is_whole = all->is_whole && one->is_whole;
+    if (!one->is_found) continue;
+    on.note(
+        text("not with this seed's timeouts, but if n{}'s election timeout fires first:", member));
+    path.insert(path.end(), one->actions.begin(), one->actions.end());
+    return Explored{.is_found = true, .is_whole = false, .states = all->states, .actions = path};
+  }
+  return all;
+}
+
 // The result goes on a new branch, so the current run is unchanged.
 Result<void> find(Interpreter& on, const Arguments& arguments) {
   Reach reach;
   reach.states = arguments.count("COUNT", reach.states);
   reach.crashes = static_cast<std::uint32_t>(arguments.count("N", 0));
   const Expression wanted = arguments.expression("CONDITION");
-  const Result<Explored> explored = explore(on.world(), wanted, reach, on.progress_callback());
+  const Result<Explored> explored = explore_timeouts(on, wanted, reach);
   if (!explored) return fail(explored.error());
   const Explored& found = *explored;
   if (!found.is_found) {
     return found.is_whole
                ? fail(Errc::Expectation,
-                      text("no order of events leads to {}: all {} reachable states were explored",
+                      text("{} holds in none of the {} states searched. The search reorders events "
+                           "that are due together and varies who times out first in the next "
+                           "election; it tries no other timeouts, delays or lost messages",
                            to_text(wanted), found.states))
                : fail(Errc::Budget, text("{} is not true in any of the nearest {} states",
                                          to_text(wanted), found.states));
@@ -114,7 +152,7 @@ Result<void> without(Interpreter& on, const Arguments& arguments) {
 constexpr std::array kSearchCommands{
     CommandRow{.name = "find",
                .usage = "CONDITION [crashes N] [among COUNT]",
-               .help = "explores all interleavings for the nearest state in which a condition "
+               .help = "explores interleavings for the nearest state in which a condition "
                        "holds, and goes there on a new branch; allows up to N crashes, and visits "
                        "at most 20000 states by default",
                .example = "find n2.commit > n1.commit crashes 1",

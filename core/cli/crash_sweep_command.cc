@@ -49,6 +49,11 @@ int sweep(const SweepCommand& options) {
                                  : text("{} steps, {} crashes, {} without full recovery\n",
                                         report->steps, report->crashes, report->findings.size());
   out(totals);
+  if (report->crashes == 0) {
+    return stopped({Errc::Budget, text("{}: nothing was checked, because the run has no step to "
+                                       "crash at",
+                                       options.what)});
+  }
   return report->findings.empty() ? kHolds : kDoesNotHold;
 }
 

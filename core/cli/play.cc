@@ -8,6 +8,7 @@
 #include "course/lab_catalog.h"
 #include "course/script_output_format.h"
 #include "course/script_player.h"
+#include "platform/destination.h"
 #include "platform/files.h"
 #include "platform/terminal.h"
 #include "sim/narration/key_and_entry_format.h"
@@ -118,6 +119,9 @@ int play(const PlayOptions& options) {
   }
   const auto file = lab::find_script(options.what);
   if (!file) return stopped(file.error());
+  const auto writable = options.rewrite ? platform::check_destination(*file)
+                                        : platform::check_destination(options.save, {*file});
+  if (!writable) return stopped(writable.error());
   if (options.rewrite) return rewrite(*file, user_capabilities(options.trust));
   auto play = Play::open(*file);
   if (!play) return stopped(play.error());

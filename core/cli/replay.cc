@@ -47,6 +47,10 @@ int raft_script_one(const std::string& file, bool rewrite) {
   if (!bytes) return stopped(bytes.error());
   const auto report = raft::run_script(file, *bytes);
   if (!report) return stopped(report.error());
+  if (report->directives == 0) {
+    return stopped(
+        {Errc::Budget, text("{}: nothing was checked, because it has no commands", file)});
+  }
   if (rewrite && !report->ok()) {
     const auto written = platform::write_file(file, report->rewritten);
     if (!written) return stopped(written.error());

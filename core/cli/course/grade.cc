@@ -13,6 +13,7 @@
 #include "cli/print.h"
 #include "cli/script_terminal_io.h"
 #include "course/lab_catalog.h"
+#include "platform/destination.h"
 #include "platform/files.h"
 #include "script/language/command.h"
 
@@ -85,11 +86,32 @@ int grade_one(const GradeOptions& options, const lab::Lab& lab, const std::strin
   return grade->points() == grade->most() ? kHolds : kDoesNotHold;
 }
 
+// Grading a class can take many minutes.
+Result<void> check_grade_outputs(const GradeOptions& options) {
+  std::vector<std::string> inputs = options.files;
+  inputs.push_back(options.folder);
+  const bool is_zip = options.feedback.ends_with(".zip");
+  const std::vector<std::string> files{options.csv, options.html, options.moodle, options.canvas,
+                                       is_zip ? options.feedback : std::string()};
+  for (auto file = files.begin(); file != files.end(); ++file) {
+    if (const auto writable = platform::check_destination(*file, inputs); !writable)
+      return writable;
+    const auto is_same = [&](const std::string& one) { return platform::is_same_file(one, *file); };
+    if (std::any_of(files.begin(), file, is_same) && !platform::is_stream(*file)) {
+      return fail(Errc::WrongUse, text("{}: two options write this file; name another", *file));
+    }
+  }
+  const auto pages = platform::check_output_folder(is_zip ? std::string() : options.feedback);
+  return pages ? platform::check_output_folder(options.save) : pages;
+}
+
 }  // namespace
 
 int grade(const GradeOptions& options) {
   const auto lab = lab::find_lab(options.what);
   if (!lab) return stopped(lab.error());
+  if (const auto writable = check_grade_outputs(options); !writable)
+    return stopped(writable.error());
   const bool is_folder = options.files.size() == 1 && is_hand_in(options.files.front());
   if (!options.program.empty() || is_folder) return grade_program(options, *lab);
   if (options.files.size() == 1 && options.files.front().ends_with(".cc")) {

@@ -7,6 +7,8 @@
 #include "course/authoring/check_lab.h"
 #include "course/authoring/new_lab.h"
 #include "course/authoring/starter_package.h"
+#include "platform/destination.h"
+#include "platform/files.h"
 #include "sim/narration/key_and_entry_format.h"
 
 namespace orrery::cli {
@@ -17,6 +19,27 @@ std::string seconds_since(std::chrono::steady_clock::time_point begin) {
   const auto passed = std::chrono::steady_clock::now() - begin;
   const auto tenths = std::chrono::duration_cast<std::chrono::milliseconds>(passed).count() / 100;
   return text("{}.{} s", tenths / 10, tenths % 10);
+}
+
+// A teacher may write a lab's student copy again, but never over the lab. Starter code that was edited is a student's
+// work.
+Result<void> check_starter_output(const StarterOptions& options, const lab::Lab& lab,
+                                  const lab::NamedFiles& files) {
+  if (platform::is_same_file(options.to, lab.folder)) {
+    return fail(
+        Errc::WrongUse,
+        text("{}: the student copy would replace the lab; name another directory", options.to));
+  }
+  if (options.language.empty()) return {};
+  for (const auto& [name, bytes] : files) {
+    const std::string file = text("{}/{}", options.to, name);
+    if (platform::read_file(file).value_or(bytes) == bytes) continue;
+    return fail(Errc::WrongUse,
+                text("{} differs from the starter code and would be replaced; name another "
+                     "directory",
+                     file));
+  }
+  return {};
 }
 
 }  // namespace
@@ -69,6 +92,8 @@ int hand_out(const StarterOptions& options) {
   const auto files = is_program ? lab::starter_for(*lab, options.language)
                                 : lab::starter_of(*lab, options.student);
   if (!files) return stopped(files.error());
+  if (const auto writable = check_starter_output(options, *lab, *files); !writable)
+    return stopped(writable.error());
   if (const auto written = lab::write_files(options.to, *files); !written)
     return stopped(written.error());
   if (is_program) {

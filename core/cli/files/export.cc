@@ -6,21 +6,35 @@
 #include "course/file_session.h"
 #include "course/lab_catalog.h"
 #include "course/script_player.h"
+#include "platform/destination.h"
 #include "platform/files.h"
+#include "script/console/runs/run_in_html.h"
 #include "tools/export/formats.h"
 
 namespace orrery::cli {
 
-Result<sim::Timeline> run_of(const std::string& what, bool trust) {
-  if (what.ends_with(".orrery") || what.ends_with(".html")) return lab::read_and_replay(what);
-  const auto script = lab::find_script(what);
-  if (!script) return fail(script.error());
-  auto play = lab::Play::open(*script);
+Result<LoadedRun> run_of(const std::string& what, const std::string& destination, bool trust) {
+  const bool is_saved = lang::names_saved_run(what);
+  const auto file = is_saved ? Result<std::string>(what) : lab::find_script(what);
+  if (!file) return fail(file.error());
+  if (const auto writable = platform::check_destination(destination, {*file}); !writable)
+    return fail(writable.error());
+  if (is_saved) {
+    auto timeline = lab::read_and_replay(what);
+    if (!timeline) return fail(timeline.error());
+    return LoadedRun{.timeline = std::move(*timeline)};
+  }
+  auto play = lab::Play::open(*file);
   if (!play) return fail(play.error());
   play->session().grant(input_capabilities(trust));
-  (void)play->to_end();
+  const auto played = play->to_end();
   report_diverted_files(play->session());
-  return play->session().interpreter().timeline();
+  if (!played && played.error().code != Errc::Expectation) return fail(played.error());
+  LoadedRun run{.timeline = play->session().interpreter().timeline()};
+  if (played) return run;
+  run.status = stopped(played.error());
+  err(text("The script stopped there, so the output ends at step {}.\n", run.timeline.position()));
+  return run;
 }
 
 std::string format_list() {
@@ -37,16 +51,16 @@ int export_run(const ExportOptions& options) {
     return stopped({Errc::WrongUse, text("unknown format {}; the formats are:\n{}",
                                          quoted(options.format), format_list())});
   }
-  const auto timeline = run_of(options.what, options.trust);
-  if (!timeline) return stopped(timeline.error());
-  const std::string written = format->write(*timeline, {}).value_or("");
+  const auto run = run_of(options.what, options.to, options.trust);
+  if (!run) return stopped(run.error());
+  const std::string written = format->write(run->timeline, {}).value_or("");
   if (options.to.empty()) {
     out(written);
-    return kHolds;
+    return run->status;
   }
   const auto done =
-      platform::write_file(options.to, written, {.is_private = lab::holds_disks(*timeline)});
-  return done ? kHolds : stopped(done.error());
+      platform::write_file(options.to, written, {.is_private = lab::holds_disks(run->timeline)});
+  return done ? run->status : stopped(done.error());
 }
 
 }  // namespace orrery::cli

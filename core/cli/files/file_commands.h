@@ -25,11 +25,17 @@ struct CheckHistoryOptions {
 };
 
 // Checks histories for linearizability. Exit status: 0 if all are linearizable, 1 if one is not, 3 if the budget ran
-// out.
+// out or a history has no completed operation.
 int check_history(const CheckHistoryOptions& options);
 
-// Loads a saved run, or plays a script or lab to its end. The run is returned even if an expectation fails.
-Result<sim::Timeline> run_of(const std::string& what, bool trust);
+struct LoadedRun {
+  sim::Timeline timeline;
+  int status = 0;  // 1 = the script stopped at a failed expectation, which has been reported
+};
+
+// Loads a saved run, or plays a script or lab, after checking that `destination` can take the output. A run that ends
+// in a failed expectation is returned, because it shows the failure. Any other error of the script is an error.
+Result<LoadedRun> run_of(const std::string& what, const std::string& destination, bool trust);
 
 struct ExportOptions {
   std::string what;    // a saved run, a script or a lab

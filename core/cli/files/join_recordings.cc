@@ -4,6 +4,7 @@
 #include "base/text.h"
 #include "cli/files/file_commands.h"
 #include "cli/print.h"
+#include "platform/destination.h"
 #include "platform/files.h"
 #include "script/console/runs/join_runs.h"
 #include "script/console/runs/run_file.h"
@@ -19,13 +20,10 @@ Result<lang::RecordedMember> read_record(const std::string& file) {
 }
 
 Result<lang::JoinedRuns> join_files(const JoinOptions& options) {
+  if (const auto writable = platform::check_destination(options.to, options.files); !writable)
+    return fail(writable.error());
   std::vector<lang::RecordedMember> records;
   for (const std::string& file : options.files) {
-    if (file == options.to) {
-      return fail(
-          Errc::WrongUse,
-          text("{}: the output would overwrite this recording; choose another output file", file));
-    }
     auto record = read_record(file);
     if (!record) return fail(record.error());
     records.push_back(std::move(*record));

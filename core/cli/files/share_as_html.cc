@@ -46,8 +46,11 @@ std::string empty_page() {
 }
 
 int share(const ShareOptions& options) {
-  auto timeline = run_of(options.what, options.trust);
-  if (!timeline) return stopped(timeline.error());
+  const std::string name = bare_name(options.what);
+  const std::string file = options.page.empty() ? name + ".html" : options.page;
+  auto run = run_of(options.what, file, options.trust);
+  if (!run) return stopped(run.error());
+  Result<sim::Timeline> timeline = std::move(run->timeline);
   if (options.at && *options.at > timeline->position()) {
     return stopped({Errc::WrongUse,
                     text("--at {}: the run has only {} steps", *options.at, timeline->position())});
@@ -59,15 +62,13 @@ int share(const ShareOptions& options) {
   } else if (!data.empty()) {
     err(data + " --anonymize replaces them with pseudonyms.\n");
   }
-  const std::string name = bare_name(options.what);
   const auto page = page_of(options.title.empty() ? name : options.title, *timeline, options);
   if (!page) return stopped(page.error());
-  const std::string file = options.page.empty() ? name + ".html" : options.page;
   const bool is_private = !options.without_values && lab::holds_disks(*timeline);
   const auto written = platform::write_file(file, *page, {.is_private = is_private});
   if (!written) return stopped(written.error());
   out(text("{}: open it in any browser, or in Orrery: orrery console {}\n", file, file));
-  return kHolds;
+  return run->status;
 }
 
 }  // namespace orrery::cli

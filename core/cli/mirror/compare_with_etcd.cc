@@ -75,6 +75,7 @@ class Mirror {
     finish();
     err(text("orrery: {} answer(s) and watch(es) compared, {} differ(s), {} command(s) left out\n",
              compared_, differing_, left_out_));
+    if (compared_ == 0) return kInconclusive;
     return differing_ == 0 ? kHolds : kDoesNotHold;
   }
 

@@ -18,6 +18,9 @@ from results import BACK, Results
 from roster import Roster, Student, is_same
 from tiles import in_order
 
+# aiohttp's default is 1 MB. One request may carry a whole chapter (8 MB), a record update and a run.
+LARGEST_REQUEST = 12 << 20
+
 
 class Classroom:
     def __init__(self, roster: Roster, results: Results) -> None:
@@ -161,7 +164,7 @@ class Classroom:
         return web.json_response(await self.results.table(lab, students))
 
     def app(self) -> web.Application:
-        app = web.Application(middlewares=[careful])
+        app = web.Application(middlewares=[careful], client_max_size=LARGEST_REQUEST)
         app.add_routes(
             [
                 *self.seats(),  # first, as most is asked there

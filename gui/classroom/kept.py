@@ -18,17 +18,22 @@ from roster import Trouble
 RECORD = Path(".local/share/orrery/course.json")
 FUNCTIONS = "functions.json"  # the best points of each, by lab
 
+TOO_LONG = "This run is longer than the class keeps. Save it, and begin anew."
+
+
+def encoded(text: str) -> bytes:
+    """JavaScript strings can hold half a surrogate pair, which UTF-8 cannot. It becomes the same escape as in JSON."""
+    return text.encode("utf-8", "backslashreplace")
+
 
 def append(file: Path, text: str, most: int) -> int:
     """Whole lines or nothing. Gives the file's size."""
-    words = text.encode()
+    words = encoded(text)
     place = os.open(file, os.O_WRONLY | os.O_APPEND | os.O_CREAT, 0o600)
     try:
         size = os.fstat(place).st_size
         if size + len(words) > most:
-            raise Trouble(
-                "This run is longer than the class keeps. Save it, and begin anew."
-            )
+            raise Trouble(TOO_LONG)
         if os.write(place, words) < len(words):
             os.ftruncate(place, size)
             raise OSError(errno.ENOSPC, os.strerror(errno.ENOSPC))
@@ -48,5 +53,5 @@ def read_json(file: Path) -> dict[str, Any]:
 def write_whole(file: Path, text: str) -> None:
     """Whoever reads it finds the old one or the new one."""
     beside = file.with_name(file.name + ".new")
-    beside.write_text(text, "utf-8")
+    beside.write_bytes(encoded(text))
     beside.replace(file)

@@ -16,7 +16,8 @@ import time
 from pathlib import Path
 from typing import Any
 
-from kept import RECORD, append, read_json, write_whole
+from kept import RECORD, TOO_LONG, append, encoded, read_json, write_whole
+from roster import Trouble
 
 LINES = "run.jsonl"
 FACTS = "record.jsonl"  # of the record, not yet in it
@@ -74,11 +75,12 @@ class Notebook:
     def _lines(self) -> list[Any]:
         """What a power cut has left half written isn't there."""
         try:
-            text = (self.home / LINES).read_text("utf-8")
+            text = (self.home / LINES).read_text("utf-8", "replace")
         except OSError:
             return []
         out: list[Any] = []
-        for line in text.splitlines():
+        # Not splitlines(), which also splits at U+2028 and U+0085 inside a value.
+        for line in text.split("\n"):
             try:
                 out.append(json.loads(line))
             except ValueError:
@@ -88,6 +90,9 @@ class Notebook:
     def _mend(self, lines: list[Any]) -> None:
         """The next line must not be added to half a one."""
         text = (self.home / LINES).read_bytes()
+        if text.count(b"\n") > len(lines):
+            # More than a torn last line is unreadable, so keep the original for recovery.
+            (self.home / f"{LINES}.damaged-{int(time.time())}").write_bytes(text)
         if text.count(b"\n") != len(lines) or not text.endswith(b"\n"):
             write_whole(self.home / LINES, as_lines(lines))
 
@@ -138,7 +143,10 @@ class Notebook:
         if chapter != self.chapter:
             if begin != 0:
                 return -1
-            write_whole(self.home / LINES, as_lines([{"chapter": chapter}, *lines]))
+            text = as_lines([{"chapter": chapter}, *lines])
+            if len(encoded(text)) > MOST_LINES:
+                raise Trouble(TOO_LONG)
+            write_whole(self.home / LINES, text)
             self.chapter, self.count, self.acted_at = chapter, len(lines), now
             return self.count
         new = lines[self.count - begin :] if begin <= self.count else []
@@ -164,7 +172,7 @@ class Notebook:
         if not new.is_file():
             return
         record = read_json(self.home / RECORD)
-        for line in new.read_text("utf-8", "replace").splitlines():
+        for line in new.read_text("utf-8", "replace").split("\n"):
             with contextlib.suppress(ValueError, TypeError):
                 record.update(json.loads(line))
         text = json.dumps(record, ensure_ascii=False, indent=1)

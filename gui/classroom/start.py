@@ -9,11 +9,13 @@ import argparse
 import asyncio
 import contextlib
 import errno
+import fcntl
 import os
 import signal
 import socket
 import ssl
 import sys
+from collections.abc import Iterator
 from pathlib import Path
 
 from aiohttp import web
@@ -203,10 +205,11 @@ async def serve(given: argparse.Namespace, classroom: Classroom) -> None:
             f"Runs are kept in {classroom.roster.folder}. Ctrl+C ends it.", flush=True
         )
         end = asyncio.Event()
-        for number in (signal.SIGINT, signal.SIGTERM):
+        hangup = [] if signal.getsignal(signal.SIGHUP) == signal.SIG_IGN else [signal.SIGHUP]
+        for number in (signal.SIGINT, signal.SIGTERM, *hangup):
             asyncio.get_running_loop().add_signal_handler(number, end.set)
         await end.wait()
-        with contextlib.suppress(BrokenPipeError):  # who listened may have gone
+        with contextlib.suppress(OSError):  # who listened may have gone
             print("The class ends. Everybody's run is kept.", flush=True)
     finally:
         await runner.cleanup()
@@ -240,15 +243,31 @@ def classroom_for(
     return Windows(roster, Programs([given.window], limits), results)
 
 
+@contextlib.contextmanager
+def locked(folder: Path) -> Iterator[None]:
+    """Two servers on one folder would hand out the same seats and overwrite each other's roster."""
+    folder.mkdir(mode=0o700, parents=True, exist_ok=True)
+    with open(folder / "class.lock", "ab") as lock:
+        try:
+            fcntl.flock(lock, fcntl.LOCK_EX | fcntl.LOCK_NB)
+        except BlockingIOError:
+            raise Trouble(
+                f"{folder} is in use by a class that is running. "
+                "A second class needs its own --folder and its own port (--listen)"
+            ) from None
+        yield
+
+
 def main() -> int:
     given = arguments()
     limits = Limits(given.memory, given.disk, given.processor, given.idle)
     try:
         check_numbers(given)
-        roster = Roster(given.folder.absolute(), given.students)
-        if given.new_links:
-            roster.new_links()
-        asyncio.run(serve(given, classroom_for(given, roster, limits)))
+        with locked(given.folder):
+            roster = Roster(given.folder.absolute(), given.students)
+            if given.new_links:
+                roster.new_links()
+            asyncio.run(serve(given, classroom_for(given, roster, limits)))
     except Trouble as trouble:
         print(f"orrery classroom: {trouble}", file=sys.stderr)
         return WRONG_USE

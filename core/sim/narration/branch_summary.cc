@@ -197,7 +197,7 @@ void BranchSummary::follow_calls(const sim::World& before, std::uint32_t client)
                       .from = ranks_.size(),
                       .to = 0,
                       .tone = Tone::Neutral,
-                      .label = cut(request_words(request))});
+                      .label = request_label(request)});
   };
   difference(was.open_calls(), is.open_calls(),
              [&](std::uint64_t number, const bool* then, const bool* now) {

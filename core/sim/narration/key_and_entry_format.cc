@@ -42,7 +42,7 @@ bool ends_prefix(BytesView key, BytesView range_end) {
 }
 
 std::string put_words(const rpc::PutRequest& put) {
-  const std::string key = shown(put.key);
+  const std::string key = shown_key(put.key);
   return put.ignore_value ? key : text("{} = {}", key, shown(put.value));
 }
 
@@ -55,10 +55,10 @@ std::string deleted_words(const rpc::DeleteRangeRequest& request,
                           const rpc::DeleteRangeResponse& response) {
   const bool one = request.range_end.empty();
   if (response.deleted == 0) {
-    return text("there was no {} to delete", one ? shown(request.key) : std::string("key"));
+    return text("there was no {} to delete", one ? shown_key(request.key) : std::string("key"));
   }
   const std::int64_t revision = response.header.revision;
-  if (one) return text("{} is deleted, revision {}", shown(request.key), revision);
+  if (one) return text("{} is deleted, revision {}", shown_key(request.key), revision);
   const auto count = static_cast<std::uint64_t>(response.deleted);
   return text("{} deleted, revision {}", count_words(count, "key"), revision);
 }
@@ -95,11 +95,11 @@ std::string lease_answer_words(const rpc::LeaseResponse& response) {
 std::string found_words(const rpc::RangeRequest& request, const rpc::RangeResponse& response) {
   if (response.count == 0) {
     const bool one = request.range_end.empty();
-    return text("there is no {}", one ? shown(request.key) : std::string("such key"));
+    return text("there is no {}", one ? shown_key(request.key) : std::string("such key"));
   }
   if (response.count == 1 && response.kvs.size() == 1 && !request.keys_only) {
     const mvccpb::KeyValue& pair = response.kvs.front();
-    return text("{} = {}, revision {}", shown(pair.key), shown(pair.value), pair.mod_revision);
+    return text("{} = {}, revision {}", shown_key(pair.key), shown(pair.value), pair.mod_revision);
   }
   const auto count = static_cast<std::uint64_t>(response.count);
   return text("{}, as of revision {}", count_words(count, "key"), response.header.revision);
@@ -146,13 +146,28 @@ std::string shown(BytesView bytes) {
   return cut(words.empty() ? "0x" + hex(bytes.substr(0, kMostCharacters)) : words);
 }
 
+std::string shown_key(BytesView key, std::size_t most) {
+  if (key.empty()) return shown(key);
+  std::string words = plain(key);
+  if (words.empty()) words = "0x" + hex(key);
+  if (static_cast<std::size_t>(std::ranges::count_if(words, begins_character)) <= most)
+    return words;
+  // A start of only a few characters would say nothing.
+  const std::size_t head = most > kMostCharacters ? most / 4 : 0;
+  std::size_t tail = words.size();
+  for (std::size_t kept = head + 3; kept < most;) {
+    if (begins_character(words[--tail])) ++kept;
+  }
+  return cut(words, head + 3) + words.substr(tail);
+}
+
 std::string range_words(BytesView key, BytesView range_end) {
   const BytesView zero("\0", 1);
-  if (range_end.empty()) return shown(key);
+  if (range_end.empty()) return shown_key(key);
   const bool from_first = key.empty() || key == zero;
-  if (range_end == zero) return from_first ? "all keys" : shown(key) + " and on";
-  if (ends_prefix(key, range_end)) return shown(key) + "*";
-  return text("{} to {}", shown(key), shown(range_end));
+  if (range_end == zero) return from_first ? "all keys" : shown_key(key) + " and on";
+  if (ends_prefix(key, range_end)) return shown_key(key) + "*";
+  return text("{} to {}", shown_key(key), shown_key(range_end));
 }
 
 std::string span_words(Index first, Index last) {
@@ -198,8 +213,8 @@ std::string error_words(const Error& error) {
 
 std::string request_words(const rpc::Request& request) {
   if (const auto* put = get_if<rpc::PutRequest>(&request)) {
-    return put->ignore_value ? "put " + shown(put->key)
-                             : text("put {} {}", shown(put->key), shown(put->value));
+    return put->ignore_value ? "put " + shown_key(put->key)
+                             : text("put {} {}", shown_key(put->key), shown(put->value));
   }
   if (const auto* range = get_if<rpc::RangeRequest>(&request)) {
     return "get " + range_words(range->key, range->range_end);
@@ -221,6 +236,21 @@ std::string request_words(const rpc::Request& request) {
     return text("a lease of {} s", grant->ttl);
   }
   return std::string(server::name_of(request));
+}
+
+std::string request_label(const rpc::Request& request) {
+  const std::string words = request_words(request);
+  std::string label = cut(words);
+  if (label == words) return label;
+  const auto with_key = [](const std::string& verb, BytesView key) {
+    return verb + shown_key(key, kMostCharacters - verb.size());
+  };
+  if (const auto* put = get_if<rpc::PutRequest>(&request)) return with_key("put ", put->key);
+  const auto* range = get_if<rpc::RangeRequest>(&request);
+  if (range != nullptr && range->range_end.empty()) return with_key("get ", range->key);
+  const auto* gone = get_if<rpc::DeleteRangeRequest>(&request);
+  if (gone != nullptr && gone->range_end.empty()) return with_key("del ", gone->key);
+  return label;
 }
 
 std::string entry_words(const sim::World& world, const raftpb::Entry& entry) {
@@ -247,9 +277,9 @@ std::string events_words(const std::vector<mvccpb::Event>& events) {
     return text("{}, up to revision {}", count_words(events.size(), "change"), last.mod_revision);
   }
   if (events.back().type == mvccpb::EventType::Delete) {
-    return text("{} is deleted, revision {}", shown(last.key), last.mod_revision);
+    return text("{} is deleted, revision {}", shown_key(last.key), last.mod_revision);
   }
-  return text("{} = {}, revision {}", shown(last.key), shown(last.value), last.mod_revision);
+  return text("{} = {}, revision {}", shown_key(last.key), shown(last.value), last.mod_revision);
 }
 
 namespace {

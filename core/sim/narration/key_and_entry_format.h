@@ -1,5 +1,6 @@
 // Formats keys, entries, requests and responses for use in narration.
-// Keys and values are shown as the user typed them, truncated to 18 characters. Unprintable bytes appear as hex.
+// Keys and values are shown as the user typed them, or as hex if they are not printable. A long value loses its end. A
+// long key loses its middle, because keys tend to share their start.
 #pragma once
 
 #include <cstdint>
@@ -17,8 +18,10 @@ inline constexpr std::size_t kMostCharacters = 18;
 
 // Truncates the text to `most` characters, ending in "..." if anything was removed.
 std::string cut(std::string_view text, std::size_t most = kMostCharacters);
-// Formats a key or a value.
+// Formats a value.
 std::string shown(BytesView bytes);
+// Formats a key in at most `most` characters. requires: most >= 8
+std::string shown_key(BytesView key, std::size_t most = 32);
 // "hello", "a to c", "a and on", "all keys"
 std::string range_words(BytesView key, BytesView range_end);
 // "entry 6", "entries 6 and 7", "entries 6 to 8"
@@ -34,6 +37,8 @@ std::string error_words(const Error& error);
 
 // "put hello world2", "get hello", "member add"
 std::string request_words(const rpc::Request& request);
+// The same in at most 18 characters. If that is too few, the end of the key is kept: "put ...pods/web-7".
+std::string request_label(const rpc::Request& request);
 // Describes the request in a log entry: "hello = world2", "delete hello", "add n4".
 std::string entry_words(const sim::World& world, const raftpb::Entry& entry);
 // "hello = world2, revision 3", "hello is deleted, revision 4", "3 changes, up to revision 5"

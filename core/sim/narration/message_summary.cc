@@ -76,27 +76,28 @@ std::string label_of(const rpc::WatchResponse& response) {
 
 std::string carries(const sim::World& world, const server::Payload& payload) {
   return cut(visit(
-      Overloaded{[&](const raftpb::Message& message) { return raft_label(world, message); },
-                 [](const server::CallRequest& call) { return request_words(call.request); },
-                 [](const server::CallAnswer& answer) {
-                   return answer.error ? error_words(*answer.error) : std::string("OK");
-                 },
-                 [](const server::WatchCall& call) { return label_of(call.request); },
-                 [](const server::WatchAnswer& answer) { return label_of(answer.response); },
-                 [](const server::ConnectionReset&) { return std::string("connection reset"); },
-                 [](const server::DataFrame&) { return std::string("data frame"); },
-                 [](const server::WindowUpdate&) { return std::string("window update"); },
-                 [](const legacy::OldRequest& request) { return "v2 watch " + shown(request.key); },
-                 [](const legacy::OldAnswer&) { return std::string("v2 response"); },
-                 [](const Shared<server::SnapshotPost>&) { return std::string("InstallSnapshot"); },
-                 [](const server::SnapshotReply& reply) {
-                   return std::string(reply.ok ? "snapshot received" : "snapshot rejected");
-                 },
-                 [](const server::SnapshotChunk&) { return std::string("snapshot chunk"); },
-                 [](const server::CallReset&) { return std::string("cancel request"); },
-                 [](const server::RemovedNotice&) { return std::string("member removed"); },
-                 [](const server::ConnectionMade&) { return std::string("connected"); },
-                 [](const server::ProgramMessage& said) { return said.type; }},
+      Overloaded{
+          [&](const raftpb::Message& message) { return raft_label(world, message); },
+          [](const server::CallRequest& call) { return request_label(call.request); },
+          [](const server::CallAnswer& answer) {
+            return answer.error ? error_words(*answer.error) : std::string("OK");
+          },
+          [](const server::WatchCall& call) { return label_of(call.request); },
+          [](const server::WatchAnswer& answer) { return label_of(answer.response); },
+          [](const server::ConnectionReset&) { return std::string("connection reset"); },
+          [](const server::DataFrame&) { return std::string("data frame"); },
+          [](const server::WindowUpdate&) { return std::string("window update"); },
+          [](const legacy::OldRequest& request) { return "v2 watch " + shown_key(request.key); },
+          [](const legacy::OldAnswer&) { return std::string("v2 response"); },
+          [](const Shared<server::SnapshotPost>&) { return std::string("InstallSnapshot"); },
+          [](const server::SnapshotReply& reply) {
+            return std::string(reply.ok ? "snapshot received" : "snapshot rejected");
+          },
+          [](const server::SnapshotChunk&) { return std::string("snapshot chunk"); },
+          [](const server::CallReset&) { return std::string("cancel request"); },
+          [](const server::RemovedNotice&) { return std::string("member removed"); },
+          [](const server::ConnectionMade&) { return std::string("connected"); },
+          [](const server::ProgramMessage& said) { return said.type; }},
       payload));
 }
 

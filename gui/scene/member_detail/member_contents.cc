@@ -92,7 +92,7 @@ void add_row(std::vector<HeldChange>& out, BytesView row_key, BytesView value) {
     if (at->revision.sub == 1) out.back().words += " and more";
     return;
   }
-  const std::string key = narration::shown(pair->key);
+  const std::string key = narration::shown_key(pair->key, narration::kMostCharacters);
   out.push_back({.revision = at->revision.main,
                  .key = pair->key,
                  .value = pair->value,

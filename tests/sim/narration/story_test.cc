@@ -148,8 +148,10 @@ std::string asked(std::string_view key, std::string_view value) {
 
 TEST(Story, ShowsKeysAndValuesAsTheyWereTyped) {
   EXPECT_EQ(asked("<b>&\"x\"", "a{n}\\b"), "c1 sends n1 a request: put <b>&\"x\" a{n}\\b.");
-  EXPECT_EQ(asked("grüße-an-alle-die-es-lesen", ""),
-            "c1 sends n1 a request: put grüße-an-alle-d... \"\".");
+  EXPECT_EQ(asked("", "grüße-an-alle-die-es-lesen"),
+            "c1 sends n1 a request: put \"\" grüße-an-alle-d....");
+  EXPECT_EQ(asked("/grüße/an/alle/die/es/lesen/und/größer/7", ""),
+            "c1 sends n1 a request: put /grüße/a...es/lesen/und/größer/7 \"\".");
   EXPECT_EQ(asked("one\ntwo", std::string_view("\xff\x00\x01", 3)),
             "c1 sends n1 a request: put one\\ntwo 0xff0001.");
 }

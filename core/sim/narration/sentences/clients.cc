@@ -191,8 +191,8 @@ bool old_watch_event(const StepScene& s, Values& v) {
   const auto* answer = s.arrived<legacy::OldAnswer>();
   if (answer == nullptr || !answer->event) return false;
   const legacy::OldEvent& event = *answer->event;
-  v.set("what", event.deleted ? shown(event.key) + " is deleted"
-                              : text("{} = {}", shown(event.key), shown(event.value)));
+  v.set("what", event.deleted ? shown_key(event.key) + " is deleted"
+                              : text("{} = {}", shown_key(event.key), shown(event.value)));
   v.set("rev", event.index);
   return true;
 }

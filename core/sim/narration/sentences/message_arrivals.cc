@@ -85,7 +85,7 @@ bool asked_for_watch(const StepScene& s, Values& v) {
 
 bool asked_old_way(const StepScene& s, Values& v) {
   if (!comes<legacy::OldRequest>(s, v)) return false;
-  v.set("key", shown(s.arrived<legacy::OldRequest>()->key));
+  v.set("key", shown_key(s.arrived<legacy::OldRequest>()->key));
   return true;
 }
 

@@ -32,7 +32,7 @@ bool holds_changes(const StepScene& s, Values& v) {
 
 bool holds_one_change(const StepScene& s, Values& v) {
   if (!holds_changes(s, v) || s.was->apply.txn.txn.changes.size() != 1) return false;
-  v.set("key", shown(s.was->apply.txn.txn.changes.front().key));
+  v.set("key", shown_key(s.was->apply.txn.txn.changes.front().key));
   v.set("value", shown(s.was->apply.txn.txn.changes.front().value));
   return true;
 }

@@ -123,8 +123,8 @@ bool writes_row(const StepScene& s, Values& v) {
   if (is.size() <= was.size()) return false;
   const mvccpb::KeyValue& change = is.back();
   v.set("change", mvcc::is_tombstone(change)
-                      ? text("a tombstone for {}", shown(change.key))
-                      : text("{} = {}", shown(change.key), shown(change.value)));
+                      ? text("a tombstone for {}", shown_key(change.key))
+                      : text("{} = {}", shown_key(change.key), shown(change.value)));
   return true;
 }
 

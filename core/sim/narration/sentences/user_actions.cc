@@ -65,7 +65,7 @@ bool asks_old_way(const StepScene& s, Values& v) {
   const auto* poll = submitted<client::BeginPoll>(s.action);
   if (poll == nullptr) return false;
   v.set_member("m", s.client_is->polls().last()->second.via);
-  v.set("key", shown(poll->key));
+  v.set("key", shown_key(poll->key));
   return true;
 }
 

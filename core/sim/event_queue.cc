@@ -157,7 +157,7 @@ std::optional<Nanos> World::next_due() const {
   return std::max(now_, row->due);
 }
 
-std::vector<BlockedAction> World::blocked() const {
+std::vector<BlockedAction> World::blocked(std::size_t per_member) const {
   std::vector<BlockedAction> out;
   for (const auto& member : members_) {
     if (!member->up()) {
@@ -167,7 +167,9 @@ std::vector<BlockedAction> World::blocked() const {
       out.push_back(std::move(down));
       continue;
     }
+    const std::size_t earlier = out.size();
     for (const LaneId& lane : member_lanes(*member)) {
+      if (out.size() - earlier == per_member) break;
       BlockedAction blocked{.subject = text("n{} {}", member->no(), server::to_text(lane)),
                             .reasons = {}};
       if (!readiness(*member, lane, Guards(&blocked.reasons)).enabled) {

@@ -85,8 +85,9 @@ class World {
 
   // Everything that may happen now, by due time. Crashes, cuts and submissions are always possible and not listed.
   std::vector<EnabledAction> enabled() const;
-  // Lanes and messages that cannot go on, with the reason.
-  std::vector<BlockedAction> blocked() const;
+  // Lanes and messages that cannot go on, with the reason. Explaining a lane is costly and each watch stream has two,
+  // so no more than `per_member` lanes of one member are listed.
+  std::vector<BlockedAction> blocked(std::size_t per_member = SIZE_MAX) const;
   // What the default schedule takes; none when nothing will ever happen by itself.
   std::optional<Action> next() const;
   // When it is due.

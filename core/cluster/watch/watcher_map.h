@@ -136,6 +136,21 @@ class WatcherMap {
     return true;
   }
 
+  // Calls visit(name, before, after) for every watcher that differs, ascending; `before` is null where b adds the
+  // watcher, `after` where b lacks it. Blocks that a and b share are passed over unread.
+  template <class Visit>
+  friend void difference(const WatcherMap& a, const WatcherMap& b, Visit&& visit) {
+    difference(a.blocks_, b.blocks_, [&](WatcherKey block, const Block* old, const Block* now) {
+      for (std::size_t at = 0; at < Block::kCount; ++at) {
+        const Watcher* before = old == nullptr ? nullptr : old->find(at);
+        const Watcher* after = now == nullptr ? nullptr : now->find(at);
+        const bool same =
+            before == after || (before != nullptr && after != nullptr && *before == *after);
+        if (!same) visit(name_at(block, at), before, after);
+      }
+    });
+  }
+
   ORRERY_FIELDS(size_, blocks_);
 
   friend bool operator==(const WatcherMap&, const WatcherMap&) = default;

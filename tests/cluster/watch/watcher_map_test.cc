@@ -160,5 +160,22 @@ TEST(NameSet, BehavesLikeASetThatIsNeverEmpty) {
   }
 }
 
+TEST(WatcherMap, DifferenceNamesWhatWasAddedChangedAndRemoved) {
+  WatcherMap before;
+  for (WatchId id = 0; id < 200; ++id) before.put({StreamId(1), id}, watcher_from(1));
+  WatcherMap after = before;
+  after.erase({StreamId(1), 3});
+  after.put({StreamId(1), 70}, watcher_from(2));
+  after.put({StreamId(1), 71}, watcher_from(1));
+  after.put({StreamId(2), 0}, watcher_from(5));
+  NamesAndRevisions found;
+  difference(before, after, [&](WatcherKey who, const Watcher* old, const Watcher* now) {
+    found.emplace_back(who, (now == nullptr ? 0 : now->start_revision) -
+                                (old == nullptr ? 0 : old->start_revision));
+  });
+  EXPECT_EQ(found, (NamesAndRevisions{
+                       {{StreamId(1), 3}, -1}, {{StreamId(1), 70}, 1}, {{StreamId(2), 0}, 5}}));
+}
+
 }  // namespace
 }  // namespace orrery::watch

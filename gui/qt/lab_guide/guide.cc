@@ -65,6 +65,11 @@ Guide::Guide(Session* session, const Theme* theme, QWidget* parent)
   spoken_ = session_->lab().told;
   refresh();
   on_events(this, {QEvent::Resize}, [this] { fit(); });
+  // A lab can be opened before the window exists, as from the command line.
+  on_events(this, {QEvent::Show}, [this] {
+    if (focused_part_.isEmpty())
+      QMetaObject::invokeMethod(this, [this] { show_focus(); }, Qt::QueuedConnection);
+  });
 }
 
 void Guide::lay_out() {
@@ -171,7 +176,8 @@ void Guide::follow_lab() {
 void Guide::show_focus() {
   const OpenLab& lab = session_->lab();
   const auto focus = session_->lab_focus();
-  if (!isVisible() || !focus || lab.told == 0 || lab.is_over()) return;
+  if (!isVisible() || !focus || lab.told == 0) return;
+  if (lab.is_over() && !focused_part_.isEmpty()) return;
   focused_item_ = scene::focused_item(*focus);
   if (session_->selected().kind == Ref::Kind::Nothing) session_->select(focused_item_);
   const QString part = QStringLiteral("%1 %2").arg(lab.title).arg(lab.part());

@@ -140,7 +140,7 @@ def main() -> None:
     gui = sys.argv[1] if len(sys.argv) > 1 else str(DOCS.parent / "build/bin/orrery-gui")
     with tempfile.TemporaryDirectory() as name:
         folder = Path(name)
-        render(gui, folder, "debugger", WORKSPACE, ["--view", "debugger", "--size", "1440x900", "--select", "n1"])
+        render(gui, folder, "debugger", WORKSPACE, ["--view", "debugger", "--size", "1440x900"])
         render(gui, folder, "lost-delete", LOST_DELETE, ["--panel", "revisions", "--size", "720x280"])
         animate(gui, folder)
 

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <functional>
+#include <utility>
 
 #include <QApplication>
 #include <QStringList>
@@ -99,6 +100,10 @@ Result<void> show_to(const RenderOrder& order, const std::function<void(QWidget&
   if (order.at) session.scrub(*order.at);
   if (order.view == WindowView::Debugger) highlight_last_command(session);
   select(session, order.select);
+  // The timeline's summary of a long run is built in deferred slices.
+  const auto summarized = [&session] { return session.branch_summary().ranks().size(); };
+  for (std::size_t last = 0; std::exchange(last, summarized()) < summarized();)
+    QCoreApplication::processEvents();
   const Theme theme(order.mode, order.scale);
   apply_theme(theme);
   MainWindow window(&session, theme);

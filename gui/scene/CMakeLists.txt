@@ -4,7 +4,7 @@ add_library(orrery_scene STATIC
   base/utf8_text.cc base/view_state.cc base/word_wrap.cc
   queries/cluster_checks.cc queries/invariant_status.cc queries/labels_and_tooltips.cc queries/disk_and_wal_rows.cc queries/disk_labels.cc queries/search_by_name.cc
   queries/inspect.cc queries/inspect_disk.cc queries/entry_message_lookup.cc queries/creating_step.cc queries/backend_page_rows.cc queries/metric_samples.cc
-  queries/step_index.cc queries/acknowledged_writes.cc
+  queries/followed_member.cc queries/step_index.cc queries/acknowledged_writes.cc
   actions/delivery_preview.cc actions/message_label.cc actions/context_actions.cc actions/selected_item.cc actions/client_connections.cc actions/run_until_targets.cc
   actions/raft_log_durability.cc
   actions/value_actions.cc actions/forms.cc
@@ -22,7 +22,7 @@ add_library(orrery_scene STATIC
   member_detail/after_crash.cc member_detail/flow_labels.cc member_detail/member_contents.cc member_detail/revision_origins.cc member_detail/storage_picture.cc
   member_detail/storage_layout.cc
   timeline/branch_comparison.cc timeline/history_picture.cc timeline/history_layout.cc timeline/key_events_line.cc timeline/imported_members.cc timeline/overview_picture.cc
-  timeline/divergence_picture.cc timeline/message_sequence.cc timeline/message_sequence_picture.cc
+  timeline/key_events.cc timeline/divergence_picture.cc timeline/message_sequence.cc timeline/message_sequence_picture.cc
   views/debugger_lists.cc)
 orrery_unity_by_folder(orrery_scene)
 target_include_directories(orrery_scene PUBLIC ${PROJECT_SOURCE_DIR})

@@ -169,6 +169,7 @@ void Controller::moved(const Place& before) {
         now.position > before.position && (now.branch == before.branch || grown) && !is_another_run;
     base_ = forwards ? before.world : world_before(timeline());
   }
+  follower_.follow(pinned_ ? before.world : base_, world(), usual_member());
   forget_derived();
   drop_stale_selection();
   if (grown) notify(Change::History);
@@ -189,6 +190,7 @@ void Controller::forget_timeline() {
   steps_ = {};
   branch_summary_ = {};
   sampler_ = {};
+  follower_ = {};
 }
 
 // A key press must not act on a selected message that has since been delivered.
@@ -213,7 +215,8 @@ void Controller::announce_branch() {
 }
 
 void Controller::select(const scene::Ref& ref) {
-  if (selected_ == ref) return;
+  const bool unpins = ref == scene::Ref() && pinned_member_ != 0;
+  if (selected_ == ref && !unpins) return;
   if (ref.kind != scene::Ref::Kind::Nothing) {
     if (selections_.size() == kSelectionHistory) selections_.erase(selections_.begin());
     selections_.resize(std::min(selections_end_, selections_.size()));
@@ -250,6 +253,7 @@ void Controller::show_selected(const scene::Ref& ref) {
       (ref.member != 0 || ref.kind == scene::Ref::Kind::Nothing)) {
     member_ = ref.member;
   }
+  if (ref.kind == scene::Ref::Kind::Member || ref == scene::Ref()) pinned_member_ = ref.member;
   notify(Change::Selection);
 }
 
@@ -283,7 +287,15 @@ std::uint32_t Controller::chosen_member() const {
 }
 
 std::uint32_t Controller::shown_member() const {
-  if (chosen_member() != 0) return chosen_member();
+  return chosen_member() != 0 ? chosen_member() : usual_member();
+}
+
+std::uint32_t Controller::member_for(scene::MemberTopic topic, const scene::Ref& selected,
+                                     std::uint32_t pinned) const {
+  return follower_.member_for(topic, world(), {usual_member(), pinned, selected});
+}
+
+std::uint32_t Controller::usual_member() const {
   std::uint32_t shown = 1;
   int best = 0;
   for (std::uint32_t no = 1; no <= world().member_count(); ++no) {

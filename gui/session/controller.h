@@ -152,6 +152,16 @@ class Controller : public scene::RunFacts {
   std::uint32_t chosen_member() const;
   // The member that single-member panels show: the chosen one, else one with watchers, else the leader.
   std::uint32_t shown_member() const;
+  // The member that was itself selected, as opposed to one of its items; 0 if none. select({}) unpins it.
+  std::uint32_t pinned_member() const {
+    return pinned_member_ <= world().member_count() ? pinned_member_ : 0;
+  }
+  // The member that a view of the Debugger workspace shows. The web app keeps its own selection and passes it in.
+  std::uint32_t member_for(scene::MemberTopic topic) const {
+    return member_for(topic, selected_, pinned_member_);
+  }
+  std::uint32_t member_for(scene::MemberTopic topic, const scene::Ref& selected,
+                           std::uint32_t pinned) const;
   // Four hex digits of the hash of a member's keys; empty if it is down or hashing would be slow.
   std::string hash_badge(std::uint32_t member) const;
   // The members' metrics over time, up to the cursor.
@@ -242,6 +252,7 @@ class Controller : public scene::RunFacts {
   void drop_stale_selection();
   void announce_branch();
   void show_selected(const scene::Ref& ref);
+  std::uint32_t usual_member() const;
 
   // -- controller_time.cc
   void follow_story();
@@ -309,6 +320,8 @@ class Controller : public scene::RunFacts {
   std::vector<scene::Ref> selections_;  // the history, newest last
   std::size_t selections_end_ = 0;      // one past the current entry
   std::uint32_t member_ = 0;
+  std::uint32_t pinned_member_ = 0;
+  scene::MemberFollower follower_;
 
   LabState lab_;
   bool keeps_records_ = false;

@@ -69,6 +69,7 @@ void Controller::begin(std::unique_ptr<lab::FileSession> run, std::unique_ptr<Le
   selections_.clear();
   selections_end_ = 0;
   member_ = 0;
+  pinned_member_ = 0;
   findings_.clear();
   complaint_.clear();
   undo_stack_.clear();

@@ -518,7 +518,8 @@ TEST(Landmarks, EachCallAndEachLeaderHasItsLabel) {
   session.execute(u"put hello world1"_s);
   session.execute(u"settle"_s);
   const Scene scene = scene_of(session, Theme(), QSizeF(950, 88), {});
-  const Picture picture = draw_landmarks(session.timeline(), session.branch_summary(), scene);
+  const Picture picture =
+      draw_landmarks(session.timeline(), session.branch_summary(), session.steps(), scene);
   QStringList written;
   for (const Shape& one : picture.shapes) written << q(one.words);
   EXPECT_TRUE(written.filter(u"leads term 2"_s).size() == 1) << written.join(u'|').toStdString();

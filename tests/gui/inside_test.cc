@@ -57,7 +57,7 @@ void play(Session& session) {
 Picture drawn(const Session& session, const PictureRow& row, int percent, QSizeF room) {
   const Theme theme(Theme::Mode::Light, percent);
   const Scene scene = scene_of(session, theme, room, QRectF(QPointF(), room));
-  return (row.inside != nullptr ? row.inside : row.draw)(session, scene);
+  return row.draw(session, scene);
 }
 
 TEST(Inside, EveryPanelSaysItsWordsWholeAndApartAtAnySize) {
@@ -120,8 +120,7 @@ TEST(Inside, EveryPanelOfOneMemberShowsTheChosenOne) {
       Scene scene = scene_of(hands.session(), hands.window().theme(), panel->viewport()->size(),
                              QRectF(QPointF(), panel->viewport()->size()));
       scene.member = no;
-      const PictureRow& picture = picture_row(row.name);
-      const auto draw = picture.inside != nullptr ? picture.inside : picture.draw;
+      const auto draw = picture_row(row.name).draw;
       EXPECT_EQ(panel->picture().text_twin(), draw(hands.session(), scene).text_twin())
           << row.name << " of n" << no;
     }

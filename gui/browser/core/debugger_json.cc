@@ -52,11 +52,22 @@ Json next_steps_json(const sim::World& world) {
   return out;
 }
 
-Json panels(PageSession& session, const Json& /*question*/) {
+// The member that each view shows, given the page's "chosen" item and "pinned" member.
+Json members_shown_json(const PageSession& session, const Json& question) {
+  const scene::Ref selected = ref_of(question.value("chosen", Json()));
+  const std::uint32_t pinned = question.value("pinned", 0U);
+  Json out{{"server-log", session.member_for(scene::MemberTopic::Other, selected, pinned)}};
+  for (const scene::PictureRow& row : scene::picture_rows())
+    out[row.name] = session.member_for(row.topic, selected, pinned);
+  return out;
+}
+
+Json panels(PageSession& session, const Json& question) {
   return {{"breakpoints", breakpoints_json(session.interpreter())},
           {"pins", pins_json(session)},
           {"next", next_steps_json(session.world())},
           {"members", session.world().member_count()},
+          {"members_shown", members_shown_json(session, question)},
           {"shown_member", session.shown_member()}};
 }
 

@@ -9,6 +9,7 @@
 #include "gui/browser/core/views.h"
 #include "gui/scene/actions/context_actions.h"
 #include "gui/scene/actions/run_until_targets.h"
+#include "gui/scene/actions/value_actions.h"
 #include "gui/scene/base/animation.h"
 #include "gui/scene/queries/inspect.h"
 #include "gui/scene/queries/search_by_name.h"
@@ -38,11 +39,17 @@ Json choice_json(const scene::Choice& one) {
           {"more", std::move(more)}};
 }
 
+// With "values", the debugger's actions on the item's value follow its own.
 Json choices(PageSession& session, const Json& question) {
-  const scene::Choices found = scene::choices_for(session.world(), ref_of(question.at("ref")));
+  const scene::Ref ref = ref_of(question.at("ref"));
+  const scene::Choices found = scene::choices_for(session.world(), ref);
   Json rows = Json::array();
   for (const scene::Choice& one : scene::menu_rows(found.rows)) {
     rows.push_back(choice_json(one));
+  }
+  if (question.value("values", false)) {
+    for (const scene::Choice& one : scene::value_choices(session.world(), ref))
+      rows.push_back(choice_json(one));
   }
   return {{"title", found.title}, {"rows", std::move(rows)}};
 }

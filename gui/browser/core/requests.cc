@@ -112,7 +112,7 @@ Json violation(PageSession& session, const Json& question) {
 
 // Goes to a place on the timeline's picture. Only the first move of a drag is echoed and can be undone.
 Json drag(PageSession& session, const Json& question) {
-  const auto scale = scene::scale_of(session.timeline(), session.branch_summary(),
+  const auto scale = scene::scale_of(session.timeline(), session.branch_summary(), session.steps(),
                                      question.at("width").get<double>());
   const std::size_t to = scale.position_at(question.at("x").get<double>());
   if (to == session.position()) return stand_json(session);

@@ -28,7 +28,8 @@ Picture stage_of(PageSession& session, const Scene& scene) {
 }
 
 Picture timeline_of(PageSession& session, const Scene& scene) {
-  return scene::draw_landmarks(session.timeline(), session.branch_summary(), scene);
+  return scene::draw_landmarks(session.timeline(), session.branch_summary(), session.steps(),
+                               scene);
 }
 
 Picture crash_of(PageSession&, const Scene& scene) {
@@ -65,19 +66,17 @@ constexpr std::array kViews{
     View{"after-crash", "Disk after a crash", crash_of, true},
 };
 
-// Some panels have a different picture when they replace the cluster diagram. This prefix selects the other one.
+// Earlier releases had a second picture of some views under this prefix, and requests may still use it.
 constexpr std::string_view kEach = "all-";
 
 std::optional<Picture> draw_view(PageSession& session, std::string_view name, const Scene& scene) {
   const auto view = std::ranges::find(kViews, name, &View::name);
   if (view != kViews.end()) return view->draw(session, scene);
-  const bool is_all = name.starts_with(kEach);
-  if (is_all) name.remove_prefix(kEach.size());
+  if (name.starts_with(kEach)) name.remove_prefix(kEach.size());
   const auto rows = scene::picture_rows();
   const auto row = std::ranges::find(rows, name, &scene::PictureRow::name);
   if (row == rows.end()) return {};
-  const auto draw = is_all || row->inside == nullptr ? row->draw : row->inside;
-  return draw(session, scene);
+  return row->draw(session, scene);
 }
 
 // Matches the metrics of gui/qt/paint/theme.cc.
@@ -103,6 +102,7 @@ Scene scene_of(PageSession& session, const nlohmann::json& question,
   scene::ViewState& state = session.view_state(question.at("view").get<std::string>());
   scene::apply_view_action(state, question.value("view_action", std::string()));
   scene.view = state;
+  scene.steps = &session.steps();
   scene.metrics = metrics_of(percent, measurer);
   scene.room = room;
   scene.visible = scene::Rect({}, room);
@@ -157,12 +157,7 @@ nlohmann::json views_json() {
     first["words"] = place->words;
     first["icon"] = static_cast<int>(place->icon);
   };
-  for (const scene::PictureRow& row : scene::picture_rows()) {
-    add(row.name, row.title, row.of_one || row.inside != nullptr);
-    if (row.inside != nullptr) {
-      add(std::string(kEach) + row.name, text("{}, each", row.title), false);
-    }
-  }
+  for (const scene::PictureRow& row : scene::picture_rows()) add(row.name, row.title, row.of_one);
   for (const View& view : kViews) {
     if (view.title[0] != '\0') add(view.name, view.title, view.of_one);
   }

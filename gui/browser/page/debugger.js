@@ -12,7 +12,7 @@
  * @property {{number: number, expression: string, before: string, after: string}[]} pins
  * @property {{words: string, command: string, held: boolean, default: boolean}[]} next
  * @property {number} members
- * @property {number} shown_member
+ * @property {Record<string, number>} members_shown By the name of the panel.
  */
 
 const kMemberRef = 1;
@@ -33,6 +33,8 @@ class Debugger {
     this.current = 'raft-logs';
     this.isMaximized = false;
     this.member = 1;
+    /** The member that all views show; with 0 they follow the steps. */
+    this.pinned = 0;
     this.requests = 0;
     /** @type {Map<number, string>} The command that set each breakpoint, by its number. */
     this.breakCommands = new Map();
@@ -41,7 +43,7 @@ class Debugger {
     this.lastBreakCommand = '';
 
     /** @type {(name: string, title: string) => PicturePanel} */
-    const picture = (name, title) => new PicturePanel(name, title, run, (ref, anchor) => page.stage.openMenu(ref, anchor));
+    const picture = (name, title) => new PicturePanel(name, title, run, (ref, anchor) => page.stage.openMenu(ref, anchor, true));
     this.pictures = [picture('cluster-overview', 'Cluster'), picture('raft-logs', 'Raft logs'), picture('revisions', 'Revisions'),
       picture('watchers', 'Watcher groups'), picture('interval-tree', 'Interval tree')];
     this.breakpoints = new ListPanel('breakpoints', 'Breakpoints', run, 'None. Continue and Play stop at breakpoints.');
@@ -52,7 +54,10 @@ class Debugger {
     this.buildPanels();
     this.connectToolbar();
     run.addEventListener('stand', () => this.onStand());
-    run.addEventListener('chosen', () => this.refresh());
+    run.addEventListener('chosen', () => {
+      if (run.chosen?.[0] === kMemberRef) this.pinned = run.chosen[1];
+      this.refresh();
+    });
   }
 
   /** @param {PainterApi} painter */
@@ -62,7 +67,10 @@ class Debugger {
 
   buildPanels() {
     for (const panel of [...this.pictures.slice(2), this.log]) {
-      panel.addMemberPicker((member) => this.run.choose([kMemberRef, member, '0', '']));
+      panel.addMemberPicker((member) => {
+        this.pinned = member;
+        this.run.choose(member ? [kMemberRef, member, '0', ''] : null);
+      });
     }
     this.breakpoints.addPlusButton('Add a breakpoint', (button) => this.offerBreakpoints(button));
     this.pins.addPlusButton('Pin a value', () => this.page.console.draft(`pin n${this.member}.rev`));
@@ -171,7 +179,7 @@ class Debugger {
     if (at('run').hidden) return;
     const request = ++this.requests;
     /** @type {PanelsAnswer | null} */
-    const answer = await run.wait(run.core.ask('panels'));
+    const answer = await run.wait(run.core.ask('panels', { chosen: run.chosen, pinned: this.pinned }));
     if (!answer?.breakpoints) return;
     const newest = answer.breakpoints.at(-1);
     if (breakCommand && newest) this.breakCommands.set(newest.number, breakCommand);
@@ -179,10 +187,9 @@ class Debugger {
     this.setup = [...answer.breakpoints.flatMap(({ number }) => this.breakCommands.get(number) ?? []),
       ...answer.pins.map(({ expression }) => `pin ${expression}`)];
     if (!this.isShown) return;
-    // Until the user selects something of a member, the views follow the leader.
-    this.member = run.isMemberChosen && run.member <= answer.members ? run.member : answer.shown_member;
-    for (const panel of this.panels) panel.showMembers(answer.members, this.member);
-    for (const panel of this.pictures) panel.member = this.member;
+    this.member = answer.members_shown['server-log'];
+    for (const panel of this.panels) panel.showMembers(answer.members, answer.members_shown[panel.name], this.pinned);
+    for (const panel of this.pictures) panel.member = answer.members_shown[panel.name];
     this.showLists(answer);
     await Promise.all([...this.pictures.map((panel) => panel.draw()), this.showLog(), this.showInvariants()]);
   }

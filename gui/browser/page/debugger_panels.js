@@ -38,13 +38,15 @@ class DebuggerPanel {
   /**
    * @param {number} count
    * @param {number} shown
+   * @param {number} pinned
    */
-  showMembers(count, shown) {
+  showMembers(count, shown, pinned) {
     if (!this.picker) return;
-    if (this.picker.length !== count) {
-      this.picker.replaceChildren(...Array.from({ length: count }, (_, i) => make('option', { value: i + 1 }, `n${i + 1}`)));
+    if (this.picker.length !== count + 1) {
+      this.picker.replaceChildren(...Array.from({ length: count + 1 }, (_, no) => make('option', { value: no }, `n${no}`)));
     }
-    this.picker.value = String(shown);
+    this.picker.options[0].textContent = shown === pinned ? 'auto' : `auto: n${shown}`;
+    this.picker.value = String(shown === pinned ? pinned : 0);
   }
 
   /** @param {string} words */

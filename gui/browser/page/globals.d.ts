@@ -26,7 +26,6 @@ interface RunApi extends EventTarget {
   stand: { step: number; steps: number; refused: string; lines: { kind: string; text: string }[] };
   chosen: Ref | null;
   member: number;
-  isMemberChosen: boolean;
   pending: number;
   act(request: string, more?: object): Promise<boolean>;
   execute(line: string): Promise<boolean>;
@@ -53,7 +52,7 @@ interface MenuApi {
 }
 
 interface StageApi {
-  openMenu(ref: Ref, anchor: HTMLElement): Promise<void>;
+  openMenu(ref: Ref, anchor: HTMLElement, values?: boolean): Promise<void>;
 }
 
 interface ConsoleApi {

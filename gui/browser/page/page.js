@@ -133,7 +133,7 @@ class Page {
     this.router?.push();
     this.showPlace(name);
     this.run.choose(null);
-    this.run.isMemberChosen = false;
+    this.workspace.pinned = 0;
     await this.workspace.show(isDebugging);
     await this.stage.look(null);
     const went = await begin();

@@ -5,7 +5,7 @@
 class Run extends EventTarget {
   constructor(core) {
     super();
-    Object.assign(this, { core, stand: null, chosen: null, member: 1, isMemberChosen: false, pending: 0 });
+    Object.assign(this, { core, stand: null, chosen: null, member: 1, pending: 0 });
     this.beginAnew();
   }
 
@@ -43,7 +43,7 @@ class Run extends EventTarget {
 
   choose(ref) {
     this.chosen = ref;
-    if (ref?.[1] > 0) Object.assign(this, { member: ref[1], isMemberChosen: true });
+    if (ref?.[1] > 0) this.member = ref[1];
     this.tell('chosen');
   }
 

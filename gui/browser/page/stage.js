@@ -134,8 +134,8 @@ class Stage {
     return this.openMenu(item.ref, button);
   }
 
-  async openMenu(ref, anchor) {
-    const choices = await this.run.wait(this.run.core.ask('choices', { ref }));
+  async openMenu(ref, anchor, values = false) {
+    const choices = await this.run.wait(this.run.core.ask('choices', { ref, values }));
     const rows = choices?.rows.map((row) => this.rowOf(row, ref)).filter(Boolean) ?? [];
     if (rows.length) this.menu.open(choices.title, rows, anchor ?? at('stage'));
     // Parts of a picture that nothing can be done with say what they are.

@@ -46,7 +46,9 @@ class Story {
     const turn = this.turn = (this.turn ?? 0) + 1;
     const answer = this.keepsSecret() ? null : await run.core.ask('claims').catch(() => null);
     if (turn !== this.turn) return;
-    const broken = answer?.claims.find(({ promise }) => promise);
+    // The earliest violation is shown, because later ones are usually its consequences.
+    const stepOf = ({ since }) => since ?? run.stand.step;
+    const [broken] = answer?.claims.filter(({ promise }) => promise).sort((a, b) => stepOf(a) - stepOf(b)) ?? [];
     at('promise').hidden = !broken;
     if (!broken) return;
     const { promise, since = run.stand.step } = broken;

@@ -73,20 +73,6 @@ bool shows_one_member(const QString& panel) {
          });
 }
 
-// Watchers exist on one member only. Until the user picks a member, showing the leader would often leave two of the
-// four views empty.
-void prefer_member_with_watchers(Session& session) {
-  const sim::World& world = session.world();
-  const auto has_watchers = [&world](std::uint32_t no) {
-    return world.member(no).up() && world.member(no).running().watches.watchers().size() > 0;
-  };
-  if (session.chosen_member() != 0 || session.selected().kind != Ref::Kind::Nothing) return;
-  if (has_watchers(session.shown_member())) return;
-  for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
-    if (has_watchers(no)) return session.select({.kind = Ref::Kind::Nothing, .member = no});
-  }
-}
-
 QString member_label(const sim::World& world, std::uint32_t no) {
   const server::Member& member = world.member(no);
   const QString state = !member.up()                        ? phrase(" (down)")
@@ -134,7 +120,9 @@ void DebuggerView::make_panels() {
   add_panel(u"cluster"_s, "Messages in flight",
             {.widget = new PicturePanel(session_, theme_, cluster, Follow::Nothing, this)});
   for (const PictureRow& row : picture_rows()) {
-    add_panel(q(row.name), row.title, {.widget = new PicturePanel(session_, theme_, row, this)});
+    auto* picture = new PicturePanel(session_, theme_, row, this);
+    picture->follow_topic(row.topic);
+    add_panel(q(row.name), row.title, {.widget = picture});
   }
   add_panel(u"timeline"_s, "Steps by lane", {.widget = new TimelinePanel(session_, theme_, this)});
   auto* landmarks = new LandmarksPanel(session_, theme_, this);
@@ -163,8 +151,9 @@ void DebuggerView::make_list_panels() {
             {.widget = make_breakpoints_panel(session_, theme_, this), .link = add});
   add_panel(u"pinned"_s, "Pinned values",
             {.widget = make_pinned_values_panel(session_, theme_, this), .link = add});
-  add_panel(u"server-log"_s, "Server log",
-            {.widget = make_server_log_panel(session_, theme_, this)});
+  PicturePanel* log = make_server_log_panel(session_, theme_, this);
+  log->follow_topic(MemberTopic::Other);
+  add_panel(u"server-log"_s, "Server log", {.widget = log});
 }
 
 void DebuggerView::connect_all() {
@@ -212,12 +201,17 @@ void DebuggerView::follow_link(const QString& panel, QPoint place) {
   auto* menu = new_popup(this);
   const std::uint32_t shown = session_->shown_member();
   if (shows_one_member(panel)) {
+    QAction* follow =
+        menu->addAction(phrase("Follow the steps"), this, [this] { session_->select({}); });
+    follow->setCheckable(true);
+    follow->setChecked(session_->pinned_member() == 0);
+    menu->addSeparator();
     for (std::uint32_t no = 1; no <= session_->world().member_count(); ++no) {
       QAction* action = menu->addAction(member_label(session_->world(), no), this, [this, no] {
         session_->select({.kind = Ref::Kind::Member, .member = no});
       });
       action->setCheckable(true);
-      action->setChecked(no == shown);
+      action->setChecked(no == session_->pinned_member());
     }
   } else {
     add_choices(*menu, panel == u"pinned"_s ? pin_choices(shown) : breakpoint_choices(shown),
@@ -228,10 +222,14 @@ void DebuggerView::follow_link(const QString& panel, QPoint place) {
 
 void DebuggerView::write_headers() {
   if (session_->is_busy()) return;
-  prefer_member_with_watchers(*session_);
-  const HeaderLink chooser{.text = u"n"_s + q(session_->shown_member()), .opens_menu = true};
   for (const auto& [name, face] : dock_area_->faces()) {
-    if (shows_one_member(name)) dock_area_->set_link(name, chooser);
+    if (!shows_one_member(name)) continue;
+    const std::uint32_t no = qobject_cast<PicturePanel*>(face.widget)->member();
+    const QString member = u"n"_s + q(no);
+    dock_area_->set_link(
+        name, {.text = no == session_->pinned_member() ? phrase("%1, pinned").arg(member) : member,
+               .short_text = member,
+               .opens_menu = true});
   }
   const HeaderLink invariants = invariants_link(session_->checks());
   dock_area_->set_link(u"next-steps"_s, invariants);

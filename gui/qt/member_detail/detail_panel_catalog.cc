@@ -46,7 +46,7 @@ const ListRow* find_list(const QString& name) {
 std::vector<InsidePanel> collect() {
   std::vector<InsidePanel> out;
   for (const PictureRow& row : picture_rows()) {
-    out.push_back({row.name, row.title, row.of_one || row.inside != nullptr});
+    out.push_back({row.name, row.title, row.of_one});
   }
   for (const ListRow& row : kLists) {
     if (row.panel.name != kAllPanels) out.push_back(row.panel);
@@ -72,9 +72,7 @@ const InsidePanel& inside_panel(const QString& name) {
 QWidget* make_inside_panel(const QString& name, Session* session, const Theme* theme,
                            QWidget* parent) {
   if (const ListRow* list = find_list(name)) return list->make(session, theme, parent);
-  const PictureRow& row = picture_row(name.toStdString());
-  if (row.inside == nullptr) return new PicturePanel(session, theme, row, parent);
-  return new PicturePanel(session, theme, row.inside, row.follow, parent);
+  return new PicturePanel(session, theme, picture_row(name.toStdString()), parent);
 }
 
 }  // namespace orrery::gui

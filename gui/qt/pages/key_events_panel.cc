@@ -21,7 +21,7 @@ LandmarksPanel::LandmarksPanel(Session* session, const Theme* theme, QWidget* pa
     : PicturePanel(
           session, theme,
           [](const Session& told, const Scene& scene) {
-            return draw_landmarks(told.timeline(), told.branch_summary(), scene);
+            return draw_landmarks(told.timeline(), told.branch_summary(), told.steps(), scene);
           },
           Follow::Nothing, parent),
       height_(kLandmarksHeight) {
@@ -46,8 +46,8 @@ void LandmarksPanel::set_height(double height) {
 }
 
 std::size_t LandmarksPanel::position_under(QMouseEvent* event) {
-  const LandmarkScale scale =
-      scale_of(session().timeline(), session().branch_summary(), viewport()->width());
+  const LandmarkScale scale = scale_of(session().timeline(), session().branch_summary(),
+                                       session().steps(), viewport()->width());
   return scale.position_at(on_picture(event->position()).x());
 }
 

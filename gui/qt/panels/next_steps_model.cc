@@ -13,11 +13,15 @@ using namespace Qt::Literals::StringLiterals;
 
 constexpr quintptr kTop =
     0;  // internal id of what stands at the top; a folded row's is its group's number
-constexpr std::size_t kShownBlocked = 200;
+constexpr qsizetype kShortLaneName = 5;    // "apply"
+constexpr std::size_t kShownBlocked = 40;  // of each member
 
 struct Doing {
   QString who;
   QString what;
+  // Empty if the long form is short enough.
+  QString brief_who = {};
+  QString brief_what = {};
 };
 
 Doing lane_doing(const sim::World& world, const sim::RunLane& run) {
@@ -26,20 +30,30 @@ Doing lane_doing(const sim::World& world, const sim::RunLane& run) {
   if (run.lane.kind == server::LaneKind::Node) return {member + u" "_s + lane, phrase("tick")};
   const bool is_up = run.member <= world.member_count() && world.member(run.member).up();
   const QString at = is_up ? q(position_words(world.member(run.member), run.lane)) : QString();
-  return {member + u" "_s + lane, at.isEmpty() ? phrase("continues") : at};
+  Doing out{member + u" "_s + lane, at.isEmpty() ? phrase("continues") : at};
+  // One long name would widen the first column of every row.
+  if (lane.size() <= kShortLaneName) return out;
+  out.brief_who = member;
+  out.brief_what = at.isEmpty() ? lane : QString(lane + u": "_s + at);
+  return out;
 }
 
 Doing doing_of(const sim::World& world, const sim::Action& action) {
   if (const auto* run = get_if<sim::RunLane>(&action)) return lane_doing(world, *run);
   if (const auto* deliver = get_if<sim::Deliver>(&action)) {
     const sim::InFlight* flying = world.network().find(deliver->message);
-    return {phrase("%1 to %2")
-                .arg(q(server::to_text(deliver->message.from)),
-                     q(server::to_text(deliver->message.to))),
-            flying == nullptr ? QString() : q(payload_words(flying->payload))};
+    const QString from = q(server::to_text(deliver->message.from));
+    const QString to = q(server::to_text(deliver->message.to));
+    return {phrase("%1 to %2").arg(from, to),
+            flying == nullptr ? QString() : q(payload_words(flying->payload)),
+            phrase("%1 \u2192 %2").arg(from, to),
+            flying == nullptr ? QString() : q(brief_payload_words(flying->payload))};
   }
   if (const auto* timeout = get_if<sim::ClientTimeout>(&action)) {
-    return {u"c"_s + q(timeout->client), phrase("deadline expires: call %1").arg(timeout->call)};
+    return {u"c"_s + q(timeout->client),
+            phrase("deadline expires: call %1").arg(timeout->call),
+            {},
+            phrase("call %1 times out").arg(timeout->call)};
   }
   return {phrase("cluster"), q(sim::to_text(action))};
 }
@@ -78,13 +92,15 @@ NextRow row_of(const sim::World& world, const sim::EnabledAction& enabled) {
           .command = u"perform "_s + text,
           .reason = text,
           .is_held = enabled.held,
-          .ref = ref_of(enabled.action)};
+          .ref = ref_of(enabled.action),
+          .brief_who = doing.brief_who.isEmpty() ? doing.who : doing.brief_who,
+          .brief_words = (enabled.held ? phrase("held: ") : QString()) +
+                         (doing.brief_what.isEmpty() ? doing.what : doing.brief_what)};
 }
 
 NextGroup blocked_group(const sim::World& world) {
   NextGroup out{.title = phrase("Not now"), .rows = {}, .folded = true};
-  for (const sim::BlockedAction& blocked : world.blocked()) {
-    if (out.rows.size() >= kShownBlocked) break;
+  for (const sim::BlockedAction& blocked : world.blocked(kShownBlocked)) {
     QString reason;
     if (!blocked.reasons.empty()) reason = q(guard_words(blocked.reasons.back()));
     out.rows.push_back({.who = q(blocked.subject), .words = reason, .reason = reason, .ref = {}});
@@ -188,12 +204,20 @@ QVariant NextStepsModel::group_data(const NextGroup& group, int column, int role
   return {};
 }
 
+Face NextStepsModel::face_of(int column) const {
+  if (is_narrow_) return column == Who ? Face::DenseStrong : Face::Dense;
+  return column == Who ? Face::LabelStrong : Face::Label;
+}
+
 QVariant NextStepsModel::row_data(const NextRow& row, int column, int role) const {
   if (role == CommandRole) return row.command;
   if (role == Qt::ToolTipRole || role == Qt::AccessibleDescriptionRole) {
-    return row.is_default ? phrase("Step does this: %1").arg(row.reason) : row.reason;
+    const QString action =
+        row.is_default ? phrase("Step does this: %1").arg(row.reason) : row.reason;
+    return is_narrow_ && !row.command.isEmpty() ? u"%1: %2\n%3"_s.arg(row.who, row.words, action)
+                                                : action;
   }
-  if (role == Qt::FontRole) return theme_->font(column == Who ? Face::LabelStrong : Face::Label);
+  if (role == Qt::FontRole) return theme_->font(face_of(column));
   if (role == Qt::ForegroundRole) {
     const bool is_quiet = column == Key || column == Due || row.command.isEmpty();
     return theme_->color(is_quiet ? Color::Muted : Color::Text);
@@ -203,6 +227,9 @@ QVariant NextStepsModel::row_data(const NextRow& row, int column, int role) cons
     return int((column == Due ? Qt::AlignRight : Qt::AlignLeft) | Qt::AlignVCenter);
   }
   if (role != Qt::DisplayRole) return {};
+  if (is_narrow_ && column == Key) return QString();
+  if (is_narrow_ && column == Who && !row.brief_who.isEmpty()) return row.brief_who;
+  if (is_narrow_ && column == What && !row.brief_words.isEmpty()) return row.brief_words;
   switch (column) {
     case Key: {
       const QString number = row.number == 0 ? QString() : q(row.number);

@@ -22,6 +22,9 @@ struct NextRow {
   bool is_new = false;  // was not enabled in the world that is compared with
   int number = 0;       // the digit key that chooses it; 0 = none
   Ref ref = {};
+  // What a narrow list shows in place of `who` and `words`.
+  QString brief_who = {};
+  QString brief_words = {};
 };
 
 struct NextGroup {
@@ -51,6 +54,9 @@ class NextStepsModel : public QAbstractItemModel {
   Qt::ItemFlags flags(const QModelIndex& index) const override;
 
   void rebuild();
+  // A narrow list has short texts and does not show the digit keys.
+  void set_narrow(bool is_narrow) { is_narrow_ = is_narrow; }
+  Face face_of(int column) const;
   const std::vector<NextGroup>& groups() const { return groups_; }
   // Null: it is a group.
   const NextRow* row_at(const QModelIndex& index) const;
@@ -68,6 +74,7 @@ class NextStepsModel : public QAbstractItemModel {
   const Session* session_;
   const Theme* theme_;
   std::vector<NextGroup> groups_;
+  bool is_narrow_ = false;
 };
 
 }  // namespace orrery::gui

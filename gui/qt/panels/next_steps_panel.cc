@@ -18,8 +18,8 @@ using namespace Qt::Literals::StringLiterals;
 
 namespace {
 
-constexpr double kRowHeight = 24;
-constexpr double kNarrowList = 300;    // a narrower list leaves out the due times
+constexpr double kRowHeight = 22;
+constexpr double kNarrowList = 300;    // a narrower list has short texts and no due times
 constexpr double kFilterHeight = 180;  // a lower panel needs all its height for rows
 constexpr int kMeasured = 40;          // rows whose words decide how wide the columns are
 constexpr int kFilteredFrom = 12;      // a shorter list is seen whole
@@ -48,7 +48,7 @@ NextStepsPanel::NextStepsPanel(Session* session, const Theme* theme, QWidget* pa
   view_->setExpandsOnDoubleClick(false);
   view_->setAccessibleName(phrase("next steps"));
   view_->header()->setStretchLastSection(false);
-  view_->header()->setMinimumSectionSize(8);
+  view_->header()->setMinimumSectionSize(4);
   view_->header()->setSectionResizeMode(NextStepsModel::What, QHeaderView::Stretch);
   connect_all();
   on_events(this, {QEvent::Resize}, [this] { fit_columns(); });
@@ -107,17 +107,19 @@ void NextStepsPanel::fit_columns() {
   const bool is_narrow = width() < scaled(*theme_, kNarrowList);
   view_->setColumnHidden(NextStepsModel::Due, is_narrow);
   view_->setIndentation(whole(*theme_, is_narrow ? 6 : 14));
-  const QFontMetrics strong(theme_->font(Face::LabelStrong));
+  model_->set_narrow(is_narrow);
+  const QFontMetrics strong(theme_->font(model_->face_of(NextStepsModel::Who)));
   const QFontMetrics plain(theme_->font(Face::Label));
   int who = 0;
   int due = 0;
   const std::vector<NextRow>& rows = model_->groups().front().rows;
   for (std::size_t i = 0; i < rows.size() && i < kMeasured; ++i) {
-    who = std::max(who, strong.horizontalAdvance(rows[i].who));
+    who = std::max(who, strong.horizontalAdvance(is_narrow ? rows[i].brief_who : rows[i].who));
     due = std::max(due, plain.horizontalAdvance(rows[i].due));
   }
-  const int beside = whole(*theme_, 12);
-  const int key = view_->indentation() + plain.horizontalAdvance(u"+9"_s) + beside;
+  const int beside = whole(*theme_, is_narrow ? 8 : 12);
+  const int key =
+      view_->indentation() + (is_narrow ? 0 : plain.horizontalAdvance(u"+9"_s) + beside);
   who = std::min(who + beside, view_->width() / 2);
   due = due + beside;
   view_->header()->resizeSection(NextStepsModel::Key, key);

@@ -60,7 +60,8 @@ Scene scene_of(const Session& session, const Theme& theme, QSizeF room, const QR
               .detail = session.detail(),
               .metrics = theme.metrics(),
               .room = plain(room),
-              .visible = plain(visible)};
+              .visible = plain(visible),
+              .steps = &session.steps()};
   for (std::uint32_t no = 1; no <= scene.now.member_count(); ++no) {
     scene.badges.push_back(session.hash_badge(no));
   }
@@ -123,9 +124,9 @@ bool PicturePanel::make_gesture(std::string_view gesture) {
 // A filter or a scroll position means nothing in another run or on another member.
 void PicturePanel::follow_session() {
   if (std::exchange(run_, session_->runs()) != session_->runs()) apply_view_action(view_, "reset");
-  const std::uint32_t member = session_->shown_member();
   const bool is_own_click = hasFocus() && focused_ >= 0;
-  if (std::exchange(member_, member) != member && !is_own_click) apply_view_action(view_, "follow");
+  if (std::exchange(member_, member()) != member() && !is_own_click)
+    apply_view_action(view_, "follow");
 }
 
 void PicturePanel::edit_field(const TextField& field) {
@@ -184,6 +185,7 @@ void PicturePanel::refresh() {
     const QSizeF room = viewport()->size();
     Scene scene = scene_of(*session_, *theme_, room, QRectF(origin(), room));
     scene.view = view_;
+    scene.member = member_;
     picture_ = draw_(*session_, scene);
     const QPointF before = origin();
     update_bars();

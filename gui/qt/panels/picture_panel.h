@@ -5,6 +5,7 @@
 #pragma once
 
 #include <functional>
+#include <optional>
 
 #include <QAbstractScrollArea>
 #include <QVariantAnimation>
@@ -46,6 +47,11 @@ class PicturePanel : public QAbstractScrollArea {
   void set_fits() {
     fits_ = true;
     hide_bars();
+  }
+  // Shows Session::member_for(topic) instead of Session::shown_member().
+  void follow_topic(MemberTopic topic) { topic_ = topic; }
+  std::uint32_t member() const {
+    return topic_ ? session_->member_for(*topic_) : session_->shown_member();
   }
   // In the cluster diagram, only Up and Down move between items, and clicking the background clears the selection.
   void set_stage(bool is_stage) { is_stage_ = is_stage; }
@@ -123,6 +129,7 @@ class PicturePanel : public QAbstractScrollArea {
   bool fits_ = false;  // the view scrolls through view_, not through the scroll bars
   std::uint64_t run_ = 0;
   std::uint32_t member_ = 0;
+  std::optional<MemberTopic> topic_;
   QLineEdit* editor_ = nullptr;
   std::string edited_verb_;
   QPoint wheel_;  // rotation that has not added up to a notch yet

@@ -3,13 +3,12 @@
 #include <optional>
 #include <set>
 
+#include "base/strings/split.h"
 #include "gui/scene/base/utf8_text.h"
 #include "gui/scene/queries/entry_message_lookup.h"
 
 namespace orrery::scene {
 namespace {
-
-constexpr std::size_t kSearchedWatches = 200;  // clients with more watches are not searched
 
 std::optional<watch::WatcherKey> key_of(const sim::World& world, std::uint32_t client,
                                         const client::Watch& watch) {
@@ -107,11 +106,26 @@ Ref watcher_ref(const sim::World& world, std::uint32_t client, const client::Wat
   return {.kind = Ref::Kind::Watcher, .member = watch.via, .text = watch::to_text(*key)};
 }
 
+std::optional<watch::WatcherKey> parse_watcher_key(std::string_view name) {
+  const std::size_t slash = name.find('/');
+  if (!name.starts_with('s') || slash == std::string_view::npos) return std::nullopt;
+  const auto stream = whole_number<std::uint64_t>(name.substr(1, slash - 1));
+  const auto id = whole_number<std::int64_t>(name.substr(slash + 1));
+  if (!stream || !id) return std::nullopt;
+  return watch::WatcherKey{.stream = watch::StreamId(*stream), .id = *id};
+}
+
 lang::FoundWatch find_watch(const sim::World& world, const Ref& ref) {
-  for (const auto& [no, client] : world.clients()) {
-    if (client->watches().size() > kSearchedWatches) continue;
-    for (const auto& [number, watch] : client->watches()) {
-      if (watcher_ref(world, no, watch) == ref) return {.client = no, .watch = &watch};
+  const server::VolatileState* run = sim::find_running(world, ref.member);
+  const auto who = parse_watcher_key(ref.text);
+  const server::StreamLane* lane =
+      run != nullptr && who ? run->streams.find(who->stream.value()) : nullptr;
+  const client::Client* client =
+      lane == nullptr ? nullptr : sim::find_client(world, lane->client.no);
+  if (client == nullptr) return {};
+  for (const auto& [number, watch] : client->watches()) {
+    if (watch.stream == lane->client_stream && watcher_ref(world, client->no(), watch) == ref) {
+      return {.client = client->no(), .watch = &watch};
     }
   }
   return {};

@@ -2,6 +2,8 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
+#include <string_view>
 #include <vector>
 
 #include "gui/scene/base/picture.h"
@@ -15,6 +17,8 @@ std::uint32_t talks_to(const client::Client& client);
 // That member and every member at which the client has an open call or watch, in ascending order.
 std::vector<std::uint32_t> peers_of(const client::Client& client);
 
+// Reads "s3/0", the text of a Ref::Kind::Watcher.
+std::optional<watch::WatcherKey> parse_watcher_key(std::string_view name);
 // The watch behind a Ref::Kind::Watcher.
 lang::FoundWatch find_watch(const sim::World& world, const Ref& ref);
 // The number of events that the client has received but not yet read.

@@ -13,6 +13,8 @@
 
 namespace orrery::scene {
 
+class StepIndex;
+
 struct Scene {
   const sim::World& now;
   const sim::World& before;  // to compare with
@@ -21,9 +23,10 @@ struct Scene {
   Detail detail = Detail::Engineer;
   std::vector<std::string> badges = {};  // hash of each member's keys, n1 first; may be empty
   Metrics metrics = {};
-  Size room = {};       // the viewport
-  Rect visible = {};    // the part of the picture that is seen
-  ViewState view = {};  // of the panel that shows the picture
+  Size room = {};                    // the viewport
+  Rect visible = {};                 // the part of the picture that is seen
+  ViewState view = {};               // of the panel that shows the picture
+  const StepIndex* steps = nullptr;  // of the run that led to `now`; null if there is none
 
   // Null while the member is down.
   const server::VolatileState* running(std::uint32_t no) const {

@@ -8,6 +8,7 @@
 #include "gui/scene/debugger/canvas.h"
 #include "gui/scene/debugger/member_status.h"
 #include "gui/scene/queries/labels_and_tooltips.h"
+#include "gui/scene/queries/step_index.h"
 #include "gui/scene/views/views.h"
 #include "sim/invariants/member_invariants.h"
 
@@ -16,8 +17,9 @@ namespace {
 
 struct FaultLine {
   std::string description;
-  std::string button;
+  std::string button;  // empty if no single command repairs it
   std::string command;
+  std::string brief = {};  // replaces a description that does not fit
 };
 
 void add_network_faults(const sim::World& world, std::vector<FaultLine>& out) {
@@ -44,15 +46,24 @@ void add_network_faults(const sim::World& world, std::vector<FaultLine>& out) {
   }
 }
 
-std::vector<FaultLine> fault_lines(const sim::World& world) {
+std::vector<FaultLine> fault_lines(const Scene& scene) {
+  const sim::World& world = scene.now;
   std::vector<FaultLine> out;
   add_network_faults(world, out);
   for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
     const server::Member& member = world.member(no);
+    if (!divergence_of(world, no).empty()) out.push_back({text("n{} has diverged", no), "", ""});
     if (member.up() || checks::was_removed(member)) continue;
     const bool panicked = member.status() == server::Status::Panicked;
-    out.push_back({text("n{} {}", no, panicked ? "panicked" : "is down"), "Restart",
-                   text("restart n{}", no)});
+    FaultLine line{text("n{} {}", no, panicked ? "panicked" : "is down"), "Restart",
+                   text("restart n{}", no)};
+    const auto step =
+        scene.steps == nullptr ? std::nullopt : scene.steps->crashed_at(no, world.steps());
+    if (step && !panicked) {
+      line.description = text("n{} crashed at step {}", no, with_commas(*step));
+      line.brief = text("n{} crashed at {}", no, with_commas(*step));
+    }
+    out.push_back(std::move(line));
   }
   return out;
 }
@@ -60,7 +71,7 @@ std::vector<FaultLine> fault_lines(const sim::World& world) {
 class OverviewPainter {
  public:
   explicit OverviewPainter(const Scene& scene)
-      : scene_(scene), world_(scene.now), canvas_(scene), faults_(fault_lines(scene.now)) {}
+      : scene_(scene), world_(scene.now), canvas_(scene), faults_(fault_lines(scene)) {}
 
   Picture draw() {
     if (world_.member_count() == 0) {
@@ -69,7 +80,7 @@ class OverviewPainter {
     }
     const double pitch = canvas_.px(20);
     const bool is_list = scene_.view.opened.contains("faults") && faults_.size() > 1;
-    const double list_height = canvas_.height() - canvas_.px(is_list ? 8 : 140);
+    const double list_height = canvas_.height() - canvas_.px(is_list ? 8 : 100);
     const auto fitting = static_cast<std::size_t>(std::max(1.0, list_height / pitch));
     const std::size_t lines =
         is_list ? fitting : std::clamp<std::size_t>(faults_.size(), 1, fitting);
@@ -194,9 +205,15 @@ class OverviewPainter {
     for (std::size_t i = 0; i < shown; ++i, line.translate(0, line.height())) {
       const FaultLine& fault = faults_[static_cast<std::size_t>(first) + i];
       Rect rest = line;
-      canvas_.link(rest, fault.button,
-                   {.name = fault.description + ": " + fault.button, .command = fault.command});
-      canvas_.write(rest, fault.description, Color::Bad);
+      if (fault.button.empty()) {
+        canvas_.picture().item({.area = rest, .name = fault.description});
+      } else {
+        canvas_.link(rest, fault.button,
+                     {.name = fault.description + ": " + fault.button, .command = fault.command});
+        rest.set_width(rest.width() + canvas_.px(6));
+      }
+      const std::string& brief = fault.brief.empty() ? fault.description : fault.brief;
+      canvas_.write(rest, canvas_.fitting({fault.description, brief}, rest.width()), Color::Bad);
     }
     if (!folds) return;
     const std::string more = counted(faults_.size() - shown, shown == 0 ? "fault" : "more fault");

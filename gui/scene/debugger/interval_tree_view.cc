@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <cmath>
 #include <deque>
+#include <numeric>
 
 #include "base/text.h"
 #include "gui/scene/debugger/entry_effects.h"
@@ -43,12 +44,12 @@ class TreePainter {
     lookup_ = find_lookup(scene_, links_);
     nodes_ = flatten(*lookup_.tree);
     const double high = canvas_.height();
-    const double axis = px(high >= px(480) ? 92 : high >= px(230) ? 54 : 0);
+    const double axis = px(high >= px(480) ? 92 : high >= px(nodes_.empty() ? 160 : 230) ? 54 : 0);
     const Rect area(px(6), 0, canvas_.width() - px(12), footer - axis);
     if (nodes_.empty()) {
       canvas_.empty_state(
           area, text("No {} watcher on n{} watches a range.", group_name(), scene_.member),
-          "Prefixes and ranges go into this tree, single keys into a map. Try: watch a --prefix");
+          "This tree holds prefix and range watches. Single keys go into a map.");
     } else {
       draw_tree(area);
     }
@@ -150,10 +151,20 @@ class TreePainter {
         if (child && (!is_on_path(root_) || is_on_path(*child))) queue.push_back(*child);
       }
     }
-    if (size_of(root_) < kCandidateNodes / 8) {
-      for (std::size_t node = nodes_[root_].first; node < nodes_[root_].end; ++node) add(node);
-    }
     return out;
+  }
+
+  // A small tree is shown whole if it fits. Otherwise a subtree that the lookup skipped stays folded,
+  // because the fold gives the reason.
+  FoldedTree lay_out(const TreeSpace& room) const {
+    if (size_of(root_) < kCandidateNodes / 8) {
+      std::vector<std::size_t> all(size_of(root_));
+      std::iota(all.begin(), all.end(), nodes_[root_].first);
+      std::ranges::stable_sort(all, {}, [&](std::size_t node) { return nodes_[node].place.depth; });
+      FoldedTree whole = fold_tree(nodes_, root_, all, room);
+      if (whole.boxes.size() == all.size()) return whole;
+    }
+    return fold_tree(nodes_, root_, candidates(), room);
   }
 
   template <class Add>
@@ -204,8 +215,7 @@ class TreePainter {
         std::min(natural * scene_.view.zoom_factor(), area.width() / 2 - px(kTreeBoxGap)));
     const double levels =
         std::max(1.0, std::floor((area.height() - px(3)) / (box_.height() + gap)));
-    layout_ = fold_tree(
-        nodes_, root_, candidates(),
+    layout_ = lay_out(
         {box_.width() + px(kTreeBoxGap), area.width() + 1e-6, static_cast<std::size_t>(levels)});
     // Spare room widens the boxes, up to what their labels can use, and spreads the levels.
     const double stretch = std::min(area.width() / layout_.width, 1.6);
@@ -236,6 +246,12 @@ class TreePainter {
     for (const TreeBox& box : layout_.boxes) {
       if (!box.is_fold) ranges.push_back(range_of(box.node));
     }
+    // The labels of max lose the same prefix, so it must not be longer than theirs.
+    for (const TreeBox& box : layout_.boxes) {
+      const Blob& largest = nodes_[box.node].place.largest_end;
+      const bool shows_max = !box.is_fold && skip_reason(box.node).empty();
+      if (shows_max && !largest.empty()) ranges.push_back(Interval::of_key(largest));
+    }
     prefix_ = shared_prefix(ranges);
     std::vector<std::string> texts;
     for (const TreeBox& box : layout_.boxes)
@@ -261,10 +277,12 @@ class TreePainter {
     const std::string visited =
         text("{} visited{}", all.visited - own.visited, hits == 0 ? "" : text(", {} match", hits));
     const std::string more = text("+{}", with_commas(count));
-    const std::string label = all.visited == own.visited
-                                  ? more + (count == 1 ? " node" : " nodes")
-                                  : canvas_.fitting({more + ": " + visited, visited, more},
-                                                    below.width() - px(10), Face::Small);
+    const std::string nodes = "+" + counted(count, "node");
+    const std::string label =
+        all.visited == own.visited
+            ? nodes
+            : canvas_.fitting({nodes + ", " + visited, more + ": " + visited, visited, more},
+                              below.width() - px(10), Face::Small);
     const double wide = std::min(below.width(), canvas_.text_width(label, Face::Small) + px(12));
     const Rect at(below.centre().x() - wide / 2, below.top() - px(15.5), wide, px(14));
     canvas_.picture().round(at, Color::Card, is_on_path(box.path_top) ? Color::Accent : Color::Wire,
@@ -442,6 +460,7 @@ class TreePainter {
         key_text(lookup_.key.view().substr(has_prefix ? prefix_.size() : 0)),
         {*scene_.metrics.measurer, Face::Dense, std::max(px(60), canvas_.width() - px(470))});
     const std::string what = lookup_.source == TreeLookup::Source::Write ? "lookup of " : "trying ";
+    if (nodes_.empty()) return text("{}{}: the tree is empty", what, key);
     return text("{}{}{}: {} of {} visited, {} match", lookup_.is_unsynced ? "unsynced, " : "", what,
                 key, with_commas(lookup_.looks.size()), counted(nodes_.size(), "node"), hits);
   }

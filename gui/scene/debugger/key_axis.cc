@@ -102,26 +102,37 @@ struct SingleKey {
   int rank() const { return matches ? 0 : highlight.touched ? 1 : highlight.related ? 2 : 3; }
 };
 
-// The first `most` single-key watchers of the group by rank; `total` counts all of them.
+// The first `most` single-key watchers of the group by rank.
 std::vector<SingleKey> single_keys(const Scene& scene, const TreeLookup& lookup,
-                                   const SelectionLinks& links, std::size_t most,
-                                   std::size_t& total) {
+                                   const SelectionLinks& links, std::size_t most) {
+  const watch::WatcherMap& watchers = scene.running(scene.member)->watches.watchers();
   const server::VolatileState* before = scene.running_before(scene.member);
   const watch::Place place = lookup.is_unsynced ? watch::Place::Unsynced : watch::Place::Synced;
-  const watch::WatcherMap none;
-  watch::WatcherMap::Search earlier(before == nullptr ? none : before->watches.watchers());
+  const bool has_lookup = lookup.source != TreeLookup::Source::None;
   std::vector<SingleKey> out;
-  for (const auto& [who, watcher] : scene.running(scene.member)->watches.watchers()) {
-    if (watcher.place != place || !watcher.is_single()) continue;
-    ++total;
-    const watch::Watcher* old = earlier.find(who);
+  const auto offer = [&](watch::WatcherKey who, const watch::Watcher* old,
+                         const watch::Watcher* now) {
+    if (now == nullptr || now->place != place || !now->is_single()) return;
+    if (std::ranges::find(out, who, &SingleKey::who) != out.end()) return;
     const SingleKey one{who,
-                        &watcher,
-                        lookup.source != TreeLookup::Source::None && watcher.key == lookup.key,
+                        now,
+                        has_lookup && now->key == lookup.key,
                         {.touched = old == nullptr || old->place != place,
-                         .related = links.has_watcher(who, watcher)}};
+                         .related = links.has_watcher(who, *now)}};
     out.insert(std::ranges::upper_bound(out, one.rank(), {}, &SingleKey::rank), one);
     if (out.size() > most) out.pop_back();
+  };
+  const auto offer_unchanged = [&](watch::WatcherKey who) {
+    offer(who, watchers.find(who), watchers.find(who));
+  };
+  const watch::WatcherMap none;
+  difference(before == nullptr ? none : before->watches.watchers(), watchers, offer);
+  if (has_lookup) lookup.group->watchers_for(lookup.key, offer_unchanged);
+  if (links.watcher) offer_unchanged(*links.watcher);
+  for (const Blob& key : links.keys) lookup.group->watchers_for(key, offer_unchanged);
+  for (const auto& [who, watcher] : watchers) {
+    if (out.size() == most) break;
+    offer(who, &watcher, &watcher);
   }
   return out;
 }
@@ -164,8 +175,10 @@ void draw_single_key_map(Canvas& canvas, const Scene& scene, const Rect& area,
                          const TreeLookup& lookup, const SelectionLinks& links) {
   const double pitch = canvas.px(16);
   const auto most = static_cast<std::size_t>(std::max(1.0, area.height() / pitch - 1));
-  std::size_t total = 0;
-  const std::vector<SingleKey> singles = single_keys(scene, lookup, links, most, total);
+  std::uint64_t total = lookup.group->size();
+  for (const RangeTree::Entry& entry : *lookup.tree) total -= entry.value.size();
+  const std::vector<SingleKey> singles =
+      single_keys(scene, lookup, links, std::min<std::uint64_t>(most, total));
   Rect line(area.left(), area.top(), area.width(), pitch);
   const std::string title = text("single-key map: {}", with_commas(total));
   canvas.write(line, title, Color::Muted, Face::SmallStrong);
@@ -175,9 +188,8 @@ void draw_single_key_map(Canvas& canvas, const Scene& scene, const Rect& area,
   for (const SingleKey& one : singles) keys.push_back(one.watcher->key.view());
   const Bytes prefix = shared_prefix(keys);
   std::vector<std::string> texts;
-  for (const BytesView key : keys)
-    texts.push_back((prefix.empty() ? "" : "\u2026") + key_text(key.substr(prefix.size())));
-  const double names = canvas.px(42);
+  for (const BytesView key : keys) texts.push_back(key_text(key.substr(prefix.size())));
+  const double names = canvas.px(total > 999 ? 42 : 34);
   texts = distinct_labels(
       texts, {*scene.metrics.measurer, Face::MonoSmall, area.width() - names - canvas.px(6)});
   WatcherOwners owners(scene.now, scene.member);

@@ -19,6 +19,7 @@ constexpr std::size_t kKeptOfPrefix =
     2;  // without a separator, so that "k00017" does not become "7"
 constexpr std::size_t kLongSegment = 16;
 constexpr int kRefinements = 3;
+constexpr double kRoomForTwoBounds = 16;  // characters
 
 bool is_continuation(char byte) {
   return (static_cast<unsigned char>(byte) & 0xc0U) == 0x80;
@@ -55,6 +56,16 @@ class Shortener {
 
   std::string middle(std::string_view text, double width) {
     if (head(text, width).size() == text.size()) return std::string(text);
+    // Both bounds of a range are shortened, since without the comma it would look like one key.
+    const std::size_t comma = text.ends_with(')') ? text.find(", ") : std::string_view::npos;
+    if (comma != std::string_view::npos && text.rfind(", ") == comma &&
+        width > kRoomForTwoBounds * measure("0")) {
+      const std::string_view upper = text.substr(comma + 2);
+      const double free = width - measure(", ");
+      const std::string lower =
+          middle(text.substr(0, comma), std::max(free / 2, free - measure(upper)));
+      return lower + ", " + middle(upper, free - measure(lower));
+    }
     const std::string_view start = head(text, (width - ellipsis_) * 0.45);
     return std::string(start).append(kEllipsis).append(
         tail(text, width - ellipsis_ - measure(start)));
@@ -227,13 +238,22 @@ std::string range_label(const Interval& range, BytesView prefix) {
   if (is_single_key(range)) {
     // A key must not be mistaken for a prefix or a range.
     if (begin.ends_with('*')) begin.replace(begin.size() - 1, 1, "\\x2a");
-    if (begin.starts_with('[')) begin.replace(0, 1, "\\x5b");
+    const std::size_t bracket = begin.find('[');
+    if (bracket == 0 || (bracket != std::string::npos && begin.ends_with(')')))
+      begin.replace(bracket, 1, "\\x5b");
     return begin;
   }
   if (is_prefix_range(range)) return begin + "*";
   if (range.end.empty() && range.begin.view() == BytesView("\0", 1)) return "*";
-  const std::string end = range_end_label(range.end.view(), prefix);
-  return text("[{}, {})", begin, !range.end.empty() && end == "end" ? "\"end\"" : end);
+  std::string end = range_end_label(range.end.view(), prefix);
+  // A directory that both bounds share is written once.
+  const std::size_t common =
+      std::min({common_length(begin, end), begin.size() - 1, end.size() - 1});
+  const std::string directory =
+      begin.substr(0, std::string_view(begin).substr(0, common).rfind('/') + 1);
+  end.erase(0, directory.size());
+  return text("{}[{}, {})", directory, begin.substr(directory.size()),
+              !range.end.empty() && end == "end" ? "\"end\"" : end);
 }
 
 std::string elide_middle(std::string_view text, const LabelSpace& room) {

@@ -30,7 +30,7 @@ Bytes shared_prefix(const std::vector<BytesView>& keys);
 // The same for ranges.
 Bytes shared_prefix(const std::vector<Interval>& ranges);
 
-// "web-7" for a single key, "pods/*" for a prefix, and "[a, m)" or "[a, end)" for other ranges.
+// "web-7" for a single key, "pods/*" for a prefix, and "[a, m)", "pods/[a, m)" or "[a, end)" for other ranges.
 std::string range_label(const Interval& range, BytesView prefix = {});
 // The end of a range without the prefix; "end" if there is no upper bound.
 std::string range_end_label(BytesView end, BytesView prefix);

@@ -165,6 +165,20 @@ bool LogWindow::was_refused(const LogRow& row, std::uint64_t index) const {
   });
 }
 
+std::string entry_kind(const raftpb::Entry& entry) {
+  if (entry.type != raftpb::EntryType::Normal) return "conf";
+  if (entry.data.empty()) return "nop";
+  const auto decoded = request_in(entry);
+  if (!decoded) return {};
+  const rpc::Request& request = decoded->request;
+  if (holds_alternative<rpc::PutRequest>(request)) return "put";
+  if (holds_alternative<rpc::DeleteRangeRequest>(request)) return "del";
+  if (holds_alternative<rpc::TxnRequest>(request)) return "txn";
+  if (holds_alternative<rpc::CompactionRequest>(request)) return "cmp";
+  if (holds_alternative<rpc::LeaseRequest>(request)) return "lease";
+  return holds_alternative<rpc::AuthRequest>(request) ? "auth" : "";
+}
+
 std::string entry_summary(const sim::World& world, const raftpb::Entry& entry, BytesView prefix) {
   const auto request = request_in(entry);
   if (!request) return entry_words(world, entry);

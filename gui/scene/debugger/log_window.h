@@ -58,6 +58,8 @@ class LogWindow {
   std::vector<std::uint64_t> columns_;
 };
 
+// A word that fits into a narrow cell, such as "put" or "conf"; empty if there is none.
+std::string entry_kind(const raftpb::Entry& entry);
 // "put /registry/pods/web-7 = Running". A key loses `prefix` if it starts with it.
 std::string entry_summary(const sim::World& world, const raftpb::Entry& entry,
                           BytesView prefix = {});

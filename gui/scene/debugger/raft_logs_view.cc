@@ -138,7 +138,7 @@ class LogPainter {
 
   void draw_header() {
     if (has_status_) {
-      canvas_.field({Rect(px(10), px(4), left_ - px(20), px(21)), "filter", scene_.view.filter,
+      canvas_.field({Rect(px(10), px(3), left_ - px(20), px(21)), "filter", scene_.view.filter,
                      "Key, value or index"},
                     {});
     }
@@ -190,8 +190,8 @@ class LogPainter {
     const server::VolatileState* run = row.log.running();
     const bool has_two_lines = pitch_ >= px(34);
     const Rect area(px(12), y, left_ - px(16), pitch_ - 1);
-    const Rect line(area.left(), y, area.width(),
-                    has_two_lines ? px(15) : std::max(cell_height_, px(13)));
+    const Rect line(area.left(), y + (has_two_lines ? std::max(0.0, cell_height_ / 2 - px(14)) : 0),
+                    area.width(), has_two_lines ? px(15) : std::max(cell_height_, px(13)));
     canvas_.write(line, text("n{}", row.no), run == nullptr ? Color::Muted : Color::Text,
                   Face::Bold);
     const auto [first, second] = status_of(row);
@@ -333,9 +333,15 @@ class LogPainter {
     const auto content = contents_.find({entry.index.value(), look.term});
     if (content == contents_.end()) {
       const std::string label = look.refused ? "\u00d7" + term : term;
+      const std::string kind = at.height() < px(26) ? ""
+                                                    : canvas_.fitting({entry_kind(entry), ""},
+                                                                      at.width() - 2, Face::Small);
+      const Rect upper =
+          kind.empty() ? at : Rect(at.left(), at.centre().y() - px(12), at.width(), px(12));
       canvas_.write(
-          at, canvas_.fitting({label, term, term.substr(1)}, at.width() - 1, Face::SmallStrong),
+          upper, canvas_.fitting({label, term, term.substr(1)}, at.width() - 1, Face::SmallStrong),
           ink, Face::SmallStrong, Align::Centre);
+      canvas_.write(upper.translated(0, px(11)), kind, ink, Face::Small, Align::Centre);
     } else if (is_two_line_cell()) {
       const Rect upper(at.left() + px(5), at.centre().y() - px(14), at.width() - px(8), px(14));
       canvas_.write(upper, text("term {}{}", look.term, look.refused ? ", refused" : ""), ink,
@@ -450,14 +456,17 @@ class LogPainter {
       line = from_x(line, canvas_.write(rest, label, Color::Muted, Face::Small) + px(11));
     };
     Picture& picture = canvas_.picture();
-    add("commit index",
+    const bool is_tight = line.width() < px(refused_ != 0 || has_snapshot_ ? 470 : 390);
+    add(is_tight ? "commit" : "commit index",
         [&](const Rect& at) { picture.round(at.adjusted(0, px(4.5), 0, -px(4.5)), Color::Good); });
-    add("applied index", [&](const Rect& at) { draw_applied_marker(at.centre()); });
+    add(is_tight ? "applied" : "applied index",
+        [&](const Rect& at) { draw_applied_marker(at.centre()); });
     if (refused_ != 0)
       add("refused", [&](const Rect& at) { draw_cell(at, {.refused = true}, false); });
     add("not fsynced",
         [&](const Rect& at) { canvas_.outline(at, Color::None, Color::Text, 1, true); });
-    add(has_snapshot_ ? "conflict" : "conflicts with leader",
+    add(canvas_.fitting({has_snapshot_ ? "conflict" : "conflicts with leader", "conflict"},
+                        line.width() - px(20), Face::Small),
         [&](const Rect& at) { canvas_.outline(at, Color::None, Color::Bad, 2, false); });
     if (!has_snapshot_) return;
     add("snapshot",

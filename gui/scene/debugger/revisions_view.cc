@@ -387,7 +387,10 @@ class RevisionPainter {
       if (latest == nullptr) return {key, {""}};
       const std::string what =
           text("{} at revision {}", latest->tombstone ? "deleted" : "put", latest->revision);
-      return {key, {what + look_of(*latest, false).explanation, what}};
+      const bool is_lost = latest->state == KeyRecord::State::Missing;
+      return {key,
+              {what + look_of(*latest, false).explanation,
+               what + (is_lost ? ": acknowledged, but missing here" : ""), what}};
     }
     const bool is_selected = links_.revision > 0 && links_.has_key(row.key);
     const std::int64_t at = is_selected ? links_.revision : row.index->modified().main;

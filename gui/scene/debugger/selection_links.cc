@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "base/strings/split.h"
+#include "gui/scene/actions/client_connections.h"
 #include "gui/scene/debugger/entry_effects.h"
 #include "gui/scene/queries/entry_message_lookup.h"
 
@@ -10,16 +10,6 @@ namespace orrery::scene {
 namespace {
 
 constexpr std::size_t kLinkedKeys = 16;  // of one revision
-
-// Reads "s3/0".
-std::optional<watch::WatcherKey> parse_watcher_key(std::string_view name) {
-  const std::size_t slash = name.find('/');
-  if (!name.starts_with('s') || slash == std::string_view::npos) return std::nullopt;
-  const auto stream = whole_number<std::uint64_t>(name.substr(1, slash - 1));
-  const auto id = whole_number<std::int64_t>(name.substr(slash + 1));
-  if (!stream || !id) return std::nullopt;
-  return watch::WatcherKey{.stream = watch::StreamId(*stream), .id = *id};
-}
 
 void link_entry(const server::VolatileState& run, std::uint64_t index, SelectionLinks& out) {
   out.entry = index;

@@ -41,6 +41,23 @@ bool joined_after(const Scene& scene, WatcherOwners& owners, watch::WatcherKey w
           events_under_way(scene.now, owner.client, *owner.watch) == 0);
 }
 
+bool has_gained_watcher(const Scene& scene, const TreeLookup& lookup) {
+  WatcherOwners owners(scene.now, scene.member);
+  const watch::WatcherMap& watchers = scene.running(scene.member)->watches.watchers();
+  bool out = false;
+  const auto check_one = [&](watch::WatcherKey who, const watch::Watcher* old,
+                             const watch::Watcher* now) {
+    if (out || now == nullptr || (old != nullptr && old->place == watch::Place::Synced)) return;
+    out = joined_after(scene, owners, who, *now, lookup);
+  };
+  if (lookup.is_of_last_step) {
+    difference(scene.running_before(scene.member)->watches.watchers(), watchers, check_one);
+  } else {
+    for (const auto& [who, watcher] : watchers) check_one(who, nullptr, &watcher);
+  }
+  return out;
+}
+
 // Finds the latest write, unless the group has gained a watcher since. Its lookup would then pass
 // through nodes, and find watchers, that the real one never saw.
 void find_latest_write(const Scene& scene, TreeLookup& out) {
@@ -56,15 +73,7 @@ void find_latest_write(const Scene& scene, TreeLookup& out) {
   out.key = stored.front().key;
   out.is_of_last_step = before != nullptr && before->store.current_revision() < out.revision;
   // The store's lock keeps new watchers out while it notifies.
-  if (!is_notifying) {
-    WatcherOwners owners(scene.now, scene.member);
-    for (const auto& [who, watcher] : run.watches.watchers()) {
-      const watch::Watcher* old = out.is_of_last_step ? before->watches.find(who) : nullptr;
-      if (old != nullptr && old->place == watch::Place::Synced) continue;
-      if (joined_after(scene, owners, who, watcher, out)) return;
-    }
-  }
-  out.source = TreeLookup::Source::Write;
+  if (is_notifying || !has_gained_watcher(scene, out)) out.source = TreeLookup::Source::Write;
 }
 
 }  // namespace

@@ -9,6 +9,7 @@
 #include "gui/scene/debugger/entry_effects.h"
 #include "gui/scene/debugger/key_labels.h"
 #include "gui/scene/debugger/watcher_list.h"
+#include "gui/scene/queries/step_index.h"
 #include "gui/scene/stage/client_card.h"
 #include "gui/scene/views/views.h"
 #include "script/language/text/scanner.h"
@@ -21,6 +22,8 @@ namespace {
 constexpr double kColumnHeader = 27;
 constexpr double kSectionHeader = 26;
 constexpr double kWatcherFooter = 25;
+constexpr double kTightWatcherRow = 17;
+constexpr std::int64_t kLastRow = 1 << 30;  // keeps sums of row numbers within 32 bits
 
 struct SectionLook {
   const char* name;
@@ -70,7 +73,11 @@ class WatcherPainter {
 
   Picture draw() {
     if (run_ == nullptr) return draw_down();
-    list_ = list_watchers(scene_, links_, owners_);
+    const auto scrolled =
+        static_cast<std::size_t>(std::min<std::int64_t>(scene_.view.row.value_or(0), kLastRow));
+    list_ = list_watchers(
+        scene_, links_, owners_,
+        scrolled + 1 + static_cast<std::size_t>(canvas_.height() / px(kTightWatcherRow)));
     lay_out_rows();
     choose_lines();
     lay_out_columns();
@@ -121,7 +128,7 @@ class WatcherPainter {
     const bool has_room = free - headers >= px(40) * static_cast<double>(count);
     has_second_line_ =
         free >= px(100) && (scene_.view.zoom > 0 || (scene_.view.zoom == 0 && has_room));
-    pitch_ = px(has_second_line_ ? 40 : scene_.view.zoom < 0 ? 17 : 23);
+    pitch_ = px(has_second_line_ ? 40 : scene_.view.zoom < 0 ? kTightWatcherRow : 23);
     is_compact_ = free - headers < 3 * px(23);
     capacity_ = static_cast<std::size_t>(
         std::max(1.0, (free - (is_compact_ ? px(kSectionHeader) : headers)) / pitch_));
@@ -156,7 +163,7 @@ class WatcherPainter {
     for (std::size_t section = 0; section < kWatcherSections; ++section) {
       const std::vector<WatcherLine>& lines = list_.sections[section];
       const bool scrolls = rows_[section] > 0 && (!has_open || is_open(section));
-      const std::size_t hidden = scrolls ? lines.size() - rows_[section] : 0;
+      const std::size_t hidden = scrolls ? list_.matching[section] - rows_[section] : 0;
       if (hidden > most) std::tie(most, page) = std::pair(hidden, rows_[section]);
       first_[section] = std::min(scrolled, hidden);
       for (std::size_t i = 0; i < rows_[section]; ++i) {
@@ -263,7 +270,7 @@ class WatcherPainter {
     Rect line = band.adjusted(px(13), 0, -px(9), 0);
     const std::string title = text("{}  {}", look.name, with_commas(list_.totals[section]));
     line = from_x(line, canvas_.write(line, title, Color::Text, Face::LabelStrong) + px(12));
-    const std::size_t hidden = list_.sections[section].size() - rows_[section];
+    const std::size_t hidden = list_.matching[section] - rows_[section];
     if (is_open(section) || hidden > 0) {
       const std::string label =
           is_open(section) ? "All groups" : text("{} more", with_commas(hidden));
@@ -450,8 +457,9 @@ class WatcherPainter {
 
   void draw_footer() {
     Rect line = canvas_.line_at(bottom_ + px(1), px(kWatcherFooter - 3));
-    if (!shown_.empty()) canvas_.controls(line);
     const ShownWatcher* paused = paused_reader();
+    // In a narrow panel, a paused reader needs the room of the buttons. The wheel and the keys still work.
+    if (!shown_.empty() && (paused == nullptr || line.width() >= px(520))) canvas_.controls(line);
     if (paused == nullptr) {
       const bool hides_prefix =
           !prefix_.empty() && (!has_column_header_ || !scene_.view.filter.empty());
@@ -464,10 +472,19 @@ class WatcherPainter {
     const std::uint64_t waiting = bytes_waiting(*run_, paused->line.who.stream);
     const std::string stopped = text("{}: client c{} is not reading", name, paused->owner.client);
     const std::string bytes = waiting == 0 ? "" : text("; {} wait in HTTP/2", size_text(waiting));
-    canvas_.write(
-        line,
-        canvas_.fitting({stopped + bytes, text("{} is paused{}", name, bytes), name}, line.width()),
-        Color::Muted);
+    std::vector<std::string> texts{stopped + bytes, text("{} is paused{}", name, bytes), name};
+    const auto step =
+        scene_.steps == nullptr ? std::nullopt : scene_.steps->paused_at(name, scene_.now.steps());
+    if (step) {
+      const std::string since = "stopped reading at step " + with_commas(*step);
+      const std::string whole = text("{}: client c{} {}", name, paused->owner.client, since);
+      // Where the column of waiting bytes is left out, this line is the only place for them.
+      const std::string brief = text("{} paused at step {}{}", name, with_commas(*step), bytes);
+      texts.insert(texts.begin(), {whole + bytes, columns_.waiting == 0 ? brief : whole,
+                                   text("{} {}", name, since)});
+    }
+    canvas_.write(line, canvas_.fitting(texts, line.width()), Color::Muted);
+    canvas_.picture().item({.area = line, .name = texts.front()});
   }
 
   std::string subtitle() const {

@@ -79,7 +79,6 @@ class NewsCollector {
 };
 
 WatcherRelevance own_news(const watch::Watcher* old, const watch::Watcher* now) {
-  if (old == now) return WatcherRelevance::None;  // the two worlds share it
   if (old == nullptr) return WatcherRelevance::Created;
   if (now == nullptr) return WatcherRelevance::Removed;
   if (section_of(old->place) != section_of(now->place)) return WatcherRelevance::Moved;
@@ -87,20 +86,98 @@ WatcherRelevance own_news(const watch::Watcher* old, const watch::Watcher* now) 
                                                 : WatcherRelevance::None;
 }
 
-// Calls visit(who, before, now) for every watcher that is in either map, in the order of their ids.
-template <class Visit>
-void visit_both(const watch::WatcherMap& before, const watch::WatcherMap& now, const Visit& visit) {
-  auto old = before.begin();
-  const auto old_end = before.end();
-  for (const auto& [who, watcher] : now) {
-    for (; old != old_end && (*old).first < who; ++old)
-      visit((*old).first, &(*old).second, nullptr);
-    const bool was_there = old != old_end && (*old).first == who;
-    visit(who, was_there ? &(*old).second : nullptr, &watcher);
-    if (was_there) ++old;
+class WatcherLister {
+ public:
+  WatcherLister(const Scene& scene, const SelectionLinks& links, WatcherOwners& owners)
+      : scene_(scene),
+        watches_(scene.running(scene.member)->watches),
+        links_(links),
+        owners_(owners),
+        filter_(parse_key_text(scene.view.filter)) {}
+
+  WatcherList list(std::size_t wanted) {
+    find_news();
+    count_sections();
+    for (const auto& [who, line] : news_) add(line, true);
+    const bool reads_all = !filter_.empty() || links_.range || !links_.keys.empty();
+    for (const auto& [who, watcher] : watches_.watchers()) {
+      if (!reads_all && has_enough(wanted)) break;
+      const WatcherLine line{who, &watcher, &watcher};
+      if (!news_.contains(who)) add(line, out_.sections[index_of(line)].size() < wanted);
+    }
+    if (filter_.empty()) out_.matching = out_.totals;
+    return std::move(out_);
   }
-  for (; old != old_end; ++old) visit((*old).first, &(*old).second, nullptr);
-}
+
+ private:
+  static std::size_t index_of(const WatcherLine& line) {
+    const bool is_gone = line.news == WatcherRelevance::Removed;
+    return static_cast<std::size_t>(is_gone ? WatcherSection::Canceled
+                                            : section_of(line.watcher->place));
+  }
+
+  void find_news() {
+    const server::VolatileState* before = scene_.running_before(scene_.member);
+    const watch::WatcherMap none;
+    difference(before == nullptr ? none : before->watches.watchers(), watches_.watchers(),
+               [&](watch::WatcherKey who, const watch::Watcher* old, const watch::Watcher* now) {
+                 news_.emplace(
+                     who, WatcherLine{who, now != nullptr ? now : old, old, own_news(old, now)});
+               });
+    for (const auto& [who, news] :
+         NewsCollector(scene_, *scene_.running(scene_.member)).collect()) {
+      const watch::Watcher* watcher = watches_.find(who);
+      if (watcher == nullptr) continue;
+      WatcherLine& line = news_.try_emplace(who, WatcherLine{who, watcher, watcher}).first->second;
+      line.news = std::min(line.news, news);
+    }
+  }
+
+  // The store counts its two groups. The rest, which is usually nothing, has to be looked for.
+  void count_sections() {
+    out_.totals[0] = watches_.synced().size();
+    out_.totals[1] = watches_.unsynced().size();
+    std::size_t rest = watches_.watchers().size() - out_.totals[0] - out_.totals[1];
+    for (const auto& [who, watcher] : watches_.watchers()) {
+      if (rest == 0) break;
+      const WatcherSection section = section_of(watcher.place);
+      if (section < WatcherSection::Victims) continue;
+      ++out_.totals[static_cast<std::size_t>(section)];
+      --rest;
+    }
+    for (const auto& [who, line] : news_) {
+      if (line.news == WatcherRelevance::Removed) ++out_.totals[index_of(line)];
+    }
+  }
+
+  bool has_enough(std::size_t wanted) const {
+    return std::ranges::equal(out_.sections, out_.totals,
+                              [&](const std::vector<WatcherLine>& lines, std::size_t total) {
+                                return lines.size() >= std::min(wanted, total);
+                              });
+  }
+
+  void add(WatcherLine line, bool is_wanted) {
+    const bool has_moved = line.news <= WatcherRelevance::Removed;
+    if (!has_moved && !matches_filter(line.watcher->key, filter_) &&
+        !matches_filter(owners_.find(line.who).name, filter_)) {
+      return;
+    }
+    if (links_.has_watcher(line.who, *line.watcher))
+      line.news = std::min(line.news, WatcherRelevance::Selected);
+    ++out_.matching[index_of(line)];
+    if (is_wanted || line.news != WatcherRelevance::None)
+      out_.sections[index_of(line)].push_back(line);
+  }
+
+  const Scene& scene_;
+  const watch::WatchStore& watches_;
+  const SelectionLinks& links_;
+  WatcherOwners& owners_;
+  Bytes filter_;
+  std::map<watch::WatcherKey, WatcherLine> news_;
+  WatcherList out_;
+};
 
 }  // namespace
 
@@ -150,32 +227,9 @@ WatcherOwner WatcherOwners::find(watch::WatcherKey who) {
   return out;
 }
 
-WatcherList list_watchers(const Scene& scene, const SelectionLinks& links, WatcherOwners& owners) {
-  const server::VolatileState& run = *scene.running(scene.member);
-  const server::VolatileState* before = scene.running_before(scene.member);
-  const std::map<watch::WatcherKey, WatcherRelevance> other_news =
-      NewsCollector(scene, run).collect();
-  const Bytes filter = parse_key_text(scene.view.filter);
-  WatcherList out;
-  out.sections[0].reserve(run.watches.synced().size());
-  const watch::WatcherMap none;
-  visit_both(before == nullptr ? none : before->watches.watchers(), run.watches.watchers(),
-             [&](watch::WatcherKey who, const watch::Watcher* old, const watch::Watcher* now) {
-               WatcherLine line{who, now != nullptr ? now : old, old, own_news(old, now)};
-               if (const auto found = other_news.find(who); found != other_news.end()) {
-                 line.news = std::min(line.news, found->second);
-               }
-               if (links.has_watcher(who, *line.watcher))
-                 line.news = std::min(line.news, WatcherRelevance::Selected);
-               const auto section = static_cast<std::size_t>(
-                   now == nullptr ? WatcherSection::Canceled : section_of(now->place));
-               ++out.totals[section];
-               const bool has_moved = line.news <= WatcherRelevance::Removed;
-               if (has_moved || matches_filter(line.watcher->key, filter) ||
-                   matches_filter(owners.find(who).name, filter)) {
-                 out.sections[section].push_back(line);
-               }
-             });
+WatcherList list_watchers(const Scene& scene, const SelectionLinks& links, WatcherOwners& owners,
+                          std::size_t wanted) {
+  WatcherList out = WatcherLister(scene, links, owners).list(wanted);
   for (std::vector<WatcherLine>& lines : out.sections) {
     // Few lines have news, so only those are sorted. A selected watcher stays in sight among many touched ones.
     const auto quiet = std::ranges::stable_partition(

@@ -73,14 +73,17 @@ class WatcherOwners {
 };
 
 struct WatcherList {
-  std::array<std::vector<WatcherLine>, kWatcherSections> sections =
-      {};  // those that pass the filter
+  // The first lines of each section, of those that pass the filter.
+  std::array<std::vector<WatcherLine>, kWatcherSections> sections = {};
+  std::array<std::size_t, kWatcherSections> matching = {};  // how many pass it
   std::array<std::size_t, kWatcherSections> totals = {};
 };
 
 WatcherSection section_of(watch::Place place);
-// requires: the shown member is running
-WatcherList list_watchers(const Scene& scene, const SelectionLinks& links, WatcherOwners& owners);
+// Lists at least the first `wanted` lines of each section. Without a filter or a selection, it reads
+// only those and what the step changed. requires: the shown member is running
+WatcherList list_watchers(const Scene& scene, const SelectionLinks& links, WatcherOwners& owners,
+                          std::size_t wanted);
 // The bytes of the watcher's stream that wait at the member for HTTP/2 flow control.
 std::uint64_t bytes_waiting(const server::VolatileState& run, watch::StreamId stream);
 

@@ -15,6 +15,7 @@ namespace orrery::scene {
 namespace {
 
 constexpr std::size_t kHashedKeys = 5'000;
+constexpr std::size_t kCheckedStreams = 2'000;
 constexpr std::size_t kRemembered = 4'096;
 constexpr std::uint64_t kReadLog = 2'000;  // checks that read whole logs skip longer ones
 
@@ -84,6 +85,16 @@ CheckLight agreement_light(const sim::World& world, HashCache& hashes) {
 }
 
 CheckLight event_queue_light(const sim::World& world) {
+  const auto is_too_large = [](const server::VolatileState* run) {
+    return run->streams.size() > kCheckedStreams;
+  };
+  if (std::ranges::any_of(sim::all_running(world), is_too_large)) {
+    CheckLight out = unlit("AgendaMatchesState"_invariant);
+    out.state = CheckLight::State::Unknown;
+    out.sentence = "not checked at every step, because there are too many watch streams";
+    out.check_command = "show violations";
+    return out;
+  }
   Violations found;
   for (const std::string& words : sim::event_queue_violations(world)) {
     found.push_back({"AgendaMatchesState"_invariant, words});

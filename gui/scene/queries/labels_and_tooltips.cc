@@ -166,6 +166,26 @@ std::string payload_words(const server::Payload& payload) {
   return server::describe(payload);
 }
 
+std::string brief_payload_words(const server::Payload& payload) {
+  if (const auto* call = get_if<server::CallRequest>(&payload))
+    return narration::request_label(call->request);
+  if (const auto* answer = get_if<server::WatchAnswer>(&payload)) {
+    const std::size_t events = answer->response.events.size();
+    return events > 0 ? narration::count_words(events, "watch event")
+                      : "watch " + watch_words(answer->response);
+  }
+  if (holds_alternative<server::WindowUpdate>(payload)) return "window update";
+  if (const auto* frame = get_if<server::DataFrame>(&payload))
+    return text("frame, {} B", frame->bytes);
+  const auto* message = get_if<Message>(&payload);
+  if (message == nullptr) return chip_words(payload);
+  std::string type(raftpb::to_text(message->type));
+  if (message->reject) return type + ": no";
+  if (message->type == MessageType::AppResp) return text("{} {}", type, message->index.value());
+  if (message->type != MessageType::App || message->entries.empty()) return type;
+  return type + " " + span_words(*message);
+}
+
 std::string action_words(const sim::World& world, const sim::Action& action) {
   if (const auto* deliver = get_if<sim::Deliver>(&action)) {
     return message_words(world, deliver->message);

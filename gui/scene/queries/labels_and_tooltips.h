@@ -29,6 +29,8 @@ std::string function_name(std::string_view signature);
 std::string position_words(const server::Member& member, const server::LaneId& lane);
 // Whether the lane is waiting for a response and is enabled only by its timeout.
 bool is_only_deadline(const server::Member& member, const server::LaneId& lane);
+// A message in a few words, for a narrow list: "MsgApp 215", "1 event".
+std::string brief_payload_words(const server::Payload& payload);
 // Whether the action is a tick, a heartbeat or a timer poll, which lists fold away.
 bool is_routine(const sim::World& world, const sim::Action& action);
 // "1.234 567 s"

@@ -60,18 +60,46 @@ void StepIndex::update(const sim::Timeline& timeline) {
   const std::size_t kept = std::min(marks_.size(), shared_steps(timeline, branch_, branch));
   marks_.resize(kept);
   std::erase_if(turns_, [&](const Turn& turn) { return turn.at >= kept; });
+  while (!pauses_.empty() && pauses_.back().position > kept) pauses_.pop_back();
+  while (!watch_starts_.empty() && watch_starts_.back() > kept) watch_starts_.pop_back();
   branch_ = branch;
   for (std::size_t at = kept; at < length; ++at) {
     const sim::Action& action = timeline.action_before(at + 1);
     marks_.push_back(mark_of(action));
     if (const auto* crash = get_if<sim::Crash>(&action)) {
-      turns_.push_back({at, crash->member, true});
+      turns_.push_back({at, crash->member, true, true});
     } else if (const auto* install = get_if<sim::Install>(&action)) {
       turns_.push_back({at, install->member, true});
     } else if (const auto* restart = get_if<sim::Restart>(&action)) {
       turns_.push_back({at, restart->member, false});
+    } else if (const auto* submit = get_if<sim::Submit>(&action)) {
+      note_command(*submit, at + 1);
     }
   }
+}
+
+void StepIndex::note_command(const sim::Submit& submit, std::size_t position) {
+  if (holds_alternative<client::BeginWatch>(submit.command)) watch_starts_.push_back(position);
+  if (const auto* pause = get_if<client::PauseWatch>(&submit.command)) {
+    pauses_.push_back({position, submit.client, pause->name, pause->paused});
+  }
+}
+
+std::optional<std::size_t> StepIndex::crashed_at(std::uint32_t member, std::size_t position) const {
+  const auto last = std::find_if(turns_.rbegin(), turns_.rend(), [&](const Turn& turn) {
+    return turn.member == member && turn.at < position;
+  });
+  if (last == turns_.rend() || !last->is_crash) return std::nullopt;
+  return last->at + 1;
+}
+
+std::optional<std::size_t> StepIndex::paused_at(std::string_view watch,
+                                                std::size_t position) const {
+  const auto last = std::find_if(pauses_.rbegin(), pauses_.rend(), [&](const ReaderPause& one) {
+    return one.watch == watch && one.position <= position;
+  });
+  if (last == pauses_.rend() || !last->paused) return std::nullopt;
+  return last->position;
 }
 
 std::vector<DownSpan> StepIndex::down_spans() const {

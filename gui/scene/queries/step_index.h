@@ -5,6 +5,9 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
 #include <vector>
 
 #include "sim/timeline.h"
@@ -31,6 +34,14 @@ struct DownSpan {
   friend bool operator==(const DownSpan&, const DownSpan&) = default;
 };
 
+// A step at which a client stopped or resumed reading a watch.
+struct ReaderPause {
+  std::size_t position = 0;
+  std::uint32_t client = 0;
+  std::string watch = {};
+  bool paused = true;
+};
+
 class StepIndex {
  public:
   // Updates marks() to cover the timeline's whole current branch.
@@ -39,16 +50,28 @@ class StepIndex {
   // marks()[i] is the step from position i to i + 1.
   const std::vector<StepMark>& marks() const { return marks_; }
   std::vector<DownSpan> down_spans() const;
+  const std::vector<ReaderPause>& pauses() const { return pauses_; }
+  // The positions at which a client started a watch, ascending.
+  const std::vector<std::size_t>& watch_starts() const { return watch_starts_; }
+
+  // The step that crashed the member, or paused the watch's reader, if that still holds at `position`.
+  std::optional<std::size_t> crashed_at(std::uint32_t member, std::size_t position) const;
+  std::optional<std::size_t> paused_at(std::string_view watch, std::size_t position) const;
 
  private:
   struct Turn {
     std::size_t at = 0;
     std::uint32_t member = 0;
     bool down = false;
+    bool is_crash = false;
   };
+
+  void note_command(const sim::Submit& submit, std::size_t position);
 
   std::vector<StepMark> marks_;
   std::vector<Turn> turns_;
+  std::vector<ReaderPause> pauses_;
+  std::vector<std::size_t> watch_starts_;
   sim::BranchNo branch_ = 0;
 };
 

@@ -7,12 +7,13 @@
 
 #include "gui/scene/base/text_measurer.h"
 #include "gui/scene/base/utf8_text.h"
+#include "gui/scene/timeline/key_events.h"
 
 namespace orrery::scene {
 namespace {
 
-constexpr double kEdge = 32;             // units: pixels, as on every page
-constexpr std::size_t kMostPoints = 24;  // around the cursor; what lies farther away is one stretch
+constexpr double kEdge = 32;  // units: pixels, as on every page
+constexpr double kLeastApart = 5;
 constexpr std::size_t kMostLabels = 12;
 constexpr std::size_t kMostBranches = 2;
 constexpr double kWordsFrom = 60;  // a lower strip has marks alone
@@ -21,29 +22,45 @@ std::size_t length_of_branch(const sim::Timeline& timeline) {
   return timeline.branches()[timeline.branch()].length();
 }
 
-// A call's bar already shows its outcome.
-bool lies_in_a_call(const narration::BranchSummary& branch_summary,
-                    const narration::Landmark& mark) {
-  return mark.tone == narration::Tone::Safe &&
-         std::ranges::any_of(branch_summary.calls(), [&](const narration::Bar& bar) {
-           return bar.from <= mark.position && (bar.to == 0 || mark.position <= bar.to);
-         });
+// The positions around the cursor get room of their own. What lies farther away shares one stretch.
+LandmarkScale scale_for(const sim::Timeline& timeline, const KeyEvents& events, double width) {
+  std::vector<std::size_t> points;
+  for (const narration::Bar& bar : events.calls) {
+    points.push_back(bar.from);
+    if (bar.to != 0) points.push_back(bar.to);
+  }
+  for (const WorkloadSpan& span : events.workloads) {
+    // The point in the middle makes room for the long label.
+    points.insert(points.end(), {span.from, (span.from + span.to) / 2, span.to});
+  }
+  for (const narration::Landmark& mark : events.marks) points.push_back(mark.position);
+  for (const narration::Landmark& fault : events.faults) points.push_back(fault.position);
+  std::ranges::sort(points);
+  if (points.size() > kTimelinePoints) {
+    const auto near = std::ranges::lower_bound(points, timeline.position()) - points.begin();
+    const auto kept = static_cast<std::ptrdiff_t>(kTimelinePoints);
+    const auto most = static_cast<std::ptrdiff_t>(points.size()) - kept;
+    const auto first = std::clamp<std::ptrdiff_t>(near - kept / 2, 0, most);
+    points = {points.begin() + first, points.begin() + first + kept};
+  }
+  return {std::move(points), length_of_branch(timeline), kEdge, std::max(50.0, width - 2 * kEdge)};
 }
 
 struct LandmarkLabel {
   double x = 0;
   std::string words;
+  bool is_workload = false;
+  bool is_mark = false;
 };
 
 class LandmarkPainter {
  public:
-  LandmarkPainter(const sim::Timeline& timeline, const narration::BranchSummary& branch_summary,
-                  const Scene& scene)
+  LandmarkPainter(const sim::Timeline& timeline, KeyEvents events, const Scene& scene)
       : timeline_(timeline),
-        branch_summary_(branch_summary),
+        events_(std::move(events)),
         scene_(scene),
         measurer_(*scene.metrics.measurer),
-        scale_(scale_of(timeline, branch_summary, scene.room.width())),
+        scale_(scale_for(timeline, events_, scene.room.width())),
         factor_(scene.metrics.percent / 100.0),
         middle_(scene.room.height() / 2),
         has_words_(scene.room.height() >= kWordsFrom * factor_) {
@@ -52,11 +69,11 @@ class LandmarkPainter {
 
   Picture draw() {
     draw_line();
-    for (const narration::Bar& bar : branch_summary_.calls()) draw_call(bar);
-    for (const narration::Landmark& mark : branch_summary_.landmarks()) draw_mark(mark);
+    for (const WorkloadSpan& span : events_.workloads) draw_workload(span);
+    for (const narration::Bar& bar : events_.calls) draw_call(bar);
+    for (const narration::Landmark& mark : events_.marks) draw_mark(mark);
     // The newest are labeled first.
-    const std::vector<narration::Landmark> faults = branch_summary_.faults();
-    for (const narration::Landmark& fault : faults | std::views::reverse) draw_fault(fault);
+    for (const narration::Landmark& fault : events_.faults | std::views::reverse) draw_fault(fault);
     draw_cursor();
     draw_branches();
     if (has_words_) draw_labels();
@@ -74,22 +91,56 @@ class LandmarkPainter {
                   .dotted = true});
   }
 
-  // Labels go above the line, newest first. One that would overlap a later one is omitted.
+  // Labels go above the line: those of workloads first, and then the others, newest first. One that would overlap
+  // another is omitted.
   void draw_labels() {
-    std::ranges::stable_sort(labels_, std::ranges::greater(), &LandmarkLabel::x);
+    std::ranges::stable_sort(labels_, std::ranges::greater(), [](const LandmarkLabel& one) {
+      return std::pair(one.is_workload, one.x);
+    });
     const double height = measurer_.height(Face::Label);
-    double free_until = scene_.room.width() - 8;
-    std::size_t shown = 0;
+    std::vector<std::pair<double, double>> taken;
+    const auto place = [&](double x, const std::string& words) {
+      const double width = measurer_.width(words, Face::Label) + 2;
+      const double left = std::min(x, scene_.room.width() - 8 - width);
+      const auto meets = [&](const std::pair<double, double>& one) {
+        return left < one.second + 12 && one.first < left + width + 12;
+      };
+      if (left < 0 || std::ranges::any_of(taken, meets)) return false;
+      picture_.words(Rect(left, middle_ - 12 * factor_ - height, width, height), words, Color::Text,
+                     Face::Label);
+      taken.emplace_back(left, left + width);
+      return true;
+    };
     for (const LandmarkLabel& one : labels_) {
-      const double width = measurer_.width(one.words, Face::Label) + 2;
-      const bool is_last = shown == 0;
-      const double left = is_last ? std::min(one.x, free_until - width) : one.x;
-      if (left < 0 || left + width > free_until || shown == kMostLabels) continue;
-      picture_.words(Rect(left, middle_ - 12 * factor_ - height, width, height), one.words,
-                     Color::Text, Face::Label);
-      free_until = left - 12;
-      ++shown;
+      if (taken.size() == kMostLabels) break;
+      // A mark's label may also end at the mark.
+      if (place(one.x, one.words) || !one.is_mark) continue;
+      place(one.x + 12 - measurer_.width(one.words, Face::Label), one.words);
     }
+  }
+
+  // Marks that fall on the same spot would only hide each other.
+  static bool is_apart(double x, double& last) {
+    if (std::abs(x - last) < kLeastApart) return false;
+    last = x;
+    return true;
+  }
+
+  void draw_workload(const WorkloadSpan& span) {
+    const double from = scale_.x_of(span.from);
+    const double to = std::max(from + 4, scale_.x_of(span.to));
+    if (!is_apart(to, last_workload_)) return;
+    picture_.line({from, middle_}, {to, middle_}, Color::Muted, 8);
+    // The label may reach a little past the span, since the marks next to it are mostly faults, labeled below.
+    for (const std::string& words :
+         {span.label, span.label.substr(span.label.find(' ') + 1), std::string("workload")}) {
+      if (measurer_.width(words, Face::Label) > to - from + 40) continue;
+      labels_.push_back({.x = from - 4, .words = words, .is_workload = true});
+      break;
+    }
+    // Without a command, dragging inside the span moves the cursor.
+    picture_.item({.area = Rect(from, middle_ - 10, to - from, 20),
+                   .name = text("{}; steps {} to {}", span.label, span.from, span.to)});
   }
 
   void item(const Rect& area, const std::string& name, std::size_t position) {
@@ -100,6 +151,7 @@ class LandmarkPainter {
     const double from = scale_.x_of(bar.from);
     const std::size_t end = bar.to == 0 ? length_of_branch(timeline_) : bar.to;
     const double to = std::max(from + 4, scale_.x_of(end));
+    if (!is_apart(from, last_call_)) return;
     const Color color = bar.tone == narration::Tone::Lost ? Color::Bad : Color::Muted;
     picture_.line({from, middle_}, {to, middle_}, color, 8);
     labels_.push_back({from - 4, bar.label});
@@ -112,11 +164,11 @@ class LandmarkPainter {
   }
 
   void draw_mark(const narration::Landmark& mark) {
-    if (lies_in_a_call(branch_summary_, mark)) return;
     const Point centre(scale_.x_of(mark.position), middle_);
+    if (!is_apart(centre.x(), last_mark_)) return;
     picture_.circle(centre, 7, Color::Card,
                     mark.tone == narration::Tone::Lost ? Color::Bad : Color::Muted, 2.6);
-    labels_.push_back({centre.x() - 7, mark.label});
+    labels_.push_back({.x = centre.x() - 7, .words = mark.label, .is_mark = true});
     item(Rect(centre.x() - 10, middle_ - 10, 20, 20), mark.text, mark.position);
   }
 
@@ -138,6 +190,7 @@ class LandmarkPainter {
 
   static Icon icon_of(const narration::Landmark& fault) {
     if (fault.kind.starts_with("cut")) return Icon::Scissors;
+    if (fault.kind == "stops-reading") return Icon::Hold;
     if (fault.kind.starts_with("mended")) return Icon::Hand;
     return fault.tone == narration::Tone::Lost ? Icon::Bolt : Icon::Restart;
   }
@@ -145,6 +198,7 @@ class LandmarkPainter {
   void draw_fault(const narration::Landmark& fault) {
     const Color color = color_of(fault);
     const double x = scale_.x_of(fault.position);
+    if (!is_apart(x, last_fault_)) return;
     item(Rect(x - 10, middle_, 20, 32 * factor_), fault.text, fault.position);
     if (!has_words_) return picture_.line({x, middle_}, {x, middle_ + 12 * factor_}, color, 3);
     const double row = middle_ + 22 * factor_;
@@ -214,7 +268,7 @@ class LandmarkPainter {
   }
 
   const sim::Timeline& timeline_;
-  const narration::BranchSummary& branch_summary_;
+  KeyEvents events_;
   const Scene& scene_;
   Picture picture_;
   const TextMeasurer& measurer_;
@@ -224,6 +278,11 @@ class LandmarkPainter {
   bool has_words_;
   std::vector<std::pair<double, double>> below_;  // what is taken of the row
   std::vector<LandmarkLabel> labels_;
+  // Where the last one of each sort was drawn.
+  double last_workload_ = 0;
+  double last_call_ = 0;
+  double last_mark_ = 0;
+  double last_fault_ = 0;
 };
 
 }  // namespace
@@ -271,30 +330,15 @@ std::size_t LandmarkScale::position_at(double x) const {
 }
 
 LandmarkScale scale_of(const sim::Timeline& timeline,
-                       const narration::BranchSummary& branch_summary, double width) {
-  std::vector<std::size_t> points;
-  for (const narration::Bar& bar : branch_summary.calls()) {
-    points.push_back(bar.from);
-    if (bar.to != 0) points.push_back(bar.to);
-  }
-  for (const narration::Landmark& mark : branch_summary.landmarks()) {
-    if (!lies_in_a_call(branch_summary, mark)) points.push_back(mark.position);
-  }
-  for (const narration::Landmark& fault : branch_summary.faults()) points.push_back(fault.position);
-  std::ranges::sort(points);
-  if (points.size() > kMostPoints) {
-    const auto near = std::ranges::lower_bound(points, timeline.position()) - points.begin();
-    const auto kept = static_cast<std::ptrdiff_t>(kMostPoints);
-    const auto most = static_cast<std::ptrdiff_t>(points.size()) - kept;
-    const auto first = std::clamp<std::ptrdiff_t>(near - kept / 2, 0, most);
-    points = {points.begin() + first, points.begin() + first + kept};
-  }
-  return {std::move(points), length_of_branch(timeline), kEdge, std::max(50.0, width - 2 * kEdge)};
+                       const narration::BranchSummary& branch_summary, const StepIndex& steps,
+                       double width) {
+  return scale_for(timeline, key_events_of(branch_summary, steps), width);
 }
 
 Picture draw_landmarks(const sim::Timeline& timeline,
-                       const narration::BranchSummary& branch_summary, const Scene& scene) {
-  return LandmarkPainter(timeline, branch_summary, scene).draw();
+                       const narration::BranchSummary& branch_summary, const StepIndex& steps,
+                       const Scene& scene) {
+  return LandmarkPainter(timeline, key_events_of(branch_summary, steps), scene).draw();
 }
 
 }  // namespace orrery::scene

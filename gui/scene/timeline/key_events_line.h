@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "gui/scene/base/scene.h"
+#include "gui/scene/queries/step_index.h"
 #include "sim/narration/branch_summary.h"
 #include "sim/timeline.h"
 
@@ -26,9 +27,11 @@ class LandmarkScale {
 };
 
 LandmarkScale scale_of(const sim::Timeline& timeline,
-                       const narration::BranchSummary& branch_summary, double width);
+                       const narration::BranchSummary& branch_summary, const StepIndex& steps,
+                       double width);
 
 Picture draw_landmarks(const sim::Timeline& timeline,
-                       const narration::BranchSummary& branch_summary, const Scene& scene);
+                       const narration::BranchSummary& branch_summary, const StepIndex& steps,
+                       const Scene& scene);
 
 }  // namespace orrery::scene

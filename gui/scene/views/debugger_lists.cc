@@ -38,6 +38,19 @@ Picture draw_empty_list(const Scene& scene, std::initializer_list<const char*> l
   return picture;
 }
 
+// Shortens "key /registry/pods/web-7 changes" to "key .../web-7 changes", as far as is needed.
+std::string without_directories(const std::string& label, const TextMeasurer& measurer,
+                                double width) {
+  const std::size_t first = label.find('/');
+  std::string out = label;
+  for (std::size_t at = first;
+       at != std::string::npos && measurer.width(out, Face::Dense) > width;) {
+    at = label.find('/', at + 1);
+    if (at != std::string::npos) out = label.substr(0, first) + "\u2026" + label.substr(at);
+  }
+  return out;
+}
+
 void draw_list_row(Picture& picture, const Scene& scene, const DebuggerListRow& row,
                    const Rect& at) {
   const double scale = list_scale(scene);
@@ -58,7 +71,7 @@ void draw_list_row(Picture& picture, const Scene& scene, const DebuggerListRow& 
   picture.add({.kind = Shape::Kind::Words,
                .at = Rect(left, at.top(), space - value_width, at.height()),
                .pen = Color::Text,
-               .words = row.label,
+               .words = without_directories(row.label, measurer, space - value_width),
                .face = Face::Dense,
                .cut = Elision::Middle});
   picture.words(Rect(remove.left() - value_width, at.top(), value_width, at.height()), row.value,
@@ -74,7 +87,9 @@ void draw_list_row(Picture& picture, const Scene& scene, const DebuggerListRow& 
 }
 
 Picture draw_debugger_list(const Scene& scene, const std::vector<DebuggerListRow>& rows) {
-  const double height = 24 * list_scale(scene);
+  // Rows move closer together before the list needs a scroll bar.
+  const double height = std::clamp((scene.room.height() - 3) / static_cast<double>(rows.size()),
+                                   19 * list_scale(scene), 24 * list_scale(scene));
   Picture picture{.size = Size(scene.room.width(), 2 + height * static_cast<double>(rows.size()))};
   double top = 2;
   for (const DebuggerListRow& row : rows) {

@@ -16,8 +16,14 @@ Picture of_scene(const RunFacts&, const Scene& scene) {
 
 // A row for one of the debugger's views, which fit their panel.
 template <Picture (*kDraw)(const Scene&)>
-constexpr PictureRow fitting_row(const char* name, const char* title, bool of_one) {
-  return {.name = name, .title = title, .draw = of_scene<kDraw>, .of_one = of_one, .fits = true};
+constexpr PictureRow fitting_row(const char* name, const char* title, bool of_one,
+                                 MemberTopic topic) {
+  return {.name = name,
+          .title = title,
+          .draw = of_scene<kDraw>,
+          .of_one = of_one,
+          .topic = topic,
+          .fits = true};
 }
 
 Picture members_of(const RunFacts& run, const Scene& scene) {
@@ -29,17 +35,20 @@ Picture evidence_of(const RunFacts& run, const Scene& scene) {
 }
 
 constexpr std::array kRows{
-    fitting_row<draw_raft_logs>("raft-logs", "Raft logs", false),
-    fitting_row<draw_revisions>("revisions", "Revisions", true),
-    fitting_row<draw_watchers>("watchers", "Watcher groups", true),
-    fitting_row<draw_interval_tree>("interval-tree", "Interval tree", true),
-    fitting_row<draw_cluster_overview>("cluster-overview", "Cluster", false),
-    PictureRow{"key-index", "Key index", of_scene<draw_key_index>, Follow::Nothing, true},
-    PictureRow{"frames", "Frames", of_scene<draw_frames>, Follow::Nothing, true},
+    fitting_row<draw_raft_logs>("raft-logs", "Raft logs", false, MemberTopic::Store),
+    fitting_row<draw_revisions>("revisions", "Revisions", true, MemberTopic::Store),
+    fitting_row<draw_watchers>("watchers", "Watcher groups", true, MemberTopic::Watchers),
+    fitting_row<draw_interval_tree>("interval-tree", "Interval tree", true, MemberTopic::Watchers),
+    fitting_row<draw_cluster_overview>("cluster-overview", "Cluster", false, MemberTopic::Other),
+    PictureRow{"key-index", "Key index", of_scene<draw_key_index>, Follow::Nothing, true,
+               MemberTopic::Store},
+    PictureRow{"frames", "Frames", of_scene<draw_frames>, Follow::Nothing, true,
+               MemberTopic::Watchers},
     PictureRow{"old-watch", "v2 watch", of_scene<draw_old_watch>, Follow::Nothing, true},
     PictureRow{"members", "Members", members_of},
-    PictureRow{"leases", "Leases", of_scene<draw_leases>, Follow::Nothing, true},
-    PictureRow{"auth", "Users", of_scene<draw_auth>, Follow::Nothing, true},
+    PictureRow{"leases", "Leases", of_scene<draw_leases>, Follow::Nothing, true,
+               MemberTopic::Store},
+    PictureRow{"auth", "Users", of_scene<draw_auth>, Follow::Nothing, true, MemberTopic::Store},
     PictureRow{"clients", "Clients", of_scene<draw_clients>, Follow::Bottom},
     PictureRow{"evidence", "Evidence", evidence_of},
     PictureRow{"disk", "Disk", of_scene<draw_disk>, Follow::Bottom, true},

@@ -7,6 +7,7 @@
 #include <string_view>
 #include <vector>
 
+#include "gui/scene/queries/followed_member.h"
 #include "gui/scene/views/views.h"
 
 namespace orrery::scene {
@@ -28,9 +29,8 @@ struct PictureRow {
   const char* title;  // "Raft logs"
   Picture (*draw)(const RunFacts& run, const Scene& scene);
   Follow follow = Follow::Nothing;
-  bool of_one = false;  // shows only the selected member
-  // An alternative picture for use in place of the cluster diagram. It always shows one member.
-  Picture (*inside)(const RunFacts& run, const Scene& scene) = nullptr;
+  bool of_one = false;                     // shows only the selected member
+  MemberTopic topic = MemberTopic::Other;  // in the Debugger, it follows the steps that touch this
   // The picture is exactly as large as Scene::room and scrolls through its ViewState, so the panel
   // needs no scroll bars.
   bool fits = false;

@@ -4,6 +4,7 @@
 #include <QListWidget>
 #include <QMenuBar>
 
+#include "gui/qt/member_detail/detail_view.h"
 #include "gui/qt/pages/form_dialog.h"
 #include "gui/qt/pages/step_summary_line.h"
 #include "gui/qt/pages/violation_banner.h"
@@ -222,7 +223,12 @@ TEST_F(Workspace, TheMemberChooserSwitchesThePanelsOfOneMember) {
   run({"until leader != none"});
   choose_from_link(u"revisions"_s, u"n3"_s);
   EXPECT_EQ(session().shown_member(), 3U);
-  EXPECT_EQ(card(u"interval-tree"_s).link()->text(), u"n3"_s);
+  EXPECT_EQ(card(u"interval-tree"_s).link()->text(), u"n3, pinned"_s);
+  run({"crash n2"});
+  EXPECT_EQ(view(u"revisions"_s).member(), 3U);
+  choose_from_link(u"revisions"_s, u"Follow the steps"_s);
+  EXPECT_EQ(card(u"revisions"_s).link()->text(), u"n2"_s);
+  EXPECT_TRUE(text_of(u"revisions"_s).contains(u"n2 is down"_s));
 }
 
 TEST_F(Workspace, TheConsoleShowsTheLastCommandAndOpensForALongAnswer) {
@@ -260,7 +266,7 @@ TEST_F(Workspace, AFormStaysOpenWithTheErrorOfItsCommand) {
 
 TEST_F(Workspace, AKeyOffersBreakLastChangeAndPin) {
   run({"until leader != none", "put a 1", "settle", "put b 1", "settle"});
-  const std::uint32_t shown = session().shown_member();
+  const std::uint32_t shown = view(u"revisions"_s).member();
   for (const QString& entry : {u"Pin"_s, u"Break when this changes"_s, u"Go to last change"_s}) {
     open_context_menu(u"revisions"_s, Ref::Kind::Revision, "a");
     user_.choose(entry);
@@ -391,6 +397,19 @@ TEST_F(Workspace, GoingToAViolationExplainsThatStepAndSelectsItsMember) {
   EXPECT_EQ(session().position(), step);
   EXPECT_EQ(session().told().position, step);
   EXPECT_EQ(session().shown_member(), 3U);
+}
+
+TEST(LabFocus, ALabThatWasOpenedBeforeTheWindowShowsItsView) {
+  testing::application();
+  Session session;
+  ASSERT_TRUE(session.open(u"13"_s));
+  session.continue_lab();
+  MainWindow window(&session, Theme());
+  window.show_view(WindowView::Story);
+  window.show();
+  testing::ProgramApi::settle();
+  ASSERT_NE(window.story().inside(), nullptr);
+  EXPECT_EQ(window.story().inside()->shown(), u"revisions"_s);
 }
 
 // -- whole sessions, by mouse and forms alone

@@ -1,0 +1,71 @@
+#include "gui/scene/queries/followed_member.h"
+
+#include "sim/world_lookups.h"
+
+namespace orrery::scene {
+namespace {
+
+// Either state is null while the member is down.
+using TouchTest = bool (*)(const server::VolatileState* before, const server::VolatileState* now);
+
+bool has_any_watcher(const server::VolatileState* run) {
+  return run != nullptr && !run->watches.watchers().empty();
+}
+
+bool is_store_touched(const server::VolatileState* before, const server::VolatileState* now) {
+  if (before == nullptr || now == nullptr) return before != now;
+  return before->applied != now->applied ||
+         before->apply.txn.txn.changes.size() != now->apply.txn.txn.changes.size() ||
+         before->store.current_revision() != now->store.current_revision() ||
+         before->store.compact_revision() != now->store.compact_revision() ||
+         before->compact.jobs != now->compact.jobs;
+}
+
+bool are_watchers_touched(const server::VolatileState* before, const server::VolatileState* now) {
+  if (!has_any_watcher(before) && !has_any_watcher(now)) return false;
+  return before == nullptr || now == nullptr || before->watches != now->watches ||
+         before->store.current_revision() != now->store.current_revision();
+}
+
+// Returns `last` if no member was touched. A running member is preferred to one that has crashed.
+std::uint32_t touched_member(const sim::World& before, const sim::World& now, TouchTest is_touched,
+                             std::uint32_t usual, std::uint32_t last) {
+  std::uint32_t out = last;
+  int best = 0;
+  for (std::uint32_t no = 1; no <= now.member_count(); ++no) {
+    const server::VolatileState* run = sim::find_running(now, no);
+    if (!is_touched(sim::find_running(before, no), run)) continue;
+    const int rank = run == nullptr ? 1 : no == usual ? 4 : no == last ? 3 : 2;
+    if (rank <= best) continue;
+    out = no;
+    best = rank;
+  }
+  return out;
+}
+
+}  // namespace
+
+void MemberFollower::follow(const sim::World& before, const sim::World& now, std::uint32_t usual) {
+  // A member that has lost its watchers is shown for the step in which it lost them, and no longer.
+  if (!has_any_watcher(sim::find_running(now, watchers_))) watchers_ = 0;
+  store_ = touched_member(before, now, is_store_touched, usual, store_);
+  watchers_ = touched_member(before, now, are_watchers_touched, usual, watchers_);
+}
+
+std::uint32_t MemberFollower::member_for(MemberTopic topic, const sim::World& world,
+                                         const MemberChoice& choice) const {
+  const auto exists = [&](std::uint32_t no) { return no >= 1 && no <= world.member_count(); };
+  const Ref& selected = choice.selected;
+  const bool is_item = selected.kind != Ref::Kind::Nothing && selected.kind != Ref::Kind::Message;
+  // The watchers that a selected entry or revision concerns may be on another member.
+  const bool has_subject =
+      topic != MemberTopic::Watchers || has_any_watcher(sim::find_running(world, selected.member));
+  if (is_item && has_subject && exists(selected.member)) return selected.member;
+  if (exists(choice.pinned)) return choice.pinned;
+  const std::uint32_t followed = topic == MemberTopic::Store      ? store_
+                                 : topic == MemberTopic::Watchers ? watchers_
+                                                                  : 0;
+  return exists(followed) ? followed : choice.usual;
+}
+
+}  // namespace orrery::scene

@@ -1,0 +1,127 @@
+#include "gui/scene/timeline/key_events.h"
+
+#include <algorithm>
+#include <functional>
+#include <iterator>
+#include <limits>
+#include <span>
+
+#include "base/text.h"
+#include "gui/scene/debugger/canvas.h"
+
+namespace orrery::scene {
+namespace {
+
+using narration::Bar;
+using narration::Landmark;
+
+constexpr std::size_t kLargestUnfolded = 3;  // calls, watches and events between two milestones
+
+// Every request leaves marks of these kinds. All other marks are milestones.
+bool is_routine_mark(const Landmark& mark) {
+  return mark.kind == "hears-events" || mark.kind == "committed" || mark.kind == "hears-ok" ||
+         mark.kind == "old-watch-event";
+}
+
+// A call's bar already shows its outcome.
+bool lies_in_a_call(std::span<const Bar> calls, const Landmark& mark) {
+  return mark.tone == narration::Tone::Safe && std::ranges::any_of(calls, [&](const Bar& bar) {
+           return bar.from <= mark.position && (bar.to == 0 || mark.position <= bar.to);
+         });
+}
+
+// The elements whose position is in (after, until].
+template <class T, class Position>
+std::span<const T> part_between(const std::vector<T>& all, std::size_t after, std::size_t until,
+                                Position position) {
+  const auto first = std::ranges::upper_bound(all, after, {}, position);
+  return {first, std::ranges::upper_bound(first, all.end(), until, {}, position)};
+}
+
+std::vector<Landmark> faults_and_pauses(const narration::BranchSummary& branch_summary,
+                                        const StepIndex& steps) {
+  std::vector<Landmark> out = branch_summary.faults();
+  for (const ReaderPause& one : steps.pauses()) {
+    out.push_back({.position = one.position,
+                   .kind = one.paused ? "stops-reading" : "reads-on",
+                   .tone = one.paused ? narration::Tone::Lost : narration::Tone::Safe,
+                   .label = text("{} {}", one.watch, one.paused ? "paused" : "resumed"),
+                   .text = text("c{} {} reading {}.", one.client, one.paused ? "stops" : "resumes",
+                                one.watch)});
+  }
+  std::ranges::stable_sort(out, {}, &Landmark::position);
+  return out;
+}
+
+// What happened between two milestones.
+struct RoutineStretch {
+  std::span<const Bar> calls;
+  std::span<const Landmark> marks;
+  std::span<const std::size_t> watches;
+};
+
+WorkloadSpan workload_of(const RoutineStretch& stretch) {
+  WorkloadSpan out{.from = std::numeric_limits<std::size_t>::max()};
+  std::vector<std::string> counts;
+  const auto add = [&](std::size_t from, std::size_t to, std::string count) {
+    out.from = std::min(out.from, from);
+    out.to = std::max({out.to, from, to});
+    counts.push_back(std::move(count));
+  };
+  const auto& [calls, marks, watches] = stretch;
+  if (!calls.empty()) add(calls.front().from, calls.back().from, counted(calls.size(), "request"));
+  if (!watches.empty()) {
+    add(watches.front(), watches.back(), counted(watches.size(), "watcher"));
+  }
+  // Client programs make requests that have no bar.
+  if (counts.empty()) add(marks.front().position, 0, counted(marks.size(), "event"));
+  if (!marks.empty()) out.to = std::max(out.to, marks.back().position);
+  out.label = "workload: " + joined(counts, ", ");
+  return out;
+}
+
+void add_stretch(const RoutineStretch& stretch, KeyEvents& out) {
+  const auto& [calls, marks, watches] = stretch;
+  const std::size_t requests = calls.size() + watches.size();
+  if (requests > kLargestUnfolded || (requests == 0 && marks.size() > kLargestUnfolded)) {
+    return out.workloads.push_back(workload_of(stretch));
+  }
+  out.calls.insert(out.calls.end(), calls.begin(), calls.end());
+}
+
+}  // namespace
+
+KeyEvents key_events_of(const narration::BranchSummary& branch_summary, const StepIndex& steps) {
+  const std::vector<Bar>& calls = branch_summary.calls();
+  const std::vector<Landmark>& marks = branch_summary.landmarks();
+  KeyEvents out{.faults = faults_and_pauses(branch_summary, steps)};
+  if (2 * calls.size() <= kTimelinePoints && marks.size() <= 2 * kTimelinePoints) {
+    out.calls = calls;
+    std::ranges::copy_if(marks, std::back_inserter(out.marks),
+                         [&](const Landmark& mark) { return !lies_in_a_call(calls, mark); });
+    return out;
+  }
+  std::ranges::remove_copy_if(marks, std::back_inserter(out.marks), is_routine_mark);
+  std::vector<std::size_t> ends{std::numeric_limits<std::size_t>::max()};
+  for (const Landmark& one : out.marks) ends.push_back(one.position - 1);
+  for (const Landmark& one : out.faults) ends.push_back(one.position - 1);
+  // The newest call keeps its own bar, because it is usually the one being stepped through.
+  if (!calls.empty()) ends.push_back(calls.back().from - 1);
+  std::ranges::sort(ends);
+  std::size_t after = 0;
+  for (const std::size_t end : ends) {
+    RoutineStretch stretch{part_between(calls, after, end, &Bar::from),
+                           part_between(marks, after + 1, end, &Landmark::position),
+                           part_between(steps.watch_starts(), after, end, std::identity())};
+    if (!stretch.calls.empty() && &stretch.calls.front() == &calls.back()) {
+      out.calls.push_back(calls.back());
+      stretch.calls = {};
+      if (stretch.watches.empty()) stretch.marks = {};
+    }
+    add_stretch(stretch, out);
+    after = end;
+  }
+  return out;
+}
+
+}  // namespace orrery::scene

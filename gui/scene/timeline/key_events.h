@@ -1,0 +1,34 @@
+// Chooses what the timeline marks. A short run shows every call and landmark. In a longer one, each
+// series of routine requests becomes one "workload" span, so that faults, elections and compactions
+// stand out and the picture does not grow with the number of requests.
+#pragma once
+
+#include <cstddef>
+#include <string>
+#include <vector>
+
+#include "gui/scene/queries/step_index.h"
+#include "sim/narration/branch_summary.h"
+
+namespace orrery::scene {
+
+// How many positions the timeline has room to tell apart.
+inline constexpr std::size_t kTimelinePoints = 24;
+
+struct WorkloadSpan {
+  std::size_t from = 0;
+  std::size_t to = 0;
+  std::string label = {};  // "workload: 244 requests, 50 watches"
+};
+
+// Each list is ordered by position.
+struct KeyEvents {
+  std::vector<narration::Bar> calls = {};
+  std::vector<narration::Landmark> marks = {};
+  std::vector<narration::Landmark> faults = {};  // including paused readers
+  std::vector<WorkloadSpan> workloads = {};
+};
+
+KeyEvents key_events_of(const narration::BranchSummary& branch_summary, const StepIndex& steps);
+
+}  // namespace orrery::scene

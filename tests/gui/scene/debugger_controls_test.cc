@@ -1,0 +1,171 @@
+// Tests the filter, zoom, scrolling and folds of the debugger's views, by applying the actions that the
+// pictures themselves offer.
+#include <algorithm>
+#include <set>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include <gtest/gtest.h>
+
+#include "gui/scene/actions/value_actions.h"
+#include "gui/scene/debugger/key_labels.h"
+#include "gui/scene/views/views.h"
+#include "tests/script/console/console_fixture.h"
+
+namespace orrery::scene {
+namespace {
+
+const sim::World& workload_world() {
+  static const sim::World world = [] {
+    lang::Stepping stepping = lang::elected();
+    stepping.run("workload --keys 60 --watchers 210 --via n1\nput /registry/pods/web-3 x\nsettle");
+    return stepping.interpreter.world();
+  }();
+  return world;
+}
+
+// One view in a panel, as a host operates it.
+class OperatedView {
+ public:
+  explicit OperatedView(Picture (*draw)(const Scene&)) : draw_(draw) {}
+
+  Picture picture() const {
+    return draw_(
+        {.now = workload_world(), .before = workload_world(), .room = {580, 305}, .view = state_});
+  }
+
+  void apply(std::string_view action) { apply_view_action(state_, action); }
+
+  // Returns false if the picture does not offer the gesture.
+  bool gesture(const std::string& name) {
+    const auto gestures = picture().gestures;
+    if (gestures.contains(name)) apply(gestures.at(name));
+    return gestures.contains(name);
+  }
+
+  bool click(std::string_view words) {
+    for (const Item& item : picture().items) {
+      if (item.view_action.empty() || !lang::has(item.name, words)) continue;
+      apply(item.view_action);
+      return true;
+    }
+    return false;
+  }
+
+  std::set<std::string> names(std::string_view start) const {
+    std::set<std::string> out;
+    for (const Item& item : picture().items) {
+      if (item.name.starts_with(start) && item.ref.kind != Ref::Kind::Nothing)
+        out.insert(item.name);
+    }
+    return out;
+  }
+
+  std::set<std::string> names_on_all_pages(std::string_view start) {
+    std::set<std::string> out = names(start);
+    while (gesture("page-down")) out.merge(names(start));
+    return out;
+  }
+
+ private:
+  Picture (*draw_)(const Scene&);
+  ViewState state_;
+};
+
+TEST(DebuggerControls, PagingReachesEveryKeyAndEveryWatcher) {
+  EXPECT_EQ(OperatedView(draw_revisions).names_on_all_pages("Key ").size(), 60U);
+  EXPECT_EQ(OperatedView(draw_watchers).names_on_all_pages("n1 s").size(), 210U);
+}
+
+TEST(DebuggerControls, AFilterLeavesExactlyWhatMatches) {
+  OperatedView revisions(draw_revisions);
+  revisions.apply("filter SECRETS");
+  const auto keys = revisions.names_on_all_pages("Key ");
+  EXPECT_EQ(keys.size(), 6U);
+  for (const std::string& name : keys) EXPECT_TRUE(lang::has(name, "/secrets/")) << name;
+
+  OperatedView watchers(draw_watchers);
+  std::set<std::string> expected = OperatedView(draw_watchers).names_on_all_pages("n1 s");
+  std::erase_if(expected, [](const std::string& name) { return !lang::has(name, "/pods/"); });
+  watchers.apply("filter /pods/");
+  EXPECT_EQ(watchers.names_on_all_pages("n1 s"), expected);
+  watchers.apply("filter w207");
+  EXPECT_EQ(watchers.names("n1 s").size(), 1U);
+
+  OperatedView logs(draw_raft_logs);
+  logs.apply("filter secrets");
+  EXPECT_GE(logs.names("n1 index").size(), 6U);
+  for (const std::string& name : logs.names("n1 index"))
+    EXPECT_TRUE(lang::has(name, "/secrets/")) << name;
+}
+
+TEST(DebuggerControls, AFilterWithoutAMatchSaysSo) {
+  for (const auto draw : {draw_raft_logs, draw_revisions, draw_watchers}) {
+    OperatedView view(draw);
+    view.apply("filter nowhere");
+    EXPECT_TRUE(lang::has(view.picture().text_twin(), "matches")) << view.picture().text_twin();
+  }
+}
+
+TEST(DebuggerControls, ZoomingOutShowsMoreAndResetReturns) {
+  const std::vector<std::pair<Picture (*)(const Scene&), const char*>> views{
+      {draw_raft_logs, "n1 index"},
+      {draw_revisions, "Key "},
+      {draw_watchers, "n1 s"},
+      {draw_interval_tree, "Range "}};
+  for (const auto& [draw, kind] : views) {
+    OperatedView view(draw);
+    const auto usual = view.names(kind);
+    while (view.gesture("zoom-out")) {
+    }
+    EXPECT_GT(view.names(kind).size(), usual.size()) << kind;
+    while (view.gesture("zoom-in")) {
+    }
+    EXPECT_LE(view.names(kind).size(), usual.size()) << kind;
+    EXPECT_FALSE(view.names(kind).empty()) << kind;
+    EXPECT_TRUE(view.gesture("zoom-reset"));
+    EXPECT_EQ(view.names(kind), usual) << kind;
+  }
+}
+
+TEST(DebuggerControls, ScrollingLeftReachesTheFirstEntryAndFollowReturns) {
+  OperatedView logs(draw_raft_logs);
+  const auto newest = logs.names("n1 index");
+  while (logs.gesture("left")) {
+  }
+  EXPECT_EQ(logs.names("n1 index 1,").size(), 1U);
+  ASSERT_TRUE(logs.click("what the last step touched"));
+  EXPECT_EQ(logs.names("n1 index"), newest);
+}
+
+TEST(DebuggerControls, AFoldedSubtreeOpensAndLeadsBack) {
+  OperatedView tree(draw_interval_tree);
+  const auto usual = tree.names("Range ");
+  ASSERT_TRUE(tree.click("skipped")) << tree.picture().text_twin();
+  EXPECT_FALSE(std::ranges::includes(usual, tree.names("Range ")));
+  ASSERT_TRUE(tree.gesture("home"));
+  EXPECT_EQ(tree.names("Range "), usual);
+}
+
+TEST(DebuggerControls, AGroupOpensAndCloses) {
+  OperatedView watchers(draw_watchers);
+  ASSERT_TRUE(watchers.click(" more"));
+  EXPECT_TRUE(watchers.click("All groups"));
+  EXPECT_FALSE(watchers.click("All groups"));
+}
+
+TEST(DebuggerControls, AWatcherOfAClientWithManyWatchesHasValueActions) {
+  const Ref watcher{.kind = Ref::Kind::Watcher, .member = 1, .text = "s205/0"};
+  EXPECT_EQ(value_choices(workload_world(), watcher).size(), 3U);
+}
+
+TEST(KeyLabels, ARangeNamesItsDirectoryOnceAndKeepsBothBounds) {
+  EXPECT_EQ(range_label({Blob("pods/db-6"), Blob("pods/db-9")}), "pods/[db-6, db-9)");
+  EXPECT_NE(range_label(Interval::of_key(Blob("pods/[db-6, db-9)"))), "pods/[db-6, db-9)");
+  const std::string wide = range_label({Blob(std::string(40, 'a')), Blob(std::string(40, 'z'))});
+  EXPECT_TRUE(lang::has(elide_middle(wide, {rough_measurer(), Face::MonoDense, 170}), "a, z"));
+}
+
+}  // namespace
+}  // namespace orrery::scene

@@ -1,0 +1,133 @@
+// Tests what the debugger derives from the steps of a run: the timeline's marks, the step at which a
+// fault began, and the member that each view follows.
+#include <algorithm>
+#include <limits>
+
+#include <gtest/gtest.h>
+
+#include "gui/scene/actions/run_until_targets.h"
+#include "gui/scene/debugger/canvas.h"
+#include "gui/scene/queries/followed_member.h"
+#include "gui/scene/queries/inspect.h"
+#include "gui/scene/timeline/key_events_line.h"
+#include "gui/scene/views/views.h"
+#include "tests/script/console/console_fixture.h"
+
+namespace orrery::scene {
+namespace {
+
+class DebuggerHistory : public ::testing::Test {
+ protected:
+  const sim::World& world() const { return stepping_.interpreter.world(); }
+  const sim::Timeline& timeline() const { return stepping_.interpreter.timeline(); }
+
+  void run(std::string_view lines) {
+    const sim::World before = world();
+    stepping_.run(lines);
+    steps_.update(timeline());
+    follower_.follow(before, world(), 1);
+  }
+
+  Scene scene(Size room = {580, 305}) const {
+    return {.now = world(), .before = world(), .room = room, .steps = &steps_};
+  }
+
+  Picture timeline_picture() {
+    summary_.follow(timeline(), std::numeric_limits<std::size_t>::max());
+    return draw_landmarks(timeline(), summary_, steps_, scene({1250, 62}));
+  }
+
+  std::uint32_t member_for(MemberTopic topic, const MemberChoice& choice = {}) const {
+    return follower_.member_for(topic, world(), choice);
+  }
+
+  lang::Stepping stepping_ = lang::elected();
+  StepIndex steps_;
+  narration::BranchSummary summary_;
+  MemberFollower follower_;
+};
+
+TEST_F(DebuggerHistory, TheTimelineFoldsAWorkloadAndLabelsTheFaults) {
+  run("workload --keys 40 --watchers 30 --updates 0 --deletes 0\npause w1\ncompact 20\nsettle");
+  run("crash n2\nput /registry/pods/default/web-7 Running");
+  const Picture picture = timeline_picture();
+  std::string written;
+  for (const Shape& shape : picture.shapes) written += shape.words + "|";
+  for (const char* label :
+       {"40 requests, 30 watchers|", "w1 paused|", "compacted 20|", "n2 crashes|", "/web-7|"}) {
+    EXPECT_TRUE(lang::has(written, label)) << label << " is not in " << written;
+  }
+  EXPECT_LT(picture.shapes.size(), 50U);
+}
+
+TEST_F(DebuggerHistory, TheTimelineDoesNotGrowWithTheRequests) {
+  run("watch k --prefix\nrepeat 20 put k% v");
+  const std::size_t shapes = timeline_picture().shapes.size();
+  run("repeat 60 put k% v");
+  EXPECT_EQ(timeline_picture().shapes.size(), shapes);
+}
+
+TEST_F(DebuggerHistory, AFaultNamesTheStepAtWhichItBegan) {
+  run("watch a --via n1 --name w1\npause w1");
+  const std::string paused = "stopped reading at step " + with_commas(timeline().position());
+  run("settle\ncrash n2");
+  const std::size_t crash = timeline().position();
+  run("step 5\nrestart n2\nstep 5\ncrash n2");
+  const auto overview = [&] { return draw_cluster_overview(scene()).text_twin(); };
+  EXPECT_TRUE(lang::has(overview(), "n2 crashed at step " + with_commas(timeline().position())));
+  run(text("jump {}", crash + 2));
+  EXPECT_TRUE(lang::has(overview(), "n2 crashed at step " + with_commas(crash))) << overview();
+  EXPECT_TRUE(lang::has(draw_watchers(scene()).text_twin(), paused));
+}
+
+TEST_F(DebuggerHistory, TheStoreViewFollowsEachApplyAndTheWatcherViewsStayWithTheWatchers) {
+  run("watch a --via n2\nsettle");
+  run("put a 1 &");
+  int applies = 0;
+  for (int step = 0; step < 200 && applies < 3; ++step) {
+    const sim::World before = world();
+    run("step phase");
+    for (std::uint32_t no = 1; no <= 3; ++no) {
+      if (before.member(no).running().applied == world().member(no).running().applied) continue;
+      ++applies;
+      EXPECT_EQ(member_for(MemberTopic::Store), no);
+    }
+    EXPECT_EQ(member_for(MemberTopic::Watchers), 2U);
+  }
+  EXPECT_EQ(applies, 3);
+}
+
+TEST_F(DebuggerHistory, APinnedMemberStaysAndASelectedEntryLeavesTheWatchersInSight) {
+  run("watch a --via n2\nsettle");
+  run("crash n3");
+  EXPECT_EQ(member_for(MemberTopic::Store), 3U);
+  EXPECT_EQ(member_for(MemberTopic::Store, {.pinned = 1}), 1U);
+  EXPECT_EQ(member_for(MemberTopic::Watchers, {.pinned = 1}), 1U);
+  const MemberChoice entry{.selected = {Ref::Kind::Entry, 1, 2}};
+  EXPECT_EQ(member_for(MemberTopic::Store, entry), 1U);
+  EXPECT_EQ(member_for(MemberTopic::Watchers, entry), 2U);
+}
+
+// A store that was never compacted has the compact revision -1.
+TEST_F(DebuggerHistory, RunToTheNextCompactionWorksOnAFreshCluster) {
+  const auto goal = std::ranges::find_if(
+      goals(), [](const Goal& one) { return lang::has(one.words, "compaction"); });
+  ASSERT_NE(goal, goals().end());
+  const std::string line = goal->line(world(), 1);
+  run("put a 1\ncompact 2 &");
+  run(line);
+  run("expect any m: m.compacted == 2");
+}
+
+TEST_F(DebuggerHistory, TheFirstStartIsNotARestart) {
+  const auto restarts = [&] {
+    const InspectorNode member = inspect(world(), {.kind = Ref::Kind::Member, .member = 2});
+    return std::ranges::find(member.children, "restarts", &InspectorNode::name)->value;
+  };
+  EXPECT_EQ(restarts(), "0");
+  run("crash n2\nrestart n2");
+  EXPECT_EQ(restarts(), "1");
+}
+
+}  // namespace
+}  // namespace orrery::scene

@@ -142,7 +142,7 @@ class GoSort {
     const std::size_t middle = begin + length / 4 * 2;
     for (std::size_t at = middle - 1; at <= middle + 1; ++at) {
       random ^= random << 13U;
-      random ^= random >> 17U;  // differs: among many equal ones later Go gives another order.
+      random ^= random >> 17U;  // differs: newer Go releases order many equal keys differently.
       random ^= random << 5U;
       std::size_t other = random & ((std::size_t{1} << std::bit_width(length)) - 1);
       if (other >= length) other -= length;

@@ -2,7 +2,7 @@
 """Two workers that add to a list in etcd, one at a time because of a lock, and print what they asked and were told.
 
 The lock is a key with a lease. Whoever has it reads the list, works, and writes the list with an item more. Nothing
-says with the write that the lock is still held: `orrery hunt --client 'python3 docs/examples/lock.py'` finds it.
+says with the write that the lock is still held: `orrery fuzz --client 'python3 docs/examples/lock.py'` finds it.
 """
 from __future__ import annotations
 

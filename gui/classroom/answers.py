@@ -19,11 +19,11 @@ PAGES = Path(__file__).with_name("page")
 Handler = Callable[[web.Request], Awaitable[web.StreamResponse]]
 
 NO_SUCH_LINK = (
-    "This link leads nowhere. It may be from an earlier class, or a part of it is missing. "
+    "This link is not valid. It may be from an earlier class, or part of it may be missing. "
     "Ask your teacher for today's link."
 )
 
-OWN_FAULT = "Something is wrong with the class itself. Tell your teacher."
+OWN_FAULT = "The classroom server had an internal error. Tell your teacher."
 
 SAFE = {
     "Referrer-Policy": "no-referrer",
@@ -54,7 +54,7 @@ async def careful(request: web.Request, handler: Handler) -> web.StreamResponse:
     except web.HTTPNotFound:
         answer = page(request, "sorry.html", 404, words=NO_SUCH_LINK)
     except web.HTTPError as refused:
-        words = f"The class doesn't take this ({refused.reason})."
+        words = f"The classroom server rejected this request ({refused.reason})."
         answer = page(request, "sorry.html", refused.status, words=words)
         if "Allow" in refused.headers:
             answer.headers["Allow"] = refused.headers["Allow"]
@@ -64,7 +64,7 @@ async def careful(request: web.Request, handler: Handler) -> web.StreamResponse:
     except Trouble as trouble:
         answer = page(request, "sorry.html", 503, words=str(trouble))
     except OSError as error:
-        words = f"The class's computer can't do that now ({error.strerror}). Tell your teacher."
+        words = f"The classroom server can't do that now ({error.strerror}). Tell your teacher."
         answer = page(request, "sorry.html", 503, words=words)
     except Exception:
         request.app.logger.exception("a request could not be answered")

@@ -71,16 +71,16 @@ class Checks:
         if not name:
             raise Trouble("This lab has no function to write.")
         if len(code) > MOST_CODE:
-            raise Trouble(f"A function has {MOST_CODE} letters at most.")
+            raise Trouble(f"A function can have at most {MOST_CODE} characters.")
         write_whole(home / name, code)
         return home / name
 
     async def check(self, home: Path, lab: str, said: dict[str, Any]) -> dict[str, Any]:
         file = self.keep(home, lab, said)
         if home in self._waiting:
-            raise Trouble("Your last one is still being looked at.")
+            raise Trouble("Your previous submission is still being checked.")
         if len(self._waiting) >= WAITING:
-            raise Trouble("Too many wait for this at once. Try it again in a minute.")
+            raise Trouble("Too many checks are waiting. Try again in a minute.")
         self._waiting.add(home)
         try:
             async with self._at_once:
@@ -115,7 +115,7 @@ class Checks:
         except TimeoutError:
             grading.kill()
             await grading.wait()
-            return {"trouble": f"It was stopped after {LONGEST // 60} minutes."}
+            return {"trouble": f"The check was stopped after {LONGEST // 60} minutes."}
         try:
             grade = json.loads(said)
         except ValueError:

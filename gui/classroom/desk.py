@@ -134,7 +134,7 @@ class Desk:
         now = time.time()
         self._crashes = [one for one in self._crashes if now - one < 60] + [now]
         if len(self._crashes) >= CRASHES:
-            self.trouble = f"Orrery has ended {CRASHES} times within a minute: {last_line(self._log())}"
+            self.trouble = f"Orrery has crashed {CRASHES} times within a minute: {last_line(self._log())}"
         elif self.browsers and self._display.is_up():
             await self._open_window()
 
@@ -197,5 +197,5 @@ def check_room(folder: Path) -> None:
     """A path of a socket may have 107 bytes."""
     if len(os.fsencode(folder / "screen")) > 107:
         raise Trouble(
-            f"{folder}: this path is too long for a display's socket; TMPDIR names another folder"
+            f"{folder}: this path is too long for a display's socket; set TMPDIR to a shorter one"
         )

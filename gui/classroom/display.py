@@ -107,4 +107,4 @@ async def number_told(told: int) -> str:
 
 def last_line(log: Path) -> str:
     lines = log.read_text("utf-8", "replace").split("\n")
-    return next((line for line in reversed(lines) if line.strip()), "it said nothing")
+    return next((line for line in reversed(lines) if line.strip()), "it printed no message")

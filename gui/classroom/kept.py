@@ -18,7 +18,7 @@ from roster import Trouble
 RECORD = Path(".local/share/orrery/course.json")
 FUNCTIONS = "functions.json"  # the best points of each, by lab
 
-TOO_LONG = "This run is longer than the class keeps. Save it, and begin anew."
+TOO_LONG = "This run exceeds the server's size limit. Save it, and start a new one."
 
 
 def encoded(text: str) -> bytes:

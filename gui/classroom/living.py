@@ -197,7 +197,7 @@ class Living(Classroom):
         own = self.notebook(self.roster.teacher)
         if not place_words(own.shown):
             raise Trouble(
-                "Open a lab or a cluster in your own window first: what it shows is what everyone gets."
+                "Open a lab or a cluster in your own window first: its run is what the students will see."
             )
         lines = own.kept()["lines"]
         self._visit = {"id": secrets.token_hex(8), "lines": lines}

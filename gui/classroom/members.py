@@ -68,18 +68,18 @@ def write_files(folder: Path, files: dict[str, str]) -> None:
 def keep_member(home: Path, said: dict[str, Any]) -> Path:
     files = said.get("files")
     if not isinstance(files, dict) or not isinstance(files.get("start"), str):
-        raise Trouble("A program has a file `start`, whose last line starts a member.")
+        raise Trouble("A program needs a file `start`, whose last line starts a member.")
     if (
         len(files) > MOST_FILES
         or sum(len(str(one)) for one in files.values()) > MOST_BYTES
     ):
         raise Trouble(
-            f"A program has {MOST_FILES} files at most, and half a million letters in them."
+            f"A program can have at most {MOST_FILES} files and half a million characters."
         )
     for name, text in files.items():
         if not NAME.fullmatch(name) or not isinstance(text, str):
             raise Trouble(
-                f"{name[:60]}: a file's name has letters, digits, dots and dashes."
+                f"{name[:60]}: a file name may contain only letters, digits, dots and dashes."
             )
     folder = home / PROGRAM
     write_files(folder, files)

@@ -169,7 +169,7 @@ class Results:
         if not to.is_file():
             raise Trouble(
                 complaint.decode("utf-8", "replace").strip()
-                or "The results could not be made."
+                or "The results could not be generated."
             )
         return told.decode("utf-8", "replace")
 

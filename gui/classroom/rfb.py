@@ -44,7 +44,7 @@ def length_of(said: bytes | bytearray) -> int:
         return 9 + said[8] if len(said) >= 9 else 0
     if kind == SIZE:
         return 8 + 16 * said[6] if len(said) >= 8 else 0
-    raise NotRfb(f"no message of RFB begins with {kind}")
+    raise NotRfb(f"no RFB message begins with {kind}")
 
 
 def is_too_large(message: bytes) -> bool:

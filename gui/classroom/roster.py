@@ -93,7 +93,7 @@ class Roster:
             self.students = [student_in(one) for one in kept["students"]]
         except (ValueError, KeyError, TypeError) as error:
             raise Trouble(
-                f"{self._file()}: this is no list of a class ({error}). Move it away, and a new class begins"
+                f"{self._file()}: this is not a valid class roster ({error}). Move it aside to start a new class"
             ) from error
 
     def save(self) -> None:
@@ -126,7 +126,7 @@ class Roster:
     def add(self, name: str, id: str = "") -> Student:
         if len(self.students) >= self.seats:
             raise Trouble(
-                f"All {self.seats} seats of this class are taken. Whoever started it can add some: "
+                f"All {self.seats} seats of this class are taken. The teacher can add more: "
                 f"orrery classroom --students {self.seats + 1}"
             )
         taken = {one.seat for one in self.students}

@@ -43,7 +43,7 @@ def usual_folder() -> Path:
 def arguments(words: list[str] | None = None) -> argparse.Namespace:
     parser = argparse.ArgumentParser(
         prog="orrery classroom",
-        description="Serves a class: a link for the students, whose browsers have a cluster each, and one for their teacher.",
+        description="Serves a class: prints a link for the students, who each get a cluster, and one for the teacher.",
         epilog="example: orrery classroom --listen 0.0.0.0:8800 --students 24",
     )
     add = parser.add_argument
@@ -51,23 +51,23 @@ def arguments(words: list[str] | None = None) -> argparse.Namespace:
         "--listen",
         default="127.0.0.1:8800",
         metavar="ADDRESS:PORT",
-        help="%(default)s; 0.0.0.0:8800 lets others in",
+        help="address to listen on (%(default)s); 0.0.0.0:8800 accepts remote connections",
     )
     add(
         "--students",
         type=int,
         metavar="N",
-        help=f"how many seats there are ({SEATS}; {SEATS_OF_WINDOWS} with --desktop)",
+        help=f"maximum number of students ({SEATS}; {SEATS_OF_WINDOWS} with --desktop)",
     )
     add(
         "--desktop",
         action="store_true",
-        help="each student gets Orrery's window, which runs on this computer",
+        help="run the Qt debugger on this computer for each student, and show it in the browser",
     )
     add(
         "--alone",
         action="store_true",
-        help="one window for you alone, in your browser; no teacher (with --desktop)",
+        help="serve a single debugger window to your browser, with no teacher (implies --desktop)",
     )
     add(
         "--folder",
@@ -78,46 +78,46 @@ def arguments(words: list[str] | None = None) -> argparse.Namespace:
     add(
         "--new-links",
         action="store_true",
-        help="earlier links lead nowhere from now on; seats and runs stay",
+        help="revoke all existing links; seats and runs are kept",
     )
     add(
         "--url",
-        help="what stands before the links where a proxy or another name does: https://example.org/orrery",
+        help="public address for the links, such as that of a reverse proxy: https://example.org/orrery",
     )
-    add("--cert", type=Path, metavar="FILE", help="a certificate in PEM, for https")
+    add("--cert", type=Path, metavar="FILE", help="a PEM certificate, for HTTPS")
     add(
         "--cert-key",
         type=Path,
         metavar="FILE",
-        help="its key, where that is in another file",
+        help="the certificate's private key, if it is in a separate file",
     )
     add(
         "--memory",
         type=int,
         default=1024,
         metavar="MB",
-        help="with --desktop: that each window may take (%(default)s)",
+        help="with --desktop: memory limit of each window (%(default)s)",
     )
     add(
         "--disk",
         type=int,
         default=100,
         metavar="MB",
-        help="with --desktop: that each student's folder may hold (%(default)s)",
+        help="with --desktop: disk quota of each student's folder (%(default)s)",
     )
     add(
         "--processor",
         type=float,
         default=0.5,
         metavar="SHARE",
-        help="with --desktop: of one, for who never pauses (%(default)s)",
+        help="with --desktop: share of one core that a busy window may use (%(default)s)",
     )
     add(
         "--idle",
         type=float,
         default=20,
         metavar="MINUTES",
-        help="with --desktop: without a browser, then a window ends (%(default)s)",
+        help="with --desktop: time without a browser after which a window exits (%(default)s)",
     )
     # Where the programs are: `orrery` says it.
     add("--window", default="orrery-gui", help=argparse.SUPPRESS)
@@ -195,14 +195,14 @@ async def serve(given: argparse.Namespace, classroom: Classroom) -> None:
             greet(url.rstrip("/"), classroom.roster)
         if not (is_own_computer(host) or secure or given.url):
             print(
-                "Whoever is on this network can read along: --cert FILE makes it https."
+                "Anyone on this network can read the traffic: --cert FILE enables HTTPS."
             )
         if given.site is None and not given.alone:
             print(
-                "Students get windows that run here: for clusters in their browsers, run ./labs/page once."
+                "The students' windows run on this computer. To run them in the browser, run ./labs/page once."
             )
         print(
-            f"Runs are kept in {classroom.roster.folder}. Ctrl+C ends it.", flush=True
+            f"Runs are kept in {classroom.roster.folder}. Ctrl+C stops the server.", flush=True
         )
         end = asyncio.Event()
         hangup = [] if signal.getsignal(signal.SIGHUP) == signal.SIG_IGN else [signal.SIGHUP]
@@ -210,7 +210,7 @@ async def serve(given: argparse.Namespace, classroom: Classroom) -> None:
             asyncio.get_running_loop().add_signal_handler(number, end.set)
         await end.wait()
         with contextlib.suppress(OSError):  # who listened may have gone
-            print("The class ends. Everybody's run is kept.", flush=True)
+            print("The server is stopping. All runs are kept.", flush=True)
     finally:
         await runner.cleanup()
 
@@ -226,7 +226,7 @@ def own_seat(roster: Roster) -> Student:
 
 def why_not(error: OSError, given: argparse.Namespace) -> str:
     if error.errno == errno.EADDRINUSE:
-        return f"{given.listen} is in use. Does a class run already? --listen 127.0.0.1:8801 takes another port"
+        return f"{given.listen} is in use. Is a class already running? --listen 127.0.0.1:8801 uses another port"
     if error.errno in (errno.EADDRNOTAVAIL, errno.EACCES) and not error.filename:
         return f"{given.listen}: this computer can't listen there ({error.strerror})"
     return f"{error.filename or given.folder}: {error.strerror}"

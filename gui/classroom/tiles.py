@@ -37,7 +37,7 @@ def call_for_help(work: Work, now: float) -> str:
     """Why somebody may need help; empty = nothing speaks for it."""
     shown = work.shown
     if work.trouble:
-        return "has ended"
+        return "crashed"
     if not shown.get("lab") or shown.get("over") or not work.is_here(now):
         return ""
     wrong = int(shown.get("wrong", 0)) - work.wrong_before
@@ -46,7 +46,7 @@ def call_for_help(work: Work, now: float) -> str:
     if minutes(work.part_since, now) >= LONG_AT_PART:
         return f"{minutes(work.part_since, now)} min at part {shown['part']}"
     if minutes(work.acted_at, now) >= STILL:
-        return f"still for {minutes(work.acted_at, now)} min"
+        return f"idle for {minutes(work.acted_at, now)} min"
     return ""
 
 

@@ -139,7 +139,7 @@ class Windows(Classroom):
         run.unlink(missing_ok=True)
         if not teacher.tell(f"save {SENT_FOR_ALL}") or not await appears(run):
             raise Trouble(
-                "Open your own window first: what it shows is what everyone gets."
+                "Open your own window first: its run is what the students will see."
             )
         count = 0
         for student in self.roster.students:

@@ -134,7 +134,7 @@ class Visits(Case):
             "ended 3 times",
             (await (await self.web.get(f"{seat}news")).json())["trouble"],
         )
-        self.assertEqual((await self.tiles())[0]["help"], "has ended")
+        self.assertEqual((await self.tiles())[0]["help"], "crashed")
         await browser.close()
 
 
@@ -160,7 +160,7 @@ class Guards(Case):
         for address in others:
             answer = await self.web.get(address)
             self.assertEqual(answer.status, 404, address)
-            self.assertIn("This link leads nowhere", await answer.text())
+            self.assertIn("This link is not valid", await answer.text())
         with self.assertRaises(WSServerHandshakeError):
             await self.web.ws_connect(f"/class/{key}/2/screen")
         self.assertEqual((await self.web.post(f"/class/{key}/gather")).status, 404)

@@ -63,7 +63,7 @@ async function until(what, holds) {
 async function doPartOne(page) {
   await page.click('#ways button', 'first lab');
   await page.clickUntil('Boolean(document.querySelector(".choices"))', '#continue');
-  await page.click('.choices button', '2, since');
+  await page.click('.choices button', '2, because');
   await page.clickUntil('Boolean(document.querySelector(".task"))', '#continue');
   for (const line of ['put hello world1', 'settle']) await page.type(line);
   await page.until('Boolean(document.querySelector(".task.done"))');

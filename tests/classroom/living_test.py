@@ -142,7 +142,7 @@ class Keeping(Case):
         file = self.folder / "class/seats/01/run.jsonl"
         with open(file, "a", encoding="utf-8") as out:
             out.write(" " * MOST_LINES)
-        self.assertIn("longer than", (await self.say(seat, 1, ["x"]))["trouble"])
+        self.assertIn("size limit", (await self.say(seat, 1, ["x"]))["trouble"])
 
     async def test_what_is_no_message_changes_nothing(self):
         seat = await self.come()

@@ -60,12 +60,12 @@ class Members(Case):
         for name in ("../node.py", "a/b", ".profile", ""):
             answer = await self.write({**FILES, name: "x"})
             self.assertEqual(answer.status, 503, name)
-            self.assertIn("a file&#x27;s name has letters", await answer.text())
+            self.assertIn("a file name may contain only letters", await answer.text())
         self.assertFalse(Path(self.folder / "class/seats/01/node.py").exists())
 
     async def test_need_a_file_that_says_how_they_start(self):
         answer = await self.write({"node.py": "x"})
-        self.assertIn("A program has a file `start`", await answer.text())
+        self.assertIn("A program needs a file `start`", await answer.text())
 
 
 if __name__ == "__main__":

@@ -70,8 +70,8 @@ async function stopLongWork(page) {
 }
 
 const kParts = [
-  { expected: '2, since', lines: ['put hello world1', 'settle'] },
-  { expected: 'when its own and n1', lines: ['put hello world2 --via=n1 &', 'until leader.last > leader.commit within 1s',
+  { expected: '2, because', lines: ['put hello world1', 'settle'] },
+  { expected: 'disks of the leader and n1', lines: ['put hello world2 --via=n1 &', 'until leader.last > leader.commit within 1s',
     'until leader.commit == leader.last within 1s'] },
   { expected: 'unsynced', lines: ['watch hello --rev=1 --via=n1 &', 'until w1.events == 2 within 1s'] },
   { expected: 'the reader', lines: ['put hello world3 &', 'until rev(n1) == 4 within 1s'] },

@@ -17,7 +17,7 @@ try {
   await page.ask('document.querySelector("nav a").click()');
   await page.until('location.pathname.endsWith("/tour/index.html") && document.title.startsWith("The tour")');
   await page.ask('document.querySelector("a[href$=\'03-election.html\']").click()');
-  await page.until('document.title.startsWith("3. Election")');
+  await page.until('document.title.startsWith("3. Leader election")');
   await page.ask('[...document.querySelectorAll("[data-line]")].find((one) => one.textContent === "> crash n3").click()');
   await page.until(`(${inFrame('#told')}).startsWith('n3 crashes')`);
   assert.equal(await page.ask(inFrame('#where')), '140 of 140');

@@ -51,7 +51,7 @@ void AuthStore::write_enabled(Backend& backend) const {
 }
 
 // differs: from 3.5 on, the authRevision record is first written with the first user or role. etcd writes it at the
-// first start.
+//   first start.
 void AuthStore::bump(Backend& backend) {
   ++revision_;
   backend.put(Bucket::Auth, "authRevision", Blob(big_endian(revision_)));

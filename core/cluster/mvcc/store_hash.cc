@@ -7,7 +7,7 @@ Result<KeyValueHash> Store::hash_kv(const Backend& backend, std::int64_t revisio
                                     const Guards& guards) const {
   for (const KeyValueHash& stored : hashes_) {
     // differs: HashKV at revision 0 is always computed; after a compaction at revision 0, etcd returns that
-    // compaction's hash.
+    //   compaction's hash.
     if (revision == 0) break;
     if (guards(stored.revision == revision, "a compaction has left the hash of this revision",
                {{"compaction", stored.revision}, {"asked", revision}})) {

@@ -111,7 +111,7 @@ class Planner {
 
   // Among the operations that will run, all puts are checked before any range.
   // differs: if a transaction has two invalid operations, the put's error is returned, as in etcd up to 3.5. Since
-  // 3.6, etcd returns the first one's. Either way nothing is applied.
+  //   3.6, etcd returns the first one's. Either way nothing is applied.
   Result<void> check_txn() const {
     for (const PlannedOp& op : plan_.ops) {
       const auto* put = get_if<rpc::PutRequest>(&op.op);

@@ -10,9 +10,9 @@
 //            a quiet key.
 //   from: etcd server/storage/mvcc/watchable_store.go, watcher.go
 //   in: store.cc, catch_up.cc
-//   differs: watchers are served in the order of their names, and the unsynced round-robin, where etcd follows Go's
-//            map order. A watcher told of its compaction leaves the unsynced group at once also when more than 512
-//            are unsynced; in etcd it may be told twice.
+//   differs: watchers are served in name order, and unsynced ones round-robin, whereas etcd uses Go's map order.
+//            A watcher leaves the unsynced group as soon as it gets its compaction error. With more than 512
+//            unsynced watchers, etcd may send that error twice.
 #pragma once
 
 #include <cstdint>

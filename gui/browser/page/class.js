@@ -68,7 +68,7 @@ const Class = {
     const answer = await fetch(new URL(name, location.href), options);
     if (answer.ok) return answer.json();
     const told = new DOMParser().parseFromString(await answer.text(), 'text/html').querySelector('main p');
-    throw Object.assign(new Error(told?.textContent ?? 'The class doesn\'t answer.'), { isRefused: true });
+    throw Object.assign(new Error(told?.textContent ?? 'The classroom server is not responding.'), { isRefused: true });
   },
 
   // One sentence above the page, with something to press.
@@ -251,7 +251,7 @@ class Seat {
     } catch (error) {
       this.changed = { ...message.record, ...this.changed };
       this.isAlone = true;
-      Class.say(error.isRefused ? error.message : 'The class doesn\'t answer. Go on: what you do is kept here, and sent when it\'s back.');
+      Class.say(error.isRefused ? error.message : 'The classroom server is not responding. Keep working: your work is uploaded when it is back.');
     }
     this.isTelling = false;
     const isBehind = this.hasMore || this.sent < this.lines.length;
@@ -265,8 +265,8 @@ class Seat {
     if (visit && visit !== this.visit) return this.goToTeacher(visit);
     if (this.isVisiting) return null;
     if (trouble) return Class.say(trouble);
-    if (this.isElsewhere) return Class.say('You have gone on in another window. What you do here isn\'t kept.', 'Go on here', () => this.takeOver());
-    return Class.say(looks ? 'Your teacher looks at your cluster.' : '');
+    if (this.isElsewhere) return Class.say('You have continued in another window. Work in this one is not saved.', 'Continue here', () => this.takeOver());
+    return Class.say(looks ? 'Your teacher is viewing your cluster.' : '');
   }
 
   takeOver() {
@@ -316,7 +316,7 @@ class Onlooker {
     Kept.get = (name, otherwise = null) => otherwise;
     Kept.set = () => true;
     await this.show();
-    setInterval(() => this.look().catch(() => Class.say('The class doesn\'t answer.')), kLookAfter);
+    setInterval(() => this.look().catch(() => Class.say('The classroom server is not responding.')), kLookAfter);
   }
 
   async show() {
@@ -334,8 +334,8 @@ class Onlooker {
     const { title } = this.kept;
     document.title = `${title} – Orrery`;
     if (!this.count) Class.say(`${title} has done nothing yet.`, 'All students', () => { location.href = new URL('../', location.href); });
-    else if (this.hasTried) Class.say(`What you try here, ${title} doesn't see.`, `Back to ${title}`, () => this.catchUp());
-    else Class.say(`You look at ${title}'s run, and disturb nobody.`, 'All students', () => { location.href = new URL('../', location.href); });
+    else if (this.hasTried) Class.say(`${title} does not see what you try here.`, `Back to ${title}`, () => this.catchUp());
+    else Class.say(`You are viewing a copy of ${title}'s run.`, 'All students', () => { location.href = new URL('../', location.href); });
   }
 
   async catchUp() {

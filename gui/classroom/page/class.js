@@ -9,7 +9,7 @@ function countWords(students) {
   const done = students.filter((one) => one.over && !one.help).length;
   const work = students.filter((one) => one.here && !one.over && !one.help).length;
   const all = `${students.length} student${students.length === 1 ? "" : "s"}`;
-  return `${all}: ${help} may need help, ${work} at work, ${done} done`;
+  return `${all}: ${help} may need help, ${work} working, ${done} done`;
 }
 
 // The lab that most of them have open.
@@ -95,13 +95,13 @@ function showSeat(student) {
   const free = async () => {
     await post(`${student.seat}/free`);
     await look();
-    return `The seat of ${name} is free. What was done there is kept in the class's folder.`;
+    return `The seat of ${name} is free. The student's work is kept in the class folder.`;
   };
   askFor(
     name,
-    made("p", "", "Who has lost the link gets the same again. It opens all that the student has done: give it to nobody else."),
+    made("p", "", "If the student has lost the link, send it again. It opens all of the student's work, so do not share it with others."),
     deed("Copy the student's link", () => linkOf("same"), "main"),
-    deed("Make a new link, the old one leads nowhere", () => linkOf("new")),
+    deed("Make a new link and revoke the old one", () => linkOf("new")),
     deed("Free the seat", free),
     idField(student, name),
   );
@@ -109,7 +109,7 @@ function showSeat(student) {
 
 // Whoever came in without it has no line in a platform's gradebook.
 function idField(student, name) {
-  const out = made("label", "field", "For marks: e-mail address or student number");
+  const out = made("label", "field", "For grades: e-mail address or student number");
   const input = made("input");
   input.value = student.id;
   input.maxLength = 60;
@@ -125,15 +125,15 @@ function idField(student, name) {
 byId("copy-link").addEventListener("click", () => doing(() => copied(new URL(`../../join/${news.door}`, document.baseURI).href)));
 
 byId("gather").addEventListener("click", () => {
-  if (news.own === "") return say("Open a lab or a cluster in your own window first: what it shows is what everyone gets.");
+  if (news.own === "") return say("Open a lab or a cluster in your own window first: its run is what the students will see.");
   const here = news.students.filter((one) => one.here).length;
   const bring = async () => {
     const { gathered } = await post("gather");
-    return `${gathered} student${gathered === 1 ? " sees" : "s see"} your state now. What each one did is kept, and a click away.`;
+    return `${gathered} student${gathered === 1 ? " sees" : "s see"} your state now. Their own runs are kept, one click away.`;
   };
-  const where = news.own ? `It is at ${news.own}. ` : "";
+  const where = news.own ? `Your window is at ${news.own}. ` : "";
   return askFor("Bring everyone to the state of your window?",
-    made("p", "", `${where}${here} student${here === 1 ? " is" : "s are"} here now, and will leave what they are at. Each one's own run is kept.`),
+    made("p", "", `${where}${here} student${here === 1 ? " is" : "s are"} here now, and will switch to your run. Their own runs are kept.`),
     deed("Bring everyone", bring, "main"));
 });
 
@@ -146,8 +146,8 @@ function forPlatform(way, words, lab) {
     link.href = answer.file;
     link.download = "";
     link.click();
-    if (way === "html") return "Whose lines are more alike than by chance stands at its end.";
-    return answer.left_out ? `Not in it: ${answer.left_out.replaceAll("\n", "; ")}` : "Everybody is in it.";
+    if (way === "html") return "The report ends with the pairs of records that are suspiciously similar.";
+    return answer.left_out ? `Not included: ${answer.left_out.replaceAll("\n", "; ")}` : "All students are included.";
   }));
   return out;
 }
@@ -200,7 +200,7 @@ async function showResults(lab) {
   file.href = `results.csv?lab=${encodeURIComponent(lab)}`;
   const back = made("button", "", "All labs");
   back.addEventListener("click", () => doing(() => showResults("")));
-  const platforms = [["html", "Report, with who is alike"], ["moodle", "For Moodle"], ["canvas", "For Canvas"], ["feedback", "A page for each student"]];
+  const platforms = [["html", "Report, with similar records"], ["moodle", "For Moodle"], ["canvas", "For Canvas"], ["feedback", "A page for each student"]];
   const ofLab = lab ? [...platforms.map(([way, words]) => forPlatform(way, words, lab)), back] : [];
   const parts = [made("h2", "", lab ? `Results of ${lab}` : "Results of all labs"), file, ...ofLab, table];
   place.replaceChildren(...parts);
@@ -211,6 +211,6 @@ async function showResults(lab) {
 byId("see-results").addEventListener("click", () => doing(() => showResults("")));
 byId("find").addEventListener("input", show);
 
-const keepLooking = () => look().catch(() => say("The class doesn't answer. Does it still run? This page goes on when it's back."));
+const keepLooking = () => look().catch(() => say("The classroom server is not responding. This page will update when it is back."));
 setInterval(keepLooking, 2000);
 keepLooking();

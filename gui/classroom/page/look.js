@@ -12,8 +12,8 @@ async function look() {
   const news = await (await fetch("news")).json();
   document.title = `${news.title} \u2013 Orrery`;
   document.getElementById("looking").textContent = news.teacher === "acts"
-    ? `${news.title} lets you act: mouse and keys work.`
-    : `You look at ${news.title}'s window, and only look. ${news.title} sees that, and can let you act.`;
+    ? `${news.title} has given you control of the mouse and keyboard.`
+    : `You are viewing ${news.title}'s window, read-only. ${news.title} can see that, and can give you control.`;
 }
 
 setInterval(() => look().catch(() => {}), 2000);

@@ -51,7 +51,7 @@ export function keepConnected(place, told, setUp) {
   };
 
   if (!("WebSocket" in window)) {
-    told("This browser has no WebSocket, which carries the picture. Today's Chrome, Edge, Firefox and Safari have it.");
+    told("This browser does not support WebSockets. Use a current Chrome, Edge, Firefox or Safari.");
     return () => null;
   }
   connect();
@@ -66,9 +66,9 @@ async function whyNot(failures) {
     const news = await (await fetch("news")).json();
     if (news.trouble) return news.trouble;
   } catch {
-    return "The connection is lost. Orrery keeps what you did, and goes on when the network is back.";
+    return "The connection is lost. Your work is kept, and Orrery reconnects when the network is back.";
   }
   if (failures < 4) return "One moment\u2026";
-  return "This page arrives, but its picture doesn't: something between here and the class stops WebSockets. " +
-    "Another network may let them through, or an address that begins with https.";
+  return "The page loaded, but something between this browser and the classroom server blocks WebSockets. " +
+    "Try another network, or an address that begins with https.";
 }

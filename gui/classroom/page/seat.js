@@ -11,7 +11,7 @@ function told(sentence) {
   words.textContent = sentence;
 }
 
-told("Orrery starts\u2026");
+told("Orrery is starting\u2026");
 const screen = keepConnected(document.getElementById("screen"), told, (rfb) => {
   rfb.resizeSession = true;
   rfb.fineness = window.devicePixelRatio;
@@ -62,8 +62,8 @@ async function look() {
   bar.hidden = !news.teacher;
   const acts = news.teacher === "acts";
   document.getElementById("teacher-words").textContent =
-    acts ? "Your teacher can use this window too." : "Your teacher looks at this window.";
-  letAct.textContent = acts ? "Look only" : "Let your teacher act";
+    acts ? "Your teacher can use this window too." : "Your teacher is viewing this window.";
+  letAct.textContent = acts ? "View only" : "Give your teacher control";
   letAct.value = acts ? "no" : "yes";
 }
 

@@ -233,7 +233,7 @@ bool is_grant_under_way(const ConstContext& look, const HandlerLane& handler) {
 namespace {
 
 // It believes to lead, and raft has heard of another leader.
-// differs: etcd asks the others, but only if the member has stood still.
+// differs: Orrery checks the leadership locally. etcd confirms it with its peers, but only if the member has stalled.
 bool was_replaced(const Context& context) {
   const VolatileState& run = context.run;
   return context.behavior().leases.deposed_leader_refuses_renewals && is_leader(run) &&

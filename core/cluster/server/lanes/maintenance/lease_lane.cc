@@ -46,7 +46,7 @@ void revoke_one(Context& context) {
   const LeaseId id = lane.expired.front();
   lane.expired.drop_front(1);
   const Nanos now = context.step.now();
-  // differs: etcd asks for the revocation even if a promotion has given the lease more time since it was found.
+  // differs: etcd proposes to revoke an expired lease even if a leader change has extended it in the meantime.
   const bool has_time =
       context.run.lessor.find(id) != nullptr && !context.run.lessor.is_expired(id, now);
   if (!context.step.guards()(!has_time, "no promotion has given the lease more time",

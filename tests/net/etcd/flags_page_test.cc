@@ -15,6 +15,7 @@ namespace orrery::etcd {
 namespace {
 
 std::string releases_of(const EtcdFlag& row) {
+  if (std::string_view(row.lines) == "4567") return "all";
   std::string out;
   for (const char line : row.lines) out += text("{}3.{}", out.empty() ? "" : ", ", line);
   return out;

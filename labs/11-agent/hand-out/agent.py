@@ -1,11 +1,11 @@
 #!/usr/bin/env python3
-"""An agent that takes tasks: mend it, or write your own in any language.
+"""An agent that executes tasks: fix it, or write your own in any language.
 
 The contract: ETCD_ENDPOINTS names the members ("127.0.0.1:2379,127.0.0.1:22379"). For each key task/NAME the agent does the
-task by writing done/NAME with the same value, once. It runs until it's stopped, and misses no task, whatever happens to
-members, connections and history.
+task by writing done/NAME with the same value, once. It runs until it's stopped, and misses no task, despite
+crashes, broken connections and compactions.
 
-The members speak JSON over HTTP; keys and values are in base64. What stands here works in every test.
+The members speak JSON over HTTP; keys and values are in base64. The code below works as long as nothing fails.
 """
 import base64
 import json
@@ -42,12 +42,12 @@ def main():
     member = MEMBERS[0]
     tasks = {"key": coded("task/"), "range_end": coded("task0")}
 
-    # What is there already? The answer's header says at which revision: found["header"]["revision"].
+    # List the existing tasks. The response header has the list's revision: found["header"]["revision"].
     found = json.load(ask(member, "kv/range", tasks))
     for pair in found.get("kvs", []):
         do(member, text(pair["key"]), text(pair["value"]))
 
-    # And what comes? A watch may have a "start_revision". It ends with a "compact_revision" when history is gone.
+    # Watch for new tasks. A watch can have a "start_revision", and ends with a "compact_revision" if that is compacted.
     for line in ask(member, "watch", {"create_request": tasks}):
         news = json.loads(line).get("result", {})
         for event in news.get("events", []):

@@ -15,9 +15,12 @@ class ContractViolation : public std::logic_error {
   ContractViolation(std::string_view invariant, const std::source_location& where);
 
   const std::source_location& where() const { return where_; }
+  // Unlike what(), this has no path or function name, so it is the same in every build.
+  const std::string& invariant() const { return invariant_; }
 
  private:
   std::source_location where_;
+  std::string invariant_;
 };
 
 [[noreturn]] void contract_violated(std::string_view invariant, const std::source_location& where);

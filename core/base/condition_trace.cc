@@ -25,12 +25,25 @@ void Guards::record(bool condition, std::string_view description, std::initializ
   sink_->push_back(std::move(out));
 }
 
+void Guards::mark_as_rule(SafetyRule which) const {
+  GuardRecord& last = sink_->back();
+  last.rule = which;
+  last.ignored = !last.held && omitted_.has(which);
+}
+
+void Guards::record_omission(SafetyRule which, const std::source_location& where) const {
+  if (sink_ == nullptr) return;
+  record(false, "the safety rule on this line is followed", {}, where);
+  mark_as_rule(which);
+}
+
 std::string to_text(const GuardRecord& record) {
   std::string numbers;
   for (const auto& [name, value] : record.facts) {
     numbers += text("{}{} {}", numbers.empty() ? "" : ", ", name, value);
   }
-  return text("{}: {}{}  [{}:{}]", record.held ? "yes" : "no", record.description,
+  const std::string_view no = record.ignored ? "no, but the rule is off" : "no";
+  return text("{}: {}{}  [{}:{}]", record.held ? std::string_view("yes") : no, record.description,
               numbers.empty() ? "" : " (" + numbers + ")", record.file, record.line);
 }
 

@@ -2,18 +2,21 @@
 // numbers...) returns the condition and normally costs one branch. When explaining is on, it also records the id,
 // outcome, operands and source location. Why? repeats an action on the preceding world with explaining on and reads
 // that list. trace_call() likewise records that a function was entered, for the Source workspace.
+// rule() and keeps() mark the lines that are safety rules (safety_rules.h), and apply the member's omissions.
 //   invariant: explaining never changes what happens.
 #pragma once
 
 #include <cstddef>
 #include <cstdint>
 #include <initializer_list>
+#include <optional>
 #include <source_location>
 #include <string>
 #include <string_view>
 #include <utility>
 #include <vector>
 
+#include "base/safety_rule_set.h"
 #include "base/strong_types.h"
 
 namespace orrery {
@@ -38,6 +41,8 @@ struct GuardRecord {
   std::string file;      // from core/ on, e.g. "core/cluster/raft/vote.cc"
   std::string function;  // as the compiler names it
   unsigned line = 0;
+  std::optional<SafetyRule> rule = {};  // set if the condition is a safety rule
+  bool ignored = false;  // it did not hold, but the member went on because the rule is off
 };
 
 std::string to_text(const GuardRecord& record);
@@ -69,6 +74,29 @@ class Guards {
     return condition;
   }
 
+  // A condition that is a safety rule. It counts as true if the member omits the rule.
+  bool rule(SafetyRule which, bool condition, std::string_view description,
+            std::initializer_list<Fact> facts = {},
+            const std::source_location& where = std::source_location::current()) const {
+    if (sink_ != nullptr) [[unlikely]] {
+      record(condition, description, facts, where);
+      mark_as_rule(which);
+    }
+    return condition || omitted_.has(which);
+  }
+
+  // A safety rule that is something to do, not a condition. Returns false if the member omits it, and only that is
+  // recorded.
+  bool keeps(SafetyRule which,
+             const std::source_location& where = std::source_location::current()) const {
+    if (!omitted_.has(which)) [[likely]]
+      return true;
+    record_omission(which, where);
+    return false;
+  }
+
+  void omit(SafetyRuleSet rules) { omitted_ = rules; }
+
   // The first line of a message handler or of a lane's phase. Helpers that they share do not call it, so that the last
   // call of a step names the function that did its work.
   void trace_call(const std::source_location& where = std::source_location::current()) const {
@@ -78,11 +106,14 @@ class Guards {
 
  private:
   void record_call(const std::source_location& where) const;
+  void mark_as_rule(SafetyRule which) const;
+  void record_omission(SafetyRule which, const std::source_location& where) const;
   void record(bool condition, std::string_view description, std::initializer_list<Fact> facts,
               const std::source_location& where) const;
 
   std::vector<GuardRecord>* sink_ = nullptr;  // not state: lives for one call
   std::vector<CallRecord>* calls_ = nullptr;
+  SafetyRuleSet omitted_;  // of the member whose step this is
 };
 
 }  // namespace orrery

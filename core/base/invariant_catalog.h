@@ -224,6 +224,11 @@ inline constexpr std::array kServices{
               "No member applies a request that the user's roles do not permit.",
               "etcd server/auth/store.go (AuthStore)", "tests/script/console/interpreter_test.cc",
               "Permissions are enforced"},
+    Invariant{"NoStaleCredentials",
+              "No member applies a request whose user was deleted or given a new password after "
+              "the request was authenticated.",
+              "etcd server/auth/store.go (isOpPermitted)",
+              "core/tools/rule_catalog/counterexamples/auth_revision_check.crank"},
     Invariant{"AlarmIsTrue", "No CORRUPT alarm is raised while all members have the same data.",
               "etcd issue #15919", "tests/golden/museum/B27-false-alarm.crank"},
     Invariant{"OneHolder",

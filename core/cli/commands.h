@@ -129,6 +129,16 @@ struct BugsOptions {
 // Lists the etcd bugs, as text or JSON.
 int bugs(const BugsOptions& options);
 
+struct RulesOptions {
+  std::string name;  // empty = all
+  bool json = false;
+  bool script = false;  // print the named rule's counterexample
+  bool page = false;    // print the documentation page
+};
+
+// Lists the safety rules, as text or JSON.
+int safety_rules(const RulesOptions& options);
+
 // Empty fields are asked for if the session is interactive.
 struct SymptomsOptions {
   std::string seen;

@@ -9,6 +9,7 @@
 #include "base/strings/excerpt.h"
 #include "base/strings/split.h"
 #include "base/text.h"
+#include "compat/safety_rule_table.h"
 #include "datadir/disk_archive.h"
 
 namespace orrery::sim {
@@ -166,6 +167,14 @@ Result<Action> read_clock(const ActionLine& line) {
   return Action(SetClock{.member = *member, .pace = *pace});
 }
 
+Result<Action> read_rule(const ActionLine& line) {
+  const auto member = line.size() == 3 ? std::optional(0U) : read_party(line[3]);
+  if (line.size() > 4 || !member || (line[2] != "off" && line[2] != "on")) return line.bad();
+  const auto rule = server::parse_safety_rule(line[1]);
+  if (!rule) return fail(rule.error());
+  return Action(SetRule{.member = *member, .rule = *rule, .on = line[2] == "on"});
+}
+
 Result<Action> read_wait(const ActionLine& line) {
   const auto until = read_time(line[1]);
   const auto member = line.size() == 2 ? std::optional(0U) : read_party(line[2]);
@@ -250,6 +259,7 @@ constexpr auto kVerbs = std::to_array<Verb>({
     {"delay", read_delay,
      "delay FROM->TO CHANNEL#NUMBER NANOSECONDSns, e.g. delay n1->n2 append#3 5000000ns"},
     {"clock", read_clock, "clock MEMBER PERCENT, e.g. clock n2 150"},
+    {"rule", read_rule, "rule NAME (off | on) [MEMBER], e.g. rule commit_own_term off n1"},
     {"wait", read_wait, "wait NANOSECONDSns [MEMBER], e.g. wait 1500000000ns"},
 });
 
@@ -310,6 +320,10 @@ std::string to_text(const Action& action) {
           [](const Arrive& a) { return to_text(a); },
           [](const Reply& a) { return to_text(a); },
           [](const SetClock& a) { return text("clock n{} {}", a.member, a.pace); },
+          [](const SetRule& a) {
+            const std::string whose = a.member == 0 ? "" : text(" n{}", a.member);
+            return text("rule {} {}{}", server::row_of(a.rule).name, a.on ? "on" : "off", whose);
+          },
           [](const HealLink& a) {
             return text("mend {}->{}", server::to_text(a.from), server::to_text(a.to));
           }},
@@ -321,7 +335,7 @@ Result<Action> parse_action(std::string_view line) {
                   .words = words_in(line, " "),
                   .form =
                       "deliver, drop, duplicate, delay, hold, release, run, timeout, wake, crash, "
-                      "restart, install, cut, mend, clock or wait"};
+                      "restart, install, cut, mend, clock, rule or wait"};
   if (read[0] == "arrive") return parse_arrival(line);
   if (read[0] == "reply") return parse_reply(line);
   for (const Verb& verb : kVerbs) {

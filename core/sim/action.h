@@ -13,6 +13,7 @@
 #include "base/containers/tagged_union.h"
 #include "base/field_reflection.h"
 #include "base/result.h"
+#include "base/safety_rule_set.h"
 #include "compat/bug_switches.h"
 #include "compat/version.h"
 #include "datadir/disk_archive.h"
@@ -231,9 +232,21 @@ struct Wait {
   friend bool operator==(const Wait&, const Wait&) = default;
 };
 
-using ActionKinds =
-    Kinds<Deliver, Drop, Duplicate, RunLane, Submit, ClientTimeout, Crash, Restart, Cut, HealLink,
-          Hold, ReleaseHold, Delay, Join, Install, ClientWake, SetClock, Wait, Arrive, Reply>;
+// Switches a safety rule off or on, in members that are up or down.
+struct SetRule {
+  std::uint32_t member = 0;  // 0 = all
+  SafetyRule rule = {};
+  bool on = false;
+
+  bool applies_to(std::uint32_t no) const { return member == 0 || member == no; }
+
+  ORRERY_FIELDS(member, rule, on);
+  friend bool operator==(const SetRule&, const SetRule&) = default;
+};
+
+using ActionKinds = Kinds<Deliver, Drop, Duplicate, RunLane, Submit, ClientTimeout, Crash, Restart,
+                          Cut, HealLink, Hold, ReleaseHold, Delay, Join, Install, ClientWake,
+                          SetClock, Wait, Arrive, Reply, SetRule>;
 using Action = Choice<ActionKinds>;
 
 // One line, e.g. "deliver n1->n2 append#17", "run n1 apply", "crash n2 keep none", "c1 put hello world1".

@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "base/safety_rule_set.h"
 #include "base/strong_types.h"
 #include "compat/release.h"
 #include "server/member.h"
@@ -29,6 +30,8 @@ struct WorldConfig {
   std::uint32_t joins_as = 0;  // of such a world: the number that its member has in the common one
   Nanos ahead = {};            // how much more the common clock shows than its own
 
+  std::vector<SafetyRuleSet> omitted_rules = {};  // one set per member, or none
+
   server::Release release() const { return {.line = version, .patch = patch}; }
 
   template <class F>
@@ -41,6 +44,7 @@ struct WorldConfig {
     if (joins_as != 0) f("joins_as", joins_as), f("ahead", ahead);
     if (patch) f("patch", *patch);
     if (!program.empty()) f("program", program);
+    if (!omitted_rules.empty()) f("omitted_rules", omitted_rules);
   }
   friend bool operator==(const WorldConfig&, const WorldConfig&) = default;
 };

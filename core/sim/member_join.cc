@@ -60,8 +60,11 @@ Result<void> World::act(ActionContext& effects, const Join& action) {
     plan.bugs = member(no).plan().bugs;
     plan.version = member(no).plan().version;
     plan.patch = member(no).plan().patch;
+    plan.omitted_rules = member(no).plan().omitted_rules;
     server::install(edit_member(no), disk::Disk(), std::move(plan));
   } else {
+    // A new member omits only the rules that all others omit.
+    for (const auto& each : members_) plan.omitted_rules.intersect(each->plan().omitted_rules);
     members_.emplace_back(server::Member(no, plan));
   }
   start_new(effects, no);

@@ -320,6 +320,7 @@ Result<void> MergedCluster::perform(World& common, const Action& action, const G
           [&](const Hold&) { return refused(); },
           [&](const ReleaseHold&) { return refused(); },
           [&](const Delay&) { return refused(); },
+          [&](const SetRule&) { return refused(); },
           [&](const SetClock& a) { return in(a.member, SetClock{.member = 1, .pace = a.pace}); },
           [&](const Wait& a) { return joined.wait(common, a, guards); },
           [&](const Arrive& a) { return joined.arrive(common, a, guards, notes); },

@@ -17,6 +17,25 @@ using server::Effects;
 using server::Member;
 using server::Packet;
 
+namespace {
+
+// Runs a member's code and returns the text of its panic, if any. A failed check is normally a bug in Orrery. Once a
+// safety rule has been omitted, it is a consequence of that, and stops the member as etcd's own assertions would.
+template <class Work>
+std::optional<std::string> panic_of(const World& world, const Work& work) {
+  try {
+    work();
+  } catch (const server::MemberPanic& panic) {
+    return panic.text;
+  } catch (const ContractViolation& violation) {
+    if (world.ever_omitted_rules().empty()) throw;
+    return "assertion failed: " + violation.invariant();
+  }
+  return std::nullopt;
+}
+
+}  // namespace
+
 World::World() : World(WorldConfig{}) {}
 World::World(const World& other) = default;
 World::World(World&& other) noexcept = default;
@@ -29,7 +48,7 @@ bool operator==(const World& a, const World& b) {
   const auto all = [](const World& one) {
     return std::tie(one.config_, one.now_, one.steps_, one.members_, one.clients_, one.network_,
                     one.event_queue_, one.held_, one.clocks_, one.told_, one.elsewhere_.outgoing,
-                    one.elsewhere_.joined);
+                    one.elsewhere_.joined, one.ever_omitted_rules_);
   };
   return all(a) == all(b);
 }
@@ -51,6 +70,9 @@ World::World(WorldConfig config) : config_(std::move(config)) {
   plan.program = config_.program;
   for (std::uint32_t no = 1; no <= config_.members; ++no) {
     plan.bugs = no <= config_.bugs.size() ? config_.bugs[no - 1] : server::BugSet{};
+    plan.omitted_rules =
+        no <= config_.omitted_rules.size() ? config_.omitted_rules[no - 1] : SafetyRuleSet{};
+    ever_omitted_rules_.add(plan.omitted_rules);
     members_.emplace_back(Member(no, plan));
     boot_member(step, edit_member(no));
     refresh_member(no);
@@ -181,11 +203,8 @@ Result<void> World::act(ActionContext& effects, const Deliver& action) {
   }
   // The member was just down and refused the client's earlier packets, so the client will resend all of them.
   if (network_.is_reset(packet)) return {};
-  try {
-    deliver_to_member(step, member, packet);
-  } catch (const server::MemberPanic& panic) {
-    panicked(id.to.no, panic.text);
-  }
+  const auto panic = panic_of(*this, [&] { deliver_to_member(step, member, packet); });
+  if (panic) panicked(id.to.no, *panic);
   flush(step);
   refresh_member(id.to.no);
   return {};
@@ -243,11 +262,8 @@ Result<void> World::act(ActionContext& effects, const RunLane& action) {
     member.edit_slot(action.lane).scheduled = false;
   }
   Effects step = effects.step(*this, action.member);
-  try {
-    run_member_lane(step, member, action.lane);
-  } catch (const server::MemberPanic& panic) {
-    panicked(action.member, panic.text);
-  }
+  const auto panic = panic_of(*this, [&] { run_member_lane(step, member, action.lane); });
+  if (panic) panicked(action.member, *panic);
   flush(step);
   refresh_member(action.member);
   return {};
@@ -328,11 +344,8 @@ Result<void> World::act(ActionContext& effects, const Restart& action) {
     if (!fits) return fits;
     edit_member(action.member).set_plan(std::move(plan));
   }
-  try {
-    restart_member(step, edit_member(action.member));
-  } catch (const server::MemberPanic& panic) {
-    panicked(action.member, panic.text);
-  }
+  const auto panic = panic_of(*this, [&] { restart_member(step, edit_member(action.member)); });
+  if (panic) panicked(action.member, *panic);
   flush(step);
   refresh_member(action.member);
   return {};

@@ -128,6 +128,8 @@ class World {
   const std::vector<client::ExternalClientResponse>& told() const { return told_; }
   // Of members that live in processes of their own.
   const RemoteMembers& elsewhere() const { return elsewhere_; }
+  // The safety rules that any member has omitted at any time. The damage outlasts the omission.
+  SafetyRuleSet ever_omitted_rules() const { return ever_omitted_rules_; }
   // The number of the member with this Raft id; 0 = none.
   std::uint32_t number_of(NodeId id) const;
 
@@ -141,6 +143,7 @@ class World {
     if (!clocks_.empty()) f("clocks", clocks_);
     if (!told_.empty()) f("told", told_);
     if (!elsewhere_.outgoing.empty()) f("outgoing", elsewhere_.outgoing);
+    if (!ever_omitted_rules_.empty()) f("ever_omitted_rules", ever_omitted_rules_);
   }
   friend bool operator==(const World& a, const World& b);
 
@@ -170,6 +173,7 @@ class World {
   Result<void> act(ActionContext& effects, const Wait& action);
   Result<void> act(ActionContext& effects, const Arrive& action);
   Result<void> act(ActionContext& effects, const Reply& action);
+  Result<void> act(ActionContext& effects, const SetRule& action);
 
   void name_members(GuardRecord& record) const;
   Result<void> possible(const Deliver& action, const Guards& guards) const;
@@ -208,6 +212,7 @@ class World {
   OrderedMap<std::uint32_t, Clock> clocks_;
   std::vector<client::ExternalClientResponse> told_;
   RemoteMembers elsewhere_;
+  SafetyRuleSet ever_omitted_rules_;
 };
 
 // The recorders of one action, from which each of its phases gets its Effects.
@@ -231,6 +236,9 @@ static_assert(std::regular<World>);
 
 // Lists every difference between the event queue and the actions that the state enables. It should be empty.
 std::vector<std::string> event_queue_violations(const World& world);
+
+// Returns false if the rule is already in the requested state on every member that the action names.
+bool changes_a_member(const World& world, const SetRule& action);
 
 // Returns the action for an entry of the event queue.
 Action action_of(const World& world, const Subject& subject);

@@ -167,6 +167,18 @@ void add_bugs(ProgramCommands& all) {
   command->footer("example: orrery bugs auth_ops_skip_ci_save");
 }
 
+void add_rules(ProgramCommands& all) {
+  const auto [command, options] =
+      all.add("rules", safety_rules,
+              "List the safety rules that can be switched off\nEach entry gives the source line, "
+              "the reference and the invariant that is violated without the rule.");
+  command->add_option("NAME", options.name, "Show only this rule, with its counterexample's story");
+  command->add_flag("--script", options.script, "Print the rule's counterexample as a script");
+  command->add_flag("--page", options.page, "Generate the documentation page of the rules");
+  command->add_flag("--json", options.json, "Print one JSON object per line");
+  command->footer("example: orrery rules commit_own_term");
+}
+
 void add_symptoms(ProgramCommands& all) {
   const auto [command, options] =
       all.add("symptoms", symptoms,
@@ -212,6 +224,8 @@ void add_fuzz(ProgramCommands& all) {
   fuzz::FuzzOptions& world = options.options;
   command->add_option("--bug,--quirk", world.bugs,
                       "Switch on these bugs in every member (see `orrery bugs`)");
+  command->add_option("--without", world.without,
+                      "Switch off these safety rules (see `orrery rules`), separated by commas");
   command->add_option("--preset", world.preset,
                       "Simulate this etcd release, including its known bugs");
   command->add_option("--as", world.release, "Simulate this etcd release without its known bugs");
@@ -308,6 +322,7 @@ int run(int argc, char** argv) {
   add_sweep(all);
   add_fuzz(all);
   add_bugs(all);
+  add_rules(all);
   add_share(all);
   add_symptoms(all);
   add_storage_commands(all);

@@ -62,7 +62,7 @@ std::string world_of(const FuzzCommand& command) {
     if (!value.empty()) out += text("{}--{} {}", out.empty() ? "" : " ", name, value);
   };
   say("program", options.program), say("as", options.release), say("preset", options.preset),
-      say("quirk", options.bugs);
+      say("quirk", options.bugs), say("without", options.without);
   say("members", options.members == 0 ? "" : std::to_string(options.members));
   say("only", command.only), say("claim", joined(command.invariants, " --claim ")),
       say("breaks", options.invariants.alone);

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "auth/auth_store.h"
+#include "base/safety_rules.h"
 
 namespace orrery::auth {
 
@@ -17,8 +18,11 @@ Result<void> AuthStore::may(const AuthInfo& who, PermissionType type, BytesView 
                             BytesView range_end, const Guards& guards) const {
   if (!enabled_) return {};
   if (!guards(who.revision != 0, "the request names a user")) return fail(Errc::UserEmpty);
-  if (!guards(who.revision >= revision_, "the request's auth revision is not old",
-              {{"request", who.revision}, {"store", revision_}})) {
+  // The request was authenticated before it entered the log. If users or roles have changed since, its password may no
+  // longer be valid, so the client must authenticate again (etcd's ErrAuthOldRevision).
+  if (!guards.rule(SafetyRule::AuthRevisionCheck, who.revision >= revision_,
+                   "the request's auth revision is not old",
+                   {{"request", who.revision}, {"store", revision_}})) {
     return fail(Errc::AuthOldRevision);
   }
   if (!guards(users_.contains(who.username), "the user is there")) {
@@ -27,7 +31,10 @@ Result<void> AuthStore::may(const AuthInfo& who, PermissionType type, BytesView 
   if (has_role(who.username, std::string(kRoot))) return {};
   const Permissions* permissions = cache_.find(who.username);
   const bool allowed = permissions != nullptr && permissions->allows(type, key, range_end);
-  if (!guards(allowed, "the user's roles allow it together")) return fail(Errc::PermissionDenied);
+  // Without this, any authenticated user could read and write every key (etcd's isOpPermitted).
+  if (!guards.rule(SafetyRule::CheckPermission, allowed, "the user's roles allow it together")) {
+    return fail(Errc::PermissionDenied);
+  }
   return {};
 }
 
@@ -54,7 +61,9 @@ Result<void> AuthStore::is_authenticated(const AuthInfo& who, const Guards& guar
 Result<void> AuthStore::may_administer(const AuthInfo& who, const Guards& guards) const {
   const auto known = is_authenticated(who, guards);
   if (!known || !enabled_) return known;
-  if (!guards(has_role(who.username, std::string(kRoot)), "the user has the role root")) {
+  // A user who could manage users and roles could grant itself any permission (etcd's IsAdminPermitted).
+  if (!guards.rule(SafetyRule::AdminNeedsRoot, has_role(who.username, std::string(kRoot)),
+                   "the user has the role root")) {
     return fail(Errc::PermissionDenied);
   }
   return {};

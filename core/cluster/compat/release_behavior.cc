@@ -161,7 +161,7 @@ std::optional<LegacyModel> legacy_model_of(std::string_view orrery_release) {
 }
 
 Behavior resolve_behavior(const Release& release, const BugSet& bugs,
-                          const std::optional<LegacyModel>& legacy) {
+                          const std::optional<LegacyModel>& legacy, SafetyRuleSet omitted_rules) {
   const Version line = release.line;
   const RuleSet rules = legacy ? legacy_rules_of(release, *legacy) : rules_of(release);
   Behavior behavior{.bugs = bugs,
@@ -174,7 +174,8 @@ Behavior resolve_behavior(const Release& release, const BugSet& bugs,
                     .store_rules = store_rules(line, bugs),
                     .watch_bugs = watch_bugs(bugs),
                     .raft_bugs = raft_bugs(bugs),
-                    .frees_finished_lanes = true};
+                    .frees_finished_lanes = true,
+                    .omitted_rules = omitted_rules};
   if (legacy) undo_switches_left_off(behavior, *legacy);
   if (legacy && !release.patch) undo_patch_fidelity(behavior, line, *legacy);
   return behavior;

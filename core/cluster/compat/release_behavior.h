@@ -1,6 +1,7 @@
 // Defines Behavior, the one value that says how a member differs from other builds of etcd.
-// The minor version, the patch release and the bug switches are resolved into it once, when the member starts. Lanes
-// query it by name and never compare versions, so release_behavior.cc is the only place that knows which release does what.
+// The minor version, the patch release, the bug switches and the omitted safety rules are resolved into it when the
+// member starts. Lanes query it by name and never compare versions, so release_behavior.cc is the only place that knows
+// which release does what.
 // A Behavior follows from the member's plan and the world's settings, and is therefore not part of any digest.
 #pragma once
 
@@ -8,6 +9,7 @@
 #include <optional>
 #include <utility>
 
+#include "base/safety_rule_set.h"
 #include "compat/bug_switches.h"
 #include "compat/patch_release_changes.h"
 #include "compat/saved_run_compatibility.h"
@@ -127,6 +129,9 @@ struct Behavior {
   // The simulator frees the event queue slot of a finished handler. Otherwise a long-running server would leak them.
   bool frees_finished_lanes = false;
 
+  // The only part that can change while the member runs. Guards carries it to the modules below the server.
+  SafetyRuleSet omitted_rules = {};
+
   bool has(Bug bug) const { return bugs.has(bug); }
   bool follows(Rule rule) const { return rules.has(rule); }
 
@@ -136,6 +141,7 @@ struct Behavior {
 // Returns how the given etcd release behaves with the given bugs switched on. `legacy` is present only in worlds that
 // were loaded from a file of Orrery 0.1.
 Behavior resolve_behavior(const Release& release, const BugSet& bugs,
-                          const std::optional<LegacyModel>& legacy = {});
+                          const std::optional<LegacyModel>& legacy = {},
+                          SafetyRuleSet omitted_rules = {});
 
 }  // namespace orrery::server

@@ -137,7 +137,7 @@ class Store {
   // Errors: Compacted (wait for the running job, then answer), FutureRev.
   Result<CompactionJob> schedule_compaction(Backend& backend, std::int64_t revision,
                                             const Guards& guards = {});
-  void compact_index(CompactionJob& job);
+  void compact_index(CompactionJob& job, const Guards& guards = {});
   // requires: compact_index was called
   CompactionBatch compact_batch(Backend& backend, CompactionJob& job,
                                 std::size_t limit = kCompactionBatchLimit);

@@ -1,5 +1,6 @@
 // Implements the three phases of compaction, which compaction.h describes.
 #include "base/assert.h"
+#include "base/safety_rules.h"
 #include "base/text.h"
 #include "mvcc/compaction_meta.h"
 #include "mvcc/store.h"
@@ -15,9 +16,10 @@ bool Store::is_compaction_finished(const Backend& backend) const {
 Result<CompactionJob> Store::schedule_compaction(Backend& backend, std::int64_t revision,
                                                  const Guards& guards) {
   const bool previous_is_complete = is_compaction_finished(backend);
-  if (!guards(revision > compact_revision_,
-              "nothing at or above this revision was compacted before",
-              {{"asked", revision}, {"compacted", compact_revision_}})) {
+  // A lower compaction revision would admit reads and watches whose records are gone (etcd's updateCompactRev).
+  if (!guards.rule(SafetyRule::CompactionMovesForward, revision > compact_revision_,
+                   "nothing at or above this revision was compacted before",
+                   {{"asked", revision}, {"compacted", compact_revision_}})) {
     return fail(Errc::Compacted);
   }
   if (!guards(revision <= current_revision_, "the revision has been reached",
@@ -33,8 +35,11 @@ Result<CompactionJob> Store::schedule_compaction(Backend& backend, std::int64_t 
   return job;
 }
 
-void Store::compact_index(CompactionJob& job) {
-  job.keep = index_.compact(job.revision, rules_);
+void Store::compact_index(CompactionJob& job, const Guards& guards) {
+  Rules rules = rules_;
+  // A watch may start at the compaction revision, and would miss a deletion at exactly that revision (etcd #18089).
+  if (!guards.keeps(SafetyRule::KeepTombstone)) rules.compact_drops_tombstone_at_rev = true;
+  job.keep = index_.compact(job.revision, rules);
   job.hasher = KeyValueHasher(job.prev_revision, job.revision, job.keep);
   job.index_done = true;
 }

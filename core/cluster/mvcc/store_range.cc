@@ -5,6 +5,7 @@
 
 #include "base/go_compatible_sort.h"
 #include "base/overloaded.h"
+#include "base/safety_rules.h"
 #include "base/text.h"
 #include "mvcc/store.h"
 #include "proto/codec.h"
@@ -96,8 +97,10 @@ Result<rpc::RangeResponse> Store::range(const Backend& backend, View view,
   if (!guards(at <= now, "the revision has been reached", {{"asked", at}, {"current", now}})) {
     return fail(Errc::FutureRev);
   }
-  if (!guards(at >= compact_revision_, "the revision is not compacted",
-              {{"asked", at}, {"compacted", compact_revision_}})) {
+  // The index has forgotten older versions, so it would report that keys did not exist (etcd's ErrCompacted).
+  if (!guards.rule(SafetyRule::RejectCompactedRead, at >= compact_revision_,
+                   "the revision is not compacted",
+                   {{"asked", at}, {"compacted", compact_revision_}})) {
     return fail(Errc::Compacted);
   }
   rpc::RangeResponse response;

@@ -69,6 +69,7 @@ struct Config {
   bool disable_conf_change_validation = false;  // the leader accepts any configuration change
   bool step_down_on_removal = false;            // a leader that is no voter any more steps down
   Bugs bugs = {};
+  std::uint64_t max_entries_per_msg = 0;  // in a MsgApp; 0 = only max_size_per_msg limits them
 
   template <class F>
   void fields(F&& f) const {
@@ -84,6 +85,7 @@ struct Config {
     f("step_down_on_removal", step_down_on_removal);
     // Visited only when a bug is on, so that the digests in older saved runs stay valid.
     if (bugs != Bugs{}) f("quirks", bugs);
+    if (max_entries_per_msg != 0) f("max_entries_per_msg", max_entries_per_msg);
   }
   friend bool operator==(const Config&, const Config&) = default;
 };

@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "base/safety_rules.h"
 #include "raft/follower.h"
 #include "raft/replication.h"
 #include "raft/vote_answer.h"
@@ -130,6 +131,8 @@ namespace {
 
 // An append, heartbeat or snapshot in the current term means that another candidate has won (section 5.2).
 Result<void> yield_to_leader(State& raft, const Io& io, const Message& m) {
+  // The others ignore a candidate while they have a leader, so one that did not yield would never catch up.
+  if (!io.guards.keeps(SafetyRule::YieldToLeader)) return {};
   become_follower(raft, io, m.term, m.from);
   return step_follower(raft, io, m);
 }
@@ -158,12 +161,14 @@ VoteResult count_vote(State& raft, const Io& io, const Message& m) {
   say(io, LogLevel::Info, "{} has received {} {} votes and {} vote rejections", raft.id(), granted,
       m.type, rejected);
   const VoteResult result = vote_result(raft.cluster.voters, votes);
-  io.guards(result == VoteResult::Won, "a majority has granted its vote",
-            {{"granted", granted},
-             {"rejected", rejected},
-             {"voters", raft.cluster.voters.incoming.size()},
-             {"outgoing voters", raft.cluster.voters.outgoing.size()}});
-  return result;
+  // Any two majorities share a voter, which votes once. With fewer votes, a term can have two leaders (section 5.2).
+  const bool won = io.guards.rule(SafetyRule::ElectionQuorum, result == VoteResult::Won,
+                                  "a majority has granted its vote",
+                                  {{"granted", granted},
+                                   {"rejected", rejected},
+                                   {"voters", raft.cluster.voters.incoming.size()},
+                                   {"outgoing voters", raft.cluster.voters.outgoing.size()}});
+  return won ? VoteResult::Won : result;
 }
 
 void on_vote_answer(State& raft, const Io& io, const Message& m) {

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "base/safety_rules.h"
 #include "raft/election.h"
 #include "raft/membership.h"
 
@@ -10,9 +11,10 @@ namespace orrery::raft {
 
 namespace {
 
-// Only a leader sends this message, so record the sender as the leader and reset the election timer.
-void heard_from_leader(State& raft, const Message& m) {
-  raft.election_elapsed = 0;
+// Only a leader sends this message, so record the sender as the leader.
+void heard_from_leader(State& raft, const Io& io, const Message& m) {
+  // A timer that kept running would start elections against a healthy leader (section 5.2).
+  if (io.guards.keeps(SafetyRule::ResetElectionTimer)) raft.election_elapsed = 0;
   get<Follower>(raft.role).leader = m.from;
 }
 
@@ -37,7 +39,7 @@ void reject_append(State& raft, const Io& io, const Message& m) {
 
 void on_append(State& raft, const Io& io, const Message& m) {
   io.guards.trace_call();
-  heard_from_leader(raft, m);
+  heard_from_leader(raft, io, m);
   if (!io.guards(m.index >= raft.log.committed(), "the append starts at or above the commit",
                  {{"index before", m.index}, {"committed", raft.log.committed()}})) {
     acknowledge(raft, m.from, raft.log.committed());
@@ -53,14 +55,14 @@ void on_append(State& raft, const Io& io, const Message& m) {
 
 void on_heartbeat(State& raft, const Io& io, const Message& m) {
   io.guards.trace_call();
-  heard_from_leader(raft, m);
+  heard_from_leader(raft, io, m);
   raft.log.commit_to(m.commit);
   send(raft, MessageType::HeartbeatResp, m.from).context = m.context;
 }
 
 void on_snapshot(State& raft, const Io& io, const Message& m) {
   io.guards.trace_call();
-  heard_from_leader(raft, m);
+  heard_from_leader(raft, io, m);
   const Index index = m.snapshot.index;
   const Term term = m.snapshot.term;
   if (restore(raft, io, m.snapshot)) {

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "base/assert.h"
+#include "base/safety_rules.h"
 #include "raft/follower.h"
 #include "raft/quorum/conf_change.h"
 #include "raft/reads.h"
@@ -40,8 +41,11 @@ void on_check_quorum(State& raft, const Io& io) {
 std::string objection(const State& raft, const Io& io, const raftpb::ConfChangeV2& change) {
   const Index pending = raft.leader().pending_conf_index;
   const Index applied = raft.log.applied();
-  if (!io.guards(pending <= applied, "every earlier conf change is applied",
-                 {{"pending", pending}, {"applied", applied}})) {
+  // Majorities of two configurations overlap only if these differ by one member. After two changes at once, the old
+  // and the new configuration can each commit on their own (thesis 4.1).
+  if (!io.guards.rule(SafetyRule::OneChangeAtATime, pending <= applied,
+                      "every earlier conf change is applied",
+                      {{"pending", pending}, {"applied", applied}})) {
     return text("possible unapplied conf change at index {} (applied to {})", pending.value(),
                 applied.value());
   }
@@ -119,6 +123,8 @@ void on_append_rejected(State& raft, const Io& io, Progress& progress, const Mes
   say(io, LogLevel::Debug,
       "{} received MsgAppResp(rejected, hint: (index {}, term {})) from {} for index {}", raft.id(),
       m.reject_hint, m.log_term, m.from, m.index);
+  // Repeating the same probe would fail forever, and the follower would never catch up (section 5.3).
+  if (!io.guards.keeps(SafetyRule::RetryRejectedAppend)) return;
   // The follower has no entry with a term between the hint's and the leader's, so skip back to where the logs may
   // match (section 5.3).
   const Index hint = m.log_term > Term(0)
@@ -294,7 +300,7 @@ void step_about_member(State& raft, const Io& io, const Message& m) {
 Result<void> step_leader(State& raft, const Io& io, const Message& m) {
   switch (m.type) {
     case MessageType::Beat:
-      broadcast_heartbeat(raft, raft.leader().reads.newest_context());
+      broadcast_heartbeat(raft, io, raft.leader().reads.newest_context());
       return {};
     case MessageType::CheckQuorum: on_check_quorum(raft, io); return {};
     case MessageType::Prop: return propose(raft, io, m.entries);

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "base/safety_rules.h"
 #include "raft/replication.h"
 #include "raft/step.h"
 
@@ -113,7 +114,11 @@ bool restore(State& raft, const Io& io, const raftpb::Snapshot& snapshot) {
     return false;
   }
   raft.log.restore(io, snapshot);
-  switch_to(raft, io, {config_of(snapshot.conf_state), {}});
+  // The snapshot replaces the log's configuration changes, too. A member that missed them would count its majorities
+  // among the wrong voters (section 7).
+  if (io.guards.keeps(SafetyRule::SnapshotRestoresConfig)) {
+    switch_to(raft, io, {config_of(snapshot.conf_state), {}});
+  }
   const EntryId last = raft.log.last_entry();
   say(io, LogLevel::Info,
       "{} [commit: {}, lastindex: {}, lastterm: {}] restored snapshot [index: {}, term: {}]",

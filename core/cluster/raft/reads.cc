@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "base/safety_rules.h"
 #include "raft/replication.h"
 
 namespace orrery::raft {
@@ -19,7 +20,7 @@ void answer_read(State& raft, const Message& request, Index index) {
   answer.entries = request.entries;
 }
 
-void start_read(State& raft, const Message& request) {
+void start_read(State& raft, const Io& io, const Message& request) {
   switch (raft.config.read_only) {
     case ReadOnlyOption::LeaseBased: answer_read(raft, request, raft.log.committed()); return;
     case ReadOnlyOption::Safe: break;
@@ -28,7 +29,7 @@ void start_read(State& raft, const Message& request) {
   const Blob& context = request.entries.front().data;
   reads.add(request, raft.log.committed());
   reads.acknowledge(raft.id(), context);
-  broadcast_heartbeat(raft, context);
+  broadcast_heartbeat(raft, io, context);
 }
 
 }  // namespace
@@ -39,17 +40,19 @@ void on_read_index(State& raft, const Io& io, const Message& m) {
     answer_read(raft, m, raft.log.committed());
     return;
   }
-  // Until a leader commits an entry of its own term, its commit index may lag behind its predecessor's (section 8).
-  if (!io.guards(committed_in_term(raft), "the leader has committed an entry of its own term",
-                 {{"committed", raft.log.committed()},
-                  {"term of that entry", raft.log.term_or_zero(raft.log.committed())},
-                  {"term", raft.term}}) &&
+  // Until a leader commits an entry of its own term, its commit index may lag behind its predecessor's, and a read at
+  // that index would miss acknowledged writes (section 8, etcd #7331).
+  if (!io.guards.rule(SafetyRule::ReadAfterOwnCommit, committed_in_term(raft),
+                      "the leader has committed an entry of its own term",
+                      {{"committed", raft.log.committed()},
+                       {"term of that entry", raft.log.term_or_zero(raft.log.committed())},
+                       {"term", raft.term}}) &&
       !raft.config.bugs.reads_before_commit) {
     // With the bug (etcd #12680), the request is dropped and the client waits until it times out.
     if (!raft.config.bugs.drops_early_reads) raft.postponed_reads.push_back(m);
     return;
   }
-  start_read(raft, m);
+  start_read(raft, io, m);
 }
 
 void on_read_acknowledged(State& raft, const Io& io, const Message& m) {
@@ -57,9 +60,11 @@ void on_read_acknowledged(State& raft, const Io& io, const Message& m) {
   ReadOnly& reads = raft.leader().reads;
   const Votes* acks = reads.acknowledge(m.from, m.context);
   const VoteResult result = vote_result(raft.cluster.voters, acks == nullptr ? Votes{} : *acks);
-  if (!io.guards(result == VoteResult::Won, "a majority answered the heartbeat of the read",
-                 {{"answers", acks == nullptr ? 0 : acks->size()},
-                  {"voters", raft.cluster.voters.incoming.size()}})) {
+  // Only a majority proves that no later leader exists, whose writes this read would miss (section 8).
+  if (!io.guards.rule(SafetyRule::ReadIndexQuorum, result == VoteResult::Won,
+                      "a majority answered the heartbeat of the read",
+                      {{"answers", acks == nullptr ? 0 : acks->size()},
+                       {"voters", raft.cluster.voters.incoming.size()}})) {
     return;
   }
   for (const PendingRead& read : reads.release(m.context)) {
@@ -74,7 +79,9 @@ void release_postponed_reads(State& raft, const Io& io) {
         "pending MsgReadIndex should be released only after first commit in current term");
     return;
   }
-  for (const Message& request : std::exchange(raft.postponed_reads, {})) start_read(raft, request);
+  for (const Message& request : std::exchange(raft.postponed_reads, {})) {
+    start_read(raft, io, request);
+  }
 }
 
 }  // namespace orrery::raft

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "base/assert.h"
+#include "base/safety_rules.h"
 #include "raft/reads.h"
 
 namespace orrery::raft {
@@ -65,8 +66,10 @@ std::optional<std::vector<raftpb::Entry>> entries_for(const State& raft, const P
   if (progress.state == ProgressState::Replicate && progress.inflights.full()) {
     return std::vector<raftpb::Entry>{};
   }
-  const Index end = raft.log.last_index() + 1;
+  Index end = raft.log.last_index() + 1;
   if (progress.next >= end) return std::vector<raftpb::Entry>{};
+  const std::uint64_t most = raft.config.max_entries_per_msg;
+  if (most != 0 && end - progress.next > most) end = progress.next + most;
   return raft.log.slice(progress.next, end, raft.config.max_size_per_msg);
 }
 
@@ -80,7 +83,8 @@ bool append_entries(State& raft, const Io& io, std::vector<raftpb::Entry> entrie
   }
   if (!reserve_uncommitted(raft, io, payload_bytes(entries))) return false;
   raft.log.append(io, entries);
-  if (raft.config.bugs.commits_unwritten) {
+  // The leader's own copy counts only once it is on disk, or a crash could erase a committed entry (etcd #14370).
+  if (raft.config.bugs.commits_unwritten || !io.guards.keeps(SafetyRule::LeaderCountsAfterFsync)) {
     count_as_written(raft, io, index);
   } else {
     send(raft, MessageType::AppResp, raft.id()).index = index;
@@ -125,19 +129,21 @@ void broadcast_append(State& raft, const Io& io) {
   }
 }
 
-void send_heartbeat(State& raft, NodeId to, const Blob& context) {
-  // The follower may lack committed entries, so it must not commit beyond its match index.
+void send_heartbeat(State& raft, const Io& io, NodeId to, const Blob& context) {
   Progress& progress = *raft.leader().progress.find(to);
-  const Index commit = std::min(progress.match, raft.log.committed());
+  // A heartbeat has no consistency check. Beyond its match index, the follower may have no entry or a deposed leader's,
+  // and would commit that (etcd raft, sendHeartbeat).
+  Index commit = raft.log.committed();
+  if (io.guards.keeps(SafetyRule::HeartbeatCommitLimit)) commit = std::min(commit, progress.match);
   Message& message = send(raft, MessageType::Heartbeat, to);
   message.commit = commit;
   message.context = context;
   progress.sent_commit = commit;
 }
 
-void broadcast_heartbeat(State& raft, const Blob& context) {
+void broadcast_heartbeat(State& raft, const Io& io, const Blob& context) {
   for (const auto& [id, progress] : raft.leader().progress) {
-    if (id != raft.id()) send_heartbeat(raft, id, context);
+    if (id != raft.id()) send_heartbeat(raft, io, id, context);
   }
 }
 

@@ -19,8 +19,8 @@ enum class IfEmpty : std::uint8_t { Send, Skip };
 bool send_append(State& raft, const Io& io, NodeId to, IfEmpty if_empty = IfEmpty::Send);
 void broadcast_append(State& raft, const Io& io);
 
-void send_heartbeat(State& raft, NodeId to, const Blob& context);
-void broadcast_heartbeat(State& raft, const Blob& context);
+void send_heartbeat(State& raft, const Io& io, NodeId to, const Blob& context);
+void broadcast_heartbeat(State& raft, const Io& io, const Blob& context);
 
 // Advances the commit index to the highest entry of this term that a majority has. Returns true if it advanced.
 bool maybe_commit(State& raft, const Io& io);

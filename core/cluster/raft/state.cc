@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "base/assert.h"
+#include "base/safety_rules.h"
 #include "raft/replication.h"
 
 namespace orrery::raft {
@@ -25,12 +26,15 @@ void reset(State& raft, const Io& io, Term term) {
   raft.randomized_election_timeout = static_cast<int>(ticks + io.entropy % ticks);
 }
 
-ProgressMap fresh_progress(const State& raft) {
+ProgressMap fresh_progress(const State& raft, const Io& io) {
   ProgressMap out;
   const Index last = raft.log.last_index();
   for (const NodeId id : raft.cluster.members()) {
     Progress progress;
+    // nextIndex is a guess, but matchIndex must be proven. A guessed one would let a follower commit entries that
+    // differ from the leader's (Figure 2).
     progress.next = last + 1;
+    progress.match = io.guards.keeps(SafetyRule::ResetMatchIndex) ? Index(0) : last;
     progress.inflights = {raft.config.max_inflight_msgs, raft.config.max_inflight_bytes};
     progress.is_learner = raft.cluster.is_learner(id);
     if (id == raft.id()) {
@@ -70,8 +74,10 @@ void become_pre_candidate(State& raft, const Io& io) {
 
 void become_candidate(State& raft, const Io& io) {
   check(!raft.is_leader(), "a leader does not campaign");
-  reset(raft, io, raft.term + 1);
-  raft.vote = raft.id();
+  // The current term may have a leader already, elected with this member's vote (section 5.2).
+  reset(raft, io, io.guards.keeps(SafetyRule::NewTermPerElection) ? raft.term + 1 : raft.term);
+  // The candidate counts its own vote, so it must not give that vote to a rival as well (section 5.2).
+  if (io.guards.keeps(SafetyRule::VoteForSelf)) raft.vote = raft.id();
   raft.role = Candidate{};
   say(io, LogLevel::Info, "{} became candidate at term {}", raft.id(), raft.term);
 }
@@ -81,11 +87,13 @@ void become_leader(State& raft, const Io& io) {
   check(holds_alternative<Candidate>(raft.role), "only a candidate is elected");
   reset(raft, io, raft.term);
   Leader leader;
-  leader.progress = fresh_progress(raft);
+  leader.progress = fresh_progress(raft, io);
   // Any entry in the log may be an unapplied configuration change, so allow no new one until all are applied.
   leader.pending_conf_index = raft.log.last_index();
   raft.role = std::move(leader);
   // Entries of earlier terms can only be committed indirectly, by committing one of this term (sections 5.4.2 and 8).
+  // Without this entry, they and all linearizable reads would wait for the next write.
+  if (!io.guards.keeps(SafetyRule::AppendOnElection)) return;
   const bool appended = append_entries(raft, io, {raftpb::Entry{}});
   check(appended, "an empty entry is never too large");
   say(io, LogLevel::Info, "{} became leader at term {}", raft.id(), raft.term);

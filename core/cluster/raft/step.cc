@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "base/safety_rules.h"
 #include "base/text.h"
 #include "raft/election.h"
 #include "raft/follower.h"
@@ -37,6 +38,11 @@ bool on_higher_term(State& raft, const Io& io, const Message& m) {
   if (is_of_possible_term(m)) return true;
   say(io, LogLevel::Info, "{} [term: {}] received a {} message with higher term from {} [term: {}]",
       raft.id(), raft.term, m.type, m.from, m.term);
+  // A leader that only adopted the term would lead it alongside the member that won it (section 5.1).
+  if (raft.is_leader() && !io.guards.keeps(SafetyRule::StepDownOnHigherTerm)) {
+    raft.term = m.term;
+    return true;
+  }
   become_follower(raft, io, m.term, is_sent_by_leaders(m) ? m.from : kNobody);
   return true;
 }
@@ -48,6 +54,16 @@ void reject_old_pre_vote(State& raft, const Io& io, const Message& m) {
       "{}",
       raft.id(), last.term, last.index, raft.vote, m.type, m.from, m.log_term, m.index, raft.term);
   send(raft, MessageType::PreVoteResp, m.from).reject = true;
+}
+
+// A message of an earlier term must not be handled as a current one (section 5.1).
+bool refuses_old_term(const Io& io, const Message& m) {
+  // A deposed leader's entries would overwrite those that its successor has committed.
+  if (is_sent_by_leaders(m)) return io.guards.keeps(SafetyRule::RejectStaleLeader);
+  // This member has forgotten its vote of that term, and could vote in it again.
+  if (is_vote_request(m)) return io.guards.keeps(SafetyRule::RejectStaleCandidate);
+  // A vote or an acknowledgment of that term says nothing about this one.
+  return io.guards.keeps(SafetyRule::IgnoreStaleReplies);
 }
 
 void on_lower_term(State& raft, const Io& io, const Message& m) {
@@ -93,6 +109,8 @@ void tick_election(State& raft, const Io& io) {
     return;
   }
   if (!raft.is_promotable()) return;
+  // Nothing else starts an election, so without this a failed leader is never replaced (section 5.2).
+  if (!io.guards.keeps(SafetyRule::ElectionTimeout)) return;
   raft.election_elapsed = 0;
   stand_for_election(raft, io, raft.config.pre_vote ? Campaign::PreElection : Campaign::Election);
 }
@@ -114,7 +132,9 @@ void tick_leader(State& raft, const Io& io) {
   Leader& leader = raft.leader();
   if (leader.heartbeat_elapsed < raft.config.heartbeat_ticks) return;
   leader.heartbeat_elapsed = 0;
-  broadcast_heartbeat(raft, leader.reads.newest_context());
+  // Without heartbeats, the followers of an idle leader time out and depose it (section 5.2).
+  if (!io.guards.keeps(SafetyRule::SendHeartbeats)) return;
+  broadcast_heartbeat(raft, io, leader.reads.newest_context());
 }
 
 }  // namespace
@@ -130,7 +150,7 @@ Result<void> step(State& raft, const Io& io, const Message& m) {
     return {};
   }
   const bool local = m.term == Term(0);
-  if (!local && m.term < raft.term) {
+  if (!local && m.term < raft.term && refuses_old_term(io, m)) {
     on_lower_term(raft, io, m);
     return {};
   }

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "base/field_reflection.h"
+#include "base/safety_rule_set.h"
 #include "base/strong_types.h"
 #include "base/text.h"
 #include "compat/bug_switches.h"
@@ -41,6 +42,7 @@ struct ClusterPlan {
   std::optional<int>
       patch;  // 4 of 3.6.4; none = the world names only the line: ../compat/patch_release_changes.h
   std::string program = {};  // command line of an external node; empty for the built-in etcd
+  SafetyRuleSet omitted_rules = {};  // this member's own, like its bugs
 
   Release release() const { return {.line = version, .patch = patch}; }
   // 1 for n1; 0 = not of this cluster
@@ -56,6 +58,7 @@ struct ClusterPlan {
     if (!replaced.empty()) f("replaced", replaced);
     if (patch) f("patch", *patch);
     if (!program.empty()) f("program", program);
+    if (!omitted_rules.empty()) f("omitted_rules", omitted_rules);
   }
   friend bool operator==(const ClusterPlan&, const ClusterPlan&) = default;
 };

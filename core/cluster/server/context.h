@@ -25,13 +25,19 @@ struct Context {
   Member& member;
   VolatileState& run;  // the member's memory
 
-  Context(Effects& s, Member& m) : step(s), member(m), run(m.edit_running()) {}
+  Context(Effects& s, Member& m) : step(s), member(m), run(m.edit_running()) {
+    step.omit_rules(member.behavior().omitted_rules);
+  }
 
   const Settings& settings() const { return step.settings(); }
 
   const Behavior& behavior() const { return member.behavior(); }
   bool has(Bug one) const { return behavior().has(one); }
   bool follows(Rule rule) const { return behavior().follows(rule); }
+  bool keeps(SafetyRule rule,
+             const std::source_location& where = std::source_location::current()) const {
+    return step.guards().keeps(rule, where);
+  }
 
   void trace_call(const std::source_location& where = std::source_location::current()) const {
     step.guards().trace_call(where);
@@ -62,6 +68,16 @@ struct ConstContext {
   const Guards& guards;
 
   ConstContext(const Member& m, const Guards& g) : member(m), run(m.running()), guards(g) {}
+
+  // Use this in place of guards.rule(). Readiness is computed for every lane after every step, so `guards` is not
+  // given the member's omitted rules beforehand.
+  bool rule(SafetyRule which, bool condition, std::string_view description,
+            std::initializer_list<Fact> facts,
+            const std::source_location& where = std::source_location::current()) const {
+    Guards own = guards;
+    own.omit(member.behavior().omitted_rules);
+    return own.rule(which, condition, description, facts, where);
+  }
 };
 
 // What a member can't go on without: it stops with the words of the failure.

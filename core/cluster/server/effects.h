@@ -33,6 +33,8 @@ class Effects {
 
   const Guards& guards() const { return guards_; }
 
+  void omit_rules(SafetyRuleSet rules) { guards_.omit(rules); }
+
   std::uint64_t draw(Purpose purpose, std::uint64_t owner, std::uint64_t counter) const {
     return orrery::draw(seed_, purpose, owner, counter);
   }
@@ -54,7 +56,7 @@ class Effects {
   Nanos now_;
   std::uint64_t seed_;
   const Settings& settings_;
-  const Guards& guards_;
+  Guards guards_;
   std::vector<std::string>* notes_;
   std::vector<Packet> outbox_;
 };

@@ -5,6 +5,7 @@
 
 #include "base/assert.h"
 #include "base/big_endian.h"
+#include "base/safety_rules.h"
 #include "base/text.h"
 #include "datadir/member_identity.h"
 #include "datadir/v2_store.h"
@@ -171,6 +172,7 @@ raft::Config raft_config(const Effects& step, const Member& member) {
   config.pre_vote =
       member.behavior().cluster.pre_vote_by_default != step.settings().raft.flips_pre_vote;
   config.check_quorum = true;
+  config.max_entries_per_msg = step.settings().raft.max_append_entries;
   config.bugs = member.behavior().raft_bugs;
   return config;
 }
@@ -185,7 +187,11 @@ void open_wal(Effects& step, Member& member, std::optional<raftpb::Snapshot> sna
   VolatileState& run = member.edit_running();
   walpb::Snapshot at;
   if (snapshot) at = {snapshot->index, snapshot->term, {}};
-  auto opened = must(step, wal::open_repairing(member.edit_disk(), kWalDir, at), "open WAL");
+  Context context(step, member);
+  // A crash can tear the last record. It was never synced or acknowledged, so cutting it off is safe, and the member
+  // could not start otherwise (etcd's wal.Repair).
+  const auto read = context.keeps(SafetyRule::RepairTornWal) ? wal::open_repairing : wal::Wal::open;
+  auto opened = must(step, read(member.edit_disk(), kWalDir, at, {}), "open WAL");
   run.wal = std::move(opened.wal);
   run.saved_hard_state = opened.hard_state;
   raft::Storage storage;
@@ -195,7 +201,6 @@ void open_wal(Effects& step, Member& member, std::optional<raftpb::Snapshot> sna
   }
   storage.set_hard_state(opened.hard_state);
   storage.append(opened.entries);
-  Context context(step, member);
   run.raft = raft::Raft(raft_config(step, member), std::move(storage), raft_io(context));
 }
 
@@ -208,7 +213,8 @@ std::uint64_t first_request_id(const Effects& step, const Member& member) {
 
 void choose_behavior(const Effects& step, Member& member) {
   const ClusterPlan& plan = member.plan();
-  member.set_behavior(resolve_behavior(plan.release(), plan.bugs, step.settings().legacy));
+  member.set_behavior(
+      resolve_behavior(plan.release(), plan.bugs, step.settings().legacy, plan.omitted_rules));
 }
 
 }  // namespace

@@ -177,6 +177,11 @@ class Member {
   // How the binary behaves that this member last started with.
   const Behavior& behavior() const { return behavior_; }
   void set_behavior(const Behavior& behavior) { behavior_ = behavior; }
+  // Takes effect at once, and lasts across restarts.
+  void switch_rule(SafetyRule rule, bool on) {
+    plan_.omitted_rules.set(rule, !on);
+    behavior_.omitted_rules = plan_.omitted_rules;
+  }
   Status status() const { return status_; }
   bool up() const { return status_ == Status::Running; }
   const std::string& panic_text() const { return panic_text_; }

@@ -5,6 +5,7 @@
 
 #include "auth/jwt.h"
 #include "base/big_endian.h"
+#include "base/safety_rules.h"
 #include "base/text.h"
 #include "server/context.h"
 
@@ -85,6 +86,9 @@ void recover_store(const Context& context) {
   auto restored =
       must(context.step, run.store.restore(run.backend, context.step.guards()), "restore store");
   for (const auto& [key, lease] : restored.leases) {
+    // A lease's record does not list its keys. Without them, this member alone would keep the keys when the lease is
+    // revoked (etcd's store.restore).
+    if (!context.keeps(SafetyRule::ReattachLeaseKeys)) break;
     if (run.lessor.find(lease) != nullptr) run.lessor.attach(key, lease);
   }
   if (!restored.resume) return;

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "base/assert.h"
+#include "base/safety_rules.h"
 #include "watch/events_by_watcher.h"
 
 namespace orrery::watch {
@@ -99,10 +100,12 @@ Result<WatchId> WatchStore::watch(StreamId stream, const rpc::WatchCreateRequest
   } else if (!guards(!watchers_.contains(who), "the watch id is free", {{"watch id", who.id}})) {
     return fail(Errc::WrongUse, "mvcc: duplicate watch ID provided on the WatchStream");
   }
-  const bool synced =
-      guards(watcher.start_revision == 0 || watcher.start_revision > current_revision,
-             "the watch asks for nothing that has happened already",
-             {{"start revision", watcher.start_revision}, {"current revision", current_revision}});
+  // A synced watcher gets only new events, so one that starts in the past would miss the rest (etcd's watch).
+  const bool synced = guards.rule(
+      SafetyRule::WatchReplaysHistory,
+      watcher.start_revision == 0 || watcher.start_revision > current_revision,
+      "the watch asks for nothing that has happened already",
+      {{"start revision", watcher.start_revision}, {"current revision", current_revision}});
   watcher.place = synced ? Place::Synced : Place::Unsynced;
   watcher.min_revision =
       synced ? std::max(current_revision + 1, watcher.start_revision) : watcher.start_revision;
@@ -133,7 +136,11 @@ Canceled WatchStore::cancel(WatcherKey who, const Guards& guards) {
 // etcd answers only when nothing at or below the current revision is still owed to the watcher.
 bool WatchStore::is_in_sync(const Watcher& watcher, std::int64_t current_revision,
                             const Guards& guards) const {
-  if (!guards(watcher.place == Place::Synced, "the watcher is synced")) return false;
+  // A client resumes after the reported revision, and would lose the events that it is still owed (etcd #15220).
+  if (!guards.rule(SafetyRule::ProgressOnlyWhenSynced, watcher.place == Place::Synced,
+                   "the watcher is synced")) {
+    return false;
+  }
   return guards(
       current_revision >= watcher.start_revision || bugs_.progress_for_future_watch,
       "the store has reached the watcher's start revision",
@@ -266,7 +273,9 @@ Sent WatchStore::send_one(NotifyPlan& plan, const Guards& guards) {
   if (kind == SendKind::ChannelFull || !bugs_.min_revision_stale_when_synced) {
     watcher->min_revision = plan.revision + 1;
   }
-  if (kind == SendKind::ChannelFull) {
+  // A write must not wait for a slow client. Dropping the events would leave a gap that the client cannot detect, so
+  // they are kept for a retry (etcd's notify).
+  if (kind == SendKind::ChannelFull && guards.keeps(SafetyRule::KeepVictimEvents)) {
     make_victim(next.who, *watcher, VictimEntry{.events = next.events}, plan.has_victims);
   }
   return {next.who, kind};
@@ -322,9 +331,11 @@ SyncRound WatchStore::choose_unsynced(std::int64_t current_revision, std::int64_
     if (!all) round.group.add(who, *watcher);
     check(watcher->min_revision <= current_revision || watcher->restore,
           "only a snapshot makes a watcher of the future unsynced");
-    if (!guards(watcher->min_revision >= compact_revision,
-                "the history still holds what the watcher wants",
-                {{"minRev", watcher->min_revision}, {"compact revision", compact_revision}})) {
+    // The scan would silently skip the compacted events. The client must be told, so that it can list the keys again
+    // (etcd's chooseAll).
+    if (!guards.rule(SafetyRule::CancelCompactedWatch, watcher->min_revision >= compact_revision,
+                     "the history still holds what the watcher wants",
+                     {{"minRev", watcher->min_revision}, {"compact revision", compact_revision}})) {
       round.notices.push_back(who);
       continue;
     }
@@ -343,12 +354,15 @@ void WatchStore::give_events(SyncRound& round, const std::vector<Event>& events,
     const std::int64_t revision = events[i].kv.mod_revision;
     match_cost_ += round.group.watchers_for(events[i].kv.key, [&](WatcherKey who) {
       const Watcher* watcher = watchers_.find(who);
+      // One scan serves all watchers and starts where the oldest needs it, which is too early for the others (etcd's
+      // newWatcherBatch).
       if (watcher != nullptr &&
-          guards(watcher->min_revision <= revision, "the watcher has not seen the revision yet",
-                 {{"stream", who.stream},
-                  {"watch id", who.id},
-                  {"minRev", watcher->min_revision},
-                  {"event revision", revision}})) {
+          guards.rule(SafetyRule::SkipSeenEvents, watcher->min_revision <= revision,
+                      "the watcher has not seen the revision yet",
+                      {{"stream", who.stream},
+                       {"watch id", who.id},
+                       {"minRev", watcher->min_revision},
+                       {"event revision", revision}})) {
         matches.push_back({who, i});
       }
     });
@@ -452,7 +466,9 @@ void WatchStore::settle(VictimRound& round, std::int64_t current_revision, const
     const bool behind = guards(
         watcher->min_revision <= current_revision, "the watcher missed writes while a victim",
         {{"minRev", watcher->min_revision}, {"current revision", current_revision}});
-    move(who, *watcher, behind ? Place::Unsynced : Place::Synced);
+    // A victim is not notified of writes, so it would lose them if it went straight back to synced (etcd's moveVictims).
+    const bool catches_up = behind && guards.keeps(SafetyRule::VictimCatchesUp);
+    move(who, *watcher, catches_up ? Place::Unsynced : Place::Synced);
   }
   round.delivered.clear();
   begin_next_batch(round);

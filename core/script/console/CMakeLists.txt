@@ -13,7 +13,7 @@ orrery_library(console
     runs/message_matching.cc runs/run_file.cc runs/run_settings.cc runs/run_writer.cc runs/saved_run.cc
     runs/saved_run_reader.cc show/describe.cc show/quiescence_check.cc show/show.cc show/show_log.cc show/show_records.cc
     show/show_story.cc show/watch_expressions.cc show/world_terms.cc
-  USES base auth mvcc watch datadir sim invariants narration language etcdctl client)
+  USES base auth mvcc watch datadir sim invariants narration language etcdctl client rule_catalog)
 
 # The table of commands that lang reads lines by stands here, beside the functions that its rows name.
 target_link_libraries(orrery_language PUBLIC orrery_console)

@@ -47,6 +47,8 @@ struct Cluster {
   bool lease_checkpoints = false;
   std::string program = {};  // command that starts an external node; empty = the built-in etcd
   bool names_bug = false;    // --bug was typed in its old spelling
+  std::string without = {};  // the omitted safety rules, as typed
+  std::uint64_t max_append_entries = 0;
 
   friend bool operator==(const Cluster&, const Cluster&) = default;
 };

@@ -125,11 +125,12 @@ struct BodyText {
     if (cluster.seed != 1) out += text(" --seed={}", cluster.seed);
     out += word_flag("as", cluster.version) + word_flag("preset", cluster.preset) +
            word_flag(cluster.names_bug ? "quirk" : "bug", cluster.bugs) +
-           switch_flag("exact", cluster.exact);
+           switch_flag("exact", cluster.exact) + word_flag("without", cluster.without);
     return out + number_flag("quota-backend-bytes", cluster.quota_bytes) +
            number_flag("snapshot-count", cluster.snapshot_count) +
            number_flag("snapshot-catchup-entries", cluster.catch_up_entries) +
            number_flag("compaction-batch-limit", cluster.compaction_batch) +
+           number_flag("max-append-entries", cluster.max_append_entries) +
            duration_flag("election-timeout", cluster.election_timeout) +
            duration_flag("compact-hash-check-time", cluster.compact_hash_check) +
            switch_flag("experimental-enable-lease-checkpoint", cluster.lease_checkpoints) +

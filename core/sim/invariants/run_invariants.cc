@@ -1,6 +1,9 @@
 #include "sim/invariants/run_invariants.h"
 
+#include <algorithm>
+
 #include "base/text.h"
+#include "compat/safety_rule_table.h"
 #include "sim/invariants/member_invariants.h"
 #include "sim/world_lookups.h"
 
@@ -12,12 +15,23 @@ using sim::World;
 
 constexpr std::int64_t kTimeLimit = 20;  // units: election timeouts
 
-bool any_member_leads(const World& world) {
+constexpr std::int64_t kStableFor = 5;  // units: election timeouts
+
+// Returns the leader of the highest term, or null.
+const Member* newest_leader(const World& world) {
+  const Member* newest = nullptr;
   for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
     const Member& member = world.member(no);
-    if (member.up() && member.running().raft.is_leader()) return true;
+    if (!member.up() || !member.running().raft.is_leader()) continue;
+    if (newest == nullptr || member.running().raft.term() > newest->running().raft.term()) {
+      newest = &member;
+    }
   }
-  return false;
+  return newest;
+}
+
+bool any_member_leads(const World& world) {
+  return newest_leader(world) != nullptr;
 }
 
 // Uses the configuration of the member that has applied the most.
@@ -33,6 +47,33 @@ bool is_majority_up(const World& world) {
   return up > furthest->membership.voters() / 2;
 }
 
+// An external node's future behavior cannot be predicted without running it.
+bool must_make_progress(const World& world) {
+  return world.config().program.empty() && world.network().cuts().empty() && world.held().empty() &&
+         world.clocks().empty() && is_majority_up(world);
+}
+
+bool has_omitted_a_liveness_rule(const World& world) {
+  return std::ranges::any_of(server::safety_rule_table(), [&](const server::SafetyRuleRow& row) {
+    return world.ever_omitted_rules().has(row.rule) && row.invariant == "Progress";
+  });
+}
+
+// Returns what an established leader has left undone, or an empty string. `committed` is its earlier commit index.
+std::string work_left_by(const World& world, const Member& leader, Index committed) {
+  const raft::Raft& own = leader.running().raft;
+  if (own.log().term_or_zero(own.log().committed()) != own.term()) {
+    return text("n{} leads term {} but commits nothing in it", leader.no(), own.term().value());
+  }
+  for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
+    const Member& member = world.member(no);
+    if (!member.up() || !own.cluster().is_member(member.id())) continue;
+    if (member.running().raft.log().committed() >= committed) continue;
+    return text("n{} does not catch up with the leader n{}", no, leader.no());
+  }
+  return {};
+}
+
 }  // namespace
 
 Violations panic_violations(const World& world) {
@@ -46,11 +87,8 @@ Violations panic_violations(const World& world) {
 }
 
 Violations progress_violations(const World& world) {
-  // An external node's future behavior cannot be predicted without running it.
-  if (!world.config().program.empty()) return {};
-  const bool is_left_alone =
-      world.network().cuts().empty() && world.held().empty() && world.clocks().empty();
-  if (!is_left_alone || any_member_leads(world) || !is_majority_up(world)) return {};
+  if (has_omitted_a_liveness_rule(world)) return stability_violations(world);
+  if (any_member_leads(world) || !must_make_progress(world)) return {};
   World later = world;
   const Nanos time_limit = world.config().settings.raft.election_timeout();
   const Nanos end = world.now() + kTimeLimit * time_limit.value();
@@ -61,6 +99,35 @@ Violations progress_violations(const World& world) {
   }
   return {{"Progress", text("no leader is elected within {} s, although a quorum is up",
                             (end - world.now()) / 1'000'000'000)}};
+}
+
+Violations stability_violations(const World& world) {
+  if (!must_make_progress(world)) return {};
+  const std::int64_t timeout = world.config().settings.raft.election_timeout().value();
+  World later = world;
+  std::string problem = "no leader is elected";
+  Term term;
+  Index committed;
+  std::int64_t stable_for = 0;
+  for (std::int64_t round = 1; round <= kTimeLimit; ++round) {
+    const Nanos until = world.now() + round * timeout;
+    for (auto next = later.next(); next && later.now() < until; next = later.next()) {
+      if (!later.perform(*next)) break;
+    }
+    const Member* leader = newest_leader(later);
+    if (leader == nullptr) continue;
+    if (leader->running().raft.term() != term) {
+      term = leader->running().raft.term();
+      committed = leader->running().raft.log().committed();
+      stable_for = 0;
+      problem = "leaders keep changing";
+    } else if (++stable_for >= kStableFor) {
+      problem = work_left_by(later, *leader, committed);
+      if (problem.empty()) return {};
+    }
+  }
+  return {{"Progress", text("{} in the next {} s, although a quorum is up and connected", problem,
+                            kTimeLimit * timeout / 1'000'000'000)}};
 }
 
 }  // namespace orrery::checks

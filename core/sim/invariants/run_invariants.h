@@ -15,4 +15,9 @@ Violations panic_violations(const sim::World& world);
 // timeouts.
 Violations progress_violations(const sim::World& world);
 
+// A stricter form of Progress: within the same time, one leader must last for five election timeouts, commit an entry
+// of its term and bring every running member up to date. It always runs the world forward, so progress_violations()
+// uses it only after a rule that protects liveness was omitted.
+Violations stability_violations(const sim::World& world);
+
 }  // namespace orrery::checks

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <map>
+#include <optional>
 
 #include "base/text.h"
 #include "proto/codec.h"
@@ -40,7 +41,13 @@ void judge_leases(const World& after, const PreviousMemberState& then, const Mem
   const auto& new_leases = now.running().lessor.leases();
   if (old_leases.same_root(new_leases) || new_leases.size() >= old_leases.size()) return;
   for (const auto& [id, lease] : old_leases) {
-    if (new_leases.contains(id) || was_revoked_by_a_client(after, id)) continue;
+    if (new_leases.contains(id)) continue;
+    // A revocation detaches each key as it deletes it, and erases the lease last.
+    if (then.applies == server::ApplyLane::Phase::Change && !lease.keys.empty()) {
+      out.push_back({"LeaseKeysGone", text("n{} revoked lease {:x} but kept its key {}", now.no(),
+                                           id.value(), quoted(lease.keys.begin()->first.view()))});
+    }
+    if (was_revoked_by_a_client(after, id)) continue;
     Violations found = early_end_violations(id, after.now(), promises_of(after, id));
     out.insert(out.end(), found.begin(), found.end());
   }
@@ -108,25 +115,58 @@ class Permissions {
   const rpc::UserRow& user_;
 };
 
-// The member has just begun to carry out an entry: the roles that count are those of the moment before.
-void judge_permission(const PreviousMemberState& then, const Member& now, Violations& out) {
-  const VolatileState& run = now.running();
-  if (!then.permissions || run.apply.phase == server::ApplyLane::Phase::TakeTx) return;
-  if (run.apply.error || run.applying == run.applied) return;
+// Returns the request in the entry that the member is applying, if its log still has it.
+std::optional<rpc::InternalRequest> applying_request(const VolatileState& run) {
   const raft::Log& log = run.raft.log();
-  if (run.applying < log.first_index() || run.applying > log.last_index()) return;
+  if (run.applying < log.first_index() || run.applying > log.last_index()) return std::nullopt;
   const raftpb::Entry& entry = log.at(run.applying);
-  if (entry.type != raftpb::EntryType::Normal || entry.data.empty()) return;
-  const auto request = rpc::decode<rpc::InternalRequest>(entry.data.view());
-  if (!request || request->username.empty()) return;
-  if (is_permitted(then.permissions->users, then.permissions->roles, request->username,
-                   request->request)) {
-    return;
-  }
+  if (entry.type != raftpb::EntryType::Normal || entry.data.empty()) return std::nullopt;
+  auto request = rpc::decode<rpc::InternalRequest>(entry.data.view());
+  if (!request) return std::nullopt;
+  return std::move(*request);
+}
+
+// Returns the user whose password the request makes invalid, or null.
+const std::string* user_losing_password(const rpc::Request& request) {
+  const auto* group = get_if<rpc::AuthRequest>(&request);
+  if (const auto* change = get_if<rpc::AuthUserChangePasswordRequest>(group)) return &change->name;
+  const auto* deletion = get_if<rpc::AuthUserDeleteRequest>(group);
+  return deletion == nullptr ? nullptr : &deletion->name;
+}
+
+// `before` has the roles of the moment before the member began to apply the request.
+void judge_permission(const PreviousMemberState::Permissions& before, const Member& now,
+                      const rpc::InternalRequest& request, Violations& out) {
+  const rpc::UserRow* user = before.users.find(request.username);
+  // The auth requests that take a transaction all change users or roles.
+  const bool permitted =
+      holds_alternative<rpc::AuthRequest>(request.request)
+          ? user != nullptr && std::ranges::count(user->roles, "root") > 0
+          : is_permitted(before.users, before.roles, request.username, request.request);
+  if (permitted) return;
   out.push_back(
       {"NothingWithoutPermission",
        text("n{} applies entry {} of user {}, {}, although no role of that user permits it",
-            now.no(), run.applying.value(), request->username, server::name_of(request->request))});
+            now.no(), now.running().applying.value(), request.username,
+            server::name_of(request.request))});
+}
+
+// Reads bypass the log, so they are checked while their response waits to be sent. A range may be covered by several
+// permissions together, which is_permitted() does not work out, so only single keys are checked.
+void judge_served_reads(const Member& now, Violations& out) {
+  const VolatileState& run = now.running();
+  if (!run.auth.enabled()) return;
+  for (const auto& [no, handler] : run.handlers) {
+    const auto* range = get_if<rpc::RangeRequest>(&handler.request);
+    if (range == nullptr || !range->range_end.empty() || handler.error) continue;
+    const bool is_served = handler.phase == server::HandlerLane::Phase::Answer;
+    const auth::AuthInfo& who = handler.who;
+    if (!is_served || who.username.empty() || who.revision != run.auth.revision()) continue;
+    if (is_permitted(run.auth.users(), run.auth.roles(), who.username, handler.request)) continue;
+    out.push_back({"NothingWithoutPermission",
+                   text("n{} reads {} for user {}, although no role of that user permits it",
+                        now.no(), quoted(range->key.view()), who.username)});
+  }
 }
 
 // Returns the running member with the newest store, or null if all are down.
@@ -295,6 +335,38 @@ void ServiceRecord::observe_auth(const PreviousMemberState& then, const Member& 
   }
 }
 
+void ServiceRecord::observe_request(const PreviousMemberState& then, const Member& now,
+                                    Violations& out) {
+  using Phase = server::ApplyLane::Phase;
+  const VolatileState& run = now.running();
+  const bool begins = then.permissions && run.apply.phase != Phase::TakeTx;
+  const bool changed_auth =
+      then.applies == Phase::Change && run.auth.revision() > then.auth_revision;
+  if ((!begins && !changed_auth) || run.apply.error || run.applying == run.applied) return;
+  const auto request = applying_request(run);
+  if (!request) return;
+  if (changed_auth) {
+    const std::string* user = user_losing_password(request->request);
+    if (user != nullptr) credential_changes_.put({*user, run.auth.revision()}, true);
+    return;
+  }
+  if (request->username.empty()) return;
+  judge_permission(*then.permissions, now, *request, out);
+  const bool writes = holds_alternative<rpc::PutRequest>(request->request) ||
+                      holds_alternative<rpc::DeleteRangeRequest>(request->request);
+  if (!writes) return;
+  for (const auto& [change, present] : credential_changes_) {
+    const auto& [user, revision] = change;
+    const bool is_between = request->auth_revision < revision && revision <= run.auth.revision();
+    if (user != request->username || !is_between) continue;
+    out.push_back(
+        {"NoStaleCredentials",
+         text("n{} applies entry {} of user {}, authenticated at auth revision {}, although "
+              "that user's password became invalid at auth revision {}",
+              now.no(), run.applying.value(), user, request->auth_revision, revision)});
+  }
+}
+
 Violations ServiceRecord::standing(const World& world) const {
   Violations out;
   for (const auto& [no, rest] : auth_rests_) {
@@ -317,7 +389,8 @@ Violations ServiceRecord::observe(const Past& before, const World& after) {
     observe_auth(then, now, out);
     if (!then.is_same_life(now)) continue;
     judge_leases(after, then, now, out);
-    judge_permission(then, now, out);
+    observe_request(then, now, out);
+    judge_served_reads(now, out);
   }
   judge_holders(after, out);
   judge_renewals(before, after, out);

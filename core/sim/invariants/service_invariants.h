@@ -1,6 +1,6 @@
 // Checks the invariants of leases, auth and locks: LeaseNeverEarly, LeaseKeysGone, AuthRevEq,
-// NothingWithoutPermission and OneHolder. A TTL is measured from when the client sent its request, so a lease has
-// expired early if it is gone before its TTL has passed on any member's clock. Permissions are checked by a plain
+// NothingWithoutPermission, NoStaleCredentials and OneHolder. A TTL is measured from when the client sent its request,
+// so a lease has expired early if it is gone before its TTL has passed on any member's clock. Permissions are checked by a plain
 // search of the user's roles, independently of the member's interval trees. Auth revisions are recorded by the log
 // index at which a member first reached them.
 #pragma once
@@ -8,6 +8,7 @@
 #include <cstdint>
 #include <span>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "base/containers/ordered_map.h"
@@ -77,11 +78,12 @@ class ServiceRecord {
   // Reports the members whose auth revision still differs from the first one seen at the same applied index.
   Violations standing(const sim::World& world) const;
 
-  ORRERY_FIELDS(auth_revisions_, auth_rests_, lease_ends_);
+  ORRERY_FIELDS(auth_revisions_, auth_rests_, lease_ends_, credential_changes_);
   friend bool operator==(const ServiceRecord&, const ServiceRecord&) = default;
 
  private:
   void observe_auth(const PreviousMemberState& then, const server::Member& now, Violations& out);
+  void observe_request(const PreviousMemberState& then, const server::Member& now, Violations& out);
 
   // A member's auth revision when it was last looked at, and how much it had applied.
   struct AuthRest {
@@ -95,6 +97,8 @@ class ServiceRecord {
   OrderedMap<std::uint64_t, std::uint64_t> auth_revisions_;  // by applied index
   OrderedMap<std::uint32_t, AuthRest> auth_rests_;           // by member
   LeaseEnds lease_ends_;
+  // Each user, with the auth revisions at which it was deleted or given a new password.
+  OrderedMap<std::pair<std::string, std::uint64_t>, bool> credential_changes_;
 };
 
 // Checks one state: every lease's keys exist, and no key refers to a missing lease.

@@ -184,12 +184,13 @@ std::int64_t told_before(const World& world, Nanos moment) {
 void judge_read(const World& world, const std::vector<mvccpb::Event>& events,
                 const client::Call& call, Violations& out) {
   const auto* range = get_if<rpc::RangeRequest>(&call.request);
-  if (range == nullptr || !range->range_end.empty() || range->revision != 0) return;
+  if (range == nullptr || !range->range_end.empty() || range->revision < 0) return;
   if (!call.answer || call.answer->error) return;
   const auto& response = get<rpc::RangeResponse>(call.answer->response);
-  const std::int64_t revision = response.header.revision;
+  const bool is_current = range->revision == 0;
+  const std::int64_t revision = is_current ? response.header.revision : range->revision;
   const std::int64_t told = told_before(world, call.invoked);
-  if (!range->serializable && revision < told) {
+  if (is_current && !range->serializable && revision < told) {
     out.push_back(
         {"LinearizableReads",
          text("`{}` returned revision {}, but revision {} was known before the request began",

@@ -151,7 +151,7 @@ bool promises_are_known(const sim::World& world) {
     const server::Member& member = world.member(no);
     if (member.installs() != 0 || !member.plan().bugs.empty()) return false;
   }
-  return true;
+  return world.ever_omitted_rules().empty();
 }
 
 }  // namespace orrery::narration

@@ -47,6 +47,7 @@ StepScene::StepScene(const sim::World& world_before, const sim::Action& what,
                  [&](const sim::Join& a) { member = a.member; },
                  [&](const sim::Install& a) { member = a.member; },
                  [&](const sim::SetClock& a) { member = a.member; },
+                 [&](const sim::SetRule& a) { member = a.member; },
                  [&](const sim::Arrive& a) { member = a.member; },
                  [&](const sim::Reply& a) { member = a.member; }, [](const auto& /*of nobody*/) {}},
       action);

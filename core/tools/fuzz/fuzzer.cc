@@ -7,6 +7,7 @@
 #include "base/assert.h"
 #include "base/seeded_random.h"
 #include "base/text.h"
+#include "compat/safety_rule_table.h"
 #include "script/console/client_submission.h"
 #include "script/console/release_options.h"
 #include "script/language/command.h"
@@ -56,6 +57,7 @@ const FuzzFocus* aim_for(const FuzzOptions& options, std::uint64_t seed) {
 std::uint32_t members_for(const FuzzOptions& options, std::uint64_t seed) {
   const FuzzFocus* const aim = aim_for(options, seed);
   if (aim != nullptr && aim->members != 0) return aim->members;
+  if (!options.without.empty()) return 3;  // most rules matter only among several members
   return seed % 2 == 0 && !compares_members(options.invariants.alone) ? 1 : 3;
 }
 
@@ -65,6 +67,9 @@ Result<sim::WorldConfig> config_of(const FuzzOptions& options, std::uint64_t see
   sim::WorldConfig config;
   config.seed = seed;
   config.program = options.program;
+  if (!options.program.empty() && !options.without.empty()) {
+    return fail(Errc::WrongUse, "--without applies only to the built-in etcd, not to --program");
+  }
   if (!options.program.empty()) {
     config.members = options.members != 0 ? options.members : 3;
     return config;
@@ -74,6 +79,12 @@ Result<sim::WorldConfig> config_of(const FuzzOptions& options, std::uint64_t see
   if (!binaries) return fail(binaries.error());
   config.version = binaries->release.line;
   config.bugs = std::move(binaries->bugs);
+  auto omitted = server::parse_omitted_rules(options.without, config.members);
+  if (!omitted) return fail(omitted.error());
+  config.omitted_rules = std::move(*omitted);
+  // Some rules matter only when a follower receives a part of the leader's log, as in the paper's Figure 8.
+  if (!options.without.empty() && chance(seed, 6, 2) == 0)
+    config.settings.raft.max_append_entries = 1;
   config.settings.compaction.batch = static_cast<std::int64_t>(2 + chance(seed, 0, 4));
   // A log so short that who is left behind gets a snapshot.
   if (config.members > 1 && chance(seed, 1, 3) != 0) {
@@ -92,7 +103,13 @@ std::string cluster_line(const FuzzOptions& options, const sim::WorldConfig& con
   if (!options.release.empty()) out += " --as " + options.release;
   if (!options.preset.empty()) out += " --preset " + options.preset;
   if (!options.bugs.empty()) out += " --bug " + options.bugs;
+  if (!config.omitted_rules.empty()) {
+    out += " --without " + server::omitted_rules_text(config.omitted_rules);
+  }
   const server::Settings& settings = config.settings;
+  if (settings.raft.max_append_entries != 0) {
+    out += text(" --max-append-entries {}", settings.raft.max_append_entries);
+  }
   if (settings.snapshots.count != 0) {
     out += text(" --snapshot-count {} --snapshot-catchup-entries {}", settings.snapshots.count,
                 settings.snapshots.catch_up_entries);

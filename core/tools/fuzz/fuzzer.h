@@ -39,6 +39,7 @@ struct FuzzOptions {
   bool calm = false;         // what is due first comes first, and no monkey plays along
   bool aims = true;          // every other world has one of its own: feature_focus.h
   const FuzzFocus* aim = nullptr;  // this one whatever the seed says; not in the number of members
+  std::string without = {};        // the omitted safety rules, as `cluster` takes them
 };
 
 // Errors: what binaries_of says.

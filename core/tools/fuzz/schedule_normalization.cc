@@ -25,7 +25,9 @@ constexpr std::uint64_t kLooked = 100;         // between two looks at who waits
 // One such member alone, whose compactions take many steps: there a run is plainest. Nothing where members differ.
 std::optional<sim::WorldConfig> alone(const sim::WorldConfig& config) {
   const bool are_alike =
-      std::ranges::adjacent_find(config.bugs, std::ranges::not_equal_to()) == config.bugs.end();
+      std::ranges::adjacent_find(config.bugs, std::ranges::not_equal_to()) == config.bugs.end() &&
+      std::ranges::adjacent_find(config.omitted_rules, std::ranges::not_equal_to()) ==
+          config.omitted_rules.end();
   if (!are_alike || !config.program.empty() || !config.places.empty() || !config.worlds.empty()) {
     return std::nullopt;
   }
@@ -33,6 +35,7 @@ std::optional<sim::WorldConfig> alone(const sim::WorldConfig& config) {
   out.members = 1;
   out.settings.compaction.batch = 2;
   if (!out.bugs.empty()) out.bugs.resize(1);
+  if (!out.omitted_rules.empty()) out.omitted_rules.resize(1);
   return out;
 }
 

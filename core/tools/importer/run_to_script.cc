@@ -3,6 +3,7 @@
 #include <vector>
 
 #include "base/text.h"
+#include "compat/safety_rule_table.h"
 #include "platform/data_dir.h"
 #include "platform/files.h"
 #include "script/console/runs/run_file.h"
@@ -16,8 +17,14 @@ bool is_load(const lang::RecordedCommand& command) {
 }
 
 std::string cluster_line(const sim::WorldConfig& config) {
-  return text("cluster {} --seed {} --as {}.0\n\n", config.members, config.seed,
-              server::to_text(config.version));
+  std::string out = text("cluster {} --seed {} --as {}.0", config.members, config.seed,
+                         server::to_text(config.version));
+  if (!config.omitted_rules.empty()) {
+    out += " --without " + server::omitted_rules_text(config.omitted_rules);
+  }
+  const std::uint64_t most = config.settings.raft.max_append_entries;
+  if (most != 0) out += text(" --max-append-entries {}", most);
+  return out + "\n\n";
 }
 
 }  // namespace

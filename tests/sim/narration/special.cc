@@ -67,6 +67,8 @@ void tell_checkpoints(const Look& look) {
   tale.say("c1 lease grant 600");
   tale.run(seconds(5));
   tale.perform(sim::Wait{tale.world().now() + 1});
+  tale.say("rule commit_own_term off n2");
+  tale.say("rule commit_own_term on");
 }
 
 // A member whose cluster has others, in processes of their own, hears something from one.

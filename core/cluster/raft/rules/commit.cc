@@ -1,5 +1,6 @@
 // Implements the rule by which a leader advances its commit index. It is a separate file so that a lab can link a
 // student's version instead.
+#include "base/safety_rules.h"
 #include "raft/replication.h"
 
 namespace orrery::raft {
@@ -7,10 +8,14 @@ namespace orrery::raft {
 bool maybe_commit(State& raft, const Io& io) {
   io.guards.trace_call();
   const ProgressMap& progress = raft.leader().progress;
-  const Index on_majority = committed_index(raft.cluster.voters, [&](NodeId id) {
+  const auto match_of = [&](NodeId id) {
     const Progress* voter = progress.find(id);
     return voter == nullptr ? Index(0) : voter->match;
-  });
+  };
+  // An entry on fewer members may be missing from the majority that elects the next leader (section 5.3).
+  const Index on_majority = io.guards.keeps(SafetyRule::CommitQuorum)
+                                ? committed_index(raft.cluster.voters, match_of)
+                                : raft.log.last_index();
   if (!io.guards(on_majority > raft.log.committed(), "a majority has an entry beyond the commit",
                  {{"index on a majority", on_majority}, {"committed", raft.log.committed()}})) {
     return false;
@@ -18,8 +23,9 @@ bool maybe_commit(State& raft, const Io& io) {
   // A majority is not enough for an entry of an earlier term: a candidate whose last entry has a later term can still
   // win and overwrite it (section 5.4.2, Figure 8).
   const Term entry_term = raft.log.term_or_zero(on_majority);
-  if (!io.guards(
-          entry_term == raft.term, "the entry is of the leader's own term",
+  if (!io.guards.rule(
+          SafetyRule::CommitOwnTerm, entry_term == raft.term,
+          "the entry is of the leader's own term",
           {{"index", on_majority}, {"term of the entry", entry_term}, {"term", raft.term}})) {
     return false;
   }

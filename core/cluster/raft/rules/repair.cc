@@ -2,6 +2,7 @@
 // lab can link a student's version instead.
 #include <algorithm>
 
+#include "base/safety_rules.h"
 #include "raft/log.h"
 
 namespace orrery::raft {
@@ -10,14 +11,16 @@ std::optional<Index> Log::maybe_append(const Io& io, EntryId previous,
                                        std::span<const raftpb::Entry> entries,
                                        Index leader_commit) {
   const auto here = term(previous.index);
-  if (!io.guards(here == previous.term,
-                 "the log holds the entry before the new ones, with the same term",
-                 {{"index", previous.index},
-                  {"term sent", previous.term},
-                  {"term here", here.value_or(Term(0))},
-                  {"last index", last_index()}})) {
-    return std::nullopt;
-  }
+  // By induction, a matching previous entry proves that the logs match up to it. Without the check, new entries would
+  // follow those of a deposed leader, and both would be committed (section 5.3).
+  const bool matches =
+      io.guards.rule(SafetyRule::LogConsistencyCheck, here == previous.term,
+                     "the log holds the entry before the new ones, with the same term",
+                     {{"index", previous.index},
+                      {"term sent", previous.term},
+                      {"term here", here.value_or(Term(0))},
+                      {"last index", last_index()}});
+  if (!here || !matches) return std::nullopt;
   const Index last_new = previous.index + entries.size();
   const Index conflict = find_conflict(io, entries);
   if (conflict != Index(0)) {
@@ -27,15 +30,21 @@ std::optional<Index> Log::maybe_append(const Io& io, EntryId previous,
     }
     append(io, entries.subspan(conflict - previous.index - 1));
   }
-  commit_to(std::min(leader_commit, last_new));
+  // Entries after the new ones are unchecked and may be a deposed leader's, so they must not commit (Figure 2).
+  const Index checked = io.guards.keeps(SafetyRule::CommitOnlyMatching) ? last_new : last_index();
+  commit_to(std::min(leader_commit, checked));
   return last_new;
 }
 
 // The first entry that this log lacks or has with another term; 0 = it has them all.
 Index Log::find_conflict(const Io& io, std::span<const raftpb::Entry> entries) const {
   for (const raftpb::Entry& entry : entries) {
-    if (has({entry.term, entry.index})) continue;
+    // Rewriting a matching entry would drop all later ones, which this member may have acknowledged (Figure 2).
+    if (has({entry.term, entry.index}) && io.guards.keeps(SafetyRule::KeepMatchingEntries))
+      continue;
     if (entry.index <= last_index()) {
+      // A conflicting entry that stayed would be committed in place of the leader's (section 5.3).
+      if (!io.guards.keeps(SafetyRule::TruncateConflicts)) continue;
       say(io, LogLevel::Info,
           "found conflict at index {} [existing term: {}, conflicting term: {}]", entry.index,
           term_or_zero(entry.index), entry.term);

@@ -1,4 +1,5 @@
 // Implements the rule for granting a vote. It is a separate file so that a lab can link a student's version instead.
+#include "base/safety_rules.h"
 #include "raft/election.h"
 #include "raft/vote_answer.h"
 
@@ -16,19 +17,24 @@ void on_vote_request(State& raft, const Io& io, const Message& m) {
   const bool free = raft.vote == kNobody && raft.known_leader() == kNobody;
   const bool future = m.type == MessageType::PreVote && m.term > raft.term;
   // Learners vote too: the candidate may know of their promotion before they do.
-  const bool can_vote = io.guards(repeated || free || future, "the vote of this term is free",
-                                  {{"vote", raft.vote},
-                                   {"leader", raft.known_leader()},
-                                   {"candidate", m.from},
-                                   {"candidate's term", m.term},
-                                   {"term", raft.term}});
+  // A second vote in one term could complete a second majority, and elect a second leader (section 5.2).
+  const bool can_vote = io.guards.rule(SafetyRule::OneVotePerTerm, repeated || free || future,
+                                       "the vote of this term is free",
+                                       {{"vote", raft.vote},
+                                        {"leader", raft.known_leader()},
+                                        {"candidate", m.from},
+                                        {"candidate's term", m.term},
+                                        {"term", raft.term}});
   const EntryId last = raft.log.last_entry();
-  const bool up_to_date = io.guards(raft.log.is_up_to_date({m.log_term, m.index}),
-                                    "the candidate's log is at least as up to date",
-                                    {{"candidate's last term", m.log_term},
-                                     {"candidate's last index", m.index},
-                                     {"last term", last.term},
-                                     {"last index", last.index}});
+  // Every majority includes a member that has all committed entries. If that member voted for a candidate with an
+  // older log, the winner would overwrite them (section 5.4.1).
+  const bool up_to_date =
+      io.guards.rule(SafetyRule::ElectionRestriction, raft.log.is_up_to_date({m.log_term, m.index}),
+                     "the candidate's log is at least as up to date",
+                     {{"candidate's last term", m.log_term},
+                      {"candidate's last index", m.index},
+                      {"last term", last.term},
+                      {"last index", last.index}});
   const bool granted = can_vote && up_to_date;
   answer_vote(raft, io, m, granted);
   if (granted && m.type == MessageType::Vote) {

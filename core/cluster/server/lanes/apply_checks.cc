@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "base/overloaded.h"
+#include "base/safety_rules.h"
 #include "mvcc/request.h"
 #include "server/lanes/auth_policy.h"
 
@@ -99,6 +100,8 @@ Result<void> may_txn(const VolatileState& run, const Behavior& behavior, const a
   }
   for (const auto* branch : {&txn.success, &txn.failure}) {
     for (const rpc::RequestOp& op : *branch) {
+      // Otherwise a user could wrap any forbidden operation in a transaction (etcd's checkTxnReqsPermission).
+      if (!guards.keeps(SafetyRule::CheckTxnPermissions)) continue;
       const auto allowed = may_op(run, behavior, who, op, guards);
       if (!allowed) return allowed;
     }

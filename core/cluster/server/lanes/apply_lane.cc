@@ -8,6 +8,7 @@
 
 #include "base/assert.h"
 #include "base/digest.h"
+#include "base/safety_rules.h"
 #include "base/text.h"
 #include "datadir/entry_payload.h"
 #include "proto/codec.h"
@@ -82,8 +83,11 @@ void begin(Context& context) {
   lane.error.reset();
   lane.response = {};
   lane.phase = ApplyPhase::Applied;
-  const bool is_new = context.step.guards()(
-      entry.index > run.consistent, "the entry is newer than the consistent index",
+  // A restart replays the log from the last snapshot. Applying an entry that the backend already has would create
+  // revisions that no other member has (etcd #11651).
+  const bool is_new = context.step.guards().rule(
+      SafetyRule::SkipAppliedEntries, entry.index > run.consistent,
+      "the entry is newer than the consistent index",
       {{"entry index", entry.index}, {"consistent index", run.consistent}});
   if (is_new) {
     run.applying = entry.index;
@@ -144,6 +148,9 @@ void note_change(const Context& context, const mvccpb::KeyValue& kv) {
 void move_lease(Context& context, const mvccpb::KeyValue& kv) {
   lease::Lessor& lessor = context.run.lessor;
   if (kv.lease == LeaseId(0) && lessor.items().empty()) return;
+  // A key that stayed attached after a put without a lease would be deleted when that lease ends (etcd's put).
+  const bool drops_lease = kv.lease == LeaseId(0) && !mvcc::is_tombstone(kv);
+  if (drops_lease && !context.keeps(SafetyRule::DetachOverwrittenKey)) return;
   lessor.attach(kv.key, mvcc::is_tombstone(kv) ? LeaseId(0) : kv.lease);
 }
 
@@ -408,7 +415,9 @@ void write_members(Context& context, const raftpb::ConfChange& change) {
   take_batch_tx_inside_apply(context);
   run.membership.apply(change, context.behavior().cluster.update_clears_learner);
   meet_members(context);
-  if (!keeps_row) write_member_row(context, change.node_id);
+  // A restart reads the member list from the backend and skips this entry, so the change would be lost (etcd #19557).
+  if (!keeps_row && context.keeps(SafetyRule::PersistMembership))
+    write_member_row(context, change.node_id);
   if (!end_batch_tx(context)) return;
   run.apply.commit = CommitFrame{};
   run.apply.phase = ApplyPhase::Commit;
@@ -542,6 +551,8 @@ void plan_revocation(Context& context, const rpc::LeaseRevokeRequest& request) {
   lane.keys = {};
   std::vector<Blob> keys = run.lessor.keys_of(request.id);
   if (context.has(Bug::LeaseRevokeUnsorted)) keys = shuffled(context, std::move(keys));
+  // Nothing else ever deletes these keys, so a dead client would hold its lock forever (etcd's lessor.Revoke).
+  if (!context.keeps(SafetyRule::RevokeDeletesKeys)) keys.clear();
   for (const Blob& key : keys) lane.keys.push_back(key);
   lane.txn = {};
   lane.txn.txn = run.store.begin_write();
@@ -602,7 +613,10 @@ void plan_request(Context& context, const rpc::InternalRequest& request) {
 // The first entry of a leader's term: from here on it counts the leases' time.
 void promote_lessor(Context& context) {
   VolatileState& run = context.run;
-  if (!context.step.guards()(is_leader(run), "this member leads")) return;
+  // Renewals do not go through the log. A second member that counted time would miss them (etcd's lessor.Promote).
+  if (!context.step.guards().rule(SafetyRule::OnlyLeaderExpiresLeases, is_leader(run),
+                                  "this member leads"))
+    return;
   run.lessor.promote(context.step.now(), context.settings().raft.election_timeout());
 }
 
@@ -668,7 +682,8 @@ void make_snapshot(Context& context) {
 void decide(Context& context) {
   context.trace_call();
   const bool to_disk = wants_snapshot_on_disk(context.run, context.settings(), context.behavior());
-  if (!to_disk) return make_snapshot(context);
+  // A restart replays only the log after the snapshot, so the backend must have everything before it (section 7).
+  if (!to_disk || !context.keeps(SafetyRule::BackendBeforeSnapshot)) return make_snapshot(context);
   context.run.apply.phase = ApplyPhase::CommitFirst;
 }
 

@@ -2,6 +2,7 @@
 
 #include "base/assert.h"
 #include "base/big_endian.h"
+#include "base/safety_rules.h"
 #include "base/text.h"
 #include "datadir/member_identity.h"
 #include "server/context.h"
@@ -58,6 +59,8 @@ void write_pages(Context& context, const CommitFrame& frame) {
 }  // namespace
 
 void save_consistent_index(Context& context) {
+  // If the data reached the file without its index, a restart would apply those entries again (etcd #11651).
+  if (!context.keeps(SafetyRule::SaveConsistentIndex)) return;
   VolatileState& run = context.run;
   run.backend.put(backend::Bucket::Meta, "consistent_index",
                   Blob(big_endian(run.consistent.value())));

@@ -3,6 +3,7 @@
 #include "server/lanes/handler_lane.h"
 
 #include "base/assert.h"
+#include "base/safety_rules.h"
 #include "base/text.h"
 #include "datadir/entry_payload.h"
 #include "mvcc/request.h"
@@ -84,6 +85,13 @@ Result<void> propose_request(Context& context, HandlerLane& handler) {
   return context.run.raft.propose(raft_io(context), data);
 }
 
+// Acknowledges a put with the revision that it would get if it were applied next.
+void answer_before_apply(const Context& context, HandlerLane& handler) {
+  rpc::PutResponse response;
+  response.header = header(context, context.run.store.current_revision() + 1);
+  answer(handler, rpc::Response(response));
+}
+
 void propose(Context& context, std::uint64_t no, HandlerLane& handler) {
   context.trace_call();
   VolatileState& run = context.run;
@@ -97,6 +105,11 @@ void propose(Context& context, std::uint64_t no, HandlerLane& handler) {
                          : propose_request(context, handler);
   after_raft(context);
   if (!taken) return refuse(handler, taken.error());
+  // A proposal may never commit, so the client must not be told OK before its entry is applied (Figure 2).
+  if (holds_alternative<rpc::PutRequest>(handler.request) &&
+      !context.keeps(SafetyRule::ReplyAfterApply)) {
+    return answer_before_apply(context, handler);
+  }
   run.waiters.put(handler.request_id, no);
   handler.phase = HandlerPhase::WaitApply;
 }
@@ -121,6 +134,8 @@ void refuse_read(Context& context, HandlerLane& handler, const Error& error) {
 
 Result<void> may_serve(const Context& context, const HandlerLane& handler) {
   const Guards& guards = context.step.guards();
+  // Reads do not go through the log, so the check in the apply loop never sees them (etcd's doSerialize).
+  if (!guards.keeps(SafetyRule::CheckReadPermission)) return {};
   if (const auto* range = get_if<rpc::RangeRequest>(&handler.request)) {
     return context.run.auth.may_read(handler.who, range->key, range->range_end, guards);
   }

@@ -7,6 +7,7 @@
 #include "auth/bcrypt.h"
 #include "base/assert.h"
 #include "base/overloaded.h"
+#include "base/safety_rules.h"
 #include "base/text.h"
 #include "datadir/entry_payload.h"
 #include "server/context.h"
@@ -256,8 +257,10 @@ void renew(Context& context, std::uint64_t no, HandlerLane& handler) {
     handler.phase = HandlerPhase::Forward;
     return;
   }
-  if (!context.step.guards()(!context.run.lessor.is_expired(id, context.step.now()),
-                             "the lease's time is not over", {{"lease", id}})) {
+  // An expired lease's revocation may be in the log already, and would break the promise of a new TTL (etcd's Renew).
+  if (!context.step.guards().rule(SafetyRule::NoRenewalAfterExpiry,
+                                  !context.run.lessor.is_expired(id, context.step.now()),
+                                  "the lease's time is not over", {{"lease", id}})) {
     handler.phase = HandlerPhase::WaitRevoked;
     return;
   }

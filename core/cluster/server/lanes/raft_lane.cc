@@ -3,9 +3,11 @@
 #include "server/lanes/raft_lane.h"
 
 #include <algorithm>
+#include <iterator>
 #include <utility>
 
 #include "base/assert.h"
+#include "base/safety_rules.h"
 #include "base/text.h"
 #include "server/context.h"
 #include "wal/snap.h"
@@ -58,10 +60,12 @@ RaftPhase after_record(const raft::Ready& ready) {
   return ready.snapshot.empty() ? RaftPhase::Append : RaftPhase::SyncState;
 }
 
-// etcd #10219: a crash in between leaves a hard state whose commit index lies behind all that the log has.
+// A snapshot must be saved before the hard state that refers to it. Otherwise a crash in between leaves a commit index
+// beyond the end of the log, and the member cannot start (etcd #10219).
 bool writes_state_first(const Context& context, const raft::Ready& ready) {
-  return context.has(Bug::WalHardstateBeforeSnapshot) && !ready.snapshot.empty() &&
-         writes_wal(ready);
+  if (ready.snapshot.empty() || !writes_wal(ready)) return false;
+  return context.has(Bug::WalHardstateBeforeSnapshot) ||
+         !context.keeps(SafetyRule::SnapshotBeforeHardState);
 }
 
 RaftPhase after_send(const Context& context) {
@@ -80,6 +84,10 @@ RaftPhase after_taking(const Context& context) {
 // already. If a crash takes the entries from this one, they come again, and the consistent index says what is done.
 void hand_to_apply(Context& context, raft::Ready& ready) {
   VolatileState& run = context.run;
+  // The next leader may discard an entry that is only appended, and applying it cannot be undone (section 5.3).
+  if (!ready.entries.empty() && !context.keeps(SafetyRule::ApplyOnlyCommitted)) {
+    std::ranges::copy(ready.entries, std::back_inserter(ready.committed_entries));
+  }
   if (ready.committed_entries.empty() && ready.snapshot.empty()) return;
   if (context.step.noting() && !ready.committed_entries.empty()) {
     context.step.note(text("n{}: entries {}..{} are committed", context.member.no(),
@@ -181,19 +189,33 @@ void after_save(const Context& context) {
   lane.due = context.when_synced();
 }
 
+raftpb::HardState state_to_persist(const Context& context, raftpb::HardState state) {
+  // A member that restarted in an earlier term would follow a leader that it has helped to depose (Figure 2).
+  if (!context.keeps(SafetyRule::PersistTerm))
+    state.term = context.run.raft.log().last_entry().term;
+  // A member that forgot its vote could vote again in the same term (Figure 2).
+  if (!context.keeps(SafetyRule::PersistVote)) state.vote = raft::kNobody;
+  return state;
+}
+
 void wal_write(Context& context) {
   context.trace_call();
   VolatileState& run = context.run;
   RaftLane& lane = run.raft_lane;
   const raft::Ready& ready = *lane.ready;
   if (ready.hard_state) run.saved_hard_state = *ready.hard_state;
-  const raftpb::HardState state = ready.hard_state.value_or(raftpb::HardState{});
+  const raftpb::HardState state =
+      ready.hard_state ? state_to_persist(context, *ready.hard_state) : raftpb::HardState{};
   const wal::Next next =
       must(context.step, run.wal.write(context.member.edit_disk(), ready.entries, state),
            "failed to save Raft hard state and entries");
   switch (next) {
     case wal::Next::Done: return after_save(context);
-    case wal::Next::Sync: lane.phase = RaftPhase::WalSync; break;
+    case wal::Next::Sync:
+      // The leader counts this member's reply as a durable copy, which a power failure must not erase (Figure 2).
+      if (!context.keeps(SafetyRule::FsyncBeforeReply)) return after_save(context);
+      lane.phase = RaftPhase::WalSync;
+      break;
     case wal::Next::Cut: lane.phase = RaftPhase::WalCut; break;
   }
   lane.cut = wal::CutPhase::CloseTail;

@@ -5,6 +5,7 @@
 
 #include "base/assert.h"
 #include "base/big_endian.h"
+#include "base/safety_rules.h"
 #include "server/context.h"
 
 namespace orrery::server {
@@ -137,9 +138,10 @@ Readiness read_readiness(const ConstContext& look) {
       }
       return ready_at(std::min(lane.retry_at, lane.give_up_at));
     case ReadPhase::WaitApplied:
-      return ready_if(look.guards(look.run.applied >= lane.index,
-                                  "the applied index has reached the read index",
-                                  {{"applied", look.run.applied}, {"read index", lane.index}}));
+      // Until then, the store may lack writes that other members have acknowledged (thesis 6.4).
+      return ready_if(look.rule(SafetyRule::ReadWaitsForApply, look.run.applied >= lane.index,
+                                "the applied index has reached the read index",
+                                {{"applied", look.run.applied}, {"read index", lane.index}}));
     case ReadPhase::Release: return kReady;
   }
   return kBlocked;

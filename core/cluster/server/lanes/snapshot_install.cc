@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "base/assert.h"
+#include "base/safety_rules.h"
 #include "base/text.h"
 #include "datadir/v2_store.h"
 #include "server/context.h"
@@ -50,7 +51,8 @@ void replace_store(Context& context, InstallFrame& frame) {
   run.compact = {};
   recover_store(context);
   acquire_watch_mutex(context, LaneKind::Apply);
-  run.watches.restore();
+  // The snapshot's writes were never applied here, so synced watchers must read them from history (etcd's Restore).
+  if (context.keeps(SafetyRule::ResyncAfterSnapshot)) run.watches.restore();
   release_watch_mutex(context);
   arm_watch_loops(context);
   release_batch_tx(context);

@@ -7,6 +7,7 @@
 
 #include "base/strings/split.h"
 #include "base/text.h"
+#include "compat/safety_rule_table.h"
 #include "script/console/commands/command_groups.h"
 #include "script/console/commands/name_lookup.h"
 #include "script/console/fault_actions.h"
@@ -136,6 +137,20 @@ Result<Actions> clock(const sim::World& world, const Arguments& arguments) {
     return Actions{.all = {}, .already = text("{}'s clock already runs at {} percent", name, pace)};
   }
   return one_action(sim::SetClock{.member = *member, .pace = pace});
+}
+
+Result<Actions> switch_rule(const sim::World& world, const Arguments& arguments) {
+  const std::string name = arguments.text("RULE");
+  const auto rule = server::parse_safety_rule(name);
+  if (!rule) return fail(rule.error());
+  sim::SetRule action{.member = 0, .rule = *rule, .on = arguments.has("on")};
+  if (arguments.has("MEMBER")) {
+    const auto member = member_of(world, arguments.text("MEMBER"));
+    if (!member) return fail(member.error());
+    action.member = *member;
+  }
+  if (sim::changes_a_member(world, action)) return one_action(action);
+  return Actions{.all = {}, .already = text("{} is already {}", name, action.on ? "on" : "off")};
 }
 
 // Whether the member is campaigning or has already won.
@@ -370,6 +385,11 @@ constexpr std::array kFaultCommands{
         .help = "sets a member's clock rate as a percentage of virtual time; 0 stops the clock",
         .example = "clock n2 150",
         .actions = clock},
+    CommandRow{.name = "rule",
+               .usage = "RULE (off | on) [MEMBER]",
+               .help = "switches a safety rule off or on, for one member or all",
+               .example = "rule commit_own_term off n1",
+               .actions = switch_rule},
     CommandRow{
         .name = "partition",
         .usage = "GROUPS",

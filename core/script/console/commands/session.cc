@@ -5,6 +5,7 @@
 
 #include "base/text.h"
 #include "compat/release.h"
+#include "compat/safety_rule_table.h"
 #include "script/console/commands/command_groups.h"
 #include "script/console/commands/name_lookup.h"
 #include "script/console/interpreter.h"
@@ -25,6 +26,11 @@ Result<void> Interpreter::act(const Cluster& cluster) {
   auto binaries =
       binaries_of(cluster.version, cluster.preset, cluster.bugs, cluster.members, cluster.exact);
   if (!binaries) return fail(binaries.error());
+  auto omitted = server::parse_omitted_rules(cluster.without, cluster.members);
+  if (!omitted) return fail(omitted.error());
+  if (!omitted->empty() && !cluster.program.empty()) {
+    return fail(Errc::WrongUse, "--without applies only to the built-in etcd, not to --program");
+  }
   sim::WorldConfig config;
   config.settings.legacy = legacy_;
   config.seed = cluster.seed;
@@ -44,10 +50,15 @@ Result<void> Interpreter::act(const Cluster& cluster) {
   config.settings.checks.compactions_every = cluster.compact_hash_check;
   config.settings.leases.checkpoints = cluster.lease_checkpoints;
   config.bugs = std::move(binaries->bugs);
+  config.omitted_rules = std::move(*omitted);
+  config.settings.raft.max_append_entries = cluster.max_append_entries;
   config.program = cluster.program;
   if (!binaries->told.empty()) note(binaries->told);
   note(text("{}, seed {}, version {}{}", narration::count_words(cluster.members, "member"),
             cluster.seed, server::to_text(config.version), bugs_text(config.bugs)));
+  if (!config.omitted_rules.empty()) {
+    note("safety rules switched off: " + server::omitted_rules_text(config.omitted_rules));
+  }
   adopt(sim::Timeline(std::move(config)));
   return hear_programs();
 }
@@ -83,7 +94,9 @@ Result<CommandBody> cluster(const Arguments& arguments) {
       .compact_hash_check = arguments.duration("--compact-hash-check-time").value_or(Nanos(0)),
       .lease_checkpoints = arguments.is_on("--experimental-enable-lease-checkpoint"),
       .program = arguments.text("--program"),
-      .names_bug = arguments.has("--quirk")};
+      .names_bug = arguments.has("--quirk"),
+      .without = arguments.text("--without"),
+      .max_append_entries = arguments.count("--max-append-entries", 0)};
 }
 
 Result<void> save(Interpreter& on, const Arguments& arguments) {
@@ -165,12 +178,15 @@ constexpr std::array kClusterFlags{
     kBinaryFlags[1],
     kBinaryFlags[2],
     kBinaryFlags[3],
+    FlagRow{"without", '\0', "RULES", "", "switch off these safety rules"},
     FlagRow{"seed", '\0', "COUNT", "", "seed of the random number generator"},
     FlagRow{"quota-backend-bytes", '\0', "COUNT", "", "maximum size of the backend database"},
     FlagRow{"snapshot-count", '\0', "COUNT", "", "number of applied entries between snapshots"},
     FlagRow{"snapshot-catchup-entries", '\0', "COUNT", "",
             "number of entries kept after a snapshot for slow followers"},
     FlagRow{"compaction-batch-limit", '\0', "COUNT", "", "records per compaction batch"},
+    FlagRow{"max-append-entries", '\0', "COUNT", "",
+            "entries per AppendEntries (default: as many as fit in 1 MiB)"},
     FlagRow{"election-timeout", '\0', "DURATION", "",
             "election timeout; each member picks a random value between this and twice this "
             "(default: 1s)"},

@@ -8,6 +8,7 @@
 
 #include "base/strings/split.h"
 #include "base/text.h"
+#include "compat/safety_rule_table.h"
 #include "script/language/text/scanner.h"
 #include "script/language/text/source_location.h"
 
@@ -51,6 +52,7 @@ void each_setting(AnySettings& of, F&& f) {
   f("others-outside", of.members.others_outside);
   f("lease-checkpoints", of.leases.checkpoints);
   f("initial-corrupt-check", of.checks.at_start);
+  f("max-append-entries", of.raft.max_append_entries);
 }
 
 // The switches that only runs of Orrery 0.1 have.
@@ -182,11 +184,19 @@ Result<void> take_bugs(sim::WorldConfig& config, const std::string& value) {
   return {};
 }
 
+Result<void> take_omitted_rules(sim::WorldConfig& config, const std::string& value) {
+  auto omitted = server::parse_omitted_rules(value, config.members);
+  if (!omitted) return fail(omitted.error());
+  config.omitted_rules = std::move(*omitted);
+  return {};
+}
+
 Result<void> take_setting(sim::WorldConfig& config, const Setting& setting) {
   if (take_number(config.settings, setting)) return {};
   if (setting.name == "model") return take_model(config.settings, setting.value);
   if (setting.name == "place") return take_place(config, setting.value);
   if (setting.name == "quirk") return take_bugs(config, setting.value);
+  if (setting.name == "without") return take_omitted_rules(config, setting.value);
   if (setting.name == "token") {
     config.token = setting.value;
     return {};
@@ -257,6 +267,9 @@ std::vector<Setting> settings_of(const sim::WorldConfig& config) {
   for (std::size_t i = 0; i < config.bugs.size(); ++i) {
     if (config.bugs[i].empty()) continue;
     out.push_back({"quirk", text("n{} {}", i + 1, server::to_text(config.bugs[i]))});
+  }
+  if (!config.omitted_rules.empty()) {
+    out.push_back({"without", server::omitted_rules_text(config.omitted_rules)});
   }
   for (const sim::WorldConfig& world : config.worlds) {
     out.push_back({"world", text("n{} {}", world.joins_as, world.ahead.value())});

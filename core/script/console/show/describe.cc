@@ -4,6 +4,7 @@
 
 #include "base/overloaded.h"
 #include "base/text.h"
+#include "compat/safety_rule_table.h"
 #include "script/console/show/show_log.h"
 #include "script/console/show/show_records.h"
 #include "script/console/show/world_terms.h"
@@ -47,6 +48,8 @@ void add_member(const sim::World& world, const Member& member, std::vector<State
   out.emplace_back(n + " status", server::to_text(member.status()));
   const server::BugSet& bugs = member.plan().bugs;
   if (!bugs.empty()) out.emplace_back(n + " quirks", server::to_text(bugs));
+  const SafetyRuleSet& omitted = member.plan().omitted_rules;
+  if (!omitted.empty()) out.emplace_back(n + " without", server::omitted_rules_text({&omitted, 1}));
   if (!member.up()) return;
   const VolatileState& run = member.running();
   const raft::Log& log = run.raft.log();

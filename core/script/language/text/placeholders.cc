@@ -67,6 +67,12 @@ bool is_names(std::string_view word) {
   });
 }
 
+// "commit_own_term,persist_vote@n2"
+bool is_rule_list(std::string_view word) {
+  const auto parts = words_in(word, "@,");
+  return !parts.empty() && std::ranges::all_of(parts, is_names);
+}
+
 // "n2", "127.0.0.1:2379", "http://[::1]:2379", several with commas.
 bool is_endpoints(std::string_view word) {
   constexpr std::string_view kSigns = ":.,/-_[]";
@@ -103,7 +109,7 @@ std::string duration(std::string_view word) {
   return duration_text(parse_duration(word).value_or(Nanos(0)));
 }
 
-constexpr std::array<Placeholder, 43> kPlaceholders{{
+constexpr std::array<Placeholder, 45> kPlaceholders{{
     {"KEY", "a key", is_anything, word_text},
     {"RANGE_END", "a range end", is_anything, word_text},
     {"VALUE", "a value", is_anything, word_text},
@@ -143,6 +149,8 @@ constexpr std::array<Placeholder, 43> kPlaceholders{{
     {"VERSION", "a version (v3.6.0)", is_name},
     {"PRESET", "a release with its known bugs (v3.4.23, mixed-3.2-3.3, fixed)", is_name},
     {"BUGS", "comma-separated bug names, or none", is_names},
+    {"RULE", "a safety rule (commit_own_term)", is_names},
+    {"RULES", "safety rules, with commas between; RULE@n2 names one member", is_rule_list},
     {"EXPR", "an expression", is_anything},
     {"CONDITION", "a condition (n1.applied == 3)", is_anything},
     {"ASSERTION", "a condition, optionally preceded by a time limit (eventually within 3s:)",

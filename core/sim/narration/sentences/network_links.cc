@@ -1,6 +1,7 @@
 // Sentences for faults injected into links, messages and clocks: partitions, drops, delays, holds and clock skew.
 #include <set>
 
+#include "compat/safety_rule_table.h"
 #include "sim/narration/key_and_entry_format.h"
 #include "sim/narration/list_format.h"
 #include "sim/narration/sentence_conditions.h"
@@ -117,6 +118,18 @@ bool clock_right(const StepScene& s, Values& v) {
   return clock_runs(s, v) && s.act<sim::SetClock>()->pace == sim::kRightPace;
 }
 
+bool switches_rule(const StepScene& s, Values& v) {
+  const auto* action = s.act<sim::SetRule>();
+  if (action == nullptr) return false;
+  v.set("name", std::string(server::row_of(action->rule).name));
+  v.set("whom", action->member == 0 ? "all members" : "n" + std::to_string(action->member));
+  return true;
+}
+
+bool switches_rule_off(const StepScene& s, Values& v) {
+  return switches_rule(s, v) && !s.act<sim::SetRule>()->on;
+}
+
 bool waits(const StepScene& s, Values& v) {
   if (s.act<sim::Wait>() == nullptr) return false;
   v.set("time", time_words(s.after.now() - s.before.now().value()));
@@ -171,6 +184,11 @@ constexpr auto kLinkActRows = std::to_array<Row>({
      "The clock was reset to 100 percent."},
     {"clock-runs", kStory, kNeutral, clock_runs, "{n}'s clock runs at {pace} percent.",
      "This fault was injected. {n}'s timeouts fire later than those of the other members."},
+    {"rule-off", kStory, kLost, switches_rule_off,
+     "The safety rule {name} is switched off for {whom}.",
+     "You switched the rule off, so an invariant may be violated from here on."},
+    {"rule-on", kStory, kSafe, switches_rule, "The safety rule {name} is switched on for {whom}.",
+     "You switched the rule on again. That does not undo any damage."},
     {"waits", kQuiet, kNeutral, waits, "The clock advances by {time}.",
      "No timer or message was due during that interval."},
     {"arrives-from-outside", kQuiet, kNeutral, is_act<sim::Arrive>,

@@ -26,7 +26,7 @@ void finish_compaction(Context& context) {
 void index_pass(Context& context) {
   context.trace_call();
   CompactLane& lane = context.run.compact;
-  context.run.store.compact_index(lane.jobs.edit(0).job);
+  context.run.store.compact_index(lane.jobs.edit(0).job, context.step.guards());
   lane.phase = CompactPhase::Batch;
 }
 

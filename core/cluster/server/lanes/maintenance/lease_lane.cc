@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "base/assert.h"
+#include "base/safety_rules.h"
 #include "base/text.h"
 #include "server/context.h"
 
@@ -26,7 +27,9 @@ void find(Context& context) {
   const bool moves = context.step.guards()(
       now - stuck_since.value() <= Nanos(3 * context.settings().raft.tick.value()),
       "the raft lane is not stuck in a Ready", {{"since", stuck_since}, {"now", now}});
-  const bool leads = context.step.guards()(run.raft.is_leader(), "raft knows of no other leader");
+  // Only the leader receives renewals, so any other member would revoke leases that are alive (etcd #15247).
+  const bool leads = context.step.guards().rule(
+      SafetyRule::OnlyLeaderExpiresLeases, run.raft.is_leader(), "raft knows of no other leader");
   // etcd #15247: a leader that was replaced while it stood still ends leases that its successor has renewed.
   const bool checks = !context.has(Bug::RevokeWithoutLeadershipCheck);
   if (checks && (!fresh || !moves || !leads)) return;

@@ -1,0 +1,81 @@
+// Implements `orrery rules`, which lists the safety rules that can be switched off, as text or JSON.
+#include "base/json_string.h"
+#include "base/text.h"
+#include "cli/commands.h"
+#include "cli/print.h"
+#include "tools/rule_catalog/rule_catalog.h"
+
+namespace orrery::cli {
+namespace {
+
+using server::SafetyRuleRow;
+
+std::string rule_as_json(const SafetyRuleRow& row) {
+  std::vector<std::string> source;
+  for (const rules::SourceLine& one : rules::source_lines_of(row.rule)) {
+    source.push_back(text(R"({{"file":{},"line":{}}})", json_string(one.file), one.line));
+  }
+  std::vector<std::string> story;
+  for (const rules::StoryStep& step : rules::story_of(row.rule)) story.push_back(step.sentence);
+  return text(R"({{"name":{},"area":{},"title":{},"consequence":{},"reference":{},"invariant":{},)"
+              R"("source":[{}],"story":{},"counterexample":{}}})"
+              "\n",
+              json_string(row.name), json_string(row.area), json_string(row.title),
+              json_string(row.consequence), json_string(row.reference), json_string(row.invariant),
+              joined(source, ","), json_list(story),
+              json_string(rules::counterexample_of(row.rule)));
+}
+
+std::string rule_as_text(const SafetyRuleRow& row) {
+  std::string words = text("{}: {}\n    without it: {}\n    violates:   {}\n    reference:  {}\n",
+                           row.name, row.title, row.consequence, row.invariant, row.reference);
+  for (const rules::SourceLine& one : rules::source_lines_of(row.rule)) {
+    words += text("    source:     {}:{}\n", one.file, one.line);
+  }
+  return words;
+}
+
+std::string story_as_text(const SafetyRuleRow& row) {
+  std::string words = "\nCounterexample (--script prints its commands):\n";
+  std::size_t number = 0;
+  for (const rules::StoryStep& step : rules::story_of(row.rule)) {
+    words += text("    {}. {}\n", ++number, step.sentence);
+  }
+  return words;
+}
+
+int print_rule(const RulesOptions& options) {
+  const auto rule = server::parse_safety_rule(options.name);
+  if (!rule) return stopped(rule.error());
+  const SafetyRuleRow& row = server::row_of(*rule);
+  if (options.script) {
+    out(rules::counterexample_of(*rule));
+  } else {
+    out(options.json ? rule_as_json(row) : rule_as_text(row) + story_as_text(row));
+  }
+  return kHolds;
+}
+
+}  // namespace
+
+int safety_rules(const RulesOptions& options) {
+  if (options.page) {
+    out(rules::rules_page());
+    return kHolds;
+  }
+  if (!options.name.empty()) return print_rule(options);
+  if (options.script) {
+    return stopped(
+        {Errc::WrongUse, "--script needs a rule: orrery rules commit_own_term --script"});
+  }
+  std::string_view area;
+  for (const SafetyRuleRow& row : server::safety_rule_table()) {
+    if (!options.json && row.area != area)
+      out(text("{}# {}\n", area.empty() ? "" : "\n", row.area));
+    area = row.area;
+    out(options.json ? rule_as_json(row) : rule_as_text(row));
+  }
+  return kHolds;
+}
+
+}  // namespace orrery::cli

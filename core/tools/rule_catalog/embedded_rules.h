@@ -1,0 +1,24 @@
+// Declares what embed_rules.cmake copies from the source tree into the program. Use it through rule_catalog.h.
+#pragma once
+
+#include <span>
+#include <string_view>
+
+#include "tools/rule_catalog/rule_catalog.h"
+
+namespace orrery::rules {
+
+struct EmbeddedLine {
+  SafetyRule rule = {};
+  SourceLine where;
+};
+
+struct EmbeddedScript {
+  std::string_view name;  // of the rule
+  std::string_view text;
+};
+
+std::span<const EmbeddedLine> embedded_lines();
+std::span<const EmbeddedScript> embedded_scripts();
+
+}  // namespace orrery::rules

@@ -131,7 +131,7 @@ class Visits(Case):
             self.desk(1).tell("crash")
         await until(lambda: self.desk(1).trouble)
         self.assertIn(
-            "ended 3 times",
+            "crashed 3 times",
             (await (await self.web.get(f"{seat}news")).json())["trouble"],
         )
         self.assertEqual((await self.tiles())[0]["help"], "crashed")

@@ -85,7 +85,7 @@ class Links(unittest.TestCase):
             json.dumps({"teacher": 1, "door": "", "students": []}),
         ):
             (self.folder / "class.json").write_text(damaged)
-            with self.assertRaisesRegex(Trouble, "class.json.*Move it away"):
+            with self.assertRaisesRegex(Trouble, "class.json.*Move it aside"):
                 Roster(self.folder, 30)
             self.assertEqual((self.folder / "class.json").read_text(), damaged)
 

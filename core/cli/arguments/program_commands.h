@@ -4,6 +4,7 @@
 
 #include <functional>
 #include <memory>
+#include <ranges>
 #include <string>
 #include <utility>
 #include <vector>
@@ -33,8 +34,8 @@ class ProgramCommands {
 
   // Runs the parsed subcommand and returns its exit status. For `lab check`, `check` wins because it was added later.
   int run() const {
-    for (auto one = acts_.rbegin(); one != acts_.rend(); ++one) {
-      if (one->first->parsed()) return one->second();
+    for (const auto& [command, act] : acts_ | std::views::reverse) {
+      if (command->parsed()) return act();
     }
     return kHolds;
   }

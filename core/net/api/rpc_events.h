@@ -105,7 +105,7 @@ class Mailbox {
  public:
   void put(T item) {
     {
-      const std::lock_guard lock(mutex_);
+      const std::scoped_lock lock(mutex_);
       items_.push_back(std::move(item));
     }
     filled_.notify_one();
@@ -116,7 +116,7 @@ class Mailbox {
   void on_put(std::function<void()> callback) { after_put_ = std::move(callback); }
 
   bool has_items() {
-    const std::lock_guard lock(mutex_);
+    const std::scoped_lock lock(mutex_);
     return !items_.empty();
   }
 

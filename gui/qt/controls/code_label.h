@@ -13,7 +13,7 @@ class MarkedLabel : public WrappedLabel {
     setTextFormat(Qt::RichText);
   }
 
-  void say(const QString& words) {
+  virtual void say(const QString& words) {
     if (said_ == words) return;
     said_ = words;
     setText(as_html(words, show_));

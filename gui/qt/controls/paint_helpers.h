@@ -7,11 +7,16 @@
 
 namespace orrery::gui {
 
+struct TextLook {
+  Face face;
+  Color color;
+};
+
 // `flags` are those of QPainter::drawText. The painter's pen and font stay changed.
-inline void paint_text(QPainter& painter, const Theme& theme, Face face, Color color,
-                       const QRectF& area, int flags, const QString& words) {
-  painter.setPen(theme.color(color));
-  painter.setFont(theme.font(face));
+inline void paint_text(QPainter& painter, const Theme& theme, TextLook look, const QRectF& area,
+                       int flags, const QString& words) {
+  painter.setPen(theme.color(look.color));
+  painter.setFont(theme.font(look.face));
   painter.drawText(area, flags, words);
 }
 

@@ -400,7 +400,7 @@ void DockArea::paintEvent(QPaintEvent*) {
   QPainter painter(this);
   painter.fillRect(rect(), theme_->color(Color::Page));
   if (used_ > 0) return;
-  paint_text(painter, *theme_, Face::Body, Color::Muted, room(),
+  paint_text(painter, *theme_, {Face::Body, Color::Muted}, room(),
              static_cast<int>(Qt::AlignCenter) | Qt::TextWordWrap,
              phrase("All panels are closed. Open them with View > Panels or View > Layouts."));
 }

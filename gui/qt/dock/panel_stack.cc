@@ -323,13 +323,13 @@ void PanelStack::paintEvent(QPaintEvent*) {
   paint_box(painter, inside_of(this, 0.5), corner, theme_->color(Color::Card),
             QPen(theme_->color(Color::Line), 1));
   if (is_strip_) {
-    paint_text(painter, *theme_, Face::Dense, Color::Muted, subtitle_at_,
+    paint_text(painter, *theme_, {Face::Dense, Color::Muted}, subtitle_at_,
                static_cast<int>(Qt::AlignRight | Qt::AlignVCenter), subtitle_);
     return;
   }
   painter.fillRect(QRect(1, head_height() - 1, width() - 2, 1), theme_->color(Color::Line));
   const QFontMetricsF metrics(theme_->font(Face::Dense));
-  paint_text(painter, *theme_, Face::Dense, Color::Muted, subtitle_at_,
+  paint_text(painter, *theme_, {Face::Dense, Color::Muted}, subtitle_at_,
              static_cast<int>(Qt::AlignVCenter) | Qt::TextSingleLine,
              metrics.elidedText(subtitle_, Qt::ElideRight, subtitle_at_.width()));
 }

@@ -11,7 +11,7 @@ class LabText : public MarkedLabel {
  public:
   LabText(Session* session, const Theme* theme, Face face, QWidget* parent);
 
-  void say(const QString& words);
+  void say(const QString& words) override;
 
  protected:
   void changeEvent(QEvent* event) override;

@@ -76,8 +76,8 @@ void Choosable::paintEvent(QPaintEvent*) {
   QRectF words = words_area(width());
   words.moveTop(middle - words.height() / 2);
   words.setWidth(words.width() + 1);  // measured to the pixel
-  paint_text(painter, *theme_, Face::Body, mark_ == Mark::Other ? Color::Muted : Color::Text, words,
-             Qt::TextWordWrap, text());
+  paint_text(painter, *theme_, {Face::Body, mark_ == Mark::Other ? Color::Muted : Color::Text},
+             words, Qt::TextWordWrap, text());
   if (mark_ != Mark::Right && mark_ != Mark::Wrong) return;
   const QPointF sign(width() - scaled(*theme_, 16), middle);
   paint_icon(painter, mark_ == Mark::Right ? Icon::Check : Icon::Cross,

@@ -44,9 +44,9 @@ void PanelCard::paintEvent(QPaintEvent*) {
   const double pad = scaled(*theme_, kCardPad);
   const double title = font_measurer(theme_->scale()).height(Face::BodyStrong);
   const QRectF inner = QRectF(rect()).adjusted(pad, scaled(*theme_, 8), -pad, 0);
-  paint_text(painter, *theme_, Face::BodyStrong, Color::Text,
+  paint_text(painter, *theme_, {Face::BodyStrong, Color::Text},
              QRectF(inner.topLeft(), QSizeF(inner.width(), title)), Qt::AlignVCenter, text());
-  paint_text(painter, *theme_, Face::Label, Color::Muted, inner.adjusted(0, title + 2, 0, 0),
+  paint_text(painter, *theme_, {Face::Label, Color::Muted}, inner.adjusted(0, title + 2, 0, 0),
              Qt::TextWordWrap, shows_);
 }
 

@@ -45,7 +45,7 @@ void Toggle::paintEvent(QPaintEvent*) {
   const double x = isChecked() ? track.right() - high / 2 : track.left() + high / 2;
   painter.drawEllipse(square_at({x, track.center().y()}, scaled(*theme_, 16)));
   const double left = track.right() + scaled(*theme_, kToWords);
-  paint_text(painter, *theme_, Face::BodyMedium, Color::Text,
+  paint_text(painter, *theme_, {Face::BodyMedium, Color::Text},
              QRectF(left, 0, width() - left, height()), Qt::AlignVCenter | Qt::TextSingleLine,
              text());
   if (!hasFocus()) return;

@@ -11,7 +11,6 @@
 namespace orrery::gui {
 namespace {
 
-constexpr double kLandmarksHeight = 88;
 constexpr double kSlimHeight = 40;
 constexpr double kDrawnUp = 48;  // above its upper edge
 
@@ -23,8 +22,7 @@ LandmarksPanel::LandmarksPanel(Session* session, const Theme* theme, QWidget* pa
           [](const Session& told, const Scene& scene) {
             return draw_landmarks(told.timeline(), told.branch_summary(), told.steps(), scene);
           },
-          Follow::Nothing, parent),
-      height_(kLandmarksHeight) {
+          Follow::Nothing, parent) {
   setAccessibleName(phrase("landmarks"));
   set_ground(Color::Page);
   hide_bars();
@@ -37,7 +35,7 @@ void LandmarksPanel::fit() {
 }
 
 void LandmarksPanel::set_slim(bool is_slim) {
-  set_height(is_slim ? kSlimHeight : kLandmarksHeight);
+  set_height(is_slim ? kSlimHeight : kFullHeight);
 }
 
 void LandmarksPanel::set_height(double height) {

@@ -28,11 +28,13 @@ class LandmarksPanel : public PicturePanel {
   void wheelEvent(QWheelEvent* event) override;
 
  private:
+  static constexpr double kFullHeight = 88;
+
   std::size_t position_under(QMouseEvent* event);
   void fit();
 
   bool dragging_ = false;
-  double height_;
+  double height_ = kFullHeight;
 };
 
 }  // namespace orrery::gui

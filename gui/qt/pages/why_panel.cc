@@ -54,7 +54,7 @@ void CauseRow::paintEvent(QPaintEvent*) {
   painter.setPen(QPen(theme_->color(Color::Accent), hasFocus() ? 3 : 1.5));
   painter.setBrush(theme_->color(is_here_ ? Color::Accent : Color::Card));
   painter.drawEllipse(circle);
-  paint_text(painter, *theme_, Face::LabelStrong, is_here_ ? Color::OnAccent : Color::Accent,
+  paint_text(painter, *theme_, {Face::LabelStrong, is_here_ ? Color::OnAccent : Color::Accent},
              circle, Qt::AlignCenter, number_);
 }
 

@@ -29,6 +29,7 @@ class ShapedWords {
     QString words;
 
     friend bool operator==(const Key&, const Key&) = default;
+    // NOLINTNEXTLINE(readability-identifier-naming): Qt looks this name up.
     friend size_t qHash(const Key& key, size_t seed = 0) {
       return qHashMulti(seed, key.font, key.words);
     }

@@ -63,10 +63,13 @@ class Session : public QObject, public Controller {
             const std::function<void(ProgressCallback progress_callback)>& act) {
     Controller::work(words.toStdString(), act);
   }
+  // These hide the Controller's accessors on purpose, to return Qt's types.
+  // NOLINTBEGIN(bugprone-derived-method-shadowing-base-method)
   QString work_words() const { return QString::fromStdString(Controller::work_words()); }
   QString complaint() const { return QString::fromStdString(Controller::complaint()); }
   QString findings() const { return QString::fromStdString(Controller::findings()); }
   const OpenLab& lab() const;
+  // NOLINTEND(bugprone-derived-method-shadowing-base-method)
 
   // -- Only in the Qt application
   // Carries out an entry of a context menu.

@@ -111,9 +111,9 @@ void StartCard::paintEvent(QPaintEvent*) {
   const double wide = width() - left - scaled(*theme_, 14);
   const double title = wrapped(*theme_, Face::Name, text(), wide).height();
   const double top = (height() - words_size(width()).height()) / 2;
-  paint_text(painter, *theme_, Face::Name, first_ ? Color::OnAccent : Color::Text,
+  paint_text(painter, *theme_, {Face::Name, first_ ? Color::OnAccent : Color::Text},
              QRectF(left, top, wide, title + 2), Qt::TextWordWrap, text());
-  paint_text(painter, *theme_, Face::Body, first_ ? Color::OnAccent : Color::Muted,
+  paint_text(painter, *theme_, {Face::Body, first_ ? Color::OnAccent : Color::Muted},
              QRectF(left, top + title + 4, wide, height()), Qt::TextWordWrap, more_);
 }
 
@@ -203,10 +203,10 @@ void LabCard::paintEvent(QPaintEvent*) {
   const double top = scaled(*theme_, 4);
   const double room = width() - left - kLabSide;
   const double line = font_measurer(theme_->scale()).height(Face::Body);
-  paint_text(painter, *theme_, Face::BodyStrong, Color::Accent,
+  paint_text(painter, *theme_, {Face::BodyStrong, Color::Accent},
              QRectF(0, top, left - scaled(*theme_, 8), line), Qt::AlignRight,
              QString::number(words_.number));
-  paint_text(painter, *theme_, Face::Body, Color::Text, QRectF(left, top, room, height()),
+  paint_text(painter, *theme_, {Face::Body, Color::Text}, QRectF(left, top, room, height()),
              Qt::TextWordWrap, words_.name);
   paint_parts(painter, QRectF(left, height() - scaled(*theme_, 9), room, scaled(*theme_, 4)));
 }

@@ -74,7 +74,7 @@ void AnswerCard::paintEvent(QPaintEvent*) {
     paint_icon(painter, Icon::Check, square_at(centre, radius * 1.2),
                theme_->color(Color::OnAccent), 2);
   }
-  paint_text(painter, *theme_, Face::Body, Color::Text, words_area(width()), Qt::TextWordWrap,
+  paint_text(painter, *theme_, {Face::Body, Color::Text}, words_area(width()), Qt::TextWordWrap,
              text());
 }
 

@@ -25,7 +25,7 @@ std::string plain(std::string_view name) {
 template <class M>
 void expect_fields_of(const pb::Descriptor& type) {
   SCOPED_TRACE(type.full_name());
-  using OnWire = std::conditional_t<wire::HasStandIn<M>, wire::WireAdapter<M>, M>;
+  using OnWire = std::conditional_t<wire::HasWireAdapter<M>, wire::WireAdapter<M>, M>;
   int fields = 0;
   wire::visit_numbered(OnWire(M()), [&]<class T>(unsigned number, const char* name, const T&) {
     const pb::FieldDescriptor* field = type.FindFieldByNumber(static_cast<int>(number));

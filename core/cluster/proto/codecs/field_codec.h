@@ -1,7 +1,7 @@
 // Implements a generic protobuf encoder and decoder driven by a message's field list. A field's number is its
 // position in fields(), unless the message defines kNumbers. Zero and empty fields are omitted, but a non-optional
 // nested struct is always written, as in etcd's Go code. A message whose wire layout differs from its struct has a
-// WireAdapter adapter.
+// WireAdapter.
 //   invariant: decoding an encoded value gives an equal value, and unknown fields are skipped.
 //   note: a field with the wrong wire type is rejected, as in etcd; libprotobuf treats it as unknown.
 //   from: protobuf's encoding guide
@@ -32,7 +32,7 @@ inline constexpr std::string_view kName;
 template <class M>
 struct WireAdapter {};
 template <class M>
-concept HasStandIn = !std::is_empty_v<WireAdapter<M>>;
+concept HasWireAdapter = !std::is_empty_v<WireAdapter<M>>;
 
 // A package where writes_zeros() is declared is one of etcd's in proto2: numbers and texts are written, zero or not.
 template <class M>
@@ -86,7 +86,7 @@ struct WriteEnd {
     for (; value >= 0x80; value >>= 7) *end++ = static_cast<char>(value | 0x80);
     *end++ = static_cast<char>(value);
   }
-  void bytes(BytesView value) { end = std::copy(value.begin(), value.end(), end); }
+  void bytes(BytesView value) { end = std::ranges::copy(value, end).out; }
 };
 
 template <class Out, class M>
@@ -184,20 +184,25 @@ constexpr bool numbers_ascend() {
   return true;
 }
 
+template <class M, class Writer>
+void visit_in_number_order(const M& message, Writer& writer) {
+  for (unsigned next = 1; next <= std::ranges::max(M::kNumbers); ++next) {
+    visit_numbered(message, [&](unsigned number, const char* name, const auto& field) {
+      if (number == next) writer(number, name, field);
+    });
+  }
+}
+
 template <class Out, class M>
 void write_fields(Out& out, const M& message) {
-  if constexpr (HasStandIn<M>) {
+  if constexpr (HasWireAdapter<M>) {
     write_fields(out, WireAdapter<M>(message));
   } else {
     FieldWriter<Out, WritesZeros<M>> writer(out);
     if constexpr (numbers_ascend<M>()) {
       visit_numbered(message, writer);
     } else {
-      for (unsigned next = 1; next <= std::ranges::max(M::kNumbers); ++next) {
-        visit_numbered(message, [&](unsigned number, const char* name, const auto& field) {
-          if (number == next) writer(number, name, field);
-        });
-      }
+      visit_in_number_order(message, writer);
     }
   }
 }
@@ -231,15 +236,16 @@ class MessageReader {
   // False = the bytes are no message.
   template <class M>
   bool read(M& message) {
-    if constexpr (HasStandIn<M>) {
-      auto stand_in = [&] {
-        if constexpr (std::is_default_constructible_v<WireAdapter<M>>)
+    if constexpr (HasWireAdapter<M>) {
+      auto adapter = [&] {
+        if constexpr (std::is_default_constructible_v<WireAdapter<M>>) {
           return WireAdapter<M>();
-        else
+        } else {
           return WireAdapter<M>(message);
+        }
       }();
-      if (!read(stand_in)) return false;
-      message = stand_in.value(faults_);
+      if (!read(adapter)) return false;
+      message = adapter.value(faults_);
     } else {
       next();
       while (field_.number != 0) {

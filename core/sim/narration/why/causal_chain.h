@@ -28,7 +28,7 @@ auto of_member(std::uint32_t no, Fact fact) {
 
 class Trail {
  public:
-  explicit Trail(const sim::Timeline& timeline) : run_(timeline) {}
+  explicit Trail(sim::Timeline timeline) : run_(std::move(timeline)) {}
 
   // Returns the direct causes of a step. There are none for most user actions and timers.
   std::vector<std::size_t> causes_of(std::size_t position);

@@ -112,6 +112,9 @@ class Interpreter {
   // In a lab, `continue` without arguments goes to the next part.
   void enter_lab() { in_lab_ = true; }
   bool in_lab() const { return in_lab_; }
+  // Makes `campaign` always act as with --alone. Labs teach the leader lease with it, and their records replay it.
+  void campaign_alone() { campaigns_alone_ = true; }
+  bool campaigns_alone() const { return campaigns_alone_ || in_lab_; }
 
   // The result of the built-in invariants at the cursor, and the number of steps to check for it.
   Report report(bool at_rest) { return ledger_.report(timeline_, at_rest); }
@@ -352,6 +355,7 @@ class Interpreter {
   std::vector<Pin> pins_;
   std::uint64_t next_pin_ = 1;
   bool in_lab_ = false;
+  bool campaigns_alone_ = false;
   std::vector<WatchedInvariant> invariants_;
   std::uint64_t violations_ = 0;  // violated `always` invariants
   std::uint64_t timelines_ = 0;

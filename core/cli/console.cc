@@ -26,7 +26,7 @@ Result<lang::Script> beginning(const std::string& what) {
   lang::Script out;
   if (what.empty()) return out;
   if (is_saved_run(what)) {
-    auto load = lang::parse_command_text("console", "load '" + what + "'");
+    auto load = lang::parse_command_text("console", "load " + lang::word_text(what));
     if (!load) return fail(load.error());
     out.blocks.emplace_back().commands.push_back(std::move(*load));
     return out;

@@ -1,5 +1,6 @@
 // Implements `orrery play`, which runs a script or a lab and prints narration, plain output or JSON lines.
 #include "base/json_string.h"
+#include "base/strings/shell_quote.h"
 #include "base/text.h"
 #include "cli/commands.h"
 #include "cli/print.h"
@@ -45,7 +46,7 @@ void tell_who_controls(const PlayOptions& options) {
   if (!is_read || !lab::find_lab(options.what)) return;
   out(text(
       "`orrery play` solves a lab's tasks for you. Run `orrery lab {}` to solve them yourself.\n",
-      lang::word_text(options.what)));
+      shell_word(options.what)));
 }
 
 // An invariant can be violated even though all of the script's expectations hold, so report it.
@@ -55,7 +56,7 @@ void tell_broken(const std::vector<lab::ViolatedInvariant>& broken, const std::s
              one.what.sentence));
     err(one.ended_by == 0 ? text("  To see it: orrery console {}, then `jump {}` and `why`. "
                                  "docs/invariants.md explains {}.\n",
-                                 lang::word_text(file), one.step, one.what.invariant)
+                                 shell_word(file), one.step, one.what.invariant)
                           : text("  To see more, write `show violations` above line {} of {}. "
                                  "docs/invariants.md explains {}.\n",
                                  one.ended_by, file, one.what.invariant));

@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "base/json_string.h"
+#include "base/strings/shell_quote.h"
 #include "base/strings/split.h"
 #include "base/text.h"
 #include "cli/commands.h"
@@ -113,7 +114,7 @@ void show(const std::vector<SuspectedBug>& suspects) {
   for (const SuspectedBug& one : suspects) {
     out(text("{:>3}  {}  {}\n     {}\n     etcd {} ({}), fixed by {}\n", ++number, one.row->card,
              one.row->name, one.row->sentence, one.row->issue, one.row->affected, one.row->fix));
-    if (!one.script.empty()) out(text("     orrery play {}\n", one.script));
+    if (!one.script.empty()) out(text("     orrery play {}\n", shell_word(one.script)));
   }
 }
 

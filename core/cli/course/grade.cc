@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "base/json_string.h"
+#include "base/strings/shell_quote.h"
 #include "base/text.h"
 #include "cli/commands.h"
 #include "cli/course/grade_modes.h"
@@ -24,10 +25,10 @@ namespace {
 // The command that opens the run at the relevant step. For a question, that is the start of its part.
 std::string how_to_see(const lab::LostPoint& lost, const std::string& lab, std::size_t part,
                        std::size_t attempt, const std::string& record) {
-  std::string out = text("orrery lab {} --part {}", lab, part + 1);
+  std::string out = text("orrery lab {} --part {}", shell_word(lab), part + 1);
   if (lost.step == 0) return out;
   if (attempt > 0) out += text(" --attempt {}", attempt);
-  if (!record.empty()) out += " --record " + lang::word_text(record);
+  if (!record.empty()) out += " --record " + shell_word(record);
   return out + text(" --step {}", lost.step);
 }
 

@@ -5,6 +5,7 @@
 #include <string_view>
 
 #include "base/json_string.h"
+#include "base/strings/shell_quote.h"
 #include "base/text.h"
 #include "cli/course/grade_modes.h"
 #include "cli/course/raft_submission.h"
@@ -68,23 +69,34 @@ class LostRuns {
 int no_such_run(const GradeOptions& options, const std::string& graded) {
   return stopped({Errc::WrongUse, text("there is no counterexample {}: `orrery grade {} {}` lists "
                                        "the failed checks that have one",
-                                       options.see, options.what, graded)});
+                                       options.see, shell_word(options.what), graded)});
+}
+
+// A program's command is stored with the console's quoting, which leaves a shell's special characters bare.
+std::string shell_command(const std::string& program) {
+  const auto words = lang::all_words({.file = "program", .number = 1, .text = program});
+  if (!words) return program;
+  std::vector<std::string> out;
+  for (const lang::Word& word : *words) out.push_back(shell_word(word.text));
+  return joined(out, " ");
 }
 
 // As the command line has it.
 std::string whose_program(const GradeOptions& options) {
-  return options.program.empty() ? lang::word_text(options.files.front()) : "-- " + options.program;
+  return options.program.empty() ? shell_word(options.files.front())
+                                 : "-- " + shell_command(options.program);
 }
 
 // A function's rules have no names. Returns an empty string if there is no run to show.
 std::string how_to_see(const GradeOptions& options, const LostRule& lost, std::size_t number) {
   if (lost.run.empty()) return "";
   std::string flags = text("--see {}", number);
-  if (!options.save.empty()) flags += " --save " + lang::word_text(options.save);
+  if (!options.save.empty()) flags += " --save " + shell_word(options.save);
   if (!lost.name.empty())
-    return text("orrery grade {} {} {}", options.what, flags, whose_program(options));
-  if (!options.build.empty()) flags += " --build " + lang::word_text(options.build);
-  return text("orrery grade {} {} {}", options.what, lang::word_text(options.files.front()), flags);
+    return text("orrery grade {} {} {}", shell_word(options.what), flags, whose_program(options));
+  if (!options.build.empty()) flags += " --build " + shell_word(options.build);
+  return text("orrery grade {} {} {}", shell_word(options.what), shell_word(options.files.front()),
+              flags);
 }
 
 // Student output may contain anything, including terminal escape sequences.
@@ -196,7 +208,8 @@ int see_program(const GradeOptions& options, const std::string& file) {
   if (!options.program.empty() && whose != options.program) {
     return stopped({Errc::WrongUse, text("the last program graded in lab {} was `{}`: grade yours "
                                          "again, `orrery grade {} -- {}`",
-                                         options.what, whose, options.what, options.program)});
+                                         options.what, whose, shell_word(options.what),
+                                         shell_command(options.program))});
   }
   const std::string story = lang::show_story(timeline, lab::code::presses_of(timeline));
   out(text("These events led to the failure:\n\n{}\n", story));

@@ -2,6 +2,7 @@
 #include <optional>
 #include <utility>
 
+#include "base/strings/shell_quote.h"
 #include "base/text.h"
 #include "cli/commands.h"
 #include "cli/print.h"
@@ -287,8 +288,8 @@ Result<lab::LabRecord> record_of(const LabOptions& options) {
 std::string grade_command(const LabOptions& options, const lab::LabRecord& record) {
   const auto lab = lab::find_lab(options.what);
   if (!lab || record.file().empty()) return {};
-  const std::string own = options.record.empty() ? "" : " " + lang::word_text(record.file());
-  return text("orrery grade {}{}", lang::word_text(options.what), own);
+  const std::string own = options.record.empty() ? "" : " " + shell_word(record.file());
+  return text("orrery grade {}{}", shell_word(options.what), own);
 }
 
 Result<void> check_lab_outputs(const LabOptions& options) {

@@ -1,6 +1,7 @@
 // Implements the subcommands with which authors and teachers create, check and package labs.
 #include <chrono>
 
+#include "base/strings/shell_quote.h"
 #include "base/text.h"
 #include "cli/commands.h"
 #include "cli/print.h"
@@ -81,7 +82,7 @@ int new_lab(const std::string& name) {
       text("{0} is a small working lab.\n"
            "  orrery lab {0}         runs it as a student\n"
            "  orrery lab check {0}   validates it\n",
-           *folder));
+           shell_word(*folder)));
   return kHolds;
 }
 
@@ -102,7 +103,7 @@ int hand_out(const StarterOptions& options) {
     return kHolds;
   }
   out(text("{}: {} files. Students do it with `orrery lab {}`.\n", options.to, files->size(),
-           options.to.ends_with(".zip") ? "FOLDER" : options.to));
+           options.to.ends_with(".zip") ? "FOLDER" : shell_word(options.to)));
   return kHolds;
 }
 

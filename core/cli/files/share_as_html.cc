@@ -1,4 +1,5 @@
 // Implements `orrery share`, which exports a run as a self-contained HTML page.
+#include "base/strings/shell_quote.h"
 #include "base/text.h"
 #include "cli/files/file_commands.h"
 #include "cli/print.h"
@@ -67,7 +68,8 @@ int share(const ShareOptions& options) {
   const bool is_private = !options.without_values && lab::holds_disks(*timeline);
   const auto written = platform::write_file(file, *page, {.is_private = is_private});
   if (!written) return stopped(written.error());
-  out(text("{}: open it in any browser, or in Orrery: orrery console {}\n", file, file));
+  out(text("{}: open it in any browser, or in Orrery: orrery console {}\n", file,
+           shell_word(file)));
   return run->status;
 }
 

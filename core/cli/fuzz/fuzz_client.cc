@@ -4,6 +4,7 @@
 #include <array>
 #include <utility>
 
+#include "base/strings/shell_quote.h"
 #include "base/text.h"
 #include "cli/fuzz/external_client_run.h"
 #include "cli/print.h"
@@ -136,7 +137,7 @@ Result<void> keep(const FuzzCommand& command, const std::string& line, const Tri
   const std::string script = text(
       "# Faults for `{}`, in a cluster that runs:\n"
       "#   orrery serve --members {} --console < {}.crank\n{}\n",
-      command.client, std::max(command.options.members, 1U), base, line);
+      command.client, std::max(command.options.members, 1U), shell_word(base), line);
   const std::array<std::pair<std::string, std::string>, 3> files{
       {{".crank", script},
        {".history", tried.printed},
@@ -147,10 +148,10 @@ Result<void> keep(const FuzzCommand& command, const std::string& line, const Tri
   }
   out(
       text("{0}.crank    the fault, for `orrery serve --console`\n"
-           "{0}.history  the client history: orrery check-history {0}.history\n"
-           "{0}.orrery   what happened in the cluster: orrery console {0}.orrery\n"
-           "a page for others: orrery share {0}.orrery\n",
-           base));
+           "{0}.history  the client history: orrery check-history {1}.history\n"
+           "{0}.orrery   what happened in the cluster: orrery console {1}.orrery\n"
+           "a page for others: orrery share {1}.orrery\n",
+           base, shell_word(base)));
   return {};
 }
 

@@ -3,20 +3,11 @@
 #include <algorithm>
 #include <utility>
 
+#include "base/strings/shell_quote.h"
 #include "base/text.h"
 
 namespace orrery::datadir {
 namespace {
-
-// As a shell takes it for one word.
-std::string shell_word(std::string_view word) {
-  constexpr std::string_view kPlain =
-      "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_-+=:,./@%";
-  if (!word.empty() && word.find_first_not_of(kPlain) == word.npos) return std::string(word);
-  std::string out = "'";
-  for (const char one : word) out += one == '\'' ? std::string("'\\''") : std::string(1, one);
-  return out + "'";
-}
 
 // Without a slash at its end: other names are made from it.
 std::string path_of(const DirectoryScan& one) {

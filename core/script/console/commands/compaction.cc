@@ -18,7 +18,8 @@ constexpr std::array<std::string_view, 3> kSimulatorFlags{"--batch-limit", "--cr
 
 bool has_compacted(const sim::Timeline& timeline) {
   for (const sim::Branch& branch : timeline.branches()) {
-    for (const sim::Action& action : branch.actions) {
+    for (std::size_t index = 0; index < branch.actions.size(); ++index) {
+      const sim::Action action = branch.actions[index];
       const auto* run = get_if<sim::RunLane>(&action);
       if (run != nullptr && run->lane.kind == server::LaneKind::Compact) return true;
     }

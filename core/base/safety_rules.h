@@ -29,7 +29,6 @@ enum class SafetyRule : std::uint8_t {
   TruncateConflicts,
   KeepMatchingEntries,
   CommitOnlyMatching,
-  HeartbeatCommitLimit,
   ResetMatchIndex,
   RetryRejectedAppend,
   CommitQuorum,

@@ -77,14 +77,9 @@ constexpr auto kRows = std::to_array<SafetyRuleRow>({
      "acknowledged.",
      "Raft paper Figure 2, section 5.3", "Leader Completeness"_invariant},
     {CommitOnlyMatching, "commit_only_matching", kLogReplication,
-     "Commit only up to the last new entry",
+     "Commit only entries known to match",
      "A follower commits a leftover entry that the leader has not yet replaced.",
      "Raft paper Figure 2, section 5.3", "State Machine Safety"_invariant},
-    {HeartbeatCommitLimit, "heartbeat_commit_limit", kLogReplication,
-     "Limit a heartbeat's commit index",
-     "A heartbeat has no consistency check, so a follower commits whatever it has at that "
-     "index.",
-     "etcd raft raft.go (sendHeartbeat)", "State Machine Safety"_invariant},
     {ResetMatchIndex, "reset_match_index", kLogReplication, "Start matchIndex at zero",
      "A new leader assumes that its followers have its log, and lets them commit other "
      "entries.",

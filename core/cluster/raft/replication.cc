@@ -132,9 +132,9 @@ void broadcast_append(State& raft, const Io& io) {
 void send_heartbeat(State& raft, const Io& io, NodeId to, const Blob& context) {
   Progress& progress = *raft.leader().progress.find(to);
   // A heartbeat has no consistency check. Beyond its match index, the follower may have no entry or a deposed leader's,
-  // and would commit that (etcd raft, sendHeartbeat).
+  // and would commit that (Figure 2).
   Index commit = raft.log.committed();
-  if (io.guards.keeps(SafetyRule::HeartbeatCommitLimit)) commit = std::min(commit, progress.match);
+  if (io.guards.keeps(SafetyRule::CommitOnlyMatching)) commit = std::min(commit, progress.match);
   Message& message = send(raft, MessageType::Heartbeat, to);
   message.commit = commit;
   message.context = context;

@@ -65,6 +65,7 @@ void tell_broken(const std::vector<lab::ViolatedInvariant>& broken, const std::s
 
 std::string json_of(const std::vector<lab::ViolatedInvariant>& broken) {
   std::vector<std::string> names;
+  names.reserve(broken.size());
   for (const lab::ViolatedInvariant& one : broken) names.push_back(one.what.invariant);
   return names.empty() ? "" : ",\"broken\":" + json_list(names);
 }

@@ -240,6 +240,17 @@ void refuse_changed(const Attempt& attempt, AttemptGrade& out) {
   out.lose_all("The record was edited: its commands do not lead to the recorded state.");
 }
 
+// Grades with the choices shuffled. If the record does not say in which order they were shown, also tries the order in
+// which they are written, and returns the better grade.
+Result<AttemptGrade> grade_in_best_order(Course& course, std::size_t part, const Attempt& attempt) {
+  auto shuffled = grade_lines(course, part, attempt.commands, false);
+  if (!shuffled || shuffled->is_perfect()) return shuffled;
+  if (attempt.worlds || !has_answers(attempt.commands)) return shuffled;
+  auto as_written = grade_lines(course, part, attempt.commands, true);
+  if (!as_written || as_written->points() > shuffled->points()) return as_written;
+  return shuffled;
+}
+
 // A record in the first format names neither the student's variant nor the order of the choices, and the student may
 // have used a starter package. The work was done in one of these variants, so use the one that it fits.
 Result<AttemptGrade> grade_attempt(Courses& courses, std::size_t part, const Attempt& attempt) {
@@ -249,13 +260,9 @@ Result<AttemptGrade> grade_attempt(Courses& courses, std::size_t part, const Att
   for (const std::string& worlds : all) {
     const auto course = courses.of(worlds, attempt.release);
     if (!course) return fail(course.error());
-    for (const bool as_written : {false, true}) {
-      if (as_written && (attempt.worlds || !has_answers(attempt.commands))) continue;
-      auto next = grade_lines(**course, part, attempt.commands, as_written);
-      if (!next) return next;
-      if (!best || next->points() > best->points()) best = std::move(*next);
-      if (best->is_perfect()) break;
-    }
+    auto next = grade_in_best_order(**course, part, attempt);
+    if (!next) return next;
+    if (!best || next->points() > best->points()) best = std::move(*next);
     if (best->is_perfect()) break;
   }
   refuse_changed(attempt, *best);

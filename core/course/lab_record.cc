@@ -148,7 +148,7 @@ void LabRecord::begin(std::size_t part, std::string worlds) {
   is_fresh_ = true;
 }
 
-void LabRecord::add(std::string line) {
+void LabRecord::add(const std::string& line) {
   auto command = lang::parse_command_text("", line);
   check(command.has_value(), "a command's line can be read again");
   PartRecord& record = parts_[part_];

@@ -69,7 +69,7 @@ class LabRecord {
 
   // Attributes the following lines to this part, counted from 0, in a student's variant (Course::worlds).
   void begin(std::size_t part, std::string worlds = {});
-  void add(std::string line);
+  void add(const std::string& line);
   void reach();
   // Records the state that the lines have reached. Empty means that a replay would end elsewhere.
   void note_end(const std::string& end);

@@ -26,7 +26,7 @@ constexpr std::string_view kBefore = " before ";
 
 // The first format has no version number.
 constexpr std::uint64_t kFormat = 2;
-const std::string kFormatName = "format";
+constexpr const char* kFormatName = "format";
 
 // A multi-line command ends at a blank line.
 std::string command_lines(const std::vector<lang::Command>& commands) {
@@ -190,7 +190,7 @@ class ScriptReader {
       std::from_chars(comment.data() + kPart.size(), comment.data() + comment.size(), part_);
     }
     const auto worlds = fact(kWorlds);
-    if (worlds && part_ > 0) parts_[part_ - 1].attempts.push_back({.worlds = *worlds});
+    if (worlds && part_ > 0) parts_[part_ - 1].attempts.push_back({.worlds = worlds});
     if (const auto release = fact(kRelease)) attempt().release = *release;
     if (const auto end = fact(kEnd)) attempt().end = end_in(*end);
   }
@@ -211,6 +211,22 @@ class ScriptReader {
 std::string on_one_line(std::string words) {
   for (char& c : words) c = c == '\n' || c == '\r' ? ' ' : c;
   return words;
+}
+
+// Adds the JSON members of each attempt. Their names begin with `prefix`; those of earlier attempts end with a number.
+void add_attempt_members(const std::string& prefix, const std::vector<Attempt>& attempts,
+                         std::map<std::string, std::string>& all) {
+  for (std::size_t i = 0; i < attempts.size(); ++i) {
+    const Attempt& one = attempts[i];
+    const bool is_latest = i + 1 == attempts.size();
+    const std::string suffix = is_latest ? "" : text("{}{}", kBefore, i + 1);
+    const auto key = [&](std::string_view field) { return text("{}{}{}", prefix, field, suffix); };
+    all[key("lines")] = json_string(command_lines(one.commands));
+    all[key("reached")] = one.is_reached ? "1" : "0";
+    if (one.worlds) all[key("worlds")] = json_string(*one.worlds);
+    if (!one.release.empty()) all[key("release")] = json_string(one.release);
+    if (!one.end.empty()) all[key("end")] = json_string(one.end);
+  }
 }
 
 }  // namespace
@@ -247,16 +263,7 @@ std::string to_json(const RecordText& record) {
       const std::string name = text("{} {} ", lab, number + 1);
       all[name + "tried"] = std::to_string(part.tried);
       all[name + "hints"] = std::to_string(part.hints);
-      for (std::size_t i = 0; i < part.attempts.size(); ++i) {
-        const Attempt& one = part.attempts[i];
-        const bool is_latest = i + 1 == part.attempts.size();
-        const std::string which = is_latest ? "" : text("{}{}", kBefore, i + 1);
-        all[name + "lines" + which] = json_string(command_lines(one.commands));
-        all[name + "reached" + which] = one.is_reached ? "1" : "0";
-        if (one.worlds) all[name + "worlds" + which] = json_string(*one.worlds);
-        if (!one.release.empty()) all[name + "release" + which] = json_string(one.release);
-        if (!one.end.empty()) all[name + "end" + which] = json_string(one.end);
-      }
+      add_attempt_members(name, part.attempts, all);
     }
   }
   std::string out;

@@ -26,7 +26,7 @@ Result<KeyTrial> trial_in(const std::string& file) {
     return KeyTrial{.file = file, .is_bad = mark == kBad, .what = first.substr(mark.size())};
   }
   return fail(Errc::Syntax,
-              text("{}:1:1: expected \"{}\" or \"{}\", followed by a description of the run", file,
+              text(R"({}:1:1: expected "{}" or "{}", followed by a description of the run)", file,
                    kBad, kGood));
 }
 

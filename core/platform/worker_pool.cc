@@ -48,6 +48,7 @@ WorkerPool::Done WorkerPool::part_with(Worker worker) {
 
 std::optional<WorkerPool::Done> WorkerPool::wait(int time_limit) {
   std::vector<pollfd> ends;
+  ends.reserve(workers_.size());
   for (const Worker& one : workers_) {
     ends.push_back({.fd = one.from, .events = POLLIN, .revents = 0});
   }

@@ -83,7 +83,7 @@ MergedCluster::Before::Before(const World& world)
 void MergedCluster::begin(World& common) {
   MergedCluster joined;
   for (const WorldConfig& config : common.config_.worlds) {
-    joined.worlds.push_back(Shared<World>(World(config)));
+    joined.worlds.emplace_back(World(config));
     if (config.joins_as != joined.current.size() + 1) continue;
     joined.current.push_back(joined.worlds.size() - 1);
   }

@@ -53,6 +53,7 @@ template <class T>
 Digest timeless(const T& value) {
   if constexpr (kIsOneOf<T, Nanos, server::Slot>) {
     return 0;
+    // NOLINTNEXTLINE(bugprone-branch-clone): a type can pass several tests, so their order matters
   } else if constexpr (kKnowsNoTime<T>) {
     return digest_of(value);
   } else if constexpr (kIsOptional<T>) {

@@ -9,6 +9,30 @@ namespace orrery::cli {
 
 namespace {
 
+void add_serve_tls_options(CLI::App* command, net::TlsOptions& tls) {
+  auto* cert = command->add_option("--cert-file", tls.cert_file,
+                                   "Enable TLS with this server certificate (PEM)");
+  auto* key = command->add_option("--key-file", tls.key_file, "Private key of the certificate");
+  cert->needs(key);
+  key->needs(cert);
+  command
+      ->add_option("--trusted-ca-file", tls.trusted_ca_file,
+                   "Require client certificates signed by this CA")
+      ->needs(cert);
+  command
+      ->add_flag("--client-cert-auth", tls.client_cert_auth,
+                 "Use the client certificate's common name as the user name")
+      ->needs("--trusted-ca-file");
+  command
+      ->add_option("--client-crl-file", tls.client_crl_file,
+                   "Certificate revocation list for client certificates")
+      ->needs("--trusted-ca-file");
+  command
+      ->add_option("--cipher-suites", tls.cipher_suites,
+                   "Comma-separated TLS 1.2 cipher suites, by their Go names")
+      ->needs(cert);
+}
+
 void add_serve(ProgramCommands& all) {
   const auto [command, options] =
       all.add("serve", serve, "Serve a simulated cluster to etcdctl and other etcd clients");
@@ -27,28 +51,7 @@ void add_serve(ProgramCommands& all) {
       ->add_option("--metrics-port", options.metrics_ports,
                    "Additional port of each member that serves only /metrics and /health")
       ->delimiter(',');
-  auto* cert = command->add_option("--cert-file", options.tls.cert_file,
-                                   "Enable TLS with this server certificate (PEM)");
-  auto* key =
-      command->add_option("--key-file", options.tls.key_file, "Private key of the certificate");
-  cert->needs(key);
-  key->needs(cert);
-  command
-      ->add_option("--trusted-ca-file", options.tls.trusted_ca_file,
-                   "Require client certificates signed by this CA")
-      ->needs(cert);
-  command
-      ->add_flag("--client-cert-auth", options.tls.client_cert_auth,
-                 "Use the client certificate's common name as the user name")
-      ->needs("--trusted-ca-file");
-  command
-      ->add_option("--client-crl-file", options.tls.client_crl_file,
-                   "Certificate revocation list for client certificates")
-      ->needs("--trusted-ca-file");
-  command
-      ->add_option("--cipher-suites", options.tls.cipher_suites,
-                   "Comma-separated TLS 1.2 cipher suites, by their Go names")
-      ->needs(cert);
+  add_serve_tls_options(command, options.tls);
   command->add_option("--auth-token", options.auth_token, etcd::kAuthTokenHelp)
       ->envname("ETCD_AUTH_TOKEN");
   command->add_option("--max-concurrent-streams", options.grpc.max_concurrent_streams,

@@ -143,6 +143,17 @@ void play_some(platform::Console& console, const std::vector<SuspectedBug>& susp
   }
 }
 
+// Asks the questions that no flag has answered, until at most one suspect is left.
+void ask_remaining_questions(platform::Console& console, const SymptomsOptions& options,
+                             SymptomAnswers& complaint) {
+  for (const Question& question : questions()) {
+    if (!(options.*question.option).empty()) continue;
+    if (!ask(console, question, complaint)) break;
+    const auto left = lab::suspects_of(complaint);
+    if (left && left->size() <= 1) break;
+  }
+}
+
 }  // namespace
 
 int symptoms(const SymptomsOptions& options) {
@@ -160,12 +171,7 @@ int symptoms(const SymptomsOptions& options) {
       !options.json && (platform::is_terminal(platform::StandardStream::In) || !says_something);
   std::optional<platform::Console> console;
   if (asks) console.emplace("", [](const std::string&) { return platform::Candidates{}; });
-  for (const Question& question : questions()) {
-    if (!asks || !(options.*question.option).empty()) continue;
-    if (!ask(*console, question, complaint)) break;
-    const auto left = lab::suspects_of(complaint);
-    if (left && left->size() <= 1) break;
-  }
+  if (asks) ask_remaining_questions(*console, options, complaint);
   const auto suspects = lab::suspects_of(complaint);
   if (!suspects) return stopped(suspects.error());
   if (options.json) {

@@ -48,6 +48,7 @@ int classroom(const std::vector<std::string>& words) {
                                own.string()};
   all.insert(all.end(), words.begin(), words.end());
   std::vector<char*> command;
+  command.reserve(all.size());
   for (std::string& one : all) command.push_back(one.data());
   command.push_back(nullptr);
   ::execv(kPython, command.data());

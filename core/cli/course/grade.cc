@@ -51,11 +51,11 @@ std::string json_of(const lab::Grade& grade, const std::string& lab, const std::
     const lab::PartGrade& part = grade.parts[i];
     std::string lost;
     for (const lab::LostPoint& one : part.lost) {
-      lost += text("{}{{\"why\":{},\"see\":{}}}", lost.empty() ? "" : ",", json_string(one.why),
+      lost += text(R"({}{{"why":{},"see":{}}})", lost.empty() ? "" : ",", json_string(one.why),
                    json_string(how_to_see(one, lab, i, part.attempt, record)));
     }
     parts +=
-        text("{}{{\"part\":{},\"name\":{},\"points\":{},\"of\":{},\"lost\":[{}]}}",
+        text(R"({}{{"part":{},"name":{},"points":{},"of":{},"lost":[{}]}})",
              parts.empty() ? "" : ",", i + 1, json_string(part.name), part.points, part.most, lost);
   }
   return text("{{\"lab\":{},\"record\":{},\"points\":{},\"of\":{},\"parts\":[{}]}}\n",

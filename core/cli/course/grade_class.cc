@@ -104,6 +104,7 @@ int grade_programs(const GradeOptions& options, const lab::Lab& lab,
                    const lab::raft_grader::Stage& stage, const std::vector<std::string>& names) {
   const std::string place = std::filesystem::absolute(options.folder);
   std::vector<lab::Owner> owners;
+  owners.reserve(names.size());
   for (const std::string& name : names) {
     owners.push_back(
         lab::owner_of(name + "/start").value_or(lab::Owner{.name = name, .place = name + "/"}));
@@ -249,6 +250,7 @@ class Class {
 
   std::vector<lab::Owner> owners() const {
     std::vector<lab::Owner> out;
+    out.reserve(all_.size());
     for (const lab::StudentSubmission& one : all_) out.push_back(one.owner);
     return out;
   }

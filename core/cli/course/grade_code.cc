@@ -152,7 +152,7 @@ std::string json_of_function(const GradeOptions& options, const lab::Lab& lab, c
   for (std::size_t i = 0; i < grade.lost.size(); ++i) {
     const LostRule& one = grade.lost[i];
     const bool has_run = runs.has_place() && !one.run.empty();
-    lost += text("{}{{\"rule\":{},\"why\":{},\"see\":{},\"steps\":{},\"run\":{},\"says\":{}}}",
+    lost += text(R"({}{{"rule":{},"why":{},"see":{},"steps":{},"run":{},"says":{}}})",
                  lost.empty() ? "" : ",", json_string(one.rule), json_string(one.why),
                  json_string(how_to_see(options, one, i + 1)), one.presses,
                  json_string(has_run ? runs.file(i + 1) : ""), json_string(one.title()));
@@ -183,7 +183,7 @@ std::string json_of_program(const GradeOptions& options, const lab::Lab& lab,
   std::string lost;
   for (std::size_t i = 0; i < grade.lost.size(); ++i) {
     const LostRule& one = grade.lost[i];
-    lost += text("{}{{\"rule\":{},\"says\":{},\"points\":{},\"why\":{},\"see\":{},\"steps\":{}}}",
+    lost += text(R"({}{{"rule":{},"says":{},"points":{},"why":{},"see":{},"steps":{}}})",
                  lost.empty() ? "" : ",", json_string(one.name), json_string(one.rule), one.points,
                  json_string(one.why), json_string(how_to_see(options, one, i + 1)), one.presses);
   }

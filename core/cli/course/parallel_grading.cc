@@ -37,6 +37,7 @@ std::vector<lab::CohortRow> rows_apart(const std::vector<lab::Owner>& owners,
   const std::size_t most = std::max(1U, std::thread::hardware_concurrency());
   const bool is_watched = platform::is_terminal(platform::StandardStream::Err);
   std::vector<lab::CohortRow> rows;
+  rows.reserve(owners.size());
   for (const lab::Owner& one : owners) rows.push_back({.name = one.name});
   platform::WorkerPool worker_pool;
   for (std::size_t next = 0; next < rows.size() || worker_pool.size() > 0;) {

@@ -54,7 +54,8 @@ std::size_t even_guess(std::size_t count, std::uint64_t head, HeadRange range) {
   if (head <= range.low || range.high <= range.low) return 0;
   if (head >= range.high) return count;
   __extension__ using Wide = unsigned __int128;
-  return static_cast<std::size_t>(Wide(head - range.low) * count / (range.high - range.low));
+  return static_cast<std::size_t>(static_cast<Wide>(head - range.low) * count /
+                                  (range.high - range.low));
 }
 
 // Returns the first of `count` positions that is not before the target, by galloping from `guess` and then bisecting.

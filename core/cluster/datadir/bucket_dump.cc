@@ -18,20 +18,23 @@ Tree members_of(BytesView message, WireSchema schema) {
   return object("value", {bytes("value", message), words("error", out.error().detail)});
 }
 
-// Of a bucket whose keys are names.
-Tree named_value(std::string_view bucket, BytesView key, BytesView value) {
+Tree meta_bucket_value(BytesView key, BytesView value) {
   const auto eight = from_big_endian(value);
-  if (bucket == "meta") {
-    if ((key == "consistent_index" || key == "term") && eight) return number("value", *eight);
-    if (key == "scheduledCompactRev" || key == "finishedCompactRev") {
-      if (const auto row = mvcc::decode_bucket_key(value))
-        return integer("value", row->revision.main);
-    }
-    if (key == "confState") return json("value", value);
-    return key == "storageVersion" ? words("value", value) : bytes("value", value);
+  if ((key == "consistent_index" || key == "term") && eight) return number("value", *eight);
+  if (key == "scheduledCompactRev" || key == "finishedCompactRev") {
+    if (const auto row = mvcc::decode_bucket_key(value))
+      return integer("value", row->revision.main);
   }
+  if (key == "confState") return json("value", value);
+  return key == "storageVersion" ? words("value", value) : bytes("value", value);
+}
+
+// Decodes a value of a bucket whose keys are names.
+Tree named_value(std::string_view bucket, BytesView key, BytesView value) {
+  if (bucket == "meta") return meta_bucket_value(key, value);
   if (bucket == "auth") {
     if (key == "authEnabled" && value.size() == 1) return boolean("value", value[0] == '\1');
+    const auto eight = from_big_endian(value);
     return key == "authRevision" && eight ? number("value", *eight) : bytes("value", value);
   }
   const bool is_json = bucket == "members" || (bucket == "cluster" && key == "downgrade");

@@ -62,6 +62,7 @@ Result<MemberInfo> read_member(const std::string& hex_id, const Json& parent) {
 std::string encode_v2_store(const std::vector<MemberInfo>& members, std::string_view version) {
   std::uint64_t index = 0;
   std::vector<std::string> list;
+  list.reserve(members.size());
   for (const MemberInfo& member : members) list.push_back(member_node(member, index));
   std::vector<std::string> cluster{
       R"("members":)" + v2_node("/0/members", 0, "", list.empty() ? "null" : in_braces(list))};

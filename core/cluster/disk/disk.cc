@@ -183,7 +183,7 @@ void Disk::drop_nameless() {
   for (const auto& [path, inode] : names_.cached()) named.push_back(inode);
   for (const auto& [path, inode] : names_.durable()) named.push_back(inode);
   for (const NameChange& change : names_.journal()) {
-    if (const Linked* linked = get_if<Linked>(&change)) named.push_back(linked->inode);
+    if (const auto* linked = get_if<Linked>(&change)) named.push_back(linked->inode);
   }
   std::ranges::sort(named);
   std::vector<Inode> nameless;

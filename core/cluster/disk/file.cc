@@ -50,7 +50,7 @@ void apply_kept(Content& content, const Write& write, const Keep& keep, std::uin
 }
 
 bool small(const FileChange& change) {
-  const Write* write = get_if<Write>(&change);
+  const auto* write = get_if<Write>(&change);
   return write != nullptr && write->bytes.size() < kBlockBytes;
 }
 
@@ -60,7 +60,7 @@ void apply_seen(Content& content, const Sequence<FileChange>& changes, std::size
   std::uint64_t run_offset = 0;
   for (std::size_t i = first; i < changes.size(); ++i) {
     const FileChange& change = changes[i];
-    const Write* write = get_if<Write>(&change);
+    const auto* write = get_if<Write>(&change);
     const bool joins = write != nullptr && small(change);
     if (joins && !run.empty() && write->offset == run_offset + run.size()) {
       run.append(write->bytes.view());
@@ -159,7 +159,7 @@ std::uint32_t File::pieces() const {
 void File::crash(const Keep& keep) {
   std::uint32_t piece = 0;
   for (const FileChange& change : pending_) {
-    if (const Write* write = get_if<Write>(&change)) {
+    if (const auto* write = get_if<Write>(&change)) {
       apply_kept(durable_, *write, keep, piece);
     } else if (keeps(keep, piece)) {
       apply_change(durable_, change, true);

@@ -21,6 +21,7 @@ namespace {
 // Every member starts from the same log. What clients call, each publishes later for itself.
 std::vector<raftpb::Entry> bootstrap_entries(const ClusterPlan& plan) {
   std::vector<rpc::Member> members;
+  members.reserve(plan.peers.size());
   for (const ClusterPlan::Peer& peer : plan.peers) {
     members.push_back(
         {.id = peer.id, .name = peer.name, .peer_urls = peer.peer_urls(), .client_urls = {}});

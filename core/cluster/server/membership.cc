@@ -261,7 +261,7 @@ std::string to_json(const ChangeContext& context) {
 }
 
 std::string to_json(const rpc::DowngradeInfo& info) {
-  return text("{{\"target-version\":{},\"enabled\":{}}}",
+  return text(R"({{"target-version":{},"enabled":{}}})",
               json_string(info.target_version, JsonEscapes::Go), info.enabled);
 }
 

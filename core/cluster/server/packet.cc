@@ -1,6 +1,7 @@
 #include "server/packet.h"
 
 #include <array>
+#include <optional>
 
 #include "base/text.h"
 
@@ -77,6 +78,22 @@ constexpr auto kClusterNames = std::to_array<std::string_view>(
 constexpr auto kMaintenanceNames = std::to_array<std::string_view>(
     {"alarm", "status", "defragment", "hash", "hash KV", "snapshot", "move leader", "downgrade"});
 
+// Returns nothing if the payload is not part of a snapshot transfer.
+std::optional<std::string> describe_snapshot_transfer(const Payload& payload) {
+  if (const auto* post = get_if<Shared<SnapshotPost>>(&payload)) {
+    return text("snapshot at {} and {} blocks of the db", (*post)->message.snapshot.index.value(),
+                (*post)->db.size());
+  }
+  if (const auto* chunk = get_if<SnapshotChunk>(&payload)) {
+    return text("{} bytes of a snapshot, {} remain", chunk->response.blob.size(),
+                chunk->response.remaining_bytes);
+  }
+  if (const auto* reply = get_if<SnapshotReply>(&payload)) {
+    return reply->ok ? "snapshot received" : "snapshot not received";
+  }
+  return std::nullopt;
+}
+
 }  // namespace
 
 std::string_view name_of(const rpc::Request& request) {
@@ -128,17 +145,7 @@ std::string describe(const Payload& payload) {
   if (const auto* update = get_if<WindowUpdate>(&payload)) {
     return text("window update {} bytes, stream {}", update->bytes, update->stream);
   }
-  if (const auto* post = get_if<Shared<SnapshotPost>>(&payload)) {
-    return text("snapshot at {} and {} blocks of the db", (*post)->message.snapshot.index.value(),
-                (*post)->db.size());
-  }
-  if (const auto* chunk = get_if<SnapshotChunk>(&payload)) {
-    return text("{} bytes of a snapshot, {} remain", chunk->response.blob.size(),
-                chunk->response.remaining_bytes);
-  }
-  if (const auto* reply = get_if<SnapshotReply>(&payload)) {
-    return reply->ok ? "snapshot received" : "snapshot not received";
-  }
+  if (const auto transfer = describe_snapshot_transfer(payload)) return *transfer;
   if (const auto* poll = get_if<legacy::OldRequest>(&payload)) return describe_old(*poll);
   if (const auto* reset = get_if<CallReset>(&payload)) {
     return text("end of {} {}", reset->is_watch ? "stream" : "call", reset->number);

@@ -29,6 +29,21 @@ std::vector<const lang::Command*> forgettable(const Way& way) {
   return out;
 }
 
+// Returns a record that solves each part but omits its forgettable line number `turn`.
+LabRecord record_with_omission(const std::vector<Way>& ways, std::size_t turn) {
+  LabRecord record;
+  for (std::size_t part = 0; part < ways.size(); ++part) {
+    const auto lines = forgettable(ways[part]);
+    if (turn >= lines.size()) continue;
+    record.begin(part);
+    add_all(ways[part].right, record);
+    for (const lang::Command* one : ways[part].operations) {
+      if (one != lines[turn]) record.add(lang::to_text(one->body));
+    }
+  }
+  return record;
+}
+
 }  // namespace
 
 Result<std::vector<Mistake>> mistakes_worth_points(const Course& course,
@@ -50,17 +65,7 @@ Result<std::vector<Mistake>> mistakes_worth_points(const Course& course,
   }
   // Each round omits one line from every part.
   for (std::size_t turn = 0; turn < most; ++turn) {
-    LabRecord record;
-    for (std::size_t part = 0; part < ways.size(); ++part) {
-      const auto lines = forgettable(ways[part]);
-      if (turn >= lines.size()) continue;
-      record.begin(part);
-      add_all(ways[part].right, record);
-      for (const lang::Command* one : ways[part].operations) {
-        if (one != lines[turn]) record.add(lang::to_text(one->body));
-      }
-    }
-    const auto graded = grade(course, record);
+    const auto graded = grade(course, record_with_omission(ways, turn));
     if (!graded) return fail(graded.error());
     for (std::size_t part = 0; part < ways.size(); ++part) {
       const auto lines = forgettable(ways[part]);

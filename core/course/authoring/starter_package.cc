@@ -1,5 +1,6 @@
 #include "course/authoring/starter_package.h"
 
+#include <array>
 #include <utility>
 
 #include "base/digest.h"
@@ -102,8 +103,9 @@ std::string without_answers(std::string text) {
 
 Result<void> add_files(const std::string& folder, const std::string& below,
                        const Variation& variation, NamedFiles& out) {
-  for (const std::string& name : platform::names_in(folder + "/" + below)) {
-    const std::string path = folder + "/" + below + name;
+  const std::string directory = folder + "/" + below;
+  for (const std::string& name : platform::names_in(directory)) {
+    const std::string path = directory + name;
     if (name.starts_with('.') || (below.empty() && name == "key")) continue;
     if (platform::folder_exists(path)) {
       const auto added = add_files(folder, below + name + "/", variation, out);
@@ -156,9 +158,9 @@ Result<NamedFiles> starter_for(const Lab& lab, const std::string& language) {
   NamedFiles out;
   const auto added = add_files(folder + language, "", {}, out);
   if (!added) return fail(added.error());
-  const std::pair<std::string, std::string> pages[] = {
-      {"README.md", folder + "README.md"},
-      {"protocol.md", platform::share_folder() + "/docs/own-raft.md"}};
+  const std::array<std::pair<std::string, std::string>, 2> pages{
+      {{"README.md", folder + "README.md"},
+       {"protocol.md", platform::share_folder() + "/docs/own-raft.md"}}};
   for (const auto& [name, file] : pages) {
     auto bytes = platform::read_file(file);
     if (!bytes) return fail(bytes.error());

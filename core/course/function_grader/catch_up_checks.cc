@@ -231,7 +231,7 @@ expect w1.events == 0
 }  // namespace
 
 std::span<const GradedPoint> catch_up_points() {
-  static const std::array kPoints{
+  static const std::array checks{
       GradedPoint{.rule = "A watcher hears of what it has missed",
                   .says = "An unsynced watcher receives the events that it missed",
                   .cases = missed_events,
@@ -261,7 +261,7 @@ std::span<const GradedPoint> catch_up_points() {
                   .story = kPast},
       kRandomSchedules,
   };
-  return kPoints;
+  return checks;
 }
 
 }  // namespace orrery::lab::code

@@ -90,10 +90,10 @@ std::string nothing_new() {
 // different entry of a later term at that index, and wins the next election. A member that only needs to advance its
 // term does so in isolation.
 std::string_view figure_8() {
-  static const std::string kText = led_by_n1(R"(run 10ms
+  static const std::string scenario = led_by_n1(R"(run 10ms
 partition n1 | n2 n3
 put big )") + std::string(1'048'600, 'x') +
-                                   R"( --via n1 &
+                                      R"( --via n1 &
 run 5ms
 crash n2
 restart n2
@@ -129,11 +129,11 @@ heal n2<->n3
 campaign n3
 run 10ms
 )";
-  return kText;
+  return scenario;
 }
 
 // n2 succeeds n1 as leader and inherits one of n1's uncommitted entries.
-const std::string kInherited = led_by_n1(R"(run 10ms
+const std::string inherited_entry_scenario = led_by_n1(R"(run 10ms
 put a 1 --via n1 &
 until n2.durable == 5 within 1s
 crash n1
@@ -146,7 +146,7 @@ until n2.role == leader and n2.commit == n2.last within 500ms
 )");
 
 // A partitioned leader cannot replicate its entry to any follower.
-const std::string kAlone = led_by_n1(R"(run 10ms
+const std::string isolated_leader_scenario = led_by_n1(R"(run 10ms
 mark begin
 partition n1 | n2 n3
 put a 1 --via n1 &
@@ -155,7 +155,7 @@ expect n1.commit < n1.last
 )");
 
 // n1 has a = 1 on its own disk and no follower has replied yet, so there is no new commit index to announce.
-const std::string kQuiet = led_by_n1(R"(run 10ms
+const std::string no_new_commit_scenario = led_by_n1(R"(run 10ms
 mark begin
 put a 1 --via n1 &
 until n1.match(n1) == 5 within 50ms
@@ -163,7 +163,7 @@ step 4
 expect messages(n1->n2, MsgApp) == 0
 )");
 
-const std::string kOneDown = led_by_n1(R"(crash n3
+const std::string one_member_down_scenario = led_by_n1(R"(crash n3
 put a 1 --via n1 &
 until c1.answers == 1 within 1s
 expect n1.value("a") == "1"
@@ -172,15 +172,15 @@ expect n1.value("a") == "1"
 }  // namespace
 
 std::span<const GradedPoint> commit_points() {
-  static const std::array kPoints{
+  static const std::array checks{
       GradedPoint{.rule = "What a majority has of the leader's own term is committed",
                   .says = "An entry of the current term that is on a majority is committed",
                   .cases = majority,
-                  .story = kOneDown},
+                  .story = one_member_down_scenario},
       GradedPoint{.rule = "What fewer have is not",
                   .says = "An entry on a minority is not committed",
                   .cases = minority,
-                  .story = kAlone},
+                  .story = isolated_leader_scenario},
       GradedPoint{.rule = "An entry of an earlier term is not committed by counting",
                   .says = "An entry of an earlier term is not committed by counting replicas",
                   .cases = earlier_term,
@@ -190,17 +190,17 @@ std::span<const GradedPoint> commit_points() {
           .says =
               "An entry of an earlier term is committed with the first entry of the current term",
           .cases = with_own_entry,
-          .story = kInherited},
+          .story = inherited_entry_scenario},
       GradedPoint{.rule = "Nothing is committed twice, and nothing taken back",
                   .says = "No entry is committed twice, and commitIndex never decreases",
                   .cases = nothing_new,
-                  .story = kQuiet},
+                  .story = no_new_commit_scenario},
       GradedPoint{.rule = "Clients hear OK also while one of three members is down",
                   .says = "Requests succeed while one of three members is down",
-                  .story = kOneDown},
+                  .story = one_member_down_scenario},
       kRandomSchedules,
   };
-  return kPoints;
+  return checks;
 }
 
 }  // namespace orrery::lab::code

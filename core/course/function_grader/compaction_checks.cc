@@ -154,7 +154,7 @@ expect w1.events == 1
 }  // namespace
 
 std::span<const GradedPoint> survivors_points() {
-  static const std::array kPoints{
+  static const std::array checks{
       GradedPoint{.rule = "The value that a reader sees at the revision stays",
                   .says = "The value that is visible at the compaction revision is kept",
                   .cases = value_between,
@@ -190,7 +190,7 @@ std::span<const GradedPoint> survivors_points() {
                   .story = kDeletion},
       kRandomSchedules,
   };
-  return kPoints;
+  return checks;
 }
 
 }  // namespace orrery::lab::code

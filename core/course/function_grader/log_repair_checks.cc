@@ -11,13 +11,13 @@ namespace orrery::lab::code {
 namespace {
 
 // Figure 7: the leader of term 8, and its followers (a) to (f).
-const Terms kLeader{1, 1, 1, 4, 4, 5, 5, 6, 6, 6};
-const Terms kShort{1, 1, 1, 4, 4, 5, 5, 6, 6};            // (a)
-const Terms kVeryShort{1, 1, 1, 4};                       // (b)
-const Terms kLonger{1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 6};     // (c)
-const Terms kLater{1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 7, 7};   // (d)
-const Terms kOther{1, 1, 1, 4, 4, 4, 4};                  // (e)
-const Terms kVeryOther{1, 1, 1, 2, 2, 2, 3, 3, 3, 3, 3};  // (f)
+const Terms leader_log{1, 1, 1, 4, 4, 5, 5, 6, 6, 6};
+const Terms short_log{1, 1, 1, 4, 4, 5, 5, 6, 6};                // (a)
+const Terms very_short_log{1, 1, 1, 4};                          // (b)
+const Terms extra_entry_log{1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 6};    // (c)
+const Terms later_term_log{1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 7, 7};  // (d)
+const Terms diverged_log{1, 1, 1, 4, 4, 4, 4};                   // (e)
+const Terms far_diverged_log{1, 1, 1, 2, 2, 2, 3, 3, 3, 3, 3};   // (f)
 
 struct Append {
   Terms leader;
@@ -75,9 +75,9 @@ std::string first_wrong_log(std::initializer_list<LogCase> cases) {
 
 std::string refusals() {
   for (const auto& [own, append] :
-       std::initializer_list<std::pair<Terms, Append>>{{kVeryShort, {kLeader, 9, 10}},
-                                                       {kOther, {kLeader, 6, 7}},
-                                                       {kVeryOther, {kLeader, 9, 10}}}) {
+       std::initializer_list<std::pair<Terms, Append>>{{very_short_log, {leader_log, 9, 10}},
+                                                       {diverged_log, {leader_log, 6, 7}},
+                                                       {far_diverged_log, {leader_log, 9, 10}}}) {
     const Appended result = do_append(own, 0, append);
     if (result.answer) {
       return text(
@@ -96,25 +96,25 @@ std::string refusals() {
 }
 
 std::string missing_entries() {
-  return first_wrong_log({LogCase{kShort, {kLeader, 9, 10}, kLeader},
-                          LogCase{kVeryShort, {kLeader, 4, 10}, kLeader},
-                          LogCase{{}, {kLeader, 0, 10}, kLeader}});
+  return first_wrong_log({LogCase{short_log, {leader_log, 9, 10}, leader_log},
+                          LogCase{very_short_log, {leader_log, 4, 10}, leader_log},
+                          LogCase{{}, {leader_log, 0, 10}, leader_log}});
 }
 
 std::string conflicts() {
-  Terms next = kLeader;
+  Terms next = leader_log;
   next.push_back(8);
-  return first_wrong_log({LogCase{kOther, {kLeader, 5, 10}, kLeader},
-                          LogCase{kVeryOther, {kLeader, 3, 10}, kLeader},
-                          LogCase{kVeryOther, {kLeader, 3, 5}, {1, 1, 1, 4, 4}},
-                          LogCase{kLater, {next, 10, 11}, next}});
+  return first_wrong_log({LogCase{diverged_log, {leader_log, 5, 10}, leader_log},
+                          LogCase{far_diverged_log, {leader_log, 3, 10}, leader_log},
+                          LogCase{far_diverged_log, {leader_log, 3, 5}, {1, 1, 1, 4, 4}},
+                          LogCase{later_term_log, {next, 10, 11}, next}});
 }
 
 // Messages come late, and twice.
 std::string agreement() {
-  return first_wrong_log({LogCase{kLeader, {kLeader, 3, 5}, kLeader},
-                          LogCase{kLonger, {kLeader, 8, 10}, kLonger},
-                          LogCase{kLeader, {kLeader, 3, 3}, kLeader}});
+  return first_wrong_log({LogCase{leader_log, {leader_log, 3, 5}, leader_log},
+                          LogCase{extra_entry_log, {leader_log, 8, 10}, extra_entry_log},
+                          LogCase{leader_log, {leader_log, 3, 3}, leader_log}});
 }
 
 std::string commits() {
@@ -124,8 +124,8 @@ std::string commits() {
     std::uint64_t right = 0;
   };
   for (const Case& one :
-       {Case{kVeryShort, {kLeader, 4, 10, 7}, 7}, Case{kOther, {kLeader, 5, 5, 7}, 5},
-        Case{kLeader, {kLeader, 3, 5, 9}, 5}}) {
+       {Case{very_short_log, {leader_log, 4, 10, 7}, 7},
+        Case{diverged_log, {leader_log, 5, 5, 7}, 5}, Case{leader_log, {leader_log, 3, 5, 9}, 5}}) {
     const Appended result = do_append(one.own, 2, one.append);
     if (result.committed == one.right) continue;
     return text(
@@ -137,12 +137,15 @@ std::string commits() {
 }
 
 std::string answers() {
-  for (const auto& [own, append] : std::initializer_list<std::pair<Terms, Append>>{
-           {kShort, {kLeader, 9, 10}}, {kLonger, {kLeader, 8, 9}}, {kOther, {kLeader, 5, 5}}}) {
+  for (const auto& [own, append] :
+       std::initializer_list<std::pair<Terms, Append>>{{short_log, {leader_log, 9, 10}},
+                                                       {extra_entry_log, {leader_log, 8, 9}},
+                                                       {diverged_log, {leader_log, 5, 5}}}) {
     const Appended result = do_append(own, 0, append);
-    if (!result.answer)
+    if (!result.answer) {
       return text("{}. Expected the follower, whose log is {}, to accept them, but it refused.",
                   words_of(append), text_of(own));
+    }
     if (result.answer->value() == append.last) continue;
     return text(
         "{}. The follower, whose log is {}, replied that it matches up to {}, but {} was expected.",
@@ -152,7 +155,7 @@ std::string answers() {
 }
 
 // n1 appends entries that it cannot replicate. n2 then leads and has different entries at the same indexes.
-const std::string kTwoLogs = led_by_n1(R"(partition n1 | n2 n3
+const std::string two_logs_scenario = led_by_n1(R"(partition n1 | n2 n3
 put lost 1 --via n1 &
 run 5ms
 campaign n2
@@ -165,7 +168,7 @@ expect all m: m.last == n2.last
 )");
 
 // n3 succeeds n2. Its first append to n1 follows an entry of n2's, at an index where n1 has its own entry.
-const std::string kThreeLeaders = led_by_n1(R"(run 10ms
+const std::string three_leaders_scenario = led_by_n1(R"(run 10ms
 partition n1 | n2 n3
 put lost 1 --via n1 &
 run 5ms
@@ -185,7 +188,7 @@ run 300ms
 )");
 
 // A duplicate of the first append arrives after the second, when the follower already has its entries and more.
-const std::string kComesAgain = led_by_n1(R"(settle
+const std::string duplicate_append_scenario = led_by_n1(R"(settle
 partition n1 n2 | n3
 hold n1->n2
 put a 1 --via n1 &
@@ -199,50 +202,50 @@ expect n2.last == n1.last
 )");
 
 // A follower's reply tells the leader what it has, so the leader need not wait for the next heartbeat.
-const std::string kAtOnce = led_by_n1(R"(settle
+const std::string prompt_commit_scenario = led_by_n1(R"(settle
 mark begin
 put a 1 --via n1 &
 run 20ms
 expect n1.value("a") == "1"
 )");
 
-const std::string kFirstWrite = led_by_n1(R"(put a 1
+const std::string first_write_scenario = led_by_n1(R"(put a 1
 )");
 
 }  // namespace
 
 std::span<const GradedPoint> repair_points() {
-  static const std::array kPoints{
+  static const std::array checks{
       GradedPoint{.rule = "Entries that do not fit behind the log are refused",
                   .says = "Entries that fail the consistency check are rejected",
                   .cases = refusals,
-                  .story = kThreeLeaders},
+                  .story = three_leaders_scenario},
       GradedPoint{.rule = "What is missing is appended",
                   .says = "Missing entries are appended",
                   .cases = missing_entries,
-                  .story = kFirstWrite},
+                  .story = first_write_scenario},
       GradedPoint{.rule = "What contradicts the leader goes, with all behind it",
                   .says = "A conflicting entry and all that follow it are deleted",
                   .cases = conflicts,
-                  .story = kTwoLogs},
+                  .story = two_logs_scenario},
       GradedPoint{.rule = "What agrees with the leader stays",
                   .says = "Entries that match the leader's are kept",
                   .cases = agreement,
-                  .story = kComesAgain},
+                  .story = duplicate_append_scenario},
       GradedPoint{.rule = "Nothing is committed that may still differ",
                   .says = "The follower commits only entries that are known to match the leader's",
                   .cases = commits,
-                  .story = kFirstWrite},
+                  .story = first_write_scenario},
       GradedPoint{.rule = "The answer says how far both logs agree",
                   .says = "The reply gives the last matching index",
                   .cases = answers,
-                  .story = kAtOnce},
+                  .story = prompt_commit_scenario},
       GradedPoint{.rule = "In a running cluster two logs become one",
                   .says = "In a running cluster, diverged logs converge",
-                  .story = kTwoLogs},
+                  .story = two_logs_scenario},
       kRandomSchedules,
   };
-  return kPoints;
+  return checks;
 }
 
 }  // namespace orrery::lab::code

@@ -99,7 +99,7 @@ std::string near_the_beginning() {
 }
 
 // `show n1 matches` counts the nodes that the search visited.
-const std::string kManyRanges = R"(cluster 1
+const std::string many_ranges_scenario = R"(cluster 1
 until leader != none within 5s
 repeat 9 watch a% --prefix
 repeat 9 watch b% --prefix
@@ -107,8 +107,8 @@ repeat 9 watch c% --prefix
 settle
 mark begin
 )";
-const std::string kNearTheEnd = kManyRanges + "put c9 1\n";
-const std::string kNearTheBeginning = kManyRanges + "put a1 1\n";
+const std::string late_key_scenario = many_ranges_scenario + "put c9 1\n";
+const std::string early_key_scenario = many_ranges_scenario + "put a1 1\n";
 
 // Of these 27 ranges one holds the key that was written last.
 std::optional<Seen> looks_at_most(const sim::Timeline& run) {
@@ -153,7 +153,7 @@ expect early.events == 0 and long.events == 1 and late.events == 1
 }  // namespace
 
 std::span<const GradedPoint> search_points() {
-  static const std::array kPoints{
+  static const std::array checks{
       GradedPoint{.rule = "Ranges that begin before the node's are found",
                   .says = "Ranges that begin before the tree node's range are found",
                   .cases = begins_before,
@@ -176,19 +176,19 @@ std::span<const GradedPoint> search_points() {
       GradedPoint{.rule = "What has ended altogether is left alone",
                   .says = "A subtree that ends before the key is skipped",
                   .cases = near_the_end,
-                  .story = kNearTheEnd,
+                  .story = late_key_scenario,
                   .look = looks_at_most},
       GradedPoint{.rule = "What begins behind the key is left alone",
                   .says = "A subtree that begins after the key is skipped",
                   .cases = near_the_beginning,
-                  .story = kNearTheBeginning,
+                  .story = early_key_scenario,
                   .look = looks_at_most},
       GradedPoint{.rule = "Who watches a range hears of its keys, and of no others",
                   .says = "A range watcher receives events for its keys and no others",
                   .story = kWatched},
       kRandomSchedules,
   };
-  return kPoints;
+  return checks;
 }
 
 }  // namespace orrery::lab::code

@@ -6,7 +6,7 @@
 namespace orrery::lab::code {
 
 std::span<const Task> all_tasks() {
-  static const std::array kTasks{
+  static const std::array all{
       Task{"vote", "on_vote_request", vote_points()},
       Task{"repair", "Log::maybe_append", repair_points()},
       Task{"commit", "maybe_commit", commit_points()},
@@ -14,7 +14,7 @@ std::span<const Task> all_tasks() {
       Task{"catch_up", "WatchStore::send_one", catch_up_points()},
       Task{"search", "turn_at", search_points()},
   };
-  return kTasks;
+  return all;
 }
 
 const Task* find_task(std::string_view name) {

@@ -1,6 +1,7 @@
 // Checks a student's voting rule (Raft paper, sections 5.2 and 5.4.1, and RequestVote in Figure 2).
 #include <array>
 #include <map>
+#include <vector>
 
 #include "base/text.h"
 #include "course/function_grader/raft_fixture.h"
@@ -106,6 +107,16 @@ std::string pre_vote() {
       voter.vote.value());
 }
 
+// Returns the votes that a member has granted and will send once they are durable.
+std::vector<Message> pending_votes(const server::Member& member) {
+  std::vector<Message> out;
+  if (!member.up()) return out;
+  for (const Message& answer : member.running().raft.state().after_append) {
+    if (answer.type == MessageType::VoteResp && !answer.reject) out.push_back(answer);
+  }
+  return out;
+}
+
 // Finds a member that voted for two candidates in one term.
 std::optional<Seen> second_vote(const sim::Timeline& run) {
   struct Vote {
@@ -117,10 +128,7 @@ std::optional<Seen> second_vote(const sim::Timeline& run) {
   for (std::size_t step = 1; step <= run.position(); ++step) {
     if (!world.perform(run.action_before(step))) break;
     for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
-      if (!world.member(no).up()) continue;
-      const raft::Raft& raft = world.member(no).running().raft;
-      for (const Message& answer : raft.state().after_append) {
-        if (answer.type != MessageType::VoteResp || answer.reject) continue;
+      for (const Message& answer : pending_votes(world.member(no))) {
         const auto [vote, is_first] = votes.try_emplace({no, answer.term}, Vote{answer.to, step});
         if (is_first || vote->second.whose == answer.to) continue;
         return Seen{text("n{} voted twice in term {}: for n{} at step {}, for n{} at step {}.", no,
@@ -148,7 +156,7 @@ run 10ms
 )";
 
 // n3 lacks an acknowledged write. n2 was down, so it has no leader when n3 requests its vote.
-const std::string kLaggard = led_by_n1(R"(partition n1 n2 | n3
+const std::string lagging_candidate_scenario = led_by_n1(R"(partition n1 n2 | n3
 put a 1
 crash n1
 crash n2
@@ -161,7 +169,7 @@ run 10ms
 )");
 
 // n1 has the longest log, but all of it predates n3's term. Its first campaign only brings it up to n3's term.
-const std::string kLongOldLog = led_by_n1(R"(run 10ms
+const std::string long_old_log_scenario = led_by_n1(R"(run 10ms
 partition n1 | n2 n3
 repeat 3 put a % --via n1 &
 run 5ms
@@ -216,7 +224,7 @@ run 5ms
 }  // namespace
 
 std::span<const GradedPoint> vote_points() {
-  static const std::array kPoints{
+  static const std::array checks{
       GradedPoint{.rule = "A free vote goes to whoever asks with a good log",
                   .says = "A member that has not voted grants its vote to an up-to-date candidate",
                   .cases = free_vote,
@@ -233,21 +241,21 @@ std::span<const GradedPoint> vote_points() {
       GradedPoint{.rule = "Of two logs the one with the later last term is better",
                   .says = "The log with the later last term is more up to date",
                   .cases = later_term_first,
-                  .story = kLongOldLog},
+                  .story = long_old_log_scenario},
       GradedPoint{.rule = "Of equal last terms the longer log is better",
                   .says = "With equal last terms, the longer log is more up to date",
                   .cases = longer_log,
-                  .story = kLaggard},
+                  .story = lagging_candidate_scenario},
       GradedPoint{.rule = "Who says that it would vote has not voted",
                   .says = "Granting a pre-vote does not cast a vote",
                   .cases = pre_vote,
                   .story = kAskedFirst},
       GradedPoint{.rule = "A new leader has every write that a client was told of",
                   .says = "A new leader has every acknowledged write",
-                  .story = kLongOldLog},
+                  .story = long_old_log_scenario},
       kRandomSchedules,
   };
-  return kPoints;
+  return checks;
 }
 
 }  // namespace orrery::lab::code

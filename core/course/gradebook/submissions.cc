@@ -236,6 +236,19 @@ std::string why_not(const SubmittedFile& file, const std::string& function) {
                           : text("it is neither a lab record nor {}", function);
 }
 
+// Files `one` as a lab record, as a function, or as unread with the reason.
+void add_to_submission(Found& one, const std::string& function, StudentSubmission& submission) {
+  const Kind kind = one.trouble.empty() ? kind_of(one.file, function) : Kind::Neither;
+  if (kind == Kind::Record) {
+    submission.records.push_back(std::move(one.file));
+  } else if (kind == Kind::Function) {
+    submission.functions.push_back(std::move(one.file));
+  } else {
+    const std::string why = one.trouble.empty() ? why_not(one.file, function) : one.trouble;
+    submission.unread.push_back(text("{}: {}", one.file.path, why));
+  }
+}
+
 }  // namespace
 
 Result<std::vector<StudentSubmission>> hand_ins_of(const std::string& place,
@@ -259,14 +272,10 @@ Result<std::vector<StudentSubmission>> hand_ins_of(const std::string& place,
     const Owner owner = owner_of(one.file.path).value_or(owner_by_place(one.file.path));
     StudentSubmission& of = all[owner.name + "\n" + owner.id];
     if (of.owner.name.empty()) of.owner = owner;
-    const Kind kind = one.trouble.empty() ? kind_of(one.file, function) : Kind::Neither;
-    if (kind == Kind::Record) of.records.push_back(std::move(one.file));
-    if (kind == Kind::Function) of.functions.push_back(std::move(one.file));
-    if (kind != Kind::Neither) continue;
-    const std::string why = one.trouble.empty() ? why_not(one.file, function) : one.trouble;
-    of.unread.push_back(text("{}: {}", one.file.path, why));
+    add_to_submission(one, function, of);
   }
   std::vector<StudentSubmission> out;
+  out.reserve(all.size());
   for (auto& [_, one] : all) out.push_back(std::move(one));
   return out;
 }

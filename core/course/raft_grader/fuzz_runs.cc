@@ -156,7 +156,7 @@ class Schedule {
     if (kind < kPut) return text("get {} {}", key, to);
     if (kind < kPut + 4) return text("put {} {} {}", key, ++values_, to);
     if (kind < 9) return text("del {} {}", key, to);
-    return text("txn {3} if value(\"{0}\") = \"{1}\" then put {0} {2}", key, values_, values_ + 1,
+    return text(R"(txn {3} if value("{0}") = "{1}" then put {0} {2})", key, values_, values_ + 1,
                 to);
   }
 

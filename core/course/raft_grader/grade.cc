@@ -67,9 +67,10 @@ class Grader {
     }
     // A silent program is trivially deterministic and earns nothing. The reply that ended the run is not requested
     // again.
-    if (has("repeats") && messages_in(told->run.world()) > 0)
+    if (has("repeats") && messages_in(told->run.world()) > 0) {
       compare(told->run,
               told->found ? std::max<std::size_t>(told->found->step, 1) - 1 : told->run.position());
+    }
     return {};
   }
 

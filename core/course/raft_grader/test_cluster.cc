@@ -39,10 +39,11 @@ void TestCluster::hear() {
     const std::uint32_t no = world_.awaited_program();
     if (no == 0) return;
     const auto reply = programs_.ask(world_, no);
-    if (!reply)
+    if (!reply) {
       return find({.what = SafetyEventKind::Stopped,
                    .why = reply.error().detail + ".",
                    .step = actions_.size()});
+    }
     repeat(*reply);
   }
 }

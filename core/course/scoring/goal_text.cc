@@ -169,6 +169,7 @@ class Teller {
     if (const auto* start = get_if<lang::AtStart>(&what)) return name(start->of) + " at first";
     if (const auto* list = get_if<lang::ListOf>(&what)) {
       std::vector<std::string> all;
+      all.reserve(list->items.size());
       for (const NodeIndex one : list->items) all.push_back(name(one));
       return all.empty() ? "nothing" : narration::list_words(all);
     }
@@ -177,16 +178,21 @@ class Teller {
       const bool is_sum = is_less || both->op == BinaryOp::Add;
       if (is_sum) return name(both->left) + (is_less ? " less " : " plus ") + name(both->right);
     }
-    if (const auto* many = get_if<lang::Quantified>(&what)) {
-      const std::string body = of_subject(*many, "the member");
-      const bool is_count = many->quantity == Quantity::Count;
-      return text("the {} for which {}", is_count ? "number of members" : "member", body);
-    }
+    if (const auto* many = get_if<lang::Quantified>(&what)) return quantified_name(*many);
     const auto* fact = get_if<lang::StateTerm>(&what);
-    if (fact != nullptr && fact->name == "count")
-      return "the number of " + name(fact->arguments[0]);
-    const FactWords* words = fact == nullptr ? nullptr : words_of(*fact);
-    return words == nullptr ? "this" : filled(words->name, *fact, "");
+    return fact == nullptr ? "this" : term_name(*fact);
+  }
+
+  std::string quantified_name(const lang::Quantified& many) {
+    const std::string body = of_subject(many, "the member");
+    const bool is_count = many.quantity == Quantity::Count;
+    return text("the {} for which {}", is_count ? "number of members" : "member", body);
+  }
+
+  std::string term_name(const lang::StateTerm& fact) {
+    if (fact.name == "count") return "the number of " + name(fact.arguments[0]);
+    const FactWords* words = words_of(fact);
+    return words == nullptr ? "this" : filled(words->name, fact, "");
   }
 
   static std::string literal(const lang::Literal& word) {
@@ -271,7 +277,7 @@ class Teller {
     const bool is_count = many != nullptr && many->quantity == Quantity::Count;
     if (is_count && value != nullptr && is_so) return of_so_many(*many, unquoted(value->value));
     if (fact != nullptr && value != nullptr) {
-      if (std::string own = own_words(*fact, unquoted(value->value), is_so); !own.empty())
+      if (std::string own = special_wording(*fact, unquoted(value->value), is_so); !own.empty())
         return own;
     }
     const FactWords* words = fact == nullptr ? nullptr : words_of(*fact);
@@ -302,18 +308,12 @@ class Teller {
   }
 
   // Special wording for particular values, or an empty string if there is none.
-  std::string own_words(const lang::StateTerm& fact, const std::string& value, bool is_so) {
-    const bool is_none = value == "\"\"";
+  std::string special_wording(const lang::StateTerm& fact, const std::string& value, bool is_so) {
     const std::string is = is_so ? " is " : " isn't ";
-    if (fact.name == "leader" && is_none) return is_so ? "there is no leader" : "there is a leader";
     if (fact.name == "role") {
       const std::string who = name(fact.arguments[0]);
       if (value == "leader") return who + (is_so ? " is in the leader role" : " is not the leader");
       return who + is + "a " + value;
-    }
-    if (fact.name == "error" && is_none) {
-      const std::string who = name(fact.arguments[0]);
-      return who + (is_so ? " has received OK" : " has received an error");
     }
     if (fact.name == "violations" && value == "0") {
       return is_so ? "no invariant is violated" : "an invariant is violated";
@@ -321,7 +321,17 @@ class Teller {
     if (fact.name == "pool" && value == "victim") {
       return name(fact.arguments[0]) + is + "among the victims";
     }
-    if (fact.name == "value" && is_none) {
+    return value == "\"\"" ? empty_value_wording(fact, is_so) : std::string();
+  }
+
+  // Special wording for a comparison with the empty string, or an empty string if there is none.
+  std::string empty_value_wording(const lang::StateTerm& fact, bool is_so) {
+    if (fact.name == "leader") return is_so ? "there is no leader" : "there is a leader";
+    if (fact.name == "error") {
+      const std::string who = name(fact.arguments[0]);
+      return who + (is_so ? " has received OK" : " has received an error");
+    }
+    if (fact.name == "value") {
       const std::string who = name(fact.arguments[0]);
       return text("{} {} {}", who, is_so ? "has no key" : "has the key", name(fact.arguments[1]));
     }

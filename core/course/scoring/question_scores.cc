@@ -68,7 +68,7 @@ AskedGrade grade_answer(const lang::Ask& ask, const std::string* answer) {
   const std::string said = !is_choice || choice == 0 ? *answer : ask.choices[choice - 1];
   const std::string right = is_choice ? ask.choices[ask.right - 1] : ask.found;
   out.lost.push_back(
-      {text("\"{}\" The answer is \"{}\", not \"{}\". {}", question, right, said, ask.explanation),
+      {text(R"("{}" The answer is "{}", not "{}". {})", question, right, said, ask.explanation),
        0});
   return out;
 }
@@ -94,6 +94,7 @@ std::vector<AskedGrade> grade_answers(const std::vector<SeenQuestion>& questions
   }
   const std::vector<const std::string*> said = by_question(questions, answers);
   std::vector<AskedGrade> out;
+  out.reserve(questions.size());
   for (std::size_t i = 0; i < questions.size(); ++i) {
     out.push_back(grade_answer(questions[i].ask, said[i]));
   }

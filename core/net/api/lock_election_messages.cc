@@ -48,6 +48,15 @@ Result<ExtraRequest> malformed() {
   return fail(Errc::Corrupt, "proto: cannot parse the message");
 }
 
+// Returns nothing if the message is malformed.
+std::optional<ExtraRequest::LeaderKey> decode_leader_key(BytesView bytes) {
+  ExtraRequest::LeaderKey out{};
+  FieldReader reader(bytes);
+  while (!reader.at_end()) take_leader_field(out, reader.next());
+  if (reader.broken()) return std::nullopt;
+  return out;
+}
+
 }  // namespace
 
 std::optional<ExtraMethod> find_extra_method(std::string_view path) {
@@ -70,10 +79,8 @@ Result<ExtraRequest> decode_extra_request(ExtraMethod method, BytesView bytes) {
   while (!reader.at_end()) {
     const Field field = reader.next();
     if (field.number == 1 && of_leader) {
-      out.leader = ExtraRequest::LeaderKey{};
-      FieldReader inner(field.bytes);
-      while (!inner.at_end()) take_leader_field(*out.leader, inner.next());
-      if (inner.broken()) return malformed();
+      out.leader = decode_leader_key(field.bytes);
+      if (!out.leader) return malformed();
     }
     if (field.number == 1 && !of_leader) out.name = Blob(field.bytes);
     if (field.number == 2 && !of_leader) out.lease = lease_of(field);

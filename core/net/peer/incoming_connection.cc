@@ -104,7 +104,7 @@ void IncomingConnection::open_stream() {
            "Transfer-Encoding: chunked\r\n\r\n",
            id_text(peer_context_->self.cluster), peer_context_->self.release));
   stream_ = Stream{.to = NodeId(*from), .kind = carries, .writer = StreamWriter(carries)};
-  peer_context_->news.met.push_back(NodeId(*from));
+  peer_context_->news.met.emplace_back(*from);
 }
 
 // Tell a removed member that it was removed. A message addressed to another member must not get the same reply, or

@@ -40,7 +40,7 @@ PeerTransport::PeerTransport(const PeerIdentity& self, std::shared_ptr<PeerTls> 
 // differs: peer streams are cut off even on a clean shutdown, so the peers log "unexpected EOF" instead of "EOF".
 PeerTransport::~PeerTransport() {
   {
-    const std::lock_guard lock(mutex_);
+    const std::scoped_lock lock(mutex_);
     stopping_ = true;
   }
   wake_pipe_.wake();
@@ -48,12 +48,12 @@ PeerTransport::~PeerTransport() {
 }
 
 PeerEvents PeerTransport::take() {
-  const std::lock_guard lock(mutex_);
+  const std::scoped_lock lock(mutex_);
   return std::exchange(peer_context_.news, {});
 }
 
 FiguresByPeer PeerTransport::figures() {
-  const std::lock_guard lock(mutex_);
+  const std::scoped_lock lock(mutex_);
   FiguresByPeer out = peer_context_.figures;
   for (const auto& [id, urls] : peer_context_.table.members) out[id].is_active = is_linked(id);
   return out;
@@ -61,7 +61,7 @@ FiguresByPeer PeerTransport::figures() {
 
 void PeerTransport::adopt(int descriptor, bool is_secure) {
   {
-    const std::lock_guard lock(mutex_);
+    const std::scoped_lock lock(mutex_);
     auto tls = is_secure && tls_ != nullptr ? tls_->answer(descriptor) : nullptr;
     if (incoming_.size() >= kMostLines || is_secure != (tls != nullptr)) {
       ::close(descriptor);
@@ -75,7 +75,7 @@ void PeerTransport::adopt(int descriptor, bool is_secure) {
 
 void PeerTransport::follow(const PeerTable& table) {
   {
-    const std::lock_guard lock(mutex_);
+    const std::scoped_lock lock(mutex_);
     if (table == peer_context_.table) return;
     peer_context_.table = table;
     std::erase_if(peers_, [&](const auto& one) { return !table.members.contains(one.first); });
@@ -98,7 +98,7 @@ PeerTransport::Peer* PeerTransport::find(NodeId id) {
 }
 
 void PeerTransport::send(NodeId to, const raftpb::Message& message) {
-  const std::lock_guard lock(mutex_);
+  const std::scoped_lock lock(mutex_);
   auto found = streams_.end();
   if (message.type == raftpb::MessageType::App) found = streams_.find({to, StreamKind::Appends});
   if (found == streams_.end()) found = streams_.find({to, StreamKind::Others});
@@ -165,7 +165,7 @@ void PeerTransport::begin_request(NodeId to, const PeerRequest& request, Questio
 }
 
 void PeerTransport::ask(NodeId to, Ticket ticket, const PeerRequest& request) {
-  const std::lock_guard lock(mutex_);
+  const std::scoped_lock lock(mutex_);
   begin_request(to, request, [this, ticket](const PeerAnswer& answer) {
     peer_context_.news.answers.push_back({ticket, answer});
   });
@@ -177,7 +177,7 @@ void PeerTransport::post_snapshot(NodeId to, Ticket ticket, const raftpb::Messag
       .method = "POST", .path = "/raft/snapshot", .type = "application/octet-stream"};
   write_whole(request.body, message);
   request.body += db;
-  const std::lock_guard lock(mutex_);
+  const std::scoped_lock lock(mutex_);
   ++peer_context_.figures[to].sent.under_way;
   const auto since = PeerClock::now();
   const std::size_t size = request.body.size();
@@ -191,7 +191,7 @@ void PeerTransport::post_snapshot(NodeId to, Ticket ticket, const raftpb::Messag
 }
 
 void PeerTransport::answer(Ticket ticket, const PeerAnswer& answer) {
-  const std::lock_guard lock(mutex_);
+  const std::scoped_lock lock(mutex_);
   const auto found =
       std::ranges::find_if(incoming_, [&](const auto& line) { return line->ticket() == ticket; });
   if (found == incoming_.end()) return;
@@ -335,7 +335,7 @@ void PeerTransport::run() {
     int timeout = 0;
     std::size_t count = 0;
     {
-      const std::lock_guard lock(mutex_);
+      const std::scoped_lock lock(mutex_);
       if (stopping_) return;
       dial_streams(PeerClock::now());
       compare_clocks(PeerClock::now());
@@ -349,7 +349,7 @@ void PeerTransport::run() {
     (void)::poll(polled.data(), polled.size(), timeout);
     bool has_news = false;
     {
-      const std::lock_guard lock(mutex_);
+      const std::scoped_lock lock(mutex_);
       wake_pipe_.clear();
       serve_incoming(polled, count);
       serve_outgoing(polled, count + 1);

@@ -229,15 +229,20 @@ Result<void> LiveServer::load_disks(const LiveServerOptions& options) {
     const auto waited = live_->act(sim::Wait{.until = since_2026()});
     if (!waited) return waited;
   }
-  for (const std::uint32_t no : loaded) {
+  if (const auto started = start_members(loaded); !started) return started;
+  mirror_disks(live_->world());
+  sync_disks();
+  return {};
+}
+
+Result<void> LiveServer::start_members(const std::vector<std::uint32_t>& members) {
+  for (const std::uint32_t no : members) {
     const auto started = live_->act(sim::Restart{.member = no});
     if (!started) return started;
     const server::Member& member = live_->world().member(no);
     if (!member.up()) return fail(Errc::WrongUse, "panic: " + member.panic_text());
     if (const auto same = check_same_cluster(member); !same) return same;
   }
-  mirror_disks(live_->world());
-  sync_disks();
   return {};
 }
 

@@ -123,6 +123,8 @@ class LiveServer {
   Nanos now() const;
   Nanos timeout() const;
   Result<void> load_disks(const LiveServerOptions& options);
+  // Starts these members from their disks. Fails if one panics or belongs to another cluster.
+  Result<void> start_members(const std::vector<std::uint32_t>& members);
   // Has it files to start from? Errors: as replace_lost_log.
   Result<bool> has_files(std::uint32_t no, const LiveServerOptions& options);
   // Without the others, if it goes on alone.

@@ -32,18 +32,16 @@ Result<void> LiveServer::listen_to_others(const LiveServerOptions::Others& other
   auto tls = PeerTls::open(others.tls);
   if (!tls) return fail(tls.error());
   auto outside = Outside::listen(others.listen, std::move(*tls), others.on_trouble);
-  if (outside) {
-    outside_ = std::move(*outside);
-    dispatcher_.show_others([this] { return outside_->figures(); });
-    if (version >= server::Version::V3_6) return {};
-    return outside_->let_in_callers(
-        [this](int descriptor) { endpoints_.grpc().adopt(descriptor, 1); }, others.tls.own);
-  } else if (others.cluster.size() > 1) {
-    return fail(outside.error());
-  } else {
+  if (!outside) {
+    if (others.cluster.size() > 1) return fail(outside.error());
     why_alone_ = outside.error().detail;
+    return {};
   }
-  return {};
+  outside_ = std::move(*outside);
+  dispatcher_.show_others([this] { return outside_->figures(); });
+  if (version >= server::Version::V3_6) return {};
+  return outside_->let_in_callers(
+      [this](int descriptor) { endpoints_.grpc().adopt(descriptor, 1); }, others.tls.own);
 }
 
 Result<void> LiveServer::join_cluster(const LiveServerOptions::Others& others) {

@@ -47,18 +47,19 @@ long control_socket(BIO* /*bio*/, int what, long /*number*/, void* /*more*/) {
 }
 
 const BIO_METHOD* socket_method() {
-  static const BIO_METHOD* const kMethod = [] {
+  static const BIO_METHOD* const shared_method = [] {
     BIO_METHOD* out = ::BIO_meth_new(::BIO_get_new_index() | BIO_TYPE_SOURCE_SINK, "quiet socket");
     ::BIO_meth_set_write(out, write_socket);
     ::BIO_meth_set_read(out, read_socket);
     ::BIO_meth_set_ctrl(out, control_socket);
     return out;
   }();
-  return kMethod;
+  return shared_method;
 }
 
 void attach_socket(SSL* ssl, int descriptor) {
   BIO* bio = ::BIO_new(socket_method());
+  // NOLINTNEXTLINE(performance-no-int-to-ptr): the pointer only carries the descriptor and is never dereferenced
   ::BIO_set_data(bio, reinterpret_cast<void*>(static_cast<std::intptr_t>(descriptor)));
   ::BIO_set_init(bio, 1);
   ::SSL_set_bio(ssl, bio, bio);

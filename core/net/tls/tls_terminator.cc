@@ -118,7 +118,7 @@ bool TlsTerminator::process(Connection& one) {
 
 void TlsTerminator::take_adopted() {
   wake_pipe_.clear();
-  const std::lock_guard lock(mutex_);
+  const std::scoped_lock lock(mutex_);
   for (Connection& one : adopted_) one.stream = certificates_->answer(one.outer.number());
   connections_.splice(connections_.end(), adopted_);
 }
@@ -131,7 +131,7 @@ void TlsTerminator::run() {
     std::vector<pollfd> polled{waiting_for(wake_pipe_.descriptor(), POLLIN)};
     for (const Connection& one : connections_) one.add_polls(polled);
     (void)::poll(polled.data(), polled.size(), connections_.empty() ? -1 : kTimeout);
-    const std::lock_guard lock(mutex_);
+    const std::scoped_lock lock(mutex_);
     if (stopping_) return;
   }
 }
@@ -156,7 +156,7 @@ void TlsTerminator::start(Handler handler) {
 
 void TlsTerminator::adopt(int descriptor, ListenerRole address) {
   platform::Descriptor socket(descriptor);
-  const std::lock_guard lock(mutex_);
+  const std::scoped_lock lock(mutex_);
   if (stopping_ || adopted_.size() == kMostTlsConnections) return;
   Connection& one = adopted_.emplace_back();
   one.address = address;
@@ -166,7 +166,7 @@ void TlsTerminator::adopt(int descriptor, ListenerRole address) {
 
 void TlsTerminator::stop() {
   {
-    const std::lock_guard lock(mutex_);
+    const std::scoped_lock lock(mutex_);
     stopping_ = true;
   }
   wake_pipe_.wake();

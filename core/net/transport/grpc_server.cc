@@ -200,7 +200,7 @@ void GrpcServer::Impl::end_silent(HostTime now) {
 int GrpcServer::Impl::wait(Nanos timeout, std::array<epoll_event, kEvents>& events) {
   auto longest = std::chrono::nanoseconds(timeout.value());
   {
-    const std::lock_guard lock(mutex);
+    const std::scoped_lock lock(mutex);
     const auto now = Clock::now();
     const auto until =
         state.deadlines.empty() ? next_look : std::min(next_look, state.deadlines.begin()->first);
@@ -236,7 +236,7 @@ Result<std::unique_ptr<GrpcServer>> GrpcServer::start(const GrpcOptions& options
 
 template <class Connection, class... More>
 void GrpcServer::Impl::adopt(int descriptor, std::uint32_t member, More&&... more) {
-  const std::lock_guard lock(mutex);
+  const std::scoped_lock lock(mutex);
   const std::uint64_t id = next_id++;
   auto connection = std::make_unique<Connection>(state, member, id, std::forward<More>(more)...);
   const auto made =
@@ -261,7 +261,7 @@ void GrpcServer::poll(Nanos timeout) {
   impl_->polling = std::this_thread::get_id();
   const int count = impl_->wait(timeout, events);
   const HostTime now = Clock::now();
-  const std::lock_guard lock(impl_->mutex);
+  const std::scoped_lock lock(impl_->mutex);
   for (int i = 0; i < count; ++i) {
     const std::uint64_t id = events[static_cast<std::size_t>(i)].data.u64;
     if (id == kWakeUp) {
@@ -292,7 +292,7 @@ void GrpcServer::wake() {
 }
 
 bool GrpcServer::deliver(const RpcResponse& response) {
-  const std::lock_guard lock(impl_->mutex);
+  const std::scoped_lock lock(impl_->mutex);
   const auto found = impl_->state.waiting.find(response.ticket);
   if (found == impl_->state.waiting.end()) return false;
   GrpcCall& call = *found->second;
@@ -302,18 +302,18 @@ bool GrpcServer::deliver(const RpcResponse& response) {
 }
 
 void GrpcServer::flush() {
-  const std::lock_guard lock(impl_->mutex);
+  const std::scoped_lock lock(impl_->mutex);
   impl_->write_answers();
   impl_->write_events(impl_->telling.size());
 }
 
 void GrpcServer::flush_answers() {
-  const std::lock_guard lock(impl_->mutex);
+  const std::scoped_lock lock(impl_->mutex);
   impl_->write_answers();
 }
 
 void GrpcServer::end_leaderless(std::uint32_t member) {
-  const std::lock_guard lock(impl_->mutex);
+  const std::scoped_lock lock(impl_->mutex);
   for (auto& [id, socket] : impl_->sockets) {
     if (socket->member != member) continue;
     socket->connection->end_leaderless();
@@ -323,7 +323,7 @@ void GrpcServer::end_leaderless(std::uint32_t member) {
 }
 
 void GrpcServer::mark_learner(std::uint32_t member, bool is_learner) {
-  const std::lock_guard lock(impl_->mutex);
+  const std::scoped_lock lock(impl_->mutex);
   if (is_learner) {
     impl_->state.learners.insert(member);
   } else {
@@ -332,12 +332,12 @@ void GrpcServer::mark_learner(std::uint32_t member, bool is_learner) {
 }
 
 ServerMetrics GrpcServer::metrics(std::uint32_t member) {
-  const std::lock_guard lock(impl_->mutex);
+  const std::scoped_lock lock(impl_->mutex);
   return impl_->state.metrics[member];
 }
 
 void GrpcServer::fail_calls(const Error& error) {
-  const std::lock_guard lock(impl_->mutex);
+  const std::scoped_lock lock(impl_->mutex);
   const std::map<Ticket, GrpcCall*> waiting = impl_->state.waiting;
   for (const auto& [ticket, call] : waiting) {
     call->respond({.ticket = ticket, .message = {}, .error = error, .is_last = true});
@@ -347,7 +347,7 @@ void GrpcServer::fail_calls(const Error& error) {
 }
 
 void GrpcServer::close(std::uint32_t member) {
-  const std::lock_guard lock(impl_->mutex);
+  const std::scoped_lock lock(impl_->mutex);
   for (auto& [id, socket] : impl_->sockets) {
     if (socket->member != member) continue;
     socket->connection->go_away();

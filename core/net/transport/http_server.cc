@@ -28,13 +28,13 @@ HttpServer::~HttpServer() {
 }
 
 void HttpServer::adopt(int descriptor, Scope scope) {
-  const std::lock_guard lock(mutex_);
+  const std::scoped_lock lock(mutex_);
   adopted_.push_back({.socket = platform::Descriptor(descriptor), .scope = scope});
   wake_pipe_.wake();
 }
 
 void HttpServer::deliver(Ticket ticket, const HttpResponse& response) {
-  const std::lock_guard lock(mutex_);
+  const std::scoped_lock lock(mutex_);
   answers_.push_back({.ticket = ticket, .response = response});
   wake_pipe_.wake();
 }
@@ -42,7 +42,7 @@ void HttpServer::deliver(Ticket ticket, const HttpResponse& response) {
 void HttpServer::stop() {
   if (!thread_.joinable()) return;
   {
-    const std::lock_guard lock(mutex_);
+    const std::scoped_lock lock(mutex_);
     stopping_ = true;
     wake_pipe_.wake();
   }
@@ -65,7 +65,7 @@ void HttpServer::cancel(const Connection& connection) {
 
 void HttpServer::take_updates() {
   wake_pipe_.clear();
-  const std::lock_guard lock(mutex_);
+  const std::scoped_lock lock(mutex_);
   connections_.splice(connections_.end(), adopted_);
   for (; connections_.size() > kMostConnections; connections_.pop_front())
     cancel(connections_.front());
@@ -153,7 +153,7 @@ void HttpServer::run() {
       return is_over;
     });
     take_updates();
-    const std::lock_guard lock(mutex_);
+    const std::scoped_lock lock(mutex_);
     if (stopping_) return;
   }
 }

@@ -63,7 +63,7 @@ std::optional<std::string> list_of(const Descriptor& zip) {
 // Reads the Zip64 values from the extra field that follows the name.
 void take_wide(Entry& entry, std::string_view extra, bool has_wide_size) {
   while (extra.size() >= 4) {
-    const std::size_t size = static_cast<std::size_t>(number_at(extra, 2, 2));
+    const auto size = static_cast<std::size_t>(number_at(extra, 2, 2));
     if (number_at(extra, 0, 2) == 1) {
       std::size_t at = has_wide_size ? 12 : 4;
       if (entry.packed == kWide) {

@@ -199,9 +199,10 @@ Result<void> Interpreter::reveal() {
 
 Result<void> Interpreter::reveal_sought(Ask& ask) {
   const auto value = evaluate(ask.sought, terms(ask.sought));
-  if (!value)
+  if (!value) {
     return fail(Errc::Expectation,
                 text("cannot evaluate {}: {}", to_text(ask.sought), value.error().detail));
+  }
   const auto filling = parse_filling(to_text(ask.sought));
   ask.found = answer_words(*value, filling && filling->is_duration);
   return {};

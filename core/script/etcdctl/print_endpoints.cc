@@ -63,6 +63,15 @@ Printed print_health(const client::Call& call) {
   return printed;
 }
 
+// What etcdctl says that it failed to do at an endpoint.
+std::string failed_operation(const client::Call& call, const std::string& endpoint) {
+  if (asks_for<rpc::MaintenanceRequest, rpc::DefragmentRequest>(call)) {
+    return text("defragment etcd member[{}]", endpoint);
+  }
+  const bool is_status = asks_for<rpc::MaintenanceRequest, rpc::StatusRequest>(call);
+  return text("get the {} of endpoint {}", is_status ? "status" : "hash", endpoint);
+}
+
 }  // namespace
 
 Printed print_parts(const client::Call& call) {
@@ -79,9 +88,7 @@ Printed print_parts(const client::Call& call) {
     const std::string where = endpoint_text(part.via);
     const rpc::Response& response = part.answer.response;
     if (part.answer.error) {
-      const std::string what =
-          is_defrag ? text("defragment etcd member[{}]", where)
-                    : text("get the {} of endpoint {}", is_status ? "status" : "hash", where);
+      const std::string what = failed_operation(call, where);
       printed.err += text("Failed to {} ({})\n", what, part.answer.error->detail);
       printed.exit_status = kUnhealthy;
     } else if (format == WriteOut::Json) {

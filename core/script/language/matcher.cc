@@ -63,6 +63,7 @@ Matcher::Matcher(Scanner& scanner, const CommandRow& row)
 
 std::vector<std::string> Matcher::flag_names() const {
   std::vector<std::string> out;
+  out.reserve(flags_.size());
   for (const FlagRow& one : flags_) out.push_back("--" + std::string(one.name));
   return out;
 }

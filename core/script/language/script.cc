@@ -100,7 +100,7 @@ class ScriptReader {
 
   // Parses a line pasted from a web page or PDF, with Unicode lookalikes for spaces and quotes.
   static Result<Command> as_pasted(SourceLine line, const std::vector<SourceLine>& own,
-                                   Result<Command> otherwise) {
+                                   const Result<Command>& otherwise) {
     line.text = as_it_looks(line.text).text;
     auto command = parse_command(line, own);
     return command ? command : otherwise;

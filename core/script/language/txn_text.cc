@@ -206,10 +206,11 @@ Result<void> add_all(const std::vector<Part>& parts, Read&& read, std::vector<T>
   for (const Part& part : parts) {
     if (part.line.is_blank()) continue;
     auto one = read(part.line);
-    if (!one)
+    if (!one) {
       return fail(part.begin == 0
                       ? one.error()
                       : read(line_at(part.line.place(part.begin), part.line.text)).error());
+    }
     to.push_back(std::move(*one));
   }
   return {};

@@ -15,6 +15,37 @@ std::string type_of_body(const Json& body) {
   return whole.size() <= kShown ? whole : valid_utf8(whole.substr(0, kShown)) + "...";
 }
 
+std::string recipients_text(const Json& to) {
+  std::string whom;
+  for (const auto& one : to.is_array() ? to : Json::array({to})) {
+    whom += (whom.empty() ? "" : " and ") + (one.is_string() ? one.get<std::string>() : "?");
+  }
+  return whom;
+}
+
+std::string saved_keys_text(const Json& saved) {
+  constexpr std::size_t kNamed = 4;
+  if (saved.size() > kNamed) return text("{} keys", saved.size());
+  std::string keys;
+  for (const auto& [key, value] : saved.items()) keys += (keys.empty() ? "" : " and ") + key;
+  return keys;
+}
+
+// Appends a phrase for each thing that the effect does to the comma-separated list `out`.
+void append_effect_phrases(const Json& effect, std::string& out) {
+  const auto add = [&](const std::string& words) { out += (out.empty() ? "" : ", ") + words; };
+  if (effect.contains("send") && effect.contains("to")) {
+    add(text("sends {} to {}", type_of_body(effect["send"]), recipients_text(effect["to"])));
+  }
+  if (effect.contains("save") && effect["save"].is_object()) {
+    add("saves " + saved_keys_text(effect["save"]));
+  }
+  if (effect.contains("apply")) add("carries out entry " + effect["apply"].dump());
+  if (effect.contains("answer")) add("answers the client");
+  if (effect.contains("refuse")) add("refuses the client");
+  if (effect.contains("note")) add(json_words(effect, "note"));
+}
+
 }  // namespace
 
 EventSummary told_event(std::string_view event) {
@@ -35,30 +66,8 @@ std::string answer_words(std::string_view answer) {
   const Json all = parse_json(answer);
   if (!all.is_array()) return std::string(answer);
   std::string out;
-  const auto add = [&](const std::string& words) { out += (out.empty() ? "" : ", ") + words; };
   for (const auto& effect : all) {
-    if (!effect.is_object()) continue;
-    if (effect.contains("send") && effect.contains("to")) {
-      std::string whom;
-      const auto& to = effect["to"];
-      for (const auto& one : to.is_array() ? to : Json::array({to})) {
-        whom += (whom.empty() ? "" : " and ") +
-                (one.is_string() ? one.template get<std::string>() : "?");
-      }
-      add(text("sends {} to {}", type_of_body(effect["send"]), whom));
-    }
-    if (effect.contains("save") && effect["save"].is_object()) {
-      std::string keys;
-      for (const auto& [key, value] : effect["save"].items())
-        keys += (keys.empty() ? "" : " and ") + key;
-      constexpr std::size_t kNamed = 4;
-      const std::size_t count = effect["save"].size();
-      add(count <= kNamed ? "saves " + keys : text("saves {} keys", count));
-    }
-    if (effect.contains("apply")) add("carries out entry " + effect["apply"].dump());
-    if (effect.contains("answer")) add("answers the client");
-    if (effect.contains("refuse")) add("refuses the client");
-    if (effect.contains("note")) add(json_words(effect, "note"));
+    if (effect.is_object()) append_effect_phrases(effect, out);
   }
   return out.empty() ? "nothing" : out;
 }

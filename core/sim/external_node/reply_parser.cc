@@ -95,6 +95,7 @@ class Reader {
   ProgramOperation answer();
   ProgramOperation refuse();
   Shown show();
+  void read_role(const Json& value, Shown& out);
   std::vector<std::pair<std::uint64_t, std::string>> log(const Json& value);
 
   const Json& effect_;
@@ -208,25 +209,27 @@ std::vector<std::pair<std::uint64_t, std::string>> Reader::log(const Json& value
   return out;
 }
 
+void Reader::read_role(const Json& value, Shown& out) {
+  constexpr std::array<std::string_view, 3> kRoles{"follower", "candidate", "leader"};
+  out.role = words(value, "role");
+  if (std::ranges::find(kRoles, *out.role) == kRoles.end()) {
+    wrong(text("there is no role {}{}", named(*out.role), hint(*out.role, kRoles)));
+  }
+}
+
 Shown Reader::show() {
   constexpr std::array<std::string_view, 8> kFields{"role",   "term", "vote", "leader",
                                                     "commit", "log",  "from", "first"};
-  constexpr std::array<std::string_view, 3> kRoles{"follower", "candidate", "leader"};
   allow(effect_, "show", std::array<std::string_view, 1>{"show"});
   Shown out;
   const Json& all = *find("show");
   if (!all.is_object()) {
-    wrong(text("`show` is {}; it's an object: {{\"role\": \"leader\"}}", short_text(all)));
+    wrong(text(R"(`show` is {}; it's an object: {{"role": "leader"}})", short_text(all)));
     return out;
   }
   allow(all, "show", kFields);
   for (const auto& [name, value] : all.items()) {
-    if (name == "role") {
-      out.role = words(value, "role");
-      if (std::ranges::find(kRoles, *out.role) == kRoles.end()) {
-        wrong(text("there is no role {}{}", named(*out.role), hint(*out.role, kRoles)));
-      }
-    }
+    if (name == "role") read_role(value, out);
     if (name == "vote") out.vote = member(value, "vote", true);
     if (name == "leader") out.leader = member(value, "leader", true);
     if (name == "term") out.term = count(value, "term");
@@ -240,7 +243,7 @@ Shown Reader::show() {
 
 Result<Effect> Reader::read() {
   if (!effect_.is_object()) {
-    return fail(Errc::Syntax, text("{} is no effect; one is an object: {{\"note\": \"hello\"}}",
+    return fail(Errc::Syntax, text(R"({} is no effect; one is an object: {{"note": "hello"}})",
                                    short_text(effect_)));
   }
   const auto is_there = [&](std::string_view name) { return effect_.contains(name); };

@@ -81,6 +81,20 @@ void name_members(Violations& all, const sim::World& world) {
   }
 }
 
+// Reports only the first violation in the verdict.
+Violations first_order_violation(const HistoryVerdict& verdict) {
+  Violations out;
+  if (verdict.order != Order::None) return out;
+  for (const KeyVerdict& key : verdict.keys) {
+    if (key.misfits.empty()) continue;
+    const OrderViolation& first = key.misfits.front();
+    out.push_back({"LinearizableReads", text("{}: c{} {}: {}", key.key, first.operation.process,
+                                             what_text(first.operation), reason_text(first))});
+    break;
+  }
+  return out;
+}
+
 }  // namespace
 
 // What programs show of themselves, and what they do. They have no store of etcd's.
@@ -140,19 +154,8 @@ Violations order_of_answers(const sim::World& world) {
   }
   number_moments(history.operations, calls);
   std::ranges::sort(history.operations, {}, &Operation::invoked);
-  Violations out;
-  const HistoryVerdict verdict =
-      judge(history, {.bytes = std::size_t{1} << 26U, .tries = 2'000'000});
-  if (verdict.order != Order::None) return out;
-  for (const KeyVerdict& key : verdict.keys) {
-    for (const OrderViolation& order_violation : key.misfits) {
-      if (!out.empty()) break;
-      out.push_back({"LinearizableReads",
-                     text("{}: c{} {}: {}", key.key, order_violation.operation.process,
-                          what_text(order_violation.operation), reason_text(order_violation))});
-    }
-  }
-  return out;
+  return first_order_violation(
+      judge(history, {.bytes = std::size_t{1} << 26U, .tries = 2'000'000}));
 }
 
 }  // namespace orrery::checks

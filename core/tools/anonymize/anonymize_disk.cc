@@ -1,6 +1,7 @@
 #include "tools/anonymize/anonymize_disk.h"
 
 #include <algorithm>
+#include <ranges>
 #include <string>
 #include <utility>
 
@@ -174,7 +175,7 @@ Result<disk::Disk> anonymized(Pseudonyms& words, const disk::Disk& disk) {
   if (datadir::holds_v2_content(disk)) return fail(Errc::WrongUse, "it contains etcd v2 keys");
   const std::vector<std::string> paths = disk.paths();
   const auto is_log = [](const std::string& path) { return path.ends_with(".wal"); };
-  const auto last_log = std::find_if(paths.rbegin(), paths.rend(), is_log);
+  const auto last_log = std::ranges::find_if(paths | std::views::reverse, is_log);
   disk::Disk out;
   LogWriter log(words);
   for (const std::string& path : paths) {

@@ -25,7 +25,7 @@ Result<std::string> token_of(Pseudonyms& words, const std::string& token) {
     return fail(Errc::WrongUse, "its auth tokens are JWTs, which contain user names");
   }
   const auto& known = words.all(Datum::Secret);
-  const bool is_known = known.find(token.substr(0, dot)) != known.end();
+  const bool is_known = known.contains(token.substr(0, dot));
   if (!is_known || dot == std::string::npos) return token;
   return words(Datum::Secret, token.substr(0, dot)) + token.substr(dot);
 }

@@ -29,6 +29,22 @@ std::optional<BytesView> next_row(const std::vector<backend::TreeCursor>& at) {
   return out;
 }
 
+// Moves the cursors past the record `here`, and returns whether all members have it with the same value. If not,
+// adds its keys to `out`.
+bool compare_and_advance(std::vector<backend::TreeCursor>& at, const Bytes& here,
+                         DifferingRecords& out) {
+  const auto has = [&](const backend::TreeCursor& one) { return one.valid() && one.key() == here; };
+  const BytesView value = std::ranges::find_if(at, has)->value();
+  const bool is_alike = std::ranges::all_of(
+      at, [&](const backend::TreeCursor& one) { return has(one) && one.value() == value; });
+  for (auto& one : at) {
+    if (!has(one)) continue;
+    if (!is_alike) out.keys.insert(key_in(one.value()));
+    one.next();
+  }
+  return is_alike;
+}
+
 }  // namespace
 
 DifferingRecords unlike_rows(std::span<const DirectoryScan* const> members, std::int64_t up_to) {
@@ -47,17 +63,7 @@ DifferingRecords unlike_rows(std::span<const DirectoryScan* const> members, std:
     const auto row = mvcc::decode_bucket_key(here);
     const std::int64_t revision = row ? row->revision.main : 0;
     if (revision > up_to) break;
-    const auto has = [&](const backend::TreeCursor& one) {
-      return one.valid() && one.key() == here;
-    };
-    const BytesView value = std::ranges::find_if(at, has)->value();
-    const bool is_alike = std::ranges::all_of(
-        at, [&](const backend::TreeCursor& one) { return has(one) && one.value() == value; });
-    for (auto& one : at) {
-      if (!has(one)) continue;
-      if (!is_alike) out.keys.insert(key_in(one.value()));
-      one.next();
-    }
+    const bool is_alike = compare_and_advance(at, here, out);
     const bool is_due = is_one_compaction || revision > compacted;
     if (!is_alike && is_due && out.first == 0) out.first = revision;
   }

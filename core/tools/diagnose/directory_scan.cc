@@ -137,7 +137,7 @@ std::vector<NodeId> ids_in(const backend::PageFile& file, backend::Bucket bucket
     const BytesView name = at.key();
     std::uint64_t id = 0;
     const auto read = std::from_chars(name.data(), name.data() + name.size(), id, 16);
-    if (read.ec == std::errc()) out.push_back(NodeId(id));
+    if (read.ec == std::errc()) out.emplace_back(id);
   }
   return out;
 }

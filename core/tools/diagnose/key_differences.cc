@@ -91,6 +91,7 @@ std::string words_of_cell(const Cell& cell) {
 std::vector<const DirectoryScan*> initial_members_of(std::span<const DirectoryScan> members,
                                                      const AgreementGroups& agreement_groups) {
   std::vector<const DirectoryScan*> out;
+  out.reserve(agreement_groups.sides.size());
   for (const auto& side : agreement_groups.sides) out.push_back(&members[side.front()]);
   return out;
 }
@@ -127,6 +128,7 @@ KeyTable key_table(std::span<const DirectoryScan> members,
     for (const LogChange& change : pending.back()) keys.insert(change.key);
   }
   std::vector<Cells> cells;
+  cells.reserve(members.size());
   for (std::size_t i = 0; i < members.size(); ++i) {
     cells.push_back(cells_of(members[i], keys, pending[i]));
   }

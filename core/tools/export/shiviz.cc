@@ -26,11 +26,21 @@ std::string one_line(std::string words) {
   return words;
 }
 
+void merge_clock(VectorClock& clock, const VectorClock& received) {
+  for (const auto& [host, count] : received) clock[host] = std::max(clock[host], count);
+}
+
+std::string shiviz_event(const TracedStep& step, const std::string& host,
+                         const VectorClock& clock) {
+  return text("{}\n{} {}\n", one_line(step.text.empty() ? step.action : step.text), host,
+              clock_json(clock));
+}
+
 }  // namespace
 
 std::string to_shiviz(const RunTrace& trace, const ProgressCallback& progress_callback) {
   std::map<std::string, VectorClock> clocks;
-  std::map<std::size_t, VectorClock> sent;  // by letter's sending step
+  std::map<std::size_t, VectorClock> sent;  // by the step that sent a message
   for (const TracedMessage& one : trace.letters) {
     if (!one.is_quiet && one.came != 0) sent[one.sent];
   }
@@ -42,16 +52,14 @@ std::string to_shiviz(const RunTrace& trace, const ProgressCallback& progress_ca
     VectorClock& clock = clocks[host];
     if (step.rank != Rank::Quiet) {
       if (step.heard >= 0) {
-        const auto& letter = trace.letters[static_cast<std::size_t>(step.heard)];
-        for (const auto& [other, count] : sent[letter.sent]) {
-          clock[other] = std::max(clock[other], count);
-        }
+        const auto& message = trace.letters[static_cast<std::size_t>(step.heard)];
+        merge_clock(clock, sent[message.sent]);
       }
       ++clock[host];
-      out += text("{}\n{} {}\n", one_line(step.text.empty() ? step.action : step.text), host,
-                  clock_json(clock));
+      out += shiviz_event(step, host, clock);
     }
-    if (const auto letter = sent.find(step.position); letter != sent.end()) letter->second = clock;
+    if (const auto message = sent.find(step.position); message != sent.end())
+      message->second = clock;
   }
   return out;
 }

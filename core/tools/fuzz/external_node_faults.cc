@@ -60,23 +60,36 @@ void Fuzzer::ask_programs() {
 }
 
 void Fuzzer::step_programs() {
-  for (std::uint32_t no = 1; no <= world().member_count(); ++no) {
-    const Member& member = world().member(no);
-    if (member.up()) continue;
-    // Usually restart at once, so that lost state shows while the others still remember it.
-    if (pick(10) < 7 || pick(30) == 0) return perform(sim::Restart{.member = no});
-  }
-  if (hot_ != 0 && world().member(hot_).up() && has_just_promised(world().member(hot_)) &&
-      pick(7) == 0) {
-    return perform(sim::Crash{.member = hot_, .survivors = {}});
-  }
+  if (const auto fault = choose_restart_or_crash()) return perform(*fault);
   const std::uint64_t dice = pick(1000);
   if (dice < 8) return crash(some_member());
   if (dice < 30) return ask_programs();
   if (dice < 36) return cut_or_heal();
   const auto next = world().next();
   if (!next) return ask_programs();
-  Action chosen = *next;
+  const Action chosen = choose_program_event(*next);
+  if (const auto fault = choose_message_fault(chosen)) return perform(*fault);
+  remember_acting_member(chosen);
+  perform(chosen);
+}
+
+std::optional<Action> Fuzzer::choose_restart_or_crash() {
+  for (std::uint32_t no = 1; no <= world().member_count(); ++no) {
+    const Member& member = world().member(no);
+    if (member.up()) continue;
+    // Usually restart at once, so that lost state shows while the others still remember it.
+    if (pick(10) < 7 || pick(30) == 0) return Action(sim::Restart{.member = no});
+  }
+  if (hot_ != 0 && world().member(hot_).up() && has_just_promised(world().member(hot_)) &&
+      pick(7) == 0) {
+    return Action(sim::Crash{.member = hot_, .survivors = {}});
+  }
+  return std::nullopt;
+}
+
+// Usually takes the first queued event, and sometimes one shortly after it or another member's timer.
+Action Fuzzer::choose_program_event(const Action& next) {
+  Action chosen = next;
   std::uint64_t skip = pick(3) == 0 ? pick(kAsGood) : 0;
   for (const auto& [row, on] : world().event_queue()) {
     if (world().held().contains(row.subject)) continue;
@@ -87,22 +100,31 @@ void Fuzzer::step_programs() {
     const auto timer = next_timer(world(), met_);
     if (timer) chosen = *timer;
   }
-  const auto* deliver = get_if<sim::Deliver>(&chosen);
-  const bool is_letter = deliver != nullptr && deliver->message.channel == server::Channel::General;
-  const std::uint64_t lost =
-      is_letter && leads(world(), deliver->message.from) ? kLostOfLeader[seed_ % 3] : 1;
-  if (is_letter && pick(10) < lost) {
-    return perform(sim::Drop{deliver->message});
+  return chosen;
+}
+
+// Sometimes replaces the delivery of a message between members with its loss or duplication.
+std::optional<Action> Fuzzer::choose_message_fault(const Action& event) {
+  const auto* deliver = get_if<sim::Deliver>(&event);
+  if (deliver == nullptr || deliver->message.channel != server::Channel::General) {
+    return std::nullopt;
   }
-  if (is_letter && pick(40) == 0) return perform(sim::Duplicate{deliver->message});
-  const auto* lane = get_if<sim::RunLane>(&chosen);
+  const std::uint64_t lost = leads(world(), deliver->message.from) ? kLostOfLeader[seed_ % 3] : 1;
+  if (pick(10) < lost) return Action(sim::Drop{deliver->message});
+  if (pick(40) == 0) return Action(sim::Duplicate{deliver->message});
+  return std::nullopt;
+}
+
+// The next step may crash the member that acts in this one, or make another member campaign against it.
+void Fuzzer::remember_acting_member(const Action& event) {
+  const auto* deliver = get_if<sim::Deliver>(&event);
+  const auto* lane = get_if<sim::RunLane>(&event);
   const bool is_timer = lane != nullptr && lane->lane.kind == server::LaneKind::Timer;
   met_ = is_timer && !leads(world(), server::member_address(lane->member)) ? lane->member : 0;
   hot_ = deliver != nullptr && deliver->message.to.kind == server::Address::Kind::Member
              ? deliver->message.to.no
          : lane != nullptr ? lane->member
                            : 0;
-  perform(chosen);
 }
 
 }  // namespace orrery::fuzz

@@ -24,7 +24,7 @@ constexpr std::array kAims{
 
 bool fits(const FuzzFocus& aim, std::string_view invariant) {
   return aim.features.has(needed_by(invariant)) &&
-         !(compares_members(invariant) && aim.members == 1);
+         (!compares_members(invariant) || aim.members != 1);
 }
 
 }  // namespace

@@ -133,6 +133,10 @@ class Fuzzer {
 
   // external_node_faults.cc
   void step_programs();
+  std::optional<sim::Action> choose_restart_or_crash();
+  sim::Action choose_program_event(const sim::Action& next);
+  std::optional<sim::Action> choose_message_fault(const sim::Action& event);
+  void remember_acting_member(const sim::Action& event);
   void ask_programs();
 
   // kv_operations.cc

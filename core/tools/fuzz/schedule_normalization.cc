@@ -61,6 +61,10 @@ std::optional<FuzzScenario> other(const FuzzScenario& story, const sim::WorldCon
   return story_of(fuzzer.trial());
 }
 
+void keep_shorter(std::optional<FuzzScenario>& best, FuzzScenario found) {
+  if (!best || found.items.size() < best->items.size()) best = std::move(found);
+}
+
 // Of the shortest that do, the one in which the least happens.
 std::optional<FuzzScenario> shortest(const FuzzScenario& story, const sim::WorldConfig& config,
                                      bool calm, std::uint64_t budget,
@@ -68,15 +72,17 @@ std::optional<FuzzScenario> shortest(const FuzzScenario& story, const sim::World
   const bool are_programs = !config.program.empty();
   const std::uint64_t longest = are_programs ? kLongOfPrograms : kLong;
   if (are_programs) budget = std::min(budget, kOfPrograms);
-  for (std::uint64_t steps = are_programs ? kShortOfPrograms : kShort; steps <= longest;
-       steps *= are_programs ? 2 : 4) {
+  const std::uint64_t fewest = are_programs ? kShortOfPrograms : kShort;
+  const std::uint64_t growth = are_programs ? 2 : 4;
+  for (std::uint64_t steps = fewest; steps <= longest; steps *= growth) {
     std::optional<FuzzScenario> best;
     std::size_t finds = 0;
     for (std::uint64_t chance = 1; chance <= budget / steps && finds < kFinds; ++chance) {
       if (!progress_callback.lasts(0, 0)) return std::nullopt;
       auto found = other(story, config, chance, steps, calm, progress_callback);
-      if (found) ++finds;
-      if (found && (!best || found->items.size() < best->items.size())) best = std::move(found);
+      if (!found) continue;
+      ++finds;
+      keep_shorter(best, std::move(*found));
     }
     if (best) return best;
   }

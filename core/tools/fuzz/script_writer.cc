@@ -24,12 +24,12 @@ struct Draft {
 };
 
 // What is said instead of a number of steps, the plainest first.
-const std::array kWaits{Lines{},
-                        Lines{"settle"},
-                        Lines{"until leader != none within 5s"},
-                        Lines{"until leader != none within 5s", "settle"},
-                        Lines{"run 200ms"},
-                        Lines{"run 2s"}};
+const std::array wait_candidates{Lines{},
+                                 Lines{"settle"},
+                                 Lines{"until leader != none within 5s"},
+                                 Lines{"until leader != none within 5s", "settle"},
+                                 Lines{"run 200ms"},
+                                 Lines{"run 2s"}};
 
 bool is_wait(const std::string& line) {
   return line.starts_with("step phase ");
@@ -293,7 +293,7 @@ class ScriptWriter {
       out.lines.insert(out.lines.erase(at, end), instead.begin(), instead.end());
       return tries(std::move(out), weight(draft_));
     };
-    for (const Lines& wait : kWaits) {
+    for (const Lines& wait : wait_candidates) {
       if (with(wait, 1)) return;
       if (!is_wait(line)) break;
     }

@@ -224,6 +224,7 @@ Result<FoundCluster> find_members(const std::vector<std::string>& paths,
   if (const auto fits = index_fits(out.members, free_memory); !fits) return fail(fits.error());
   put_in_order(out.members);
   std::vector<datadir::DirectoryScan> surveys;
+  surveys.reserve(out.members.size());
   for (const FoundMember& one : out.members) surveys.push_back(one.directory_scan);
   out.account = datadir::account_of(surveys);
   for (const MemberPlace& place : places->members) {

@@ -183,23 +183,25 @@ Result<std::optional<ClientEvent>> EventReader::read_next() {
   const char next = reader_.peek();
   const bool is_in_list = list_end_ != '\0';
   const std::size_t line = reader_.line();
-  Result<std::optional<ClientEvent>> out = std::nullopt;
-  if (is_in_list || next == '{' || next == '#' || reader_.begins_numbered_list()) {
-    auto form = reader_.read();
-    if (!form) return fail(form.error());
-    if (form->kind == Edn::Kind::List) form = map_of_list(std::move(*form));
-    if (is_porcupine_operation(*form)) {
-      const auto taken = take_timed(std::move(*form));
-      return taken ? out : Result<std::optional<ClientEvent>>(fail(taken.error()));
-    }
-    out = event_of_map(*form);
-    if (out && *out) note_ignored_fields(*form);
-  } else {
-    out = event_of_line(reader_.rest_of_line());
+  using MaybeEvent = Result<std::optional<ClientEvent>>;
+  const auto with_line = [&](MaybeEvent event) {
+    if (!event) odd_line_ = line;
+    if (event && *event) (*event)->line = line;
+    return event;
+  };
+  const bool is_form = is_in_list || next == '{' || next == '#' || reader_.begins_numbered_list();
+  if (!is_form) return with_line(event_of_line(reader_.rest_of_line()));
+  auto form = reader_.read();
+  if (!form) return fail(form.error());
+  if (form->kind == Edn::Kind::List) form = map_of_list(std::move(*form));
+  if (is_porcupine_operation(*form)) {
+    const auto taken = take_timed(std::move(*form));
+    if (!taken) return fail(taken.error());
+    return std::nullopt;
   }
-  if (!out) odd_line_ = line;
-  if (out && *out) (*out)->line = line;
-  return out;
+  MaybeEvent out = event_of_map(*form);
+  if (out && *out) note_ignored_fields(*form);
+  return with_line(std::move(out));
 }
 
 }  // namespace orrery::checks

@@ -258,7 +258,7 @@ constexpr std::size_t kMostShown = 60;
 // Formats a list as "[1 2]", or a single item as "2".
 std::string list_text(std::string_view items) {
   items.remove_suffix(1);
-  const bool is_item = items.find(kItem) != 0 && !items.empty();
+  const bool is_item = !items.starts_with(kItem) && !items.empty();
   if (is_item) return value_text(std::string(items));
   std::string out(items.substr(std::min<std::size_t>(items.size(), 1)));
   std::ranges::replace(out, kItem, ' ');

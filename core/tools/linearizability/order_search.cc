@@ -26,6 +26,8 @@ std::size_t step_count(const Operation& one) {
 const Operation& step_of(const Operation& one, std::size_t i) {
   return one.kind == Kind::Transaction ? one.steps[i] : one;
 }
+// The result would dangle.
+const Operation& step_of(Operation&& one, std::size_t i) = delete;
 
 }  // namespace
 

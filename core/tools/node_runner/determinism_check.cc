@@ -42,6 +42,7 @@ Json sorted(const Json& value) {
   if (!value.is_structured()) return value;
   Json out = value;
   for (Json& one : out) one = sorted(one);
+  // NOLINTNEXTLINE(modernize-use-ranges): Json's iterators do not model std::random_access_iterator
   if (out.is_array()) std::sort(out.begin(), out.end());
   return out;
 }

@@ -181,6 +181,18 @@ std::size_t Environment::deliver(const std::vector<Recipient>& recipients,
   return count;
 }
 
+// Processes all the work of a member's append or apply thread. Returns whether there was any.
+Result<bool> Environment::drain_thread(NodeId id, NodeId thread) {
+  if (work_of(id, thread).empty()) return false;
+  output.write_line(
+      text("> {} processing {} thread", id.value(), thread == kAppendThread ? "append" : "apply"));
+  while (!work_of(id, thread).empty()) {
+    const auto done = indented([&] { return process_thread(id, thread); });
+    if (!done) return fail(done.error());
+  }
+  return true;
+}
+
 // True = a member had something to do.
 Result<bool> Environment::stabilize_round(const std::vector<NodeId>& ids) {
   bool any = false;
@@ -203,13 +215,9 @@ Result<bool> Environment::stabilize_round(const std::vector<NodeId>& ids) {
   }
   for (const NodeId thread : {kAppendThread, kApplyThread}) {
     for (const NodeId id : ids) {
-      if (work_of(id, thread).empty()) continue;
-      announce(id,
-               thread == kAppendThread ? "processing append thread" : "processing apply thread");
-      while (!work_of(id, thread).empty()) {
-        const auto done = indented([&] { return process_thread(id, thread); });
-        if (!done) return fail(done.error());
-      }
+      const auto worked = drain_thread(id, thread);
+      if (!worked) return worked;
+      any = any || *worked;
     }
   }
   return any;

@@ -106,6 +106,7 @@ class Environment {
   void route(NodeId from, std::vector<Message> messages);
   std::vector<Message> take_messages(const Recipient& to, std::optional<MessageType> type);
   bool has_messages(NodeId to) const;
+  Result<bool> drain_thread(NodeId id, NodeId thread);
   Result<bool> stabilize_round(const std::vector<NodeId>& ids);
 
   std::deque<ScriptedMember> members_;  // id = position + 1

@@ -20,8 +20,9 @@ Done set_level(Environment& environment, std::string_view name) {
   constexpr std::array<std::string_view, 6> kNames{"DEBUG", "INFO",  "WARN",
                                                    "ERROR", "FATAL", "NONE"};
   std::string upper(name);
-  std::ranges::transform(upper, upper.begin(),
-                         [](char c) { return c >= 'a' && c <= 'z' ? char(c - 'a' + 'A') : c; });
+  std::ranges::transform(upper, upper.begin(), [](char c) {
+    return c >= 'a' && c <= 'z' ? static_cast<char>(c - 'a' + 'A') : c;
+  });
   const auto found = std::ranges::find(kNames, upper);
   if (found == kNames.end()) {
     return wrong("log levels must be either of [DEBUG INFO WARN ERROR FATAL NONE]");

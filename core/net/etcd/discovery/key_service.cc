@@ -87,6 +87,16 @@ std::string trouble_in(int status) {
                        : text("returns server error [{}]", net::reason_of(status));
 }
 
+std::string with_leading_slash(const std::string& path) {
+  return path.starts_with('/') ? path : "/" + path;
+}
+
+// Returns the "node" member of a v2 response, or null if there is none.
+Json response_node(const Json& page) {
+  const Json* node = json_member(page, "node");
+  return node == nullptr ? Json() : *node;
+}
+
 }  // namespace
 
 struct KeyService::Answer {
@@ -126,7 +136,7 @@ Result<KeyService::Answer> KeyService::ask(std::string_view method, const std::s
   for (int i = 0; i <= kMostRedirects; ++i) {
     const auto place = place_in(url);
     if (!place) return out_of_reach("location header not valid URL: " + url);
-    const std::string path = (place->path.starts_with('/') ? "" : "/") + place->path;
+    const std::string path = with_leading_slash(place->path);
     const std::string target = proxy_.empty() ? path : place->server + path;
     const net::PeerAnswer answer =
         net::wait_for_answer({.url = proxy_.empty() ? place->server : proxy_, .tls = tls_.get()},
@@ -142,10 +152,7 @@ Result<KeyService::Answer> KeyService::ask(std::string_view method, const std::s
     }
     const Json page = parse_json(answer.body);
     if (!page.is_object()) return fail(Errc::Unmapped, std::string(kNoService));
-    if (answer.status == 200 || answer.status == 201) {
-      const Json* node = json_member(page, "node");
-      return Answer{.node = node == nullptr ? Json() : *node};
-    }
+    if (answer.status == 200 || answer.status == 201) return Answer{.node = response_node(page)};
     return fail(Errc::Unmapped,
                 text("{}: {} ({}) [{}]", json_count(page, "errorCode"), json_words(page, "message"),
                      json_words(page, "cause"), json_count(page, "index")));

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <iterator>
 #include <utility>
 #include <vector>
 
@@ -20,22 +21,19 @@ EtcdFlag idle(const char* name, const char* lines, GoType type, const char* usua
   return {name, lines, type, {}, kIdle, FlagEffect::Idle, usual, would};
 }
 
-std::vector<EtcdFlag> own_rows(EtcdOptions& to) {
+std::vector<EtcdFlag> member_flags(EtcdOptions& to) {
   using enum GoType;
   using enum FlagEffect;
   constexpr const char* kRefused = "not supported: Orrery exits if this flag is set";
-  constexpr const char* kDiscovery = "configured the connection to the discovery service";
-  DiscoveryOptions& service = to.discovery_service;
-  net::PeerTlsOptions& peer = to.peer_tls;
   return {
-      // -- read by EtcdFlags itself
+      // Read by EtcdFlags itself
       {"version", "4567", Switch, nullptr, "print the version and exit"},
       {"config-file", "4567", Text, nullptr,
        "YAML or JSON configuration file; if set, all other etcd flags and ETCD_ variables are "
        "ignored"},
       {"feature-gates", "67", Text, nullptr,
        "comma-separated feature gates, such as CompactHashCheck=true"},
-      // -- who it is, and where
+      // The member's identity and addresses
       {"name", "4567", Text, into(to.name), "name of this member"},
       {"data-dir", "4567", Text, into(to.data_dir),
        "path of the data directory (default: NAME.etcd)"},
@@ -68,7 +66,13 @@ std::vector<EtcdFlag> own_rows(EtcdOptions& to) {
       {"proxy", "45", Text, one_of({"off", "readonly", "on"}, to.proxy),
        "etcd v2 proxy mode; Orrery supports only off", Refused, "off",
        "forwarded requests to an etcd v2 cluster"},
-      // -- how a new cluster finds together
+  };
+}
+
+std::vector<EtcdFlag> discovery_flags(EtcdOptions& to) {
+  using enum GoType;
+  DiscoveryOptions& service = to.discovery_service;
+  return {
       {"discovery", "456", Text, into(to.discovery),
        "URL of the v2 discovery service through which the initial members find each other"},
       {"discovery-proxy", "456", Text, into(to.discovery_proxy),
@@ -96,7 +100,12 @@ std::vector<EtcdFlag> own_rows(EtcdOptions& to) {
        "timeout for connecting to the discovery service (default: 2s)"},
       {"discovery-request-timeout", "67", Time, into(service.request_timeout),
        "timeout for requests to the discovery service (default: 5s)"},
-      // -- sizes and times
+  };
+}
+
+std::vector<EtcdFlag> limit_and_timing_flags(EtcdOptions& to) {
+  using enum GoType;
+  return {
       {"snapshot-count", "4567", Uint64, into(to.snapshot_count),
        "number of applied entries between snapshots"},
       {"snapshot-catchup-entries", "67", Uint64, into(to.catch_up_entries),
@@ -138,7 +147,12 @@ std::vector<EtcdFlag> own_rows(EtcdOptions& to) {
        "time to wait for a client's reply to a ping (default: 20s)"},
       {"watch-progress-notify-interval", "67", Time, into(to.watch_progress_interval),
        "interval between progress notifications to idle watchers that request them (default: 10m)"},
-      // -- clients: TLS, HTTP, tokens
+  };
+}
+
+std::vector<EtcdFlag> client_security_flags(EtcdOptions& to) {
+  using enum GoType;
+  return {
       {"cert-file", "4567", Text, into(to.tls.cert_file),
        "server certificate for https:// client URLs"},
       {"key-file", "4567", Text, into(to.tls.key_file),
@@ -172,7 +186,13 @@ std::vector<EtcdFlag> own_rows(EtcdOptions& to) {
        "seconds after which an unused simple auth token expires"},
       {"bcrypt-cost", "4567", Uint, into(to.bcrypt_cost),
        "bcrypt cost for hashing passwords, 4 to 31"},
-      // -- TLS between members
+  };
+}
+
+std::vector<EtcdFlag> peer_tls_flags(EtcdOptions& to) {
+  using enum GoType;
+  net::PeerTlsOptions& peer = to.peer_tls;
+  return {
       {"peer-cert-file", "4567", Text, into(peer.own.cert_file),
        "certificate for https:// peer URLs"},
       {"peer-key-file", "4567", Text, into(peer.own.key_file),
@@ -195,7 +215,12 @@ std::vector<EtcdFlag> own_rows(EtcdOptions& to) {
        "do not check that a peer's address matches its certificate"},
       {"peer-auto-tls", "4567", Switch, into(to.peer_auto_tls),
        "generate self-signed certificates for https:// peer URLs"},
-      // -- checks and warnings
+  };
+}
+
+std::vector<EtcdFlag> check_and_warning_flags(EtcdOptions& to) {
+  using enum GoType;
+  return {
       {"strict-reconfig-check", "4567", Switch, into(to.strict_reconfig_check),
        "reject membership changes that would lose the quorum"},
       {"pre-vote", "4567", Switch, into(to.pre_vote),
@@ -219,7 +244,12 @@ std::vector<EtcdFlag> own_rows(EtcdOptions& to) {
        "log a warning when a unary request takes longer than this (default: 300ms)"},
       {"metrics", "4567", Text, into(to.metrics),
        "level of detail of /metrics: basic, or extensive, which adds request latency histograms"},
-      // -- the log
+  };
+}
+
+std::vector<EtcdFlag> logging_flags(EtcdOptions& to) {
+  using enum GoType;
+  return {
       {"logger", "4567", Text, into(to.logger),
        "logging library whose format to imitate: capnslog or zap"},
       {"log-level", "4567", Text, into(to.log_level),
@@ -230,7 +260,13 @@ std::vector<EtcdFlag> own_rows(EtcdOptions& to) {
        "an old name for --log-outputs, the list of log destinations"},
       {"log-format", "67", Text, into(to.log_format), "log format: json or console"},
       {"debug", "4", Switch, into(to.debug), "set the log level to debug"},
-      // -- without an effect
+  };
+}
+
+std::vector<EtcdFlag> no_effect_flags() {
+  using enum GoType;
+  constexpr const char* kDiscovery = "configured the connection to the discovery service";
+  return {
       idle("backend-batch-limit", "4567", Int, "0",
            "committed the backend after this many changes"),
       idle("backend-bbolt-freelist-type", "567", Text, "", "chosen the type of bbolt's freelist"),
@@ -279,6 +315,17 @@ std::vector<EtcdFlag> own_rows(EtcdOptions& to) {
       idle("unsafe-no-fsync", "4567", Switch, "false", "disabled fsync"),
       idle("v2-deprecation", "567", Text, "", "set the deprecation stage of the v2 store"),
   };
+}
+
+std::vector<EtcdFlag> base_flags(EtcdOptions& to) {
+  std::vector<EtcdFlag> out;
+  for (const std::vector<EtcdFlag>& group :
+       {member_flags(to), discovery_flags(to), limit_and_timing_flags(to),
+        client_security_flags(to), peer_tls_flags(to), check_and_warning_flags(to),
+        logging_flags(to), no_effect_flags()}) {
+    std::ranges::copy(group, std::back_inserter(out));
+  }
+  return out;
 }
 
 // Switches of all releases that etcd itself passes over.
@@ -368,7 +415,7 @@ std::string_view to_text(GoType type) {
 }
 
 std::vector<EtcdFlag> flag_rows_into(EtcdOptions& to) {
-  std::vector<EtcdFlag> out = own_rows(to);
+  std::vector<EtcdFlag> out = base_flags(to);
   for (const Renamed& renamed : kRenamed) {
     EtcdFlag row = *std::ranges::find(out, renamed.name, &EtcdFlag::name);
     row.name.insert(0, kExperimental);

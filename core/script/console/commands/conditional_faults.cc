@@ -28,7 +28,7 @@ constexpr std::array kMomentCommands{
                .usage = "EXPR TEXT",
                .help = "injects a fault once, as soon as a condition becomes true; with `for 3s` "
                        "the fault ends after that time",
-               .example = "when value(\"/lock\") == \"A\" hold n1->n3 for 3s",
+               .example = R"(when value("/lock") == "A" hold n1->n3 for 3s)",
                .act = await,
                .check = check_condition},
 };

@@ -19,7 +19,7 @@ void Interpreter::use_model(const std::optional<server::LegacyModel>& legacy) {
   legacy_ = legacy;
   sim::WorldConfig config;
   config.settings.legacy = legacy;
-  adopt(sim::Timeline(std::move(config)));
+  adopt(sim::Timeline(config));
 }
 
 Result<void> Interpreter::act(const Cluster& cluster) {
@@ -59,7 +59,7 @@ Result<void> Interpreter::act(const Cluster& cluster) {
   if (!config.omitted_rules.empty()) {
     note("safety rules switched off: " + server::omitted_rules_text(config.omitted_rules));
   }
-  adopt(sim::Timeline(std::move(config)));
+  adopt(sim::Timeline(config));
   return hear_programs();
 }
 

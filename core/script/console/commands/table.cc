@@ -30,13 +30,13 @@ std::vector<CommandRow> all_commands() {
 }  // namespace
 
 std::span<const CommandRow> command_table() {
-  static const std::vector<CommandRow> kAll = all_commands();
-  return kAll;
+  static const std::vector<CommandRow> rows = all_commands();
+  return rows;
 }
 
 std::span<const CommandRow> legacy_command_table() {
-  static const std::array kLegacy{claims_command(), listen_command()};
-  return kLegacy;
+  static const std::array legacy_rows{claims_command(), listen_command()};
+  return legacy_rows;
 }
 
 }  // namespace orrery::lang

@@ -68,8 +68,10 @@ class Workload {
 
   Result<void> run() {
     std::vector<std::string> creates;
+    creates.reserve(static_cast<std::size_t>(keys_));
     for (std::uint64_t key = 0; key < keys_; ++key) creates.push_back(put(key, 0));
     std::vector<std::string> updates;
+    updates.reserve(static_cast<std::size_t>(updates_));
     for (std::uint64_t i = 0; i < updates_; ++i) updates.push_back(put(below(keys_), 1));
     std::vector<std::string> deletes;
     for (std::uint64_t i = 0; i < deletes_; ++i) {

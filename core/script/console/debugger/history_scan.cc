@@ -23,6 +23,7 @@ std::size_t stretch_before(std::size_t position) {
 
 std::vector<Trigger> triggers_of(const std::vector<Breakpoint>& breakpoints) {
   std::vector<Trigger> out;
+  out.reserve(breakpoints.size());
   for (const Breakpoint& one : breakpoints) out.push_back(one.trigger);
   return out;
 }
@@ -103,6 +104,7 @@ std::vector<Interpreter::Hit> Interpreter::scan(const std::vector<Trigger>& trig
     return sample(trigger, replayed, violated_at(replayed, position, findings));
   };
   std::vector<TriggerSample> samples;
+  samples.reserve(triggers.size());
   for (const Trigger& trigger : triggers) samples.push_back(take(trigger, from));
   for (std::size_t position = from + 1; position <= to; ++position) {
     const sim::Action& action = timeline_.action_before(position);

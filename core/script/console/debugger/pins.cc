@@ -45,6 +45,7 @@ std::vector<PinnedValue> Interpreter::pinned_values(const sim::World& before) co
     return pinned_text(evaluate(expression, WorldTerms(at, std::move(violated))));
   };
   std::vector<PinnedValue> out;
+  out.reserve(pins_.size());
   for (const Pin& one : pins_) {
     out.push_back({.number = one.number,
                    .expression = to_text(one.expression),

@@ -52,6 +52,25 @@ std::optional<std::int64_t> shortest(const Many& sent, const Many& arrived, std:
   return out;
 }
 
+// Records as lost the unmatched sends that had time to arrive before the recipient's recording ended.
+void add_lost_messages(const Many& unmatched, const std::map<NodeId, Nanos>& ends,
+                       MatchedMessages& out) {
+  for (const auto& [route, left] : unmatched) {
+    const auto& [from, to, channel, words] = route;
+    const auto end = ends.find(to);
+    if (end == ends.end() || channel == server::Channel::Calls) continue;
+    for (const Occasion& one : left) {
+      if (one.time + kOnWay.value() >= end->second) continue;
+      out.lost[one.at].push_back({.step = one.at.step,
+                                  .time = one.time,
+                                  .from = from,
+                                  .to = to,
+                                  .channel = channel,
+                                  .words = words});
+    }
+  }
+}
+
 }  // namespace
 
 std::vector<Nanos> clock_differences(const std::vector<RecordedMember>& records) {
@@ -107,20 +126,7 @@ MatchedMessages match(const std::vector<RecordedMember>& records, const std::vec
     }
     left.insert(left.end(), lost.begin(), lost.end());
   }
-  for (const auto& [route, left] : sent) {
-    const auto& [from, to, channel, words] = route;
-    const auto end = ends.find(to);
-    if (end == ends.end() || channel == server::Channel::Calls) continue;
-    for (const Occasion& one : left) {
-      if (one.time + kOnWay.value() >= end->second) continue;
-      out.lost[one.at].push_back({.step = one.at.step,
-                                  .time = one.time,
-                                  .from = from,
-                                  .to = to,
-                                  .channel = channel,
-                                  .words = words});
-    }
-  }
+  add_lost_messages(sent, ends, out);
   return out;
 }
 

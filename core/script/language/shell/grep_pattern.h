@@ -29,8 +29,12 @@ class LinePattern {
     bool may_repeat = false;
 
     bool fits(char c) const { return (characters.find(c) != std::string::npos) != is_negated; }
+    // `ends[i]` says whether a match can end i bytes into `line`. Returns the same after this part.
+    std::vector<bool> advance(const std::vector<bool>& ends, std::string_view line) const;
   };
 
+  // Parses one character or class with its repetition sign, and advances past them.
+  static std::optional<Part> parse_part(std::string_view text, std::size_t& at);
   std::optional<std::size_t> longest_at(std::string_view line, std::size_t at) const;
 
   std::vector<Part> parts_;

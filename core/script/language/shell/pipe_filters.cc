@@ -114,6 +114,22 @@ std::string joined_texts(const std::vector<SourceLine>& lines, std::size_t begin
   return out;
 }
 
+// Parses the command substitution that opens at `at`. Returns nothing if it is not closed.
+std::optional<Inner> substitution_at(const SourceLine& line, std::size_t at, bool is_quoted) {
+  const std::string_view from = line.text;
+  const std::size_t begin = at + (from[at] == '`' ? 1U : 2U);
+  const char close = from[at] == '`' ? '`' : ')';
+  std::size_t end = begin;
+  while (end < from.size() && from[end] != close) {
+    end = is_quote(from[end]) ? behind_quotes(from, end) : end + 1;
+  }
+  if (end == from.size()) return std::nullopt;
+  return Inner{.begin = at,
+               .length = end + 1 - at,
+               .command = line.part(begin, end - begin),
+               .is_quoted = is_quoted};
+}
+
 }  // namespace
 
 std::optional<Inner> inner_command(const SourceLine& line) {
@@ -129,17 +145,7 @@ std::optional<Inner> inner_command(const SourceLine& line) {
     } else if (from.substr(at, 3) == "$((") {
       at += 2;  // a sum, and no command
     } else if (from[at] == '`' || from.substr(at, 2) == "$(") {
-      const std::size_t begin = at + (from[at] == '`' ? 1U : 2U);
-      const char close = from[at] == '`' ? '`' : ')';
-      std::size_t end = begin;
-      while (end < from.size() && from[end] != close) {
-        end = is_quote(from[end]) ? behind_quotes(from, end) : end + 1;
-      }
-      if (end == from.size()) return std::nullopt;
-      return Inner{.begin = at,
-                   .length = end + 1 - at,
-                   .command = line.part(begin, end - begin),
-                   .is_quoted = is_quoted};
+      return substitution_at(line, at, is_quoted);
     }
   }
   return std::nullopt;
@@ -170,7 +176,7 @@ Result<std::string> filtered(const std::string& answer, const SourceLine& source
   const std::vector<SourceLine> lines = lines_of("", answer);
   const std::string& name = program->name;
   if (name == "grep" || name == "egrep") return grep(lines, *program, source.place(0));
-  const std::size_t number = leading_number<std::size_t>(program->fields);
+  const auto number = leading_number<std::size_t>(program->fields);
   if (name == "head") return joined_texts(lines, 0, std::min(number, lines.size()));
   if (name == "tail") {
     return joined_texts(lines, lines.size() - std::min(number, lines.size()), lines.size());

@@ -160,7 +160,7 @@ constexpr std::string_view kSaysSo =
 
 bool tell_note(const StepScene& s, Values& v) {
   constexpr std::size_t kMost = 80;
-  const sim::Reply* reply = s.act<sim::Reply>();
+  const auto* reply = s.act<sim::Reply>();
   const ProgramState* is = program_in(s.after, s.member);
   std::string words;
   if (reply != nullptr && is != nullptr && reply->said.find("\"note\"") != std::string::npos) {
@@ -208,7 +208,7 @@ constexpr auto kProgramRows = std::to_array<Row>({
     {"program-notes", kStory, kNeutral, tell_note, "{n}: {note}",
      "The node program logged this note."},
     {"program-answers", kStory, kNeutral, program_answers,
-     "{n} replies to {m}'s \"{what}\" with \"{said}\".",
+     R"({n} replies to {m}'s "{what}" with "{said}".)",
      "The node program on {n} sent this reply when it handled {m}'s message."},
     {"program-says", kStory, kNeutral, program_says, "{n} sends \"{said}\".",
      "The node program sent this message when it handled its last event."},

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 #include <iterator>
+#include <ranges>
 #include <set>
 #include <utility>
 
@@ -139,10 +140,11 @@ bool is_fault(const sim::Action& action) {
 }
 
 Answer why(const sim::Timeline& timeline, std::size_t position) {
-  if (position == 0)
+  if (position == 0) {
     return {.text = "This is the initial state: nothing has happened yet.",
             .causes = {},
             .what_if = {}};
+  }
   Trail trail(timeline);
   const sim::Action taken = trail.action(position);
   const StepScene scene(trail.at(position - 1), taken, trail.at(position));
@@ -152,9 +154,7 @@ Answer why(const sim::Timeline& timeline, std::size_t position) {
   Answer out{.text = std::move(reason.text), .causes = {}, .what_if = {}};
   std::vector<Found> found = way_back(trail, position);
   choose(found, kMostTold - 1);
-  for (auto one = found.rbegin(); one != found.rend(); ++one) {
-    out.causes.push_back(std::move(one->cause));
-  }
+  for (Found& one : found | std::views::reverse) out.causes.push_back(std::move(one.cause));
   out.causes.push_back({.position = position,
                         .text = telling_at(trail, position).said.text,
                         .about = std::move(reason.about)});

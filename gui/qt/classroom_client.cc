@@ -26,8 +26,8 @@ namespace {
 constexpr int kTellAfter = 300;  // units: milliseconds
 constexpr int kKeepAfter = 2000;
 
-const QString kPlace = u"seat.json"_s;
-const QString kRun = u"last.orrery"_s;  // where no lab is open
+const QString seat_file_name = u"seat.json"_s;
+const QString last_run_file_name = u"last.orrery"_s;  // where no lab is open
 
 QString role_of(const server::Member& member) {
   if (!member.up()) return u"down"_s;
@@ -52,7 +52,7 @@ QJsonArray flags(const std::vector<bool>& all) {
 
 std::vector<bool> flags_in(const QJsonValue& value) {
   std::vector<bool> out;
-  for (const QJsonValue& one : value.toArray()) out.push_back(one.toBool());
+  for (const auto& one : value.toArray()) out.push_back(one.toBool());
   return out;
 }
 
@@ -207,7 +207,7 @@ void ClassroomClient::keep() {
   session_->keep_record();
   const LeftLab lab = session_->left_lab();
   const bool has_run = lab.title.isEmpty() && !is_untouched(session_->timeline());
-  if (has_run) save(path(kRun));
+  if (has_run) save(path(last_run_file_name));
   const QJsonObject place{{u"lab"_s, lab.title},
                           {u"part"_s, static_cast<int>(lab.part)},
                           {u"told"_s, lab.was_told},
@@ -215,14 +215,15 @@ void ClassroomClient::keep() {
                           {u"done"_s, flags(lab.done)},
                           {u"run"_s, has_run},
                           {u"view"_s, static_cast<int>(window_->view())}};
-  platform::write_file(path(kPlace).toStdString(), QJsonDocument(place).toJson().toStdString());
+  platform::write_file(path(seat_file_name).toStdString(),
+                       QJsonDocument(place).toJson().toStdString());
   // A long run is saved less often.
   later_.setInterval(std::max(kKeepAfter, static_cast<int>(20 * taken.elapsed())));
 }
 
 void ClassroomClient::open_kept() {
   is_visiting_ = false;
-  const std::string bytes = platform::read_file(path(kPlace).toStdString()).value_or("");
+  const std::string bytes = platform::read_file(path(seat_file_name).toStdString()).value_or("");
   const QJsonObject place = QJsonDocument::fromJson(QByteArray::fromStdString(bytes)).object();
   const LeftLab lab{.title = place[u"lab"_s].toString(),
                     .part = static_cast<std::size_t>(std::max(0, place[u"part"_s].toInt())),
@@ -231,7 +232,7 @@ void ClassroomClient::open_kept() {
                     .done = flags_in(place[u"done"_s])};
   Result<void> opened;
   if (!lab.title.isEmpty()) opened = session_->return_to(lab);
-  if (place[u"run"_s].toBool()) opened = session_->open(path(kRun), Stepping::Reader);
+  if (place[u"run"_s].toBool()) opened = session_->open(path(last_run_file_name), Stepping::Reader);
   const int view = place[u"view"_s].toInt();
   const bool is_view = view >= 0 && view < static_cast<int>(kViewNames.size());
   if (is_view) window_->show_view(static_cast<WindowView>(view));

@@ -106,9 +106,10 @@ QString read_look(const QCommandLineParser& parser, RenderOrder& order) {
   if (parser.isSet(u"view"_s)) {
     const QString view_name = parser.value(u"view"_s);
     const auto view = place_in(kViewNames, view_name == u"engine"_s ? u"debugger"_s : view_name);
-    if (!view)
+    if (!view) {
       return phrase(
           "--view: expected start, story, storage, debugger, lecture, result or symptoms");
+    }
     order.view = static_cast<WindowView>(*view);
   }
   if (!parser.isSet(u"layout"_s)) return {};

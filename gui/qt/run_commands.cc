@@ -20,7 +20,7 @@ namespace {
 using Menu = WindowCommand::Menu;
 
 // In a lab, a bare `continue` means "next part".
-const QString kContinue = u"continue within 10s"_s;
+const QString continue_command_text = u"continue within 10s"_s;
 
 // Shortens a menu label at a word boundary.
 QString cut_short(const QString& words) {
@@ -119,7 +119,7 @@ void MainWindow::add_run_commands() {
 
 void MainWindow::continue_or_pause() {
   if (player_->is_playing()) return player_->stop();
-  session_->execute(kContinue);
+  session_->execute(continue_command_text);
 }
 
 void MainWindow::add_breakpoint_commands() {

@@ -303,7 +303,7 @@ std::uint32_t Controller::usual_member() const {
     // Watchers live on one member, which is often a follower. On any other, two of the four views would be empty.
     const server::VolatileState& state = world().member(no).running();
     const int rank =
-        1 + (state.watches.watchers().size() > 0 ? 2 : 0) + (state.raft.is_leader() ? 1 : 0);
+        1 + (state.watches.watchers().empty() ? 0 : 2) + (state.raft.is_leader() ? 1 : 0);
     if (rank > best) {
       shown = no;
       best = rank;

@@ -18,7 +18,8 @@ namespace {
   __builtin_trap();
 }
 
-[[maybe_unused]] const std::new_handler kBefore = std::set_new_handler(end_for_want_of_memory);
+[[maybe_unused]] const std::new_handler previous_new_handler =
+    std::set_new_handler(end_for_want_of_memory);
 
 std::string& question() {
   static std::string words;

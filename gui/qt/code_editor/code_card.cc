@@ -1,5 +1,7 @@
 #include "gui/qt/code_editor/code_card.h"
 
+#include <utility>
+
 #include <QApplication>
 #include <QClipboard>
 #include <QDesktopServices>
@@ -26,10 +28,9 @@ QStringList files_to_write(const QString& lab_folder) {
   return QDir(lab_folder + u"/hand-out"_s).entryList({u"*.cc"_s}, QDir::Files, QDir::Name);
 }
 
-CodeCard::CodeCard(const Theme* theme, const QString& lab_folder, const QString& name,
-                   QWidget* parent)
+CodeCard::CodeCard(const Theme* theme, QString lab_folder, const QString& name, QWidget* parent)
     : Surface(theme, kBoard, parent),
-      lab_(lab_folder),
+      lab_(std::move(lab_folder)),
       name_(name),
       program_(QCoreApplication::applicationDirPath() + u"/orrery"_s),
       title_(new WrappedLabel(theme, Face::Name, Color::Text, this,
@@ -143,7 +144,9 @@ void CodeCard::show_grade(const QByteArray& json) {
   points_->setText(phrase("%1 of %2").arg(points).arg(most));
   state_->setText(points == most ? phrase("Every rule holds, in every run.")
                                  : phrase("Rules that your function still violates:"));
-  for (const QJsonValue& one : grade[u"lost"_s].toArray()) {
+  const QJsonArray lost = grade[u"lost"_s].toArray();
+  for (const auto& item : lost) {
+    const QJsonValue one = item;
     const QString rule = one[u"says"_s].toString(one[u"rule"_s].toString());
     const QString why = one[u"why"_s].toString();
     add_reason(rule.isEmpty() ? why : rule + u": "_s + why, one[u"run"_s].toString(),

@@ -21,7 +21,7 @@ class CodeCard : public Surface {
 
  public:
   // `name`: "vote.cc"
-  CodeCard(const Theme* theme, const QString& lab_folder, const QString& name, QWidget* parent);
+  CodeCard(const Theme* theme, QString lab_folder, const QString& name, QWidget* parent);
   ~CodeCard() override;
 
   // The student's copy, created on first use. Empty if it cannot be created, and the card then says why.

@@ -173,9 +173,8 @@ QSize Button::sizeHint() const {
   return {room_, static_cast<int>(height + words.height() - metrics.lineSpacing() + 0.999)};
 }
 
-Button::Colors Button::colors() const {
+Button::Colors Button::resting_colors() const {
   const auto color = [this](Color role) { return theme_->color(role); };
-  const bool hovered = underMouse() && isEnabled();
   Colors out{color(Color::Card), color(Color::Line), color(Color::Text)};
   if (kind_ == Kind::Primary) out = {color(Color::Accent), QColor(), color(Color::OnAccent)};
   if (kind_ == Kind::Dim) out.color = color(Color::Muted);
@@ -186,6 +185,13 @@ Button::Colors Button::colors() const {
   }
   if (color_ != Color::None) out.color = color(color_);
   if (color_ != Color::None && out.edge.isValid()) out.edge = color(color_);
+  return out;
+}
+
+Button::Colors Button::colors() const {
+  const auto color = [this](Color role) { return theme_->color(role); };
+  const bool hovered = underMouse() && isEnabled();
+  Colors out = resting_colors();
   if (hovered && kind_ == Kind::Primary) out.fill = out.fill.lighter(112);
   if (hovered && out.fill == color(Color::Card)) out.fill = color(Color::Page);
   if (isDown() && kind_ != Kind::Link) out.fill = color(Color::SelectedTint);

@@ -63,6 +63,7 @@ class Button : public Pressable {
     QColor edge;
     QColor color;
   };
+  Colors resting_colors() const;  // while it is enabled and neither hovered nor pressed
   Colors colors() const;
   QFont words_font() const;
   double margin() const;

@@ -54,6 +54,25 @@ QRect on_a_screen(QRect place) {
   return place;
 }
 
+// Returns where a panel lands if it is dropped at `inside`, in the card's coordinates.
+Spot spot_in_card(const PanelStack& card, QPoint inside) {
+  const QString tab = card.tab_at(inside);
+  if (inside.y() < card.head_height()) {
+    if (tab.isEmpty()) return Spot{.panel = card.panels().back()};
+    const bool is_first_half = inside.x() < card.tab(tab)->geometry().center().x();
+    return Spot{.panel = tab, .side = is_first_half ? Side::Before : Side::Behind};
+  }
+  const double x = static_cast<double>(inside.x()) / card.width();
+  const double y = static_cast<double>(inside.y()) / card.height();
+  const double nearest = std::min({x, 1 - x, y, 1 - y});
+  if (nearest > kEdge) return Spot{.panel = card.front()};
+  const Side side = nearest == x       ? Side::Left
+                    : nearest == 1 - x ? Side::Right
+                    : nearest == y     ? Side::Above
+                                       : Side::Below;
+  return Spot{.panel = card.front(), .side = side};
+}
+
 }  // namespace
 
 DockArea::DockArea(const Theme* theme, QWidget* parent)
@@ -305,24 +324,7 @@ void DockArea::show_menu(const QString& panel, QPoint place) {
 std::optional<Spot> DockArea::spot_at(QPoint place) const {
   for (std::size_t i = 0; i < used_; ++i) {
     const QRect at = cards_[i]->geometry();
-    if (!at.contains(place)) continue;
-    const PanelStack& card = *cards_[i];
-    const QPoint inside = place - at.topLeft();
-    const QString tab = card.tab_at(inside);
-    if (inside.y() < card.head_height()) {
-      if (tab.isEmpty()) return Spot{.panel = card.panels().back()};
-      const bool is_first_half = inside.x() < card.tab(tab)->geometry().center().x();
-      return Spot{.panel = tab, .side = is_first_half ? Side::Before : Side::Behind};
-    }
-    const double x = static_cast<double>(inside.x()) / at.width();
-    const double y = static_cast<double>(inside.y()) / at.height();
-    const double nearest = std::min({x, 1 - x, y, 1 - y});
-    if (nearest > kEdge) return Spot{.panel = card.front()};
-    const Side side = nearest == x       ? Side::Left
-                      : nearest == 1 - x ? Side::Right
-                      : nearest == y     ? Side::Above
-                                         : Side::Below;
-    return Spot{.panel = card.front(), .side = side};
+    if (at.contains(place)) return spot_in_card(*cards_[i], place - at.topLeft());
   }
   return std::nullopt;
 }

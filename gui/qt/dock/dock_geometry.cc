@@ -1,6 +1,7 @@
 #include "gui/qt/dock/dock_geometry.h"
 
 #include <algorithm>
+#include <cmath>
 #include <numeric>
 
 namespace orrery::gui {
@@ -44,35 +45,8 @@ class PlanSurveyor {
       needs.push_back(is_row ? need.width() : need.height());
     }
     const int needed = std::accumulate(needs.begin(), needs.end(), 0);
-    std::vector<double> lengths(count, 0);
-    if (needed >= all) {
-      // A thin strip has nothing to spare and keeps its size. The other children shrink in proportion.
-      const int thin = all / static_cast<int>(2 * count);
-      int kept = 0;
-      for (const int need : needs) kept += need <= thin ? need : 0;
-      const double shrink = static_cast<double>(all - kept) / std::max(1, needed - kept);
-      for (std::size_t i = 0; i < count; ++i) {
-        lengths[i] = needs[i] * (needs[i] <= thin ? 1.0 : shrink);
-      }
-      return whole_pixels(lengths, all);
-    }
-    std::vector<bool> is_fixed(count, false);
-    for (bool changed = true; changed;) {
-      changed = false;
-      double left = all;
-      double shares = 0;
-      for (std::size_t i = 0; i < count; ++i) {
-        if (is_fixed[i]) left -= needs[i];
-        if (!is_fixed[i]) shares += area.parts[i].share;
-      }
-      for (std::size_t i = 0; i < count; ++i) {
-        lengths[i] = is_fixed[i] ? needs[i] : left * area.parts[i].share / shares;
-        if (is_fixed[i] || lengths[i] >= needs[i]) continue;
-        is_fixed[i] = true;
-        changed = true;
-      }
-    }
-    return whole_pixels(lengths, all);
+    return whole_pixels(
+        needed >= all ? shrunk_lengths(needs, needed, all) : shared_lengths(area, needs, all), all);
   }
 
   QSize need_of(const Area& area) const {
@@ -94,6 +68,47 @@ class PlanSurveyor {
   }
 
  private:
+  // A thin strip has nothing to spare and keeps its size. The other children shrink in proportion.
+  static std::vector<double> shrunk_lengths(const std::vector<int>& needs, int needed, int all) {
+    const std::size_t count = needs.size();
+    std::vector<double> lengths(count, 0);
+    const int thin = all / static_cast<int>(2 * count);
+    int kept = 0;
+    for (const int need : needs) kept += need <= thin ? need : 0;
+    const double shrink = static_cast<double>(all - kept) / std::max(1, needed - kept);
+    for (std::size_t i = 0; i < count; ++i) {
+      lengths[i] = needs[i] * (needs[i] <= thin ? 1.0 : shrink);
+    }
+    return lengths;
+  }
+
+  // Fixes each child whose share is too small at its minimum, and divides the rest among the others.
+  static std::vector<double> shared_lengths(const Area& area, const std::vector<int>& needs,
+                                            int all) {
+    const std::size_t count = needs.size();
+    std::vector<double> lengths(count, 0);
+    std::vector<bool> is_fixed(count, false);
+    for (bool changed = true; changed;) {
+      changed = false;
+      double left = all;
+      double shares = 0;
+      for (std::size_t i = 0; i < count; ++i) {
+        if (is_fixed[i]) {
+          left -= needs[i];
+        } else {
+          shares += area.parts[i].share;
+        }
+      }
+      for (std::size_t i = 0; i < count; ++i) {
+        lengths[i] = is_fixed[i] ? needs[i] : left * area.parts[i].share / shares;
+        if (is_fixed[i] || lengths[i] >= needs[i]) continue;
+        is_fixed[i] = true;
+        changed = true;
+      }
+    }
+    return lengths;
+  }
+
   // Rounds so that the lengths add up to the total.
   static std::vector<int> whole_pixels(const std::vector<double>& lengths, int all) {
     std::vector<int> out;
@@ -101,7 +116,7 @@ class PlanSurveyor {
     int given = 0;
     for (const double length : lengths) {
       end += length;
-      const int to = std::min(all, static_cast<int>(end + 0.5));
+      const int to = std::min(all, static_cast<int>(std::lround(end)));
       out.push_back(to - given);
       given = to;
     }

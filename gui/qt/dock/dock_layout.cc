@@ -58,8 +58,8 @@ void put_beside(Area& area, Area* parent, Area stack, const Spot& spot) {
   Area old = std::move(area);
   old.share = 1;
   stack.share = spot.ratio <= 0 ? 1 : spot.ratio;
-  both.parts.push_back(goes_first ? std::move(stack) : std::move(old));
-  both.parts.push_back(goes_first ? std::move(old) : std::move(stack));
+  both.parts.push_back(std::move(old));
+  both.parts.insert(goes_first ? both.parts.begin() : both.parts.end(), std::move(stack));
   area = std::move(both);
 }
 

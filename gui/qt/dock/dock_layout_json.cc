@@ -73,7 +73,7 @@ class Reader {
     is_fine_ = is_fine_ && depth < kDeepest && (is_stack || object[parts].isArray());
     if (!is_fine_) return out;
     if (is_stack) {
-      for (const QJsonValue& name : object[u"tabs"_s].toArray()) {
+      for (const auto& name : object[u"tabs"_s].toArray()) {
         if (takes(name.toString())) out.panels << name.toString();
       }
       const QString front = object[u"front"_s].toString();
@@ -81,7 +81,7 @@ class Reader {
       return out;
     }
     out.kind = parts == u"row"_s ? Kind::Row : Kind::Column;
-    for (const QJsonValue& part : object[parts].toArray()) {
+    for (const auto& part : object[parts].toArray()) {
       out.parts.push_back(area(part.toObject(), depth + 1));
     }
     return out;

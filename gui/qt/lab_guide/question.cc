@@ -33,6 +33,14 @@ QString letter_of(std::uint32_t choice) {
   return QChar(static_cast<char16_t>(u'A' + choice - 1));
 }
 
+// The mark of a choice once the student has answered. While the answer plays, the right choice stays hidden.
+Choosable::Mark choice_mark(bool is_taken, bool is_right, bool is_revealing) {
+  using Mark = Choosable::Mark;
+  if (is_revealing) return is_taken ? Mark::Taken : Mark::Other;
+  if (is_right) return Mark::Right;
+  return is_taken ? Mark::Wrong : Mark::Other;
+}
+
 }  // namespace
 
 // -- Choosable
@@ -155,22 +163,24 @@ void QuestionCard::refresh(const AnswerReveal& proof) {
   show_ask(ask);
   const bool is_open = lab.waits_for_answer() && !is_proven_now;
   for (std::size_t i = 0; i < choices_.size(); ++i) {
-    const bool is_taken = i + 1 == taken;
-    const Mark result = i + 1 == ask.right ? Mark::Right : is_taken ? Mark::Wrong : Mark::Other;
-    const Mark watched = is_taken ? Mark::Taken : Mark::Other;
-    choices_[i]->set_mark(is_open ? Mark::Open : is_proven_now ? watched : result);
+    const Mark mark = choice_mark(i + 1 == taken, i + 1 == ask.right, is_proven_now);
+    choices_[i]->set_mark(is_open ? Mark::Open : mark);
   }
-  head_->setText(is_open         ? phrase("What do you expect?")
-                 : is_proven_now ? phrase("Watch what happens")
-                                 : phrase("Answer"));
+  show_prompts(ask, is_open, is_proven_now);
+}
+
+void QuestionCard::show_prompts(const lang::Ask& ask, bool is_open, bool is_revealing) {
+  head_->setText(is_open        ? phrase("What do you expect?")
+                 : is_revealing ? phrase("Watch what happens")
+                                : phrase("Answer"));
   typed_->setEnabled(is_open);
   show_skip(is_open);
   const QString how = choices_.empty() ? phrase("Type your prediction and press Enter.")
                                        : phrase("Click a choice or press its letter.");
-  below_->say(is_open         ? how
-              : is_proven_now ? phrase("Press any key to skip ahead.")
-                              : q(ask.explanation));
-  below_->set_face(is_open || is_proven_now ? Face::Label : Face::Body);
+  below_->say(is_open        ? how
+              : is_revealing ? phrase("Press any key to skip ahead.")
+                             : q(ask.explanation));
+  below_->set_face(is_open || is_revealing ? Face::Label : Face::Body);
 }
 
 bool QuestionCard::has_keyboard() const {

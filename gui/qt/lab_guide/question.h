@@ -59,6 +59,7 @@ class QuestionCard : public QWidget {
  private:
   void show_ask(const lang::Ask& ask);
   void make_choices(const lang::Ask& ask);
+  void show_prompts(const lang::Ask& ask, bool is_open, bool is_revealing);
   void show_skip(bool is_open);
 
   Session* session_;

@@ -30,8 +30,8 @@ const InspectorModel::Spot& InspectorModel::spot(const QModelIndex& index) const
 
 QModelIndex InspectorModel::index(int row, int column, const QModelIndex& parent) const {
   if (row < 0 || column < 0 || column >= ColumnEnd || row >= rowCount(parent)) return {};
-  return createIndex(
-      row, column, static_cast<quintptr>(spot(parent).first_child + static_cast<std::size_t>(row)));
+  const std::size_t child = spot(parent).first_child + static_cast<std::size_t>(row);
+  return createIndex(row, column, static_cast<quintptr>(child));
 }
 
 QModelIndex InspectorModel::parent(const QModelIndex& child) const {

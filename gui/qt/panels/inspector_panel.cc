@@ -21,8 +21,9 @@ namespace {
 using namespace Qt::Literals::StringLiterals;
 
 constexpr double kFieldHeight = 25;
-constexpr std::size_t kMostBytes = 64 * 1024;  // of a page; more is a matter for the file itself
-constexpr int kBytesShown = 6;                 // lines
+// The most bytes of a page that the inspector shows.
+constexpr std::size_t kMostBytes = std::size_t{64} * 1024;
+constexpr int kBytesShown = 6;  // lines
 
 // One sentence from the guard that decided.
 QString sentence(const Why& why) {

@@ -151,7 +151,8 @@ void NextStepsModel::rebuild() {
 QModelIndex NextStepsModel::index(int row, int column, const QModelIndex& parent) const {
   if (row < 0 || column < 0 || column >= ColumnEnd || row >= rowCount(parent)) return {};
   if (!parent.isValid()) return createIndex(row, column, kTop);
-  return createIndex(row, column, static_cast<quintptr>(parent.row() - open_rows() + 1));
+  const int group = parent.row() - open_rows() + 1;
+  return createIndex(row, column, static_cast<quintptr>(group));
 }
 
 QModelIndex NextStepsModel::parent(const QModelIndex& child) const {
@@ -171,7 +172,8 @@ int NextStepsModel::columnCount(const QModelIndex&) const {
 
 const NextGroup* NextStepsModel::group_at(const QModelIndex& index) const {
   if (!index.isValid() || index.internalId() != kTop || index.row() < open_rows()) return nullptr;
-  return &groups_[static_cast<std::size_t>(index.row() - open_rows() + 1)];
+  const int group = index.row() - open_rows() + 1;
+  return &groups_[static_cast<std::size_t>(group)];
 }
 
 const NextRow* NextStepsModel::row_at(const QModelIndex& index) const {
@@ -224,9 +226,12 @@ QVariant NextStepsModel::row_data(const NextRow& row, int column, int role) cons
   }
   if (role == Qt::BackgroundRole && row.is_default) return theme_->color(Color::SelectedTint);
   if (role == Qt::TextAlignmentRole) {
-    return int((column == Due ? Qt::AlignRight : Qt::AlignLeft) | Qt::AlignVCenter);
+    return static_cast<int>((column == Due ? Qt::AlignRight : Qt::AlignLeft) | Qt::AlignVCenter);
   }
-  if (role != Qt::DisplayRole) return {};
+  return role == Qt::DisplayRole ? cell_text(row, column) : QVariant();
+}
+
+QVariant NextStepsModel::cell_text(const NextRow& row, int column) const {
   if (is_narrow_ && column == Key) return QString();
   if (is_narrow_ && column == Who && !row.brief_who.isEmpty()) return row.brief_who;
   if (is_narrow_ && column == What && !row.brief_words.isEmpty()) return row.brief_words;

@@ -70,6 +70,7 @@ class NextStepsModel : public QAbstractItemModel {
   int open_rows() const { return static_cast<int>(groups_.front().rows.size()); }
   QVariant group_data(const NextGroup& group, int column, int role) const;
   QVariant row_data(const NextRow& row, int column, int role) const;
+  QVariant cell_text(const NextRow& row, int column) const;
 
   const Session* session_;
   const Theme* theme_;

@@ -22,7 +22,7 @@ constexpr std::size_t kStepsAtOnce = 200;
 // A run this large, such as one with loaded disks, is too expensive to write every second.
 constexpr std::size_t kMostBytes = 20'000'000;
 
-const QString kEnding = u".orrery"_s;
+const QString autosave_extension = u".orrery"_s;
 
 bool is_running(const QString& process) {
   bool is_number = false;
@@ -44,7 +44,8 @@ Autosave::Autosave(const Session* session, QString folder, QObject* parent)
 QStringList Autosave::left_behind() const {
   QStringList out;
   const QDir folder(folder_);
-  for (const QFileInfo& file : folder.entryInfoList({u"*"_s + kEnding}, QDir::Files, QDir::Time)) {
+  for (const QFileInfo& file :
+       folder.entryInfoList({u"*"_s + autosave_extension}, QDir::Files, QDir::Time)) {
     if (!is_running(file.completeBaseName())) out << file.absoluteFilePath();
   }
   return out;
@@ -57,7 +58,7 @@ void Autosave::discard(const QString& file) {
 void Autosave::end() {
   has_ended_ = true;
   timer_.stop();
-  discard(QDir(folder_).filePath(q(::getpid()) + kEnding));
+  discard(QDir(folder_).filePath(q(::getpid()) + autosave_extension));
 }
 
 void Autosave::begin_again() {
@@ -88,7 +89,7 @@ void Autosave::write() {
   if (follower_.has_given_up()) return;
   const std::string text = lang::to_text(follower_.run());
   if (text.size() > kMostBytes || !QDir().mkpath(folder_)) return;
-  const QString place = QDir(folder_).filePath(q(::getpid()) + kEnding);
+  const QString place = QDir(folder_).filePath(q(::getpid()) + autosave_extension);
   // Ignore errors, so that an unwritable location does not prompt the user every second.
   (void)platform::write_file(QFile::encodeName(place).toStdString(), text,
                              {.is_private = true, .is_synced = false});

@@ -572,6 +572,7 @@ Result<const FormRow*> find_form_row(std::string_view id) {
   const auto row = std::ranges::find(kForms, id, &FormRow::id);
   if (row != kForms.end()) return &*row;
   std::vector<std::string> known;
+  known.reserve(kForms.size());
   for (const FormRow& one : kForms) known.emplace_back(one.id);
   return fail(Errc::WrongUse,
               text("there is no form \"{}\"; the forms are {}", id, joined_by(known, ", ")));
@@ -581,6 +582,7 @@ Result<const FormRow*> find_form_row(std::string_view id) {
 
 std::vector<std::string_view> form_ids() {
   std::vector<std::string_view> out;
+  out.reserve(kForms.size());
   for (const FormRow& row : kForms) out.push_back(row.id);
   return out;
 }

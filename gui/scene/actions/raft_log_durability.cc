@@ -11,7 +11,7 @@ namespace orrery::scene {
 namespace {
 
 // A longer log is not read again for each picture.
-constexpr std::uint64_t kMostBytesRead = 256 * 1024;
+constexpr std::uint64_t kMostBytesRead = std::uint64_t{256} * 1024;
 
 bool is_short(const disk::Disk& disk) {
   std::uint64_t bytes = 0;

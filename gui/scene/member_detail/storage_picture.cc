@@ -312,7 +312,7 @@ class StorageArtist {
     const double x = std::max(std::min(plan_.store + plan_.store_width / 2,
                                        right - brush_.width(words, Face::Label) - plan_.px(16)),
                               label + plan_.px(12));
-    const double rows = static_cast<double>(std::min(plan_.unsaved, held_.unsaved_count));
+    const auto rows = static_cast<double>(std::min(plan_.unsaved, held_.unsaved_count));
     brush_.arrow({x, plan_.changes_top + rows * plan_.px(38) + plan_.px(2)},
                  {x, plan_.file_top - plan_.px(6)});
     brush_.note({x + plan_.px(14), plan_.flow}, words, right);

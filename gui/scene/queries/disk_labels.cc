@@ -233,7 +233,7 @@ std::string row_words(const std::string& bucket, BytesView key, BytesView value)
 
 std::string restart_words(const sim::World& world, std::uint32_t no) {
   constexpr std::int64_t kToldRevisions = 40;
-  constexpr std::uint64_t kToldBytes = 128 * 1024;
+  constexpr std::uint64_t kToldBytes = std::uint64_t{128} * 1024;
   const server::Member& member = world.member(no);
   const disk::File* file = member.disk().find_file(server::kDbPath);
   if (file == nullptr || file->size() > kToldBytes) return {};

@@ -7,6 +7,7 @@
 
 #include "base/json_string.h"
 #include "base/overloaded.h"
+#include "base/text.h"
 #include "datadir/entry_payload.h"
 #include "gui/scene/base/utf8_text.h"
 #include "gui/scene/queries/entry_message_lookup.h"
@@ -278,7 +279,7 @@ std::string guard_words(const GuardRecord& guard) {
   std::string out = guard.description + (guard.held ? ": yes" : ": no");
   for (std::size_t i = 0; i < guard.facts.size(); ++i) {
     const auto& [name, value] = guard.facts[i];
-    out = out + (i == 0 ? " (" : ", ") + name + " " + std::to_string(value);
+    out += text("{}{} {}", i == 0 ? " (" : ", ", name, value);
   }
   return guard.facts.empty() ? out : out + ")";
 }

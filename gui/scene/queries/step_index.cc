@@ -1,6 +1,7 @@
 #include "gui/scene/queries/step_index.h"
 
 #include <algorithm>
+#include <ranges>
 
 #include "base/overloaded.h"
 #include "sim/branches.h"
@@ -110,9 +111,9 @@ std::vector<DownSpan> StepIndex::down_spans() const {
       out.push_back({turn.member, turn.at, marks_.size()});
       continue;
     }
-    for (auto span = out.rbegin(); span != out.rend(); ++span) {
-      if (span->member != turn.member) continue;
-      span->to = turn.at;
+    for (auto& span : out | std::views::reverse) {
+      if (span.member != turn.member) continue;
+      span.to = turn.at;
       break;
     }
   }

@@ -202,7 +202,7 @@ std::string awaited_words(const sim::World& world, std::uint32_t client,
 std::string words_of_heard(const client::Watch& watch, std::vector<std::string> heard,
                            const std::string& awaited) {
   const bool is_all = static_cast<std::uint64_t>(heard.size()) >= watch.events;
-  if (!heard.empty() && !is_all) heard.push_back("\u2026");
+  if (!heard.empty() && !is_all) heard.emplace_back("\u2026");
   return heard.empty() ? awaited : text("received {}; {}", joined(heard, ", "), awaited);
 }
 

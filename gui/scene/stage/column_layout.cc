@@ -167,7 +167,7 @@ class ColumnsPlanner {
   // `inwards`: 1 = the logs are at the left edge, -1 = at the right one.
   void seat_column(const std::vector<std::size_t>& column, double inwards) {
     const double first = top_edge_ + (top_ ? pitch_ : 0);
-    const double count = static_cast<double>(column.size());
+    const auto count = static_cast<double>(column.size());
     const double each = pitch_ * static_cast<double>(rows_) / count;
     for (std::size_t i = 0; i < column.size(); ++i) {
       ClientPlacement& seat = out_.seats[column[i]];
@@ -351,10 +351,12 @@ std::vector<Rect> cards_in_rows(const Rect& area, Size size, std::size_t count) 
   const std::size_t columns =
       std::max<std::size_t>(1, static_cast<std::size_t>(std::max(0.0, fitting)));
   std::vector<Rect> out;
+  out.reserve(count);
   for (std::size_t i = 0; i < count; ++i) {
+    const std::size_t row = i / columns;
     out.emplace_back(
         Point(area.left() + static_cast<double>(i % columns) * (size.width() + kCardGap),
-              area.top() + static_cast<double>(i / columns) * (size.height() + kCardGap)),
+              area.top() + static_cast<double>(row) * (size.height() + kCardGap)),
         size);
   }
   return out;

@@ -83,9 +83,10 @@ class MemberArtist {
   // A leader has a second ring. For the others, the ring shows the remaining election timeout.
   void draw_ring() {
     begin("ring", true);
-    if (member_.role == Role::Leader)
+    if (member_.role == Role::Leader) {
       return draw_context_.picture.circle(seat_.centre, seat_.ring(), Color::Card, Color::Text,
                                           2.6);
+    }
     if (member_.time_limit < 0) return;
     const double width = std::min(4 * seat_.radius / 32, 7.0);
     draw_context_.picture.circle(seat_.centre, seat_.ring(), Color::None, Color::Line, width);

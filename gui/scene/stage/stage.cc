@@ -84,6 +84,7 @@ StageSizes measure_in_detail(const DrawContext& draw_context) {
 
 std::string names_of(const std::vector<std::uint32_t>& side) {
   std::vector<std::string> names;
+  names.reserve(side.size());
   for (const std::uint32_t no : side) names.push_back(text("n{}", no));
   return narration::list_words(names);
 }

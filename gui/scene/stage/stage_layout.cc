@@ -167,8 +167,8 @@ class FewPlanner {
     const double last = out_.size.height() - size.height() - kBelow;
     for (const double x : {kEdge, width() - kEdge - size.width()}) {
       for (const double from : {first, kAbove}) {
-        for (double y = from; y <= last; y += kStep) {
-          const Rect box(Point(x, y), size);
+        for (int step = 0; from + step * kStep <= last; ++step) {
+          const Rect box(Point(x, from + step * kStep), size);
           if (!is_free(box.adjusted(-4, -4, 4, 4))) continue;
           out_.clients.push_back(box);
           return true;

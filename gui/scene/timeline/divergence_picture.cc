@@ -36,6 +36,7 @@ std::vector<std::string> short_paths(const std::vector<datadir::Strip>& members)
   constexpr std::size_t kMostParts = 8;
   for (std::size_t parts = 1;; ++parts) {
     std::vector<std::string> out;
+    out.reserve(members.size());
     for (const datadir::Strip& one : members) out.push_back(tail_of(one.path, parts));
     const bool all_differ = std::set(out.begin(), out.end()).size() == out.size();
     if (all_differ || parts == kMostParts) return out;

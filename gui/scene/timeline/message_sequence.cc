@@ -127,6 +127,7 @@ std::map<Address, std::size_t> causes_of(Traffic& traffic, const Address& place,
 std::map<Address, std::size_t> effects_of(Traffic& traffic, const Address& place, std::size_t now) {
   std::map<Address, std::size_t> since{{place, now}};
   std::vector<MessageArrow*> by_sending;
+  by_sending.reserve(traffic.letters.size());
   for (MessageArrow& one : traffic.letters) by_sending.push_back(&one);
   std::ranges::stable_sort(by_sending, {}, &MessageArrow::sent);
   for (MessageArrow* one : by_sending) {

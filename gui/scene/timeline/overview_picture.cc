@@ -1,6 +1,7 @@
 #include "gui/scene/timeline/overview_picture.h"
 
 #include <algorithm>
+#include <cmath>
 #include <vector>
 
 #include "base/text.h"
@@ -54,7 +55,7 @@ double OverviewScale::x_of(std::size_t position) const {
 std::size_t OverviewScale::position_at(double x) const {
   const double track = std::max(1.0, width - 2 * kOverviewEdge);
   const double share = std::clamp((x - kOverviewEdge) / track, 0.0, 1.0);
-  return static_cast<std::size_t>(share * static_cast<double>(length) + 0.5);
+  return static_cast<std::size_t>(std::llround(share * static_cast<double>(length)));
 }
 
 Picture draw_overview(const narration::BranchSummary& branch_summary, std::size_t length,

@@ -77,6 +77,7 @@ void draw_users(const Scene& scene, const AuthStore& store, TableLayout& sheet) 
   for (const auto& [name, user] : store.users()) {
     const rpc::UserRow* old = before == nullptr ? &user : before->auth.users().find(name);
     std::vector<std::string> roles;
+    roles.reserve(user.roles.size());
     for (const std::string& role : user.roles) roles.push_back(role);
     const bool root = store.has_role(name, std::string(auth::kRoot));
     const auth::Permissions* may = store.cache().find(name);
@@ -98,6 +99,7 @@ void draw_roles(const Scene& scene, const AuthStore& store, TableLayout& sheet) 
   for (const auto& [name, role] : store.roles()) {
     const rpc::RoleRow* old = before == nullptr ? &role : before->auth.roles().find(name);
     std::vector<std::string> permissions;
+    permissions.reserve(role.permissions.size());
     for (const rpc::Permission& one : role.permissions)
       permissions.push_back(permission_words(one));
     sheet.row({name_cell(name, change_of(old, &role)),

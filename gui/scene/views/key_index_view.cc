@@ -51,8 +51,9 @@ class KeyIndexPainter {
     const auto first = static_cast<std::size_t>(top / row_);
     double y = head_ + static_cast<double>(first) * row_;
     for (auto at = first < keys.size() ? keys.nth(first) : keys.end();
-         at != keys.end() && y <= scene_.visible.bottom(); ++at, y += row_) {
+         at != keys.end() && y <= scene_.visible.bottom(); ++at) {
       draw_key(at->first.blob(), at->second, y);
+      y += row_;
     }
     if (keys.empty()) {
       picture_.words(Rect(m.gap, head_, scene_.room.width() - m.gap, m.line),

@@ -1,5 +1,6 @@
 // Draws one member's leases with their remaining TTLs and attached keys, and shows which member may expire them.
 #include <algorithm>
+#include <cmath>
 
 #include "base/text.h"
 #include "gui/scene/base/table_layout.h"
@@ -17,7 +18,7 @@ constexpr int kBar = 12;  // characters
 
 // Filled blocks for what is left of the granted time.
 std::string bar_words(double share) {
-  const int filled = std::clamp(static_cast<int>(share * kBar + 0.5), 0, kBar);
+  const int filled = std::clamp(static_cast<int>(std::lround(share * kBar)), 0, kBar);
   std::string out;
   for (int i = 0; i < kBar; ++i) out += i < filled ? "\u2588" : "\u2591";
   return out;

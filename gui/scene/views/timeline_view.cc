@@ -55,7 +55,7 @@ class TimelinePainter {
     const Metrics& m = scene.metrics;
     geometry_ = lay_out_timeline(steps.marks().size(), timeline.position(), scene.room, m);
     commands_ = m.small + 2;
-    const double others = static_cast<double>(timeline.branches().size() - 1);
+    const auto others = static_cast<double>(timeline.branches().size() - 1);
     branches_ = others > 0 ? std::min(others, 3.0) * m.small + 2 : 0;
     lanes_ = scene.now.member_count() + 1;
     lane_ = std::clamp((scene.room.height() - commands_ - branches_ - m.small - 6) / lanes_, 8.0,

@@ -43,11 +43,13 @@ void draw_ring(const Scene& scene, const EventHistory& ring, TableLayout& sheet)
   const double pace = sheet.room() / static_cast<double>(kColumns);
   const double high = std::max(6.0, m.small * 0.8);
   for (std::uint64_t slot = 0; slot < legacy::kCapacity; ++slot) {
+    const std::uint64_t row = slot / kColumns;
     const Rect at(m.gap + pace * static_cast<double>(slot % kColumns),
-                  sheet.y() + high * static_cast<double>(slot / kColumns), pace - 1, high - 1);
+                  sheet.y() + high * static_cast<double>(row), pace - 1, high - 1);
     if (at.intersects(scene.visible)) draw_slot(ring, slot, at, sheet.picture());
   }
-  sheet.skip(high * static_cast<double>(legacy::kCapacity / kColumns) + 4);
+  const std::uint64_t row_count = legacy::kCapacity / kColumns;
+  sheet.skip(high * static_cast<double>(row_count) + 4);
   sheet.hint(
       "Filled: an event. Thick: Front, the oldest event. Dashed: Back, the next free slot. When "
       "the ring is full, each new event overwrites the oldest.");
@@ -90,7 +92,7 @@ void draw_counters(const Scene& scene, TableLayout& sheet) {
   }
   sheet.skip(scene.metrics.gap);
   draw_counter(scene.metrics, {}, "v2 polls", "v3 streams", Face::Bold, sheet);
-  const std::array<std::pair<const char*, std::uint64_t client::WatchCost::*>, 7> kRows{
+  const std::array<std::pair<const char*, std::uint64_t client::WatchCost::*>, 7> cost_rows{
       {{"connections", &client::WatchCost::connections},
        {"opened", &client::WatchCost::opened},
        {"requests", &client::WatchCost::requests},
@@ -98,7 +100,7 @@ void draw_counters(const Scene& scene, TableLayout& sheet) {
        {"bytes received", &client::WatchCost::bytes_received},
        {"events", &client::WatchCost::events},
        {"lost events", &client::WatchCost::lost}}};
-  for (const auto& [name, figure] : kRows) {
+  for (const auto& [name, figure] : cost_rows) {
     draw_counter(scene.metrics, name, std::to_string(old.*figure), std::to_string(now.*figure),
                  Face::Normal, sheet);
   }

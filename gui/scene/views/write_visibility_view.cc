@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <limits>
 #include <optional>
+#include <ranges>
 #include <set>
 #include <vector>
 
@@ -49,19 +50,19 @@ void draw_matrix(const Scene& scene, TableLayout& sheet) {
     columns.push_back({text("n{}", no), 11});
   }
   sheet.head(std::move(columns));
-  for (auto at = writes.rbegin(); at != writes.rend(); ++at) {
-    const auto& kv = at->event.kv;
-    const bool deleted = at->event.type == mvccpb::EventType::Delete;
+  for (const auto& write : writes | std::views::reverse) {
+    const auto& kv = write.event.kv;
+    const bool deleted = write.event.type == mvccpb::EventType::Delete;
     const std::string what =
         deleted ? "delete " + bytes_words(kv.key.view(), 24)
                 : bytes_words(kv.key.view(), 14) + " = " + bytes_words(kv.value.view(), 12);
     std::vector<Cell> cells{{.words = std::to_string(kv.mod_revision)},
                             {.words = what, .face = Face::Mono},
-                            {.words = text("n{}", at->via)}};
+                            {.words = text("n{}", write.via)}};
     for (std::uint32_t no = 1; no <= scene.now.member_count(); ++no) {
-      cells.push_back(seen_on(scene.now, no, *at));
+      cells.push_back(seen_on(scene.now, no, write));
     }
-    sheet.row(cells, {.ref = revision_ref(at->via, kv.mod_revision, bytes_words(kv.key.view()))});
+    sheet.row(cells, {.ref = revision_ref(write.via, kv.mod_revision, bytes_words(kv.key.view()))});
   }
 }
 

@@ -22,6 +22,7 @@
 #include <unistd.h>
 #include <vector>
 
+#include "base/strings/split.h"
 #include "proto/codec.h"
 #include "proto/rpc/rpc.h"
 
@@ -461,8 +462,9 @@ int main(int count, char** words) {
     return 2;
   }
   const std::string kind = words[2];
-  const std::chrono::seconds time(std::atoi(words[4]));
-  orrery::bench::Load load(words[1], kind, std::atoi(words[3]), {words + 5, words + count});
+  const std::chrono::seconds time(orrery::leading_number<int>(words[4]));
+  orrery::bench::Load load(words[1], kind, orrery::leading_number<int>(words[3]),
+                           {words + 5, words + count});
   if (!load.is_connected()) {
     std::fprintf(stderr, "cannot connect to %s\n", words[1]);
     return 2;

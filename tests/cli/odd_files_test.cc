@@ -6,6 +6,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include "base/text.h"
 #include "platform/temp_directory.h"
 #include "tests/cli/program.h"
 
@@ -86,7 +87,7 @@ TEST_F(OddFiles, WhatIsTooLongIsRefusedBeforeItIsRead) {
     const std::string command = name == "a.orrery" ? "replay"
                                 : name == "a.edn"  ? "check-history"
                                                    : "play";
-    const Ran ran = orrery(command + " " + path);
+    const Ran ran = orrery(text("{} {}", command, path));
     EXPECT_EQ(ran.status, 2);
     EXPECT_THAT(ran.err,
                 EndsWith(path + ": the file is larger than the limit of 200 MB for its type\n"));

@@ -222,6 +222,7 @@ TEST(Gradebook, OfCanvasHasOnlyWhoHasPoints) {
 TEST(Copies, ArePairsThatShareWhatFewOthersHaveTyped) {
   const std::string lab = "put hello world1\nsettle\n";
   std::vector<CohortRow> rows;
+  rows.reserve(20);
   for (int i = 0; i < 20; ++i) {
     rows.push_back(
         row(text("s{}", i), "", 3, text("put hello world1\nsettle\nshow logs\nput k{} 1\n", i)));

@@ -36,7 +36,7 @@ class Records : public testing::Test {
     EXPECT_TRUE(files) << files.error().detail;
     for (const auto& [name, bytes] : *files) {
       fs::create_directories(home_ + folder);
-      EXPECT_TRUE(platform::write_file(home_ + folder + "/" + name, bytes));
+      EXPECT_TRUE(platform::write_file(text("{}{}/{}", home_, folder, name), bytes));
     }
     return *find_lab(home_ + folder);
   }

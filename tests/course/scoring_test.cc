@@ -107,7 +107,7 @@ TEST(Judge, SaysWhichInvariantBrokeWhereAndCallsMembersByTheirNames) {
 
 // What a story waited for is told in words, and what was so instead.
 TEST(Judge, SaysInWordsWhatWasntReached) {
-  const auto why = [](std::string line) {
+  const auto why = [](const std::string& line) {
     return try_point({.rule = "Somebody leads", .story = "cluster 3 --seed 1\n" + line + "\n"}).why;
   };
   EXPECT_EQ(

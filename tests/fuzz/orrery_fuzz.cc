@@ -9,6 +9,7 @@
 #include <sstream>
 #include <string>
 
+#include "base/strings/split.h"
 #include "base/text.h"
 #include "tests/fuzz/targets.h"
 
@@ -60,7 +61,7 @@ int run(int argc, char** argv) {
     return 0;
   }
   const std::uint64_t seed = argc >= 4 ? std::strtoull(argv[3], nullptr, 10) : 1;
-  return fuzz(*target, std::atoi(argv[2]), seed);
+  return fuzz(*target, leading_number<int>(argv[2]), seed);
 }
 
 }  // namespace

@@ -6,6 +6,7 @@
 
 #include <gtest/gtest.h>
 
+#include "base/text.h"
 #include "course/script_player.h"
 #include "platform/files.h"
 #include "source_dir.h"
@@ -73,7 +74,7 @@ TEST(Museum, EveryScriptHasATwinWithoutTheKnownBug) {
   for (const std::string& name : platform::names_in(kFolder + "/museum")) {
     if (!name.ends_with(".crank") || name.ends_with("-fixed.crank")) continue;
     const std::string twin = name.substr(0, name.size() - 6) + "-fixed.crank";
-    EXPECT_TRUE(platform::file_exists(kFolder + "/museum/" + twin)) << twin;
+    EXPECT_TRUE(platform::file_exists(text("{}/museum/{}", kFolder, twin))) << twin;
   }
 }
 

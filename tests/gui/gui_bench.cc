@@ -224,6 +224,7 @@ void panels_of_much(benchmark::State& state) {
       const std::string panel = name.toStdString();
       state.counters[panel + "_open_ms"] = timed([&] { window.debugger().raise_panel(name); });
       std::vector<double> steps;
+      steps.reserve(10);
       for (int i = 0; i < 10; ++i) steps.push_back(timed([&] { session.step(); }));
       state.counters[panel + "_step_ms"] = quantile(steps, 0.5);
     }

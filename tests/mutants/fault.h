@@ -16,7 +16,9 @@ inline int wanted = 0;
 
 // A shared file: what a program comes by stands there however it ends, and its children write into it as well.
 inline const bool is_ready = [] {
-  if (const char* const number = std::getenv("ORRERY_FAULT")) wanted = std::atoi(number);
+  if (const char* const number = std::getenv("ORRERY_FAULT")) {
+    wanted = static_cast<int>(std::strtol(number, nullptr, 10));
+  }
   const char* const file = std::getenv("ORRERY_FAULTS_MET");
   const int opened = file == nullptr ? -1 : ::open(file, O_RDWR | O_CLOEXEC);
   if (opened == -1) return false;

@@ -318,7 +318,7 @@ TEST(LiveWorld, AQuietWatchHearsHowFarTheMemberIs) {
   const Ticket other = callers.watch("quiet");
   callers.put("loud", "1");
 
-  callers.pass(seconds(11 * 60));
+  callers.pass(seconds(std::int64_t{11} * 60));
 
   const auto told = callers.told_to(watch);
   ASSERT_EQ(told.size(), 2U);
@@ -328,7 +328,7 @@ TEST(LiveWorld, AQuietWatchHearsHowFarTheMemberIs) {
   EXPECT_EQ(progress.header.revision, 2);
   EXPECT_EQ(callers.told_to(other).size(), 1U) << "who did not ask for it hears nothing";
 
-  callers.pass(seconds(11 * 60));
+  callers.pass(seconds(std::int64_t{11} * 60));
   EXPECT_EQ(callers.told_to(watch).size(), 3U);
 }
 

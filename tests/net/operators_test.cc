@@ -29,7 +29,7 @@ class Operators : public testing::Others {
  protected:
   void SetUp() override {}
 
-  void start(std::size_t at, std::size_t members, const std::string& more) {
+  void start_with_flags(std::size_t at, std::size_t members, const std::string& more) {
     running_.at(at) = std::make_unique<Etcd>(folder_.path(), flags(at, members) + " " + more);
   }
   std::string as_client(const std::string& path, const std::string& body) const {
@@ -55,7 +55,7 @@ class Operators : public testing::Others {
 };
 
 TEST_F(Operators, ALearnerIsWellButNotReady) {
-  start(0, 1, "--as v3.7.0");
+  start_with_flags(0, 1, "--as v3.7.0");
   ASSERT_TRUE(running_[0]->says(kReady)) << running_[0]->words();
   const std::string learner = R"({"peerURLs":["http://)" + peers_[1] + R"("],"isLearner":true})";
   ASSERT_THAT(as_client("cluster/member/add", learner), HasSubstr(R"("isLearner":true)"));
@@ -90,7 +90,7 @@ TEST_F(Operators, ALearnerIsWellButNotReady) {
 
 TEST_F(Operators, MetricsAndHealthAreShownBeforeThereIsALeader) {
   const std::string watched = testing::free_addresses(1).front();
-  start(0, 3, "--listen-metrics-urls http://" + watched);
+  start_with_flags(0, 3, "--listen-metrics-urls http://" + watched);
 
   EXPECT_EQ(awaited(watched, "GET /health", "503"),
             "503 {\"health\":\"false\",\"reason\":\"RAFT NO LEADER\"}\n");
@@ -99,8 +99,8 @@ TEST_F(Operators, MetricsAndHealthAreShownBeforeThereIsALeader) {
 }
 
 TEST_F(Operators, PeersAddressesTakeGrpcUntil35) {
-  start(0, 1, "--as v3.5.21");
-  start(1, 2, "--as v3.6.4 --initial-cluster b=http://" + peers_[1]);
+  start_with_flags(0, 1, "--as v3.5.21");
+  start_with_flags(1, 2, "--as v3.6.4 --initial-cluster b=http://" + peers_[1]);
   for (const std::size_t at : {0U, 1U}) {
     ASSERT_TRUE(running_.at(at)->says(kReady)) << running_.at(at)->words();
   }
@@ -110,7 +110,7 @@ TEST_F(Operators, PeersAddressesTakeGrpcUntil35) {
 }
 
 TEST_F(Operators, APeerIsToldWhyThereIsNoHash) {
-  start(0, 1, "");
+  start_with_flags(0, 1, "");
   ASSERT_TRUE(running_[0]->says(kReady)) << running_[0]->words();
   const auto hash = [&](const std::string& request, const std::string& body) {
     return answer(peers_[0], request + " /members/hashkv", "Connection: close\r\n", body);
@@ -124,7 +124,7 @@ TEST_F(Operators, APeerIsToldWhyThereIsNoHash) {
 }
 
 TEST_F(Operators, AStoreWithKeysOfEtcd2IsRefusedBy36) {
-  start(0, 1, "--as v3.5.21 --snapshot-count=2");
+  start_with_flags(0, 1, "--as v3.5.21 --snapshot-count=2");
   ASSERT_TRUE(running_[0]->says(kReady)) << running_[0]->words();
   for (int i = 0; i < 8; ++i) (void)as_client("kv/put", R"({"key":"YQ==","value":"YQ=="})");
   (void)running_[0]->end(SIGTERM);
@@ -143,18 +143,18 @@ TEST_F(Operators, AStoreWithKeysOfEtcd2IsRefusedBy36) {
   }
   ASSERT_NE(changed, "");
 
-  start(0, 1, "--as v3.6.4");
+  start_with_flags(0, 1, "--as v3.6.4");
   EXPECT_TRUE(
       running_[0]->says("detected disallowed custom content in v2store for stage "
                         "--v2-deprecation=write-only"))
       << running_[0]->words();
-  start(0, 1, "--as v3.5.21");
+  start_with_flags(0, 1, "--as v3.5.21");
   EXPECT_TRUE(running_[0]->says(kReady)) << running_[0]->words();
 }
 
 TEST_F(Operators, PagesOfHealthCameWithAPatch) {
-  start(0, 1, "--as v3.4.28");
-  start(1, 2, "--as v3.4.29 --initial-cluster b=http://" + peers_[1]);
+  start_with_flags(0, 1, "--as v3.4.28");
+  start_with_flags(1, 2, "--as v3.4.29 --initial-cluster b=http://" + peers_[1]);
   for (const std::size_t at : {0U, 1U}) {
     ASSERT_TRUE(running_.at(at)->says(kReady)) << running_.at(at)->words();
   }
@@ -165,7 +165,7 @@ TEST_F(Operators, PagesOfHealthCameWithAPatch) {
 }
 
 TEST_F(Operators, ADowngradeIsAnsweredWithTheClustersVersion) {
-  start(0, 1, "--as v3.6.4");
+  start_with_flags(0, 1, "--as v3.6.4");
   ASSERT_TRUE(running_[0]->says(kReady)) << running_[0]->words();
 
   EXPECT_THAT(as_client("maintenance/downgrade", R"({"action":"VALIDATE","version":"3.5"})"),
@@ -173,8 +173,8 @@ TEST_F(Operators, ADowngradeIsAnsweredWithTheClustersVersion) {
 }
 
 TEST_F(Operators, Base64MayHaveLineBreaks) {
-  start(0, 1, "--as v3.4.23");
-  start(1, 2, "--as v3.6.4 --initial-cluster b=http://" + peers_[1]);
+  start_with_flags(0, 1, "--as v3.4.23");
+  start_with_flags(1, 2, "--as v3.6.4 --initial-cluster b=http://" + peers_[1]);
   for (const std::size_t at : {0U, 1U}) {
     ASSERT_TRUE(running_.at(at)->says(kReady)) << running_.at(at)->words();
     const auto put = [&](const std::string& key) {

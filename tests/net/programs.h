@@ -18,6 +18,7 @@
 #include <unistd.h>
 #include <utility>
 
+#include "base/assert.h"
 #include "source_dir.h"
 
 namespace orrery::net::testing {
@@ -128,7 +129,8 @@ class Unanswered {
     address.sin_family = AF_INET;
     address.sin_addr.s_addr = ::htonl(INADDR_LOOPBACK);
     socklen_t size = sizeof address;
-    ::bind(socket_, reinterpret_cast<const sockaddr*>(&address), size);
+    const int bound = ::bind(socket_, reinterpret_cast<const sockaddr*>(&address), size);
+    orrery::check(bound == 0, "a loopback port is free");
     ::getsockname(socket_, reinterpret_cast<sockaddr*>(&address), &size);
     address_ = "127.0.0.1:" + std::to_string(::ntohs(address.sin_port));
   }

@@ -76,7 +76,8 @@ std::string zip_of(const std::vector<Packed>& files) {
                               little(0, 2);
     list += "PK\x01\x02" + little(20, 4) + little(0, 2) + facts + little(0, 10) +
             little(out.size(), 4) + one.name;
-    out += "PK\x03\x04" + little(20, 2) + little(0, 2) + facts + one.name + packed;
+    out += "PK\x03\x04" + little(20, 2) + little(0, 2);
+    out.append(facts).append(one.name).append(packed);
   }
   const std::string count = little(files.size(), 2);
   return out + list + "PK\x05\x06" + little(0, 4) + count + count + little(list.size(), 4) +
@@ -189,7 +190,7 @@ TEST_F(Unpack, NamesAreInUtf8AndShortEnough) {
   EXPECT_TRUE(file_exists(folder + "/J\u00f6rg/a.txt"));
   EXPECT_TRUE(file_exists(folder + "/" + std::string(255, 'd') + "/vote.cc"));
   EXPECT_TRUE(file_exists(folder + "/" + letters));
-  EXPECT_TRUE(file_exists(folder + "/" + wide.substr(0, 84 * 3) + ".cc"));
+  EXPECT_TRUE(file_exists(folder + "/" + wide.substr(0, std::size_t{84} * 3) + ".cc"));
 }
 
 TEST_F(Unpack, ADamagedOneIsNeverReadBeyondItsEnd) {

@@ -74,7 +74,6 @@ std::string reason_in(const std::string& log) {
   static const std::regex plain(R"(error verifying flags, (.*)\. See 'etcd --help'\.)");
   static const std::regex fatal(R"( C \| etcdmain: (.*))");
   std::smatch found;
-  std::string out;
   for (const std::regex* form : {&json, &plain, &fatal}) {
     if (std::regex_search(log, found, *form)) return found[1];
   }

@@ -73,7 +73,7 @@ TEST(WireTree, NestingHasAnEnd) {
     std::size_t rest = request.size();
     for (; rest >= 0x80; rest >>= 7U) size.push_back(static_cast<char>(rest | 0x80U));
     size.push_back(static_cast<char>(rest));
-    request = outer + size + request;
+    request.insert(0, outer + size);
   }
 
   EXPECT_FALSE(decode_wire("txn", request, WireSchema::Txn));
@@ -189,7 +189,6 @@ TEST(Archive, EveryPrefixIsRefused) {
   disk.install("a", "some bytes");
   disk.install("b", "more");
   const Bytes archive = pack(disk);
-  const Bytes one = archive.substr(0, archive.size() / 2);
 
   for (std::size_t size = 1; size < archive.size(); ++size) {
     const auto cut = unpack(BytesView(archive).substr(0, size));

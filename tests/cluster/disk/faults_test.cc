@@ -54,7 +54,7 @@ TEST(Faults, AFlippedBitIsOnTheMediumAndInNoPendingWrite) {
 
 TEST(Faults, AMisdirectedWriteShowsOnlyAfterARestart) {
   Disk disk;
-  disk.install("a", Bytes(3 * 4096, '.'));
+  disk.install("a", Bytes(std::size_t{3} * 4096, '.'));
   disk.misdirect_next_write("a", 1);
   ASSERT_TRUE(disk.write_block("a", 0, Blob(Bytes(4096, 'x'))));
   ASSERT_TRUE(disk.write_block("a", 2, Blob(Bytes(4096, 'y'))));
@@ -75,7 +75,7 @@ TEST(Faults, AMisdirectedWriteShowsOnlyAfterARestart) {
 TEST(Faults, FilesAreToldApartByWhatTheirProgramSees) {
   const auto astray = [](std::uint64_t block, std::int64_t by) {
     Disk disk;
-    disk.install("a", Bytes(4 * 4096, '.'));
+    disk.install("a", Bytes(std::size_t{4} * 4096, '.'));
     disk.misdirect_next_write("a", by);
     EXPECT_TRUE(disk.write_block("a", block, Blob(Bytes(4096, 'x'))));
     EXPECT_TRUE(disk.fsync("a"));

@@ -43,6 +43,7 @@ class Walk {
 
   void agree_with_rows() {
     std::vector<std::pair<Blob, LeaseId>> attached;
+    attached.reserve(keys_.size());
     for (const auto& [key, id] : keys_) attached.emplace_back(Blob(key), id);
     Lessor again;
     ASSERT_TRUE(again.restore(backend_, attached));

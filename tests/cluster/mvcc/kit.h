@@ -80,6 +80,7 @@ inline rpc::Compare compare_value(BytesView key, rpc::CompareResult result, Byte
 
 inline std::vector<std::string> keys_of(const rpc::RangeResponse& response) {
   std::vector<std::string> keys;
+  keys.reserve(response.kvs.size());
   for (const auto& kv : response.kvs) keys.emplace_back(kv.key.view());
   return keys;
 }

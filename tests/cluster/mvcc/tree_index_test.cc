@@ -21,6 +21,7 @@ TreeIndex three_keys() {
 
 std::vector<std::string> keys(const TreeIndex::Hits& hits) {
   std::vector<std::string> out;
+  out.reserve(hits.hits.size());
   for (const auto& hit : hits.hits) out.emplace_back(hit.key.view());
   return out;
 }

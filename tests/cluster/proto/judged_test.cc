@@ -144,7 +144,8 @@ TEST(Judged, MessagesNestAsDeepAsLibprotobufLetsThem) {
   }
   Bytes groups;
   for (int depth = 1; depth < 150; ++depth) {
-    groups = Bytes("\x7b") + groups + "\x7c";
+    groups.insert(groups.begin(), '\x7b');
+    groups.push_back('\x7c');
     EXPECT_EQ(wire::decode<rpc::PutRequest>(groups).has_value(),
               judge().read("etcdserverpb.PutRequest", groups) != nullptr)
         << depth;

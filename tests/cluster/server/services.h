@@ -80,7 +80,9 @@ inline World long_connected() {
 
 // Users named as their passwords; root with its role, and auth on.
 inline void enable_auth(World& world) {
-  const auto auth = [&](rpc::AuthRequest request) { (void)ask(world, rpc::Request(request)); };
+  const auto auth = [&](const rpc::AuthRequest& request) {
+    (void)ask(world, rpc::Request(request));
+  };
   auth(rpc::AuthUserAddRequest{"root", "root", std::nullopt, ""});
   auth(rpc::AuthUserGrantRoleRequest{"root", "root"});
   auth(rpc::AuthEnableRequest{});

@@ -27,6 +27,7 @@ OldRequest wish(std::uint64_t poll, std::string_view key, std::int64_t index = 0
 
 std::vector<std::uint64_t> answered(const std::vector<PollAnswer>& answers) {
   std::vector<std::uint64_t> out;
+  out.reserve(answers.size());
   for (const auto& [who, answer] : answers) out.push_back(who.poll);
   return out;
 }

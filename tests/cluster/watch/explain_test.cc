@@ -102,6 +102,7 @@ TEST(Explain, IsPrintedLineByLine) {
 
 TEST(Explain, OfManyWhoWereNotAskedAFewAreNamedAndTheRestCounted) {
   std::vector<rpc::WatchCreateRequest> goal_texts;
+  goal_texts.reserve(100);
   for (int i = 0; i < 100; ++i) goal_texts.push_back(wish(text("k{:02}", i)));
   goal_texts.push_back(wish("z"));
   const WatchStore store = store_at(1, goal_texts);

@@ -111,6 +111,7 @@ class Player {
       std::ranges::sort(heard.err);
     }
     std::vector<std::string> out;
+    out.reserve(heard.out.size());
     for (const std::string& line : heard.out) out.push_back(line.empty() ? "|" : "| " + line);
     for (const std::string& line : heard.err) {
       if (!line.empty()) out.push_back("E " + line);

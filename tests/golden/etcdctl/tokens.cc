@@ -140,7 +140,7 @@ std::string Tokens::text(std::string raw) const {
   for (std::size_t i = 0; i < endpoints.size(); ++i) {
     replace_all(raw, endpoints[i], orrery::text("<EP{}>", i + 1));
   }
-  for (const auto& [name, id] : caught) raw = without_id(raw, id, "<" + name + ">");
+  for (const auto& [name, id] : caught) raw = without_id(raw, id, orrery::text("<{}>", name));
   for (const std::uint64_t member : members) raw = without_id(raw, member, "<M>");
   raw = without_id(raw, cluster, "<C>");
   raw = without(raw, "/[0-9a-f]{13,16}\\b", "/<lease>");

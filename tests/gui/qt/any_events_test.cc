@@ -74,7 +74,7 @@ std::size_t memory_held() {
   std::size_t all = 0;
   std::size_t resident = 0;
   std::ifstream("/proc/self/statm") >> all >> resident;
-  return resident * static_cast<std::size_t>(sysconf(_SC_PAGESIZE)) / (1024 * 1024);
+  return resident * static_cast<std::size_t>(sysconf(_SC_PAGESIZE)) / (std::size_t{1024} * 1024);
 }
 
 // units: milliseconds
@@ -150,7 +150,7 @@ class AnyEvents {
       const TrafficEvent operation = std::move(operations_.front());
       operations_.pop_front();
       last_ = operation.name;
-      if (tells_) std::cerr << left_ << " " << operation.name << std::endl;
+      if (tells_) std::cerr << left_ << " " << operation.name << '\n';
       worked_ = work_done();
       operation.act();
     }
@@ -389,8 +389,8 @@ TEST(AnyEvents, LeaveTheWindowWhole) {
     AnyEvents events(seed + round, kEventsOfARound, folder.path());
     events.run();
     std::cout << ": deaf for at most " << static_cast<int>(events.longest_silence())
-              << " ms, after " << events.longest_after() << "; " << memory_held() << " MiB"
-              << std::endl;
+              << " ms, after " << events.longest_after() << "; " << memory_held() << " MiB" << '\n'
+              << std::flush;
     EXPECT_LT(events.longest_silence(), kLongestSilence) << events.longest_after();
     EXPECT_TRUE(complaints().isEmpty()) << complaints().join(u'\n').left(2000).toStdString();
     complaints().clear();

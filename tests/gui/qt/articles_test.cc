@@ -50,8 +50,8 @@ TEST(Articles, ADeletionThatAWatchNeverHearsOf) {
   const QTemporaryDir folder;
   ProgramApi hands;
   hands.click(hands.window().start().invitations()[1]);
-  type_in_console(hands, {"cluster 1 --quirk mvcc_restore_ignores_lone_tombstone "
-                          "--compaction-batch-limit 5",
+  type_in_console(hands, {("cluster 1 --quirk mvcc_restore_ignores_lone_tombstone "
+                           "--compaction-batch-limit 5"),
                           "until leader != none within 5s", "repeat 5 put k% v%", "del k1",
                           "settle", "compact 7", "run 5ms"});
   hands.press(Qt::Key_F5);

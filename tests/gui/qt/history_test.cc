@@ -8,6 +8,7 @@
 #include <QXmlStreamReader>
 #include <gtest/gtest.h>
 
+#include "base/text.h"
 #include "gui/qt/paint/painter.h"
 #include "gui/qt/paint/svg_device.h"
 #include "gui/qt/render.h"
@@ -157,7 +158,7 @@ TEST(HistoryPage, PublicHistoriesShowTheirVerdicts) {
   for (std::string line; std::getline(expected, line);) {
     const std::string file = line.substr(0, line.find('\t'));
     SCOPED_TRACE(file);
-    ASSERT_TRUE(hands.window().open(q(kPublic + "/" + file)));
+    ASSERT_TRUE(hands.window().open(q(orrery::text("{}/{}", kPublic, file))));
     const HistoryPage& page = hands.window().history();
     const bool fits = line.ends_with("yes");
     EXPECT_EQ(page.verdict().startsWith(u"linearizable"_s), fits);

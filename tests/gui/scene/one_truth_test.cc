@@ -9,6 +9,7 @@
 
 #include <gtest/gtest.h>
 
+#include "base/text.h"
 #include "tests/gui/scene/glance.h"
 #include "tests/sim/narration/wild.h"
 
@@ -48,7 +49,7 @@ class Findings {
     for (const std::string& one : said.contradictions()) {
       std::string kind = one;
       std::erase_if(kind, [](char letter) { return letter >= '0' && letter <= '9'; });
-      wrong_.try_emplace(kind, where + ": " + one);
+      wrong_.try_emplace(kind, text("{}: {}", where, one));
     }
   }
 

@@ -41,6 +41,7 @@ rpc::RangeResponse held_by(const Bytes& part) {
 
 std::vector<std::size_t> keys_of(const std::vector<Bytes>& parts) {
   std::vector<std::size_t> out;
+  out.reserve(parts.size());
   for (const Bytes& part : parts) out.push_back(held_by(part).kvs.size());
   return out;
 }

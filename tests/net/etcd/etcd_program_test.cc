@@ -12,6 +12,7 @@
 
 #include <gtest/gtest.h>
 
+#include "base/text.h"
 #include "platform/files.h"
 #include "tests/net/etcd_process.h"
 #include "tests/net/with_etcdctl.h"
@@ -137,6 +138,7 @@ TEST(ProgramEtcd, ManyClientsLeaveItFilesAndItSaysThatNoMoreAreLetIn) {
   const Etcd etcd(folder.path(), kAnyPort + "--log-outputs=stderr," + log, "ulimit -n 64 &&");
   const std::string endpoint = etcd.endpoint();
   std::vector<std::unique_ptr<testing::Line>> lines;
+  lines.reserve(80);
   for (int i = 0; i < 80; ++i) lines.push_back(std::make_unique<testing::Line>(endpoint));
 
   EXPECT_TRUE(etcd.says("80% of file descriptors are used")) << etcd.words();
@@ -266,7 +268,7 @@ TEST_F(ProgramEtcdAsked, AStoreOlderThanTheLogsSnapshotIsRefused) {
 TEST_F(ProgramEtcdAsked, WhoIsAskedToEndLeavesAStoreWithTheNewestKeys) {
   for (const std::string release : {"3.4", "3.6"}) {
     const TempDirectory folder;
-    Etcd one(folder.path(), kAnyPort + "--logger zap --data-dir a --as " + release);
+    Etcd one(folder.path(), text("{}--logger zap --data-dir a --as {}", kAnyPort, release));
     const std::string body = R"({"key":"YQ==","value":"dHJlYXN1cmU="})";
     EXPECT_TRUE(answer(one.endpoint(), "POST /v3/kv/put", "", body).starts_with("200"));
 
@@ -281,7 +283,7 @@ TEST_F(ProgramEtcdAsked, WhoIsAskedToEndLeavesAStoreWithTheNewestKeys) {
 TEST_F(ProgramEtcdAsked, GoesOnWithItsKeysWhenItsLogIsGone) {
   for (const std::string& more : {std::string(), std::string(" --wal-dir log")}) {
     const TempDirectory folder;
-    const std::string flags = kAnyPort + "--data-dir a" + more;
+    const std::string flags = text("{}--data-dir a{}", kAnyPort, more);
     {
       Etcd first(folder.path(), flags);
       for (int i = 0; i < 5; ++i) EXPECT_EQ(ctl(first.endpoint(), "put a 1").words, "OK\n");

@@ -13,7 +13,8 @@
 namespace orrery::net {
 namespace {
 
-raftpb::Message append(std::uint64_t term, std::uint64_t index, std::vector<std::string> data) {
+raftpb::Message append(std::uint64_t term, std::uint64_t index,
+                       const std::vector<std::string>& data) {
   raftpb::Message out;
   out.type = raftpb::MessageType::App;
   out.from = NodeId(1);
@@ -117,7 +118,7 @@ TEST(PeerIdentity, LetsInWhoIsOfTheClusterAndSpeaksItsVersion) {
   const PeerIdentity self{.id = NodeId(0xabc), .cluster = 0x12, .release = "3.5.21", .urls = {"u"}};
   const std::string own = "GET / HTTP/1.1\r\n" + identity_lines(self) + "\r\n";
   EXPECT_EQ(why_refused(self, own), "");
-  const auto with = [&](PeerIdentity other) {
+  const auto with = [&](const PeerIdentity& other) {
     return why_refused(self, "GET / HTTP/1.1\r\n" + identity_lines(other) + "\r\n");
   };
   EXPECT_EQ(with({.id = NodeId(1), .cluster = 0x13, .release = "3.6.4", .urls = {}}),

@@ -25,7 +25,7 @@ inline std::vector<std::string> free_addresses(std::size_t count) {
     address.sin_family = AF_INET;
     address.sin_addr.s_addr = ::htonl(INADDR_LOOPBACK);
     socklen_t size = sizeof address;
-    ::bind(one, reinterpret_cast<const sockaddr*>(&address), size);
+    EXPECT_EQ(::bind(one, reinterpret_cast<const sockaddr*>(&address), size), 0);
     ::getsockname(one, reinterpret_cast<sockaddr*>(&address), &size);
     out.push_back("127.0.0.1:" + std::to_string(::ntohs(address.sin_port)));
     sockets.push_back(one);

@@ -62,6 +62,7 @@ raft::Raft follower(const std::vector<std::uint64_t>& terms, std::uint64_t commi
   origin.conf_state.voters = {NodeId(1), NodeId(2), NodeId(3)};
   storage.set_snapshot(origin);
   std::vector<raftpb::Entry> entries;
+  entries.reserve(terms.size());
   for (const std::uint64_t term : terms) {
     entries.push_back({{}, Term(term), Index(entries.size() + 1), Blob("x")});
   }

@@ -74,7 +74,7 @@ class Pair {
   void compare_ranges_at_live_revisions() {
     for (std::int64_t at = std::max<std::int64_t>(model_.compact_revision, 1);
          at <= model_.revision; ++at) {
-      for (rpc::RangeRequest range :
+      for (const rpc::RangeRequest& range :
            {mvcc::range_of("a", mvcc::from_key(), at), mvcc::range_of("c", "f", at)}) {
         const auto answer = kit_.store.range(kit_.backend, range);
         ASSERT_TRUE(answer.has_value());

@@ -32,6 +32,7 @@ void press_until(sim::Timeline& timeline, std::string_view kind) {
 
 std::vector<std::string> labels(const std::vector<Landmark>& marks) {
   std::vector<std::string> out;
+  out.reserve(marks.size());
   for (const Landmark& mark : marks) out.push_back(mark.label);
   return out;
 }

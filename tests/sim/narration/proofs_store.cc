@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <cstdlib>
 
+#include "base/strings/split.h"
 #include "base/text.h"
 #include "tests/sim/narration/durable.h"
 #include "tests/sim/narration/judge.h"
@@ -245,14 +246,15 @@ bool hears_ok(const Invariant& c) {
   if (answer == nullptr || answer->error) return false;
   const auto written = read_as("{pair} at revision {rev}", c.word("what"));
   return !written ||
-         some_store_holds(c, written->at("pair"), std::atoll(written->at("rev").c_str()));
+         some_store_holds(c, written->at("pair"), leading_number<std::int64_t>(written->at("rev")));
 }
 
 bool hears_value(const Invariant& c) {
   const server::CallAnswer* answer = answer_to(c);
   if (answer == nullptr || answer->error) return false;
   const auto read = read_as("{pair}, revision {rev}", c.word("what"));
-  return !read || some_store_holds(c, read->at("pair"), std::atoll(read->at("rev").c_str()));
+  return !read ||
+         some_store_holds(c, read->at("pair"), leading_number<std::int64_t>(read->at("rev")));
 }
 
 bool hears_error(const Invariant& c) {
@@ -282,7 +284,7 @@ bool hears_events(const Invariant& c) {
   if (answer == nullptr || answer->response.events.empty()) return false;
   const auto one = read_as("{pair}, revision {rev}", c.word("what"));
   return !one || answer->response.events.size() > 1 ||
-         some_store_holds(c, one->at("pair"), std::atoll(one->at("rev").c_str()));
+         some_store_holds(c, one->at("pair"), leading_number<std::int64_t>(one->at("rev")));
 }
 
 bool hears_progress(const Invariant& c) {

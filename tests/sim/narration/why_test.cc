@@ -42,7 +42,7 @@ std::set<std::string> named_in(std::string_view text) {
                           word.find_first_not_of("0123456789", 1) == std::string::npos;
     if (is_party) out.insert(word);
     if (!word.empty() && is_number && (before == "entry" || before == "term")) {
-      out.insert(before + " " + word);
+      out.insert(orrery::text("{} {}", before, word));
     }
     if (!word.empty()) before = word;
     word.clear();

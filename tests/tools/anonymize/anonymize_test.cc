@@ -146,8 +146,8 @@ TEST(Anonymizer, WhatATypedLineSaysBesideItsCall) {
   expect_anonymized(
       played({"cluster 3", "settle", "watch /private/wages/ --prefix &",
               "put /private/wages/anna fortythousand",
-              "txn if value(\"/private/wages/anna\") = \"fortythousand\" then put "
-              "/private/wages/bert thirtythousand",
+              ("txn if value(\"/private/wages/anna\") = \"fortythousand\" then put "
+               "/private/wages/bert thirtythousand"),
               "say fortythousand for /private/wages/anna",
               "until value(n1, \"/private/wages/anna\") != \"\"",
               "lock /private/wages/anna --name a &", "elect /private/wages/bert thirtythousand &",

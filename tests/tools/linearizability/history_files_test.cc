@@ -35,10 +35,11 @@ const std::vector<std::string> kForms{
     R"(({:type :invoke :process 0 :f :write :value 1} {:type :ok :process 0 :f :write :value 1}
 {:type :invoke :process 1 :f :read} {:type :ok :process 1 :f :read :value 1}))",
     // as pprint has it, and with tags
-    "{:process 0,\n :type :invoke,\n :f :write,\n :value 1}\n{:process 0,\n :type :ok,\n :f "
-    ":write,\n"
-    " :value 1}\n{:process 1,\n :type :invoke,\n :f :read}\n{:process 1,\n :type :ok,\n :f :read,\n"
-    " :value 1}\n",
+    ("{:process 0,\n :type :invoke,\n :f :write,\n :value 1}\n{:process 0,\n :type :ok,\n :f "
+     ":write,\n"
+     " :value 1}\n{:process 1,\n :type :invoke,\n :f :read}\n{:process 1,\n :type :ok,\n :f "
+     ":read,\n"
+     " :value 1}\n"),
     R"([#jepsen.history.Op{:process 0, :type :invoke, :f :write, :value 1, :at #inst "2026-01-01"}
 #jepsen.history.Op{:process 0, :type :ok, :f :write, :value 1, :nodes #{"n1" "n2"}}
 #jepsen.history.Op{:process 1, :type :invoke, :f :read, :value nil} #_{:process 1 :type :odd}

@@ -230,6 +230,7 @@ TEST(Judge, ALongHistoryTakesMemoryByItsLength) {
 
 TEST(Judge, OneBrokenKeyIsFoundBesideOneThatTakesTooLong) {
   std::vector<std::string> lines;
+  lines.reserve(26);
   // Writes that all overlap, and a read of another value: every order must be tried.
   for (int i = 0; i < 26; ++i) lines.push_back(text("{} :invoke :write [1 {}]", i, i));
   lines.insert(lines.end(), {"90 :invoke :read [1 nil]", "90 :ok :read [1 99]"});

@@ -1,4 +1,5 @@
 // Implements the three phases of compaction, which compaction.h describes.
+//   from: etcd server/storage/mvcc/kvstore.go (Compact), kvstore_compaction.go (scheduleCompaction)
 #include "base/assert.h"
 #include "base/safety_rules.h"
 #include "base/text.h"

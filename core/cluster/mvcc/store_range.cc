@@ -1,4 +1,5 @@
 // Implements range reads: the index supplies the revisions, and one backend record is read for each.
+//   from: etcd server/storage/mvcc/kvstore_txn.go (rangeKeys)
 #include <algorithm>
 #include <span>
 #include <utility>

@@ -1,4 +1,5 @@
 // Executes a write transaction one change at a time (etcd's storeTxnWrite.put, deleteRange, End and executeTxn).
+//   from: etcd server/storage/mvcc/kvstore_txn.go (put, deleteRange, End)
 #include <utility>
 
 #include "base/assert.h"

@@ -1,4 +1,5 @@
 // Handles a client canceling a call or closing a watch stream.
+//   from: etcd server/etcdserver/api/v3rpc/watch.go (serverWatchStream.close)
 //   differs: a canceled read keeps waiting for its read index, and its response is then discarded.
 // from: grpc-go internal/transport http2_server.go (handleRSTStream): the handler's context is cancelled; etcd
 //       server/etcdserver/api/v3rpc/watch.go (serverWatchStream.close)

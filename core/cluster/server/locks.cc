@@ -1,4 +1,5 @@
 // Implements the backend's batch tx lock and the watch store's mutex.
+//   from: etcd server/storage/backend/batch_tx.go (Lock, Unlock), server/storage/mvcc/watchable_store.go
 #include "base/assert.h"
 #include "server/context.h"
 

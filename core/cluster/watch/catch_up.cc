@@ -1,4 +1,5 @@
 // Brings one unsynced watcher up to date. It is a separate file so that a lab can link a student's version instead.
+//   from: etcd server/storage/mvcc/watchable_store.go (syncWatchers)
 #include "base/assert.h"
 #include "watch/store.h"
 

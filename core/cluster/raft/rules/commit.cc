@@ -1,5 +1,6 @@
 // Implements the rule by which a leader advances its commit index. It is a separate file so that a lab can link a
 // student's version instead.
+//   from: raft paper 5.3, 5.4.2; etcd raft raft.go (maybeCommit), log.go (maybeCommit)
 #include "base/safety_rules.h"
 #include "raft/replication.h"
 

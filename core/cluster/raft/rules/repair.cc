@@ -1,5 +1,6 @@
 // Implements the follower's AppendEntries consistency check and conflict resolution. It is a separate file so that a
 // lab can link a student's version instead.
+//   from: raft paper 5.3; etcd raft log.go (maybeAppend, findConflict)
 #include <algorithm>
 
 #include "base/safety_rules.h"

@@ -1,4 +1,5 @@
 // Implements the rule for granting a vote. It is a separate file so that a lab can link a student's version instead.
+//   from: raft paper 5.2, 5.4.1; etcd raft raft.go (Step), log.go (isUpToDate)
 #include "base/safety_rules.h"
 #include "raft/election.h"
 #include "raft/vote_answer.h"

@@ -12,7 +12,7 @@ using server::SafetyRuleRow;
 
 std::string rule_as_json(const SafetyRuleRow& row) {
   std::vector<std::string> source;
-  for (const rules::SourceLine& one : rules::source_lines_of(row.rule)) {
+  for (const rules::RuleLocation& one : rules::source_lines_of(row.rule)) {
     source.push_back(text(R"({{"file":{},"line":{}}})", json_string(one.file), one.line));
   }
   std::vector<std::string> story;
@@ -29,7 +29,7 @@ std::string rule_as_json(const SafetyRuleRow& row) {
 std::string rule_as_text(const SafetyRuleRow& row) {
   std::string words = text("{}: {}\n    without it: {}\n    violates:   {}\n    reference:  {}\n",
                            row.name, row.title, row.consequence, row.invariant, row.reference);
-  for (const rules::SourceLine& one : rules::source_lines_of(row.rule)) {
+  for (const rules::RuleLocation& one : rules::source_lines_of(row.rule)) {
     words += text("    source:     {}:{}\n", one.file, one.line);
   }
   return words;

@@ -1,4 +1,5 @@
 // Declares what embed_rules.cmake copies from the source tree into the program. Use it through rule_catalog.h.
+//   in: embedded_rules.cc, which is generated in the build folder
 #pragma once
 
 #include <span>
@@ -10,7 +11,7 @@ namespace orrery::rules {
 
 struct EmbeddedLine {
   SafetyRule rule = {};
-  SourceLine where;
+  RuleLocation where;
 };
 
 struct EmbeddedScript {

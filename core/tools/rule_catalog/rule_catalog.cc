@@ -38,8 +38,8 @@ std::string with_rule_on(std::string_view script, std::string_view name) {
 
 }  // namespace
 
-std::vector<SourceLine> source_lines_of(SafetyRule rule) {
-  std::vector<SourceLine> out;
+std::vector<RuleLocation> source_lines_of(SafetyRule rule) {
+  std::vector<RuleLocation> out;
   for (const EmbeddedLine& one : embedded_lines()) {
     if (one.rule == rule) out.push_back(one.where);
   }

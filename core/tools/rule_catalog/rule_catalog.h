@@ -18,13 +18,13 @@ namespace orrery::rules {
 
 inline constexpr std::string_view kCounterexampleFolder = "core/tools/rule_catalog/counterexamples";
 
-struct SourceLine {
+struct RuleLocation {
   std::string_view file;  // from the root of the source tree
   unsigned line = 0;      // the line that names the rule
 };
 
 // Nearly every rule has exactly one.
-std::vector<SourceLine> source_lines_of(SafetyRule rule);
+std::vector<RuleLocation> source_lines_of(SafetyRule rule);
 
 enum class RuleState : std::uint8_t { Off, On };
 

@@ -107,6 +107,20 @@ class Keeping(Case):
         self.assertEqual((await self.say(seat, 1, ["put a 2"]))["have"], -1)
         self.assertEqual((await self.kept(seat))["lines"][1:], ["put b 1"])
 
+    async def test_any_character_in_a_line_survives_a_restart(self):
+        seat = await self.come()
+        odd = "one\u2028two\u0085three\ud83d"
+        await self.say(seat, 0, [odd, "put b 2"], record={"first-watch 1 lines": odd})
+        await self.start()
+        kept = await self.kept(seat)
+        self.assertEqual(kept["lines"][1:], [odd, "put b 2"])
+        self.assertEqual(kept["record"], {"first-watch 1 lines": odd})
+
+    async def test_a_line_may_be_as_large_as_a_run(self):
+        seat = await self.come()
+        self.assertEqual((await self.say(seat, 0, ["x" * 1_100_000]))["have"], 1)
+        self.assertIn("trouble", await self.say(seat, 0, ["x" * MOST_LINES], "two"))
+
     async def test_half_a_line_is_none(self):
         seat = await self.come()
         await self.say(seat, 0, ["put a 1"])

@@ -45,6 +45,12 @@ class Links(unittest.TestCase):
         self.assertEqual((tomorrow.door, tomorrow.teacher), (today.door, today.teacher))
         self.assertEqual(tomorrow.find(anna.key), anna)
 
+    def test_one_server_at_a_time_has_the_folder(self):
+        with start.locked(self.folder), self.assertRaisesRegex(Trouble, "--folder"):
+            start.locked(self.folder).__enter__()
+        with start.locked(self.folder):
+            pass
+
     def test_nobody_guesses_one(self):
         keys = {Roster(self.folder / str(i), 30).door for i in range(100)}
         self.assertEqual(len(keys), 100)

@@ -49,5 +49,35 @@ TEST(ClientFuzz, AProgramThatSaysNothingIsToldWhatIsExpected) {
   EXPECT_THAT(ran.err, HasSubstr("not a history of client operations: expected lines like"));
 }
 
+// Appends to a key and repeats the write after an error, without looking whether the first attempt took effect.
+constexpr const char* kBlindRetry = R"(
+import base64, json, os, time, urllib.request
+endpoints = os.environ["ETCDCTL_ENDPOINTS"].split(",")
+def ask(member, method, **fields):
+    body = json.dumps({name: base64.b64encode(one).decode() for name, one in fields.items()})
+    return json.load(urllib.request.urlopen(f"http://{member}/v3/kv/{method}", body.encode(), 9))
+def read(member):
+    return b"".join(base64.b64decode(one["value"]) for one in ask(member, "range", key=b"k").get("kvs", []))
+print('0 :invoke :append "x"')
+for member in endpoints[:1] + endpoints[1:] * 9:
+    try:
+        ask(member, "put", key=b"k", value=read(member) + b"x")
+        break
+    except OSError:
+        time.sleep(0.1)
+print(f'0 :ok :append "x"\n0 :invoke :get nil\n0 :ok :get "{read(member).decode()}"')
+)";
+
+TEST(ClientFuzz, ABlindRetryIsFound) {
+  const std::string file = scratch("retry.py");
+  ASSERT_TRUE(platform::write_file(file, kBlindRetry));
+
+  const Ran ran = orrery(text("fuzz --save {} --client 'python3 {}'", scratch("retried"), file));
+
+  EXPECT_EQ(ran.status, 1) << ran.out << ran.err;
+  EXPECT_THAT(ran.out, HasSubstr("when n1.value(\"k\") == \"x\" crash n1 for 4s"));
+  EXPECT_THAT(ran.out, HasSubstr("reads \"xx\""));
+}
+
 }  // namespace
 }  // namespace orrery

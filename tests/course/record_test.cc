@@ -313,5 +313,33 @@ TEST_F(Records, OfANewerOrreryIsLeftAlone) {
   EXPECT_EQ(*platform::read_file(home_ + "course.json.damaged"), newer);
 }
 
+TEST_F(Records, TwoTerminalsKeepEachOthersAttempts) {
+  for (const std::string name : {"course.json", "mine.crank"}) {
+    const auto open = [&](const char* lab) { return *LabRecord::open(home_ + name, lab); };
+    const auto type = [](LabRecord& record, const char* line) {
+      record.add(line);
+      EXPECT_TRUE(record.save());
+    };
+    LabRecord one = open("first-watch");
+    LabRecord two = open("first-watch");
+    LabRecord other_lab = open("voting");
+    type(one, "put a 1");
+    type(two, "put a 1");
+    type(two, R"(put "b\xff" 2)");
+    type(other_lab, "put v 1");
+    two.begin(1);
+    type(two, "put c 3");
+    type(one, "put a 2");
+
+    const LabRecord all = open("first-watch");
+    ASSERT_EQ(all.part(0).attempts.size(), 2U) << name;
+    EXPECT_EQ(all.part(0).tried, 2U) << name;
+    EXPECT_EQ(lang::to_text(all.commands_of(0, 1).back().body), R"(put "b\xff" 2)");
+    EXPECT_EQ(lang::to_text(all.commands_of(0).back().body), "put a 2");
+    EXPECT_EQ(all.commands_of(1).size(), 1U) << name;
+    EXPECT_EQ(open("voting").commands_of(0).size(), 1U) << name;
+  }
+}
+
 }  // namespace
 }  // namespace orrery::lab

@@ -112,6 +112,35 @@ TEST(ProgramEtcd, WaitsForWhoeverHasItsDirectory) {
   EXPECT_TRUE(second.says(kReady)) << second.words();
 }
 
+TEST(ProgramEtcd, StartsAfreshInWhatAFailedStartLeftBehind) {
+  const TempDirectory folder;
+  for (const bool has_empty_db : {false, true}) {
+    const std::string data = folder.path() + (has_empty_db ? "/a" : "/b");
+    std::filesystem::create_directories(data + "/member/snap");
+    ASSERT_TRUE(!has_empty_db || platform::write_file(data + "/member/snap/db", ""));
+    Etcd etcd(folder.path(), kAnyPort + "--as v3.6.4 --log-level INFO --data-dir " + data);
+    EXPECT_TRUE(etcd.says(kReady)) << etcd.words();
+  }
+}
+
+TEST(ProgramServe, KeepsItsRecordingHoweverItEnds) {
+  const TempDirectory folder;
+  std::filesystem::create_directories(folder.path());
+  const std::string file = folder.path() + "/run.orrery";
+  for (const int signal : {SIGKILL, SIGHUP}) {
+    testing::Serving serving("--members 1 --listen-client-port 0", file);
+    const Output put = shell("curl -s --noproxy '*' -d '{\"key\":\"YQ==\"}' http://" +
+                             serving.endpoints() + "/v3/kv/put");
+    ASSERT_EQ(put.status, 0) << put.words;
+
+    (void)serving.end(signal);
+
+    const Output checked = shell(std::string("'") + ORRERY_PROGRAM + "' check-history " + file);
+    EXPECT_EQ(checked.status, 0) << checked.words;
+    EXPECT_EQ(platform::names_in(folder.path()), std::vector<std::string>{"run.orrery"});
+  }
+}
+
 TEST(ProgramEtcd, SpeaksAsLoudlyAndWhereItIsTold) {
   const TempDirectory folder;
   const Etcd quiet(folder.path(), kAnyPort + "--data-dir a --log-level=warn --logger=zap");

@@ -133,6 +133,18 @@ TEST(SavedRun, APageThatHoldsARunGivesItBack) {
   EXPECT_EQ(run_within(run), run) << "it is no page";
 }
 
+TEST(SavedRun, APageThatWasSavedAgainGivesItsRunBack) {
+  for (const char* page :
+       {"<!DOCTYPE html>\n<!-- saved from url=(0014)about:internet -->\n<script>'<script "
+        "id=\"orrery-run\">'</script><script type=\"text/plain\" id=\"orrery-run\">\nrun</script>",
+        "\r\n<HTML><SCRIPT id=orrery-run\r\n type='text/plain'>\r\nrun</SCRIPT>"}) {
+    EXPECT_EQ(run_within(page), "run") << page;
+  }
+  const std::string binary("k\xff\0&#xff;", 9);
+  EXPECT_EQ(html_text(binary), "k&#xff;&#x00;&amp;#xff;");
+  EXPECT_EQ(run_within(embed_run(binary)), binary);
+}
+
 TEST(SavedRun, AFileCutShortIsCalledSo) {
   const std::size_t first_line = kSmallText.find('\n') + 1;
   for (std::size_t size = 0; size + 1 < kSmallText.size(); ++size) {

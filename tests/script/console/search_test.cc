@@ -58,6 +58,15 @@ TEST(Find, ACrashMayBePartOfTheWay) {
   EXPECT_EQ(stepping.error("find n2.status == down crashes 1"), "");
 }
 
+TEST(Find, EitherFollowerCanSucceedACrashedLeader) {
+  for (const char* follower : {"n1", "n2"}) {
+    Stepping stepping;
+    stepping.run("cluster 3 --seed 1\nput a 1\nsettle\nexpect n3.role == leader\ncrash n3");
+    EXPECT_EQ(stepping.error(std::string("find ") + follower + ".role == leader"), "");
+    EXPECT_TRUE(says(stepping.error("find n3.role == leader"), "no other timeouts"));
+  }
+}
+
 TEST(Find, ABrokenInvariantIsAMomentToo) {
   Stepping stepping;
   stepping.run("cluster 1 --quirk compact_drops_tombstone_at_rev\nuntil leader != none within 5s");

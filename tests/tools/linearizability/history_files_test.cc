@@ -214,5 +214,65 @@ TEST(HistoryFiles, WhatCannotBeJudgedIsSaid) {
               HasSubstr("h:1: column 39: expected ]"));
 }
 
+// A Porcupine operation on one key, as Go's encoding/json writes it.
+std::string timed(int call, int end, const std::string& input, const std::string& output) {
+  return text(R"({{"ClientId":0,"Input":{{"Key":"k",{}}},"Call":{},"Output":{{{}}},"Return":{}}})",
+              input, call, output, end);
+}
+
+std::string versioned_put(int call, const char* value, int version, const char* error) {
+  return timed(call, call + 5, text(R"("Op":1,"Value":"{}","Version":{})", value, version),
+               text(R"("Value":"","Version":0,"Err":"{}")", error));
+}
+
+std::string versioned_get(int call, const char* value, int version, const char* error = "OK") {
+  return timed(call, call + 5, R"("Op":0,"Value":"","Version":0)",
+               text(R"("Value":"{}","Version":{},"Err":"{}")", value, version, error));
+}
+
+TEST(HistoryFiles, AVersionedPutTakesEffectExactlyIfItsVersionMatches) {
+  const std::string red = versioned_put(10, "red", 0, "OK");
+  const std::vector<std::pair<std::string, bool>> cases{
+      {red + versioned_put(20, "blue", 0, "ErrVersion") + versioned_get(30, "red", 1), true},
+      {red + versioned_put(20, "blue", 0, "ErrVersion") + versioned_get(30, "blue", 1), false},
+      {red + versioned_put(20, "blue", 0, "OK"), false},
+      {red + versioned_put(20, "blue", 1, "ErrVersion"), false},
+      {red + versioned_put(20, "blue", 1, "ErrMaybe") + versioned_get(30, "blue", 2), true},
+      {red + versioned_put(20, "blue", 1, "ErrMaybe") + versioned_get(30, "red", 1), false},
+      {red + versioned_put(20, "blue", 0, "ErrMaybe") + versioned_get(30, "red", 1), true},
+      {red + versioned_get(30, "red", 2), false},
+      {red + versioned_get(30, "", 0, "ErrNoKey"), false},
+      {versioned_get(0, "", 0, "ErrNoKey") + versioned_put(6, "a", 3, "ErrNoKey") + red, true}};
+  for (const auto& [file, is_linearizable] : cases) {
+    EXPECT_THAT(verdict_on(file),
+                testing::StartsWith(is_linearizable ? "linearizable" : "not linearizable"))
+        << file;
+  }
+}
+
+TEST(HistoryFiles, PorcupineOperationsAreOrderedByTimeAlone) {
+  const std::string put = R"("Op":1,"Value":"x")";
+  const std::string sees = R"("Value":"x")";
+  for (const std::string& file :
+       {timed(0, 100, put, "") + timed(25, 75, R"("Op":0)", sees),
+        timed(0, 10, put, "") + timed(10, 20, R"("Op":0)", sees),
+        "[" + timed(20, 30, R"("Op":0)", sees) + "]\n[" + timed(0, 10, put, "") + "]"}) {
+    EXPECT_THAT(verdict_on(file), testing::StartsWith("linearizable")) << file;
+  }
+}
+
+TEST(HistoryFiles, WhatCouldChangeTheVerdictIsNeverIgnoredSilently) {
+  EXPECT_THAT(verdict_on(timed(0, 1, R"("Op":1,"Value":"x","Expected":"y")", "")),
+              HasSubstr("Input has the unknown field \"Expected\""));
+  EXPECT_THAT(verdict_on(timed(0, 1, R"("Op":1,"Value":"x")", R"("Ok":false)")),
+              HasSubstr("Output has the unknown field \"Ok\""));
+  EXPECT_THAT(verdict_on(versioned_put(0, "x", 0, "ErrWrongLeader")), HasSubstr("ErrWrongLeader"));
+  EXPECT_THAT(verdict_on(timed(5, 0, R"("Op":0)", "")), HasSubstr("Return 0 is before Call 5"));
+  EXPECT_THAT(verdict_on(R"({"Input":{"Op":0},"Call":1,"Output":{},"Return":2.5})"),
+              HasSubstr("expected an integer for Return"));
+  const auto jepsen = read_history("h", "{:process 0 :type :invoke :f :read :time 1 :stale true}");
+  EXPECT_EQ(jepsen->ignored_fields, std::vector<std::string>{"stale"});
+}
+
 }  // namespace
 }  // namespace orrery::checks

@@ -191,6 +191,15 @@ TEST_F(Verdicts, SavingWritesThroughLinksAndIntoStreams) {
   EXPECT_THAT(orrery(text("export {} keys --to /dev/stdout", script)).out, HasSubstr("\"a\",2,2"));
 }
 
+TEST_F(Verdicts, ALinkInsideAnOutputFolderIsReplacedAndNotFollowed) {
+  std::filesystem::create_directories(in("out"));
+  std::filesystem::create_symlink(file("thesis", "mine"), in("out/lab.md"));
+
+  EXPECT_EQ(orrery("lab starter 1 " + in("out")).status, 0);
+
+  EXPECT_EQ(bytes_of("thesis"), "mine");
+}
+
 // The pipe stays open, so only the signal can end the session.
 TEST_F(Verdicts, AHangupKeepsTheLabsRecordAndRun) {
   const std::string session = file("session.sh", text(R"(cd '{}' && mkfifo typed

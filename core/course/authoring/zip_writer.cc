@@ -1,9 +1,11 @@
 #include "course/authoring/zip_writer.h"
 
 #include <cstdint>
+#include <cstdio>
 #include <string_view>
 
 #include "base/text.h"
+#include "platform/destination.h"
 #include "platform/files.h"
 #include "platform/user_directories.h"
 
@@ -78,6 +80,9 @@ Result<void> write_files(const std::string& to, const NamedFiles& files) {
   for (const auto& [name, bytes] : files) {
     const std::string file = text("{}/{}", to, name);
     auto done = platform::make_folder(platform::folder_of(file));
+    // Feedback may go into a submitted folder, where a link could lead to any of the teacher's files.
+    if (platform::link_target(file) != file || platform::is_stream(file))
+      (void)std::remove(file.c_str());
     if (done) done = platform::write_file(file, bytes);
     if (!done) return done;
   }

@@ -20,7 +20,7 @@ const std::string kPages = kSources + "/docs/teaching/labs/";
 
 // The page's only block of crank lines, which is a record.
 std::string key_in(const std::string& page) {
-  constexpr std::string_view kBegin = "```crank\n";
+  constexpr std::string_view kBegin = "```orrery\n";
   const std::size_t from = page.find(kBegin);
   const std::size_t to = page.find("```\n", from + kBegin.size());
   if (from == std::string::npos || to == std::string::npos) return {};

@@ -41,6 +41,7 @@ constexpr std::array kFactWords{
     FactWords{"messages", "the number of messages in flight on {s}"},
     FactWords{"role", "{p} role"},
     FactWords{"status", "{p} state", "{s} is {v}", "{s} isn't {v}"},
+    FactWords{"bugs", "the bugs of {s}"},
     FactWords{"quirks", "the bugs of {s}"},
     FactWords{"term", "{p} term", "{s} is in term {v}"},
     FactWords{"vote", "{p} vote", "{s} has voted for {v}", "{s} hasn't voted for {v}"},

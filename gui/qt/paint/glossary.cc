@@ -62,9 +62,6 @@ constexpr std::array kKnownWords{
     KnownWord{
         "unsynced", "unsynced",
         "An unsynced watcher is behind the current revision and catches up from the history."},
-    KnownWord{"crank", "cranks",
-              "The simulation advances only when you ask: Step runs the next event, Play runs "
-              "continuously, and Back undoes a step."},
     KnownWord{"lease", "leases",
               "A lease has a time to live (TTL). When it expires, its keys are deleted."},
     KnownWord{"transaction", "transactions",

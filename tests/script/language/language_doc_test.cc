@@ -102,7 +102,7 @@ TEST(LanguageManual, NamesEachTermAndPlaceholder) {
 
 TEST(LanguageManual, ItsScriptsParse) {
   const std::string text = manual();
-  constexpr std::string_view kOpen = "```crank\n";
+  constexpr std::string_view kOpen = "```orrery\n";
   std::size_t found = 0;
   for (std::size_t at = text.find(kOpen); at != std::string::npos; at = text.find(kOpen, at)) {
     at += kOpen.size();

@@ -81,7 +81,6 @@ struct GradeOptions {
   std::string build;         // build folder to link the function against; empty = this program's
   std::string page;          // the web app's build folder, to link the function there too
   std::string program = {};  // the words after `--`: the command that starts the student's node
-  bool no_sandbox = false;   // run submitted code even where the kernel cannot contain it
 };
 
 // Grades a lab and explains the lost points.

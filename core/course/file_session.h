@@ -27,6 +27,8 @@ class FileSession {
   // Replaces the capabilities of the commands that follow.
   void grant(const Capabilities& capabilities) { capabilities_ = capabilities; }
   const Capabilities& capabilities() const { return capabilities_; }
+  // Lets a loaded run start this program without a question.
+  void approve_program(const std::string& program) { program_gate_->approve(program); }
   // The files that commands asked for without the capability to write.
   std::vector<std::string> diverted_files() const { return files_.diverted(); }
 

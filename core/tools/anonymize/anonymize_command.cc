@@ -1,5 +1,6 @@
 #include "tools/anonymize/anonymize_command.h"
 
+#include <cctype>
 #include <optional>
 #include <utility>
 #include <vector>
@@ -72,6 +73,34 @@ std::string without_folders(const std::string& line) {
   return out;
 }
 
+// A string that no request contains is still the user's, like the value that an `until` waited for in vain.
+std::string literal_pseudonym(Pseudonyms& words, const std::string& literal) {
+  for (const Datum kind : {Datum::Key, Datum::Name}) {
+    if (words.all(kind).contains(literal)) return words(kind, literal);
+  }
+  return words(Datum::Value, literal);
+}
+
+// Quoted strings are decoded first, because escapes make them differ from the data that they stand for.
+std::string in_free_text(Pseudonyms& words, const std::string& line) {
+  const lang::SourceLine source{.file = {}, .number = 0, .text = line};
+  std::string out;
+  std::size_t done = 0;
+  for (std::size_t at = 0; at < line.size(); ++at) {
+    if (!lang::is_quote(line[at])) continue;
+    const bool is_apostrophe =
+        line[at] == '\'' && at > 0 && std::isalnum(static_cast<unsigned char>(line[at - 1])) != 0;
+    if (is_apostrophe) continue;
+    const auto literal = lang::quoted_part(source, at);
+    if (!literal) continue;
+    out +=
+        words.in_words(line.substr(done, at - done)) + quoted(literal_pseudonym(words, *literal));
+    done = lang::behind_quotes(line, at);
+    at = done - 1;
+  }
+  return out + words.in_words(line.substr(done));
+}
+
 }  // namespace
 
 Result<std::string> anonymized_call(Pseudonyms& words, const std::string& line) {
@@ -90,7 +119,7 @@ Result<std::string> anonymized_line(Pseudonyms& words, const std::string& line) 
   if (command && lang::is_submission(command->body)) return anonymized_call(words, line);
   const std::size_t name = std::min(line.find_first_of(" \n"), line.size());
   const std::string verb = line.substr(0, name);
-  std::string rest = words.in_words(line.substr(name));
+  std::string rest = in_free_text(words, line.substr(name));
   if (verb == "load" || verb == "open" || verb == "eject") rest = without_folders(rest);
   return verb + rest;
 }

@@ -91,9 +91,15 @@ Result<Pseudonyms> data_of(const sim::Timeline& timeline) {
   return words;
 }
 
-Result<sim::Timeline> anonymized(const sim::Timeline& timeline) {
+Result<sim::Timeline> anonymized(const sim::Timeline& timeline, Pseudonyms* used) {
   auto words = data_of(timeline);
   if (!words) return fail(words.error());
+  const bool has_data = !words->all(Datum::Key).empty() || !words->all(Datum::Value).empty();
+  if (has_data && !timeline.config().program.empty()) {
+    return fail(Errc::WrongUse,
+                "its members are a program (cluster --program), whose recorded replies hold the "
+                "keys and values in the program's own format");
+  }
   const lang::SavedRun run = lang::record(timeline);
   // Lines that became no action may name more.
   for (const lang::RecordedCommand& command : run.commands) {
@@ -117,6 +123,7 @@ Result<sim::Timeline> anonymized(const sim::Timeline& timeline) {
   }
   const auto back = out.jump(timeline.position());
   if (!back) return fail(back.error());
+  if (used != nullptr) *used = std::move(*words);
   return out;
 }
 

@@ -13,7 +13,7 @@ namespace orrery::lab {
 
 // Collects the user data in the run, without assigning pseudonyms yet. Fails with the name of an unreadable file.
 Result<Pseudonyms> data_of(const sim::Timeline& timeline);
-// The current branch, with the cursor where it was.
-Result<sim::Timeline> anonymized(const sim::Timeline& timeline);
+// The current branch, with the cursor where it was. `used` receives the pseudonyms, for check_no_leak().
+Result<sim::Timeline> anonymized(const sim::Timeline& timeline, Pseudonyms* used = nullptr);
 
 }  // namespace orrery::lab

@@ -9,6 +9,7 @@ build_packages=(
   g++ cmake ninja-build ccache lld
   libfmt-dev libexpected-dev libcli11-dev libmimalloc-dev nlohmann-json3-dev
   libprotobuf-dev protobuf-compiler libgrpc++-dev protobuf-compiler-grpc libnghttp2-dev libssl-dev libedit-dev libyaml-dev zlib1g-dev
+  libarchive-dev libseccomp-dev
 )
 gui_packages=(qt6-base-dev libqt6svg6 fonts-dejavu-core fonts-inter)
 # For `orrery classroom` alone, and for windows in it.

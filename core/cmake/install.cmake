@@ -41,5 +41,5 @@ set(CPACK_DEBIAN_PACKAGE_SECTION education)
 # The libraries that the programs are linked with are found by dpkg-shlibdeps; what they load or start is named here.
 set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS ON)
 set(CPACK_DEBIAN_PACKAGE_RECOMMENDS "fonts-inter, fonts-dejavu-core, libqt6svg6, python3-aiohttp, tigervnc-standalone-server, novnc")
-set(CPACK_DEBIAN_PACKAGE_SUGGESTS "g++, libfmt-dev, libexpected-dev, libmimalloc-dev, libssl-dev, libedit-dev, zlib1g-dev, nlohmann-json3-dev")
+set(CPACK_DEBIAN_PACKAGE_SUGGESTS "g++, libfmt-dev, libexpected-dev, libmimalloc-dev, libssl-dev, libedit-dev, zlib1g-dev, libarchive-dev, libseccomp-dev, nlohmann-json3-dev")
 include(CPack)

@@ -1,17 +1,22 @@
 find_path(ORRERY_EDITLINE_INCLUDE editline/readline.h REQUIRED)
 find_library(ORRERY_EDITLINE edit REQUIRED)
 find_package(ZLIB REQUIRED)
+find_package(LibArchive REQUIRED)
+if(CMAKE_SYSTEM_NAME STREQUAL Linux)
+  find_library(ORRERY_SECCOMP seccomp REQUIRED)
+endif()
 
 orrery_library(platform
   SOURCES
     data_dir.cc destination.cc disk_quota.cc files.cc interrupt.cc line_editor.cc parent_process.cc print.cc real_path.cc system_calls.cc
     temp_directory.cc terminal.cc user_directories.cc wake_pipe.cc worker_pool.cc archive/lazy_file_copy.cc
-    archive/read_data_dir.cc archive/sparse_file_writer.cc archive/unpack.cc archive/unpack_zip.cc
+    archive/read_data_dir.cc archive/sparse_file_writer.cc archive/unpack.cc archive/extract.cc
+    archive/name_encoding.cc
     disk_mirror/disk_mirror.cc disk_mirror/memory_mapped_wal.cc disk_mirror/fsync_thread_pool.cc sandbox/child_process.cc
     sandbox/coprocess.cc sandbox/filesystem_jail.cc sandbox/free_memory.cc sandbox/interpreter_shims.cc
     sandbox/sandbox.cc sandbox/seccomp_filter.cc
   USES base disk language
-  LINKS ${ORRERY_EDITLINE} ZLIB::ZLIB)
+  LINKS ${ORRERY_EDITLINE} ${ORRERY_SECCOMP} LibArchive::LibArchive ZLIB::ZLIB)
 # Where the checkout is, for a program that was not installed.
 target_include_directories(orrery_platform PRIVATE ${PROJECT_BINARY_DIR}/generated)
 target_include_directories(orrery_platform SYSTEM PRIVATE ${ORRERY_EDITLINE_INCLUDE})

@@ -21,7 +21,7 @@ const std::vector<HelpRow> kHelp{
      "--version play ask console lab grade classroom replay share export join raft-script sweep "
      "fuzz bugs check-history mirror-script symptoms open dump-logs dump-db diff-db check-db "
      "snapshot monitor serve etcd"},
-    {"play", "WHAT --part --save --json --quiet --strict --rewrite"},
+    {"play", "WHAT --part --save --json --quiet --strict --rewrite --trust"},
     {"lab", "WHAT --part --save --record --step --attempt --student check new starter"},
     {"lab check", "LAB --all"},
     {"lab new", "NAME"},
@@ -29,17 +29,17 @@ const std::vector<HelpRow> kHelp{
     {"grade",
      "LAB FILE --json --student --class --csv --html --moodle --canvas --feedback --whole --see "
      "--save "
-     "--build --page"},
+     "--build --page --allow-unconfined"},
     {"ask", "QUESTION"},
-    {"console", "WHAT"},
+    {"console", "WHAT --trust"},
     {"replay", "FILE --json --checks"},
     {"raft-script", "FILE --rewrite"},
-    {"sweep", "WHAT --from --every --json"},
+    {"sweep", "WHAT --from --every --json --trust"},
     {"fuzz",
      "--bug --preset --as --members --program --only --invariant --violates --seeds --workers "
      "--budget --save --shrink --time-limit --all --json --shard --client --merge"},
     {"bugs", "NAME --page --json"},
-    {"share", "RUN --page --title --at --text --anonymize"},
+    {"share", "RUN --page --title --at --text --anonymize --trust"},
     {"symptoms", "--seen --release --members --restarted --auth --compacted --json"},
     {"open", "PATH"},
     {"dump-logs", "DATADIR --json"},
@@ -47,7 +47,7 @@ const std::vector<HelpRow> kHelp{
     {"diff-db", "A B --json"},
     {"check-db", "FILE --hashkv --json"},
     {"check-history", "FILE --seconds --memory --json"},
-    {"export", "RUN FORMAT --to"},
+    {"export", "RUN FORMAT --to --trust"},
     {"join", "FILE --to"},
     {"snapshot", "save status restore"},
     {"snapshot save", "DATADIR FILE"},

@@ -16,6 +16,7 @@
 #include "course/lab_progress.h"
 #include "course/lab_record.h"
 #include "course/student_variant.h"
+#include "platform/archive/unpack.h"
 #include "platform/files.h"
 #include "platform/user_directories.h"
 
@@ -177,28 +178,19 @@ TEST_F(Author, AHandOutDoesNotSayWhichChoiceWillBeRight) {
 }
 
 // units: bytes
-std::size_t number_at(const std::string& bytes, std::size_t at) {
-  std::size_t out = 0;
-  for (std::size_t i = 4; i > 0; --i) {
-    out = out * 256 + static_cast<unsigned char>(bytes.at(at + i - 1));
-  }
-  return out;
-}
+TEST(Zip, GivesItsFilesBack) {
+  const NamedFiles files{{"lab.md", "# Lab 1"}, {"J\u00f6rg/vote.cc", "int one();"}, {"empty", ""}};
+  const platform::TempDirectory scratch;
+  const std::string zip = scratch.folder() + "/lab.zip";
+  ASSERT_TRUE(write_files(zip, files));
 
-// Whoever opens a zip begins at its end.
-TEST(Zip, ItsDirectoryLeadsToEachFile) {
-  const NamedFiles files{{"lab.md", "# Lab 1"}, {"hand-out/vote.cc", "int one();"}};
-  const std::string zip = zip_of(files);
+  const auto unpacked = platform::unpack(zip);
 
-  std::size_t row = number_at(zip, zip.size() - 6);
+  ASSERT_TRUE(unpacked) << unpacked.error().detail;
   for (const auto& [name, bytes] : files) {
-    EXPECT_EQ(zip.substr(row, 4), "PK\x01\x02");
-    EXPECT_EQ(zip.substr(row + 46, name.size()), name);
-    const std::size_t file = number_at(zip, row + 42);
-    EXPECT_EQ(zip.substr(file + 30, name.size() + bytes.size()), name + bytes);
-    row += 46 + name.size();
+    EXPECT_EQ(platform::read_file(text("{}/{}", (*unpacked)->folder(), name)), bytes);
   }
-  EXPECT_EQ(zip.substr(row, 4), "PK\x05\x06");
+  EXPECT_NE(zip_of({files[1]}).at(7) & 8, 0) << "the flag that says that names are UTF-8";
 }
 
 TEST_F(Author, ARecordOfOldIsTakenOverUntilThereIsANewOne) {

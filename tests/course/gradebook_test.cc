@@ -133,7 +133,7 @@ TEST_F(HandIns, WhatIsDamagedInAnArchiveIsNamedAndTheRestCounts) {
   std::string all = zip_of({{"anna/course.json", std::string(kRecord)},
                             {"ben/course.json", std::string(kRecord)},
                             {"ben/vote.cc", "int damaged;"}});
-  all.replace(all.find("damaged"), 7, "altered");
+  all[all.rfind("PK\x07\x08") - 4] ^= 1;  // in the last file's compressed bytes
   write("all.zip", all);
   EXPECT_EQ(found("all.zip"),
             "anna: 1 0\n"
@@ -146,6 +146,17 @@ TEST_F(HandIns, ALinkThatLeadsBackIsNotFollowed) {
   write("ben/course.json", kRecord);
   fs::create_directory_symlink(home_ + "anna", home_ + "anna/again");
   EXPECT_EQ(found(), "anna: 1 0\nben: 1 0\n");
+}
+
+TEST_F(HandIns, ALinkOutOfASubmissionIsNotFollowed) {
+  write("key/course.json", kRecord);
+  write("class/anna/vote.cc", "int x;");
+  fs::create_symlink(home_ + "key/course.json", home_ + "class/anna/course.json");
+  fs::create_directory_symlink(home_ + "key", home_ + "class/ben");
+  EXPECT_EQ(found("class"),
+            "anna: 0 1\n"
+            "  anna/course.json: it is a link to a file outside the submission\n"
+            "ben: 1 0\n");
 }
 
 TEST_F(HandIns, AFolderAroundAllOfThemIsNobodys) {

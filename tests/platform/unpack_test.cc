@@ -2,6 +2,7 @@
 #include "platform/archive/unpack.h"
 
 #include <array>
+#include <cstdlib>
 #include <filesystem>
 #include <string>
 #include <vector>
@@ -35,6 +36,11 @@ std::string tar_of(const std::vector<Packed>& files) {
     head.replace(124, size.size(), size);
     head[156] = '0';
     head.replace(257, 5, "ustar");
+    head.replace(263, 2, "00");
+    head.replace(148, 8, 8, ' ');
+    unsigned sum = 0;
+    for (const char c : head) sum += static_cast<unsigned char>(c);
+    head.replace(148, 7, text("{:06o}", sum) + '\0');
     out += head + one.bytes + std::string((512 - one.bytes.size() % 512) % 512, '\0');
   }
   return out + std::string(1024, '\0');
@@ -144,17 +150,14 @@ TEST_F(Unpack, OneFileIsReadAsItWas) {
 }
 
 TEST_F(Unpack, WhatCannotBeUnpackedIsSaid) {
-  EXPECT_THAT(error_of("a.xz",
-                       "\xfd"
-                       "7zXZ rest"),
-              EndsWith("unpack it first, with `unxz`"));
+  EXPECT_THAT(error_of("a.7z", "7z\xbc\xaf rest"), EndsWith("unpack it first, with `7z x`"));
   const std::string damaged = "the archive is damaged or truncated";
   const std::string tar = tar_of(kFiles);
   EXPECT_THAT(error_of("a.tar", tar.substr(0, 60'000)), EndsWith(damaged));
   EXPECT_THAT(error_of("a.tgz", gzip_of(tar).substr(0, 1000)), EndsWith(damaged));
   EXPECT_THAT(error_of("a.zip", zip_of(kFiles).substr(0, 1000)), EndsWith(damaged));
   std::string secret = zip_of(kFiles);
-  secret[secret.find("PK\x01\x02") + 8] = 1;
+  secret[6] = secret[secret.find("PK\x01\x02") + 8] = 1;
   EXPECT_THAT(error_of("b.zip", secret),
               EndsWith("\"member/snap/db\" in it: the archive is password-protected"));
   std::string altered = zip_of({{"a", "abc"}});
@@ -164,7 +167,7 @@ TEST_F(Unpack, WhatCannotBeUnpackedIsSaid) {
 
 TEST_F(Unpack, WhatIsWholeIsThereBesideWhatIsDamaged) {
   std::string secret = zip_of({{"a", "abc"}, {"b", "abc"}});
-  secret[secret.find("PK\x01\x02") + 8] = 1;
+  secret[6] = secret[secret.find("PK\x01\x02") + 8] = 1;
   std::uint64_t room = 1000;
   const auto unpacked = unpack_what_can_be(file("a.zip", secret), room);
   ASSERT_TRUE(unpacked && unpacked->unread.size() == 1);
@@ -191,6 +194,62 @@ TEST_F(Unpack, NamesAreInUtf8AndShortEnough) {
   EXPECT_TRUE(file_exists(folder + "/" + std::string(255, 'd') + "/vote.cc"));
   EXPECT_TRUE(file_exists(folder + "/" + letters));
   EXPECT_TRUE(file_exists(folder + "/" + wide.substr(0, std::size_t{84} * 3) + ".cc"));
+}
+
+TEST_F(Unpack, NamesInALegacyCodePageAreConverted) {
+  const auto names_of = [&](const char* locale, const std::vector<Packed>& files) {
+    ::setenv("LC_ALL", locale, 1);
+    const auto unpacked = unpack(file("a.zip", zip_of(files)));
+    ::unsetenv("LC_ALL");
+    return unpacked ? names_in((*unpacked)->folder()) : std::vector{unpacked.error().detail};
+  };
+  // The second name is also valid UTF-8.
+  const std::vector<Packed> gbk{{"\xd5\xc5\xc8\xfd/a", ""}, {"\xd0\xbb\xd0\xa1/a", ""}};
+  EXPECT_THAT(names_of("zh_CN.UTF-8", gbk), ElementsAre("张三", "谢小"));
+  EXPECT_THAT(names_of("C", gbk), ElementsAre("张三", "谢小"));
+  // The second byte is a backslash.
+  EXPECT_THAT(names_of("ja_JP.UTF-8", {{"\x94\x5c\x93\x63/a", ""}}), ElementsAre("能田"));
+  EXPECT_THAT(names_of("ru_RU.UTF-8", {{"\x88\xa2\xa0\xad/a", ""}}), ElementsAre("Иван"));
+  EXPECT_THAT(names_of("C", {{"Jörg/a", ""}}), ElementsAre("Jörg"));
+}
+
+TEST_F(Unpack, ReadsWhatTarWrites) {
+  const std::string bytes =
+      "begin" + std::string(3'000'000, '\0') + "middle" + std::string(3'000'000, '\0');
+  const std::string folder = folder_of(file("dense", bytes));
+  for (const char* flags : {"--format=gnu", "--format=posix -z",
+                            "--format=posix --sparse-version=0.1", "--format=gnu -J"}) {
+    const std::string line = text(
+        "cd {} && cp --sparse=always dense größe && ln -sf /etc/passwd link && tar --sparse {} -cf "
+        "a größe link",
+        folder, flags);
+    ASSERT_EQ(std::system(line.c_str()), 0);  // NOLINT: the test's own command line
+    const auto unpacked = unpack(folder + "a");
+    ASSERT_TRUE(unpacked) << flags << ": " << unpacked.error().detail;
+    EXPECT_THAT(names_in((*unpacked)->folder()), ElementsAre("größe")) << flags;
+    EXPECT_TRUE(read_file((*unpacked)->folder() + "/größe") == bytes) << flags;
+  }
+}
+
+TEST_F(Unpack, AWrongChecksumOrAMissingEndIsDamage) {
+  const std::string damaged = "the archive is damaged or truncated";
+  const std::string tar = tar_of({{"a", "abc"}, {"b", "abc"}});
+  EXPECT_THAT(error_of("a.tar", tar.substr(0, 1024)), EndsWith(damaged));
+  for (const std::string& content : {tar + std::string(500'000, '\0'), std::string("abc")}) {
+    std::string gzip = gzip_of(content);
+    gzip[gzip.size() - 8] ^= 1;
+    EXPECT_THAT(error_of("a.gz", gzip), EndsWith(damaged));
+  }
+}
+
+TEST_F(Unpack, AZipIsReadOnBehindAFileThatCannotBeInflated) {
+  std::string zip = zip_of({{"a", "abc"}, {"b", "abc"}});
+  zip[31] = '\x07';  // a reserved type of block
+  std::uint64_t room = 1000;
+  const auto unpacked = unpack_what_can_be(file("a.zip", zip), room);
+  ASSERT_TRUE(unpacked && unpacked->unread.size() == 1);
+  EXPECT_THAT(names_in(unpacked->files->folder()), ElementsAre("b"));
+  EXPECT_EQ(error_of("empty.zip", zip_of({})), "");
 }
 
 TEST_F(Unpack, ADamagedOneIsNeverReadBeyondItsEnd) {

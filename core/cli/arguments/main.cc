@@ -18,6 +18,7 @@
 #include "cli/print.h"
 #include "cli/trust.h"
 #include "net/etcd/etcd.h"
+#include "platform/sandbox/filesystem_jail.h"
 #include "script/language/command.h"
 
 namespace orrery::cli {
@@ -94,6 +95,9 @@ void add_grade(ProgramCommands& all, const std::string& program) {
   command->add_option("--page", options.page,
                       "With --save: also compile your function into this build of the web app "
                       "(made by `labs/page`)");
+  command->add_flag_callback(
+      "--allow-unconfined", platform::allow_unconfined,
+      "Run submitted code even if the kernel has no Landlock to keep it from your files");
   command->footer(
       "example: orrery grade first-watch\n"
       "         orrery grade voting vote.cc\n"
@@ -277,7 +281,8 @@ std::vector<std::string> words_of(int argc, char** argv) {
 bool names_lab(std::span<const std::string> words) {
   for (std::size_t i = 1; i < words.size(); ++i) {
     if (!words[i].starts_with("-")) return true;
-    const bool is_flag = words[i] == "--json" || words[i] == "--whole";
+    const bool is_flag =
+        words[i] == "--json" || words[i] == "--whole" || words[i] == "--allow-unconfined";
     if (!is_flag && words[i].find('=') == std::string::npos) ++i;
   }
   return false;

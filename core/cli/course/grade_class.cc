@@ -20,6 +20,7 @@
 #include "course/gradebook/submissions.h"
 #include "course/lab_progress.h"
 #include "platform/files.h"
+#include "platform/sandbox/filesystem_jail.h"
 #include "platform/temp_directory.h"
 
 namespace orrery::cli {
@@ -102,6 +103,9 @@ Result<lab::NamedFiles> pages_of_programs(const GradeOptions& options,
 
 int grade_programs(const GradeOptions& options, const lab::Lab& lab,
                    const lab::raft_grader::Stage& stage, const std::vector<std::string>& names) {
+  // A refusal must not show up as zero points for everyone.
+  if (const auto confined = platform::check_confinement(); !confined)
+    return stopped(confined.error());
   const std::string place = std::filesystem::absolute(options.folder);
   std::vector<lab::Owner> owners;
   owners.reserve(names.size());
@@ -203,6 +207,8 @@ class Class {
     if (!options.feedback.empty()) core_ = empty_page();
   }
 
+  bool runs_code() const { return task_ != nullptr; }
+
   // Runs in a separate process.
   lab::CohortRow row_of(std::size_t at) const {
     const lab::StudentSubmission& one = all_[at];
@@ -294,8 +300,15 @@ int grade_class(const GradeOptions& options, const lab::Lab& lab) {
   if (stage != nullptr && !programs.empty()) return grade_programs(options, lab, *stage, programs);
   const lab::code::Task* task = function_of(lab);
   const std::string function = task == nullptr ? "" : task->file();
-  auto all = lab::hand_ins_of(options.folder, function);
+  std::string encoding;
+  auto all = lab::hand_ins_of(options.folder, function, &encoding);
   if (!all) return stopped(all.error());
+  if (!encoding.empty()) {
+    err(
+        text("orrery: some file names are not UTF-8 and were read as {}. If they look wrong, set "
+             "ORRERY_ARCHIVE_ENCODING, for example to GBK, BIG5, CP932 or CP866.\n",
+             encoding));
+  }
   if (all->empty()) {
     return stopped(
         {Errc::WrongUse, text("{}: no submissions were found there: no lab records{}",
@@ -304,6 +317,8 @@ int grade_class(const GradeOptions& options, const lab::Lab& lab) {
   const auto course = lab::Course::open(options.what);
   if (!course) return stopped(course.error());
   const Class students(options, lab, std::move(*all));
+  const auto confined = students.runs_code() ? platform::check_confinement() : Result<void>();
+  if (!confined) return stopped(confined.error());
   const std::vector<lab::Owner> owners = students.owners();
   const std::vector<lab::CohortRow> rows =
       rows_apart(owners, [&](std::size_t at) { return students.row_of(at); });

@@ -197,6 +197,8 @@ std::string json_of_program(const GradeOptions& options, const lab::Lab& lab,
 int see_program(const GradeOptions& options, const std::string& file) {
   auto run = lab::read_and_replay(file);
   if (!run) return stopped(run.error());
+  const std::vector<std::string> start =
+      options.program.empty() ? start_lines(options.files.front()) : std::vector{options.program};
   // The program is started in that directory from here on.
   std::error_code stays;
   if (options.program.empty()) std::filesystem::current_path(options.files.front(), stays);
@@ -214,6 +216,8 @@ int see_program(const GradeOptions& options, const std::string& file) {
   const std::string story = lang::show_story(timeline, lab::code::presses_of(timeline));
   out(text("These events led to the failure:\n\n{}\n", story));
   Conversation conversation(session, terminal_style());
+  // Naming the program or its folder on the command line approves it.
+  if (!start.empty()) session.approve_program(start.back());
   return conversation.converse(text(
       "The simulation is paused at step {}, the decisive one. Inspect it with `why`, `show logs` "
       "and `history`;\n`jump N` goes to another step, `help` lists the commands, `quit` ends.\n",

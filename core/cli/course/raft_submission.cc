@@ -8,6 +8,7 @@
 #include "base/strings/split.h"
 #include "base/text.h"
 #include "platform/files.h"
+#include "platform/real_path.h"
 #include "platform/sandbox/interpreter_shims.h"
 #include "platform/sandbox/sandbox.h"
 #include "platform/system_calls.h"
@@ -46,7 +47,7 @@ class Languages {
     const std::vector<std::string> words = programs::words_of(line);
     // A program given with a path is the student's own, or is outside the student's control.
     if (words.empty() || words.front().find('/') != std::string::npos) return;
-    const std::string found = platform::behind_shim(words.front());
+    const std::string found = platform::behind_shim(words.front(), "/");
     if (!found.starts_with('/')) return;
     runnable_.push_back(home_of(found));
     const std::string first = fs::path(found).parent_path();
@@ -59,16 +60,34 @@ class Languages {
   std::vector<std::string> runnable_{"/usr", "/bin", "/lib", "/lib64"};
 };
 
+// What compilers and runtimes read besides their installation. The rest of /etc is left out, because it holds keys and
+// password hashes that a teacher who is root can read.
+std::vector<std::string> system_files() {
+  std::vector<std::string> out = platform::system_folders();
+  out.insert(out.end(), {"/dev/null", "/dev/urandom", "/etc/ssl/openssl.cnf", "/etc/ssl/certs",
+                         "/etc/ld.so.conf", "/etc/ld.so.conf.d", "/etc/passwd", "/etc/group"});
+  for (const std::string& name : platform::names_in("/etc")) {
+    if (name.starts_with("java") || name.starts_with("python")) out.push_back("/etc/" + name);
+  }
+  return out;
+}
+
 // Returns the compiler's errors or the reason why it was stopped, or an empty string on success.
 std::string make_program(const std::string& line, const std::string& folder,
                          const Languages& languages) {
   constexpr platform::Limits kLimits{
       .cpu_ms = 60'000, .idle_ms = 30'000, .memory = std::uint64_t{8} << 30U};
   const platform::SandboxPaths rooms{
-      .own = folder, .readable = {"/etc", "/dev/null"}, .runnable = languages.runnable()};
+      .own = folder, .readable = system_files(), .runnable = languages.runnable()};
   const auto ended = platform::run_limited(programs::words_of(line), kLimits, rooms);
   if (!ended) return text("{}: {}\n", line, ended.error().detail);
   if (ended->how == platform::ProcessEnd::Exited && ended->status == 0) return "";
+  if (ended->how == platform::ProcessEnd::OutOfTime) {
+    return text("{} was stopped after {} s of CPU time\n", line, kLimits.cpu_ms / 1000);
+  }
+  if (ended->how == platform::ProcessEnd::Waited) {
+    return text("{} was stopped after waiting for {} s\n", line, kLimits.idle_ms / 1000);
+  }
   return text("{} failed: {}\n", line, ended->printed.substr(0, 2'000));
 }
 
@@ -76,11 +95,8 @@ std::string make_program(const std::string& line, const std::string& folder,
 platform::SandboxPaths rooms_of_member(const std::string& folder, const std::string& stories,
                                        const Languages& languages) {
   platform::SandboxPaths out{
-      .own = {}, .readable = platform::system_folders(), .runnable = languages.runnable()};
-  out.readable.insert(out.readable.end(), {stories, "/dev/null", "/dev/urandom", "/etc/ssl"});
-  for (const std::string& name : platform::names_in("/etc")) {
-    if (name.starts_with("java")) out.readable.push_back("/etc/" + name);
-  }
+      .own = {}, .readable = system_files(), .runnable = languages.runnable()};
+  out.readable.push_back(stories);
   out.runnable.push_back(folder);
   return out;
 }
@@ -99,8 +115,7 @@ Result<lab::code::CodeGrade> grade_here(const lab::Lab& lab, const lab::raft_gra
   // Compilers need a writable location, such as Go's build cache.
   ::setenv("GOCACHE", (folder + "/.cache").c_str(), 1);
   ::setenv("TMPDIR", folder.c_str(), 1);
-  std::vector<std::string> lines =
-      lines_that_say(platform::read_file(folder + "/start").value_or(""));
+  std::vector<std::string> lines = start_lines(folder);
   if (lines.empty()) {
     return fail(Errc::WrongUse,
                 "start: expected the command that starts a member, such as: python3 node.py");
@@ -115,12 +130,20 @@ Result<lab::code::CodeGrade> grade_here(const lab::Lab& lab, const lab::raft_gra
   }
   take_whole_limits();
   Result<lab::code::CodeGrade> out;
-  platform::do_within(rooms_of_member(folder, lab.folder + "/stories", languages),
-                      [&] { out = lab::raft_grader::grade_program(lab, stage, program); });
-  return out;
+  const auto confined =
+      platform::do_within(rooms_of_member(folder, lab.folder + "/stories", languages),
+                          [&] { out = lab::raft_grader::grade_program(lab, stage, program); });
+  return confined ? out : fail(confined.error());
 }
 
 }  // namespace
+
+std::vector<std::string> start_lines(const std::string& folder) {
+  // Errors quote these lines, so a link must not make them those of the teacher's file.
+  const std::string file = platform::real_path(folder + "/start");
+  if (!file.starts_with(platform::real_path(folder) + "/")) return {};
+  return lines_that_say(platform::read_file(file).value_or(""));
+}
 
 bool is_hand_in(const std::string& folder) {
   return platform::file_exists(folder + "/start");
@@ -129,13 +152,16 @@ bool is_hand_in(const std::string& folder) {
 Result<lab::code::CodeGrade> grade_hand_in(const lab::Lab& found,
                                            const lab::raft_grader::Stage& stage,
                                            const std::string& handed_in) {
+  if (const auto confined = platform::check_confinement(); !confined) return fail(confined.error());
   std::error_code error;
   const fs::path before = fs::current_path(error);
   lab::Lab lab = found;
   lab.folder = fs::absolute(found.folder);
   const platform::TempDirectory scratch;
   const std::string folder = scratch.folder() + "/own";
-  fs::copy(handed_in, folder, fs::copy_options::recursive, error);
+  // Links stay links, so that the sandbox decides whether their targets may be read.
+  fs::copy(platform::real_path(handed_in), folder,
+           fs::copy_options::recursive | fs::copy_options::copy_symlinks, error);
   if (!error) fs::current_path(folder, error);
   if (error) return fail(Errc::Io, text("Cannot copy the submission: {}", error.message()));
   auto out = grade_here(lab, stage, folder);

@@ -4,6 +4,7 @@
 #pragma once
 
 #include <string>
+#include <vector>
 
 #include "base/result.h"
 #include "course/lab_catalog.h"
@@ -12,6 +13,8 @@
 namespace orrery::cli {
 
 bool is_hand_in(const std::string& folder);
+// The commands in the folder's `start` file.
+std::vector<std::string> start_lines(const std::string& folder);
 
 // Changes the working directory to a copy of the folder while grading. Errors are written for the student.
 Result<lab::code::CodeGrade> grade_hand_in(const lab::Lab& lab,

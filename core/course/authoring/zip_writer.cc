@@ -1,77 +1,43 @@
 #include "course/authoring/zip_writer.h"
 
-#include <cstdint>
+#include <archive.h>
+#include <archive_entry.h>
 #include <cstdio>
-#include <string_view>
+#include <memory>
 
+#include "base/assert.h"
 #include "base/text.h"
+#include "platform/archive/utf8_locale.h"
 #include "platform/destination.h"
 #include "platform/files.h"
 #include "platform/user_directories.h"
 
 namespace orrery::lab {
 
-namespace {
-
-// units: bytes
-void put_number(std::string& out, std::uint32_t number, int size) {
-  for (int i = 0; i < size; ++i) out += static_cast<char>((number >> (8 * i)) & 0xFFU);
-}
-
-std::uint32_t crc32_of(std::string_view bytes) {
-  std::uint32_t crc = 0xFFFF'FFFFU;
-  for (const char c : bytes) {
-    crc ^= static_cast<unsigned char>(c);
-    for (int bit = 0; bit < 8; ++bit) crc = (crc >> 1U) ^ ((crc & 1U) != 0 ? 0xEDB8'8320U : 0U);
-  }
-  return ~crc;
-}
-
-// The fields shared by a file's two headers: version 1.0, UTF-8 names, no compression, dated January 1, 1980.
-void put_facts(std::string& out, const std::pair<std::string, std::string>& file) {
-  const auto size = static_cast<std::uint32_t>(file.second.size());
-  put_number(out, 10, 2);
-  put_number(out, 0x800, 2);
-  put_number(out, 0, 2);
-  put_number(out, 0, 2);
-  put_number(out, 0x21, 2);
-  put_number(out, crc32_of(file.second), 4);
-  put_number(out, size, 4);
-  put_number(out, size, 4);
-  put_number(out, static_cast<std::uint32_t>(file.first.size()), 2);
-  put_number(out, 0, 2);
-}
-
-}  // namespace
-
 std::string zip_of(const NamedFiles& files) {
+  const platform::Utf8Locale locale;
   std::string out;
-  std::string directory;
-  for (const auto& file : files) {
-    const auto at = static_cast<std::uint32_t>(out.size());
-    put_number(out, 0x0403'4b50, 4);
-    put_facts(out, file);
-    out += file.first + file.second;
-    put_number(directory, 0x0201'4b50, 4);
-    put_number(directory, 10, 2);
-    put_facts(directory, file);
-    put_number(directory, 0, 2);  // no comment, disk 0, binary, no permissions
-    put_number(directory, 0, 2);
-    put_number(directory, 0, 2);
-    put_number(directory, 0, 4);
-    put_number(directory, at, 4);
-    directory += file.first;
+  const auto append = [](archive* /*zip*/, void* whose, const void* bytes, std::size_t count) {
+    static_cast<std::string*>(whose)->append(static_cast<const char*>(bytes), count);
+    return static_cast<la_ssize_t>(count);
+  };
+  const std::unique_ptr<archive, int (*)(archive*)> zip(::archive_write_new(),
+                                                        ::archive_write_free);
+  ::archive_write_set_format_zip(zip.get());
+  ::archive_write_set_bytes_per_block(zip.get(), 0);  // no padding at the end
+  bool is_written = ::archive_write_open(zip.get(), &out, nullptr, append, nullptr) == ARCHIVE_OK;
+  for (const auto& [name, bytes] : files) {
+    const std::unique_ptr<archive_entry, void (*)(archive_entry*)> entry(::archive_entry_new(),
+                                                                         ::archive_entry_free);
+    const auto size = static_cast<la_ssize_t>(bytes.size());
+    ::archive_entry_set_pathname(entry.get(), name.c_str());
+    ::archive_entry_set_mode(entry.get(), AE_IFREG | 0644U);
+    ::archive_entry_set_size(entry.get(), size);
+    is_written = is_written && ::archive_write_header(zip.get(), entry.get()) >= ARCHIVE_WARN &&
+                 ::archive_write_data(zip.get(), bytes.data(), bytes.size()) == size;
   }
-  const auto begin = static_cast<std::uint32_t>(out.size());
-  const auto count = static_cast<std::uint32_t>(files.size());
-  out += directory;
-  put_number(out, 0x0605'4b50, 4);
-  put_number(out, 0, 4);
-  put_number(out, count, 2);
-  put_number(out, count, 2);
-  put_number(out, static_cast<std::uint32_t>(directory.size()), 4);
-  put_number(out, begin, 4);
-  put_number(out, 0, 2);
+  is_written = ::archive_write_close(zip.get()) == ARCHIVE_OK && is_written;
+  check(is_written, "a zip archive can be written to memory");
   return out;
 }
 

@@ -1,6 +1,4 @@
-// Writes a ZIP archive of a few small files. Nothing is compressed, because labs are short text and equal files
-// should give equal archives.
-//   from: PKWARE's APPNOTE.TXT, 4.3 (local file header, central directory)
+// Writes a zip archive of a few small files. They carry no dates, so that equal files give equal archives.
 #pragma once
 
 #include <string>

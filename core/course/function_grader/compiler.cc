@@ -22,8 +22,9 @@ constexpr std::string_view kMain =
 constexpr unsigned kMostMemory = 3;      // GB per compiler process
 constexpr unsigned kMostWritten = 1024;  // a file. units: MB
 
-// The c++ driver only waits for its subprocesses, each of which gets these limits on CPU, memory and files.
-constexpr platform::Limits kCompiling{.cpu_ms = 8'000,
+// The limits on memory and files apply to each of the c++ driver's subprocesses.
+constexpr platform::Limits kCompiling{.cpu_ms = 40'000,
+                                      .process_cpu_ms = 8'000,
                                       .idle_ms = 300'000,
                                       .memory = std::uint64_t{kMostMemory} << 30U,
                                       .written = std::uint64_t{kMostWritten} << 20U,
@@ -162,7 +163,7 @@ std::vector<std::string> command_for(const Sources& sources, const std::string& 
   out.emplace_back("-Wl,--trace,--trace,--start-group");
   for (const std::string& library : libraries_in(sources.build)) out.push_back(library);
   for (const char* word : {"-Wl,--end-group", "-Wl,--as-needed", "-lfmt", "-lmimalloc", "-lcrypto",
-                           "-lz", "-lcrypt", "-ledit", "-pthread"}) {
+                           "-lz", "-larchive", "-lseccomp", "-lcrypt", "-ledit", "-pthread"}) {
     out.emplace_back(word);
   }
   return out;

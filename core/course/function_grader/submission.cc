@@ -76,6 +76,7 @@ Result<Executable> Executable::make(const Task& task, const std::string& file,
     return fail(Errc::WrongUse,
                 text("{}: it is not run, because no sandbox is available here: {}", file, why_not));
   }
+  if (const auto confined = platform::check_confinement(); !confined) return fail(confined.error());
   const std::string path = folder + "/judge";
   Executable out(task, path);
   const auto source = platform::read_file(file);

@@ -15,6 +15,7 @@
 #include "course/lab_record_format.h"
 #include "platform/archive/unpack.h"
 #include "platform/files.h"
+#include "platform/real_path.h"
 #include "script/language/text/ascii.h"
 #include "script/language/text/encoding.h"
 
@@ -33,13 +34,6 @@ bool is_litter(std::string_view path) {
          path.starts_with("__MACOSX/") || path.find("/__MACOSX/") != std::string_view::npos;
 }
 
-// The path with all symbolic links resolved, or empty if it does not exist.
-std::string real_path(const std::string& path) {
-  const std::unique_ptr<char, decltype(&std::free)> real(::realpath(path.c_str(), nullptr),
-                                                         &std::free);
-  return real == nullptr ? "" : real.get();
-}
-
 struct Found {
   SubmittedFile file;
   std::string trouble = {};  // empty = the bytes are there
@@ -50,11 +44,15 @@ class Finder {
  public:
   void add_folder(const std::string& folder, const std::string& shown) {
     // A symbolic link may form a cycle.
-    const std::string real = real_path(folder);
+    const std::string real = platform::real_path(folder);
     if (real.empty() || !around_.insert(real).second) return;
     for (const std::string& name : platform::names_in(folder)) {
       const std::string path = text("{}/{}", folder, name);
-      if (platform::folder_exists(path)) {
+      if (shown.empty()) entry_ = platform::real_path(path);
+      if (leads_out(path)) {
+        found_.push_back({.file = {.path = shown + name, .bytes = {}},
+                          .trouble = "it is a link to a file outside the submission"});
+      } else if (platform::folder_exists(path)) {
         add_folder(path, shown + name + "/");
       } else if (!is_litter(shown + name)) {
         platform::is_packed(path) ? add_packed(path, shown + name) : add_file(path, shown + name);
@@ -84,13 +82,23 @@ class Finder {
 
   std::vector<Found> found() && { return std::move(found_); }
 
+  const std::string& encoding() const { return encoding_; }
+
  private:
+  // The teacher may link submissions into the class's directory. A link within one, as Git preserves it, must not
+  // reach the teacher's files or another student's. Archives are extracted without links.
+  bool leads_out(const std::string& path) const {
+    const std::string real = platform::real_path(path);
+    return depth_ == 0 && !real.empty() && real != entry_ && !real.starts_with(entry_ + "/");
+  }
+
   Result<void> add_unpacked(const platform::Unpacked& archive, const std::string& shown) {
     for (const platform::Unread& one : archive.unread) {
       // The rest of its contents is unknown, so other students could go missing.
       if (one.name.empty() && shown.empty()) return fail(one.error);
       add_unread(shown, one);
     }
+    if (encoding_.empty()) encoding_ = archive.encoding;
     add_folder(archive.files->folder(), shown);
     return {};
   }
@@ -118,7 +126,9 @@ class Finder {
   }
 
   std::vector<Found> found_;
-  std::set<std::string> around_;   // the enclosing folders, to detect cycles
+  std::string entry_;             // the real path of the class directory's entry that is being read
+  std::string encoding_;          // assumed for names that are not UTF-8
+  std::set<std::string> around_;  // the enclosing folders, to detect cycles
   std::uint64_t* room_ = nullptr;  // remaining size budget of the current archive
   int depth_ = 0;                  // archives around it
 };
@@ -252,7 +262,8 @@ void add_to_submission(Found& one, const std::string& function, StudentSubmissio
 }  // namespace
 
 Result<std::vector<StudentSubmission>> hand_ins_of(const std::string& place,
-                                                   const std::string& function) {
+                                                   const std::string& function,
+                                                   std::string* encoding) {
   Finder finder;
   if (platform::folder_exists(place)) {
     finder.add_folder(place, "");
@@ -262,6 +273,7 @@ Result<std::vector<StudentSubmission>> hand_ins_of(const std::string& place,
   } else {
     return fail(Errc::WrongUse, text("{}: expected a directory or archive of submissions", place));
   }
+  if (encoding != nullptr) *encoding = finder.encoding();
   std::vector<Found> found = std::move(finder).found();
   for (std::string common = common_folder(found, function); !common.empty();
        common = common_folder(found, function)) {

@@ -27,8 +27,9 @@ struct StudentSubmission {
 };
 
 // Returns the submissions sorted by name. `function` is the file that students write ("vote.cc"), or empty if there
-// is none. Errors: no such folder or file.
+// is none. `encoding` receives the one assumed for file names that are not UTF-8. Errors: no such folder or file.
 Result<std::vector<StudentSubmission>> hand_ins_of(const std::string& place,
-                                                   const std::string& function);
+                                                   const std::string& function,
+                                                   std::string* encoding = nullptr);
 
 }  // namespace orrery::lab

@@ -5,7 +5,6 @@
 #include <filesystem>
 #include <unistd.h>
 
-#include "base/json_string.h"
 #include "base/strings/split.h"
 #include "base/text.h"
 #include "base/utf8.h"
@@ -52,25 +51,8 @@ int open_new(const std::string& path) {
 
 }  // namespace
 
-std::string name_in_utf8(std::string_view name) {
-  // Code page 437 from 128 on.
-  constexpr std::string_view kLetters =
-      "ÇüéâäàåçêëèïîìÄÅÉæÆôöòûùÿÖÜ¢£¥₧ƒáíóúñÑªº¿⌐¬½¼¡«»░▒▓│┤╡╢╖╕╣║╗╝╜╛┐└┴┬├─┼╞╟╚╔╩╦╠═╬╧╨╤╥╙╘╒╓╫╪┘┌█"
-      "▄▌▐▀"
-      "αßΓπΣσµτΦΘΩδ∞φε∩≡±≥≤⌠⌡÷≈°∙·√ⁿ²■\u00a0";
-  if (valid_utf8(name) == name) return std::string(name);
-  std::string out;
-  for (const char c : name) {
-    const auto byte = static_cast<std::uint8_t>(c);
-    std::string_view letters = kLetters;
-    for (int i = 128; i < byte; ++i) letters.remove_prefix(first_rune(letters).length);
-    out += byte < 128 ? std::string_view(&c, 1) : letters.substr(0, first_rune(letters).length);
-  }
-  return out;
-}
-
 NewFile::NewFile(NewFolder& folder, std::string_view name)
-    : folder_(folder), path_(path_in(folder.path, name_in_utf8(name))), file_(open_new(path_)) {}
+    : folder_(folder), path_(path_in(folder.path, name)), file_(open_new(path_)) {}
 
 NewFile::~NewFile() {
   if (!is_whole_ && file_.is_open()) ::unlink(path_.c_str());
@@ -102,6 +84,14 @@ Result<void> NewFile::add(std::string_view bytes) {
     size_ += block.size();
     bytes.remove_prefix(block.size());
   }
+  return {};
+}
+
+Result<void> NewFile::skip_to(std::uint64_t offset) {
+  const std::uint64_t hole = offset - std::min(offset, size_);
+  if (hole > folder_.room) return fail(Errc::WrongUse, "it is too large");
+  folder_.room -= hole;
+  size_ += hole;
   return {};
 }
 

@@ -1,5 +1,5 @@
-// NewFile writes one file extracted from an archive, leaving holes where the data is all zero. File names are
-// converted to UTF-8 regardless of the system that packed them, and a file that is not written completely is removed.
+// NewFile writes one file extracted from an archive, leaving holes where the data is all zero. A file that is
+// not written completely is removed.
 #pragma once
 
 #include <cstdint>
@@ -23,20 +23,20 @@ struct NewFolder {
   std::string path = {};
   std::uint64_t room = kMostStored;  // so many bytes may still come
   std::vector<Unread> unread = {};
+  std::string encoding = {};  // that was assumed for the names; empty if they were UTF-8
 };
-
-// In UTF-8 as it is, otherwise as DOS and Windows have packed it.
-std::string name_in_utf8(std::string_view name);
 
 class NewFile {
  public:
-  // `name` as an archive has it; the folders in it are made. Nothing leads out of `folder`.
+  // `name` is from an archive, in UTF-8; the folders in it are made. Nothing leads out of `folder`.
   NewFile(NewFolder& folder, std::string_view name);
   NewFile(const NewFile&) = delete;
   NewFile& operator=(const NewFile&) = delete;
   ~NewFile();
 
   Result<void> add(std::string_view bytes);
+  // Leaves a hole up to this offset, if the file is shorter.
+  Result<void> skip_to(std::uint64_t offset);
   Result<void> end();
 
  private:

@@ -1,6 +1,5 @@
-// Extracts a tar, zip or gzip archive into a temporary directory, which owns the files. Nothing is written outside
-// that directory, whatever paths the archive contains, and links are skipped.
-//   from: RFC 1952; POSIX pax (ustar); APPNOTE.TXT of PKWARE, 4.3
+// Extracts a zip or tar archive, or a file compressed with gzip, xz, zstd or bzip2, into a temporary directory, which
+// owns the files. Nothing is written outside that directory, whatever paths the archive contains, and links are skipped.
 #pragma once
 
 #include <cstdint>
@@ -21,6 +20,7 @@ bool is_packed(const std::string& path);
 struct Unpacked {
   std::shared_ptr<const TempDirectory> files = {};
   std::vector<Unread> unread = {};
+  std::string encoding = {};  // that was assumed for the names; empty if they were UTF-8
 };
 
 // Extracts what it can and names the damaged files. `room` is the byte budget, reduced by what is extracted. Errors

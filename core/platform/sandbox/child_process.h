@@ -38,6 +38,8 @@ class Child {
   std::optional<int> status();
   // units: milliseconds
   std::uint64_t computed() const;
+  // The same for its whole process group, including the processes that were waited for. This scans /proc.
+  std::uint64_t computed_by_group() const;
 
  private:
   explicit Child(pid_t process) : process_(process) {}

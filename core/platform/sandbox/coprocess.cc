@@ -33,8 +33,8 @@ bool read_more(const Descriptor& from, std::string& out) {
 }  // namespace
 
 Result<Coprocess> Coprocess::start(const std::vector<std::string>& words, const Limits& limits) {
-  const std::string why = why_not_sandboxed();
-  if (!why.empty()) return fail(Errc::WrongUse, why);
+  auto filter = SyscallFilter::of(SyscallFilter::Policy::Threaded);
+  if (!filter) return fail(filter.error());
   // Use descriptors from 3 on, so that none collides with a standard stream in the new process.
   Pipe asked(O_CLOEXEC);
   Pipe said(O_CLOEXEC);
@@ -50,7 +50,7 @@ Result<Coprocess> Coprocess::start(const std::vector<std::string>& words, const 
     set_limit(RLIMIT_FSIZE, 0);
     // Virtual memory is not what is used: some runtimes reserve far more than they ever touch.
     set_limit(RLIMIT_DATA, limits.memory);
-    return stand_behind_first_wall_with_threads();
+    return filter->install();
   });
   if (!process) return fail(process.error());
   Coprocess out(std::move(*process), limits);

@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "base/result.h"
+#include "platform/file_descriptor.h"
 
 namespace orrery::platform {
 
@@ -21,16 +22,25 @@ struct SandboxPaths {
   bool is_anywhere() const { return own.empty() && readable.empty() && runnable.empty(); }
 };
 
-// An open descriptor of the rules, for enter(). Errors: this system can't do it.
-Result<int> rules_for(const SandboxPaths& rooms);
-// The same, but returns -1 if there is no restriction or the system cannot enforce one.
-int rules_or_none(const SandboxPaths& rooms);
+// The version of the kernel's Landlock interface, or 0 if it has none.
+int landlock_abi();
+
+// Lets untrusted code run on a kernel without Landlock, where it can reach all of the user's files. It applies to this
+// process and its descendants, as does setting ORRERY_ALLOW_UNCONFINED=1.
+void allow_unconfined();
+// Fails, and says how to opt in, if the kernel has no Landlock and the user has not accepted that.
+Result<void> check_confinement();
+
+// Returns a descriptor of the rules, for enter(). They restrict all that this version of Landlock can.
+Result<Descriptor> rules_for(const SandboxPaths& rooms, int abi = landlock_abi());
+// The same, but the descriptor is closed if no paths are given, or if there is no Landlock and the user accepts that.
+Result<Descriptor> rules_or_none(const SandboxPaths& rooms);
 // Permanently restricts the calling thread and its descendants to the allowed paths, without allocating. Returns
 // false on failure.
 bool enter(int rules);
 
-// Runs the work on a separate thread that is restricted to the paths where the system supports it. The caller stays
-// unrestricted.
+// Runs the work on a separate thread that is restricted to the paths. The caller stays unrestricted. If the
+// restriction fails, the work is not run.
 Result<void> do_within(const SandboxPaths& rooms, const std::function<void()>& work);
 
 // From here on the process writes into `own` alone, and reads that and what is named. Errors: this system can't do it.

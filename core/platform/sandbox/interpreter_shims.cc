@@ -1,5 +1,6 @@
 #include "platform/sandbox/interpreter_shims.h"
 
+#include <algorithm>
 #include <array>
 #include <string_view>
 #include <unistd.h>
@@ -9,6 +10,7 @@
 #include "base/text.h"
 #include "platform/sandbox/sandbox.h"
 #include "platform/system_calls.h"
+#include "platform/temp_directory.h"
 
 namespace orrery::platform {
 namespace {
@@ -28,9 +30,15 @@ constexpr std::array<Question, 4> kQuestions{
      {"rustc", "--print", "sysroot", "/bin/rustc"}}};
 
 // Reports whether the file is a version manager's wrapper instead of the real interpreter.
+// The name alone proves nothing, because a submission can contain shims/python3.
 bool is_shim(std::string_view file) {
-  return file.find("/shims/") != std::string_view::npos ||
-         file.find("/.cargo/bin/") != std::string_view::npos;
+  const std::string_view folder = file.substr(0, file.rfind('/'));
+  const std::string path = variable("PATH");
+  const auto folders = words_in(path, ":");
+  const bool is_installed =
+      file.starts_with('/') && std::ranges::find(folders, folder) != folders.end();
+  return is_installed && (file.find("/shims/") != std::string_view::npos ||
+                          file.find("/.cargo/bin/") != std::string_view::npos);
 }
 
 // It is the machine's own program; on a busy one it may take its time.
@@ -46,15 +54,27 @@ std::string in_path(const std::string& word) {
   return word;
 }
 
+Result<Ended> ask_shim(const std::string& file, const Question& question,
+                       const std::string& directory) {
+  const TempDirectory scratch;
+  // The shim is the user's own program, so a kernel without Landlock is no reason to refuse it.
+  const SandboxPaths paths = landlock_abi() == 0
+                                 ? SandboxPaths()
+                                 : SandboxPaths{.own = scratch.folder(), .runnable = {"/"}};
+  return run_limited({"/usr/bin/env", "-C", directory, "TMPDIR=" + scratch.folder(), file,
+                      std::string(question.flag), std::string(question.words)},
+                     kPatient, paths);
+}
+
 }  // namespace
 
-std::string behind_shim(const std::string& word) {
+std::string behind_shim(const std::string& word, const std::string& directory) {
   const std::string file = in_path(word);
   if (!is_shim(file)) return file;
   const std::string name = file.substr(file.rfind('/') + 1);
   for (const Question& one : kQuestions) {
     if (!name.starts_with(one.name)) continue;
-    const auto told = run_limited({file, std::string(one.flag), std::string(one.words)}, kPatient);
+    const auto told = ask_shim(file, one, directory);
     if (!told || told->how != ProcessEnd::Exited || told->status != 0) return word;
     const std::string found =
         told->printed.substr(0, told->printed.find('\n')) + std::string(one.below);

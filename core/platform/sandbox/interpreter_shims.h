@@ -7,6 +7,8 @@
 namespace orrery::platform {
 
 // Returns the executable that a shell would ultimately run for this command, or the command itself if there is none.
-std::string behind_shim(const std::string& word);
+// It asks the shim, which is started in `directory` and obeys the version files there, so that directory must not be a
+// submission. Only a shim in one of PATH's absolute directories is started, and it can write no file of the user.
+std::string behind_shim(const std::string& word, const std::string& directory = ".");
 
 }  // namespace orrery::platform

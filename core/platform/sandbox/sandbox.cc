@@ -4,6 +4,7 @@
 #include <array>
 #include <csignal>
 #include <fcntl.h>
+#include <filesystem>
 #include <optional>
 #include <poll.h>
 #include <sys/wait.h>
@@ -19,7 +20,8 @@ namespace {
 
 // In the new process, before the program: nothing here may fail halfway.
 void take_limits(const Limits& limits, bool is_sandboxed) {
-  set_limit(RLIMIT_CPU, limits.cpu_ms / 1000 + 2);
+  set_limit(RLIMIT_CPU,
+            (limits.process_cpu_ms > 0 ? limits.process_cpu_ms : limits.cpu_ms) / 1000 + 2);
   set_limit(RLIMIT_FSIZE, is_sandboxed ? 0 : limits.written);
 #ifndef __SANITIZE_ADDRESS__
   set_limit(RLIMIT_AS, limits.memory);
@@ -29,9 +31,10 @@ void take_limits(const Limits& limits, bool is_sandboxed) {
 // Watches over a process until it ends; the first limit that it passes ends it.
 class Watch {
  public:
-  Watch(Child process, const Limits& limits, int printed, int told)
+  Watch(Child process, const Limits& limits, bool has_children, int printed, int told)
       : process_(std::move(process)),
         limits_(limits),
+        has_children_(has_children),
         streams_{pollfd{printed, POLLIN, 0}, pollfd{told, POLLIN, 0}} {}
 
   Ended until_the_end() {
@@ -54,13 +57,26 @@ class Watch {
     if (!read_some(stream.fd, out)) stream.fd = -1;
   }
 
+  // A compiler driver only waits while its children compute, so their time is what shows that it is alive.
+  std::uint64_t cpu_time(std::uint64_t now) {
+    constexpr std::uint64_t kScanInterval = 100;  // units: ms
+    if (has_children_ && now - scanned_at_ >= kScanInterval) {
+      // The sum drops when an orphan ends, so only its increases are added up.
+      const std::uint64_t sum = process_.computed_by_group();
+      of_group_ += sum - std::min(sum, last_sum_);
+      last_sum_ = sum;
+      scanned_at_ = now;
+    }
+    return std::max(process_.computed(), of_group_);
+  }
+
   // Count only CPU time, because on a busy machine the process may have waited to be scheduled.
   std::optional<ProcessEnd> passed_limit() {
     constexpr std::size_t kTold = 1U << 24U;
     if (out_.printed.size() > limits_.printed || out_.told.size() > kTold)
       return ProcessEnd::Talked;
     const std::uint64_t now = milliseconds_of(CLOCK_MONOTONIC);
-    const std::uint64_t computed = process_.computed();
+    const std::uint64_t computed = cpu_time(now);
     if (computed != computed_) alive_ = now;
     computed_ = computed;
     if (computed > limits_.cpu_ms) return ProcessEnd::OutOfTime;
@@ -88,8 +104,12 @@ class Watch {
 
   Child process_;
   const Limits& limits_;
+  bool has_children_;
   std::uint64_t alive_ = milliseconds_of(CLOCK_MONOTONIC);  // when it was last seen computing
   std::uint64_t computed_ = 0;                              // units: ms
+  std::uint64_t scanned_at_ = alive_;
+  std::uint64_t last_sum_ = 0;
+  std::uint64_t of_group_ = 0;
   std::array<pollfd, 2> streams_;
   Ended out_;
 };
@@ -99,7 +119,11 @@ Result<Ended> run(const std::vector<std::string>& words, const Limits& limits,
   Pipe printed(O_CLOEXEC);
   Pipe told(O_CLOEXEC);
   if (!printed.to.is_open() || !told.to.is_open()) return failed("be given a pipe", words.front());
-  const Descriptor rules(rules_or_none(rooms));
+  using Policy = SyscallFilter::Policy;
+  auto filter = SyscallFilter::of(is_sandboxed ? Policy::SingleThreaded : Policy::Build);
+  if (!filter) return fail(filter.error());
+  const auto rules = rules_or_none(rooms);
+  if (!rules) return fail(rules.error());
   auto process = Child::start(words, [&] {
     // Without a terminal of its own, and with all that it starts in one group.
     ::setsid();
@@ -110,14 +134,14 @@ Result<Ended> run(const std::vector<std::string>& words, const Limits& limits,
     ::dup2(told.to.number(), kTells);
     if (told.to.number() == kTells) ::fcntl(kTells, F_SETFD, 0);
     take_limits(limits, is_sandboxed);
-    if (rules.is_open() && !enter(rules.number())) return false;
-    return is_sandboxed ? stand_behind_first_wall() : stand_alone(true);
+    return (!rules->is_open() || enter(rules->number())) && filter->install();
   });
   if (!process) return fail(process.error());
   printed.to.close();
   told.to.close();
   Ended ended =
-      Watch(std::move(*process), limits, printed.from.number(), told.from.number()).until_the_end();
+      Watch(std::move(*process), limits, !is_sandboxed, printed.from.number(), told.from.number())
+          .until_the_end();
   if (ended.how != ProcessEnd::Exited) return ended;
   if (ended.status == Child::kNoWall)
     return fail(Errc::Io, words.front() + ": cannot be sandboxed");
@@ -126,24 +150,33 @@ Result<Ended> run(const std::vector<std::string>& words, const Limits& limits,
   return ended;
 }
 
+void make_files_executable(const std::string& folder) {
+  namespace fs = std::filesystem;
+  std::error_code error;
+  for (fs::recursive_directory_iterator one(folder, error), end; one != end; one.increment(error)) {
+    if (!fs::is_regular_file(one->symlink_status(error))) continue;
+    fs::permissions(one->path(), fs::perms::owner_exec, fs::perm_options::add, error);
+  }
+}
+
 }  // namespace
 
 Result<Ended> run_sandboxed(const std::vector<std::string>& words, const Limits& limits,
                             const SandboxPaths& rooms) {
-  const std::string why = why_not_sandboxed();
-  if (!why.empty()) return fail(Errc::WrongUse, why);
   return run(words, limits, rooms, true);
 }
 
 Result<Ended> run_limited(const std::vector<std::string>& words, const Limits& limits,
                           const SandboxPaths& rooms) {
-  return run(words, limits, rooms, false);
+  auto ended = run(words, limits, rooms, false);
+  if (!rooms.own.empty()) make_files_executable(rooms.own);
+  return ended;
 }
 
 Result<int> run_at_terminal(const std::vector<std::string>& words) {
-  const std::string why = why_not_sandboxed();
-  if (!why.empty()) return fail(Errc::WrongUse, why);
-  auto process = Child::start(words, stand_behind_first_wall);
+  auto filter = SyscallFilter::of(SyscallFilter::Policy::SingleThreaded);
+  if (!filter) return fail(filter.error());
+  auto process = Child::start(words, [&] { return filter->install(); });
   if (!process) return fail(process.error());
   // Ctrl-C is for the one at the prompt.
   const auto before = ::signal(SIGINT, SIG_IGN);

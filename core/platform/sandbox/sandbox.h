@@ -12,8 +12,9 @@
 namespace orrery::platform {
 
 struct Limits {
-  std::uint64_t cpu_ms = 2'000;
-  std::uint64_t idle_ms = 4'000;  // without computing: it waits for something
+  std::uint64_t cpu_ms = 2'000;      // of the program and all that it starts
+  std::uint64_t process_cpu_ms = 0;  // a lower limit for each single process; 0 = none
+  std::uint64_t idle_ms = 4'000;     // without computing: it waits for something
   std::uint64_t memory = std::uint64_t{1} << 30U;
   std::uint64_t written = std::uint64_t{1} << 30U;   // in a file, where it may write any
   std::uint64_t printed = std::uint64_t{64} * 1024;  // bytes
@@ -35,14 +36,15 @@ struct Ended {
   std::string told;     // through kTells of seccomp_filter.h
 };
 
-// Runs words[0], looked up in PATH, until it exits or exceeds a limit. If paths are given and the system supports it,
-// the program can reach no other files. Fails if it cannot be started.
+// Runs words[0], looked up in PATH, until it exits or exceeds a limit. If paths are given, the program can reach no
+// other files. Fails if it cannot be started, or cannot be confined (see check_confinement).
 Result<Ended> run_sandboxed(const std::vector<std::string>& words, const Limits& limits,
                             const SandboxPaths& rooms = {});
-// The same for a trusted program that processes untrusted input. It may write files and start processes.
+// The same for a compiler or another build step, which may write files and start processes. Its chmod has no effect, so
+// the files in its own directory are made executable afterward.
 Result<Ended> run_limited(const std::vector<std::string>& words, const Limits& limits,
                           const SandboxPaths& rooms = {});
-// Runs the program attached to the terminal, under the first seccomp filter, and returns its exit status.
+// Runs the program attached to the terminal, under a read-only seccomp filter, and returns its exit status.
 Result<int> run_at_terminal(const std::vector<std::string>& words);
 
 }  // namespace orrery::platform

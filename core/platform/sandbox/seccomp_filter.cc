@@ -1,286 +1,211 @@
-// Builds the seccomp filters that restrict an untrusted program's system calls. The whole policy is in this file.
+// Defines the seccomp filters that restrict an untrusted program's system calls. The whole policy is in this file.
 #include "platform/sandbox/seccomp_filter.h"
 
 #include <array>
+#include <bit>
 #include <cerrno>
 #include <csignal>
-#include <cstddef>
-#include <cstdint>
 #include <cstring>
 #include <fcntl.h>
 #include <unistd.h>
 
 #if defined(__linux__) && (defined(__x86_64__) || defined(__aarch64__))
 
-#include <linux/audit.h>
+#include <initializer_list>
 #include <linux/filter.h>
 #include <linux/seccomp.h>
+#include <memory>
 #include <sched.h>
+#include <seccomp.h>
 #include <sys/ioctl.h>
+#include <sys/mman.h>
 #include <sys/prctl.h>
 #include <sys/syscall.h>
 #include <termios.h>
+
+#include "base/strings/split.h"
+#include "platform/file_descriptor.h"
 
 namespace orrery::platform {
 
 namespace {
 
-// To compute, and to write to what is open.
-constexpr std::array kWithin{
-    __NR_write,        __NR_writev,         __NR_mmap,       __NR_munmap,
-    __NR_mprotect,     __NR_madvise,        __NR_mremap,     __NR_brk,
-    __NR_futex,        __NR_exit,           __NR_exit_group, __NR_getpid,
-    __NR_rt_sigreturn, __NR_clock_gettime,  __NR_getrandom,  __NR_sched_yield,
-    __NR_fstat,        __NR_rt_sigprocmask,
-};
+// Computing, and writing to open descriptors.
+constexpr std::string_view kComputeCalls =
+    "write writev mmap munmap mprotect madvise mremap brk futex exit exit_group getpid "
+    "rt_sigreturn clock_gettime getrandom sched_yield fstat rt_sigprocmask";
 
-// Also allowed: starting up, reading files and using the terminal.
-constexpr std::array kBegins{
-    __NR_execve,
-    __NR_read,
-    __NR_readv,
-    __NR_pread64,
-    __NR_close,
-    __NR_lseek,
-    __NR_newfstatat,
-    __NR_readlinkat,
-    __NR_faccessat,
-    __NR_getdents64,
-    __NR_rt_sigaction,
-    __NR_sigaltstack,
-    __NR_gettid,
-    __NR_getuid,
-    __NR_geteuid,
-    __NR_getgid,
-    __NR_getegid,
-    __NR_getcwd,
-    __NR_uname,
-    __NR_sysinfo,
-    __NR_set_tid_address,
-    __NR_set_robust_list,
-    __NR_rseq,
-    __NR_ppoll,
-    __NR_pselect6,
-    __NR_sched_getaffinity,
-    __NR_prctl,
-    __NR_seccomp,
-    __NR_clock_nanosleep,
-#ifdef __x86_64__
-    __NR_arch_prctl,
-    __NR_access,
-    __NR_readlink,
-    __NR_poll,
-    __NR_select,
-    __NR_stat,
-    __NR_lstat,
-#endif
-};
+// Starting up, reading files and using the terminal.
+constexpr std::string_view kStartupCalls =
+    "execve read readv pread64 close lseek newfstatat readlinkat faccessat getdents64 "
+    "rt_sigaction sigaltstack gettid getuid geteuid getgid getegid getcwd uname sysinfo "
+    "set_tid_address set_robust_list rseq ppoll pselect6 sched_getaffinity prctl seccomp "
+    "clock_nanosleep arch_prctl access readlink poll select stat lstat";
 
 // Calls that libraries make before printing or allocating, and that may safely fail.
-constexpr std::array kAsked{
-    __NR_ioctl, __NR_newfstatat,        __NR_prlimit64, __NR_lseek,         __NR_close,
-    __NR_read,  __NR_sched_getaffinity, __NR_getcpu,    __NR_get_mempolicy,
-};
+constexpr std::string_view kOptionalCalls =
+    "ioctl newfstatat prlimit64 lseek close read sched_getaffinity getcpu get_mempolicy";
 
-// What the runtimes of Go, Java and JavaScript need for their threads, and for reading and writing in their own way.
-constexpr std::array kRuntimes{
-    __NR_tgkill,
-    __NR_epoll_create1,
-    __NR_epoll_ctl,
-    __NR_epoll_pwait,
-    __NR_eventfd2,
-    __NR_socketpair,
-    __NR_pipe2,
-    __NR_dup,
-    __NR_dup3,
-    __NR_nanosleep,
-    __NR_clock_getres,
-    __NR_clock_gettime,
-    __NR_gettimeofday,
-    __NR_getcpu,
-    __NR_getrusage,
-    __NR_times,
-    __NR_getppid,
-    __NR_getpgid,
-    __NR_wait4,
-    __NR_chdir,
-    __NR_umask,
-    __NR_getgroups,
-    __NR_capget,
-    __NR_statx,
-    __NR_statfs,
-    __NR_fstatfs,
-    __NR_membarrier,
-    __NR_mincore,
-    __NR_mlock,
-    __NR_rt_sigtimedwait,
-    __NR_restart_syscall,
-    __NR_sched_getparam,
-    __NR_sched_getscheduler,
-    __NR_sched_get_priority_max,
-    __NR_sched_get_priority_min,
-    __NR_get_mempolicy,
-    __NR_timer_create,
-    __NR_timer_settime,
-    __NR_timer_delete,
-#ifdef __x86_64__
-    __NR_epoll_wait,
-    __NR_getpgrp,
-    __NR_epoll_create,
-    __NR_getrlimit,
-    __NR_time,
-    __NR_dup2,
-    __NR_pipe,
-#endif
-};
+// What the runtimes of Go, Java and JavaScript need for their threads and event loops.
+constexpr std::string_view kRuntimeCalls =
+    "epoll_create1 epoll_ctl epoll_pwait eventfd2 socketpair pipe2 dup dup3 nanosleep "
+    "clock_getres gettimeofday getcpu getrusage times getppid getpgid wait4 chdir umask "
+    "getgroups capget statx statfs fstatfs membarrier mincore mlock rt_sigtimedwait "
+    "restart_syscall sched_getparam sched_getscheduler sched_get_priority_max "
+    "sched_get_priority_min get_mempolicy timer_create timer_settime timer_delete epoll_wait "
+    "getpgrp epoll_create getrlimit time dup2 pipe";
 
-constexpr std::array kTerminal{TCGETS,    TCSETS,   TCSETSW, TCSETSF,  TIOCGWINSZ,
-                               TIOCGPGRP, FIONREAD, FIOCLEX, FIONCLEX, FIONBIO};
+// What compilers and shells need besides. Every Landlock version checks the calls that take a path, and the others need
+// a descriptor that was opened for writing.
+constexpr std::string_view kBuildCalls =
+    "fork vfork waitid execveat creat mkdir mkdirat rmdir unlink unlinkat rename renameat "
+    "renameat2 link linkat symlink symlinkat pwrite64 pwritev preadv ftruncate fallocate fsync "
+    "fdatasync msync flock fadvise64 sendfile splice copy_file_range memfd_create fchdir "
+    "faccessat2 getdents close_range setrlimit getpriority getresuid getresgid getsid "
+    "rt_sigsuspend rt_sigpending pause alarm setitimer getitimer recvfrom recvmsg";
 
-#ifdef __x86_64__
-constexpr std::uint32_t kMachine = AUDIT_ARCH_X86_64;
-#else
-constexpr std::uint32_t kMachine = AUDIT_ARCH_AARCH64;
-#endif
+// Landlock does not restrict these, so they would reach any file of the user. They report success and do nothing,
+// because linkers fail if chmod does. Leaving the process group would escape the time limit and the final kill.
+constexpr std::string_view kIgnoredCalls =
+    "chmod fchmod fchmodat chown fchown lchown fchownat utime utimes utimensat futimesat setpgid "
+    "setsid";
 
-// Builds the BPF program that the kernel runs before each system call. It does not allocate, because it runs between
-// fork and exec.
-class Filter {
+constexpr std::string_view kOutreachCalls =
+    "socket io_uring_setup pidfd_getfd ptrace process_vm_readv process_vm_writev";
+
+constexpr std::array<std::uint32_t, 10> kTerminalRequests{
+    TCGETS, TCSETS, TCSETSW, TCSETSF, TIOCGWINSZ, TIOCGPGRP, FIONREAD, FIOCLEX, FIONCLEX, FIONBIO};
+
+constexpr std::uint32_t kRefuse = SCMP_ACT_ERRNO(EPERM);
+// Libraries react to a missing call by falling back to an older one.
+constexpr std::uint32_t kMissing = SCMP_ACT_ERRNO(ENOSYS);
+
+// Stands for the process's own ID, which is unknown until after fork(). It is above the kernel's limit for IDs.
+constexpr std::uint32_t kOwnProcess = 0x7e57'ab1e;
+
+constexpr std::uint32_t kWriteFlags = O_WRONLY | O_RDWR | O_CREAT | O_TRUNC | O_APPEND;
+
+scmp_arg_cmp bits_are(unsigned argument, std::uint64_t mask, std::uint64_t value) {
+  return {.arg = argument, .op = SCMP_CMP_MASKED_EQ, .datum_a = mask, .datum_b = value};
+}
+
+// The kernel ignores the upper half of an int argument.
+scmp_arg_cmp int_is(unsigned argument, std::uint32_t value) {
+  return bits_are(argument, 0xffff'ffff, value);
+}
+
+// A filter under construction. Calls of another architecture, such as x32, kill the process.
+class FilterRules {
  public:
-  void push_back(const sock_filter& line) { lines_.at(size_++) = line; }
-
-  void append(const Filter& more) {
-    for (std::size_t i = 0; i < more.size_; ++i) push_back(more.lines_.at(i));
+  explicit FilterRules(std::uint32_t otherwise)
+      : context_(::seccomp_init(otherwise), ::seccomp_release) {
+    set(SCMP_FLTATR_ACT_BADARCH, SCMP_ACT_KILL_PROCESS);
   }
 
-  std::size_t size() const { return size_; }
+  void set(scmp_filter_attr attribute, std::uint32_t value) {
+    is_valid_ = is_valid_ && ::seccomp_attr_set(context_.get(), attribute, value) == 0;
+  }
 
-  sock_filter* data() { return lines_.data(); }
+  // `calls` are names between spaces. libseccomp skips those that this architecture lacks.
+  void add(std::uint32_t action, std::string_view calls,
+           std::initializer_list<scmp_arg_cmp> conditions = {}) {
+    for (const std::string_view call : words_in(calls)) {
+      const int number = ::seccomp_syscall_resolve_name(std::string(call).c_str());
+      is_valid_ = is_valid_ && ::seccomp_rule_add_array(context_.get(), action, number,
+                                                        static_cast<unsigned>(conditions.size()),
+                                                        conditions.begin()) == 0;
+    }
+  }
+
+  void allow(std::string_view calls, std::initializer_list<scmp_arg_cmp> conditions = {}) {
+    add(SCMP_ACT_ALLOW, calls, conditions);
+  }
+
+  bool load() const { return is_valid_ && ::seccomp_load(context_.get()) == 0; }
+
+  // Empty on failure.
+  std::vector<std::uint64_t> compiled() const {
+    const Descriptor file(::memfd_create("seccomp", MFD_CLOEXEC));
+    if (!is_valid_ || ::seccomp_export_bpf(context_.get(), file.number()) != 0) return {};
+    std::vector<std::uint64_t> out(BPF_MAXINSNS);
+    const ssize_t size = ::pread(file.number(), out.data(), out.size() * sizeof(sock_filter), 0);
+    out.resize(size < 0 ? 0 : static_cast<std::size_t>(size) / sizeof(sock_filter));
+    return out;
+  }
 
  private:
-  std::array<sock_filter, 512> lines_{};
-  std::size_t size_ = 0;
+  std::unique_ptr<void, void (*)(scmp_filter_ctx)> context_;
+  bool is_valid_ = true;
 };
 
-std::uint32_t offset_of_argument(std::uint32_t which) {
-  return static_cast<std::uint32_t>(offsetof(seccomp_data, args)) + which * 8;
-}
-
-void load(Filter& out, std::size_t offset) {
-  out.push_back(BPF_STMT(BPF_LD | BPF_W | BPF_ABS, static_cast<std::uint32_t>(offset)));
-}
-
-void answer(Filter& out, std::uint32_t what) {
-  out.push_back(BPF_STMT(BPF_RET | BPF_K, what));
-}
-
-constexpr std::uint32_t kNo = SECCOMP_RET_ERRNO | EPERM;
-
-template <class Number>
-void answer_if(Filter& out, Number value, std::uint32_t what = SECCOMP_RET_ALLOW) {
-  out.push_back(BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, static_cast<std::uint32_t>(value), 0, 1));
-  answer(out, what);
-}
-
-// The argument checks for one system call form a block that all other calls jump over.
-template <class Rules>
-void of_call(Filter& out, long number, std::uint32_t refusal, Rules&& rules) {
-  Filter block;
-  rules(block);
-  answer(block, refusal);
-  out.push_back(BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, static_cast<std::uint32_t>(number), 0,
-                         static_cast<std::uint8_t>(block.size())));
-  out.append(block);
-}
-
-// Opening a file for reading gives `then`; opening it for writing is denied.
-void of_files(Filter& out, std::uint32_t then, std::uint32_t refusal) {
-  of_call(out, __NR_openat, refusal, [&](Filter& block) {
-    constexpr std::uint32_t kChanges = O_WRONLY | O_RDWR | O_CREAT | O_TRUNC | O_APPEND;
-    load(block, offset_of_argument(2));
-    block.push_back(BPF_STMT(BPF_ALU | BPF_AND | BPF_K, kChanges));
-    answer_if(block, 0, then);
-  });
-}
-
-// Starts a filter that loads the system call number and kills the process on a call from another architecture.
-Filter of_this_machine() {
-  Filter out;
-  load(out, offsetof(seccomp_data, arch));
-  out.push_back(BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, kMachine, 1, 0));
-  answer(out, SECCOMP_RET_KILL_PROCESS);
-  load(out, offsetof(seccomp_data, nr));
-  return out;
-}
-
-Filter begun() {
-  Filter out = of_this_machine();
-  for (const long number : kWithin) answer_if(out, number);
-  return out;
-}
-
-// Allows new threads but not new processes. Without clone3, libraries fall back to clone, whose arguments the filter
-// can inspect.
-void allow_threads(Filter& out) {
-  for (const long number : kRuntimes) answer_if(out, number);
-  answer_if(out, __NR_clone3, SECCOMP_RET_ERRNO | ENOSYS);
-  of_call(out, __NR_clone, kNo, [](Filter& block) {
-    load(block, offset_of_argument(0));
-    block.push_back(BPF_STMT(BPF_ALU | BPF_AND | BPF_K, CLONE_THREAD));
-    answer_if(block, CLONE_THREAD);
-  });
-}
-
-Filter first_wall(bool has_threads) {
-  Filter out = begun();
-  for (const long number : kBegins) answer_if(out, number);
-  if (has_threads) allow_threads(out);
-  of_files(out, SECCOMP_RET_ALLOW, kNo);
-  of_call(out, __NR_ioctl, kNo, [](Filter& block) {
-    load(block, offset_of_argument(1));
-    for (const auto request : kTerminal) answer_if(block, request);
-  });
-  of_call(out, __NR_fcntl, kNo, [](Filter& block) {
-    load(block, offset_of_argument(1));
-    for (const int command : {F_GETFL, F_SETFL, F_GETFD, F_SETFD, F_DUPFD, F_DUPFD_CLOEXEC})
-      answer_if(block, command);
-  });
-  // Only about itself.
-  of_call(out, __NR_prlimit64, kNo, [](Filter& block) {
-    load(block, offset_of_argument(0));
-    answer_if(block, 0);
-  });
-  answer(out, kNo);
-  return out;
-}
-
-Filter second_wall() {
-  Filter out = begun();
-  for (const long number : kAsked) answer_if(out, number, kNo);
-  of_files(out, kNo, SECCOMP_RET_TRAP);
-  answer(out, SECCOMP_RET_TRAP);
-  return out;
-}
-
-bool stand_behind(Filter filter) {
-  const sock_fprog program{static_cast<std::uint16_t>(filter.size()), filter.data()};
-  return prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0) == 0 &&
-         prctl(PR_SET_SECCOMP, SECCOMP_MODE_FILTER, &program) == 0;
-}
-
-// Allows everything except networking, starting programs and inspecting other processes.
-Filter lonely(bool may_start) {
-  constexpr std::array kRefused{
-      __NR_socket, __NR_io_uring_setup,   __NR_pidfd_getfd,
-      __NR_ptrace, __NR_process_vm_readv, __NR_process_vm_writev,
-  };
-  Filter out = of_this_machine();
-  for (const long number : kRefused) answer_if(out, number, kNo);
-  for (const long number : {__NR_execve, __NR_execveat}) {
-    if (!may_start) answer_if(out, number, kNo);
+void allow_startup(FilterRules& rules) {
+  rules.allow(kComputeCalls);
+  rules.allow(kStartupCalls);
+  for (const std::uint32_t request : kTerminalRequests) rules.allow("ioctl", {int_is(1, request)});
+  // F_SETOWN is missing, because it would direct signals at another process.
+  for (const int command : {F_GETFL, F_SETFL, F_GETFD, F_SETFD, F_DUPFD, F_DUPFD_CLOEXEC}) {
+    rules.allow("fcntl", {int_is(1, static_cast<std::uint32_t>(command))});
   }
-  answer(out, SECCOMP_RET_ALLOW);
-  return out;
+  rules.allow("prlimit64", {int_is(0, 0)});
+}
+
+void allow_runtimes(FilterRules& rules) {
+  rules.allow(kRuntimeCalls);
+  rules.allow("tgkill", {int_is(0, kOwnProcess)});
+}
+
+// Before its third version Landlock does not check O_TRUNC, which works even on a file that is opened for reading.
+void allow_opening(FilterRules& rules, std::string_view call, unsigned flags) {
+  rules.allow(call, {bits_are(flags, O_ACCMODE | O_TRUNC, O_RDONLY)});
+  rules.allow(call, {bits_are(flags, O_ACCMODE, O_WRONLY)});
+  rules.allow(call, {bits_are(flags, O_ACCMODE, O_RDWR)});
+}
+
+std::vector<std::uint64_t> build_filter() {
+  constexpr std::uint64_t kEscapes = CLONE_NEWNS | CLONE_NEWCGROUP | CLONE_NEWUTS | CLONE_NEWIPC |
+                                     CLONE_NEWUSER | CLONE_NEWPID | CLONE_NEWNET | CLONE_PARENT;
+  FilterRules rules(kMissing);
+  allow_startup(rules);
+  allow_runtimes(rules);
+  rules.allow(kBuildCalls);
+  allow_opening(rules, "open", 1);
+  allow_opening(rules, "openat", 2);
+  rules.allow("clone", {bits_are(0, kEscapes, 0)});
+  rules.allow("sendto", {bits_are(4, ~std::uint64_t{0}, 0)});  // without an address
+  for (const int command : {F_GETLK, F_SETLK, F_SETLKW}) {
+    rules.allow("fcntl", {int_is(1, static_cast<std::uint32_t>(command))});
+  }
+  rules.add(SCMP_ACT_ERRNO(0), kIgnoredCalls);
+  rules.add(kRefuse, kOutreachCalls);
+  rules.add(kRefuse, "kill truncate");
+  return rules.compiled();
+}
+
+std::vector<std::uint64_t> read_only_filter(bool has_threads) {
+  FilterRules rules(kRefuse);
+  allow_startup(rules);
+  rules.allow("openat", {bits_are(2, kWriteFlags, 0)});
+  if (has_threads) {
+    allow_runtimes(rules);
+    // Without clone3, libraries fall back to clone, whose flags a filter can inspect.
+    rules.add(kMissing, "clone3");
+    rules.allow("clone", {bits_are(0, CLONE_THREAD, CLONE_THREAD)});
+  }
+  return rules.compiled();
+}
+
+// Each is compiled once, because a grader starts hundreds of processes.
+const std::vector<std::uint64_t>& filter_of(SyscallFilter::Policy policy) {
+  if (policy == SyscallFilter::Policy::Build) {
+    static const std::vector<std::uint64_t> build = build_filter();
+    return build;
+  }
+  if (policy == SyscallFilter::Policy::Threaded) {
+    static const std::vector<std::uint64_t> threaded = read_only_filter(true);
+    return threaded;
+  }
+  static const std::vector<std::uint64_t> single = read_only_filter(false);
+  return single;
 }
 
 // What a call that was refused is about, in a student's words.
@@ -328,15 +253,28 @@ void on_refusal(int /*signal*/, siginfo_t* info, void* /*context*/) {
 }  // namespace
 
 std::string why_not_sandboxed() {
-  return ::prctl(PR_GET_SECCOMP) >= 0 ? "" : "this system's kernel does not support seccomp";
+  return ::prctl(PR_GET_SECCOMP) >= 0 ? "" : "this system's kernel has no seccomp";
 }
 
-bool stand_behind_first_wall() {
-  return stand_behind(first_wall(false));
+Result<SyscallFilter> SyscallFilter::of(Policy policy) {
+  if (const std::string why = why_not_sandboxed(); !why.empty()) return fail(Errc::WrongUse, why);
+  const std::vector<std::uint64_t>& program = filter_of(policy);
+  if (program.empty()) return fail(Errc::Io, "libseccomp cannot compile the sandbox's filter");
+  return SyscallFilter(program);
 }
 
-bool stand_behind_first_wall_with_threads() {
-  return stand_behind(first_wall(true));
+// libseccomp allocates, which is not safe after fork() in a process with threads. So the compiled program gets the
+// process ID filled in here.
+bool SyscallFilter::install() {
+  for (std::uint64_t& bits : program_) {
+    auto instruction = std::bit_cast<sock_filter>(bits);
+    if (instruction.k == kOwnProcess) instruction.k = static_cast<std::uint32_t>(::getpid());
+    bits = std::bit_cast<std::uint64_t>(instruction);
+  }
+  const sock_fprog program{static_cast<std::uint16_t>(program_.size()),
+                           static_cast<sock_filter*>(static_cast<void*>(program_.data()))};
+  return ::prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0) == 0 &&
+         ::prctl(PR_SET_SECCOMP, SECCOMP_MODE_FILTER, &program) == 0;
 }
 
 void shut_in() {
@@ -344,14 +282,19 @@ void shut_in() {
   action.sa_sigaction = on_refusal;
   action.sa_flags = SA_SIGINFO;
   ::sigaction(SIGSYS, &action, nullptr);
-  if (!stand_behind(second_wall())) ::_exit(1);
+  FilterRules rules(SCMP_ACT_TRAP);
+  rules.allow(kComputeCalls);
+  rules.add(kRefuse, kOptionalCalls);
+  rules.add(kRefuse, "openat", {bits_are(2, kWriteFlags, 0)});
+  if (!rules.load()) ::_exit(1);
 }
 
-bool stand_alone(bool may_start) {
-  Filter filter = lonely(may_start);
-  const sock_fprog program{static_cast<std::uint16_t>(filter.size()), filter.data()};
-  return prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0) == 0 &&
-         ::syscall(__NR_seccomp, SECCOMP_SET_MODE_FILTER, SECCOMP_FILTER_FLAG_TSYNC, &program) == 0;
+bool stand_alone() {
+  FilterRules rules(SCMP_ACT_ALLOW);
+  rules.set(SCMP_FLTATR_CTL_TSYNC, 1);
+  rules.add(kRefuse, kOutreachCalls);
+  rules.add(kRefuse, "execve execveat");
+  return rules.load();
 }
 
 }  // namespace orrery::platform
@@ -361,14 +304,14 @@ bool stand_alone(bool may_start) {
 namespace orrery::platform {
 
 std::string why_not_sandboxed() {
-  return "seccomp is not available; it requires Linux on x86-64 or ARM";
+  return "this system has no seccomp; Linux on x86-64 and ARM has it";
 }
 
-bool stand_behind_first_wall() {
-  return false;
+Result<SyscallFilter> SyscallFilter::of(Policy /*policy*/) {
+  return fail(Errc::WrongUse, why_not_sandboxed());
 }
 
-bool stand_behind_first_wall_with_threads() {
+bool SyscallFilter::install() {
   return false;
 }
 
@@ -376,7 +319,7 @@ void shut_in() {
   ::_exit(1);
 }
 
-bool stand_alone(bool) {
+bool stand_alone() {
   return false;
 }
 

@@ -1,33 +1,51 @@
-// Restricts the system calls of an untrusted program with two seccomp filters. The first is installed before the
-// program starts: it may read files and use the terminal, but neither it nor its children may write files or use the
-// network. The program installs the second itself before it calls untrusted code, and may then only compute and write
-// to open descriptors.
-//   note: a call that the first filter denies fails with "not permitted". One that the second denies ends the
-//            program, which reports the call.
+// Restricts the system calls of untrusted programs with seccomp filters, which libseccomp compiles from allowlists.
+// Landlock (filesystem_jail.h) decides which paths a program reaches. The filters deny what Landlock does not cover in
+// some or all of its versions: changing modes, owners and times, truncating by path, signals and sockets.
 #pragma once
 
+#include <cstdint>
 #include <string>
+#include <utility>
+#include <vector>
+
+#include "base/result.h"
 
 namespace orrery::platform {
 
 // The descriptor on which a sandboxed program reports to its parent.
 inline constexpr int kTells = 3;
-// The exit status of one that was refused something behind the second wall.
+// The exit status of a program that made a forbidden call after shut_in().
 inline constexpr int kOverstepped = 99;
 
-// Empty = this system can build them.
+// Why this system cannot filter system calls, or an empty string.
 std::string why_not_sandboxed();
 
-// Around the calling process and all that it becomes. False = it cannot be built. Needs no memory.
-bool stand_behind_first_wall();
-// The first one for a program that may have threads, as Go's, Java's and JavaScript's have by themselves.
-bool stand_behind_first_wall_with_threads();
-// The second one, around the calling process, for ever.
+// A filter that is compiled before fork() and installed between fork() and exec(). A call that it denies fails.
+class SyscallFilter {
+ public:
+  enum class Policy : std::uint8_t {
+    SingleThreaded,  // computes, reads files and uses the terminal
+    Threaded,        // also starts threads, as the runtimes of Go, Java and JavaScript do
+    Build,           // also starts processes and writes files
+  };
+
+  static Result<SyscallFilter> of(Policy policy);
+
+  // Permanently restricts the calling process and its descendants, without allocating. Returns false on failure.
+  bool install();
+
+ private:
+  explicit SyscallFilter(std::vector<std::uint64_t> program) : program_(std::move(program)) {}
+
+  std::vector<std::uint64_t> program_;  // BPF instructions
+};
+
+// Called by a program before it runs untrusted code in its own process. From then on it may only compute and write to
+// open descriptors. Any other call ends it, after it has named the call on kTells.
 void shut_in();
 
-// Around the whole process with all its threads, for ever: it opens no socket, looks into no other process and starts
-// no program, unless it `may_start` some, which then stand behind it, too. What is open stays so. False = it cannot be
-// built. Needs no memory.
-bool stand_alone(bool may_start = false);
+// Permanently keeps all threads of this process from opening sockets, starting programs and inspecting other
+// processes. Open descriptors keep working. Returns false on failure.
+bool stand_alone();
 
 }  // namespace orrery::platform

@@ -1,0 +1,234 @@
+#include "platform/archive/extract.h"
+
+#include <archive.h>
+#include <archive_entry.h>
+#include <filesystem>
+#include <memory>
+#include <optional>
+#include <string_view>
+#include <utility>
+#include <vector>
+#include <zlib.h>
+
+#include "platform/archive/name_encoding.h"
+#include "platform/archive/utf8_locale.h"
+
+namespace orrery::platform {
+namespace {
+
+tl::unexpected<Error> damaged_archive() {
+  return fail(Errc::Corrupt, "the archive is damaged or truncated");
+}
+
+// Whether the error aborts the whole extraction instead of one file.
+bool ends_unpacking(const Error& error) {
+  return error.code == Errc::Io || error.code == Errc::Budget;
+}
+
+// One pass through an archive's entries.
+class ArchiveReader {
+ public:
+  ArchiveReader(const std::string& path, Packing packing)
+      : archive_(::archive_read_new(), ::archive_read_free), gzip_(nullptr, ::gzclose) {
+    archive* const reader = archive_.get();
+    // The central directory is authoritative, and tells a truncated zip from a whole one.
+    if (packing == Packing::Zip) ::archive_read_support_format_zip_seekable(reader);
+    if (packing != Packing::Zip) ::archive_read_support_format_tar(reader);
+    if (packing != Packing::Zip && packing != Packing::Tar) {
+      ::archive_read_support_format_raw(reader);
+      ::archive_read_support_format_empty(reader);
+    }
+    if (packing == Packing::Xz) ::archive_read_support_filter_xz(reader);
+    if (packing == Packing::Zstd) ::archive_read_support_filter_zstd(reader);
+    if (packing == Packing::Bzip2) ::archive_read_support_filter_bzip2(reader);
+    // libarchive's gzip filter does not verify the checksum, so a damaged backup would pass. zlib does.
+    if (packing == Packing::Gzip) gzip_.reset(::gzopen(path.c_str(), "rbe"));
+    const int opened = gzip_ ? ::archive_read_open(reader, this, nullptr, read_gzip, nullptr)
+                             : ::archive_read_open_filename(reader, path.c_str(), buffer_.size());
+    is_open_ = opened == ARCHIVE_OK;
+  }
+  ArchiveReader(const ArchiveReader&) = delete;
+  ArchiveReader& operator=(const ArchiveReader&) = delete;
+
+  bool is_open() const { return is_open_; }
+
+  // Moves to the next entry. Returns false at the end.
+  Result<bool> next() {
+    const int status = ::archive_read_next_header(archive_.get(), &entry_);
+    if (status == ARCHIVE_EOF) return has_proper_end() ? Result<bool>(false) : damaged_archive();
+    if (status != ARCHIVE_OK && status != ARCHIVE_WARN) return damaged_archive();
+    // Other warnings are about metadata, such as an owner's name in an unknown encoding.
+    is_inconsistent_ = status == ARCHIVE_WARN && complaint().starts_with("Inconsistent");
+    return true;
+  }
+
+  bool is_single_file() const { return ::archive_format(archive_.get()) == ARCHIVE_FORMAT_RAW; }
+
+  bool is_regular_file() const {
+    return ::archive_entry_filetype(entry_) == AE_IFREG &&
+           ::archive_entry_hardlink(entry_) == nullptr;
+  }
+
+  std::string name() const {
+    const char* const name = ::archive_entry_pathname(entry_);
+    return name == nullptr ? "" : name;
+  }
+
+  Result<void> copy_to(NewFolder& folder, const std::string& name,
+                       const ProgressCallback& progress_callback) {
+    if (::archive_entry_is_encrypted(entry_) != 0) {
+      return fail(Errc::WrongUse, "the archive is password-protected");
+    }
+    if (is_inconsistent_ || name.empty()) return damaged_archive();
+    NewFile file(folder, name);
+    const auto size = static_cast<std::uint64_t>(::archive_entry_size(entry_));
+    while (true) {
+      const void* block = nullptr;
+      std::size_t count = 0;
+      la_int64_t offset = 0;
+      const int status = ::archive_read_data_block(archive_.get(), &block, &count, &offset);
+      if (status == ARCHIVE_EOF) break;
+      if (status != ARCHIVE_OK) return read_error(status);
+      if (!progress_callback.lasts(static_cast<std::uint64_t>(offset), size)) {
+        return fail(Errc::Budget, "unpacking was canceled");
+      }
+      auto added = file.skip_to(static_cast<std::uint64_t>(offset));
+      if (added) added = file.add({static_cast<const char*>(block), count});
+      if (!added) return added;
+    }
+    // A sparse file may end in a hole.
+    const auto ended = file.skip_to(size);
+    return ended ? file.end() : ended;
+  }
+
+  // After this, libarchive reads no further entry.
+  bool has_failed() const { return has_failed_; }
+
+ private:
+  static la_ssize_t read_gzip(archive* /*reader*/, void* whose, const void** block) {
+    auto& self = *static_cast<ArchiveReader*>(whose);
+    *block = self.buffer_.data();
+    const int count =
+        ::gzread(self.gzip_.get(), self.buffer_.data(), static_cast<unsigned>(self.buffer_.size()));
+    int error = Z_OK;
+    (void)::gzerror(self.gzip_.get(), &error);
+    return count <= 0 && error != Z_OK ? -1 : count;
+  }
+
+  std::string_view complaint() const {
+    const char* const words = ::archive_error_string(archive_.get());
+    return words == nullptr ? "" : words;
+  }
+
+  tl::unexpected<Error> read_error(int status) {
+    has_failed_ = status == ARCHIVE_FATAL;
+    if (!complaint().starts_with("Unsupported")) return damaged_archive();
+    return fail(Errc::WrongUse, "its compression method is not supported: unpack it first");
+  }
+
+  // libarchive accepts a tar archive that is cut off between two files, and stops before gzip's checksum.
+  bool has_proper_end() {
+    archive* const reader = archive_.get();
+    const bool is_tar = (::archive_format(reader) & ARCHIVE_FORMAT_BASE_MASK) == ARCHIVE_FORMAT_TAR;
+    if (is_tar && ::archive_filter_bytes(reader, 0) == ::archive_read_header_position(reader)) {
+      return false;
+    }
+    const void* block = nullptr;
+    la_ssize_t count = gzip_ ? 1 : 0;
+    while (count > 0) count = read_gzip(reader, this, &block);
+    return count == 0;
+  }
+
+  std::unique_ptr<archive, int (*)(archive*)> archive_;
+  std::unique_ptr<gzFile_s, int (*)(gzFile)> gzip_;
+  std::vector<char> buffer_ = std::vector<char>(65'536);
+  archive_entry* entry_ = nullptr;
+  bool is_open_ = false;
+  bool is_inconsistent_ = false;
+  bool has_failed_ = false;
+};
+
+// The names up to the first damaged header. Fails if the central directory is unreadable.
+Result<std::vector<std::string>> zip_names(const std::string& path) {
+  ArchiveReader reader(path, Packing::Zip);
+  if (!reader.is_open()) return damaged_archive();
+  std::vector<std::string> out;
+  while (reader.next().value_or(false)) out.push_back(reader.name());
+  return out;
+}
+
+// The files of a zip are independent, so one student's damaged file does not cost the others theirs.
+Result<void> extract_zip(const std::string& path, NewFolder& folder,
+                         const ProgressCallback& progress_callback) {
+  // Each restart reads the headers again, so their number is limited.
+  constexpr int kMostRestarts = 100;
+  const auto names = zip_names(path);
+  if (!names) return fail(names.error());
+  const NameEncoding encoding(*names);
+  folder.encoding = encoding.name();
+  std::optional<ArchiveReader> reader(std::in_place, path, Packing::Zip);
+  int restarts = 0;
+  for (std::size_t done = 0;; ++done) {
+    if (reader->has_failed() && ++restarts <= kMostRestarts) {
+      reader.emplace(path, Packing::Zip);
+      for (std::size_t i = 0; i < done; ++i) (void)reader->next();
+    }
+    const auto has_next = reader->next();
+    if (!has_next) folder.unread.push_back({.error = has_next.error()});
+    if (!has_next.value_or(false)) return {};
+    if (!reader->is_regular_file()) continue;
+    const std::string name = encoding.to_utf8(reader->name());
+    const auto copied = reader->copy_to(folder, name, progress_callback);
+    if (!copied && ends_unpacking(copied.error())) return copied;
+    if (!copied) folder.unread.push_back({.name = name, .error = copied.error()});
+  }
+}
+
+// "snapshot.db" for "backups/snapshot.db.gz"
+std::string uncompressed_name(const std::string& path) {
+  const std::filesystem::path name = std::filesystem::path(path).filename();
+  const std::string ending = name.extension();
+  const bool is_added = ending == ".gz" || ending == ".xz" || ending == ".zst" || ending == ".bz2";
+  return is_added ? name.stem() : name;
+}
+
+// Ends at the first error, since nothing behind it can be found.
+Result<void> extract_entries(ArchiveReader& reader, const std::string& path, NewFolder& folder,
+                             const ProgressCallback& progress_callback) {
+  while (true) {
+    const auto has_next = reader.next();
+    if (!has_next) return fail(has_next.error());
+    if (!*has_next) return {};
+    if (!reader.is_regular_file()) continue;
+    const std::string name = reader.is_single_file() ? uncompressed_name(path) : reader.name();
+    const NameEncoding encoding({name});
+    if (folder.encoding.empty()) folder.encoding = encoding.name();
+    const auto copied = reader.copy_to(folder, encoding.to_utf8(name), progress_callback);
+    if (!copied) return copied;
+  }
+}
+
+}  // namespace
+
+bool can_extract(Packing packing) {
+  if (packing == Packing::Xz) return ::archive_liblzma_version() != nullptr;
+  if (packing == Packing::Zstd) return ::archive_libzstd_version() != nullptr;
+  if (packing == Packing::Bzip2) return ::archive_bzlib_version() != nullptr;
+  return packing != Packing::Other;
+}
+
+Result<void> extract(const std::string& path, Packing packing, NewFolder& folder,
+                     const ProgressCallback& progress_callback) {
+  if (packing == Packing::EmptyZip) return {};  // libarchive does not recognize one
+  const Utf8Locale locale;
+  if (packing == Packing::Zip) return extract_zip(path, folder, progress_callback);
+  ArchiveReader reader(path, packing);
+  if (!reader.is_open()) return damaged_archive();
+  auto done = extract_entries(reader, path, folder, progress_callback);
+  if (done || ends_unpacking(done.error()) || reader.is_single_file()) return done;
+  // The files before the damage are usable.
+  folder.unread.push_back({.error = done.error()});
+  return {};
+}
+
+}  // namespace orrery::platform

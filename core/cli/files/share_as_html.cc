@@ -8,6 +8,7 @@
 #include "platform/files.h"
 #include "platform/user_directories.h"
 #include "tools/anonymize/anonymize_run.h"
+#include "tools/anonymize/leak_check.h"
 
 namespace orrery::cli {
 namespace {
@@ -19,9 +20,8 @@ std::string bare_name(const std::string& file) {
 }
 
 // Produces a text-only page if that was requested or the web app is unavailable.
-Result<std::string> page_of(const std::string& title, const sim::Timeline& timeline,
-                            const ShareOptions& options) {
-  const std::string shell = options.text ? "" : empty_page();
+Result<std::string> page_of(const std::string& title, const std::string& shell,
+                            const sim::Timeline& timeline, const ShareOptions& options) {
   if (!options.text && shell.empty()) {
     err("The page shows the run as text only. To embed the simulator, run ./labs/page once in "
         "Orrery's checkout.\n");
@@ -57,14 +57,21 @@ int share(const ShareOptions& options) {
                     text("--at {}: the run has only {} steps", *options.at, timeline->position())});
   }
   const std::string data = lab::data_within(*timeline);
+  lab::Pseudonyms words;
   if (options.without_values) {
-    timeline = lab::anonymized(*timeline);
+    timeline = lab::anonymized(*timeline, &words);
     if (!timeline) return stopped(not_without_values(timeline.error()));
   } else if (!data.empty()) {
     err(data + " --anonymize replaces them with pseudonyms.\n");
   }
-  const auto page = page_of(options.title.empty() ? name : options.title, *timeline, options);
+  const std::string title = options.title.empty() ? words.in_words(name) : options.title;
+  const std::string shell = options.text ? "" : empty_page();
+  const auto page = page_of(title, shell, *timeline, options);
   if (!page) return stopped(page.error());
+  if (options.without_values) {
+    const auto clean = lab::check_no_leak({.html = *page, .title = title, .web_app = shell}, words);
+    if (!clean) return stopped(not_without_values(clean.error()));
+  }
   const bool is_private = !options.without_values && lab::holds_disks(*timeline);
   const auto written = platform::write_file(file, *page, {.is_private = is_private});
   if (!written) return stopped(written.error());

@@ -160,8 +160,8 @@ class LeakSearch {
 bool carries_data(std::string_view action) {
   const bool is_clients =
       action.size() > 1 && action[0] == 'c' && action[1] >= '0' && action[1] <= '9';
-  return is_clients ||
-         is_one_of(action.substr(0, action.find(' ')), {"install", "arrive", "reply"});
+  return is_clients || action.starts_with("install ") || action.starts_with("arrive ") ||
+         action.starts_with("reply ");
 }
 
 Result<void> check_run(const LeakSearch& search, const lang::SavedRun& run) {

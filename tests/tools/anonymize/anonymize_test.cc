@@ -14,6 +14,7 @@
 #include "sim/narration/branch_summary.h"
 #include "tests/course/played.h"
 #include "tools/anonymize/anonymize_run.h"
+#include "tools/anonymize/leak_check.h"
 #include "tools/anonymize/pseudonyms.h"
 
 namespace orrery::lab {
@@ -124,13 +125,18 @@ sim::Timeline with_data() {
 }
 
 void expect_anonymized(const sim::Timeline& timeline) {
-  const auto other = anonymized(timeline);
+  Pseudonyms words;
+  const auto other = anonymized(timeline, &words);
   ASSERT_TRUE(other) << other.error().detail;
   expect_same_story(timeline, *other);
   const std::string page = shared_page("a run", *other);
   EXPECT_TRUE(is_in(shared_page("a run", timeline), kSecrets[0]))
       << "the search finds what is there";
   expect_nothing_of(kSecrets, page);
+  const auto clean = check_no_leak({.html = page, .title = "a run", .web_app = {}}, words);
+  EXPECT_TRUE(clean) << clean.error().detail;
+  EXPECT_FALSE(check_no_leak(
+      {.html = shared_page("a run", timeline), .title = "a run", .web_app = {}}, words));
   const auto run = lang::read_run("page.html", page);
   ASSERT_TRUE(run) << run.error().detail;
   const auto again = lang::replay("page.html", *run);
@@ -152,6 +158,51 @@ TEST(Anonymizer, WhatATypedLineSaysBesideItsCall) {
               "until value(n1, \"/private/wages/anna\") != \"\"",
               "lock /private/wages/anna --name a &", "elect /private/wages/bert thirtythousand &",
               "run 1s", "get /private/wages/ /private/wages0"}));
+}
+
+TEST(Anonymizer, EscapedStringsAndThoseThatWereNeverStored) {
+  expect_anonymized(played(
+      {"cluster 3", "settle", R"(put /private/wages/anna '{"pay":"fortythousand"}' &)",
+       R"(until leader.value("/private/wages/anna") == '{"pay":"fortythousand"}' within 5s)",
+       R"(put /private/wages/bert "pay\nthirtythousand\xff" &)",
+       R"(until leader.value("/private/wages/bert") == "pay\nthirtythousand\xff" or leader.value("payroll") == "janitor" within 5s)"}));
+}
+
+TEST(Anonymizer, RefusesTheDataOfAnExternalNode) {
+  const std::string cluster =
+      R"(cluster 1 --program "/bin/sh -c 'while read -r a; do echo []; done'")";
+  EXPECT_TRUE(anonymized(played({cluster})));
+  const auto refused = anonymized(played({cluster, "put a fortythousand &", "run 100ms"}));
+  ASSERT_FALSE(refused);
+  EXPECT_NE(refused.error().detail.find("cluster --program"), std::string::npos);
+}
+
+// Whether the check finds the value in a run that consists of this remark.
+bool is_found_in(const std::string& value, const std::string& remark) {
+  Pseudonyms words;
+  words(Datum::Value, value);
+  words.settle();
+  sim::Timeline timeline = played({"cluster 1", "step"});
+  timeline.begin_command("# " + remark);
+  EXPECT_TRUE(timeline.perform(*timeline.world().next()));
+  return !check_no_leak({.html = shared_page("a run", timeline), .title = "a run", .web_app = {}},
+                        words);
+}
+
+TEST(LeakCheck, FindsAValueHoweverItIsWritten) {
+  const std::string value = "{\"pin\":\"<4711>\"}\xff";
+  for (const std::string& form :
+       {quoted(value), quoted(quoted(value)), hex(value), base64("x" + value)}) {
+    EXPECT_TRUE(is_found_in(value, form)) << form;
+  }
+  EXPECT_TRUE(is_found_in("s3cr3t", "it was s3cr3t."));
+  EXPECT_FALSE(is_found_in(value, "nothing"));
+}
+
+TEST(LeakCheck, DoesNotMistakeThePagesOwnWordsForData) {
+  for (const char* value : {"leader", "step", "color", "1000", "follower", "heartbeat"}) {
+    EXPECT_FALSE(is_found_in(value, "until leader != none within 1000 ms")) << value;
+  }
 }
 
 TEST(Anonymizer, AnOpenedDirectory) {

@@ -17,15 +17,11 @@ namespace orrery::cli {
 
 namespace {
 
-bool is_saved_run(const std::string& what) {
-  return lang::names_saved_run(what);
-}
-
 // For a lab, the console runs only the first `cluster` line.
 Result<lang::Script> beginning(const std::string& what) {
   lang::Script out;
   if (what.empty()) return out;
-  if (is_saved_run(what)) {
+  if (lang::names_saved_run(what)) {
     auto load = lang::parse_command_text("console", "load " + lang::word_text(what));
     if (!load) return fail(load.error());
     out.blocks.emplace_back().commands.push_back(std::move(*load));
@@ -70,7 +66,7 @@ int console(const ConsoleOptions& options) {
   Conversation conversation(session, terminal_style());
   const lab::Capabilities of_user = user_capabilities(options.trust);
   // For a saved run, the only command is the user's own `load`.
-  session.grant(is_saved_run(options.what) ? of_user : of_user.for_opened_file());
+  session.grant(lang::names_saved_run(options.what) ? of_user : of_user.for_opened_file());
   if (!conversation.take(*script)) return conversation.status();
   session.grant(of_user);
   return conversation.converse(greeting_of(session.interpreter().world()));

@@ -404,7 +404,7 @@ class TreePainter {
           from_x(area, area.right() - std::max(px(kSingleKeyMap), area.width() * 0.27));
       canvas_.picture().box(Rect(map.left() - px(9), area.top(), 1, area.height() - px(2)),
                             Color::Line);
-      draw_single_key_map(canvas_, scene_, map.translated(0, -px(2)), lookup_, links_);
+      draw_single_key_map(canvas_, scene_, map.translated(0, -px(2)), lookup_, links_, prefix_);
       area.set_right(map.left() - px(14));
     }
     const auto rank = [](const AxisRange& one) {

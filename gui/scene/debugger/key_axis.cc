@@ -172,7 +172,8 @@ void draw_key_axis(Canvas& canvas, const Scene& scene, const Rect& area,
 }
 
 void draw_single_key_map(Canvas& canvas, const Scene& scene, const Rect& area,
-                         const TreeLookup& lookup, const SelectionLinks& links) {
+                         const TreeLookup& lookup, const SelectionLinks& links,
+                         BytesView tree_prefix) {
   const double pitch = canvas.px(16);
   const auto most = static_cast<std::size_t>(std::max(1.0, area.height() / pitch - 1));
   std::uint64_t total = lookup.group->size();
@@ -186,7 +187,11 @@ void draw_single_key_map(Canvas& canvas, const Scene& scene, const Rect& area,
       {.area = line, .name = title + ". Watchers of one key are in a hash map, not in the tree."});
   std::vector<BytesView> keys;
   for (const SingleKey& one : singles) keys.push_back(one.watcher->key.view());
-  const Bytes prefix = shared_prefix(keys);
+  // The footer names the tree's prefix, so no other may be left out without a sign.
+  const bool is_under = std::ranges::all_of(keys, [&](BytesView key) {
+    return key.size() > tree_prefix.size() && key.starts_with(tree_prefix);
+  });
+  const BytesView prefix = is_under ? tree_prefix : BytesView();
   std::vector<std::string> texts;
   for (const BytesView key : keys) texts.push_back(key_text(key.substr(prefix.size())));
   const double names = canvas.px(total > 999 ? 42 : 34);

@@ -24,6 +24,7 @@ void draw_key_axis(Canvas& canvas, const Scene& scene, const Rect& area,
                    std::vector<AxisRange> ranges, const TreeLookup& lookup, BytesView prefix);
 
 void draw_single_key_map(Canvas& canvas, const Scene& scene, const Rect& area,
-                         const TreeLookup& lookup, const SelectionLinks& links);
+                         const TreeLookup& lookup, const SelectionLinks& links,
+                         BytesView tree_prefix);
 
 }  // namespace orrery::scene

@@ -19,7 +19,7 @@ constexpr std::size_t kKeptOfPrefix =
     2;  // without a separator, so that "k00017" does not become "7"
 constexpr std::size_t kLongSegment = 16;
 constexpr int kRefinements = 3;
-constexpr double kRoomForTwoBounds = 16;  // characters
+constexpr double kRoomForTwoBounds = 9;  // characters
 
 bool is_continuation(char byte) {
   return (static_cast<unsigned char>(byte) & 0xc0U) == 0x80;
@@ -56,19 +56,27 @@ class Shortener {
 
   std::string middle(std::string_view text, double width) {
     if (head(text, width).size() == text.size()) return std::string(text);
-    // Both bounds of a range are shortened, since without the comma it would look like one key.
+    const std::string_view start = head(text, (width - ellipsis_) * 0.45);
+    const std::string_view end = tail(text, width - ellipsis_ - measure(start));
     const std::size_t comma = text.ends_with(')') ? text.find(", ") : std::string_view::npos;
-    if (comma != std::string_view::npos && text.rfind(", ") == comma &&
-        width > kRoomForTwoBounds * measure("0")) {
+    const bool is_range = comma != std::string_view::npos && text.rfind(", ") == comma;
+    // The last segment of a path names the object, so the directories are given up first.
+    const std::size_t slash = is_range ? text.find("/[") : text.rfind('/');
+    const std::string_view name = slash == std::string_view::npos ? "" : text.substr(slash + 1);
+    if (name.size() > end.size()) {
+      const std::string_view longest = tail(text, width - ellipsis_);
+      if (longest.size() >= name.size()) return std::string(kEllipsis).append(longest);
+      if (is_range) return middle(name, width);
+    }
+    // Both bounds of a range are shortened, since without the comma it would look like one key.
+    if (is_range && name.empty() && width > kRoomForTwoBounds * measure("0")) {
       const std::string_view upper = text.substr(comma + 2);
       const double free = width - measure(", ");
       const std::string lower =
           middle(text.substr(0, comma), std::max(free / 2, free - measure(upper)));
       return lower + ", " + middle(upper, free - measure(lower));
     }
-    const std::string_view start = head(text, (width - ellipsis_) * 0.45);
-    return std::string(start).append(kEllipsis).append(
-        tail(text, width - ellipsis_ - measure(start)));
+    return std::string(start).append(kEllipsis).append(end);
   }
 
   // The start of the text, and a window that begins shortly before byte `at`.

@@ -160,6 +160,12 @@ TEST(DebuggerControls, AWatcherOfAClientWithManyWatchesHasValueActions) {
   EXPECT_EQ(value_choices(workload_world(), watcher).size(), 3U);
 }
 
+TEST(KeyLabels, APathLosesItsDirectoriesBeforeItsName) {
+  const double width = rough_measurer().width("0123456789", Face::MonoDense);
+  EXPECT_TRUE(elide_middle("deployments/web-17", {rough_measurer(), Face::MonoDense, width})
+                  .ends_with("/web-17"));
+}
+
 TEST(KeyLabels, ARangeNamesItsDirectoryOnceAndKeepsBothBounds) {
   EXPECT_EQ(range_label({Blob("pods/db-6"), Blob("pods/db-9")}), "pods/[db-6, db-9)");
   EXPECT_NE(range_label(Interval::of_key(Blob("pods/[db-6, db-9)"))), "pods/[db-6, db-9)");

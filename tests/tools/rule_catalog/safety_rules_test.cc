@@ -1,0 +1,214 @@
+// Plays every safety rule's counterexample with the rule off and on, and tests the commands that switch rules.
+#include <algorithm>
+#include <cstdlib>
+#include <set>
+#include <string>
+
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include "base/strings/split.h"
+#include "base/text.h"
+#include "platform/files.h"
+#include "script/console/runs/run_file.h"
+#include "sim/invariants/run_invariants.h"
+#include "source_dir.h"
+#include "tests/script/console/console_fixture.h"
+#include "tools/fuzz/fuzzer.h"
+#include "tools/rule_catalog/rule_catalog.h"
+
+namespace orrery::rules {
+namespace {
+
+using lang::Stepping;
+using testing::HasSubstr;
+
+std::string in_source_tree(std::string_view path) {
+  return text("{}/{}", ORRERY_SOURCE_DIR, path);
+}
+
+std::vector<std::string> rule_names() {
+  std::vector<std::string> out;
+  for (const server::SafetyRuleRow& row : server::safety_rule_table()) out.emplace_back(row.name);
+  return out;
+}
+
+SafetyRule named(std::string_view name) {
+  return server::parse_safety_rule(name).value();
+}
+
+// Stepping::run takes commands only.
+Stepping played(const std::string& script) {
+  Stepping stepping;
+  for (const std::string_view line : lines_in(script)) {
+    if (!line.starts_with('#')) stepping.run(line);
+  }
+  return stepping;
+}
+
+class Counterexample : public testing::TestWithParam<std::string> {
+ protected:
+  static SafetyRule rule() { return named(GetParam()); }
+};
+
+TEST_P(Counterexample, ViolatesTheInvariantWithoutTheRule) {
+  Stepping stepping = played(counterexample_of(rule(), RuleState::Off));
+
+  SafetyRuleSet only;
+  only.set(rule(), true);
+  EXPECT_EQ(stepping.interpreter.world().ever_omitted_rules(), only);
+  stepping.run(text("expect violations(\"{}\") > 0", server::row_of(rule()).invariant));
+}
+
+// Some invariants are checked only in a settled cluster, so the faults are ended first.
+TEST_P(Counterexample, IsSafeWithTheRule) {
+  Stepping stepping = played(counterexample_of(rule(), RuleState::On));
+
+  stepping.run("heal\nrelease");
+  for (std::uint32_t no = 1; no <= stepping.interpreter.world().member_count(); ++no) {
+    if (!stepping.interpreter.world().member(no).up()) stepping.run(text("restart n{}", no));
+  }
+  stepping.run("run 3s\nsettle election\nexpect violations == 0");
+  EXPECT_TRUE(stepping.interpreter.world().ever_omitted_rules().empty());
+  EXPECT_EQ(checks::stability_violations(stepping.interpreter.world()), Violations{});
+}
+
+TEST_P(Counterexample, IsAShortNumberedStory) {
+  const std::string script = counterexample_of(rule());
+  const auto lines = lines_in(script);
+  const std::vector<StoryStep> story = story_of(rule());
+
+  ASSERT_GE(story.size(), 2U);
+  EXPECT_LE(lines.size(), 25U);
+  EXPECT_EQ(story.back().last_line, lines.size());
+  EXPECT_THAT(script, testing::Not(HasSubstr(text("# {}. ", story.size() + 2))));
+  EXPECT_EQ(lines.back(), text("expect violations(\"{}\") > 0", server::row_of(rule()).invariant));
+}
+
+TEST_P(Counterexample, HasASourceLineThatNamesTheRule) {
+  const std::vector<RuleLocation> locations = source_lines_of(rule());
+
+  ASSERT_FALSE(locations.empty());
+  for (const RuleLocation& where : locations) {
+    const std::string source = platform::read_file(in_source_tree(where.file)).value();
+    EXPECT_THAT(std::string(lines_in(source).at(where.line - 1)), HasSubstr("SafetyRule::"));
+  }
+}
+
+INSTANTIATE_TEST_SUITE_P(SafetyRules, Counterexample, testing::ValuesIn(rule_names()),
+                         [](const auto& one) { return one.param; });
+
+TEST(SafetyRules, EveryScriptBelongsToOneRule) {
+  std::multiset<std::string> expected;
+  for (const std::string& name : rule_names()) expected.insert(name + ".crank");
+  const auto found = platform::names_in(in_source_tree(kCounterexampleFolder));
+
+  EXPECT_EQ(std::multiset<std::string>(found.begin(), found.end()), expected);
+}
+
+TEST(SafetyRules, PageMatchesTheCatalog) {
+  const std::string page = in_source_tree("docs/safety-rules.md");
+  if (std::getenv("ORRERY_REWRITE") != nullptr) {
+    ASSERT_TRUE(platform::write_file(page, rules_page()));
+  }
+
+  EXPECT_EQ(platform::read_file(page).value_or(""), rules_page()) << "rewrite with ORRERY_REWRITE=1";
+}
+
+TEST(SafetyRules, Figure8LosesACommittedEntry) {
+  Stepping stepping = played(counterexample_of(named("commit_own_term")));
+
+  stepping.run("expect n5.log_term(7) == 3 and n5.commit >= 7 and not n5.exists(\"x\")");
+  stepping.run("last-change n1.status\nback\nexpect n1.log_term(7) == 2 and n1.commit == 7");
+  stepping.run("expect n1.exists(\"x\")");
+}
+
+TEST(SafetyRules, AnOmissionCanNameOneMemberAndLastsAcrossRestarts) {
+  Stepping stepping;
+  stepping.run("cluster 3 --without skip_applied_entries@n2\nput x 1\nrun 200ms");
+
+  stepping.run("crash n2\ncrash n3\nrestart n2\nrestart n3\nsettle election");
+
+  stepping.run("expect n1.rev == 2 and n2.rev == 3 and n3.rev == 2");
+}
+
+TEST(SafetyRules, SwitchingARuleOffWakesALaneThatWaitedForIt) {
+  Stepping stepping;
+  stepping.run("cluster 3 --seed 2\nsettle\nhold n2 apply\nput x 1\nget x --endpoints=n2 &");
+  stepping.run("run 50ms\nexpect c1.calls == 1");
+
+  stepping.run("rule read_waits_for_apply off n2");
+
+  EXPECT_THAT(sim::event_queue_violations(stepping.interpreter.world()), testing::IsEmpty());
+  stepping.run("run 1ms\nexpect c1.calls == 0");
+}
+
+TEST(SafetyRules, ARuleThatIsSwitchedOnAgainProtectsAgain) {
+  Stepping stepping;
+  stepping.run("cluster 3 --seed 2 --without commit_quorum\nsettle\nrule commit_quorum on");
+
+  stepping.run("partition n1\nput x 1 &\nrun 100ms\nexpect n1.commit < n1.last");
+}
+
+TEST(SafetyRules, OmissionsAreSavedAndReplayed) {
+  Stepping stepping;
+  stepping.run("cluster 3 --without persist_vote,persist_term@n3 --max-append-entries 2\nsettle");
+  stepping.run("rule commit_quorum off n2\nrule persist_vote on\nput x 1");
+
+  const auto saved = lang::read_run("t", to_text(lang::record(stepping.interpreter.timeline())));
+  ASSERT_TRUE(saved) << saved.error().detail;
+  const auto replayed = lang::replay("t", *saved);
+
+  ASSERT_TRUE(replayed) << replayed.error().detail;
+  EXPECT_EQ(replayed->world().digest(), stepping.interpreter.world().digest());
+  EXPECT_TRUE(replayed->world().member(2).plan().omitted_rules.has(named("commit_quorum")));
+  EXPECT_TRUE(replayed->world().member(3).plan().omitted_rules.has(named("persist_term")));
+  EXPECT_FALSE(replayed->world().member(3).plan().omitted_rules.has(named("persist_vote")));
+}
+
+TEST(SafetyRules, ANewMemberOmitsOnlyWhatAllOthersOmit) {
+  Stepping stepping;
+  stepping.run("cluster 3 --without persist_vote,persist_term@n1\nrun 7s");
+
+  stepping.run("member add n4 --learner --peer-urls=http://127.0.0.1:42380\njoin n4");
+
+  const SafetyRuleSet omitted = stepping.interpreter.world().member(4).plan().omitted_rules;
+  EXPECT_EQ(server::omitted_rules_text({&omitted, 1}), "persist_vote");
+}
+
+TEST(SafetyRules, WhyNamesTheConditionThatWasIgnored) {
+  Stepping stepping;
+  stepping.run("cluster 3 --without election_quorum\ncampaign n1\nuntil n1.role == leader");
+
+  EXPECT_THAT(stepping.run("why"), HasSubstr("the rule is off"));
+}
+
+TEST(SafetyRules, BadInputIsExplained) {
+  Stepping stepping;
+
+  EXPECT_THAT(stepping.error("cluster 3 --without comit_quorum"),
+              HasSubstr("the nearest is commit_quorum"));
+  EXPECT_THAT(stepping.error("cluster 3 --without commit_quorum@n4"), HasSubstr("n1 to n3"));
+  EXPECT_THAT(stepping.error("cluster 3 --without commit_quorum@"), HasSubstr("n1 to n3"));
+  EXPECT_THAT(stepping.error("cluster 3 --without commit_quorum --program true"),
+              HasSubstr("built-in etcd"));
+  EXPECT_THAT(stepping.error("rule nothing off"), HasSubstr("no safety rule"));
+  EXPECT_THAT(stepping.error("rule commit_quorum off n7"), HasSubstr("n7"));
+  EXPECT_EQ(stepping.notes("rule commit_quorum on"), "commit_quorum is already on\n");
+  EXPECT_FALSE(sim::parse_action("rule commit_quorum maybe"));
+}
+
+TEST(SafetyRules, TheFuzzerFindsACounterexample) {
+  fuzz::FuzzOptions options;
+  options.without = "skip_applied_entries";
+  const sim::WorldConfig config = fuzz::config_of(options, 1).value();
+  fuzz::Fuzzer fuzzer(config, 1, options);
+
+  fuzzer.play(options.budget);
+
+  EXPECT_TRUE(fuzzer.trial().found());
+  EXPECT_THAT(fuzz::cluster_line(options, config), HasSubstr("--without skip_applied_entries"));
+}
+
+}  // namespace
+}  // namespace orrery::rules

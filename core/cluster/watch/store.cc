@@ -466,7 +466,7 @@ void WatchStore::settle(VictimRound& round, std::int64_t current_revision, const
     const bool behind = guards(
         watcher->min_revision <= current_revision, "the watcher missed writes while a victim",
         {{"minRev", watcher->min_revision}, {"current revision", current_revision}});
-    // A victim is not notified of writes, so it would lose them if it went straight back to synced (etcd's moveVictims).
+    // A victim is not notified of writes, and would lose them by going straight back to synced (etcd's moveVictims).
     const bool catches_up = behind && guards.keeps(SafetyRule::VictimCatchesUp);
     move(who, *watcher, catches_up ? Place::Unsynced : Place::Synced);
   }

@@ -1,8 +1,8 @@
 // Checks the invariants of leases, auth and locks: LeaseNeverEarly, LeaseKeysGone, AuthRevEq,
 // NothingWithoutPermission, NoStaleCredentials and OneHolder. A TTL is measured from when the client sent its request,
-// so a lease has expired early if it is gone before its TTL has passed on any member's clock. Permissions are checked by a plain
-// search of the user's roles, independently of the member's interval trees. Auth revisions are recorded by the log
-// index at which a member first reached them.
+// so a lease has expired early if it is gone before its TTL has passed on any member's clock. Permissions are
+// checked by a plain search of the user's roles, independently of the member's interval trees. Auth revisions are
+// recorded by the log index at which a member first reached them.
 #pragma once
 
 #include <cstdint>

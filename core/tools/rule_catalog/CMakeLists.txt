@@ -1,4 +1,4 @@
-# The counterexamples and the rules' source lines are compiled in, so that they are available installed and in the web app.
+# The counterexamples and the rules' source lines are compiled in, so that they need no files at run time.
 file(GLOB counterexamples CONFIGURE_DEPENDS counterexamples/*.crank)
 file(GLOB_RECURSE rule_sources CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/core/cluster/*.cc)
 set(embedded ${CMAKE_CURRENT_BINARY_DIR}/embedded_rules.cc)

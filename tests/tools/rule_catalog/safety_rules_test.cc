@@ -112,7 +112,8 @@ TEST(SafetyRules, PageMatchesTheCatalog) {
     ASSERT_TRUE(platform::write_file(page, rules_page()));
   }
 
-  EXPECT_EQ(platform::read_file(page).value_or(""), rules_page()) << "rewrite with ORRERY_REWRITE=1";
+  EXPECT_EQ(platform::read_file(page).value_or(""), rules_page())
+      << "rewrite with ORRERY_REWRITE=1";
 }
 
 TEST(SafetyRules, Figure8LosesACommittedEntry) {

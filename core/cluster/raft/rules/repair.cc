@@ -41,8 +41,8 @@ std::optional<Index> Log::maybe_append(const Io& io, EntryId previous,
 Index Log::find_conflict(const Io& io, std::span<const raftpb::Entry> entries) const {
   for (const raftpb::Entry& entry : entries) {
     // Rewriting a matching entry would drop all later ones, which this member may have acknowledged (Figure 2).
-    if (has({entry.term, entry.index}) && io.guards.keeps(SafetyRule::KeepMatchingEntries))
-      continue;
+    const bool matches = has({entry.term, entry.index});
+    if (matches && io.guards.keeps(SafetyRule::KeepMatchingEntries)) continue;
     if (entry.index <= last_index()) {
       // A conflicting entry that stayed would be committed in place of the leader's (section 5.3).
       if (!io.guards.keeps(SafetyRule::TruncateConflicts)) continue;

@@ -416,8 +416,9 @@ void write_members(Context& context, const raftpb::ConfChange& change) {
   run.membership.apply(change, context.behavior().cluster.update_clears_learner);
   meet_members(context);
   // A restart reads the member list from the backend and skips this entry, so the change would be lost (etcd #19557).
-  if (!keeps_row && context.keeps(SafetyRule::PersistMembership))
+  if (!keeps_row && context.keeps(SafetyRule::PersistMembership)) {
     write_member_row(context, change.node_id);
+  }
   if (!end_batch_tx(context)) return;
   run.apply.commit = CommitFrame{};
   run.apply.phase = ApplyPhase::Commit;
@@ -615,8 +616,9 @@ void promote_lessor(Context& context) {
   VolatileState& run = context.run;
   // Renewals do not go through the log. A second member that counted time would miss them (etcd's lessor.Promote).
   if (!context.step.guards().rule(SafetyRule::OnlyLeaderExpiresLeases, is_leader(run),
-                                  "this member leads"))
+                                  "this member leads")) {
     return;
+  }
   run.lessor.promote(context.step.now(), context.settings().raft.election_timeout());
 }
 

@@ -191,8 +191,9 @@ void after_save(const Context& context) {
 
 raftpb::HardState state_to_persist(const Context& context, raftpb::HardState state) {
   // A member that restarted in an earlier term would follow a leader that it has helped to depose (Figure 2).
-  if (!context.keeps(SafetyRule::PersistTerm))
+  if (!context.keeps(SafetyRule::PersistTerm)) {
     state.term = context.run.raft.log().last_entry().term;
+  }
   // A member that forgot its vote could vote again in the same term (Figure 2).
   if (!context.keeps(SafetyRule::PersistVote)) state.vote = raft::kNobody;
   return state;

@@ -28,7 +28,9 @@ Play open(const std::string& file) {
 Play play_text(std::string_view text) {
   auto script = lang::read_script("t.crank", text);
   EXPECT_TRUE(script) << script.error().detail;
-  return Play(std::move(*script));
+  Play play(std::move(*script));
+  play.session().grant(Capabilities::of_user());
+  return play;
 }
 
 struct Told {

@@ -87,7 +87,7 @@ TEST(OpenMembers, SoundOnesGoOnAsTheClusterThatTheyWere) {
                                          found.all()));
 
   EXPECT_EQ(ran.status, 0) << ran.err;
-  EXPECT_THAT(ran.out, StartsWith("n1, n2 and n3 are intact and have the same data: revision 4"));
+  EXPECT_THAT(ran.out, StartsWith("n1, n2 and n3 are sound and have the same data: revision 4"));
   EXPECT_THAT(ran.out, testing::EndsWith("OK\na\n1\nd\n4\n5\n"));
   EXPECT_EQ(state_of(found / ""), before);
 }
@@ -101,7 +101,7 @@ TEST(OpenMembers, EqualUsersWithOtherHashesAreEqual) {
 
   const Ran ran = orrery("console", text("open {}\n", found.all()));
 
-  EXPECT_THAT(ran.out, StartsWith("n1, n2 and n3 are intact and have the same data: revision 3"));
+  EXPECT_THAT(ran.out, StartsWith("n1, n2 and n3 are sound and have the same data: revision 3"));
 }
 
 TEST(OpenMembers, AFolderOfDirectoriesIsItsMembers) {
@@ -110,7 +110,7 @@ TEST(OpenMembers, AFolderOfDirectoriesIsItsMembers) {
   const Ran ran = orrery("console", text("open {}\nprint members\n", found / ""));
 
   EXPECT_EQ(ran.status, 0) << ran.err;
-  EXPECT_THAT(ran.out, StartsWith("n1, n2 and n3 are intact"));
+  EXPECT_THAT(ran.out, StartsWith("n1, n2 and n3 are sound"));
 }
 
 TEST(OpenMembers, WhoIsBehindMissesTheLastRevisionsAndCatchesUp) {
@@ -197,7 +197,7 @@ TEST(OpenMembers, ASnapshotIsAMemberToo) {
 
   const Ran ran = orrery("console", text("open {}\nsettle\nget b\n", file));
 
-  EXPECT_THAT(ran.out, StartsWith("n1 is intact: revision 4"));
+  EXPECT_THAT(ran.out, StartsWith("n1 is sound: revision 4"));
   EXPECT_THAT(ran.out, testing::EndsWith("\nb\n2\n")) << ran.err;
   EXPECT_EQ(state_of(found / ""), before);
 }

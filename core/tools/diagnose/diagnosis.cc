@@ -339,7 +339,7 @@ std::string headline(std::span<const DirectoryScan> members, std::span<const Sca
   const bool is_one = members.size() == 1;
   Which all(members.size());
   std::iota(all.begin(), all.end(), std::size_t{0});
-  return text("{} {} intact{}: revision {}, entries applied up to {}.", names_of(members, all),
+  return text("{} {} sound{}: revision {}, entries applied up to {}.", names_of(members, all),
               is_one ? "is" : "are", is_one ? "" : " and have the same data", store.revision,
               store.applied.value());
 }

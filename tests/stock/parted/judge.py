@@ -29,7 +29,7 @@ EXPECTED = {
     "forced_new_cluster_on_two": [
         "n1 and n2 have diverged at entry", "with --force-new-cluster", "n3 is only behind", '"of infra0"', '"of infra1"',
         "Keep all copies", "-member remove"],
-    "clock_far_off": ["n1, n2 and n3 are intact and have the same data", "-What to do"],
+    "clock_far_off": ["n1, n2 and n3 are sound and have the same data", "-What to do"],
     "disk_that_lied": [
         "n1 has diverged from n2 and n3 at entry", "from terms", "lost fsynced writes", '"lost-2"', '"later"',
         "can keep running"],
@@ -43,7 +43,7 @@ EXPECTED = {
         "n3 was restored from a snapshot, and n1 wasn't", "apply them twice", "Replace n3", "-only behind"],
     "full_disk": ["n3 is missing revision", "only behind", "-parted", "-What to do"],
     "another_members_folder": ["n2 and n3 are the same member", "older copy", "Start only one of them", "-member remove"],
-    "half_an_upgrade": ["n1, n2 and n3 are intact and have the same data", "-What to do"],
+    "half_an_upgrade": ["n1, n2 and n3 are sound and have the same data", "-What to do"],
     "compacted_on_one_side": ["n3 is missing revision 24", "only behind", "-parted", "-What to do"],
     "log_of_another_cluster": ["n2's log belongs to another cluster", "put that back", "Replace n2"],
 }

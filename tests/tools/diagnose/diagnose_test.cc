@@ -65,7 +65,7 @@ TEST(Differences, EqualMembersAreSound) {
   EXPECT_EQ(words_of(members), Words{});
   EXPECT_EQ(
       account_of(members).headline,
-      "n1, n2 and n3 are intact and have the same data: revision 8, entries applied up to 9.");
+      "n1, n2 and n3 are sound and have the same data: revision 8, entries applied up to 9.");
 }
 
 TEST(Differences, WhoAppliedLessIsBehind) {

@@ -44,8 +44,7 @@ Result<Explored> explore_timeouts(Interpreter& on, const Expression& wanted, con
     all->states += one->states;
     all->is_whole = all->is_whole && one->is_whole;
     if (!one->is_found) continue;
-    on.note(
-        text("not with this seed's timeouts, but if n{}'s election timeout fires first:", member));
+    on.note("this needs other election timeouts than the ones that the seed chose");
     path.insert(path.end(), one->actions.begin(), one->actions.end());
     return Explored{.is_found = true, .is_whole = false, .states = all->states, .actions = path};
   }

@@ -145,6 +145,16 @@ TEST(SavedRun, APageThatWasSavedAgainGivesItsRunBack) {
   EXPECT_EQ(run_within(embed_run(binary)), binary);
 }
 
+TEST(SavedRun, APageWithoutARunIsCalledSo) {
+  const auto read = read_run("a.html", "<!DOCTYPE html><p>text");
+  ASSERT_FALSE(read);
+  EXPECT_TRUE(read.error().detail.starts_with("a.html: this page contains no saved run"));
+}
+
+TEST(SavedRun, ALineOfBlanksIsEmpty) {
+  EXPECT_TRUE(read_run("a.orrery", std::string(kSmallText) + "  \t\n"));
+}
+
 TEST(SavedRun, AFileCutShortIsCalledSo) {
   const std::size_t first_line = kSmallText.find('\n') + 1;
   for (std::size_t size = 0; size + 1 < kSmallText.size(); ++size) {

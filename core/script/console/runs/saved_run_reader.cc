@@ -48,6 +48,8 @@ class RunReader {
     const std::size_t end = std::min(rest_.find('\n'), rest_.size());
     line_ = rest_.substr(0, end);
     if (line_.ends_with('\r')) line_.remove_suffix(1);
+    // Editors and bug trackers leave blanks on empty lines.
+    if (line_.find_first_not_of(" \t") == std::string_view::npos) line_ = {};
     rest_.remove_prefix(std::min(end + 1, rest_.size()));
     ++number_;
   }
@@ -204,7 +206,13 @@ class RunReader {
 }  // namespace
 
 Result<SavedRun> read_run(std::string_view file, std::string_view bytes) {
-  return RunReader(file, run_within(utf8_text(bytes))).read();
+  const std::string run = run_within(utf8_text(bytes));
+  if (run.starts_with('<')) {
+    return fail(Errc::Corrupt, text("{}: this page contains no saved run; expected a page written "
+                                    "by `orrery share`, saved with its scripts",
+                                    file));
+  }
+  return RunReader(file, run).read();
 }
 
 }  // namespace orrery::lang

@@ -90,6 +90,8 @@ void CheckedRun::come_to_rest() {
     if (lang::leader_number(world_) != 0 && !lang::why_unsettled(world_)) {
       judge(checks::state_violations(world_));
       judge(checks_.run_violations(world_, lang::judged_from(world_)));
+      // Without a rule that protects liveness, a cluster can look settled between two needless elections.
+      if (!found_) judge(checks::progress_violations(world_));
       found_at_rest_ = found_.has_value();
       return;
     }

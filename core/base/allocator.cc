@@ -1,5 +1,6 @@
 #include "base/allocator.h"
 
+#include <cerrno>
 #include <new>
 #include <string_view>
 #include <unistd.h>
@@ -10,6 +11,18 @@
 
 namespace orrery {
 
+namespace {
+
+[[noreturn]] void exit_for_lack_of_memory() {
+  constexpr int kBudget = 3;
+  // Anything that allocates would fail again.
+  constexpr std::string_view kWords = "orrery: out of memory\n";
+  (void)!::write(STDERR_FILENO, kWords.data(), kWords.size());
+  ::_exit(kBudget);
+}
+
+}  // namespace
+
 void ask_for_large_pages() {
 #ifdef ORRERY_MIMALLOC
   mi_option_enable(mi_option_large_os_pages);
@@ -17,13 +30,14 @@ void ask_for_large_pages() {
 }
 
 void say_when_memory_ends() {
-  std::set_new_handler([] {
-    constexpr int kBudget = 3;
-    // Whatever needs memory can't be had any more.
-    constexpr std::string_view kWords = "orrery: out of memory\n";
-    (void)!::write(STDERR_FILENO, kWords.data(), kWords.size());
-    ::_exit(kBudget);
-  });
+  std::set_new_handler(exit_for_lack_of_memory);
+#ifdef ORRERY_MIMALLOC
+  // Debian's mimalloc is compiled as C. Its `new` never calls the handler above, and aborts instead.
+  const auto on_error = [](int error, void* /*argument*/) {
+    if (error == ENOMEM || error == EOVERFLOW) exit_for_lack_of_memory();
+  };
+  mi_register_error(on_error, nullptr);
+#endif
 }
 
 }  // namespace orrery

@@ -13,6 +13,6 @@ orrery_library(course
     gradebook/lms_file_names.cc gradebook/plagiarism.cc gradebook/submissions.cc raft_grader/crash_sweeps.cc
     raft_grader/determinism_check.cc raft_grader/fuzz_runs.cc raft_grader/grade.cc raft_grader/postconditions.cc
     raft_grader/safety_monitor.cc raft_grader/scenarios.cc raft_grader/shrink.cc raft_grader/stages.cc
-    raft_grader/test_cluster.cc scoring/failure_text.cc scoring/goal_text.cc scoring/question_scores.cc
+    raft_grader/test_cluster.cc raft_grader/traffic_budget.cc scoring/failure_text.cc scoring/goal_text.cc scoring/question_scores.cc
     scoring/unmet_goals.cc
   USES datadir server console sim invariants narration platform node_runner fuzz export importer anonymize bug_catalog)

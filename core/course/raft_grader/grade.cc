@@ -12,6 +12,7 @@
 #include "course/raft_grader/postconditions.h"
 #include "course/raft_grader/scenarios.h"
 #include "course/raft_grader/shrink.h"
+#include "course/raft_grader/traffic_budget.h"
 #include "platform/files.h"
 #include "script/console/runs/run_file.h"
 #include "tools/node_runner/node_process_pool.h"
@@ -37,12 +38,12 @@ class Grader {
       if (is_dumb_) return sum();
     }
     if (!stage_.dark.rule.empty() && !is_lost(stage_.dark.rule)) {
-      take(stage_.dark.rule, cut_power_everywhere(program_, node_pool_.programs(), stage_.dark.puts,
-                                                  stage_.dark.room));
+      take(stage_.dark.rule,
+           cut_power_everywhere(program_, budget_.programs(), stage_.dark.puts, stage_.dark.room));
     }
     for (const Search& search : stage_.searches) {
       if (is_lost(search.rule) || is_lost(search.unless)) continue;
-      const FuzzResult fuzzed = fuzz_for(search.aim, program_, node_pool_.programs());
+      const FuzzResult fuzzed = fuzz_for(search.aim, program_, budget_.programs());
       if (fuzzed.says_something || fuzzed.found) take(search.rule, fuzzed.found);
     }
     return sum();
@@ -52,7 +53,7 @@ class Grader {
   bool is_lost(std::string_view rule) const { return lost_.contains(std::string(rule)); }
 
   Result<void> tell(const std::string& file) {
-    auto told = tell_story(file, program_, node_pool_.programs());
+    auto told = tell_story(file, program_, budget_.programs());
     if (!told) return fail(told.error());
     // It can't even be started.
     if (told->found && told->sections.empty()) return fail(Errc::WrongUse, told->found->why);
@@ -110,7 +111,8 @@ class Grader {
     if (!shown) return;
     const std::string broken = meaning_of(shown->found()->what, rule);
     if (is_lost(broken)) return;
-    const TestCluster brief = shorter(*shown, node_pool_.programs());
+    // Shrinking repeats the run many times, and each repetition of a message storm would use up the budget.
+    const TestCluster brief = budget_.stops() > 0 ? *shown : shorter(*shown, budget_.programs());
     lose(broken, *brief.found(), brief.timeline(), 0);
   }
 
@@ -153,6 +155,7 @@ class Grader {
   const Stage& stage_;
   std::string program_;
   orrery::programs::NodeProcessPool node_pool_;
+  TrafficBudget budget_{node_pool_.programs()};
   std::set<std::string> tried_;
   std::map<std::string, LostRule> lost_;
   bool is_dumb_ = false;  // the program never replied, so do not wait for it again

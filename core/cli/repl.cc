@@ -15,6 +15,7 @@
 #include "script/language/completion.h"
 #include "script/language/parser.h"
 #include "script/language/shell/pipe_filters.h"
+#include "script/language/shell/shell_input.h"
 #include "script/language/shell/shell_text.h"
 #include "script/language/text/scanner.h"
 #include "script/language/unicode_lookalikes.h"
@@ -90,6 +91,74 @@ lang::Outcome noted(const std::string& words) {
   return out;
 }
 
+// `txn` reads its requests from standard input, `put KEY` its value, and others a password.
+Result<lang::Command> with_input(lang::SourceLine source, const std::string& input) {
+  const std::vector<lang::SourceLine> lines = lang::lines_of("standard input", input);
+  if (lang::block_of(source) == lang::Block::Txn) {
+    lang::OwnLines block(lang::Block::Txn);
+    for (const lang::SourceLine& line : lines) {
+      if (!block.is_whole()) block.take(line);
+    }
+    return lang::parse_command(source, block.all());
+  }
+  const lang::CommandRow* row = lang::row_of(source);
+  const auto prompt = lang::missing_password(source);
+  auto as_typed = lang::parse_command(source);
+  if (prompt && !lines.empty()) {
+    source.text = lang::answered_line(source.text, *prompt, lines.front().text);
+  } else if (!as_typed && row != nullptr && row->name == "put") {
+    source.text += " " + quoted(input);
+  } else if (as_typed) {
+    return lang::fail_at(as_typed->place,
+                         "this command does not read standard input; `txn` and `put KEY` do");
+  }
+  return lang::parse_command(source);
+}
+
+// At the prompt, `watch` stands for etcdctl's, which always requires a leader.
+void require_leader_for_watch(lang::Command& command) {
+  auto* plain = get_if<lang::PlainCommand>(&command.body);
+  if (plain == nullptr || plain->row->name != "watch") return;
+  if (!plain->arguments.has("--require-leader")) plain->arguments.set("--require-leader", "true");
+}
+
+lang::Outcome echo_of(const lang::ShellCommand& command) {
+  lang::Outcome out;
+  if (!command.line) out.add(lang::Piece::Kind::Output, command.input.value_or(""));
+  return out;
+}
+
+// Removes the pieces of one kind and returns their text.
+std::string take_pieces(lang::Outcome& outcome, lang::Piece::Kind kind) {
+  std::string out;
+  for (const lang::Piece& piece : outcome.pieces) {
+    if (piece.kind == kind) out += piece.text;
+  }
+  std::erase_if(outcome.pieces, [&](const lang::Piece& piece) { return piece.kind == kind; });
+  return out;
+}
+
+// Applies the command's redirections and filters to what it has printed.
+lang::Outcome redirected(lang::Outcome outcome, const lang::ShellCommand& command) {
+  using Kind = lang::Piece::Kind;
+  if (command.errors == lang::Destination::Nowhere) take_pieces(outcome, Kind::Error);
+  for (lang::Piece& piece : outcome.pieces) {
+    const bool is_merged = piece.kind == Kind::Error && command.errors == lang::Destination::Next;
+    if (is_merged) piece.kind = Kind::Output;
+  }
+  if (command.filters.empty() && command.output != lang::Destination::Nowhere) return outcome;
+  Result<std::string> printed = take_pieces(outcome, Kind::Output);
+  for (const lang::SourceLine& filter : command.filters) {
+    if (printed) printed = lang::filtered(*printed, filter);
+    // A pipeline has its last command's status, and grep fails when nothing matches.
+    const bool is_grep = lang::Scanner(filter).peek().ends_with("grep");
+    outcome.exit_status = is_grep && printed && printed->empty() ? 1 : 0;
+  }
+  if (!printed) outcome.error = printed.error();
+  if (printed && command.output != lang::Destination::Nowhere) outcome.add(Kind::Output, *printed);
+  return outcome;
+}
+
 std::string history_file() {
   const std::string home = platform::variable("HOME");
   return home.empty() ? "" : home + "/.orrery_history";
@@ -144,32 +213,37 @@ bool Conversation::take_typed(const std::string& line) {
     source.text += "\n" + *more;
     ++number_;
   }
-  const auto whole = answered(source);
-  const auto parts = lang::pipeline_of(whole.value_or(source));
-  if (whole && parts.size() > 1 && lang::Shell::is_for_shell(*whole)) {
-    const auto answer = answer_of(*whole);
-    if (answer) out(*answer);
-    if (!answer) status_ = stopped(answer.error());
-    return true;
-  }
-  const auto understood = whole ? read(*whole) : fail(whole.error());
+  const auto understood =
+      answered(source).and_then([&](const lang::SourceLine& whole) { return read(whole); });
   if (!understood) {
     status_ = stopped(understood.error());
     return true;
   }
   bool stays = true;
-  for (const lang::SourceLine& one : understood->lines) stays = stays && take_line(one);
+  has_succeeded_ = true;
+  for (const lang::ShellCommand& one : understood->commands) {
+    const auto skipped_if = has_succeeded_ ? lang::RunsIf::Failed : lang::RunsIf::Succeeded;
+    if (one.runs_if != skipped_if) stays = take_command(one);
+    if (!stays || (!reader_.is_interactive() && status_ != kHolds)) break;
+  }
   for (const std::string& note : understood->notes) out(lab::narrate(noted(note), style_));
   return stays;
 }
 
-Result<lang::TranslatedCommand> Conversation::read(const lang::SourceLine& line) {
-  return shell_.read(line, session_.interpreter().world().member_count());
+Result<lang::ShellLine> Conversation::read(const lang::SourceLine& line) {
+  const lang::Interpreter& interpreter = session_.interpreter();
+  const auto& branches = interpreter.timeline().branches();
+  const bool is_empty = branches.size() == 1 && branches[0].length() == 0 && !interpreter.in_lab();
+  return shell_.read(line, interpreter.world().member_count(),
+                     is_empty ? std::optional(interpreter.timelines()) : std::nullopt);
 }
 
 // Expands command substitutions such as rev=$(etcdctl ...).
 Result<lang::SourceLine> Conversation::answered(lang::SourceLine line) {
   if (!lang::Shell::is_for_shell(line)) return line;
+  auto inlined = lang::with_here_document_inlined(line);
+  if (!inlined) return inlined;
+  line = std::move(*inlined);
   for (auto inner = lang::inner_command(line); inner; inner = lang::inner_command(line)) {
     auto answer = answer_of(inner->command);
     if (!answer) return fail(answer.error());
@@ -179,40 +253,52 @@ Result<lang::SourceLine> Conversation::answered(lang::SourceLine line) {
   return line;
 }
 
-// A command's output after its pipeline filters.
+// What a command substitution is replaced by. Its errors go to the terminal, as in a shell.
 Result<std::string> Conversation::answer_of(const lang::SourceLine& line) {
-  const std::vector<lang::SourceLine> parts = lang::pipeline_of(line);
-  const auto understood = read(parts.front());
+  shell_.expect_command();
+  const auto understood = read(line);
   if (!understood) return fail(understood.error());
-  std::string out;
-  for (const lang::SourceLine& one : understood->lines) {
-    const auto command = lang::parse_command(one);
-    if (!command) return fail(command.error());
-    const lang::Outcome outcome = execute(*command);
+  std::string answer;
+  for (const lang::ShellCommand& one : understood->commands) {
+    const auto command = one.line ? parsed(one) : std::nullopt;
+    if (command && !*command) return fail(command->error());
+    lang::Outcome outcome = redirected(command ? execute(**command) : echo_of(one), one);
     if (outcome.error) return fail(*outcome.error);
-    out += lang::output_of(outcome);
+    answer += take_pieces(outcome, lang::Piece::Kind::Output);
+    outcome.hush();
+    out(lab::narrate(outcome, style_));
   }
-  for (std::size_t i = 1; i < parts.size(); ++i) {
-    auto less = lang::filtered(out, parts[i]);
-    if (!less) return less;
-    out = std::move(*less);
-  }
+  return answer;
+}
+
+std::optional<Result<lang::Command>> Conversation::parsed(const lang::ShellCommand& command) {
+  lang::SourceLine source = *command.line;
+  if (command.input) return with_input(std::move(source), *command.input);
+  if (reader_.is_interactive() && !ask_passwords(source)) return std::nullopt;
+  if (!reader_.is_interactive()) choose_password(source);
+  auto out = lang::parse_command(source, own_lines(reader_, lang::block_of(source), number_));
+  if (out && !session_.interpreter().in_lab()) require_leader_for_watch(*out);
   return out;
 }
 
-bool Conversation::take_line(lang::SourceLine source) {
-  if (reader_.is_interactive() && !ask_passwords(source)) return true;
-  if (!reader_.is_interactive()) choose_password(source);
-  const auto command =
-      lang::parse_command(source, own_lines(reader_, lang::block_of(source), number_));
-  if (!command) {
-    status_ = stopped(command.error());
+bool Conversation::take_command(const lang::ShellCommand& command) {
+  has_succeeded_ = !command.line;
+  if (!command.line) {
+    out(lab::narrate(redirected(echo_of(command), command), style_));
+    return true;
+  }
+  const auto own = parsed(command);
+  if (!own) return true;
+  if (!*own) {
+    status_ = stopped(own->error());
     return true;
   }
   std::optional<platform::Interrupt> interrupt;
   if (reader_.is_interactive()) interrupt.emplace();
-  const bool stays = show(*command, execute(*command));
-  if (after_) after_(*command);
+  const lang::Outcome outcome = redirected(execute(**own), command);
+  has_succeeded_ = !outcome.error && outcome.exit_status == 0;
+  const bool stays = show(**own, outcome);
+  if (after_) after_(**own);
   return stays;
 }
 
@@ -288,6 +374,7 @@ int Conversation::converse(const std::string& greeting) {
     }
     const auto line = reader_.read_line(prompt_of(session_.interpreter()));
     if (!line || !take_typed(*line)) return kHolds;
+    if (survives_errors_) status_ = kHolds;
     if (!reader_.is_interactive() && status_ != kHolds) return status_;
   }
   return kHolds;

@@ -38,6 +38,9 @@ class Conversation {
   // Runs until the user quits or the input ends, and returns the exit status.
   int converse(const std::string& greeting);
 
+  // Continues after errors even if the input is a pipe, as a server's control channel must.
+  void survive_errors() { survives_errors_ = true; }
+
   int status() const { return status_; }
 
   // Makes converse() stop, because the user quit at a question.
@@ -49,10 +52,13 @@ class Conversation {
 
  private:
   bool take_typed(const std::string& line);
-  Result<lang::TranslatedCommand> read(const lang::SourceLine& line);
+  Result<lang::ShellLine> read(const lang::SourceLine& line);
   Result<lang::SourceLine> answered(lang::SourceLine line);
   Result<std::string> answer_of(const lang::SourceLine& line);
-  bool take_line(lang::SourceLine source);
+  // Returns false if the user quits.
+  bool take_command(const lang::ShellCommand& command);
+  // Returns nothing if the user does not give a password that the command needs.
+  std::optional<Result<lang::Command>> parsed(const lang::ShellCommand& command);
   lang::Outcome execute(const lang::Command& command);
   bool show(const lang::Command& command, const lang::Outcome& outcome);
   void run_listen_command(const lang::Listen& command);
@@ -69,6 +75,8 @@ class Conversation {
   std::uint32_t number_ = 0;
   int status_ = 0;
   bool is_left_ = false;
+  bool survives_errors_ = false;
+  bool has_succeeded_ = true;  // the last command, as "&&" and "||" see it
 };
 
 }  // namespace orrery::cli

@@ -15,6 +15,7 @@
 #include "script/console/show/world_terms.h"
 #include "script/etcdctl/etcdctl.h"
 #include "script/language/script.h"
+#include "script/language/shell/shell_operators.h"
 #include "script/language/text/encoding.h"
 #include "tools/importer/find_data_dirs.h"
 #include "tools/importer/import_cluster.h"
@@ -55,7 +56,10 @@ Result<sim::Timeline> read_and_replay(const std::string& file) {
 Result<lang::Script> script_in(const std::string& file, const Variation& variation) {
   const auto bytes = platform::read_file(file);
   if (!bytes) return fail(bytes.error());
-  return lang::read_script(file, varied(*bytes, variation));
+  auto script = lang::read_script(file, varied(*bytes, variation));
+  if (!script) return script;
+  if (auto checked = lang::refuse_shell_syntax(*script); !checked) return fail(checked.error());
+  return script;
 }
 
 std::vector<const lang::Command*> commands_of(const lang::Script& script) {
@@ -73,6 +77,13 @@ bool is_command(const lang::CommandBody& body, std::initializer_list<std::string
 
 bool holds_disks(const sim::Timeline& timeline) {
   return !installs_of(timeline).empty();
+}
+
+void FileSession::prepare_for(const lang::Script& script) {
+  const auto is_of_lab = [](const lang::Command* command) {
+    return holds_alternative<lang::Ask>(command->body) || is_command(command->body, {"task"});
+  };
+  if (std::ranges::any_of(commands_of(script), is_of_lab)) interpreter_.campaign_alone();
 }
 
 lang::Outcome FileSession::execute(const lang::Command& command, std::string line) {
@@ -263,6 +274,7 @@ Result<void> FileSession::include(const lang::Script& script, lang::Outcome& out
                 text("{}: includes are nested {} levels deep; does a script include itself?",
                      script.file, kDeepest));
   }
+  prepare_for(script);
   lang::Outcome of_block;
   const auto perform = [&](const lang::Command& command) -> Result<std::string> {
     const lang::Outcome one = execute(command, lang::to_text(command.body));

@@ -53,6 +53,8 @@ class FileSession {
 
   // Enables `again`, `show me` and `continue`, which are returned to the caller as demands.
   void let_guide() { interpreter_.enter_lab(); }
+  // Call before playing a script. A lab's scenario takes the same steps whether it is played or done by a student.
+  void prepare_for(const lang::Script& script);
 
   // A strict session fails an expected block that differs only in prose. Otherwise the block passes and is listed.
   void set_strict(bool is_strict) { is_strict_ = is_strict; }

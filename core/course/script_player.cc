@@ -24,6 +24,7 @@ Result<Play> Play::open(const std::string& file, const Variation& variation) {
   if (!script) return fail(script.error());
   Play play(std::move(*script));
   play.session_.vary(variation);
+  play.session_.prepare_for(play.script_);
   play.skip_empty_blocks();
   return play;
 }
@@ -127,6 +128,7 @@ std::vector<narration::Told> Play::landmarks(const LabScene& scene, std::size_t 
 
 Result<lang::Script> rewrite(lang::Script script, const Capabilities& capabilities) {
   FileSession session;
+  session.prepare_for(script);
   session.grant(capabilities);
   return lang::play_script(std::move(script), lang::PlayMode::Rewrite,
                            [&](const lang::Command& command) -> Result<std::string> {

@@ -13,6 +13,7 @@
 #include "script/console/runs/saved_run.h"
 #include "script/console/violation_log.h"
 #include "script/language/text/duration.h"
+#include "sim/invariants/member_status.h"
 #include "sim/narration/branch_summary.h"
 #include "sim/narration/key_and_entry_format.h"
 #include "sim/world_lookups.h"
@@ -49,7 +50,8 @@ struct Span {
 };
 
 std::pair<std::string, std::string_view> condition_of(const server::Member& member) {
-  if (!member.up()) return {std::string(server::to_text(member.status())), "#c9c9c9"};
+  if (!member.up())
+    return {std::string(server::to_text(checks::visible_status(member))), "#c9c9c9"};
   const raft::Raft& raft = member.running().raft;
   switch (raft.role()) {
     case raft::RoleName::Leader: return {text("leader of term {}", raft.term().value()), "#8fc79a"};

@@ -3,6 +3,7 @@
 #include "base/text.h"
 #include "gui/scene/queries/labels_and_tooltips.h"
 #include "script/language/parser.h"
+#include "script/language/shell/shell_operators.h"
 
 namespace orrery::gui {
 namespace {
@@ -82,6 +83,8 @@ LineKind kind_of(const lang::Piece& piece) {
 }
 
 Result<lang::Command> parse_typed(const std::string& line) {
+  const lang::SourceLine first{std::string(kTyped), 1, line.substr(0, line.find('\n'))};
+  if (auto checked = lang::refuse_shell_syntax(first); !checked) return fail(checked.error());
   return lang::parse_command_text(kTyped, line);
 }
 

@@ -1,18 +1,18 @@
 orrery_library(console
   SOURCES
     client_submission.cc conditional_faults.cc interpret_client.cc interpreter.cc lab_questions.cc leader_retry.cc
-    live_timeline.cc password_hashing.cc password_prompt.cc expected_output_comparison.cc
+    live_timeline.cc member_references.cc password_hashing.cc password_prompt.cc expected_output_comparison.cc
     release_options.cc replay_searches.cc state_exploration.cc
     timeline_positions.cc user_invariants.cc violation_log.cc commands/client.cc commands/client_keys.cc
     commands/client_programs.cc commands/client_services.cc commands/client_watches.cc commands/conditional_faults.cc
-    commands/faults.cc commands/inspection.cc commands/invariants.cc commands/lab.cc commands/messages.cc
+    commands/campaign.cc commands/faults.cc commands/inspection.cc commands/invariants.cc commands/lab.cc commands/messages.cc
     commands/name_lookup.cc commands/search.cc commands/session.cc commands/stepping.cc commands/table.cc
     commands/compaction.cc commands/debugger.cc commands/time_travel.cc commands/workload.cc debugger/breakpoints.cc
     debugger/history_scan.cc debugger/pins.cc debugger/server_log.cc debugger/step_search.cc
     runs/run_in_html.cc runs/incremental_save.cc runs/join_runs.cc runs/member_recording.cc
     runs/message_matching.cc runs/run_file.cc runs/run_settings.cc runs/run_writer.cc runs/saved_run.cc
     runs/saved_run_reader.cc show/describe.cc show/quiescence_check.cc show/show.cc show/show_log.cc show/show_records.cc
-    show/show_story.cc show/watch_expressions.cc show/world_terms.cc
+    show/show_story.cc show/stored_log.cc show/watch_expressions.cc show/world_terms.cc
   USES base auth mvcc watch datadir sim invariants narration language etcdctl client rule_catalog)
 
 # The table of commands that lang reads lines by stands here, beside the functions that its rows name.

@@ -77,32 +77,24 @@ Result<Endpoints> endpoints_of(const Arguments& arguments, const sim::World& wor
   return out;
 }
 
-// The number after the stem, or 0 if the name has another form.
-std::size_t number_behind(std::string_view stem, std::string_view name) {
-  if (!name.starts_with(stem)) return 0;
-  const std::string_view digits = name.substr(stem.size());
-  return digits.starts_with('0') ? 0 : whole_number<std::size_t>(digits).value_or(0);
-}
-
-// The first of w1, w2, ... that no watch, poll or program has.
+// The first of w1, w2, ... that no watch, poll or program has. Beyond the first few hundred it bisects, so that
+// starting thousands of watches is not quadratic; it may then skip a gap that names chosen by the user have left.
 std::string free_name(const sim::World& world, std::string_view stem) {
-  std::vector<bool> taken;
-  const auto take = [&](std::string_view name) {
-    const std::size_t number = number_behind(stem, name);
-    if (number == 0 || number > taken.size()) return;
-    taken[number - 1] = true;
-  };
-  for (const auto& [no, client] : world.clients()) {
-    taken.resize(taken.size() + client->watches().size() + client->polls().size() +
-                 client->programs().size());
+  constexpr std::size_t kTriedInOrder = 256;
+  const auto name = [&](std::size_t number) { return text("{}{}", stem, number); };
+  const auto is_taken = [&](std::size_t one) { return client_of_watch(world, name(one)) != 0; };
+  std::size_t taken = 0;
+  std::size_t free = 1;
+  if (is_taken(kTriedInOrder)) free = kTriedInOrder;
+  while (is_taken(free)) {
+    taken = free;
+    free = free < kTriedInOrder ? free + 1 : 2 * free;
   }
-  for (const auto& [no, client] : world.clients()) {
-    for (const auto& [number, watch] : client->watches()) take(watch.name);
-    for (const auto& [number, poll] : client->polls()) take(poll.name);
-    for (const auto& [number, program] : client->programs()) take(program.name);
+  while (free - taken > 1) {
+    const std::size_t middle = taken + (free - taken) / 2;
+    (is_taken(middle) ? taken : free) = middle;
   }
-  const auto free = std::ranges::find(taken, false) - taken.begin();
-  return text("{}{}", stem, free + 1);
+  return name(free);
 }
 
 client::Login login_of(const Arguments& arguments) {

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "base/text.h"
+#include "script/console/member_references.h"
 #include "script/console/show/world_terms.h"
 #include "script/language/command_table.h"
 #include "script/language/expression/evaluate.h"
@@ -72,9 +73,11 @@ Result<Condition> condition_of(const Arguments& arguments) {
 
 std::vector<DueFault> Conditions::due(const sim::World& world) {
   std::vector<DueFault> out;
-  const auto take = [&](const PlainCommand& command) {
-    out.push_back(
-        {.line = to_text(command), .actions = command.row->actions(world, command.arguments)});
+  const auto take = [&](const PlainCommand& written) {
+    const auto command = resolved(written, world);
+    out.push_back({.line = to_text(command.value_or(written)),
+                   .actions = command ? command->row->actions(world, command->arguments)
+                                      : fail(command.error())});
   };
   std::erase_if(ending_, [&](const Ending& one) {
     if (world.now() < one.at) return false;
@@ -87,7 +90,9 @@ std::vector<DueFault> Conditions::due(const sim::World& world) {
     if (!is_so || !*is_so) return false;
     take(one.fault);
     if (one.undone_by) {
-      ending_.push_back({.at = world.now() + one.lasting.value(), .command = *one.undone_by});
+      // `crash leader for 3s` restarts the member that leads now, not the one that leads by then.
+      ending_.push_back({.at = world.now() + one.lasting.value(),
+                         .command = resolved(*one.undone_by, world).value_or(*one.undone_by)});
     }
     return true;
   });

@@ -8,6 +8,7 @@
 #include "base/text.h"
 #include "datadir/disk_archive.h"
 #include "script/console/client_submission.h"
+#include "script/console/member_references.h"
 #include "script/console/password_hashing.h"
 #include "script/console/show/describe.h"
 #include "script/console/show/quiescence_check.h"
@@ -16,6 +17,7 @@
 #include "script/language/expression/evaluate.h"
 #include "script/language/parser.h"
 #include "script/language/text/duration.h"
+#include "sim/invariants/member_status.h"
 #include "sim/world_lookups.h"
 
 namespace orrery::lang {
@@ -172,6 +174,11 @@ void Interpreter::print_panics(const std::vector<server::Status>& before) {
   for (std::uint32_t no = 1; no <= world().member_count(); ++no) {
     const server::Member& member = world().member(no);
     if (member.status() != server::Status::Panicked || before[no - 1] == member.status()) continue;
+    if (checks::was_removed(member)) {
+      outcome_.add(Piece::Kind::Output, text("n{} stopped: {}\n", no, member.panic_text()),
+                   Piece::Wording::Free);
+      continue;
+    }
     // An external node's failure is already a complete sentence.
     const std::string head = member.program() == nullptr ? text("n{} panicked: ", no) : "";
     say(Piece::Kind::Error, text("{}{}\n", head, member.panic_text()));
@@ -230,7 +237,7 @@ bool Interpreter::reached_point(const AtPoint& goal) {
 }
 
 bool Interpreter::reached(const Goal& goal) {
-  if (holds_alternative<Settled>(goal)) return !why_unsettled(world());
+  if (holds_alternative<Settled>(goal)) return is_settled(world());
   if (const auto* call = get_if<Answered>(&goal)) {
     return !sim::find_client(world(), call->client)->open_calls().contains(call->call);
   }
@@ -319,6 +326,12 @@ Result<void> Interpreter::perform_aloud(const Result<Actions>& actions) {
 }
 
 Result<void> Interpreter::act(const PlainCommand& command) {
+  const auto named = with_members_resolved(command, world());
+  if (!named) return fail(named.error());
+  if (*named) {
+    line_ = to_text(**named);
+    return act(**named);
+  }
   const CommandRow& row = *command.row;
   if (row.act != nullptr) {
     const auto begun = as_begun(command.arguments);

@@ -183,7 +183,7 @@ Result<void> Matcher::groups(const UsageElement& element) {
   bool name_next = true;
   while (!scanner_.at_end() && !scanner_.peek().starts_with("--")) {
     const std::string word(scanner_.peek());
-    if (word == "|" ? name_next : !is_name(word)) return unexpected_here();
+    if (word == "|" ? name_next : !is_party(word)) return unexpected_here();
     name_next = word == "|";
     all += (all.empty() ? "" : " ") + word;
     scanner_.skip();

@@ -7,6 +7,7 @@
 #include "base/strings/split.h"
 #include "base/text.h"
 #include "script/language/matcher.h"
+#include "script/language/shell/shell_operators.h"
 #include "script/language/text/placeholders.h"
 #include "script/language/text/scanner.h"
 #include "script/language/txn_text.h"
@@ -30,6 +31,7 @@ Result<std::string> client_prefix(Scanner& scanner) {
 
 // "wacth" is near "watch".
 std::string unknown_command(std::string_view name) {
+  if (auto instead = instead_of_shell_command(name)) return std::move(*instead);
   std::string out = text("expected a command (try help), found {}", excerpt(name));
   if (name.size() > 30) return out;
   for (const CommandRow& row : command_table()) {

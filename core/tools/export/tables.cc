@@ -8,6 +8,7 @@
 #include "mvcc/revision.h"
 #include "proto/codec.h"
 #include "proto/mvccpb.h"
+#include "sim/invariants/member_status.h"
 #include "sim/narration/branch_summary.h"
 #include "sim/world_lookups.h"
 #include "tools/export/csv.h"
@@ -61,7 +62,7 @@ std::string members_table(const sim::Timeline& timeline, const ProgressCallback&
   const sim::World& world = timeline.world();
   for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
     const server::Member& member = world.member(no);
-    Cells row{text("n{}", no), std::string(server::to_text(member.status()))};
+    Cells row{text("n{}", no), std::string(server::to_text(checks::visible_status(member)))};
     if (member.up()) {
       const server::VolatileState& run = member.running();
       row.emplace_back(role_text(run.raft.role()));

@@ -8,6 +8,7 @@
 #include "platform/files.h"
 #include "script/console/runs/run_file.h"
 #include "script/language/command.h"
+#include "script/language/shell/shell_operators.h"
 
 namespace orrery::lab {
 namespace {
@@ -74,7 +75,7 @@ Result<void> write_script(const sim::Timeline& timeline, const std::string& file
   for (std::size_t i = opened; i < commands.size(); ++i) {
     const bool is_another = is_load(commands[i]) && next < installs.size();
     out += is_another ? text("load n{} {}", installs[next].member, lang::word_text(folders[next]))
-                      : commands[i].text;
+                      : lang::with_shell_syntax_quoted(commands[i].text);
     out += "\n";
     if (is_another) ++next;
   }

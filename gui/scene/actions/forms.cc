@@ -11,6 +11,7 @@
 #include "compat/bug_switches.h"
 #include "script/console/release_options.h"
 #include "script/console/show/world_terms.h"
+#include "script/language/shell/shell_operators.h"
 #include "script/language/text/scanner.h"
 #include "server/crash_points.h"
 #include "sim/world_lookups.h"
@@ -48,7 +49,7 @@ class FormReader {
 
   std::string required_word(std::string_view name) {
     if (raw(name).empty()) reject(name, "enter a value");
-    return lang::word_text(raw(name));
+    return lang::argument_word(raw(name));
   }
 
   // Empty if an optional number was left out.
@@ -181,7 +182,7 @@ void add_key_range(const FormContext& context, Form& form) {
 std::string key_range_text(FormReader& read) {
   const std::string scope = read.one("scope");
   // An empty prefix is how etcdctl names all keys.
-  if (scope == "prefix") return lang::word_text(read.raw("key")) + " --prefix";
+  if (scope == "prefix") return lang::argument_word(read.raw("key")) + " --prefix";
   const std::string key = read.required_word("key");
   if (scope != "range") return key;
   const std::string end = read.required_word("end");
@@ -214,7 +215,7 @@ std::string request_flags(FormReader& read) {
   if (credentials.empty()) return out;
   // Without a password the command would prompt for one.
   if (credentials.find(':') == std::string::npos) read.reject("credentials", "enter user:password");
-  return out + " --user=" + lang::word_text(credentials);
+  return out + " --user=" + lang::argument_word(credentials);
 }
 
 std::string request_text(FormReader& read, const std::string& command) {
@@ -306,7 +307,7 @@ void put_fields(const FormContext& context, Form& form) {
 
 FormLines put_lines(FormReader& read) {
   const std::string key = read.required_word("key");
-  return {request_text(read, text("put {} {}", key, lang::word_text(read.raw("value"))))};
+  return {request_text(read, text("put {} {}", key, lang::argument_word(read.raw("value"))))};
 }
 
 void get_fields(const FormContext& context, Form& form) {

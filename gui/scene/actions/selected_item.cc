@@ -12,6 +12,7 @@
 #include "proto/codec.h"
 #include "proto/raftpb.h"
 #include "script/language/command.h"
+#include "script/language/shell/shell_operators.h"
 #include "sim/invariants/member_invariants.h"
 
 namespace orrery::scene {
@@ -123,7 +124,7 @@ bool choose_entry(Chosen& out, const Ref& ref) {
 bool choose_revision(Chosen& out, const Ref& ref) {
   set_member(out, ref.member);
   if (out.member == nullptr || !out.member->up() || ref.text.empty()) return false;
-  out.names.emplace_back("{k}", lang::word_text(ref.text));
+  out.names.emplace_back("{k}", lang::argument_word(ref.text));
   out.names.emplace_back("{r}", std::to_string(ref.number));
   out.title = text("{} at revision {}", ref.text, ref.number);
   return true;

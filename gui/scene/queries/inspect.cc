@@ -8,6 +8,7 @@
 #include "gui/scene/queries/entry_message_lookup.h"
 #include "gui/scene/queries/inspect_disk.h"
 #include "sim/external_node/dispatch.h"
+#include "sim/invariants/member_status.h"
 
 namespace orrery::scene {
 namespace {
@@ -53,14 +54,15 @@ InspectorNode inspect_member(const sim::World& world, const Ref& ref) {
   InspectorNode out{.name = "n" + std::to_string(ref.member)};
   if (ref.member < 1 || ref.member > world.member_count()) return out;
   const server::Member& member = world.member(ref.member);
-  out.value = std::string(server::to_text(member.status()));
+  out.value = std::string(server::to_text(checks::visible_status(member)));
   out.expression = out.name + ".status";
   out.children.push_back({"id", text("{:x}", member.id().value())});
   // The counter includes the first start, and is part of the digest.
   const std::uint64_t restarts = member.restarts() == 0 ? 0 : member.restarts() - 1;
   out.children.push_back({"restarts", std::to_string(restarts)});
   if (!member.panic_text().empty())
-    out.children.push_back({"panic", std::string(member.panic_text())});
+    out.children.push_back(
+        {checks::was_removed(member) ? "stopped" : "panic", std::string(member.panic_text())});
   const server::VolatileState* run = sim::find_running(world, ref.member);
   if (run == nullptr) return out;
   const raft::Raft& raft = run->raft;

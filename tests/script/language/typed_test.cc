@@ -64,8 +64,8 @@ TEST(Shell, AValueKeepsBlanksThatNoKeyboardHas) {
   Shell shell;
   for (const std::string line : {"put k two\u00a0words", "put k two\vlines"}) {
     const auto read = shell.read({.file = "console", .number = 1, .text = line}, 1);
-    ASSERT_TRUE(read && read->lines.size() == 1);
-    EXPECT_EQ(read->lines[0].text, line);
+    ASSERT_TRUE(read && read->commands.size() == 1);
+    EXPECT_EQ(read->commands[0].line->text, line);
   }
 }
 
@@ -75,8 +75,8 @@ std::string said(Shell& shell, const std::string& typed) {
   const auto read = shell.read(line, 3);
   if (!read) return read.error().detail;
   std::string out;
-  for (const SourceLine& one : read->lines) {
-    const auto command = parse_command(one);
+  for (const ShellCommand& one : read->commands) {
+    const auto command = parse_command(*one.line);
     out += (out.empty() ? "" : " / ") + (command ? to_text(command->body) : command.error().detail);
   }
   return out;

@@ -9,6 +9,7 @@
 #include "platform/print.h"
 #include "platform/terminal.h"
 #include "script/console/fault_actions.h"
+#include "script/console/member_references.h"
 #include "script/console/show/show.h"
 #include "script/console/show/world_terms.h"
 #include "script/language/expression/evaluate.h"
@@ -96,7 +97,10 @@ Result<std::string> await_moment(net::LiveWorld& live, const lang::Arguments& ar
   return std::string();
 }
 
-void carry_out(net::LiveWorld& live, const lang::PlainCommand& command) {
+void carry_out(net::LiveWorld& live, const lang::PlainCommand& typed) {
+  const auto named = lang::resolved(typed, live.world());
+  if (!named) return (void)platform::stopped(named.error());
+  const lang::PlainCommand& command = *named;
   const std::string_view name = command.row->name;
   const auto said = name == "show"    ? show(live.world(), command.arguments)
                     : name == "print" ? print(live.world(), command.arguments)

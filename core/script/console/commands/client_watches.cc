@@ -79,7 +79,7 @@ constexpr std::array kWatchFlags{
     FlagRow{"progress-notify", '\0', "", "", "request periodic progress notifications while idle"},
     FlagRow{"require-leader", '\0', "", "",
             "cancel the watch if its member loses the leader; implied by `etcdctl watch`, and at "
-            "the prompt outside labs"},
+            "the prompt of `orrery console`"},
     FlagRow{"name", '\0', "NAME", "", "name of the watch (default: w1, w2, ...)", "", "", 1},
     FlagRow{"window", '\0', "COUNT", "",
             "flow-control window of the new connection's streams, in bytes", "0"},

@@ -8,6 +8,7 @@
 #include "base/strings/split.h"
 #include "base/text.h"
 #include "compat/safety_rule_table.h"
+#include "script/console/commands/campaign.h"
 #include "script/console/commands/command_groups.h"
 #include "script/console/commands/name_lookup.h"
 #include "script/console/fault_actions.h"
@@ -153,80 +154,25 @@ Result<Actions> switch_rule(const sim::World& world, const Arguments& arguments)
   return Actions{.all = {}, .already = text("{} is already {}", name, action.on ? "on" : "off")};
 }
 
-// Whether the member is campaigning or has already won.
-bool campaigns(const server::Member& member) {
-  return member.up() && member.running().raft.role() != raft::RoleName::Follower;
+Result<Actions> campaign(const sim::World& world, const Arguments& arguments) {
+  const auto no = member_of(world, arguments.text("MEMBER"));
+  return no ? campaign_of(world, *no, arguments.is_on("--alone")) : fail(no.error());
 }
 
-// Fires the member's ticks until its election timeout expires. Returns false if it never campaigns.
-Result<bool> time_out(sim::World& attempt, std::uint32_t no, std::vector<sim::Action>& done) {
-  const int most = 3 * attempt.config().settings.raft.election_ticks;
-  for (int ticks = 0; ticks < most && !campaigns(attempt.member(no)); ++ticks) {
-    done.emplace_back(sim::RunLane{no, server::LaneId{.kind = server::LaneKind::Node}});
-    const auto performed = attempt.perform(done.back());
-    if (!performed) return fail(performed.error());
-  }
-  return campaigns(attempt.member(no));
-}
-
-// Runs only this member until it has applied its committed entries.
-Result<void> apply_committed(sim::World& attempt, std::uint32_t no,
-                             std::vector<sim::Action>& done) {
-  constexpr std::size_t kMost = 200;  // steps
-  const auto is_behind = [&] {
-    const server::Member& member = attempt.member(no);
-    return member.up() &&
-           member.running().raft.log().applied() < member.running().raft.log().committed();
-  };
-  while (is_behind() && done.size() < kMost) {
-    const auto enabled = attempt.enabled();
-    const auto own = std::ranges::find_if(enabled, [&](const sim::EnabledAction& one) {
-      const auto* run = get_if<sim::RunLane>(&one.action);
-      return run != nullptr && !one.held && run->member == no &&
-             run->lane.kind != server::LaneKind::Node;
-    });
-    if (own == enabled.end()) break;
-    done.push_back(own->action);
-    const auto performed = attempt.perform(done.back());
-    if (!performed) return fail(performed.error());
+// Only the candidate's last tick is worth narrating.
+Result<void> campaign_now(Interpreter& on, const Arguments& arguments) {
+  Arguments own = arguments;
+  if (on.campaigns_alone()) own.set("--alone", "true");
+  const auto actions = campaign(on.world(), own);
+  if (!actions || actions->all.empty()) return on.perform_aloud(actions);
+  const sim::Action tick =
+      sim::RunLane{*member_of(on.world(), own.text("MEMBER")), {.kind = server::LaneKind::Node}};
+  auto ticks_left = std::ranges::count(actions->all, tick);
+  for (const sim::Action& action : actions->all) {
+    const bool is_last = action == tick && --ticks_left == 0;
+    if (auto done = is_last ? on.perform_aloud(action) : on.perform(action); !done) return done;
   }
   return {};
-}
-
-// A new member must apply the bootstrap entries before it can campaign.
-Result<Actions> campaign(const sim::World& world, const Arguments& arguments) {
-  const std::string name = arguments.text("MEMBER");
-  const auto no = member_of(world, name);
-  if (!no) return fail(no.error());
-  const server::Member& member = world.member(*no);
-  if (!member.up()) return fail(Errc::WrongUse, name + " is not up");
-  if (member.running().raft.is_leader()) return Actions{.all = {}, .already = name + " leads"};
-  if (campaigns(member)) return Actions{.all = {}, .already = name + " is already a candidate"};
-  for (const bool applies_first : {false, true}) {
-    Actions out;
-    sim::World attempt = world;
-    if (applies_first) {
-      const auto applied = apply_committed(attempt, *no, out.all);
-      if (!applied) return fail(applied.error());
-    }
-    const auto stands = time_out(attempt, *no, out.all);
-    if (!stands) return fail(stands.error());
-    if (*stands) return out;
-  }
-  return fail(Errc::WrongUse, text("{} cannot start an election: it is not a voter, or it has not "
-                                   "yet applied a membership change",
-                                   name));
-}
-
-// Only the last tick is worth narrating.
-Result<void> campaign_now(Interpreter& on, const Arguments& arguments) {
-  const auto actions = campaign(on.world(), arguments);
-  if (!actions || actions->all.empty()) return on.perform_aloud(actions);
-  for (std::size_t i = 0; i + 1 < actions->all.size(); ++i) {
-    auto done = on.perform(actions->all[i]);
-    if (!done) return done;
-  }
-  return on.perform_aloud(actions->all.back());
 }
 
 // "n1 | n2 n3"
@@ -347,6 +293,12 @@ constexpr std::array kPartitionFlags{
             -1},
 };
 
+constexpr std::array kCampaignFlags{
+    FlagRow{"alone", '\0', "", "",
+            "tick only this member, so the others keep their leader lease even if the leader is "
+            "down (always so in labs)"},
+};
+
 constexpr std::array kFaultCommands{
     CommandRow{.name = "fire",
                .usage = "MEMBER TIMER",
@@ -355,6 +307,7 @@ constexpr std::array kFaultCommands{
                .actions = fire},
     CommandRow{.name = "campaign",
                .usage = "MEMBER",
+               .flags = kCampaignFlags,
                .help = "fires a member's election timeout, so that it starts an election",
                .example = "campaign n2",
                .act = campaign_now,

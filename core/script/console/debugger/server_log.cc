@@ -5,6 +5,7 @@
 #include "base/text.h"
 #include "script/console/show/world_terms.h"
 #include "sim/branches.h"
+#include "sim/invariants/member_invariants.h"
 #include "sim/replay.h"
 
 namespace orrery::lang {
@@ -52,7 +53,7 @@ class StepLogger {
   void log(const LoggedState& was, const LoggedState& is, bool runs_snapshot_lane) {
     if (is.status == server::Status::Panicked &&
         (was.status != is.status || was.starts != is.starts)) {
-      add(LogLevel::Panic, member_.panic_text());
+      add(checks::was_removed(member_) ? LogLevel::Warn : LogLevel::Panic, member_.panic_text());
     }
     if (!member_.up()) return;
     if (was.starts != is.starts || was.status != is.status) {

@@ -10,6 +10,7 @@
 #include "script/console/show/world_terms.h"
 #include "script/language/text/duration.h"
 #include "sim/external_node/dispatch.h"
+#include "sim/invariants/member_status.h"
 #include "sim/narration/key_and_entry_format.h"
 #include "sim/world_lookups.h"
 #include "watch/explain_match.h"
@@ -45,7 +46,7 @@ std::string name_or_none(std::uint32_t member) {
 
 void add_member(const sim::World& world, const Member& member, std::vector<StateLine>& out) {
   const std::string n = member_text(member.no());
-  out.emplace_back(n + " status", server::to_text(member.status()));
+  out.emplace_back(n + " status", server::to_text(checks::visible_status(member)));
   const server::BugSet& bugs = member.plan().bugs;
   if (!bugs.empty()) out.emplace_back(n + " quirks", server::to_text(bugs));
   const SafetyRuleSet& omitted = member.plan().omitted_rules;
@@ -203,7 +204,8 @@ constexpr std::string_view kMemberColumns =
 std::string member_row(const sim::World& world, const Member& member) {
   if (!member.up()) {
     const std::string why = member.panic_text().empty() ? "" : ": " + member.panic_text();
-    return text("{:<4} {}{}\n", member_text(member.no()), server::to_text(member.status()), why);
+    return text("{:<4} {}{}\n", member_text(member.no()),
+                server::to_text(checks::visible_status(member)), why);
   }
   const VolatileState& run = member.running();
   const std::string lead = name_or_none(world.number_of(run.raft.leader()));
@@ -319,10 +321,10 @@ std::string show_member(const sim::World& world, std::uint32_t no, std::string_v
   if (aspect == "disk") return show_files(member, "");
   if (aspect == "wal") return show_files(member, ".wal");
   if (aspect == "bucket") return show_bucket(member);
+  if (aspect == "log") return show_log(world, member);
   if (!member.up()) return member_row(world, member);
   if (aspect == "auth") return show_auth(member.running());
   if (aspect == "leases") return show_leases(member.running(), world.clock_of(no));
-  if (aspect == "log") return show_log(world, member.running());
   if (aspect == "lanes") return show_lanes(member);
   if (aspect == "store") return show_store(member.running());
   if (aspect == "watch") return show_watch(member.running());

@@ -138,6 +138,11 @@ Reason behind(const sim::World& world) {
   return std::nullopt;
 }
 
+bool has_output(const VolatileState& run, std::uint64_t no, const server::StreamLane& lane) {
+  return !lane.inbox.empty() || lane.stream.unsent || !lane.stream.outbox.empty() ||
+         !lane.stream.control.empty() || run.watches.has_event(watch::StreamId(no));
+}
+
 Reason at_work(const Member& member) {
   const VolatileState& run = member.running();
   if (run.raft_lane.phase != server::RaftLane::Phase::TakeReady) {
@@ -153,8 +158,7 @@ Reason at_work(const Member& member) {
   if (!run.watches.unsynced().empty()) return text("n{} has unsynced watchers", member.no());
   if (run.watches.has_victims()) return text("n{} has victims", member.no());
   for (const auto& [no, lane] : run.streams) {
-    if (!lane.inbox.empty() || lane.stream.unsent || !lane.stream.outbox.empty() ||
-        !lane.stream.control.empty() || run.watches.has_event(watch::StreamId(no))) {
+    if (has_output(run, no, lane)) {
       return text("n{} has something to send on stream {}", member.no(), no);
     }
   }
@@ -199,6 +203,20 @@ std::optional<std::string> why_electing(const sim::World& world) {
     if (asks && has_majority(world, no)) return text("n{} is a candidate", no);
   }
   return std::nullopt;
+}
+
+bool is_settled(const sim::World& world) {
+  // why_unsettled() searches the streams for one with something to send, which is quadratic while thousands of them
+  // drain. During that time the next action names such a stream.
+  const auto next = world.next();
+  const auto* run = next ? get_if<sim::RunLane>(&*next) : nullptr;
+  const bool is_of_stream = run != nullptr && run->lane.kind == server::LaneKind::StreamSend;
+  if (is_of_stream && goes_ahead(world, run->member)) {
+    const VolatileState& state = world.member(run->member).running();
+    const server::StreamLane* lane = state.streams.find(run->lane.no);
+    if (lane != nullptr && has_output(state, run->lane.no, *lane)) return false;
+  }
+  return !why_unsettled(world);
 }
 
 std::optional<std::string> why_unsettled(const sim::World& world) {

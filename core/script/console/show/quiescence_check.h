@@ -17,6 +17,8 @@ HeldParts all_held(const sim::World& world);
 
 // Describes the work that remains, or returns nothing if the world has settled.
 std::optional<std::string> why_unsettled(const sim::World& world);
+// The same without the reason, for a caller that asks after every step.
+bool is_settled(const sim::World& world);
 
 // Names a candidate that may still win votes, if any. Even a settled world can have one that has not sent its
 // requests.

@@ -2,11 +2,13 @@
 
 #include <algorithm>
 #include <map>
+#include <utility>
 #include <vector>
 
 #include "base/overloaded.h"
 #include "base/text.h"
 #include "datadir/entry_payload.h"
+#include "script/console/show/stored_log.h"
 #include "script/console/show/world_terms.h"
 #include "sim/narration/key_and_entry_format.h"
 
@@ -68,24 +70,57 @@ std::string_view whereabouts(const VolatileState& run, Index at) {
   return at <= log.storage().last_index() ? "on disk" : "in memory";
 }
 
+// A member's log: in its memory while it runs, and otherwise on its disk.
+class MemberLog {
+ public:
+  static Result<MemberLog> of(const server::Member& member) {
+    MemberLog out;
+    out.no_ = member.no();
+    if (member.up()) {
+      out.run_ = &member.running();
+      return out;
+    }
+    auto stored = stored_log(member);
+    if (!stored) return fail(stored.error());
+    out.stored_ = std::move(*stored);
+    return out;
+  }
+
+  std::string name() const { return member_text(no_); }
+  std::string heading() const { return run_ != nullptr ? name() : name() + " (down)"; }
+  Index first() const { return run_ != nullptr ? log().first_index() : stored_.first_index(); }
+  Index last() const { return run_ != nullptr ? log().last_index() : stored_.last_index(); }
+  const raftpb::Entry& at(Index index) const {
+    return run_ != nullptr ? log().at(index) : stored_.at(index);
+  }
+  std::string_view state_of(Index index) const {
+    return run_ != nullptr ? whereabouts(*run_, index) : "on disk";
+  }
+
+ private:
+  const raft::Log& log() const { return run_->raft.log(); }
+
+  std::uint32_t no_ = 0;
+  const VolatileState* run_ = nullptr;
+  raft::Storage stored_;
+};
+
 // For example "3 applied". An entry that a snapshot replaced has no term.
-std::string cell_of(const VolatileState& run, Index at) {
-  const raft::Log& log = run.raft.log();
-  if (at > log.last_index()) return "-";
-  if (at < log.first_index()) return "snapshot";
-  return text("{} {}", log.at(at).term.value(), whereabouts(run, at));
+std::string cell_of(const MemberLog& log, Index at) {
+  if (at > log.last()) return "-";
+  if (at < log.first()) return "snapshot";
+  return text("{} {}", log.at(at).term.value(), log.state_of(at));
 }
 
 // Describes the entry at this index once, or per member if they differ.
-std::string entries_about(const sim::World& world, const std::vector<std::uint32_t>& up, Index at) {
+std::string entries_about(const sim::World& world, const std::vector<MemberLog>& logs, Index at) {
   std::map<Term, std::string> owners;
   std::map<Term, std::string> entries;
-  for (const std::uint32_t no : up) {
-    const raft::Log& log = world.member(no).running().raft.log();
-    if (at < log.first_index() || at > log.last_index()) continue;
+  for (const MemberLog& log : logs) {
+    if (at < log.first() || at > log.last()) continue;
     const raftpb::Entry& entry = log.at(at);
     std::string& names = owners[entry.term];
-    names += (names.empty() ? "" : ", ") + member_text(no);
+    names += (names.empty() ? "" : ", ") + log.name();
     entries[entry.term] = entry_about(world, entry);
   }
   if (entries.size() == 1) return entries.begin()->second;
@@ -98,40 +133,43 @@ std::string entries_about(const sim::World& world, const std::vector<std::uint32
 
 }  // namespace
 
-std::string show_log(const sim::World& world, const VolatileState& run) {
+std::string show_log(const sim::World& world, const server::Member& member) {
+  const auto log = MemberLog::of(member);
+  if (!log) return log.error().detail + "\n";
   std::string out;
-  const raft::Log& log = run.raft.log();
-  for (Index at = log.first_index(); at <= log.last_index(); ++at) {
-    const raftpb::Entry& entry = log.at(at);
-    out += text("{:>5} term {:<3} {:<9} {}\n", at.value(), entry.term.value(), whereabouts(run, at),
+  for (Index at = log->first(); at <= log->last(); ++at) {
+    const raftpb::Entry& entry = log->at(at);
+    out += text("{:>5} term {:<3} {:<9} {}\n", at.value(), entry.term.value(), log->state_of(at),
                 entry_about(world, entry));
   }
   return out;
 }
 
 std::string show_logs(const sim::World& world) {
-  std::vector<std::uint32_t> up;
+  std::vector<MemberLog> logs;
   std::string out = text("{:>5}", "index");
+  std::string unreadable;
   Index last;
   Index first(UINT64_MAX);
   for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
-    if (!world.member(no).up()) continue;
-    const raft::Log& log = world.member(no).running().raft.log();
-    up.push_back(no);
-    first = std::min(first, log.first_index());
-    last = std::max(last, log.last_index());
-    out += text("  {:<12}", member_text(no));
+    auto log = MemberLog::of(world.member(no));
+    if (!log) {
+      if (world.config().program.empty()) unreadable += log.error().detail + "\n";
+      continue;
+    }
+    first = std::min(first, log->first());
+    last = std::max(last, log->last());
+    out += text("  {:<12}", log->heading());
+    logs.push_back(std::move(*log));
   }
-  if (up.empty()) return "no member is up\n";
+  if (logs.empty()) return "no member is up\n" + unreadable;
   out += "  entry\n";
   for (Index at = first; at <= last; ++at) {
     out += text("{:>5}", at.value());
-    for (const std::uint32_t no : up) {
-      out += text("  {:<12}", cell_of(world.member(no).running(), at));
-    }
-    out += text("  {}\n", entries_about(world, up, at));
+    for (const MemberLog& log : logs) out += text("  {:<12}", cell_of(log, at));
+    out += text("  {}\n", entries_about(world, logs, at));
   }
-  return out;
+  return out + unreadable;
 }
 
 }  // namespace orrery::lang

@@ -10,8 +10,10 @@
 #include "base/strings/split.h"
 #include "base/text.h"
 #include "script/console/show/quiescence_check.h"
+#include "script/console/show/stored_log.h"
 #include "script/console/show/watch_expressions.h"
 #include "script/language/expression/expression_terms.h"
+#include "sim/invariants/member_status.h"
 
 namespace orrery::lang {
 
@@ -182,7 +184,11 @@ Result<Value> member_term(const sim::World& world, std::string_view name, const 
   const Member& member = **found;
   if (name == "status") {
     static constexpr std::array<std::string_view, 3> kNames{"down", "up", "panicked"};
-    return Value(std::string(kNames[static_cast<std::size_t>(member.status())]));
+    return Value(std::string(kNames[static_cast<std::size_t>(checks::visible_status(member))]));
+  }
+  if (name == "durable" && !member.up()) {
+    const auto log = stored_log(member);
+    return log ? Result<Value>(number_of(log->last_index())) : fail(log.error());
   }
   if (name == "bugs" || name == "quirks") return bugs_of(member);
   if (!member.up()) return fail(Errc::WrongUse, text("n{} is not up", member.no()));
@@ -239,7 +245,7 @@ std::optional<Value> cluster_term(const sim::World& world, std::string_view name
   if (name == "members" || name == "clients" || name == "watches") return names_of(world, name);
   if (name == "now") return number_of(world.now());
   if (name == "steps") return count_of(world.steps());
-  if (name == "settled") return Value(!why_unsettled(world));
+  if (name == "settled") return Value(is_settled(world));
   if (name == "victims") return victims_term(world);
   if (name == "messages") return messages_term(world, arguments);
   return std::nullopt;

@@ -1,8 +1,9 @@
 #include "script/language/expression/expression_lexer.h"
 
-#include <array>
+#include <algorithm>
 #include <string_view>
 
+#include "base/utf8.h"
 #include "script/language/text/ascii.h"
 
 namespace orrery::lang {
@@ -38,18 +39,37 @@ Token text_at(const SourceLine& line, std::size_t at) {
       .kind = TokenKind::Text, .text = *part, .offset = at, .end = behind_quotes(line.text, at)};
 }
 
+struct Sign {
+  char ascii = '\0';  // '\0' = the character has no ASCII form
+  std::size_t end = 0;
+};
+
+// Chinese and Japanese input methods type punctuation in its full-width form.
+Sign sign_at(std::string_view line, std::size_t at) {
+  constexpr std::uint32_t kFullWidthOffset = 0xfee0;
+  if (at >= line.size()) return {.end = at};
+  const Rune rune = first_rune(line.substr(at));
+  std::uint32_t code = rune.code;
+  if (code >= 0xff01 && code <= 0xff5e) code -= kFullWidthOffset;
+  if (code == 0x3002) code = '.';
+  if (code == 0x3010) code = '[';
+  if (code == 0x3011) code = ']';
+  return {.ascii = code < 0x80 ? static_cast<char>(code) : '\0',
+          .end = at + std::max<std::size_t>(rune.length, 1)};
+}
+
 Token symbol_at(std::string_view line, std::size_t at) {
-  static constexpr std::array<std::string_view, 18> kSymbols{
-      "==", "!=", "<=", ">=", "<", ">", "+", "-", "(", ")", "[", "]", ",", ".", ":", "@", "{", "}"};
-  for (const std::string_view symbol : kSymbols) {
-    if (line.substr(at, symbol.size()) == symbol) {
-      return {.kind = TokenKind::Symbol,
-              .text = std::string(symbol),
-              .offset = at,
-              .end = at + symbol.size()};
-    }
+  constexpr std::string_view kBeforeEquals = "=!<>";
+  constexpr std::string_view kAlone = "<>+-()[],.:@{}";
+  const Sign first = sign_at(line, at);
+  const Sign second = sign_at(line, first.end);
+  if (kBeforeEquals.find(first.ascii) != std::string_view::npos && second.ascii == '=') {
+    return {.kind = TokenKind::Symbol, .text = {first.ascii, '='}, .offset = at, .end = second.end};
   }
-  return {.kind = TokenKind::Bad, .text = {}, .offset = at, .end = at};
+  if (kAlone.find(first.ascii) != std::string_view::npos) {
+    return {.kind = TokenKind::Symbol, .text = {first.ascii}, .offset = at, .end = first.end};
+  }
+  return {.kind = TokenKind::Bad, .text = {}, .offset = at, .end = first.end};
 }
 
 }  // namespace

@@ -28,7 +28,7 @@ class ExpressionParser {
   // root = ["eventually" "within" DURATION [":"]] or
   Result<NodeIndex> root() {
     const std::size_t at = token_.offset;
-    if (!take("eventually")) return disjunction();
+    if (!take("eventually")) return unless_stray(disjunction());
     if (!take("within")) return expected("\"within\" and a duration");
     const auto within = parse_duration(token_.text);
     if (token_.kind != TokenKind::Duration || !within) return expected("a duration (3s)");
@@ -76,6 +76,13 @@ class ExpressionParser {
                   std::string_view(line_.text)
                       .substr(token_.offset, std::max<std::size_t>(1, token_.end - token_.offset)));
     return fail_at(line_.place(token_.offset), text("expected {}, found {}", what, found));
+  }
+
+  // A character outside ASCII that ends an expression early would otherwise be reported as a type error before it.
+  Result<NodeIndex> unless_stray(Result<NodeIndex> parsed) const {
+    const bool is_stray = token_.kind == TokenKind::Bad && token_.end > token_.offset + 1;
+    if (parsed && is_stray) return expected("an operator or the end of the expression");
+    return parsed;
   }
 
   // or = and {"or" and}

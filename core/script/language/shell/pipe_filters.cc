@@ -72,6 +72,10 @@ std::string matches(const LinePattern& pattern, const std::string& line) {
 
 Result<std::string> grep(const std::vector<SourceLine>& lines, const Program& program,
                          const TextPlace& place) {
+  if (const auto other = program.flags.find_first_not_of("ovEe"); other != std::string::npos) {
+    return fail_at(place, text("the built-in grep supports -o, -v and -E, not {}",
+                               excerpt("-" + program.flags.substr(other, 1))));
+  }
   const auto pattern = LinePattern::parse(program.operand);
   if (!pattern)
     return fail_at(place, "the built-in grep does not support ( ) { } or | in a pattern");
@@ -149,25 +153,6 @@ std::optional<Inner> inner_command(const SourceLine& line) {
     }
   }
   return std::nullopt;
-}
-
-std::vector<SourceLine> pipeline_of(const SourceLine& line) {
-  std::vector<SourceLine> out;
-  const std::string& from = line.text;
-  std::size_t begin = 0;
-  for (std::size_t at = 0; at < from.size();) {
-    if (is_quote(from[at])) {
-      at = behind_quotes(from, at);
-      continue;
-    }
-    if (from.compare(at, 3, " | ") == 0) {
-      out.push_back(line.part(begin, at - begin));
-      begin = at + 3;
-    }
-    ++at;
-  }
-  out.push_back(line.part(begin, from.size()));
-  return out;
 }
 
 Result<std::string> filtered(const std::string& answer, const SourceLine& source) {

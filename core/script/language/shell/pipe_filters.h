@@ -22,8 +22,6 @@ struct Inner {
 // The first command substitution in the line, if any.
 std::optional<Inner> inner_command(const SourceLine& line);
 
-// Splits "a | b | c" into the command and its filters.
-std::vector<SourceLine> pipeline_of(const SourceLine& line);
 // Applies one filter: grep (-o, -v), cut (-d, -f), head or tail (-n), or awk '{print $2}'.
 Result<std::string> filtered(const std::string& answer, const SourceLine& program);
 

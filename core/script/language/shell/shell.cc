@@ -7,6 +7,9 @@
 #include "base/strings/excerpt.h"
 #include "base/text.h"
 #include "script/language/parser.h"
+#include "script/language/shell/pipe_filters.h"
+#include "script/language/shell/shell_input.h"
+#include "script/language/shell/shell_operators.h"
 #include "script/language/shell/shell_text.h"
 #include "script/language/text/ascii.h"
 #include "script/language/text/placeholders.h"
@@ -83,22 +86,75 @@ char quote_behind(char quote, char c) {
   return quote == '\0' && is_quote(c) ? c : quote;
 }
 
+// The length of the $'...' at the start of the text.
+std::size_t ansi_quoted_length(std::string_view text) {
+  std::size_t at = 2;
+  while (at < text.size() && text[at] != '\'') at += text[at] == '\\' ? 2U : 1U;
+  return std::min(at + 1, text.size());
+}
+
+// Whether a shell would expand the start of the text, which is no plain variable: "$?", "${A:-b}", "{1..3}".
+bool is_unsupported_expansion(std::string_view text, char quote) {
+  if (text.size() < 2 || quote == '\'') return false;
+  if (text[0] == '$') {
+    const bool is_special = std::string_view("?$!#@*({").find(text[1]) != std::string_view::npos;
+    return reference_at(text).name.empty() && (is_special || is_digit(text[1]));
+  }
+  if (text[0] != '{' || quote != '\0') return false;
+  const std::string_view inside = text.substr(1, text.find_first_of("} \"'") - 1);
+  return inside.find("..") != std::string_view::npos;
+}
+
+SourceLine help_for_synopsis(const SourceLine& line) {
+  Scanner program(line);
+  program.skip();
+  const auto* row = row_of(line.part(program.offset()));
+  return {line.file, line.number, row == nullptr ? "help" : "help " + std::string(row->name)};
+}
+
+// The line without its leading assignments, which are added to `variables`.
+Result<SourceLine> without_assignments(const SourceLine& line, Variables& variables) {
+  Scanner scanner(line);
+  const bool exports = scanner.take("export");
+  for (std::size_t name = assigned_name(scanner.peek()); name > 0;
+       name = assigned_name(scanner.peek())) {
+    const auto word = scanner.word();
+    if (!word) return fail(word.error());
+    variables[word->text.substr(0, name)] = word->text.substr(name + 1);
+  }
+  return line.part(exports ? line.text.size() : scanner.offset());
+}
+
 }  // namespace
 
 bool Shell::is_for_shell(const SourceLine& line) {
   const std::string_view word = Scanner(line).peek();
   if (line.text.starts_with("etcdctl version: ")) return false;
-  return word == kPrompt || assigned_name(word) > 0 || word == "export" || is_program(word);
+  return word == kPrompt || assigned_name(word) > 0 || word == "export" || is_program(word) ||
+         is_text_source(word) || has_shell_syntax(line);
 }
 
 bool Shell::is_whole(const SourceLine& line) {
-  return !is_for_shell(line) || !goes_on(line.text);
+  if (!is_for_shell(line)) return true;
+  const auto inlined = with_here_document_inlined(line);
+  return inlined && !goes_on(inlined->text);
 }
 
-Result<TranslatedCommand> Shell::read(const SourceLine& typed, std::uint32_t members) {
+// "$" is literal in the command language, unless it names a variable that was set at this prompt.
+bool Shell::uses_variable(const SourceLine& line) const {
+  const std::string_view all = line.text;
+  for (auto at = all.find('$'); at != std::string_view::npos; at = all.find('$', at + 1)) {
+    if (variables_.contains(reference_at(all.substr(at)).name)) return row_of(line) != nullptr;
+  }
+  return false;
+}
+
+Result<ShellLine> Shell::read(const SourceLine& typed, std::uint32_t members,
+                              std::optional<std::uint64_t> empty_run) {
   if (members != members_) machines_ = ExampleHosts(members);
   members_ = members;
-  TranslatedCommand out;
+  may_restart_ = empty_run == etcd_lines_.clusters();
+  ShellLine out;
   SourceLine line = typed;
   Looks looks = as_it_looks(joined_lines(line.text));
   line.text = std::move(looks.text);
@@ -106,7 +162,7 @@ Result<TranslatedCommand> Shell::read(const SourceLine& typed, std::uint32_t mem
     out.notes.push_back(text("{} contains invisible characters", excerpt(looks.hidden)));
   }
   if (is_empty_line(line)) return out;
-  if (!is_for_shell(line)) {
+  if (!is_for_shell(line) && !uses_variable(line)) {
     // A value may legitimately contain a Unicode space.
     if (!parse_command(line) && parse_command(typed)) line = typed;
     take_own(std::move(line), out);
@@ -115,9 +171,14 @@ Result<TranslatedCommand> Shell::read(const SourceLine& typed, std::uint32_t mem
   Scanner scanner(line);
   after_prompt_ = scanner.peek() == kPrompt;
   if (after_prompt_) line = line.part(scanner.offset() + kPrompt.size());
-  for (const SourceLine& command : commands_of(line)) {
-    const auto done = take(command, out);
-    if (!done) return fail(done.error());
+  if (is_synopsis(line)) {
+    out.commands.push_back({.line = help_for_synopsis(line)});
+    return out;
+  }
+  const auto pipelines = pipelines_of(line);
+  if (!pipelines) return fail(pipelines.error());
+  for (const Pipeline& pipeline : *pipelines) {
+    if (auto done = take(pipeline, out); !done) return fail(done.error());
   }
   return out;
 }
@@ -127,7 +188,7 @@ void Shell::take_printed(std::string_view output) {
 }
 
 // Handles a line that is a plain command or pasted sample output.
-void Shell::take_own(SourceLine line, TranslatedCommand& out) {
+void Shell::take_own(SourceLine line, ShellLine& out) {
   const bool may_be_shown = after_prompt_ || is_known_output(line.text) ||
                             std::ranges::find(printed_, line.text) != printed_.end();
   if (may_be_shown && !parse_command(line)) {
@@ -135,40 +196,89 @@ void Shell::take_own(SourceLine line, TranslatedCommand& out) {
     return;
   }
   after_prompt_ = false;
-  out.lines.push_back(std::move(line));
+  out.commands.push_back({.line = std::move(line)});
+}
+
+Result<void> Shell::take(const Pipeline& pipeline, ShellLine& out) {
+  ShellCommand command{.runs_if = pipeline.runs_if};
+  for (const PipelineStage& stage : pipeline.stages) {
+    if (auto done = take_stage(stage, command, out); !done) return done;
+  }
+  if (command.line || command.input) out.commands.push_back(std::move(command));
+  return {};
+}
+
+// A pipeline has any number of text sources and filters, and at most one command between them.
+Result<void> Shell::take_stage(const PipelineStage& stage, ShellCommand& command, ShellLine& out) {
+  const Scanner first(stage.command);
+  if (const auto instead = instead_of_shell_command(first.peek())) {
+    return fail_at(first.place(), *instead);
+  }
+  const auto line = expanded(stage.command);
+  if (!line) return fail(line.error());
+  if (command.output == Destination::Next) command.output = stage.output;
+  if (command.line || (command.input && filtered("", *line))) {
+    if (stage.refused) return fail(*stage.refused);
+    // Trying the filter finds its errors before the command has had any effect.
+    auto passed = filtered(command.line ? "" : *command.input, *line);
+    if (!passed) return fail(passed.error());
+    if (command.line) command.filters.push_back(*line);
+    if (!command.line) command.input = std::move(*passed);
+    return {};
+  }
+  if (auto taken = take_input(stage, command); !taken) return taken;
+  if (is_text_source(first.peek())) {
+    if (stage.refused) return fail(*stage.refused);
+    auto printed = text_printed_by(*line, command.input.value_or(""));
+    if (!printed) return fail(printed.error());
+    command.input = std::move(*printed);
+    return {};
+  }
+  const std::uint64_t clusters = etcd_lines_.clusters();
+  auto translated = translate(*line);
+  if (!translated) return fail(translated.error());
+  // A server's log is no part of the answer, so its redirection needs no honoring.
+  const bool is_server = translated->lines.empty() || etcd_lines_.clusters() > clusters;
+  if (stage.refused && !is_server) return fail(*stage.refused);
+  if (stage.refused) translated->notes.emplace_back("ignored the redirection: no file is written");
+  if (!translated->lines.empty()) command.line = translated->lines.front();
+  if (!command.line) command.input.reset();
+  command.errors = stage.errors;
+  out.notes.insert(out.notes.end(), translated->notes.begin(), translated->notes.end());
+  return {};
+}
+
+Result<void> Shell::take_input(const PipelineStage& stage, ShellCommand& command) const {
+  if (!stage.input) return {};
+  const auto line = expanded(*stage.input);
+  if (!line) return fail(line.error());
+  const auto words = all_words(*line);
+  if (!words) return fail(words.error());
+  std::vector<std::string> texts;
+  for (const Word& word : *words) texts.push_back(word.text);
+  command.input = joined(texts, " ") + "\n";
+  return {};
 }
 
 // [NAME=value ...] [program ...]
-Result<void> Shell::take(const SourceLine& command, TranslatedCommand& out) {
-  if (is_synopsis(command)) {
-    Scanner program(command);
-    program.skip();
-    const auto* row = row_of(command.part(program.offset()));
-    out.lines.push_back({command.file, command.number, "help"});
-    if (row != nullptr) out.lines.back().text += " " + std::string(row->name);
-    return {};
-  }
-  const auto line = expanded(command);
-  if (!line) return fail(line.error());
-  Scanner scanner(*line);
-  const bool exports = scanner.take("export");
+Result<TranslatedCommand> Shell::translate(const SourceLine& line) {
+  TranslatedCommand out;
   Variables own;
-  for (std::size_t name = assigned_name(scanner.peek()); name > 0;
-       name = assigned_name(scanner.peek())) {
-    const auto word = scanner.word();
-    if (!word) return fail(word.error());
-    own[word->text.substr(0, name)] = word->text.substr(name + 1);
-  }
-  if (scanner.at_end() || exports) {
+  const auto rest = without_assignments(line, own);
+  if (!rest) return fail(rest.error());
+  if (is_empty_line(*rest)) {
     for (auto& [name, value] : own) variables_[name] = std::move(value);
-    return {};
-  }
-  if (!is_program(scanner.peek())) {
-    out.lines.push_back(line->part(scanner.offset()));
-    return {};
+    return out;
   }
   own.insert(variables_.begin(), variables_.end());
-  return take_program(line->part(scanner.offset()), own, machines_, out);
+  if (starts_etcd(*rest)) {
+    etcd_lines_.take(*rest, etcd_flags_of(*rest, own), members_, may_restart_, out);
+  } else if (!is_program(Scanner(*rest).peek())) {
+    out.lines.push_back(*rest);
+  } else if (auto done = take_program(*rest, own, machines_, out); !done) {
+    return fail(done.error());
+  }
+  return out;
 }
 
 std::optional<std::string> Shell::value_of(std::string_view name) const {
@@ -195,6 +305,15 @@ Result<SourceLine> Shell::expanded(const SourceLine& line) const {
     if (from[at] == '\\' && quote != '\'') {
       out.text += escaped(from.substr(at, 2), quote);
       at += 2;
+    } else if (quote == '\0' && from.substr(at, 2) == "$'") {
+      const std::size_t length = ansi_quoted_length(from.substr(at));
+      out.text += quoted(unescaped(from.substr(at + 2, std::max<std::size_t>(length, 3) - 3)));
+      at += length;
+    } else if (is_unsupported_expansion(from.substr(at), quote)) {
+      return fail_at(line.place(at),
+                     text("the shell expansion in {} is not supported; put it in single quotes if "
+                          "it is an argument",
+                          excerpt(Scanner(line, at).peek())));
     } else if (from[at] == '$' && quote != '\'') {
       const Reference reference = reference_at(from.substr(at));
       const auto value =

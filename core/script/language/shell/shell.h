@@ -1,6 +1,7 @@
-// Translates shell input into the command language, so that examples from etcd's documentation can be pasted at the
-// prompt. It handles prompts, variables, comments, "\" continuations and example host names, and skips pasted sample
-// output. Other lines pass through unchanged. Scripts are not translated, so "$" is literal in them.
+// Translates shell input into the command language, so that examples from etcd's documentation and from bug reports can
+// be pasted at the prompt. It handles prompts, variables, pipelines, redirections, here-documents and example host
+// names, and skips pasted sample output. Shell syntax that it cannot honor is an error that names it. Other lines pass
+// through unchanged. Scripts are not translated, so "$" is literal in them.
 #pragma once
 
 #include <cstdint>
@@ -10,31 +11,57 @@
 #include <vector>
 
 #include "base/result.h"
+#include "script/language/shell/etcd_line.h"
 #include "script/language/shell/shell_command_translation.h"
+#include "script/language/shell/shell_pipeline.h"
 #include "script/language/text/source_location.h"
 
 namespace orrery::lang {
 
+// One pipeline: a command of the command language, with what the shell does around it.
+struct ShellCommand {
+  std::optional<SourceLine> line = {};    // empty for echo and the like, whose output is `input`
+  std::optional<std::string> input = {};  // standard input
+  std::vector<SourceLine> filters = {};   // see pipe_filters.h
+  Destination output = Destination::Next;
+  Destination errors = Destination::Terminal;
+  RunsIf runs_if = RunsIf::Always;
+};
+
+struct ShellLine {
+  std::vector<ShellCommand> commands;
+  std::vector<std::string> notes;  // tell the user how the line was interpreted
+};
+
 class Shell {
  public:
-  // Whether the line starts with a shell prompt, a variable or a program, and so needs translation.
+  // Whether the line starts with a shell prompt, a variable or a program, or contains shell syntax.
   static bool is_for_shell(const SourceLine& line);
-  // A line that ends in "\" or inside quotes continues on the next one.
+  // A line continues inside quotes and here-documents, and after a "\", "|" or "&&" at its end.
   static bool is_whole(const SourceLine& line);
 
-  // `members` is the cluster size.
+  // `members` is the cluster size. `empty_run` is set if the run has no steps, and counts the runs before it.
   // requires: the line is complete, or the input has ended
-  Result<TranslatedCommand> read(const SourceLine& line, std::uint32_t members);
+  Result<ShellLine> read(const SourceLine& line, std::uint32_t members,
+                         std::optional<std::uint64_t> empty_run = {});
+  // The next line is a command, even though pasted sample output could follow the last one.
+  void expect_command() { after_prompt_ = false; }
   // Remembers the last output, so that the same lines in pasted documentation are not taken for commands.
   void take_printed(std::string_view output);
 
  private:
-  void take_own(SourceLine line, TranslatedCommand& out);
-  Result<void> take(const SourceLine& command, TranslatedCommand& out);
+  bool uses_variable(const SourceLine& line) const;
+  void take_own(SourceLine line, ShellLine& out);
+  Result<void> take(const Pipeline& pipeline, ShellLine& out);
+  Result<void> take_stage(const PipelineStage& stage, ShellCommand& command, ShellLine& out);
+  Result<void> take_input(const PipelineStage& stage, ShellCommand& command) const;
+  Result<TranslatedCommand> translate(const SourceLine& line);
   Result<SourceLine> expanded(const SourceLine& line) const;
   std::optional<std::string> value_of(std::string_view name) const;
 
   Variables variables_;
+  EtcdLines etcd_lines_;
+  bool may_restart_ = false;  // the run has no steps, and the user has not configured its cluster
   ExampleHosts machines_{0};
   std::vector<std::string> printed_;  // the last answer, line by line
   std::uint32_t members_ = 0;

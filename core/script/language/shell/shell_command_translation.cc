@@ -118,6 +118,9 @@ class EtcdctlLine {
     if (name == "--help" || name == "-h") {
       wants_help_ = true;
     } else if (left_out != kLeftOut.end()) {
+      if (name == "--command-timeout") {
+        out_.notes.emplace_back("ignored --command-timeout; simulated clients use the default");
+      }
       if (left_out->has_value) (void)value_of(words, at);
       is_changed_ = true;
     } else if (name == "--password") {
@@ -231,8 +234,7 @@ void take_members(const SourceLine& line, const std::vector<Written>& words,
                   TranslatedCommand& out) {
   const std::uint32_t member = member_run(words);
   if (member == 0) {
-    out.notes.emplace_back(
-        "the members are already running; `cluster 5` starts a new cluster of five");
+    out.notes.emplace_back(kAlreadyRunning);
     return;
   }
   const std::string_view act = words[2].text == "stop" ? "crash" : "restart";
@@ -291,6 +293,12 @@ bool is_program(std::string_view word) {
   const std::string_view name = without_folder(word);
   return is_etcdctl(word) || name == "etcdutl" || name == "etcd" || name == "goreman" ||
          runs_others(word);
+}
+
+bool starts_etcd(const SourceLine& line) {
+  Scanner scanner(line);
+  if (without_folder(scanner.skip()) != "etcd") return false;
+  return scanner.peek() != "grpc-proxy" && scanner.peek() != "gateway";
 }
 
 Result<void> take_program(const SourceLine& line, const Variables& environment,

@@ -1,5 +1,5 @@
 // Translates the programs invoked in etcd's documentation into console commands. An etcdctl invocation becomes the
-// equivalent command, and starting etcd is unnecessary because the members are already running. Connection flags are
+// equivalent command, and goreman's commands become faults. Connection flags are
 // dropped, since the cluster is in this process. Environment variables such as ETCDCTL_USER become flags.
 #pragma once
 
@@ -22,6 +22,9 @@ struct TranslatedCommand {
   std::vector<std::string> notes;  // tell the user how the line was interpreted
 };
 
+inline constexpr std::string_view kAlreadyRunning =
+    "the members are already running; `cluster 5` starts a new cluster of five";
+
 // Maps the example hosts in etcd's documentation to members.
 class ExampleHosts {
  public:
@@ -41,7 +44,9 @@ class ExampleHosts {
 std::string_view host_of(std::string_view endpoint);
 // Is it one that take_program() knows?
 bool is_program(std::string_view word);
-// requires: the line begins with a program
+// Whether the line starts a member, and not a proxy. See etcd_line.h.
+bool starts_etcd(const SourceLine& line);
+// requires: the line begins with a program, and does not start etcd
 Result<void> take_program(const SourceLine& line, const Variables& environment,
                           ExampleHosts& machines, TranslatedCommand& out);
 

@@ -75,10 +75,19 @@ bool is_rule_list(std::string_view word) {
 
 // "n2", "127.0.0.1:2379", "http://[::1]:2379", several with commas.
 bool is_endpoints(std::string_view word) {
-  constexpr std::string_view kSigns = ":.,/-_[]";
+  constexpr std::string_view kSigns = ":.,/-_[]{}";
   return !word.empty() && std::ranges::all_of(word, [&](char c) {
     return is_letter(c) || is_digit(c) || kSigns.find(c) != std::string_view::npos;
   });
+}
+
+bool is_member(std::string_view word) {
+  return is_member_name(word) || is_member_reference(word);
+}
+
+// A member reference in braces may contain spaces.
+std::string party(std::string_view word) {
+  return word.starts_with('{') ? word_text(word) : std::string(word);
 }
 
 // -- how they are written
@@ -123,10 +132,10 @@ constexpr std::array<Placeholder, 45> kPlaceholders{{
     {"URLS", "comma-separated peer URLs", is_anything, word_text},
     {"WATCH", "the name of a watch (w1)", is_name},
     {"CLIENT", "the name of a client (c1)", is_name},
-    {"MEMBER", "a member (n1, n2, ...)", is_member_name},
+    {"MEMBER", "a member (n1, n2, ...)", is_member, party},
     {"ENDPOINTS", "comma-separated members or their addresses (n1,n2)", is_endpoints},
     {"AMOUNT", "an amount (a whole number)", is_integer, decimal},
-    {"PARTY", "a member or a client (n1, c1)", is_name},
+    {"PARTY", "a member or a client (n1, c1)", is_party, party},
     {"LINK", "a link (n1->n2, n1<->n2)", is_link},
     {"TYPE", "a type of message (MsgApp)", is_message_type},
     {"#K", "a message's position in the queue (#1, #2, ...)", is_ordinal, ordinal},
@@ -137,7 +146,7 @@ constexpr std::array<Placeholder, 45> kPlaceholders{{
      is_anything},
     {"TIMER", "a timer (tick, ...)", is_name},
     {"POINT", "a crash point (raftBeforeSave, ...)", is_name},
-    {"GROUPS", "groups of members (n1 | n2 n3)", is_name},
+    {"GROUPS", "groups of members (n1 | n2 n3)", is_party},
     {"N", "a positive number", is_positive, decimal},
     {"COUNT", "a whole number", is_count, decimal},
     {"PERCENT", "a percentage (150 or 150%)", is_percentage, percentage},
@@ -181,6 +190,20 @@ bool is_member_name(std::string_view word) {
          std::all_of(word.begin() + 1, word.end(), is_digit);
 }
 
+bool is_member_reference(std::string_view word) {
+  if (word.size() > 2 && word.starts_with('{') && word.ends_with('}')) return true;
+  // Only these terms are members. Any other word with a dot may be a file or a host: "n1.etcd".
+  while (word.ends_with(".lead") || word.ends_with(".vote")) {
+    word = word.substr(0, word.rfind('.'));
+    if (is_member_name(word)) return true;
+  }
+  return word == "leader";
+}
+
+bool is_party(std::string_view word) {
+  return is_name(word) || is_member_reference(word);
+}
+
 bool is_name(std::string_view word) {
   return !word.empty() && is_letter(word.front()) && std::ranges::all_of(word, [](char c) {
     return is_letter(c) || is_digit(c) || c == '-' || c == '_' || c == '.';
@@ -191,7 +214,7 @@ bool is_link(std::string_view word) {
   const std::size_t arrow = word.find("->");
   if (arrow == std::string_view::npos || arrow == 0) return false;
   const std::size_t from = word[arrow - 1] == '<' ? arrow - 1 : arrow;
-  return is_name(word.substr(0, from)) && is_name(word.substr(arrow + 2));
+  return is_party(word.substr(0, from)) && is_party(word.substr(arrow + 2));
 }
 
 }  // namespace orrery::lang

@@ -22,6 +22,10 @@ const Placeholder& placeholder(std::string_view name);
 
 // n1, n2, ...
 bool is_member_name(std::string_view word);
+// An expression in place of a member's name: "leader", "n1.vote", or any other in braces.
+bool is_member_reference(std::string_view word);
+// A name, or a member reference.
+bool is_party(std::string_view word);
 // A letter, then letters, digits, '-', '_' or '.'.
 bool is_name(std::string_view word);
 bool is_count(std::string_view word);

@@ -1,0 +1,20 @@
+// Lets a command name a member by an expression, as in `crash leader`, `partition n1.lead` or `cut leader->n2`, so
+// that a script need not know who leads under its seed.
+#pragma once
+
+#include <optional>
+
+#include "base/result.h"
+#include "script/language/command.h"
+#include "sim/world.h"
+
+namespace orrery::lang {
+
+// Returns the command with each such expression replaced by the member's name, or nothing if it has none.
+// Errors: an expression is invalid, or is no member in this world.
+Result<std::optional<PlainCommand>> with_members_resolved(const PlainCommand& command,
+                                                          const sim::World& world);
+// The same, but a command without such expressions is returned as it is.
+Result<PlainCommand> resolved(const PlainCommand& command, const sim::World& world);
+
+}  // namespace orrery::lang

@@ -1,0 +1,115 @@
+#include "script/language/shell/etcd_line.h"
+
+#include <algorithm>
+#include <array>
+#include <optional>
+#include <set>
+#include <utility>
+
+#include "base/text.h"
+#include "script/language/parser.h"
+#include "script/language/text/ascii.h"
+#include "script/language/text/placeholders.h"
+
+namespace orrery::lang {
+
+namespace {
+
+// The flags that `cluster` shares with etcd. Each is also accepted with the prefix "experimental-".
+constexpr std::array<std::string_view, 7> kSharedFlags{"quota-backend-bytes",
+                                                       "snapshot-count",
+                                                       "snapshot-catchup-entries",
+                                                       "compaction-batch-limit",
+                                                       "election-timeout",
+                                                       "compact-hash-check-time",
+                                                       "experimental-enable-lease-checkpoint"};
+
+// The flag's name and value for `cluster`, or nothing if `cluster` has no such flag or rejects the value.
+std::optional<std::pair<std::string, std::string>> cluster_flag(const std::string& name,
+                                                                std::string value) {
+  const auto shared = std::ranges::find_if(kSharedFlags, [&](std::string_view one) {
+    return name == one || name == text("experimental-{}", one);
+  });
+  if (shared == kSharedFlags.end()) return std::nullopt;
+  if (*shared == "election-timeout") value += "ms";
+  const std::string line = text("cluster 1 --{}={}", *shared, word_text(value));
+  if (!parse_command({.file = "", .number = 1, .text = line})) return std::nullopt;
+  return std::pair(std::string(*shared), std::move(value));
+}
+
+// Of "a=http://x:2380,a=http://y:2380,b=http://z:2380": 2. Returns 0 if `cluster` cannot start that many.
+std::uint32_t size_of_initial_cluster(const std::string& list) {
+  constexpr std::size_t kMostMembers = 9;
+  std::set<std::string> names;
+  for (const std::string& one : split_list(list)) names.insert(one.substr(0, one.find('=')));
+  return names.size() > kMostMembers ? 0 : static_cast<std::uint32_t>(names.size());
+}
+
+std::string cluster_command(std::uint32_t members, const Variables& flags) {
+  std::string out = text("cluster {}", members);
+  for (const auto& [name, value] : flags) out += text(" --{}={}", name, value);
+  return out;
+}
+
+}  // namespace
+
+Variables etcd_flags_of(const SourceLine& line, const Variables& environment) {
+  constexpr std::string_view kPrefix = "ETCD_";
+  Variables out;
+  for (const auto& [variable, value] : environment) {
+    // Installation instructions keep the release to download in ETCD_VER or ETCD_VERSION.
+    if (!variable.starts_with(kPrefix) || variable.starts_with("ETCD_VER")) continue;
+    std::string name = variable.substr(kPrefix.size());
+    for (char& c : name) c = c == '_' ? '-' : lower_case(c);
+    out[name] = value;
+  }
+  std::string* awaits_value = nullptr;
+  for (const Word& word : all_words(line).value_or(std::vector<Word>())) {
+    const std::size_t begin = word.text.find_first_not_of('-');
+    const std::size_t equals = word.text.find('=');
+    if (begin == 0 || begin == std::string::npos || !is_letter(word.text[begin])) {
+      if (awaits_value != nullptr && word.text != "&") *awaits_value = word.text;
+      awaits_value = nullptr;
+      continue;
+    }
+    std::string& value = out[word.text.substr(begin, equals - begin)];
+    value = equals == std::string::npos ? "true" : word.text.substr(equals + 1);
+    awaits_value = equals == std::string::npos ? &value : nullptr;
+  }
+  return out;
+}
+
+void EtcdLines::take(const SourceLine& line, const Variables& flags, std::uint32_t members,
+                     bool may_restart, TranslatedCommand& out) {
+  Variables wanted = applied_;
+  std::uint32_t size = members;
+  std::vector<std::string> supported;
+  std::vector<std::string> ignored;
+  for (const auto& [name, value] : flags) {
+    const auto flag = cluster_flag(name, value);
+    const std::uint32_t listed = name == "initial-cluster" ? size_of_initial_cluster(value) : 0;
+    if (flag) wanted[flag->first] = flag->second;
+    if (listed != 0) size = listed;
+    (flag || listed != 0 ? supported : ignored).push_back("--" + name);
+  }
+  const std::string command = cluster_command(size, wanted);
+  const bool differs = size != members || wanted != applied_;
+  if (differs && may_restart) {
+    applied_ = wanted;
+    ++clusters_;
+    out.lines.push_back({line.file, line.number, command});
+    out.notes.push_back(text("applied {} as `{}`", joined(supported, ", "), command));
+  } else if (differs) {
+    out.notes.push_back(
+        text("ignored {}, because the members are already running; `{}` starts a new "
+             "run",
+             joined(supported, ", "), command));
+  } else {
+    out.notes.emplace_back(kAlreadyRunning);
+  }
+  if (ignored.empty()) return;
+  out.notes.push_back(text("ignored {}; `help cluster` lists the settings of a simulated cluster",
+                           joined(ignored, ", ")));
+}
+
+}  // namespace orrery::lang

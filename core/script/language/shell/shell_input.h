@@ -1,0 +1,24 @@
+// Produces the standard input that shell lines give to etcdctl: here-documents, and the output of echo and printf.
+#pragma once
+
+#include <string>
+
+#include "base/result.h"
+#include "script/language/text/source_location.h"
+
+namespace orrery::lang {
+
+// Rewrites "<<EOF" and the lines up to EOF as the equivalent here-string, so that the result is one logical line.
+// Errors: the document has no last line yet.
+Result<SourceLine> with_here_document_inlined(const SourceLine& lines);
+
+// Whether the word is echo, printf, cat or true.
+bool is_text_source(std::string_view word);
+// What the command prints. `input` is its own standard input.
+// requires: the line starts with a text source, and its variables are expanded
+Result<std::string> text_printed_by(const SourceLine& line, const std::string& input);
+
+// Decodes the escapes of printf, `echo -e` and $'...'.
+std::string unescaped(std::string_view text);
+
+}  // namespace orrery::lang

@@ -1,0 +1,223 @@
+#include "script/language/shell/shell_operators.h"
+
+#include <algorithm>
+#include <array>
+#include <cstdint>
+#include <utility>
+
+#include "base/strings/excerpt.h"
+#include "base/strings/split.h"
+#include "base/text.h"
+#include "script/language/matcher.h"
+#include "script/language/parser.h"
+#include "script/language/script.h"
+#include "script/language/text/ascii.h"
+#include "script/language/text/placeholders.h"
+#include "script/language/text/scanner.h"
+
+namespace orrery::lang {
+
+namespace {
+
+// Longer signs come before their prefixes.
+constexpr std::array<std::string_view, 19> kShellSigns{"<<<", "<<-", "&>>", "<<", "&>", "&&", "||",
+                                                       "|&",  ">>",  ">&",  "<&", ">|", ">",  "<",
+                                                       "|",   "&",   ";",   "(",  ")"};
+
+bool is_wrapper(const CommandRow& row) {
+  return row.name == "repeat" || row.name == "quietly" || row.name == "some";
+}
+
+// The command's arguments are prose or an expression, or they use "|" themselves.
+bool has_own_syntax(const CommandRow& row) {
+  if (row.is_call || is_wrapper(row)) return false;
+  return std::ranges::any_of(words_in(row.usage, " []()|."), [](std::string_view name) {
+    return is_expression(name) || name == "GROUPS" || name == "ACTION" || name == "TEXT";
+  });
+}
+
+// The row of the command that runs, looking through `repeat 3` and `quietly`.
+const CommandRow* innermost_row(const SourceLine& line) {
+  constexpr int kDeepest = 20;
+  const CommandRow* row = row_of(line);
+  Scanner scanner(line);
+  for (int depth = 0; row != nullptr && is_wrapper(*row) && depth < kDeepest; ++depth) {
+    scanner.skip();
+    if (is_count(scanner.peek())) scanner.skip();
+    row = row_of(line.part(scanner.offset()));
+  }
+  return row;
+}
+
+// Tracks the parts of "txn if ... then ...; ..." while a line's words go by.
+class InlineTxn {
+ public:
+  void see(std::string_view word) {
+    if (part_ == Part::None && word == "txn") part_ = Part::Flags;
+    if (part_ == Part::Flags && word == "if") part_ = Part::Compares;
+    if (part_ == Part::Compares && word == "then") part_ = Part::Requests;
+  }
+  bool compares() const { return part_ == Part::Compares; }
+  bool owns_semicolons() const { return part_ >= Part::Compares; }
+
+ private:
+  enum class Part : std::uint8_t { None, Flags, Compares, Requests };
+  Part part_ = Part::None;
+};
+
+bool is_word_start(std::string_view text, std::size_t at) {
+  return at == 0 || text[at - 1] == ' ' || text[at - 1] == '\t' || text[at - 1] == '\n';
+}
+
+std::string_view raw_word_at(std::string_view text, std::size_t at) {
+  return text.substr(at, text.find_first_of(" \t\n", at) - at);
+}
+
+std::optional<ShellOperator> operator_at(std::string_view text, std::size_t at) {
+  const std::string_view rest = text.substr(at);
+  const bool is_first = is_word_start(text, at);
+  // "#2" selects a message in the command language.
+  if (is_first && rest[0] == '#' && !(rest.size() > 1 && is_digit(rest[1]))) {
+    return ShellOperator{.begin = at, .end = text.size(), .sign = "#"};
+  }
+  const bool is_numbered =
+      is_first && rest.size() > 1 && is_digit(rest[0]) && (rest[1] == '>' || rest[1] == '<');
+  const std::size_t skipped = is_numbered ? 1 : 0;
+  for (const std::string_view sign : kShellSigns) {
+    if (!rest.substr(skipped).starts_with(sign)) continue;
+    return ShellOperator{.begin = at,
+                         .end = at + skipped + sign.size(),
+                         .sign = sign,
+                         .descriptor = is_numbered ? rest[0] : '\0'};
+  }
+  return std::nullopt;
+}
+
+// `word` is the raw text of an argument, including any quotes.
+bool is_meant_for_shell(std::string_view word, bool may_separate) {
+  if (may_separate && word.ends_with(';')) return true;
+  word = word.substr(0, word.find_first_of("\"'"));
+  if (word.starts_with("$(") || word.starts_with('`')) return true;
+  if (word.find(">/dev/") != std::string_view::npos) return true;
+  if (word.empty()) return false;
+  const auto found = operator_at(word, 0);
+  if (!found || found->sign == "#" || found->sign == "(" || found->sign == ")") return false;
+  if (found->sign == ";") return may_separate;
+  if (found->sign == "&") return false;
+  // "<html>" and "<key>" are values.
+  return found->sign != "<" || word.find('>') == std::string_view::npos;
+}
+
+// The offsets at which the arguments that were meant for a shell begin and end.
+std::vector<std::pair<std::size_t, std::size_t>> shell_words_in(const SourceLine& line) {
+  std::vector<std::pair<std::size_t, std::size_t>> out;
+  if (line.text.find_first_of("<>|&;`$") == std::string::npos) return out;
+  const CommandRow* row = innermost_row(line);
+  if (row == nullptr || has_own_syntax(*row)) return out;
+  InlineTxn txn;
+  for (Scanner scanner(line); !scanner.at_end();) {
+    const std::size_t begin = scanner.offset();
+    const auto word = scanner.word();
+    if (!word) {
+      // The quote after <<< closes on a later line.
+      if (scanner.peek().starts_with("<<")) out.emplace_back(begin, line.text.size());
+      break;
+    }
+    const auto raw = std::string_view(line.text).substr(word->offset, word->end - word->offset);
+    txn.see(raw);
+    const bool may_separate = !txn.owns_semicolons() && (!scanner.at_end() || raw == ";");
+    const bool is_inner_background = raw == "&" && !scanner.at_end();
+    if (!txn.compares() && (is_inner_background || is_meant_for_shell(raw, may_separate))) {
+      out.emplace_back(word->offset, word->end);
+    }
+  }
+  return out;
+}
+
+}  // namespace
+
+std::vector<ShellOperator> operators_of(const SourceLine& line) {
+  std::vector<ShellOperator> out;
+  const CommandRow* row = innermost_row(line);
+  if (row != nullptr && has_own_syntax(*row)) return out;
+  const std::string_view text = line.text;
+  InlineTxn txn;
+  for (std::size_t at = 0; at < text.size();) {
+    const std::string_view word = is_word_start(text, at) ? raw_word_at(text, at) : "";
+    txn.see(word);
+    const auto found = txn.compares() ? std::nullopt : operator_at(text, at);
+    if (is_quote(text[at])) {
+      at = behind_quotes(text, at);
+    } else if (is_link(word)) {
+      at += word.size();
+    } else if (found && !(found->sign == ";" && txn.owns_semicolons())) {
+      out.push_back(*found);
+      at = found->end;
+    } else {
+      at += text[at] == '\\' ? 2U : 1U;
+    }
+  }
+  return out;
+}
+
+bool has_shell_syntax(const SourceLine& line) {
+  return !shell_words_in(line).empty();
+}
+
+Result<void> refuse_shell_syntax(const SourceLine& line) {
+  const auto words = shell_words_in(line);
+  if (words.empty()) return {};
+  const auto [begin, end] = words.front();
+  return fail_at(line.place(begin),
+                 text("{} is shell syntax, which only the prompt of `orrery console` understands; "
+                      "remove it, or put it in quotes if it is an argument",
+                      excerpt(line.text.substr(begin, end - begin))));
+}
+
+Result<void> refuse_shell_syntax(const Script& script) {
+  for (const ScriptBlock& block : script.blocks) {
+    for (const Command& command : block.commands) {
+      // A block's source lines are consecutive, and the first is its first command's.
+      const std::size_t index = command.place.line - block.commands.front().place.line;
+      if (index >= block.source.size()) continue;
+      auto checked =
+          refuse_shell_syntax(SourceLine{script.file, command.place.line, block.source[index]});
+      if (!checked) return checked;
+    }
+  }
+  return {};
+}
+
+std::string with_shell_syntax_quoted(std::string line) {
+  const auto words = shell_words_in({.file = "", .number = 1, .text = line});
+  for (auto word = words.rbegin(); word != words.rend(); ++word) {
+    std::size_t length = word->second - word->first;
+    // A generated word that contains ";" is already quoted, so this one separates a txn's requests.
+    if (line[word->second - 1] == ';') --length;
+    line.replace(word->first, length, quoted(line.substr(word->first, length)));
+  }
+  return line;
+}
+
+std::string argument_word(std::string_view raw) {
+  return is_meant_for_shell(raw, false) ? quoted(raw) : word_text(raw);
+}
+
+std::optional<std::string> instead_of_shell_command(std::string_view name) {
+  constexpr std::array<std::pair<std::string_view, std::string_view>, 5> kInstead{{
+      {"for while do done seq",
+       "`repeat 10 put key% value%` runs a command 10 times, with % as the counter"},
+      {"sleep", "`run 2s` advances virtual time"},
+      {"if then else fi case", "`expect` checks a condition, and `when` injects a fault on one"},
+      {"kill killall pkill", "`crash n1` stops a member, and `restart n1` starts it again"},
+      {"iptables", "`partition n1` isolates a member, and `heal` reconnects it"},
+  }};
+  for (const auto& [names, instead] : kInstead) {
+    const std::vector<std::string_view> all = words_in(names);
+    if (std::ranges::find(all, name) == all.end()) continue;
+    return text("the shell's `{}` is not supported; {}", name, instead);
+  }
+  return std::nullopt;
+}
+
+}  // namespace orrery::lang

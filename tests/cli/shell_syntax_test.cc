@@ -1,0 +1,177 @@
+// Shell syntax at the prompt and in scripts is honored or refused by name, and is never taken as an argument. The
+// last tests cover what else a console session meets: etcd's flags, a lost leader, typos and a memory limit.
+#include <cstdlib>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include <gtest/gtest.h>
+
+#include "base/strings/shell_quote.h"
+#include "tests/cli/program.h"
+
+namespace orrery {
+namespace {
+
+using Cases = std::vector<std::pair<std::string, std::string>>;
+
+bool mentions(const std::string& all, std::string_view part) {
+  return all.find(part) != std::string::npos;
+}
+
+// Types the lines into a cluster that has the keys /a and /b.
+Ran typed_with_keys(const std::string& lines) {
+  return orrery("console", "put /a 1 >/dev/null\nput /b 2 >/dev/null\n" + lines + "\n");
+}
+
+void expect_outputs(const Cases& cases) {
+  for (const auto& [lines, output] : cases) {
+    const Ran ran = typed_with_keys(lines);
+    EXPECT_EQ(ran.status, 0) << lines << "\n" << ran.err;
+    EXPECT_EQ(ran.out, output) << lines;
+  }
+}
+
+TEST(ShellSyntax, RedirectionsAndOperatorsAreHonored) {
+  expect_outputs({
+      {"etcdctl del /a >/dev/null\nprint leader.keys", "1\n"},
+      {"del /a > /dev/null 2>&1\nprint leader.keys", "1\n"},
+      {"etcdctl del /a&>/dev/null;etcdctl get /b", "/b\n2\n"},
+      {"etcdctl get /a 2>/dev/null", "/a\n1\n"},
+      {"etcdctl get /a --rev=99 2>/dev/null || echo failed", "failed\n"},
+      {"etcdctl get /a --rev=99 2>/dev/null && etcdctl del /a\nprint leader.keys", "2\n"},
+      {"etcdctl get /a --rev=99 2>&1 | grep -o future", "future\n"},
+      {"etcdctl get /a --rev=99 2>/dev/null | grep -o future", ""},
+      {"get / --prefix |\n  tail -1", "2\n"},
+      {"etcdctl del /a #cleanup\nprint leader.keys", "1\n1\n"},
+      {"repeat 3 put k% v >/dev/null\nprint leader.keys", "5\n"},
+      {"KEY=/b\nget $KEY", "/b\n2\n"},
+  });
+}
+
+TEST(ShellSyntax, ValuesThatOnlyResembleItStayValues) {
+  expect_outputs({
+      {"put k <html>\nget k", "OK\nk\n<html>\n"},
+      {"put k a|b\nget k", "OK\nk\na|b\n"},
+      {"etcdctl put k '>x'\nget k", "OK\nk\n>x\n"},
+      {"etcdctl put k \\>x\nget k", "OK\nk\n>x\n"},
+      {"V='a>b'\netcdctl put k $V\nget k", "OK\nk\na>b\n"},
+      {"txn if value(\"/a\") > \"0\" then put k v; del /b >/dev/null\nprint leader.keys", "2\n"},
+  });
+}
+
+TEST(ShellSyntax, TxnAndPutReadStandardInput) {
+  const std::string done = "SUCCESS\n\nOK\n";
+  expect_outputs({
+      {"etcdctl txn <<EOF\nvalue(\"/a\") = \"1\"\n\nput k \"it's\"\n\n\nEOF\nget k",
+       done + "k\nit's\n"},
+      {"V=7\ntxn <<-EOF\n\n\tput k $V\n\tEOF\nget k", done + "k\n7\n"},
+      {"cat <<'EOF' | etcdctl txn\n\nput k $V\nEOF\nget k", done + "k\n$V\n"},
+      {"etcdctl txn <<<'mod(\"/a\") > \"0\"\n\nput k v\n\n'", done},
+      {"etcdctl txn <<< $'\\nput k v\\n\\n'", done},
+      {"printf 'create(\"k\") = \"0\"\\n\\nput %s v\\n\\n\\n' k | etcdctl txn", done},
+      {"echo -e '\\nput k v\\n\\n' | etcdctl txn | head -1", "SUCCESS\n"},
+      {"echo -n 'a b' | etcdctl put k\nget k", "OK\nk\na b\n"},
+  });
+}
+
+TEST(ShellSyntax, WhatIsNotHonoredIsRefusedByName) {
+  const Cases cases{
+      {"etcdctl del /a > out.txt", "the redirection \"> out.txt\""},
+      {"del /a >>log", "the redirection \">>log\""},
+      {"etcdctl txn <requests", "the redirection \"<requests\""},
+      {"etcdctl del /a | jq .", "found \"jq\""},
+      {"etcdctl del /a | grep -c 1", "not \"-c\""},
+      {"etcdctl del /a ${END:-/c}", "the shell expansion"},
+      {"etcdctl del /{a..b}", "the shell expansion"},
+      {"etcdctl compact $((1+1))", "arithmetic"},
+      {"echo x | etcdctl del /a", "does not read standard input"},
+      {"etcdctl txn <<EOF\n\ndel /a", "to end this here-document"},
+      {"for i in 1 2; do etcdctl put $i v; done", "`repeat "},
+      {"etcdctl del /a; sleep 1", "`run 2s`"},
+  };
+  for (const auto& [line, complaint] : cases) {
+    const Ran ran = typed_with_keys(line);
+    EXPECT_EQ(ran.status, 2) << line;
+    EXPECT_EQ(ran.out, "") << line;
+    EXPECT_TRUE(mentions(ran.err, complaint)) << line << "\n" << ran.err;
+  }
+}
+
+TEST(ShellSyntax, AScriptRefusesItAndASavedScriptQuotesIt) {
+  const std::string file = scratch("it's $(here).crank");
+  ASSERT_TRUE(platform::write_file(file, "put /a 1\n# why\ndel /a >/dev/null\n"));
+  const Ran refused = orrery("play " + shell_word(file));
+  EXPECT_EQ(refused.status, 2);
+  EXPECT_TRUE(mentions(refused.err, ":3:8: \">/dev/null\" is shell syntax")) << refused.err;
+
+  const std::string saved = scratch("quoted.crank");
+  ASSERT_EQ(orrery("console", "put k '>x'\nget k\nsave " + saved + "\n").status, 0);
+  EXPECT_EQ(orrery("play --quiet " + saved).out, "OK\nk\n>x\n");
+  ::unlink(file.c_str());
+  ::unlink(saved.c_str());
+}
+
+TEST(ShellSyntax, PrintedAdviceQuotesAFileNameAndTheConsoleOpensIt) {
+  const std::string script = scratch("Bob's $(run).crank");
+  const std::string page = scratch("Bob's $(run).html");
+  ASSERT_TRUE(platform::write_file(script, "cluster 1\nput a b\n"));
+  const Ran shared = orrery("share --text " + shell_word(script));
+  const std::size_t advice = shared.out.find("orrery console ");
+  ASSERT_NE(advice, std::string::npos) << shared.out << shared.err;
+
+  const std::string pasted =
+      shared.out.substr(advice + 7, shared.out.find('\n', advice) - advice - 7);
+  EXPECT_TRUE(orrery(pasted, "get a\n").out.ends_with("a\nb\n")) << pasted;
+  ::unlink(script.c_str());
+  ::unlink(page.c_str());
+}
+
+TEST(EtcdLine, FlagsAreAppliedOrNamedAsIgnored) {
+  const std::string start =
+      "ETCD_SNAPSHOT_COUNT=5 etcd --name a --quota-backend-bytes 65536 --election-timeout=2000 "
+      "--initial-cluster a=http://x:1,b=http://y:1 > etcd.log 2>&1 &\n";
+  const Ran fresh = orrery("console", start + "print members\n");
+  EXPECT_TRUE(mentions(fresh.out,
+                       "`cluster 2 --election-timeout=2000ms "
+                       "--quota-backend-bytes=65536 --snapshot-count=5`"))
+      << fresh.out << fresh.err;
+  EXPECT_TRUE(mentions(fresh.out, "ignored --name;"));
+  EXPECT_TRUE(fresh.out.ends_with("[\"n1\", \"n2\"]\n"));
+
+  const Ran late = typed_with_keys("etcd --quota-backend-bytes=65536\nprint leader.keys");
+  EXPECT_TRUE(mentions(late.out, "ignored --quota-backend-bytes")) << late.out;
+  EXPECT_TRUE(late.out.ends_with("\n2\n"));
+}
+
+TEST(Prompt, AWatchRequiresALeaderLikeEtcdctls) {
+  const Ran ran = typed_with_keys("watch /a --via=n1\npartition n1\nrun 10s\nprint w1.canceled");
+  EXPECT_TRUE(mentions(ran.out, "watch was canceled (etcdserver: no leader)")) << ran.out;
+  EXPECT_TRUE(ran.out.ends_with("true\n"));
+}
+
+TEST(Prompt, ATypoOnTheControlPipeDoesNotEndAPausedServer) {
+  const Ran ran = orrery("serve --members 1 --listen-client-port 0 --paused --console",
+                         "bogus\nprint 41 + 1\nquit\n");
+  EXPECT_EQ(ran.status, 0);
+  EXPECT_TRUE(ran.out.ends_with("\n42\n")) << ran.out << ran.err;
+}
+
+// Sanitizers reserve more address space than the limit allows.
+#if !defined(__SANITIZE_ADDRESS__) && !defined(__SANITIZE_THREAD__)
+TEST(Limits, RunningOutOfMemoryIsReportedWithStatus3) {
+  const std::string err = scratch("memory");
+  const std::string line =
+      text("ulimit -c 0; ulimit -v 300000; echo 'repeat 100000 put k% {}' | {} console 2>{}",
+           std::string(100'000, 'v'), shell_word(ORRERY_PROGRAM), shell_word(err));
+  const int status = std::system(
+      line.c_str());  // NOLINT(concurrency-mt-unsafe,cert-env33-c): ulimit needs a shell
+
+  EXPECT_TRUE(WIFEXITED(status) && WEXITSTATUS(status) == 3) << status;
+  EXPECT_TRUE(mentions(platform::read_file(err).value_or(""), "memory"));
+  ::unlink(err.c_str());
+}
+#endif
+
+}  // namespace
+}  // namespace orrery

@@ -1,0 +1,129 @@
+// What the console shows of faults, removal and elections agrees with a real etcd cluster.
+#include <string>
+
+#include <gtest/gtest.h>
+
+#include "base/text.h"
+#include "script/console/show/world_terms.h"
+#include "tests/script/console/console_fixture.h"
+
+namespace orrery::lang {
+namespace {
+
+std::uint32_t leader_of(const Stepping& stepping) {
+  return leader_number(stepping.interpreter.world());
+}
+
+void expect_each_follower_can_win(const std::string& cluster, const std::string& fault) {
+  Stepping start;
+  start.run(cluster + "\nput a 1\nsettle");
+  for (std::uint32_t no = 1; no <= start.interpreter.world().member_count(); ++no) {
+    if (no == leader_of(start)) continue;
+    Stepping stepping = start;
+    stepping.run(text("{}\ncampaign n{}\nrun 90ms", fault, no));
+    EXPECT_EQ(leader_of(stepping), no) << cluster << ", " << fault;
+  }
+}
+
+// One follower in ten draws the shortest timeout, which fires at the tick that ends its lease.
+TEST(Campaign, ElectsThatMemberWhenTheLeaderIsSilent) {
+  for (int seed = 1; seed <= 12; ++seed) {
+    for (const char* options : {"3", "3 --as v3.4.23", "5"}) {
+      const std::string cluster = text("cluster {} --seed {}", options, seed);
+      expect_each_follower_can_win(cluster, "crash leader");
+      expect_each_follower_can_win(cluster, "partition leader");
+    }
+  }
+}
+
+TEST(Campaign, IsIgnoredByFollowersThatKeepTheirLease) {
+  Stepping healthy = elected();
+  const std::uint32_t leader = leader_of(healthy);
+  const std::uint32_t other = leader % 3 + 1;
+  Stepping alone = healthy;
+
+  healthy.run(text("campaign n{}\nrun 50ms", other));
+  alone.run(text("crash leader\ncampaign n{} --alone\nrun 50ms", other));
+
+  EXPECT_EQ(leader_of(healthy), leader);
+  EXPECT_EQ(leader_of(alone), 0U);
+}
+
+TEST(MemberReferences, FaultsTakeAnExpressionAndRecordTheName) {
+  const Stepping start = elected();
+  const std::string leader = member_text(leader_of(start));
+  for (const auto& [typed, recorded] :
+       {std::pair{"crash leader", "crash " + leader},
+        {"crash {leader} keep all", "crash " + leader + " keep all"},
+        {"partition n1.lead", "partition " + leader},
+        {"cut c1<->leader", "cut c1<->" + leader},
+        {"hold leader apply", "hold " + leader + " apply"},
+        {"get a --via=leader", "get a --endpoints=" + leader}}) {
+    Stepping stepping = start;
+    stepping.run(typed);
+    EXPECT_EQ(stepping.interpreter.timeline().branches()[0].commands.back().line, recorded);
+  }
+}
+
+TEST(MemberReferences, AnExpressionThatIsNoMemberIsAnError) {
+  EXPECT_TRUE(has(Stepping().error("crash leader"), "leader is none"));
+  EXPECT_TRUE(has(elected().error("crash {1+1}"), "expected a member, but {1+1} is 2"));
+}
+
+TEST(MemberReferences, ATimedCrashRestartsTheSameMember) {
+  Stepping stepping = elected();
+  const std::uint32_t leader = leader_of(stepping);
+  stepping.run("when leader.rev == 2 crash leader for 4s\nput a 1 &\nrun 3s");
+  EXPECT_FALSE(stepping.interpreter.world().member(leader).up());
+  stepping.run("run 3s\nexpect all m: m.status == up");
+}
+
+TEST(CrashedMember, ShowsTheLogOnItsDisk) {
+  Stepping stepping = elected();
+  const std::string leader = member_text(leader_of(stepping));
+  stepping.run("partition leader\nput lonely 2 --via=leader &\nrun 50ms");
+  const std::string durable = stepping.run("print leader.durable");
+  stepping.run("crash leader");
+
+  const std::string logs = stepping.run("show logs");
+  EXPECT_TRUE(has(logs, leader + " (down)") && has(logs, "put \"lonely\" \"2\"")) << logs;
+  EXPECT_TRUE(has(stepping.run("show " + leader + " log"), "on disk   put \"lonely\""));
+  EXPECT_EQ(stepping.run("print " + leader + ".durable"), durable);
+}
+
+TEST(RemovedMember, StopsWithoutAPanic) {
+  Stepping stepping = elected();
+  const std::uint64_t id = stepping.interpreter.world().member(2).id().value();
+  const std::string printed = stepping.run(
+      text("run 6s\nmember remove {:x}\nrun 3s\nexpect n2.status == down\nshow\nshow n2", id));
+
+  EXPECT_TRUE(has(printed, "n2 stopped: the member has been permanently removed")) << printed;
+  EXPECT_FALSE(has(printed, "panic")) << printed;
+}
+
+TEST(RequireLeader, EndsTheWatchThreeElectionTimeoutsAfterTheLeaderIsLost) {
+  Stepping stepping = elected();
+  stepping.run(
+      "etcdctl watch a --via=n1\nwatch a --via=n1\netcdctl watch a --via=n2\npartition n1\n"
+      "until n1.lead == none within 3s\nrun 2500ms\nexpect not w1.canceled");
+
+  EXPECT_TRUE(has(stepping.run("run 1s"), "watch was canceled (etcdserver: no leader)"));
+  EXPECT_TRUE(has(stepping.run("etcdctl watch a --via=n1"), "no leader"));
+  stepping.run("expect w1.canceled and not w2.canceled and not w3.canceled and w4.canceled");
+  stepping.run("heal\nrun 3s\nput a 1\nsettle\nexpect n1.watchers == 1 and violations == 0");
+}
+
+TEST(FullWidthSigns, AreUnderstoodOrShownInTheError) {
+  elected().run(
+      "put a b\nsettle\nexpect all m：m.rev ＝＝ 2\nexpect leader。value（\"a\"） == \"b\"");
+  EXPECT_TRUE(has(parse_command_text("", "expect leader.value「a」").error().detail, "「"));
+}
+
+TEST(WatchNames, ContinueInOrderBeyondTheOnesThatAreTriedInTurn) {
+  Stepping stepping = elected();
+  stepping.run("watch a --name w2\nrepeat 299 watch a &");
+  EXPECT_TRUE(has(stepping.notes("watch a"), "w301"));
+}
+
+}  // namespace
+}  // namespace orrery::lang

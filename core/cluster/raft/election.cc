@@ -11,11 +11,46 @@ namespace orrery::raft {
 
 namespace {
 
+// -- log lines, worded as in etcd
+
+void say_vote_answered(const State& raft, const Io& io, const Message& request, bool granted) {
+  if (io.log == nullptr) return;
+  const EntryId last = raft.log.last_entry();
+  say(io, LogLevel::Info,
+      "{} [logterm: {}, index: {}, vote: {}] {} {} {} {} [logterm: {}, index: {}] at term {}",
+      raft.id(), last.term, last.index, raft.vote, std::string_view(granted ? "cast" : "rejected"),
+      request.type, std::string_view(granted ? "for" : "from"), request.from, request.log_term,
+      request.index, raft.term);
+}
+
+void say_vote_ignored(const State& raft, const Io& io, const Message& m) {
+  if (io.log == nullptr) return;
+  const EntryId last = raft.log.last_entry();
+  say(io, LogLevel::Info,
+      "{} [logterm: {}, index: {}, vote: {}] ignored {} from {} [logterm: {}, index: {}] at term "
+      "{}: lease is not expired (remaining ticks: {})",
+      raft.id(), last.term, last.index, raft.vote, m.type, m.from, m.log_term, m.index, raft.term,
+      raft.config.election_ticks - raft.election_elapsed);
+}
+
+void say_vote_received(const State& raft, const Io& io, const Message& m) {
+  if (m.reject) {
+    say(io, LogLevel::Info, "{} received {} rejection from {} at term {}", raft.id(), m.type,
+        m.from, raft.term);
+  } else {
+    say(io, LogLevel::Info, "{} received {} from {} at term {}", raft.id(), m.type, m.from,
+        raft.term);
+  }
+}
+
+// -- campaigning and voting
+
 MessageType answer_to(MessageType request) {
   return request == MessageType::Vote ? MessageType::VoteResp : MessageType::PreVoteResp;
 }
 
-// A member with a committed but unapplied configuration change could count votes against the wrong set of voters.
+// A member with a committed but unapplied configuration change would count votes among an outdated set of voters. If it
+// is two changes behind, its majority need not overlap the current one, and both can elect a leader (etcd #7280).
 bool has_unapplied_conf_change(const State& raft) {
   for (Index index = raft.log.applied() + 1; index <= raft.log.committed(); ++index) {
     if (index < raft.log.first_index()) continue;
@@ -27,7 +62,8 @@ bool has_unapplied_conf_change(const State& raft) {
 void request_vote(State& raft, const Io& io, NodeId voter, MessageType type, Term term,
                   Campaign kind) {
   if (voter == raft.id()) {
-    // The candidate's own vote counts only once it is on disk, like any other.
+    // The candidate's own vote counts only once it is on disk, like any other. Otherwise it could win, crash, and vote
+    // for a rival in the same term (Figure 2).
     send(raft, answer_to(type), voter).term = term;
     return;
   }
@@ -87,15 +123,7 @@ void campaign(State& raft, const Io& io, Campaign kind) {
 }
 
 void answer_vote(State& raft, const Io& io, const Message& request, bool granted) {
-  if (io.log != nullptr) {
-    const EntryId last = raft.log.last_entry();
-    say(io, LogLevel::Info,
-        "{} [logterm: {}, index: {}, vote: {}] {} {} {} {} [logterm: {}, index: {}] at term {}",
-        raft.id(), last.term, last.index, raft.vote,
-        std::string_view(granted ? "cast" : "rejected"), request.type,
-        std::string_view(granted ? "for" : "from"), request.from, request.log_term, request.index,
-        raft.term);
-  }
+  say_vote_answered(raft, io, request, granted);
   Message& answer = send(raft, answer_to(request.type), request.from);
   // A granted pre-vote carries the requested term, because it refers to that future election.
   answer.term = granted ? request.term : raft.term;
@@ -103,6 +131,7 @@ void answer_vote(State& raft, const Io& io, const Message& request, bool granted
 }
 
 bool is_within_lease(const State& raft, const Io& io, const Message& m) {
+  // A leadership transfer overrides the lease, because the leader itself has asked for this election (thesis 4.2.3).
   const bool forced = m.context.view() == kTransferContext;
   const bool lease = raft.config.check_quorum && raft.known_leader() != kNobody &&
                      raft.election_elapsed < raft.config.election_ticks;
@@ -114,14 +143,7 @@ bool is_within_lease(const State& raft, const Io& io, const Message& m) {
                   {"leadership transfer", forced}})) {
     return false;
   }
-  if (io.log != nullptr) {
-    const EntryId last = raft.log.last_entry();
-    say(io, LogLevel::Info,
-        "{} [logterm: {}, index: {}, vote: {}] ignored {} from {} [logterm: {}, index: {}] at term "
-        "{}: lease is not expired (remaining ticks: {})",
-        raft.id(), last.term, last.index, raft.vote, m.type, m.from, m.log_term, m.index, raft.term,
-        raft.config.election_ticks - raft.election_elapsed);
-  }
+  say_vote_ignored(raft, io, m);
   return true;
 }
 
@@ -143,13 +165,7 @@ Votes& votes_of(Role& role) {
 }
 
 VoteResult count_vote(State& raft, const Io& io, const Message& m) {
-  if (m.reject) {
-    say(io, LogLevel::Info, "{} received {} rejection from {} at term {}", raft.id(), m.type,
-        m.from, raft.term);
-  } else {
-    say(io, LogLevel::Info, "{} received {} from {} at term {}", raft.id(), m.type, m.from,
-        raft.term);
-  }
+  say_vote_received(raft, io, m);
   Votes& votes = votes_of(raft.role);
   votes.add(m.from, !m.reject);
   std::size_t granted = 0;
@@ -173,7 +189,8 @@ VoteResult count_vote(State& raft, const Io& io, const Message& m) {
 
 void on_vote_answer(State& raft, const Io& io, const Message& m) {
   io.guards.trace_call();
-  // Ignore a pre-vote reply during a real election, and vice versa: it is stale.
+  // A pre-vote is not recorded and binds no voter, so counting it as a real vote could elect two leaders. A real vote
+  // that reaches a pre-candidate belongs to an election that it has given up.
   const bool pre = holds_alternative<PreCandidate>(raft.role);
   if (pre != (m.type == MessageType::PreVoteResp)) return;
   switch (count_vote(raft, io, m)) {
@@ -187,6 +204,7 @@ void on_vote_answer(State& raft, const Io& io, const Message& m) {
         campaign(raft, io, Campaign::Election);
       } else {
         become_leader(raft, io);
+        // The first append announces the new leader before the other members' timers fire.
         broadcast_append(raft, io);
       }
       return;

@@ -1,6 +1,15 @@
-// Implements leader election: campaigning, answering vote requests and counting votes. For one election timeout after
-// hearing from a leader, a member votes for no other candidate. This "leader lease" is unrelated to the leases that
-// clients attach keys to.
+// Implements leader election: campaigning, answering vote requests and counting votes.
+//
+// A follower that hears from no leader starts a new term, votes for itself and requests the other votes. It wins with a
+// majority. Two rules make that safe (rules/vote.cc): a member votes once per term, so a term has at most one leader,
+// and it votes only for a log at least as up to date as its own, so the winner has every committed entry.
+//
+// etcd adds two rules that protect availability, not safety. Without them, a member that returns from a partition, or
+// has been removed, deposes a healthy leader with its higher term.
+// - Pre-vote: a member first asks whether it would win, and starts a new term only if a majority agrees.
+// - Leader lease: for one election timeout after hearing from a leader, a member ignores vote requests. This is
+//   unrelated to the leases that clients attach keys to.
+//
 //   also in: rules/vote.cc (on_vote_request)
 //   from: raft paper 5.2, 5.4.1, thesis 4.2.3 (leases), 9.6 (pre-vote), 3.10 (transfer);
 //         etcd raft raft.go (hup, campaign, poll, Step)

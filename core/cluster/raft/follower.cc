@@ -40,6 +40,8 @@ void reject_append(State& raft, const Io& io, const Message& m) {
 void on_append(State& raft, const Io& io, const Message& m) {
   io.guards.trace_call();
   heard_from_leader(raft, io, m);
+  // The previous entry may already be compacted here, so the check could fail although the logs match. Committed
+  // entries always match the leader's (section 5.4), so the follower tells the leader to continue after them.
   if (!io.guards(m.index >= raft.log.committed(), "the append starts at or above the commit",
                  {{"index before", m.index}, {"committed", raft.log.committed()}})) {
     acknowledge(raft, m.from, raft.log.committed());
@@ -47,6 +49,7 @@ void on_append(State& raft, const Io& io, const Message& m) {
   }
   const auto last = raft.log.maybe_append(io, {m.log_term, m.index}, m.entries, m.commit);
   if (last) {
+    // The reply names the last verified entry, not the end of the log, which the leader would count as replicated.
     acknowledge(raft, m.from, *last);
   } else {
     reject_append(raft, io, m);
@@ -56,6 +59,7 @@ void on_append(State& raft, const Io& io, const Message& m) {
 void on_heartbeat(State& raft, const Io& io, const Message& m) {
   io.guards.trace_call();
   heard_from_leader(raft, io, m);
+  // No consistency check is needed, because the leader has capped this index at the follower's matchIndex.
   raft.log.commit_to(m.commit);
   send(raft, MessageType::HeartbeatResp, m.from).context = m.context;
 }

@@ -29,7 +29,7 @@ struct LogSink {
   std::vector<LogLine> lines;
 };
 
-// Explains nothing, at no cost.
+// Returns a recorder that records nothing.
 inline const Guards& no_guards() {
   static const Guards none;
   return none;

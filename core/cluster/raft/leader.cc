@@ -16,7 +16,8 @@ namespace {
 
 // -- timers
 
-// Steps down unless a majority has replied since the last check, because another member may lead by now (thesis 6.2).
+// Steps down unless a majority has replied since the last check. A partitioned leader cannot commit, so this is not
+// needed for safety, but its clients would keep waiting instead of finding the new leader (thesis 6.2).
 void on_check_quorum(State& raft, const Io& io) {
   io.guards.trace_call();
   Votes active;
@@ -85,6 +86,8 @@ bool takes_proposals(const State& raft, const Io& io) {
                  {{"leader", raft.id()}})) {
     return false;
   }
+  // The transferee needs the whole log to win its election, and might never catch up if the log kept growing (thesis
+  // 3.10).
   if (!io.guards(leader.transferee == kNobody, "no leadership transfer is in progress",
                  {{"transferee", leader.transferee}})) {
     say(io, LogLevel::Debug,
@@ -125,11 +128,12 @@ void on_append_rejected(State& raft, const Io& io, Progress& progress, const Mes
       m.reject_hint, m.log_term, m.from, m.index);
   // Repeating the same probe would fail forever, and the follower would never catch up (section 5.3).
   if (!io.guards.keeps(SafetyRule::RetryRejectedAppend)) return;
-  // The follower has no entry with a term between the hint's and the leader's, so skip back to where the logs may
-  // match (section 5.3).
+  // Up to the hinted index, the follower has no entry with a later term than the hint's. None of the leader's entries
+  // with a later term can match, so skip them all instead of one per round trip (section 5.3).
   const Index hint = m.log_term > Term(0)
                          ? raft.log.find_conflict_by_term(m.reject_hint, m.log_term).index
                          : m.reject_hint;
+  // A delayed rejection says nothing about the current nextIndex, and would make the leader resend entries.
   if (!io.guards(progress.maybe_decrease(m.index, hint), "the rejection is about the last probe",
                  {{"rejected", m.index}, {"hint", hint}, {"match", progress.match}})) {
     return;
@@ -175,6 +179,7 @@ void send_after_ack(State& raft, const Io& io, const Progress& progress, NodeId 
 void on_append_accepted(State& raft, const Io& io, Progress& progress, const Message& m) {
   io.guards.trace_call();
   const bool confirms_probe = progress.match == m.index && progress.state == ProgressState::Probe;
+  // A delayed acknowledgment must not lower matchIndex, and one that brings no news needs no reaction.
   if (!progress.maybe_update(m.index) && !confirms_probe) return;
   resume_replication(raft, io, progress, m);
   send_after_ack(raft, io, progress, m.from);
@@ -198,7 +203,8 @@ void on_heartbeat_answer(State& raft, const Io& io, Progress& progress, const Me
   io.guards.trace_call();
   progress.recent_active = true;
   progress.flow_paused = false;
-  // In-flight appends may have been lost. Another append, empty if the window is full, reveals that.
+  // In-flight appends may have been lost, and nothing else retransmits them. Another append, empty if the window is
+  // full, makes the follower report where its log ends.
   const bool behind = progress.match < raft.log.last_index();
   if (behind || progress.state == ProgressState::Probe) send_append(raft, io, m.from);
   on_read_acknowledged(raft, io, m);
@@ -270,6 +276,7 @@ void on_transfer(State& raft, const Io& io, Progress& progress, const Message& m
   // The transfer is abandoned if it takes longer than one election timeout.
   raft.election_elapsed = 0;
   raft.leader().transferee = to;
+  // A transferee with a shorter log could lose the election, so it is brought up to date first.
   if (io.guards(progress.match == raft.log.last_index(), "the new leader has the whole log",
                 {{"match", progress.match}, {"last index", raft.log.last_index()}})) {
     send(raft, MessageType::TimeoutNow, to);

@@ -88,10 +88,10 @@ class Log {
   // Panics if the index is beyond the end of the log, because committed entries must then have been lost.
   void commit_to(Index index);
 
-  // The log is replaced by a snapshot of the leader's.
+  // Replaces the whole log with a snapshot from the leader.
   void restore(const Io& io, raftpb::Snapshot snapshot);
 
-  // -- what Ready hands out, and what comes back
+  // -- handing entries to a Ready, and acknowledging them
 
   std::vector<raftpb::Entry> next_committed_entries(bool allow_unstable) const;
   bool has_next_committed_entries(bool allow_unstable) const;

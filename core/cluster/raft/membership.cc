@@ -42,8 +42,25 @@ void say_fast_forward(const State& raft, const Io& io, const raftpb::Snapshot& s
       raft.id(), raft.log.committed(), last.index, last.term, snapshot.index, snapshot.term);
 }
 
-// May this member take the snapshot at all?
+void say_restored(const State& raft, const Io& io, const raftpb::Snapshot& snapshot) {
+  const EntryId last = raft.log.last_entry();
+  say(io, LogLevel::Info,
+      "{} [commit: {}, lastindex: {}, lastterm: {}] restored snapshot [index: {}, term: {}]",
+      raft.id(), raft.log.committed(), last.index, last.term, snapshot.index, snapshot.term);
+}
+
+void say_not_in_snapshot(const State& raft, const Io& io, const raftpb::ConfState& members) {
+  say(io, LogLevel::Warn,
+      "{} attempted to restore snapshot but it is not in the ConfState {}{}{}{}auto_leave:{}; "
+      "should never happen",
+      raft.id(), ids_field("voters", members.voters), ids_field("learners", members.learners),
+      ids_field("voters_outgoing", members.voters_outgoing),
+      ids_field("learners_next", members.learners_next), members.auto_leave);
+}
+
+// Reports whether this member may install the snapshot.
 bool accepts(State& raft, const Io& io, const raftpb::Snapshot& snapshot) {
+  // An older snapshot, delayed in the network, would roll back committed entries.
   if (!io.guards(snapshot.index > raft.log.committed(), "the snapshot is beyond the commit",
                  {{"snapshot index", snapshot.index}, {"committed", raft.log.committed()}})) {
     return false;
@@ -51,12 +68,7 @@ bool accepts(State& raft, const Io& io, const raftpb::Snapshot& snapshot) {
   const raftpb::ConfState& members = snapshot.conf_state;
   if (!io.guards(is_named(members, raft.id()), "the snapshot's configuration names this member",
                  {{"id", raft.id()}})) {
-    say(io, LogLevel::Warn,
-        "{} attempted to restore snapshot but it is not in the ConfState {}{}{}{}auto_leave:{}; "
-        "should never happen",
-        raft.id(), ids_field("voters", members.voters), ids_field("learners", members.learners),
-        ids_field("voters_outgoing", members.voters_outgoing),
-        ids_field("learners_next", members.learners_next), members.auto_leave);
+    say_not_in_snapshot(raft, io, members);
     return false;
   }
   return true;
@@ -108,7 +120,8 @@ void switch_to(State& raft, const Io& io, const Reconfiguration& next) {
 bool restore(State& raft, const Io& io, const raftpb::Snapshot& snapshot) {
   if (!accepts(raft, io, snapshot)) return false;
   if (raft.log.has({snapshot.term, snapshot.index})) {
-    // The log already contains the snapshot's last entry, so only the commit index advances.
+    // The log already contains the snapshot's last entry, so only the commit index advances. Replacing the log would
+    // discard later entries that the leader may have counted toward a majority (Figure 13).
     say_fast_forward(raft, io, snapshot);
     raft.log.commit_to(snapshot.index);
     return false;
@@ -119,10 +132,7 @@ bool restore(State& raft, const Io& io, const raftpb::Snapshot& snapshot) {
   if (io.guards.keeps(SafetyRule::SnapshotRestoresConfig)) {
     switch_to(raft, io, {config_of(snapshot.conf_state), {}});
   }
-  const EntryId last = raft.log.last_entry();
-  say(io, LogLevel::Info,
-      "{} [commit: {}, lastindex: {}, lastterm: {}] restored snapshot [index: {}, term: {}]",
-      raft.id(), raft.log.committed(), last.index, last.term, snapshot.index, snapshot.term);
+  say_restored(raft, io, snapshot);
   return true;
 }
 
@@ -135,7 +145,7 @@ void on_applied(State& raft, const Io& io, Index index, std::uint64_t bytes) {
                  {{"applied", applied}, {"pending", raft.leader().pending_conf_index}})) {
     return;
   }
-  // Refused while a transfer is under way; then the next applied entry tries again.
+  // The proposal is refused during a leadership transfer. The next applied entry then tries again.
   Message leave;
   leave.type = MessageType::Prop;
   leave.entries.push_back(

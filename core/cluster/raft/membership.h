@@ -1,4 +1,14 @@
 // Updates a Raft node's cluster membership after a committed configuration change, a restart or a snapshot.
+//
+// Members cannot all switch configuration at the same moment, so for a while some count majorities among the old voters
+// and some among the new. That is safe only while every old majority overlaps every new one. It holds if the two differ
+// by one voter (thesis 4.1), or if decisions need a majority of both (joint consensus, section 6).
+//
+// In the paper, a configuration takes effect when its entry is appended. In etcd it takes effect when the entry is
+// applied, so it never has to be undone. Two rules keep members from acting on configurations that are too far apart: a
+// leader accepts one change at a time (leader.cc), and a member does not campaign while a committed change is unapplied
+// (election.cc).
+//
 //   from: raft paper section 6, 7; etcd raft raft.go (applyConfChange, switchToConfig, restore)
 #pragma once
 

@@ -20,7 +20,7 @@
 
 namespace orrery::raft {
 
-// A first member of a new group.
+// An initial member of a new cluster.
 struct Peer {
   NodeId id;
   Blob context;  // kept in its configuration change
@@ -37,10 +37,10 @@ class Raft {
   // requires: empty storage
   void bootstrap(const Io& io, std::span<const Peer> peers);
 
-  // -- what happens
+  // -- inputs
 
   void tick(const Io& io);
-  // A message that came over the network, or an answer of a storage worker.
+  // Processes a message from the network, or the reply of a storage worker.
   Result<void> step(const Io& io, const Message& m);
   // Errc::ProposalDropped means retry later or on another member. Success does not guarantee a commit: watch the
   // committed entries.
@@ -66,7 +66,7 @@ class Raft {
   void report_unreachable(const Io& io, NodeId id);
   void report_snapshot(const Io& io, NodeId id, bool ok);
 
-  // -- what to do about it (ready.h)
+  // -- outputs (ready.h)
 
   bool has_ready() const;
   // Returns the pending work, which will not be offered again.
@@ -74,16 +74,16 @@ class Raft {
   // Acknowledges that the last Ready has been processed. Not used with async_storage_writes.
   void advance(const Io& io);
 
-  // -- what the outside writes
+  // -- state that the caller writes
 
   Storage& storage() { return state_.log.storage(); }
 
   const Storage& storage() const { return state_.log.storage(); }
 
-  // Until the next reset of the election timer.
+  // Overrides the timeout until the next reset of the election timer.
   void set_randomized_election_timeout(int ticks) { state_.randomized_election_timeout = ticks; }
 
-  // -- to look at
+  // -- inspection
 
   const State& state() const { return state_; }
 
@@ -116,7 +116,7 @@ class Raft {
   // Returns the votes received so far on a candidate, and null otherwise.
   const Votes* votes() const;
 
-  // Taken, not yet advanced (synchronous variant).
+  // Reports whether a Ready has been taken but not yet acknowledged with advance().
   bool is_advance_due() const { return due_ != Due{}; }
 
   ORRERY_FIELDS(state_, last_soft_state_, last_hard_state_, due_);
@@ -125,7 +125,7 @@ class Raft {
  private:
   // The storage acknowledgments that advance() delivers for the last Ready (synchronous mode).
   struct Due {
-    std::vector<Message> answers;  // to oneself
+    std::vector<Message> answers;  // replies addressed to this member
     std::optional<Written> written;
     std::optional<Applied> applied;
 
@@ -139,8 +139,8 @@ class Raft {
   void schedule_own_answers(Ready& ready);
 
   State state_;
-  SoftState last_soft_state_;          // as of the Ready before
-  raftpb::HardState last_hard_state_;  // likewise: what the disk has or will have
+  SoftState last_soft_state_;          // as of the previous Ready
+  raftpb::HardState last_hard_state_;  // as of the previous Ready; on disk or being written
   Due due_;                            // advance() delivers it
 };
 

@@ -20,13 +20,26 @@ void answer_read(State& raft, const Message& request, Index index) {
   answer.entries = request.entries;
 }
 
+// Until a leader commits an entry of its own term, its commit index may lag behind its predecessor's, and a read at
+// that index would miss acknowledged writes (section 8, etcd #7331).
+bool knows_commit_index(const State& raft, const Io& io) {
+  return io.guards.rule(SafetyRule::ReadAfterOwnCommit, committed_in_term(raft),
+                        "the leader has committed an entry of its own term",
+                        {{"committed", raft.log.committed()},
+                         {"term of that entry", raft.log.term_or_zero(raft.log.committed())},
+                         {"term", raft.term}});
+}
+
 void start_read(State& raft, const Io& io, const Message& request) {
   switch (raft.config.read_only) {
+    // This mode trusts the leader lease instead of asking a majority, so it is safe only if clock drift is bounded.
     case ReadOnlyOption::LeaseBased: answer_read(raft, request, raft.log.committed()); return;
     case ReadOnlyOption::Safe: break;
   }
   ReadOnly& reads = raft.leader().reads;
   const Blob& context = request.entries.front().data;
+  // Record the commit index first and confirm leadership afterward. Only replies that echo this context count, because
+  // an earlier reply says nothing about who leads now (thesis 6.4).
   reads.add(request, raft.log.committed());
   reads.acknowledge(raft.id(), context);
   broadcast_heartbeat(raft, io, context);
@@ -36,23 +49,17 @@ void start_read(State& raft, const Io& io, const Message& request) {
 
 void on_read_index(State& raft, const Io& io, const Message& m) {
   io.guards.trace_call();
+  // A sole voter is its own majority, so no other leader can exist.
   if (raft.cluster.is_singleton()) {
     answer_read(raft, m, raft.log.committed());
     return;
   }
-  // Until a leader commits an entry of its own term, its commit index may lag behind its predecessor's, and a read at
-  // that index would miss acknowledged writes (section 8, etcd #7331).
-  if (!io.guards.rule(SafetyRule::ReadAfterOwnCommit, committed_in_term(raft),
-                      "the leader has committed an entry of its own term",
-                      {{"committed", raft.log.committed()},
-                       {"term of that entry", raft.log.term_or_zero(raft.log.committed())},
-                       {"term", raft.term}}) &&
-      !raft.config.bugs.reads_before_commit) {
-    // With the bug (etcd #12680), the request is dropped and the client waits until it times out.
-    if (!raft.config.bugs.drops_early_reads) raft.postponed_reads.push_back(m);
+  if (knows_commit_index(raft, io) || raft.config.bugs.reads_before_commit) {
+    start_read(raft, io, m);
     return;
   }
-  start_read(raft, io, m);
+  // The read waits for that commit. With the bug, it is dropped and the client times out (etcd #12680).
+  if (!raft.config.bugs.drops_early_reads) raft.postponed_reads.push_back(m);
 }
 
 void on_read_acknowledged(State& raft, const Io& io, const Message& m) {

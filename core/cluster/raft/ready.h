@@ -1,6 +1,15 @@
-// Ready is the batch of work that Raft hands to its caller: what to persist, send and apply. Raft itself does no disk
-// or network I/O, and each field documents its ordering requirements. The caller takes a Ready (Raft::take_ready),
-// performs all of it, adds the persisted data to Storage (storage.h) and calls Raft::advance.
+// Ready is the batch of work that Raft hands to its caller: what to persist, send and apply.
+//
+// The paper says "updated on stable storage before responding to RPCs" (Figure 2). Raft itself does no disk or network
+// I/O here, so that rule becomes the caller's duty, and it matters for each of the three persistent fields:
+// - A member that forgot its term would follow a leader that it has helped to depose.
+// - A member that forgot its vote could vote twice in a term, which elects two leaders.
+// - A member that forgot an acknowledged entry would leave a committed entry on less than a majority.
+// The commit index needs no fsync, because the leader tells it again.
+//
+// The caller takes a Ready (Raft::take_ready), performs all of it in the order given below, adds the persisted data to
+// Storage (storage.h) and calls Raft::advance. One Ready covers many messages, so one fsync serves many proposals.
+//
 //   note: only etcd's test scripts use Config::async_storage_writes. In that mode, writes are MsgStorageAppend and
 //            MsgStorageApply messages to two local workers, each carrying the responses to deliver on completion.
 //            Several Readys may be outstanding, and advance() is not used.

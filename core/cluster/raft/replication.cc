@@ -11,7 +11,8 @@ namespace orrery::raft {
 
 namespace {
 
-// etcd #14370: a single voter then reports an entry as committed before it is on disk.
+// Counts the leader's own copy without waiting for the disk. A single voter then reports an entry as committed before
+// it is durable (etcd #14370).
 void count_as_written(State& raft, const Io& io, Index index) {
   raft.leader().progress.find(raft.id())->maybe_update(index);
   if (maybe_commit(raft, io)) release_postponed_reads(raft, io);
@@ -19,7 +20,8 @@ void count_as_written(State& raft, const Io& io, Index index) {
 
 bool reserve_uncommitted(State& raft, const Io& io, std::uint64_t bytes) {
   Leader& leader = raft.leader();
-  // A proposal is always accepted if it is empty or nothing is uncommitted.
+  // A leader without a quorum commits nothing, so its log would grow without this limit. A proposal is always accepted
+  // if it is empty or nothing is uncommitted.
   const bool fits = leader.uncommitted_bytes == 0 || bytes == 0 ||
                     leader.uncommitted_bytes + bytes <= raft.config.max_uncommitted_entries_size;
   if (!io.guards(fits, "the uncommitted entries leave room for the proposal",
@@ -104,6 +106,8 @@ bool send_append(State& raft, const Io& io, NodeId to, IfEmpty if_empty) {
   }
   const Index previous = progress.next - 1;
   const auto previous_term = raft.log.term(previous);
+  // The follower's consistency check needs the term of the previous entry. If that is compacted, only a snapshot can
+  // connect the two logs (section 7).
   if (!io.guards(previous_term.has_value(), "the entry before the next one is still in the log",
                  {{"member", to}, {"index", previous}, {"first index", raft.log.first_index()}})) {
     return send_snapshot(raft, io, to, progress);

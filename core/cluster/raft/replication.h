@@ -1,5 +1,14 @@
-// Implements the leader's side of log replication: sending appends, snapshots and heartbeats, and advancing the
-// commit index.
+// Implements the leader's side of log replication: sending appends, snapshots and heartbeats, and advancing the commit
+// index.
+//
+// An entry is committed when no future leader can lack it. The leader can be sure of that if a majority has the entry
+// on disk and the entry is of the leader's own term. Every winner of a later election then needs a vote from that
+// majority, and gets it only with a log that contains the entry. Entries of earlier terms are never committed by
+// counting: they become committed along with a later entry of the current term (section 5.4.2).
+//
+// Followers learn the commit index from appends and heartbeats. A follower that needs entries which the leader has
+// compacted away gets a snapshot instead (section 7).
+//
 //   also in: rules/commit.cc (maybe_commit)
 //   from: raft paper 5.3, 5.4.2, section 7; etcd raft raft.go (maybeSendAppend, bcastAppend, maybeCommit)
 #pragma once
@@ -25,7 +34,7 @@ void broadcast_heartbeat(State& raft, const Io& io, const Blob& context);
 // Advances the commit index to the highest entry of this term that a majority has. Returns true if it advanced.
 bool maybe_commit(State& raft, const Io& io);
 
-// Has this leader committed an entry of its own term?
+// Reports whether this leader has committed an entry of its own term.
 bool committed_in_term(const State& raft);
 
 // Releases applied entries from the limit on uncommitted bytes.

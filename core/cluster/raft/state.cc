@@ -10,12 +10,15 @@ namespace orrery::raft {
 
 namespace {
 
+// These replies are promises: "I have this entry" or "you have my vote". If one left before the fsync, a crash could
+// break a promise that another member has already counted toward a majority (Figure 2).
 bool waits_for_disk(MessageType type) {
   return type == MessageType::AppResp || type == MessageType::VoteResp ||
          type == MessageType::PreVoteResp;
 }
 
-// A new term clears the vote. Every reset restarts the election timer with a new random timeout.
+// Only a new term clears the vote: clearing it on a mere change of role would allow a second vote in the same term. The
+// timeout is random because members that always timed out together would split the vote again and again (section 5.2).
 void reset(State& raft, const Io& io, Term term) {
   if (raft.term != term) {
     raft.term = term;
@@ -88,7 +91,8 @@ void become_leader(State& raft, const Io& io) {
   reset(raft, io, raft.term);
   Leader leader;
   leader.progress = fresh_progress(raft, io);
-  // Any entry in the log may be an unapplied configuration change, so allow no new one until all are applied.
+  // Any entry in the log may be an unapplied configuration change, so allow no new one until all are applied. Otherwise
+  // this leader's change and its predecessor's could be in progress at once (thesis 4.1).
   leader.pending_conf_index = raft.log.last_index();
   raft.role = std::move(leader);
   // Entries of earlier terms can only be committed indirectly, by committing one of this term (sections 5.4.2 and 8).

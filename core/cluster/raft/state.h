@@ -1,7 +1,23 @@
 // State holds all of one Raft node's state, following Figure 2 of the paper. Term, vote and log are persistent, the
-// commit and applied indexes are in the log, and nextIndex and matchIndex are in the Leader role. Each protocol rule
-// is a free function that edits a State and queues messages in it, without blocking, printing or randomness. Time
-// advances through tick() (step.h), every 100 ms in etcd. The raftpb types are etcd's own (proto/raftpb.h).
+// commit and applied indexes are in the log, and nextIndex and matchIndex are in the Leader role.
+//
+// Raft makes all members apply the same entries in the same order. The argument has four steps, and each rests on the
+// ones before it (Figure 3):
+// 1. Election Safety: a term has at most one leader, because a member votes once per term and any two majorities
+//    overlap (election.h).
+// 2. Log Matching: logs that share an entry are identical up to it, because a follower appends only after an entry that
+//    matches the leader's (follower.h).
+// 3. Leader Completeness: every later leader has each committed entry, because the majority that stored it overlaps the
+//    majority that votes, and voters refuse an older log (replication.h, rules/vote.cc).
+// 4. State Machine Safety: members apply only committed entries, so no two apply different entries at one index.
+// All four assume that a member remembers after a crash what it has told others (ready.h). None depends on timing:
+// timeouts decide only whether the cluster makes progress.
+//
+// Unlike the paper, the code has no RPCs. A request and its reply are separate messages, and either may be lost,
+// delayed or duplicated. Each protocol rule is a free function that edits a State and queues messages in it, without
+// blocking, printing or randomness. Time advances through tick() (step.h), every 100 ms in etcd. The raftpb types are
+// etcd's own (proto/raftpb.h).
+//
 //   invariant: the term never decreases, and within a term the vote changes only from unset to set.
 //   invariant: a message in `after_append` must not be sent until the state that it reports is on disk.
 //   from: raft paper Figure 2; etcd raft raft.go (raft)

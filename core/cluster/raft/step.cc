@@ -23,12 +23,13 @@ bool is_sent_by_leaders(const Message& m) {
          m.type == MessageType::Snap;
 }
 
-// A pre-vote request and its grant carry a future term that no member has entered yet.
+// A pre-vote request and its grant carry a future term that no member has entered yet. Adopting that term would depose
+// the leader, which is what pre-vote exists to prevent (thesis 9.6).
 bool is_of_possible_term(const Message& m) {
   return m.type == MessageType::PreVote || (m.type == MessageType::PreVoteResp && !m.reject);
 }
 
-// False = the message is to be ignored.
+// Adopts the message's term. Returns false if the message must be ignored instead.
 bool on_higher_term(State& raft, const Io& io, const Message& m) {
   // Recorded before its consequences, because Why? looks for it to explain why a leader stepped down.
   if (io.guards.explaining()) {
@@ -84,7 +85,8 @@ void on_lower_term(State& raft, const Io& io, const Message& m) {
   }
 }
 
-// Before etcd 3.4 a learner did not vote, even one that had been promoted and did not know it yet.
+// Before etcd 3.4 a learner did not vote, even one that had been promoted and did not know it yet. An election that
+// needed its vote could never be won (etcd #10998).
 bool is_asked_in_vain(const State& raft, const Io& io) {
   return raft.config.bugs.learners_refuse_votes &&
          !io.guards(!raft.cluster.is_learner(raft.id()), "this member is no learner");
@@ -126,7 +128,8 @@ void tick_leader(State& raft, const Io& io) {
     check.from = raft.id();
     if (raft.config.check_quorum) static_cast<void>(step_leader(raft, io, check));
     if (!raft.is_leader()) return;
-    // A transfer that took an election timeout has failed (thesis 3.10).
+    // A transfer that took an election timeout has failed. The leader refuses proposals during a transfer, so it must
+    // give up (thesis 3.10).
     raft.leader().transferee = kNobody;
   }
   Leader& leader = raft.leader();
@@ -187,13 +190,14 @@ void on_written(State& raft, const Io& io, const Written& written) {
                   {{"term of the write", written.term}, {"term", raft.term}})) {
       raft.log.stable_to(io, written.last);
     } else {
-      // The entries may have been overwritten since. Those of the current term get their own acknowledgment.
+      // A new leader may have overwritten the entries since, so marking them stable could discard entries that are not
+      // on disk yet. Those of the current term get their own acknowledgment.
       say(io, LogLevel::Info,
           "{} [term: {}] ignored entry appends from a {} message with lower term [term: {}]",
           raft.id(), raft.term, MessageType::StorageAppendResp, written.term);
     }
   }
-  // A snapshot holds committed state: it is installed whatever the term.
+  // A snapshot holds only committed state, which no leader overwrites, so its acknowledgment is valid in any term.
   if (written.snapshot != Index(0)) on_snapshot_applied(raft, io, written.snapshot);
 }
 

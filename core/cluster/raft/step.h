@@ -1,6 +1,14 @@
-// Declares step and tick, the two entry points of the Raft state machine. They apply the rules common to all roles
-// and then dispatch by role. A message with a higher term makes the node a follower, one with a lower term is
-// rejected (section 5.1), and one with term 0 is local. The two other functions acknowledge a Ready (ready.h).
+// Declares step and tick, the two entry points of the Raft state machine. They apply the rules common to all roles and
+// then dispatch by role. The two other functions acknowledge a Ready (ready.h).
+//
+// Terms are Raft's logical clock (section 5.1). A member cannot know whether it has been partitioned or a message has
+// been delayed, so step compares terms before it looks at anything else:
+// - A higher term means that this member is out of date. It adopts the term and becomes a follower.
+// - A lower term means that the sender is out of date. The message is refused.
+// - Term 0 marks a local message, or a forwarded proposal or read, which is valid in any term.
+// The handlers of each role can therefore assume that a message belongs to the current term. Vote requests are the
+// exception: a pre-vote carries a term that has not begun, and the leader lease may suppress a request (election.h).
+//
 //   from: raft paper 5.1, 5.2, Figure 2 (All Servers); etcd raft raft.go (Step, tickElection, tickHeartbeat)
 #pragma once
 

@@ -25,6 +25,8 @@ std::optional<Index> Log::maybe_append(const Io& io, EntryId previous,
   const Index last_new = previous.index + entries.size();
   const Index conflict = find_conflict(io, entries);
   if (conflict != Index(0)) {
+    // Every leader has all committed entries (section 5.4), so a conflict with one means that safety is already lost.
+    // Stopping is better than overwriting an acknowledged write.
     if (conflict <= committed_) {
       panic(text("entry {} conflict with committed entry [committed({})]", conflict.value(),
                  committed_.value()));
@@ -37,10 +39,11 @@ std::optional<Index> Log::maybe_append(const Io& io, EntryId previous,
   return last_new;
 }
 
-// The first entry that this log lacks or has with another term; 0 = it has them all.
+// Returns the index of the first entry that this log lacks or has with another term, or 0 if it has them all.
 Index Log::find_conflict(const Io& io, std::span<const raftpb::Entry> entries) const {
   for (const raftpb::Entry& entry : entries) {
-    // Rewriting a matching entry would drop all later ones, which this member may have acknowledged (Figure 2).
+    // The message may be a delayed duplicate. Rewriting a matching entry would drop all later ones, which this member
+    // may have acknowledged and the leader may have committed (Figure 2).
     const bool matches = has({entry.term, entry.index});
     if (matches && io.guards.keeps(SafetyRule::KeepMatchingEntries)) continue;
     if (entry.index <= last_index()) {

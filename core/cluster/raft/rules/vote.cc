@@ -6,6 +6,8 @@
 
 namespace orrery::raft {
 
+// The last term decides before the length does. A long log may consist of a deposed leader's uncommitted entries, while
+// a shorter one with a later last term may have the committed entries that replaced them (section 5.4.1).
 bool Log::is_up_to_date(EntryId theirs) const {
   const EntryId ours = last_entry();
   if (theirs.term != ours.term) return theirs.term > ours.term;
@@ -14,11 +16,12 @@ bool Log::is_up_to_date(EntryId theirs) const {
 
 void on_vote_request(State& raft, const Io& io, const Message& m) {
   io.guards.trace_call();
+  // A retransmitted request gets the same answer again. A pre-vote for a later term does not use up this term's vote.
   const bool repeated = raft.vote == m.from;
   const bool free = raft.vote == kNobody && raft.known_leader() == kNobody;
   const bool future = m.type == MessageType::PreVote && m.term > raft.term;
-  // Learners vote too: the candidate may know of their promotion before they do.
-  // A second vote in one term could complete a second majority, and elect a second leader (section 5.2).
+  // A second vote in one term could complete a second majority, and elect a second leader (section 5.2). Learners vote
+  // too, because the candidate may know of their promotion before they do (etcd #10998).
   const bool can_vote = io.guards.rule(SafetyRule::OneVotePerTerm, repeated || free || future,
                                        "the vote of this term is free",
                                        {{"vote", raft.vote},
@@ -38,6 +41,8 @@ void on_vote_request(State& raft, const Io& io, const Message& m) {
                       {"last index", last.index}});
   const bool granted = can_vote && up_to_date;
   answer_vote(raft, io, m, granted);
+  // The answer is only queued: it leaves after this vote is on disk (ready.h). Restarting the timer gives the candidate
+  // time to win before this member competes with it (Figure 2).
   if (granted && m.type == MessageType::Vote) {
     raft.election_elapsed = 0;
     raft.vote = m.from;

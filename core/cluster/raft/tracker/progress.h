@@ -1,7 +1,11 @@
 // Progress is the leader's replication state for one follower: matchIndex, nextIndex and one of three modes.
-// In Probe, next is a guess, so the leader sends one append and waits for a reply to it or to a heartbeat.
-// In Replicate, the leader streams entries, and next runs ahead of match by up to the in-flight window (inflights.h).
-// In Snapshot, the entry before next has been compacted, and nothing is sent until the snapshot transfer ends.
+//
+// matchIndex is knowledge: it rises only when the follower acknowledges entries, and commitment is counted from it.
+// nextIndex is a guess: a wrong one costs a rejected message, but never safety. The mode says how good the guess is:
+// - In Probe, it is unconfirmed, so the leader sends one append and waits for a reply to it or to a heartbeat.
+// - In Replicate, the leader streams entries, and next runs ahead of match by up to the in-flight window (inflights.h).
+// - In Snapshot, the entry before next has been compacted, and nothing is sent until the snapshot transfer ends.
+//
 //   invariant 1: match < next.
 //   invariant 2: in Snapshot nothing is in flight; elsewhere no snapshot is pending.
 //   from: raft paper Figure 2 (nextIndex, matchIndex), 5.3; etcd raft tracker/progress.go
@@ -25,8 +29,8 @@ std::string_view to_text(ProgressState state);
 struct Progress {
   Index match;             // matchIndex: highest entry known to be replicated; grows within a term
   Index next;              // the first entry to send
-  Index sent_commit;       // the largest commit index that may have reached it
-  Index pending_snapshot;  // Snapshot: the index of the one that was sent; else 0
+  Index sent_commit;       // the highest commit index that may have reached the follower
+  Index pending_snapshot;  // in Snapshot, the index of the snapshot sent; otherwise 0
   ProgressState state = ProgressState::Probe;
   bool recent_active = false;  // heard from since the last quorum check
   // Probe: an append is outstanding; Replicate: the window is full
@@ -68,7 +72,7 @@ using ProgressMap = IdMap<Progress>;
 
 // Formats the progress as etcd does: "StateProbe match=0 next=1 paused inactive"
 std::string to_text(const Progress& progress);
-// One line an id, ascending.
+// Formats one line per member, in ID order.
 std::string to_text(const ProgressMap& progress);
 
 }  // namespace orrery::raft

@@ -17,7 +17,7 @@ namespace orrery::raft {
 // A read that may go ahead once `index` is applied.
 struct ReadState {
   Index index;
-  Blob context;  // the caller's name for it
+  Blob context;  // the caller's ID for the read
 
   ORRERY_FIELDS(index, context);
   friend bool operator==(const ReadState&, const ReadState&) = default;
@@ -25,7 +25,7 @@ struct ReadState {
 
 struct PendingRead {
   raftpb::Message request;  // MsgReadIndex; local if `from` is 0 or the leader
-  Index index;              // committed when it came
+  Index index;              // the commit index when the request arrived
   Votes acks;               // members that acknowledged a heartbeat with its context
 
   const Blob& context() const { return request.entries.front().data; }
@@ -39,7 +39,7 @@ class ReadOnly {
   // A context that is waiting already is not added again.
   void add(const raftpb::Message& request, Index committed);
 
-  // Counts an answer. The answers so far, or nothing when no such read is waiting.
+  // Counts a heartbeat reply. Returns the replies so far, or null if no such read is waiting.
   const Votes* acknowledge(NodeId from, const Blob& context);
 
   // Takes out the read with this context and all before it.

@@ -1,9 +1,11 @@
-// CompactionJob deletes old revisions from the backend in batches, like etcd's compaction goroutine.
+// CompactionJob deletes old revisions from the backend in batches, like etcd's compaction goroutine. Deleting them all
+// at once would block writes, so a crash can interrupt the job, and two markers in the backend record how far it got.
 // 1. Store::schedule_compaction rejects further reads below the revision and writes `scheduledCompactRev`. The caller
-// commits the backend before the job starts.
+//    commits the backend before the job starts. Otherwise a restart could serve revisions whose records are half
+//    deleted.
 // 2. compact_index compacts the key index and returns the records to keep.
-// 3. compact_batch reads `limit` records and deletes those not kept; the caller commits and sleeps between batches.
-// The first short batch is the last, and writes `finishedCompactRev` in its own transaction.
+// 3. compact_batch reads `limit` records and deletes those not kept; the caller commits and sleeps between batches. The
+//    first short batch is the last, and writes `finishedCompactRev` in its own transaction.
 // After a crash midway, restore finds scheduled > finished and creates the job again.
 //   from: etcd server/storage/mvcc/kvstore_compaction.go (scheduleCompaction)
 #pragma once
@@ -23,7 +25,7 @@ struct CompactionJob {
   std::int64_t revision = 0;
   std::int64_t prev_revision = -1;  // the compaction revision before
   bool stores_hash = false;  // the previous compaction finished, so this one sees every record
-  bool index_done = false;   // phase 2 is behind
+  bool index_done = false;   // phase 2 has run
   KeepSet keep;              // from phase 2
   Revision next;             // the first row of the next batch
   KeyValueHasher hasher;     // fed with every row read

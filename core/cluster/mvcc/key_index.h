@@ -1,6 +1,12 @@
 // KeyIndex records the revisions of one key, grouped into generations; the values are in the backend. A generation
-// starts with a put and ends with a tombstone. For example, [[2, 5, 7t] [9]] means created at 2, updated at 5,
-// deleted at 7 and created again at 9.
+// starts with a put and ends with a tombstone. For example, [[2, 5, 7t] [9]] means created at 2, updated at 5, deleted
+// at 7 and created again at 9. A read at 6 finds revision 5, and a read at 8 finds no key.
+//
+// Compaction at revision r drops what no read or watch at r or later can observe:
+//   compact(6)   [[5, 7t] [9]]   5 stays, because it is still the key's value at 6
+//   compact(7)   [[7t] [9]]      the tombstone stays, because a watch from 7 must report the deletion (etcd #18089)
+//   compact(8)   [[9]]
+//
 //   differs: keyIndex does not store its key, which is the key of the enclosing map.
 //   also in: survivors.cc
 //   invariant 1: every generation but the last ends with a tombstone; the last is alive or empty.
@@ -70,7 +76,7 @@ class KeyIndex {
   // The same for HashKV (kv_hash.h), which omits a closing tombstone so that releases that remove it and releases
   // that keep it agree.
   void hash_survivors(std::int64_t at, const Rules& rules, std::vector<Revision>& kept) const;
-  // Would compact(at) change anything?
+  // Reports whether compact(at) would change anything.
   bool is_compactable(std::int64_t at, const Rules& rules) const;
   // Forgets everything that a reader at or above `at` cannot see.
   void compact(std::int64_t at, const Rules& rules);

@@ -1,5 +1,12 @@
-// Revision is the MVCC store's logical clock: `main` counts write transactions and `sub` the changes within one. Each
-// record in the backend's `key` bucket is one change, keyed by its encoded revision, so key order is history order.
+// Revision is the MVCC store's logical clock: `main` counts write transactions and `sub` the changes within one.
+//
+// A revision is not a Raft index: an entry that changes no key, such as a refused request or a new leader's empty
+// entry, creates none. Revisions are not replicated either. Each member counts them itself, and all agree only because
+// each applies the same entries exactly once. That is what lets a client take a revision from one member to another.
+//
+// Each record in the backend's `key` bucket is one change, keyed by its encoded revision, so key order is history
+// order.
+//
 //   bytes:   offset 0  8 bytes  main, big endian
 //                   8  1 byte   '_'
 //                   9  8 bytes  sub, big endian
@@ -28,10 +35,10 @@ struct Revision {
   friend constexpr auto operator<=>(const Revision&, const Revision&) = default;
 };
 
-// "4.1"; the form of the debugger and of the tests.
+// Formats a revision as "4.1".
 std::string to_text(Revision revision);
 
-// What the key of a row says.
+// The decoded backend key of a record.
 struct BucketKey {
   Revision revision;
   bool tombstone = false;

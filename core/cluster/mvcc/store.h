@@ -1,9 +1,21 @@
-// Store is etcd's multi-version (MVCC) key-value store: an in-memory key index over records in the backend. Nothing
-// is overwritten. Each change adds a record under a new revision, and a read at revision r sees the newest version at
-// or before r. The caller passes in the Backend, and Store holds only what can be rebuilt from it.
-// A write runs plan, begin, one step per change, watcher notification (events_of(cursor.txn)) and finish. The caller
-// must call backend.end_tx() in the same phase as finish, so that no reader sees the new revision without its
-// records.
+// Store is etcd's multi-version (MVCC) key-value store, the state machine that Raft replicates.
+//
+// Nothing is overwritten. Each change adds a record to the backend under a new revision, and a delete adds a tombstone.
+// An in-memory index maps each key to its revisions (key_index.h), so a read at revision r finds the newest version at
+// or before r. Because the records are in revision order, a watch reads history with one range scan.
+//
+// Compaction bounds that history, and the store answers only for revisions from compact_revision to current_revision.
+// Below that window it must return an error: with the old versions gone, it would otherwise report that keys did not
+// exist. For the same reason, the compaction revision never moves back.
+//
+// Every member applies each request on its own, so the outcome, errors included, must depend only on the request and
+// the state before it. A transaction cannot be rolled back, so plan decides all comparisons and checks for errors
+// before the first change. A write runs plan, begin, one step per change, watcher notification (events_of(cursor.txn))
+// and finish. Its changes share one main revision and become visible together. The caller must call backend.end_tx() in
+// the same phase as finish, so that no reader sees the new revision without its records.
+//
+// The caller passes in the Backend, and Store holds only what can be rebuilt from it after a restart.
+//
 //   invariant: compact_revision <= current_revision.
 //   invariant: every revision in the index has a record in the `key` bucket.
 //   differs: the store does not call the lessor. It returns each change to the caller, and restore lists the keys
@@ -39,7 +51,7 @@ using backend::View;
 
 inline constexpr std::size_t kStoredHashes = 10;  // of compactions, the newest
 
-// Does the lessor know this lease? A function's parameter, never a member of a class.
+// Reports whether the lessor knows a lease. It is only passed as a parameter, because state must stay copyable.
 using LeaseKnown = std::function<bool(LeaseId)>;
 
 class Store {
@@ -58,10 +70,10 @@ class Store {
 
   const Rules& rules() const { return rules_; }
 
-  // -- reads (store_range.cc; read_txn in store_txn.cc). A View says which changes of the backend the reader sees.
-  // At `now` = what the reader takes for the current revision: current_revision() outside, the
-  // transaction's revision() inside one. Errors: FutureRev, Compacted; Corrupt = an index entry
-  // without its row, where etcd panics.
+  // -- reads (store_range.cc; read_txn in store_txn.cc)
+  // `view` selects which backend changes the reader sees. `now` is the reader's current revision: the transaction's
+  // revision() inside a transaction, and current_revision() otherwise. Fails with FutureRev, Compacted, or Corrupt if
+  // an index entry has no record, where etcd panics.
   Result<rpc::RangeResponse> range(const Backend& backend, View view,
                                    const rpc::RangeRequest& request, std::int64_t now,
                                    const Guards& guards = {}) const;
@@ -79,8 +91,7 @@ class Store {
                                                std::int64_t at, const Guards& guards = {}) const;
 
   // -- for watch (store_events.cc)
-  // The changes of revisions [from, to), in order, without what the keys were before (prev_kv): a scan of the rows
-  // that are there.
+  // Returns the stored changes of revisions [from, to), in order and without prev_kv.
   Result<std::vector<mvccpb::Event>> events_in(const Backend& backend, std::int64_t from,
                                                std::int64_t to) const;
   // The key before the event; nothing for a creation, or when that state was compacted away.
@@ -110,7 +121,8 @@ class Store {
     bool changed = false;
   };
 
-  // The revision moves on if there were changes. requires: the last step said done
+  // Publishes the transaction's revision if it changed anything.
+  // requires: the last step said done
   Finished finish(const TxnCursor& cursor);
 
   struct Applied {
@@ -158,7 +170,7 @@ class Store {
   Result<KeyValueHash> hash_kv(const Backend& backend, std::int64_t revision,
                                const Guards& guards = {}) const;
 
-  // Of finished compactions, oldest first, at most kStoredHashes.
+  // The hashes of finished compactions, oldest first, at most kStoredHashes.
   const Sequence<KeyValueHash>& compaction_hashes() const { return hashes_; }
 
   ORRERY_FIELDS(rules_, index_, current_revision_, compact_revision_, hashes_);

@@ -23,6 +23,7 @@ Result<CompactionJob> Store::schedule_compaction(Backend& backend, std::int64_t 
                    {{"asked", revision}, {"compacted", compact_revision_}})) {
     return fail(Errc::Compacted);
   }
+  // Compacting a future revision would make even the current revision unreadable.
   if (!guards(revision <= current_revision_, "the revision has been reached",
               {{"asked", revision}, {"current", current_revision_}})) {
     return fail(Errc::FutureRev);

@@ -95,6 +95,7 @@ Result<rpc::RangeResponse> Store::range(const Backend& backend, View view,
                                         const rpc::RangeRequest& request, std::int64_t now,
                                         const Guards& guards) const {
   const std::int64_t at = request.revision <= 0 ? now : request.revision;
+  // A member that lags has not seen that revision yet, and would pass off an older state as the one requested.
   if (!guards(at <= now, "the revision has been reached", {{"asked", at}, {"current", now}})) {
     return fail(Errc::FutureRev);
   }

@@ -38,7 +38,9 @@ void add_row(Rebuilt& rebuilt, const BucketKey& row, const KeyValueView& kv, con
   if (!row.tombstone) {
     fresh.restore({kv.create_revision, 0}, row.revision, kv.version);
   } else if (!rules.restore_ignores_lone_tombstone) {
-    fresh.restore_tombstone(row.revision);  // compaction removed its puts before a crash
+    // Compaction removed the key's puts. A tombstone that is missing from the index would be deleted by a resumed
+    // compaction, and a watch from its revision would miss the deletion.
+    fresh.restore_tombstone(row.revision);
   } else {
     return;
   }
@@ -86,7 +88,8 @@ Result<Store::Restored> Store::restore(Backend& backend, const Guards& guards) {
   index_ = TreeIndex::from_sorted(std::move(keys));
   compact_revision_ = finished->value_or(-1);
   const std::int64_t ordered = scheduled->value_or(0);  // 0 = none, as in etcd
-  // Compaction may have removed the newest records, but the store must have reached the compacted revision.
+  // Compaction may have removed the newest records. A revision taken from the records alone would then fall, and this
+  // member would reuse revisions that the others have passed (etcd #17780).
   current_revision_ = std::max(rebuilt->last_revision, compact_revision_);
   if (!rules_.restore_ignores_scheduled_compact) {
     current_revision_ = std::max(current_revision_, ordered);

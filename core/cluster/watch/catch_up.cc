@@ -14,6 +14,7 @@ Sent WatchStore::send_one(SyncRound& round, const Guards& guards) {
   Watcher* watcher = watchers_.edit(next.who);
   if (watcher == nullptr || watcher->place != Place::Unsynced) return {next.who, SendKind::Gone};
   watcher->restore = false;
+  // The scan covered everything up to the round's revision. Advancing past it keeps the next round from repeating it.
   raise_min_revision(*watcher, round.current_revision, guards);
   if (!guards(!next.events->empty(), "the history holds events for the watcher")) {
     move(next.who, *watcher, Place::Synced);
@@ -23,6 +24,7 @@ Sent WatchStore::send_one(SyncRound& round, const Guards& guards) {
                            {{"next revision", next.more_revision}});
   if (more) watcher->min_revision = next.more_revision;
   const SendKind kind = deliver(next.who, *watcher, next.events, round.current_revision, guards);
+  // The watcher becomes synced only if it is owed nothing: a full channel or a cut batch means that it still is.
   if (kind == SendKind::ChannelFull) {
     make_victim(next.who, *watcher, VictimEntry{next.events, next.more_revision},
                 round.has_victims);

@@ -1,6 +1,11 @@
-// Holds the progress of the three loops that send events to watchers: notify, sync and victims. Each round is a value
-// that lists the remaining sends. A step makes one send, so a client can read, or the member can crash, between any
-// two.
+// Holds the progress of the three loops that send events to watchers: notify, sync and victims (store.h). Each round is
+// a value that lists the remaining sends. A step makes one send, so a client can read, or the member can crash, between
+// any two.
+//
+// A watcher's place assigns it to exactly one of the loops, which keeps its events in order. Notify and sync also
+// exclude each other with a lock. Without it, a write could end after sync has scanned the history but before it has
+// moved the watcher to synced, and neither loop would send that write.
+//
 //   in: store.cc
 //   note: etcd holds the watch store's mutex throughout a NotifyPlan and a SyncRound, but in a VictimRound only
 //            during take_victims, settle and put_back. The lanes own that lock.
@@ -19,14 +24,14 @@
 
 namespace orrery::watch {
 
-// What became of one send.
+// The outcome of one send.
 enum class SendKind : std::uint8_t {
   Delivered,       // in the event channel
   AllFiltered,     // the watcher's filters left nothing, which counts as delivered
   NothingToSend,   // no event in its range: it has caught up
   ChannelFull,     // it became, or stays, a victim
-  NoticeSent,      // told that its past is compacted
-  NoticeDeferred,  // to be told so, but the channel is full: next round
+  NoticeSent,      // told that its revision is compacted
+  NoticeDeferred,  // that error did not fit the channel; retried next round
   Gone,            // cancelled since the round began
 };
 
@@ -49,7 +54,7 @@ struct PendingSend {
   friend bool operator==(const PendingSend&, const PendingSend&) = default;
 };
 
-// One ended write, told to the synced watchers it concerns.
+// The sends that one finished write owes to the synced watchers.
 struct NotifyPlan {
   std::int64_t revision = 0;
   Sequence<PendingSend> sends{};  // in the order of names; the front is next
@@ -62,7 +67,7 @@ struct NotifyPlan {
   friend bool operator==(const NotifyPlan&, const NotifyPlan&) = default;
 };
 
-// At most 512 unsynced watchers on their way to the present. Phases: chosen, events given, sends.
+// One round of catching up at most 512 unsynced watchers: choose them, read their events, then send.
 struct SyncRound {
   static constexpr std::int64_t kNothing = std::numeric_limits<std::int64_t>::max();
 
@@ -75,7 +80,7 @@ struct SyncRound {
   Sequence<PendingSend> sends{};         // the others, once their events are given
   bool has_victims = false;              // this round has opened a victim batch
 
-  // Is there anything to read from the history?
+  // Reports whether the round must read any history.
   bool wants_scan() const { return min_revision <= current_revision; }
 
   bool done() const { return notices.empty() && chosen.empty() && sends.empty(); }
@@ -95,16 +100,16 @@ struct VictimEntry {
   friend bool operator==(const VictimEntry&, const VictimEntry&) = default;
 };
 
-// Watchers whose send failed in one round, with what they were to get.
+// The watchers whose send failed in one round, each with its undelivered events.
 using VictimBatch = OrderedMap<WatcherKey, VictimEntry>;
 
 // The whole list of victims, taken away to be retried batch by batch.
 struct VictimRound {
   Sequence<VictimBatch> later{};  // batches not begun
-  VictimBatch to_try{};           // of the batch at hand: not tried yet
-  VictimBatch delivered{};        // of the batch at hand: sent, to be put in a group
+  VictimBatch to_try{};           // current batch: not tried yet
+  VictimBatch delivered{};        // current batch: sent, to be put in a group
   VictimBatch failed{};           // of all batches so far
-  std::uint64_t moved = 0;        // sends that worked; not 0 = retry at once
+  std::uint64_t moved = 0;        // successful sends; if any, the lane retries at once
 
   // What the lane does next.
   bool has_retry() const { return !to_try.empty(); }

@@ -20,7 +20,7 @@ Events without_filtered(const Watcher& watcher, const Events& events) {
   return Events(std::move(kept));
 }
 
-// requires: more watchers than ids can not exist, so a free one is found
+// Returns the first ID from `from` on that no watcher of the stream has.
 WatchId next_free_id(const WatcherMap& watchers, StreamId stream, WatchId from) {
   while (watchers.contains(WatcherKey{stream, from})) ++from;
   return from;
@@ -123,7 +123,7 @@ Canceled WatchStore::cancel(WatcherKey who, const Guards& guards) {
   if (!guards(watcher->place != Place::Moving, "no lane is retrying the watcher as a victim")) {
     return Canceled::Busy;
   }
-  // Its last holder lets go of the key below: the key's memory comes while the group is searched.
+  // Erasing the watcher frees its key, so prefetch that memory while the group is searched.
   __builtin_prefetch(watcher->key.view().data());
   leave_group(who, *watcher);
   for (std::size_t i = 0; watcher->place == Place::Victim && i < victims_.size(); ++i) {
@@ -133,7 +133,7 @@ Canceled WatchStore::cancel(WatcherKey who, const Guards& guards) {
   return Canceled::Done;
 }
 
-// etcd answers only when nothing at or below the current revision is still owed to the watcher.
+// A progress notification says "you have every event up to this revision", so it may be sent only when that is true.
 bool WatchStore::is_in_sync(const Watcher& watcher, std::int64_t current_revision,
                             const Guards& guards) const {
   // A client resumes after the reported revision, and would lose the events that it is still owed (etcd #15220).
@@ -141,6 +141,7 @@ bool WatchStore::is_in_sync(const Watcher& watcher, std::int64_t current_revisio
                    "the watcher is synced")) {
     return false;
   }
+  // A client that resumed from a revision before its start would get events that it did not ask for (etcd #20221).
   return guards(
       current_revision >= watcher.start_revision || bugs_.progress_for_future_watch,
       "the store has reached the watcher's start revision",
@@ -202,7 +203,7 @@ SendKind WatchStore::deliver(WatcherKey who, const Watcher& watcher, const Event
   return SendKind::Delivered;
 }
 
-// Between the groups only; a victim batch is left or entered by the caller.
+// Moves a watcher between groups. The caller updates the victim batches.
 void WatchStore::move(WatcherKey who, Watcher& watcher, Place to) {
   leave_group(who, watcher);
   watcher.place = to;
@@ -242,6 +243,7 @@ NotifyPlan WatchStore::begin_notify(std::int64_t revision, const std::vector<Eve
     WatcherMap::Search watchers(watchers_);
     match_cost_ += synced_.watchers_for(events[i].kv.key, [&](WatcherKey who) {
       const std::int64_t wanted = watchers.find(who)->min_revision;
+      // A watcher that starts at a future revision is synced, but must not get earlier events.
       if (guards(wanted <= events[i].kv.mod_revision, "the watcher has not seen the revision yet",
                  {{"stream", who.stream},
                   {"watch id", who.id},
@@ -269,7 +271,8 @@ Sent WatchStore::send_one(NotifyPlan& plan, const Guards& guards) {
     return {next.who, SendKind::Gone};
   }
   const SendKind kind = deliver(next.who, *watcher, next.events, plan.revision, guards);
-  // What was handed over, or waits in a victim batch, must not be read again after a snapshot (#15271).
+  // Advance past the events just sent or kept for a retry. Otherwise a snapshot, which makes the watcher unsynced,
+  // would have them sent again (etcd #15271).
   if (kind == SendKind::ChannelFull || !bugs_.min_revision_stale_when_synced) {
     watcher->min_revision = plan.revision + 1;
   }
@@ -285,7 +288,8 @@ Sent WatchStore::send_one(NotifyPlan& plan, const Guards& guards) {
 
 namespace {
 
-// Of the events that concern one watcher: at most `limit` distinct revisions.
+// A watcher's events, limited to `limit` distinct revisions. The cut never falls inside a revision, because a client
+// must see a transaction's events together.
 struct Cut {
   std::span<const WatcherMatch> kept;
   std::int64_t more_revision = 0;  // the first revision left out; 0 = all kept
@@ -306,7 +310,7 @@ Cut cut_to_revisions(std::span<const WatcherMatch> matches, std::span<const Even
 
 }  // namespace
 
-// Round-robin, so that watchers which cannot move on (a full channel) do not keep others waiting for ever.
+// Chooses round-robin, so that watchers with a full channel cannot starve the others.
 Sequence<WatcherKey> WatchStore::pick_unsynced() {
   Sequence<WatcherKey> out;
   const std::uint64_t count = std::min<std::uint64_t>(turns_.size(), limits_.watchers_per_sync);
@@ -342,7 +346,8 @@ SyncRound WatchStore::choose_unsynced(std::int64_t current_revision, std::int64_
     round.min_revision = std::min(round.min_revision, watcher->min_revision);
     round.chosen.push_back(who);
   }
-  // As bytes, a negative revision sorts behind every row: the scan finds nothing, for anyone (#20693).
+  // With the bug, a negative revision is encoded as bytes that sort after every record, so the scan finds nothing for
+  // any watcher of the round (etcd #20693).
   if (round.min_revision < 0 && bugs_.accepts_negative_start) round.min_revision = round.kNothing;
   return round;
 }
@@ -394,7 +399,8 @@ Sent WatchStore::send_notice(SyncRound& round, const Guards& guards) {
     move(who, *watcher, Place::Compacted);
     return {who, SendKind::NoticeSent};
   }
-  // The bug treats a watcher that could not be notified as one that has no events to receive (#17529).
+  // A watcher whose error did not fit must stay unsynced and be tried again. The bug marks it synced, so it skips the
+  // compacted events without its client ever knowing (etcd #17529).
   if (bugs_.sync_marks_uncancelled_compacted) {
     raise_min_revision(*watcher, round.current_revision, guards);
     move(who, *watcher, Place::Synced);
@@ -402,7 +408,8 @@ Sent WatchStore::send_notice(SyncRound& round, const Guards& guards) {
   return {who, SendKind::NoticeDeferred};
 }
 
-// A watcher of the future keeps its own, later, beginning (#20221).
+// Advances min_revision past the current revision, but never lowers it: a watcher that starts in the future would get
+// events from before its start (etcd #20221).
 void WatchStore::raise_min_revision(Watcher& watcher, std::int64_t current_revision,
                                     const Guards& guards) const {
   const std::int64_t next = current_revision + 1;

@@ -1,8 +1,19 @@
-// WatchStore holds a member's watchers and the bounded channels through which their streams receive events. A watcher
-// is synced if it has been sent every event, unsynced if it is behind, and a victim if its channel was full. The end
-// of a write notifies the synced watchers, one lane replays history for the unsynced ones, and another retries the
-// victims. None of them blocks on a client or drops an event. The synced and unsynced groups each find watchers by
-// key (group.h).
+// WatchStore holds a member's watchers and the bounded channels through which their streams receive events.
+//
+// A watch promises every event on its keys from its start revision on, once and in order, or else an error. A client
+// cannot detect a gap, because revisions of other keys lie between its events anyway. Yet a write must never wait for a
+// slow client. The store meets both demands by remembering each watcher's min_revision, the first revision that it
+// still needs, and by keeping the watcher in one of three places:
+// - Synced: it has been sent everything. The end of each write sends it the new events directly.
+// - Unsynced: it is behind. Writes skip it, and a lane reads its events from the MVCC history until it is synced.
+// - Victim: its channel was full. The batch that did not fit is kept, and another lane retries it. Writes skip a victim
+//   too, so afterward it becomes unsynced if it has missed any.
+//
+// Only a watcher that is owed nothing may be synced. That is why a watch of the past starts unsynced, why installing a
+// snapshot makes every synced watcher unsynced, and why only a synced watcher gets progress notifications. If the
+// history that a watcher needs has been compacted, the watch is canceled with an error rather than continued with a
+// gap. The synced and unsynced groups each find watchers by key (group.h).
+//
 //   invariant: every watcher is in exactly one place, and the groups and victim batches agree with it. An unsynced
 //            watcher has min_revision <= the store's revision, unless a snapshot made it unsynced. Every watcher's
 //            stream is open.
@@ -41,7 +52,7 @@ struct WatchLimits {
   friend bool operator==(const WatchLimits&, const WatchLimits&) = default;
 };
 
-// The store's half of a stream; the loops' half is stream.h's Stream.
+// The store's part of a watch stream. The send and receive loops' part is Stream (stream.h).
 struct WatchStream {
   EventChannel events{};
   WatchId next_id = 0;  // the next one to try when the server chooses; never goes back
@@ -68,9 +79,9 @@ class WatchStore {
 
   // requires: the stream's number was never used before
   void open_stream(StreamId stream);
-  // Cancels all watchers of the stream and forgets it. False = one is being retried: call again later.
+  // Cancels all watchers of the stream and removes it. Returns false if one is being retried; call again later.
   bool close_stream(StreamId stream, const Guards& guards);
-  // What the send loop reads; nullopt = nothing there.
+  // Takes the next batch for the send loop, if there is one.
   std::optional<WatchBatch> receive(StreamId stream);
   bool has_event(StreamId stream) const;
 
@@ -81,18 +92,19 @@ class WatchStore {
   Result<WatchId> watch(StreamId stream, const rpc::WatchCreateRequest& request,
                         std::int64_t current_revision, const Guards& guards);
   Canceled cancel(WatcherKey who, const Guards& guards);
-  // A progress batch with the watcher's own id. False = it is not in sync, nothing was sent.
-  // True also when the channel was full: a progress notification is not worth a victim.
+  // Sends a progress notification to one watcher. Returns false if the watcher is not in sync. If the channel is full,
+  // the notification is dropped, which loses no event, and the result is still true.
   bool progress(WatcherKey who, std::int64_t current_revision, const Guards& guards);
-  // One progress batch with id -1, if every watcher of the stream is in sync and there is one.
+  // Sends one progress notification with ID -1, if the stream has watchers and all of them are in sync.
   bool progress_all(StreamId stream, std::int64_t current_revision, const Guards& guards);
 
-  // -- a write ends
+  // -- notifying synced watchers at the end of a write
 
-  // Who is to be told: synced watchers of the events' keys with min_revision <= the event's revision.
+  // Plans a send to each synced watcher of the events' keys whose min_revision is at most the event's revision.
   NotifyPlan begin_notify(std::int64_t revision, const std::vector<Event>& events,
                           const Guards& guards);
-  // Tells the next one. requires: !plan.done()
+  // Performs the next send.
+  // requires: !plan.done()
   Sent send_one(NotifyPlan& plan, const Guards& guards);
 
   // -- catching up
@@ -114,7 +126,7 @@ class WatchStore {
   VictimRound take_victims();
   // requires: round.has_retry()
   Sent retry_one(VictimRound& round, const Guards& guards);
-  // Puts the delivered ones of the batch at hand in the group they belong to now, begins the next batch.
+  // Moves the current batch's delivered watchers to the synced or unsynced group, and begins the next batch.
   // requires: round.has_settle()
   void settle(VictimRound& round, std::int64_t current_revision, const Guards& guards);
   // The failed ones become victims again. requires: round.has_put_back()
@@ -122,10 +134,10 @@ class WatchStore {
 
   // -- a snapshot was installed: store.cc
 
-  // Every synced watcher has to compare itself with the new history.
+  // Makes every synced watcher unsynced, so that it reads the writes that the snapshot contains.
   void restore();
 
-  // -- to look at
+  // -- inspection
 
   const WatcherMap& watchers() const { return watchers_; }
 
@@ -137,7 +149,7 @@ class WatchStore {
 
   const WatcherGroup& unsynced() const { return unsynced_; }
 
-  // The names of the unsynced, in the order in which they are chosen for a round of catching up.
+  // The unsynced watchers, in the order in which they are chosen for a round of catching up.
   const WatcherSet& turns() const { return turns_; }
 
   const Sequence<VictimBatch>& victims() const { return victims_; }
@@ -146,7 +158,7 @@ class WatchStore {
 
   const WatchBugs& bugs() const { return bugs_; }
 
-  // What finding watchers has cost since the member started, beside the naive scan.
+  // The cost of matching keys to watchers since the member started, compared with a linear scan.
   const MatchCost& match_cost() const { return match_cost_; }
 
   ORRERY_FIELDS(limits_, bugs_, streams_, watchers_, synced_, unsynced_, turns_, victims_,
@@ -155,7 +167,7 @@ class WatchStore {
   friend bool operator==(const WatchStore&, const WatchStore&) = default;
 
  private:
-  // One attempt to hand a batch to a watcher's channel, filters first.
+  // Applies the watcher's filters and tries once to put the batch in its channel.
   SendKind deliver(WatcherKey who, const Watcher& watcher, const Events& events,
                    std::int64_t revision, const Guards& guards);
   bool is_in_sync(const Watcher& watcher, std::int64_t current_revision,
@@ -163,7 +175,7 @@ class WatchStore {
   // Moves a watcher out of a group into the store's last victim batch, opening one if needed.
   void make_victim(WatcherKey who, Watcher& watcher, VictimEntry entry, bool& has_victims);
   void move(WatcherKey who, Watcher& watcher, Place to);
-  // Into, out of the group that the watcher's place names; the other places have none.
+  // Adds the watcher to, or removes it from, the group for its place. Only synced and unsynced watchers have a group.
   void join_group(WatcherKey who, const Watcher& watcher);
   void leave_group(WatcherKey who, const Watcher& watcher);
   Sequence<WatcherKey> pick_unsynced();

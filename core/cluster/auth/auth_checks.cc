@@ -25,10 +25,13 @@ Result<void> AuthStore::may(const AuthInfo& who, PermissionType type, BytesView 
                    {{"request", who.revision}, {"store", revision_}})) {
     return fail(Errc::AuthOldRevision);
   }
+  // A token can outlive its user.
   if (!guards(users_.contains(who.username), "the user is there")) {
     return fail(Errc::PermissionDenied);
   }
   if (has_role(who.username, std::string(kRoot))) return {};
+  // The cache must be rebuilt after every restart and snapshot. A member with an empty one rejects writes that the
+  // others apply (etcd #14355, #14571).
   const Permissions* permissions = cache_.find(who.username);
   const bool allowed = permissions != nullptr && permissions->allows(type, key, range_end);
   // Without this, any authenticated user could read and write every key (etcd's isOpPermitted).

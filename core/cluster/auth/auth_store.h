@@ -1,9 +1,22 @@
-// AuthStore holds etcd's users and roles and authorizes requests. Every change increments the auth revision. A
-// request carries its user and the auth revision at proposal time, and apply rejects an older revision so that
-// revoked permissions cannot be used. Members therefore stay consistent only while their auth revisions are equal
-// (etcd #11652).
+// AuthStore holds etcd's users and roles and authorizes requests.
+//
+// A user has roles, and a role permits reading or writing key ranges. Users and roles are replicated state, changed by
+// log entries like the keys. A request passes two checks:
+// 1. Authentication, on the member that receives it, turns its token into a user name (tokens.h).
+// 2. Authorization compares the user's permissions with the keys. For a write, every member does this when it applies
+//    the entry, so a permission revoked earlier in the log is already gone. Reads bypass the log, so the member that
+//    serves one must check it.
+// Authorization must cover every path to a key, including each operation inside a transaction. Only the role root may
+// change users and roles, since any other user could otherwise grant itself everything.
+//
+// A password can change between the two checks. Every change to users or roles therefore increments the auth revision,
+// a request carries the revision at which it was authenticated, and authorization rejects an older one. This makes the
+// auth revision part of the state machine: a member whose revision differs rejects writes that the others apply, and
+// its data silently diverges (etcd #11651).
+//
 // The buckets authUsers and authRoles map names to UserRow and RoleRow; the bucket auth holds authEnabled and
 // authRevision (8 bytes, big-endian).
+//
 //   invariant: the stored records match users(), roles(), revision() and enabled().
 //   invariant: cache() has an entry for each user, built from that user's current roles.
 //   in: auth_store.cc (enabling, users, tokens), auth_roles.cc, auth_checks.cc, auth_records.cc
@@ -56,7 +69,7 @@ class AuthStore {
   const SimpleTokens& tokens() const { return tokens_; }
   const AuthRules& rules() const { return rules_; }
 
-  // -- switching. Errors: RootUserNotExist, RootRoleNotExist
+  // -- enabling and disabling. Errors: RootUserNotExist, RootRoleNotExist
   Result<void> enable(Backend& backend, const Guards& guards = {});
   void disable(Backend& backend);
 
@@ -81,8 +94,8 @@ class AuthStore {
   Result<rpc::AuthRoleGetResponse> get_role(const std::string& name) const;
   rpc::AuthRoleListResponse list_roles() const;
 
-  // -- who asks
-  // The revision at which the password was right. Errors: AuthNotEnabled, AuthFailed.
+  // -- authentication
+  // Returns the auth revision at which the password was verified. Errors: AuthNotEnabled, AuthFailed.
   Result<std::uint64_t> check_password(const std::string& name, const std::string& password) const;
   // Errors: AuthNotEnabled, AuthFailed.
   Result<std::string> assign_token(const std::string& name, const std::string& prefix,
@@ -91,21 +104,21 @@ class AuthStore {
   std::optional<AuthInfo> info_of(const std::string& token, Nanos now);
   void expire_tokens(Nanos now) { tokens_.expire(now); }
 
-  // -- may it? Errors: UserEmpty, AuthOldRevision, PermissionDenied. auth_checks.cc
+  // -- authorization (auth_checks.cc). Errors: UserEmpty, AuthOldRevision, PermissionDenied
   Result<void> may_read(const AuthInfo& who, BytesView key, BytesView range_end,
                         const Guards& guards = {}) const;
   Result<void> may_write(const AuthInfo& who, BytesView key, BytesView range_end,
                          const Guards& guards = {}) const;
   Result<void> may_administer(const AuthInfo& who, const Guards& guards = {}) const;
-  // Any user whose token is good.
+  // Succeeds for any existing user.
   Result<void> is_authenticated(const AuthInfo& who, const Guards& guards = {}) const;
   bool has_role(const std::string& user, const std::string& role) const;
 
   // -- restart. Error: Corrupt, naming the row. auth_records.cc
   Result<void> restore(const Backend& backend);
 
-  // -- what etcd once forgot there
-  // The cache is empty until a user or a role changes: only root may do anything (etcd #14355, #14571).
+  // -- historical bugs
+  // Leaves the cache empty until a user or role changes, so that only root is permitted anything (etcd #14355, #14571).
   void forget_permissions() { cache_.clear(); }
   // Simple tokens are issued but not stored, until the next restart (etcd #13172).
   void switch_provider_off() { provider_off_ = true; }

@@ -1,5 +1,9 @@
 // Permissions holds the key ranges that a user's roles allow, as one interval tree for reads and one for writes.
-// Adjacent ranges from different roles combine, so together they permit a request that spans both.
+//
+// Permissions only add up: nothing is allowed by default, and no role can forbid what another allows. Adjacent ranges
+// from different roles combine, so [a, m) and [m, z) together permit a request for [c, p). A range request must be
+// covered without gaps. If an overlap were enough, permission for one key would expose every range that contains it.
+//
 //   from: etcd server/auth/range_perm_cache.go
 #pragma once
 

@@ -1,6 +1,10 @@
-// Issues and validates etcd's two kinds of auth token. A simple token is replicated through the log, and every member
-// remembers it until it expires. A JWT is signed and carries the user, auth revision and expiry, so it needs no
-// server state and cannot be revoked.
+// Issues and validates etcd's two kinds of auth token, which spare a client the slow password check on each request.
+//
+// A simple token is replicated through the log, and every member remembers it until it expires. It names only the user,
+// and a request gets the member's auth revision on arrival. A JWT is signed and carries the user, auth revision and
+// expiry, so it needs no server state and cannot be revoked. Only the auth revision check (auth_store.h) stops a JWT
+// that was issued before a password change.
+//
 //   from: etcd server/auth/simple_token.go, jwt.go; RFC 7519 (HS256)
 #pragma once
 
@@ -24,9 +28,9 @@ struct AuthInfo {
   friend bool operator==(const AuthInfo&, const AuthInfo&) = default;
 };
 
-// Sixteen letters, from a number drawn by the proposing member.
+// Derives sixteen letters from a random number that the proposing member chose.
 std::string simple_token_prefix(std::uint64_t random);
-// The log index in "<prefix>.<index>"; none = no such token can exist.
+// Returns the log index in "<prefix>.<index>", or nothing if the token is malformed.
 std::optional<std::uint64_t> token_index(std::string_view token);
 
 class SimpleTokens {

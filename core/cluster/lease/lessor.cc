@@ -113,6 +113,8 @@ bool Lessor::must_clear_checkpoint(LeaseId id) const {
 }
 
 Result<std::int64_t> Lessor::finish_renew(LeaseId id, Nanos now, const Guards& guards) {
+  // Check again, because the lease may have been revoked since begin_renew. The client would otherwise be promised a
+  // TTL for a lease that is gone (etcd #20590).
   const auto there = begin_renew(id, guards);
   if (!there) return fail(there.error());
   Lease* lease = leases_.edit(id);

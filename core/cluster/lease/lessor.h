@@ -1,8 +1,24 @@
-// Lessor tracks leases, their expiry times and their attached keys. Every member knows every lease, but only the
-// primary (the promoted leader) runs the clock, so a lease may expire late after a leader change but never early. On
-// expiry the primary proposes a revocation, and the lease is erased when that is applied.
+// Lessor tracks leases, their expiry times and their attached keys.
+//
+// A lease is a time to live (TTL) that a client keeps renewing. When it runs out, the keys attached to it are deleted,
+// which releases a dead client's locks. The holder relies on one promise: a lease may end late, but never early.
+//
+// Clocks differ, so members that expired leases on their own would diverge. Grants and revocations therefore go through
+// the log, and only the primary (the promoted leader) keeps time. On expiry it proposes a revocation, and every member
+// deletes the same keys when it applies that entry. Renewals are too frequent for the log, and only the primary sees
+// them. This has three consequences:
+// - No other member, not even a recently deposed leader, may expire a lease, because it misses the renewals (etcd
+//   #15247).
+// - A new primary cannot know how much time was left, so it restarts every TTL. Frequent elections can then keep a
+//   lease alive forever, unless checkpoints record the remaining TTL in the log (etcd #9888).
+// - An expired lease must not be renewed, because its revocation may be in the log already.
+//
+// A key belongs to the lease of its latest put. That is stored in the key's record, not the lease's, so a restart
+// rebuilds the attachments from the keys.
+//
 // Renewal and revocation take several calls, because etcd releases its lock in between: begin_renew, a checkpoint
 // through the log, finish_renew; and keys_of, each deletion, erase.
+//
 //   invariant: each attached key belongs to exactly one lease, which items() names.
 //   invariant: on the primary every lease has an expiry and is queued; elsewhere none has.
 //   differs: the expiry heaps are ordered maps, and leases with equal expiry times expire in ID order.
@@ -40,7 +56,7 @@ struct LessorRules {
   Nanos retry = seconds(3);         // until an expired lease is handed out again
   bool checkpoints = false;         // periodically persist the remaining TTL
   Nanos checkpoint_interval = seconds(300);
-  bool persist_checkpoints = false;  // does it outlive a restart?
+  bool persist_checkpoints = false;  // checkpoints survive a restart
   // etcd #13491: a leader that takes over existing leases no longer checkpoints them.
   bool first_leader_checkpoints_only = false;
   // After a restart, honor a stored remaining TTL, regardless of which release wrote it.
@@ -62,7 +78,7 @@ struct LessorRules {
 struct Lease {
   std::int64_t ttl = 0;             // granted
   std::int64_t remaining = 0;       // as last checkpointed; 0 = the whole TTL
-  std::optional<Nanos> expiry;      // none = for ever (not primary)
+  std::optional<Nanos> expiry;      // unset unless this member is the primary
   std::optional<Nanos> queued;      // its place in the expiry queue
   std::optional<Nanos> checkpoint;  // its place in the checkpoint queue
   OrderedMap<Blob, bool> keys;
@@ -87,7 +103,8 @@ class Lessor {
   // requires: may_grant(id, ttl)
   std::int64_t grant(Backend& backend, LeaseId id, std::int64_t ttl, Nanos now);
   const Lease* find(LeaseId id) const { return leases_.find(id); }
-  // In the order in which a revocation deletes them.
+  // Returns the lease's keys, sorted. If members deleted them in different orders, their tombstones would get different
+  // revisions (etcd #6558).
   std::vector<Blob> keys_of(LeaseId id) const;
   // Deletes the lease and its record. Its keys must already be deleted.
   // requires: find(id)
@@ -106,11 +123,11 @@ class Lessor {
   // Resets every lease to its full TTL plus `extend`, and spreads out expiries that would pile up. In promotion.cc.
   void promote(Nanos now, Nanos extend);
   void demote();
-  // May a renewal go on? Errors: NotLeader (not primary), LeaseNotFound.
+  // Checks that a renewal may proceed. Errors: NotLeader (not primary), LeaseNotFound.
   Result<void> begin_renew(LeaseId id, const Guards& guards = {}) const;
   bool is_expired(LeaseId id, Nanos now) const;
   bool must_clear_checkpoint(LeaseId id) const;
-  // The TTL it has now. Errors: as begin_renew.
+  // Restarts the lease's time and returns its TTL. Errors: as begin_renew.
   Result<std::int64_t> finish_renew(LeaseId id, Nanos now, const Guards& guards = {});
   // Returns expired leases, at most half a second's worth at the revoke rate. A lease is returned again after `retry`
   // unless it has been revoked by then.
@@ -125,7 +142,7 @@ class Lessor {
   bool set_checkpoint(Backend& backend, LeaseId id, std::int64_t remaining, Nanos now,
                       bool keeps = false);
 
-  // -- restart: rows first, then what the store found attached
+  // -- restart: reads the lease records, then attaches the keys that the MVCC store found
   Result<void> restore(const Backend& backend,
                        const std::vector<std::pair<Blob, LeaseId>>& attached);
 

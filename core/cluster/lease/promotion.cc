@@ -10,7 +10,7 @@ namespace orrery::lease {
 namespace {
 
 struct Left {
-  std::int64_t left = 0;  // of its time. units: nanoseconds
+  std::int64_t left = 0;  // the lease's remaining time. units: nanoseconds
   LeaseId id;
 
   friend auto operator<=>(const Left&, const Left&) = default;
@@ -18,6 +18,8 @@ struct Left {
 
 }  // namespace
 
+// The previous leader may have renewed any lease a moment ago, so every TTL starts again. `extend` adds an election
+// timeout, since clients could not renew while there was no leader.
 void Lessor::promote(Nanos now, Nanos extend) {
   primary_ = true;
   std::vector<LeaseId> ids;

@@ -1,9 +1,19 @@
-// Wal is etcd's write-ahead log, which persists Raft's entries and hard state in a directory of segment files. Each
-// record has a running checksum (the chain) over itself and all earlier records. A segment starts with the chain so
-// far, the metadata and the hard state. The caller appends in phases, so that a simulated crash can fall between any
-// two:
-// write -> Next::Done, Next::Sync -> sync, or Next::Cut -> cut(CloseTail) ... until CutPhase::Done
+// Wal is etcd's write-ahead log, which persists Raft's entries and hard state in a directory of segment files.
+//
+// Raft is safe only if a member remembers its term, vote and entries after a crash. The WAL provides that with one
+// sequential write and one fsync per batch. It never changes a record: when Raft overwrites an entry, the WAL appends
+// another with the same index, and the later one wins at recovery.
+//
+// Each record has a running checksum (the chain) over itself and all earlier records, so recovery notices a missing
+// record as well as a damaged one. A crash can leave the last write half done. Such a torn write was never synced, so
+// nothing was promised on it, and recovery cuts it off. Any other damage may have destroyed an acknowledged entry or a
+// vote, so the member refuses to start.
+//
+// A segment starts with the chain so far, the metadata and the hard state, so that older segments can be deleted after
+// a snapshot. The caller appends in phases, so that a simulated crash can fall between any two:
+//   write -> Next::Done, Next::Sync -> sync, or Next::Cut -> cut(CloseTail) ... until CutPhase::Done
 // A hard state that changes only the commit index stays in `buffer` until the next synced write.
+//
 //   invariant: everything passed to `write` before a successful `sync` is recovered after any crash.
 //   invariant: opening returns a prefix of what was written, or an error.
 //   errors: Errc::Torn if the end of the log was only partly written (repair fixes this); Errc::Corrupt, with file,
@@ -47,7 +57,9 @@ enum class Next : std::uint8_t {
   Cut,   // cut(CutPhase::CloseTail) and on; it syncs by itself
 };
 
-// The phases of rolling over to a new segment, in order.
+// The phases of rolling over to a new segment, in order. The old segment is synced before the new one appears, so only
+// the last segment can have a torn end. The new one gets its name only after its head is synced, so recovery never sees
+// a segment without one.
 enum class CutPhase : std::uint8_t {
   CloseTail,  // flush the buffer and truncate the preallocated rest
   SyncTail,
@@ -60,7 +72,8 @@ enum class CutPhase : std::uint8_t {
 
 std::string_view to_text(CutPhase phase);
 
-// fdatasync is due when there are entries, or term or vote differ (Raft paper, Figure 2: persistent state).
+// Reports whether a write needs an fsync: it does if it has entries or changes the term or vote (Raft paper, Figure 2).
+// A lost commit index is harmless, because the leader sends it again.
 bool must_sync(const raftpb::HardState& before, const raftpb::HardState& now,
                std::size_t entry_count);
 
@@ -77,7 +90,8 @@ class Wal {
   static Result<Opened> open(disk::Disk& disk, std::string_view dir, const walpb::Snapshot& at,
                              Options options = {});
 
-  // Entries first, then the hard state unless it is empty. `entries` is any range of raftpb::Entry.
+  // Appends the entries and then the hard state, unless it is empty. In the other order, a crash could leave a commit
+  // index that points beyond the log. `entries` is any range of raftpb::Entry.
   template <class Entries>
   Result<Next> write(disk::Disk& disk, const Entries& entries, const raftpb::HardState& state) {
     std::size_t count = 0;
@@ -94,14 +108,15 @@ class Wal {
   // Performs one phase and returns the next.
   Result<CutPhase> cut(disk::Disk& disk, CutPhase phase);
 
-  // Segments wholly before `index` need not be kept.
+  // Allows purge to remove the segments that lie wholly before `index`. A snapshot must cover them, or a restart would
+  // find a gap in the log.
   void release_to(Index index);
-  // Removes the oldest released segments while there are more than `keep`; their names.
+  // Removes the oldest released segments while there are more than `keep`, and returns their names.
   std::vector<std::string> purge(disk::Disk& disk, std::size_t keep = 5);
 
   const raftpb::HardState& hard_state() const { return state_; }
 
-  // Of the last entry written, or the snapshot if that is further.
+  // The index of the last entry written, or of the snapshot if that is higher.
   Index last_index() const { return last_index_; }
 
   // The offset in the last segment at which the next flush writes.
@@ -125,7 +140,7 @@ class Wal {
     Options options;
     std::string tail_path;
     std::uint64_t sequence = 0;  // of the tail
-    // How many files were prepared; the last is (prepared - 1) % 2 .tmp
+    // The number of files preallocated so far. They alternate between the names 0.tmp and 1.tmp.
     std::uint64_t prepared = 0;
     std::vector<std::string> locked;  // names of segments in use
 
@@ -171,7 +186,7 @@ Result<Opened> open_repairing(disk::Disk& disk, std::string_view dir, const walp
 // The snapshot records up to the last commit: those whose .snap file may be used. Changes nothing.
 Result<std::vector<walpb::Snapshot>> valid_snapshots(const disk::Disk& disk, std::string_view dir);
 
-// Is there a log?
+// Reports whether `dir` contains a log.
 bool exists(const disk::Disk& disk, std::string_view dir);
 // "%016x-%016x.wal" of the segment's number and the index of its first entry.
 std::string segment_name(std::uint64_t sequence, Index first);

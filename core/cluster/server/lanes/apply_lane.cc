@@ -24,26 +24,27 @@ const raftpb::Entry& current_entry(const ApplyLane& lane) {
   return lane.jobs.front()->entries[lane.next_entry];
 }
 
-// From the next commit on the entry counts as done.
+// Advances the consistent index in memory. The next backend commit makes it durable.
 void count_entry(VolatileState& run, const raftpb::Entry& entry) {
   run.consistent = entry.index;
   run.consistent_term = entry.term;
 }
 
-// etcd #13937, #14382: only entries that took the batch tx lock were counted; first those that were refused or asked
-// for nothing were forgotten, then still those that succeed without a transaction.
+// With these bugs, an entry that takes no batch tx lock does not advance the consistent index: a refused or empty entry
+// (etcd #13937), or one that succeeds without a transaction (etcd #14382). A snapshot can then get ahead of the index,
+// and the member cannot restart.
 bool is_forgotten(const Context& context, const raftpb::Entry& entry) {
   const bool carried_out = !entry.data.empty() && !context.run.apply.error;
   return context.has(carried_out ? Bug::CiNotMovedOnTxlessApply : Bug::CiNotMovedOnFailedApply);
 }
 
-// A threshold of a nanosecond means all: in a world most entries take no time at all.
+// A threshold of one nanosecond traces every entry, because most entries take no simulated time at all.
 bool leaves_trace(const Context& context, Nanos took) {
   const Nanos threshold = context.settings().calls.apply_warning;
   return threshold <= Nanos(1) || took > threshold;
 }
 
-// A line for each entry: the indexes beside it, and why it was refused.
+// Records the entry's duration, indexes and error, if it was slow enough.
 void trace(Context& context, const raftpb::Entry& entry) {
   VolatileState& run = context.run;
   ApplyLane& lane = run.apply;
@@ -65,9 +66,9 @@ void trace(Context& context, const raftpb::Entry& entry) {
            run.raft.log().committed().value(), run.applied.value(), run.consistent.value()));
 }
 
-// -- the phases, in their order, each behind its helpers
+// -- the phases, in order, each after its helpers
 
-// A request's next phase is TakeTx, unless it is refused: plan_request  decides.
+// Starts the next entry. For a request, plan_request chooses the next phase.
 void begin(Context& context) {
   context.trace_call();
   VolatileState& run = context.run;
@@ -92,11 +93,12 @@ void begin(Context& context) {
   if (is_new) {
     run.applying = entry.index;
     run.applying_term = entry.term;
-    // etcd #13766: a commit that runs before this entry takes the lock saves the entry's index without its changes.
+    // With the bug, a commit that runs before this entry takes the lock saves the entry's index without its changes,
+    // and a restart skips the entry (etcd #13766).
     if (context.has(Bug::CiHookUsesApplyingEntry)) count_entry(run, entry);
   }
   if (entry.type != raftpb::EntryType::Normal) {
-    // Raft must know every configuration since its snapshot, also those the store has seen.
+    // Raft rebuilds its configuration from the snapshot and the log, so it needs even the changes that the backend has.
     apply_conf_change(context, entry, is_new);
     return;
   }
@@ -172,8 +174,8 @@ void revoke_next(Context& context) {
   lane.phase = lane.txn.txn.changes.empty() ? ApplyPhase::End : ApplyPhase::Notify;
 }
 
-// etcd #18749: a transaction that cannot go on is ended before the panic, to let go of its locks; what it has done
-// until then reaches the file, and the entry counts as done.
+// With the bug, a transaction that cannot continue is ended before the panic, to release its locks. Half of it then
+// reaches the disk, and a restart skips the rest (etcd #18749).
 void end_half_done(Context& context) {
   context.run.store.end_write(context.run.apply.txn.txn);
   commit_at_once(context);
@@ -230,16 +232,17 @@ void send_watch(Context& context) {
   if (lane.notify.done()) lane.phase = ApplyPhase::End;
 }
 
-// 3.4 saves the consistent index with each transaction that changes a key, and with each that changes auth data;
-// what else it applies comes again after a crash. from: etcd 3.4 mvcc/kvstore_txn.go (End), auth/store.go
+// etcd 3.4 saves the consistent index with each transaction that changes a key or auth data. Other entries are applied
+// again after a crash.
+//   from: etcd 3.4 mvcc/kvstore_txn.go (End), auth/store.go
 void save_index_with_it(Context& context, bool changes_keys) {
   if (context.behavior().storage.has_commit_hook) return;
   const bool changes_auth =
       context.run.apply.work == ApplyLane::Work::Whole &&
       holds_alternative<rpc::AuthRequest>(context.run.apply.request.request) &&
       !context.run.apply.error;
-  // etcd #11651: users, roles and the auth revision reach the file, and the index of their entry does not: a restart
-  // goes through that entry once more.
+  // With the bug, an auth change reaches the disk without its index. A restart applies it again, which leaves this
+  // member's auth revision ahead of the others' (etcd #11651).
   const bool forgets = context.has(Bug::AuthOpsSkipCiSave);
   if (changes_keys || (changes_auth && !forgets)) save_consistent_index(context);
 }
@@ -300,7 +303,8 @@ void applied(Context& context) {
   const raftpb::Entry& entry = current_entry(lane);
   run.applied = entry.index;
   run.applied_term = entry.term;
-  // An entry that took no transaction counts as well; it reaches the file with the next commit.
+  // An entry that took no transaction must count too, or the consistent index could fall behind a snapshot (etcd
+  // #13937). It reaches the disk with the next commit.
   if (entry.index > run.consistent && !is_forgotten(context, entry)) count_entry(run, entry);
   trace(context, entry);
   for (const std::uint64_t no : run.waiting_tokens) context.touch_handler(no);
@@ -402,7 +406,7 @@ raftpb::ConfChangeV2 as_v2(const raftpb::ConfChange& change) {
   return out;
 }
 
-// etcd #19557: a member that has a row gets no other, so that a learner's promotion is written nowhere.
+// With the bug, an existing member's record is never rewritten, so a learner's promotion is not stored (etcd #19557).
 bool keeps_old_row(const Context& context, const raftpb::ConfChange& change) {
   return context.has(Bug::MemberUpdateNotOverwritten) &&
          change.type != raftpb::ConfChangeType::RemoveNode &&
@@ -447,7 +451,7 @@ raftpb::ConfChangeV2 apply_to_members(Context& context, raftpb::ConfChange chang
     return as_v2(change);
   }
   run.logged.apply(change, context.behavior().cluster.update_clears_learner);
-  // Also when it is gone through again: who died before it could end itself does so now.
+  // This also runs on replay, so that a removed member that crashed before stopping still stops.
   if (change.type == raftpb::ConfChangeType::RemoveNode && change.node_id == context.member.id()) {
     run.node.stop_at = context.step.now() + seconds(1).value();
   }
@@ -480,7 +484,7 @@ void apply_conf_change(Context& context, const raftpb::Entry& entry, bool is_new
     if (!many) context.step.panic("unmarshal conf change: " + many.error().detail);
     change = *many;
   }
-  // What a snapshot has overtaken changes nothing.
+  // Raft ignores the change if a later snapshot has already replaced the configuration.
   run.conf_state = run.raft.apply_conf_change(raft_io(context), entry.index, change);
   after_raft(context);
 }
@@ -505,7 +509,7 @@ bool lists_alarms(const rpc::Request& request) {
   return alarm != nullptr && alarm->action == rpc::AlarmAction::Get;
 }
 
-// Its reads, whatever they are, in inner transactions too.
+// Removes a transaction's reads, including those of nested transactions.
 void strip_ranges(rpc::TxnRequest& txn) {
   for (auto* branch : {&txn.success, &txn.failure}) {
     std::erase_if(*branch, [](const rpc::RequestOp& op) {
@@ -531,7 +535,7 @@ void plan_operations(Context& context, const rpc::Request& request) {
   run.apply.phase = ApplyPhase::TakeTx;
 }
 
-// etcd #6558: as Go walks through a map, each time and on each member in another order.
+// Imitates Go's map iteration, whose order differs between members (etcd #6558).
 std::vector<Blob> shuffled(const Context& context, std::vector<Blob> keys) {
   const auto place = [&](const Blob& key) {
     return combine(context.member.no(), digest_bytes(key.view()));
@@ -540,7 +544,7 @@ std::vector<Blob> shuffled(const Context& context, std::vector<Blob> keys) {
   return keys;
 }
 
-// The lease's keys go in one transaction, in their order, so that every member writes the same rows.
+// Deletes the lease's keys in one transaction and in key order, so that every member writes the same records.
 void plan_revocation(Context& context, const rpc::LeaseRevokeRequest& request) {
   VolatileState& run = context.run;
   ApplyLane& lane = run.apply;
@@ -568,7 +572,7 @@ void plan_service(Context& context, const rpc::InternalRequest& request) {
   const auto* auth = get_if<rpc::AuthRequest>(&request.request);
   const bool makes_token =
       auth != nullptr && holds_alternative<rpc::InternalAuthenticateRequest>(*auth);
-  // A list of alarms counts by its lock, which etcd 3.5 does not take for it.
+  // With the bug, listing alarms takes no lock, as in etcd 3.5, and so does not advance the consistent index.
   const bool takes_no_lock =
       context.has(Bug::CiNotMovedOnTxlessApply) && lists_alarms(request.request);
   if (makes_token || takes_no_lock || only_reads(request.request)) {
@@ -596,7 +600,7 @@ void plan_checked(Context& context, const rpc::InternalRequest& request) {
 
 }  // namespace
 
-// What the entry asks for, decided on the state before it; an error means that nothing will change.
+// Decides what the entry will do, from the state before it. After an error, the entry changes nothing.
 void plan_request(Context& context, const rpc::InternalRequest& request) {
   const bool is_awaited = context.run.waiters.contains(request.id);
   context.run.apply.request_id = request.id;
@@ -605,13 +609,13 @@ void plan_request(Context& context, const rpc::InternalRequest& request) {
   if (!is_txn || is_awaited || !context.has(Bug::TxnStripRangesOnNonproposer)) {
     return plan_checked(context, request);
   }
-  // etcd #18667: members without a waiting caller skip the reads, and so also skip the errors that they would cause.
+  // With the bug, members without a waiting caller skip the reads. They also skip the errors that those would cause,
+  // and so apply a transaction that the caller's member refuses (etcd #18667).
   rpc::InternalRequest stripped = request;
   strip_ranges(get<rpc::TxnRequest>(stripped.request));
   plan_checked(context, stripped);
 }
 
-// The first entry of a leader's term: from here on it counts the leases' time.
 void promote_lessor(Context& context) {
   VolatileState& run = context.run;
   // Renewals do not go through the log. A second member that counted time would miss them (etcd's lessor.Promote).
@@ -631,7 +635,7 @@ bool must_install(const ApplyLane& lane) {
   return !job.snapshot.empty() && lane.installed_job != job.no;
 }
 
-// A follower may have asked for a snapshot while nothing was applied: etcd hands apply an empty job then.
+// A follower may need a snapshot while there is nothing to apply. etcd gives its apply loop an empty job for that.
 bool begin_job(Context& context) {
   ApplyLane& lane = context.run.apply;
   if (lane.jobs.empty()) {
@@ -654,7 +658,7 @@ void install(Context& context) {
   if (lane.jobs.front()->entries.empty()) end_job(context);
 }
 
-// The backend goes first, so that its consistent index is not behind the snapshot.
+// Commits the backend before a snapshot is taken or sent, so that its consistent index is not behind the snapshot.
 bool commit_ahead(Context& context) {
   context.trace_call();
   ApplyLane& lane = context.run.apply;
@@ -673,7 +677,7 @@ void after_snapshot(Context& context) {
 
 void make_snapshot(Context& context) {
   begin_snapshot(context);
-  // Until 3.5 a goroutine of its own makes it, later apply itself.
+  // Up to etcd 3.5, a separate goroutine saves the snapshot. From 3.6 on, the apply loop waits for it.
   if (context.behavior().storage.apply_waits_for_snapshot) {
     context.run.apply.phase = ApplyPhase::AwaitSnapshot;
     return;
@@ -716,7 +720,6 @@ void end_job(Context& context) {
   }
 }
 
-// Between two jobs, or around the entries of one; nothing = inside an entry.
 std::optional<Readiness> readiness_around(const ConstContext& look) {
   const ApplyLane& lane = look.run.apply;
   const raft::Storage& storage = look.run.raft.storage();

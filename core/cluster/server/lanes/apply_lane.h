@@ -1,6 +1,17 @@
-// The apply lane applies committed entries to the store, in order. Changes go into the backend's batch, which one
-// lane at a time may change under the batch tx lock. The consistent index names the last entry in the batch and is
-// saved with it, so that an entry replayed after a crash is not applied twice.
+// The apply lane applies committed entries to the store, in order, and then answers the clients that wait for them. A
+// client is answered no earlier, because an entry that is only proposed may still be overwritten.
+//
+// Members stay identical only if each applies every entry exactly once, even across crashes. The WAL is synced for each
+// batch of entries, but the backend only from time to time, so a restart replays the log from the last snapshot over a
+// backend that already has part of it. The consistent index says which part. It names the last entry applied, and must
+// be saved in the same backend transaction as that entry's changes:
+// - If it lags behind the data, a restart applies entries twice (etcd #11651).
+// - If it runs ahead of the data, a restart skips entries (etcd #13766).
+// Either way, this member silently diverges from the others, and Raft cannot notice, because the logs still match.
+//
+// Changes go into the backend's batch, which one lane at a time may change under the batch tx lock. An entry advances
+// the consistent index while it holds that lock, so no commit can fall between the index and the changes.
+//
 //   in: apply_lane.cc, apply_checks.cc, apply_services.cc
 //   from: etcd server/etcdserver/server.go (applyAll)
 #pragma once
@@ -38,14 +49,14 @@ struct ApplyJob {
   friend bool operator==(const ApplyJob&, const ApplyJob&) = default;
 };
 
-// What an entry left behind that took long to apply (etcd: "apply request took too long", and its trace).
+// The record of a slow entry, like etcd's "apply request took too long" warning and its trace.
 struct ApplyTrace {
   Index index;
   std::string request;  // "put", "txn", ...
   Nanos began;
   Nanos took;
-  std::string error;  // why it was refused; empty = it was not
-  Index committed;    // the three gauges when it was done
+  std::string error;  // why the entry was refused; empty if it was not
+  Index committed;    // these three indexes are as of the entry's end
   Index applied;
   Index consistent;
 
@@ -55,23 +66,23 @@ struct ApplyTrace {
 
 inline constexpr std::size_t kTraces = 1000;
 
-// The phases of an entry, in their order. A put takes those with a star.
-// * Begin      next entry: compare with the consistent index; remember it as the applying index; decode, plan
-// * TakeTx     take the batch tx lock: the applying index becomes the consistent index
-// * Change     one change of the transaction (one row)
-// * Notify     take the watch store's lock; find the synced watchers; with none, End follows in the same phase
-// * SendWatch  one send to one watcher's channel
-// * End        readers see the changes, and the store's revision moves on; both locks released
-//   Commit     (backend_commit.h) the store's file is saved, when the batch is full or must be forced
+// The phases of an entry, in order. A put runs those with a star.
+// * Begin      compare the next entry with the consistent index, record it as the applying index, decode and plan it
+// * TakeTx     take the batch tx lock; the applying index becomes the consistent index
+// * Change     make one change of the transaction (one record)
+// * Notify     take the watch store's lock and find the synced watchers; with none, End follows in the same phase
+// * SendWatch  send to one watcher's channel
+// * End        advance the store's revision, which makes the changes visible, and release both locks
+//   Commit     (backend_commit.h) commit the backend, if the batch is full or the entry requires it
 // * Applied    set the applied index, whatever the outcome
-// * Wake       hand the answer to the waiting handler
-// and around the entries of a job:
-//   Install       (snapshot_install.h) a snapshot that the leader sent, before them
-//   Decide        (only when it is time for a snapshot) once raft's storage has all that is applied
-//   CommitFirst   (backend_commit.h) the store's file before a snapshot, so that its consistent index is not behind
-//   AwaitSnapshot (from 3.6 on) until the snapshot is made
-//   CommitMerge   (backend_commit.h) the store's file before a follower gets it
-//   Merge         raft's MsgSnap and the store's file as it is now go on their way together
+// * Wake       hand the response to the waiting handler
+// The phases before and after a job's entries:
+//   Install       (snapshot_install.h) install a snapshot from the leader, before the entries
+//   Decide        (only when a snapshot is due) wait until Raft's storage has every applied entry
+//   CommitFirst   (backend_commit.h) commit the backend, so that its consistent index is not behind the snapshot
+//   AwaitSnapshot (from 3.6 on) wait until the snapshot is saved
+//   CommitMerge   (backend_commit.h) commit the backend before a follower gets a copy
+//   Merge         send Raft's MsgSnap together with the backend file
 struct ApplyLane {
   enum class Phase : std::uint8_t {
     Begin,
@@ -96,7 +107,7 @@ struct ApplyLane {
   std::uint64_t jobs_taken = 0;     // number of the newest job handed over
   std::uint64_t jobs_done = 0;      // number of the newest job finished
   std::uint64_t installed_job = 0;  // the newest one whose snapshot was installed
-  // -- the entry at hand
+  // -- the current entry
   std::uint64_t request_id = 0;  // 0 = no request (a leader's first entry)
   // What Change does: the operations of `txn`; a revocation's deletions, one key each; or all of `request` at once.
   enum class Work : std::uint8_t { Operations, Revocation, Whole };
@@ -104,7 +115,7 @@ struct ApplyLane {
   rpc::InternalRequest request;  // Revocation, Whole
   Sequence<Blob> keys;           // Revocation: those still to be deleted
   bool schedules_compaction = false;
-  bool over_quota = false;    // done all the same, and answered with NoSpace
+  bool over_quota = false;    // the entry is still applied, but answered with NoSpace
   bool force_commit = false;  // before the lock is released
   mvcc::TxnCursor txn;
   watch::NotifyPlan notify;
@@ -112,8 +123,8 @@ struct ApplyLane {
   rpc::Response response;
   std::optional<CommitFrame> commit;
   std::optional<InstallFrame> install;
-  Nanos began;                  // the entry at hand
-  std::string what;             // it asks for; only while traces are wanted of all
+  Nanos began;                  // when the current entry began
+  std::string what;             // its request's name; set only if every entry is traced
   Sequence<ApplyTrace> traces;  // the newest last, at most kTraces
 
   ORRERY_FIELDS(phase, jobs, next_entry, jobs_taken, jobs_done, installed_job, request_id, work,
@@ -127,9 +138,9 @@ Readiness apply_readiness(const ConstContext& look);
 void run_apply(Context& context);
 
 // -- Snapshots
-// The readiness of a phase between two jobs or around the entries of one; nothing = inside an entry.
+// Returns the readiness of a phase before or after a job's entries, or nothing inside an entry.
 std::optional<Readiness> readiness_around(const ConstContext& look);
-// Runs such a phase. False = it is one of an entry's.
+// Runs such a phase. Returns false if the current phase belongs to an entry.
 bool run_around(Context& context);
 void end_job(Context& context);
 
@@ -137,17 +148,17 @@ void end_job(Context& context);
 void apply_conf_change(Context& context, const raftpb::Entry& entry, bool is_new);
 void plan_request(Context& context, const rpc::InternalRequest& request);
 void refuse(ApplyLane& lane, Error error);
-// At the first entry of a leader's term: from here on it counts the leases' time.
+// Makes a leader's lessor the primary. It is called for the empty entry that begins a term.
 void promote_lessor(Context& context);
 
-// -- apply_checks.cc: what is asked before the store is, in etcd's order: Corrupt, NoSpace, Auth, Quota
+// -- apply_checks.cc: the checks before a request reaches the store, in etcd's order: Corrupt, NoSpace, Auth, Quota
 Result<void> may_apply(const Context& context, const rpc::InternalRequest& request);
 bool fits_quota(const Context& context, const rpc::Request& request);
-// A transaction that only reads isn't written into the log: the member that answers asks.
+// Authorizes a read-only transaction. It bypasses the log, so the member that serves it must check it.
 Result<void> may_read_txn(const Context& context, const auth::AuthInfo& who,
                           const rpc::TxnRequest& txn);
 
-// -- apply_services.cc: what an entry about leases, users, members or alarms does, under the batch tx lock
+// -- apply_services.cc: applies an entry about leases, users, members or alarms, under the batch tx lock
 void apply_service(Context& context, const rpc::InternalRequest& request);
 
 }  // namespace orrery::server

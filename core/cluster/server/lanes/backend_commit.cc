@@ -21,7 +21,7 @@ void store_version(Context& context) {
   if (!storage.writes_storage_version || version.empty()) return;
   const auto stored = run.backend.get(backend::View::Batch, backend::Bucket::Meta, kKey);
   if (is_older(version, "3.6.0")) {
-    // 3.5 has no such row: a downgrade takes it away.
+    // etcd 3.5 has no such record, so a downgrade removes it.
     if (stored && storage.downgrade_erases_storage_version)
       run.backend.erase(backend::Bucket::Meta, kKey);
     return;
@@ -30,8 +30,8 @@ void store_version(Context& context) {
   run.backend.put(backend::Bucket::Meta, kKey, Blob(version));
 }
 
-// From 3.5 on: consistent index and data reach the file in one transaction, never one without the other. 3.4 has no
-// hook: there the index is part of the transactions that write keys or auth data (save_consistent_index).
+// From etcd 3.5 on, this hook puts the consistent index in every commit, so that the index and the data never reach the
+// disk without each other. In 3.4, each transaction that writes keys or auth data saves the index itself.
 void pre_commit_hook(Context& context) {
   VolatileState& run = context.run;
   const bool has_hook = context.behavior().storage.has_commit_hook;
@@ -106,6 +106,8 @@ bool run_frame(Context& context, CommitFrame& frame) {
       frame.phase = CommitPhase::SyncPages;
       return false;
     case CommitPhase::SyncPages:
+      // The meta page points at the new pages, so they must be durable first. Until the meta page is written, a crash
+      // leaves the previous tree intact.
       must_commit(context, disk.fsync(kDbPath), "sync pages");
       frame.phase = CommitPhase::WriteMeta;
       return false;

@@ -30,7 +30,7 @@ Channel channel_of(const raftpb::Message& message) {
   return Channel::General;
 }
 
-// A MsgSnap waits until apply has merged it with the backend.
+// Raft's MsgSnap has only metadata, so it waits until the apply lane has attached the backend file.
 void ask_for_merge(Context& context, const raftpb::Message& message) {
   Sequence<raftpb::Message>& asked = context.run.snap_send.asked;
   const bool room =
@@ -80,8 +80,17 @@ RaftPhase after_taking(const Context& context) {
   return sends_now ? RaftPhase::LeaderSend : after_send(context);
 }
 
-// Before this member's own write, as in etcd, though ready.h asks for more: what is committed is on a majority's disks
-// already. If a crash takes the entries from this one, they come again, and the consistent index says what is done.
+void note_committed_entries(Context& context, const raft::Ready& ready) {
+  if (context.step.noting() && !ready.committed_entries.empty()) {
+    context.step.note(text("n{}: entries {}..{} are committed", context.member.no(),
+                           ready.committed_entries.front().index.value(),
+                           ready.committed_entries.back().index.value()));
+  }
+}
+
+// Passes committed entries on before this member's own write, as etcd does, although ready.h asks for more. They are on
+// a majority's disks already. If a crash erases them here, the leader sends them again, and the consistent index says
+// which are applied.
 void hand_to_apply(Context& context, raft::Ready& ready) {
   VolatileState& run = context.run;
   // The next leader may discard an entry that is only appended, and applying it cannot be undone (section 5.3).
@@ -89,13 +98,10 @@ void hand_to_apply(Context& context, raft::Ready& ready) {
     std::ranges::copy(ready.entries, std::back_inserter(ready.committed_entries));
   }
   if (ready.committed_entries.empty() && ready.snapshot.empty()) return;
-  if (context.step.noting() && !ready.committed_entries.empty()) {
-    context.step.note(text("n{}: entries {}..{} are committed", context.member.no(),
-                           ready.committed_entries.front().index.value(),
-                           ready.committed_entries.back().index.value()));
-  }
+  note_committed_entries(context, ready);
   const std::uint64_t job = ++run.apply.jobs_taken;
-  // etcd #7280: without the wait a follower may stand for leader, and vote, by a configuration that is over.
+  // A follower must apply a configuration change before it sends anything more. Otherwise it could campaign or vote
+  // under an outdated configuration, whose majority need not overlap the current one (etcd #7280).
   if (!run.raft_lane.leader && has_conf_change(ready.committed_entries) &&
       !context.has(Bug::CampaignWithUnappliedConf)) {
     run.raft_lane.wait_conf_job = job;
@@ -141,7 +147,7 @@ void leader_send(Context& context) {
   lane.phase = after_send(context);
 }
 
-// The file before the WAL's record of it, and both before anything that builds on it.
+// The file is written before the WAL's record of it, so that a restart never trusts an incomplete snapshot.
 void save_snap(Context& context) {
   context.trace_call();
   RaftLane& lane = context.run.raft_lane;
@@ -181,7 +187,7 @@ void sync_record(Context& context) {
   lane.due = context.when_synced();  // for the hard state, if there is nothing to write
 }
 
-// Entries and hard state are written. With a snapshot they must be on disk before older segments may go.
+// Chooses the phase after the WAL write. With a snapshot, the hard state must be synced before older segments may go.
 void after_save(const Context& context) {
   RaftLane& lane = context.run.raft_lane;
   lane.phase = lane.ready->snapshot.empty() ? RaftPhase::Append : RaftPhase::SyncState;
@@ -229,7 +235,7 @@ void wal_sync(Context& context) {
   after_save(context);
 }
 
-// Going to a new segment, itself a row of phases; it syncs what was written.
+// Runs one phase of rolling over to a new segment, which also syncs what was written.
 void wal_cut(Context& context) {
   context.trace_call();
   RaftLane& lane = context.run.raft_lane;
@@ -270,7 +276,7 @@ void append(Context& context) {
   RaftLane& lane = run.raft_lane;
   if (!lane.ready->entries.empty()) run.raft.storage().append(lane.ready->entries);
   if (lane.ready->hard_state) run.raft.storage().set_hard_state(*lane.ready->hard_state);
-  // A follower answers only for what its disk holds, and only under a configuration it has applied.
+  // A follower's replies leave only here, when its disk has what they promise and its configuration is up to date.
   if (!lane.leader) send_messages(context, lane.ready->messages);
   lane.phase = RaftPhase::Advance;
 }

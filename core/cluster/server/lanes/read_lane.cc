@@ -13,11 +13,7 @@ namespace {
 
 using ReadPhase = ReadLane::Phase;
 
-// One ReadIndex round (Raft thesis 6.4):
-// 1. All waiting readers form one batch; later ones wait for the next round.
-// 2. Raft asks the leader, which records its commit index and confirms its leadership with a majority.
-// 3. Once this member has applied that index, its store has every write acknowledged before the round began.
-// Raft returns the request's context with the answer; the context here is a request ID.
+// Raft returns a request's context with its answer. The context here is a request ID.
 Blob context_of(std::uint64_t id) {
   return Blob(big_endian(id));
 }
@@ -35,7 +31,8 @@ bool may_ask(const Context& context) {
       {{"term of the last committed", log.term_or_zero(log.committed())}, {"term", raft.term()}});
 }
 
-// etcd #20418: with the id of before, a copy of the question that comes late lets an old answer vouch for a new one.
+// Each retry needs a new ID. If one is reused, delayed heartbeat replies to the first request can confirm the second,
+// and with it newer reads, on a leader that has since been deposed (etcd #20418).
 std::uint64_t next_id(Context& context) {
   std::vector<std::uint64_t>& ids = context.run.read.ids;
   if (ids.empty() || !context.has(Bug::ReadindexReusesRequestId)) {
@@ -44,12 +41,12 @@ std::uint64_t next_id(Context& context) {
   return ids.back();
 }
 
-// The id is made after the round was taken: one made before could be answered for an older round (etcd #20418).
+// Sends a ReadIndex request for the current round.
 void ask(Context& context) {
   VolatileState& run = context.run;
   ReadLane& lane = run.read;
   lane.retry_at = context.step.now() + context.settings().calls.read_index_retry.value();
-  // etcd #12680: asked once, and whether the question was lost shows at the end of its time.
+  // With the bug, there is no retry, so a dropped request fails only when it times out (etcd #12680).
   if (context.has(Bug::ReadindexDroppedUntilTimeout)) lane.retry_at = lane.give_up_at;
   if (!may_ask(context)) return;
   const std::uint64_t id = next_id(context);
@@ -68,7 +65,8 @@ void send_read_index(Context& context) {
   lane.phase = ReadPhase::WaitIndex;
 }
 
-// Among those that the raft lane has handed over; null = none yet.
+// Returns the answer to this round, or null. An answer to an earlier round must not count: its index may precede a
+// write that was acknowledged before these readers arrived.
 const raft::ReadState* answer_for(const VolatileState& run) {
   for (const raft::ReadState& state : run.read_states) {
     for (const std::uint64_t id : run.read.ids) {

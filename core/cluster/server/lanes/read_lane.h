@@ -1,5 +1,12 @@
-// The read lane implements linearizable reads. It uses Raft's ReadIndex to learn how far the log must be applied
-// before the waiting reads may be served.
+// The read lane implements linearizable reads, which must see every write acknowledged before they began.
+//
+// The local store alone cannot promise that, because this member may lag or be partitioned without knowing it. The lane
+// asks the leader for a read index (raft/reads.h), which covers all such writes, and releases the readers once this
+// member has applied the log that far. Any member can serve reads this way, and none writes to its disk.
+//
+// One round serves all readers that were waiting when it began. A reader that arrives later must wait for the next
+// round, because a write may have been acknowledged after this round's index was chosen.
+//
 //   from: etcd server/etcdserver/v3_server.go (linearizableReadLoop); raft thesis 6.4
 #pragma once
 
@@ -14,11 +21,11 @@
 
 namespace orrery::server {
 
-// The phases, in their order.
-//   SendReadIndex  take the waiting readers as one round; ask raft with a fresh id
-//   WaitIndex      the answer to any id of this round, a retry each 500 ms, or no more time
-//   WaitApplied    until the applied index has reached it
-//   Release        all readers of the round
+// The phases, in order.
+//   SendReadIndex  take the waiting readers as one round, and ask Raft with a new request ID
+//   WaitIndex      wait for the answer to any ID of this round, retrying every 500 ms until the request times out
+//   WaitApplied    wait until the applied index has reached the read index
+//   Release        wake all readers of the round
 struct ReadLane {
   enum class Phase : std::uint8_t { SendReadIndex, WaitIndex, WaitApplied, Release };
   Phase phase = Phase::SendReadIndex;

@@ -21,7 +21,8 @@ void find(Context& context) {
   const Nanos stale = run.node.next_tick + 2 * context.settings().raft.tick.value();
   const bool fresh = context.step.guards()(now <= stale, "the member's own ticks are fresh",
                                            {{"tick was due", run.node.next_tick}, {"now", now}});
-  // A raft lane that is stuck in a write has not heard who leads by now (etcd #15247).
+  // A Raft lane that is stuck in a write cannot report a leadership change, so the lessor may wrongly still be primary
+  // (etcd #15247).
   const RaftLane& raft = run.raft_lane;
   const Nanos stuck_since = raft.phase == RaftLane::Phase::TakeReady ? now : raft.taken_at;
   const bool moves = context.step.guards()(
@@ -30,7 +31,7 @@ void find(Context& context) {
   // Only the leader receives renewals, so any other member would revoke leases that are alive (etcd #15247).
   const bool leads = context.step.guards().rule(
       SafetyRule::OnlyLeaderExpiresLeases, run.raft.is_leader(), "raft knows of no other leader");
-  // etcd #15247: a leader that was replaced while it stood still ends leases that its successor has renewed.
+  // With the bug, a leader that was replaced while it stalled revokes leases that its successor has renewed.
   const bool checks = !context.has(Bug::RevokeWithoutLeadershipCheck);
   if (checks && (!fresh || !moves || !leads)) return;
   for (const LeaseId id : run.lessor.take_expired(now, context.step.guards())) {

@@ -1,4 +1,4 @@
-// Blobs that lie one after another in memory.
+// Tests blobs that are stored contiguously in memory.
 #include <memory>
 
 #include <gtest/gtest.h>

@@ -1,4 +1,4 @@
-// What a sort does with equal elements, beside Go's.
+// Tests that the sort orders equal elements as Go's does.
 #include "base/go_compatible_sort.h"
 
 #include <cstdint>

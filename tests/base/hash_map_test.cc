@@ -1,4 +1,4 @@
-// HashMap against std::map: every operation, forks, digests, differences, equal hashes, and the table's rules.
+// Tests HashMap against std::map: every operation, forks, digests, differences, equal hashes, and the table's rules.
 #include "base/containers/hash_map.h"
 
 #include <algorithm>

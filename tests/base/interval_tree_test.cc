@@ -1,4 +1,4 @@
-// IntervalTree against a plain list of ranges: searches, forks, digests, differences, red-black rules.
+// Tests IntervalTree against a plain list of ranges: searches, forks, digests, differences, red-black rules.
 #include "base/containers/interval_tree.h"
 
 #include <algorithm>

@@ -1,4 +1,4 @@
-// OrderedMap against std::map: every operation, forks, digests, differences, and the B-tree's rules.
+// Tests OrderedMap against std::map: every operation, forks, digests, differences, and the B-tree's rules.
 #include "base/containers/ordered_map.h"
 
 #include <algorithm>

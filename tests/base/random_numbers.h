@@ -1,4 +1,4 @@
-// RandomNumbers: the numbers of a random test, the same in every build.
+// RandomNumbers gives a randomized test the same numbers in every build.
 //   used by: tests/base            uses: base/seeded_random.h
 #pragma once
 

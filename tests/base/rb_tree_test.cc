@@ -1,4 +1,4 @@
-// RbTree: what its examination finds in a tree that was edited wrongly.
+// Tests that RbTree's self-check finds the damage in a tree that was edited wrongly.
 #include "base/containers/rb_tree.h"
 
 #include <algorithm>

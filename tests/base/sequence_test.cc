@@ -1,4 +1,4 @@
-// Sequence against std::deque: every operation, forks, digests, differences, and the tree's rules.
+// Tests sequence against std::deque: every operation, forks, digests, differences, and the tree's rules.
 #include "base/containers/sequence.h"
 
 #include <array>

@@ -1,4 +1,4 @@
-// Slots against std::map: every operation, copies, digests.
+// Tests slots against std::map: every operation, copies, digests.
 #include <map>
 #include <string>
 #include <utility>

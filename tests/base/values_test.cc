@@ -1,4 +1,4 @@
-// The small values of core/base: Blob, Shared, strong numbers, digests, draws.
+// Tests the small value types of core/base: Blob, Shared, strong integers, digests and seeded random values.
 #include <array>
 #include <bit>
 #include <concepts>

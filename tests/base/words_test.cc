@@ -1,4 +1,4 @@
-// What core/base says and how it reads bytes aloud: text, checksums, errors, contracts, guards.
+// Tests text formatting, checksums, errors, assertions and guards in core/base.
 #include <array>
 #include <string>
 #include <string_view>

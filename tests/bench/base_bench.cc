@@ -1,4 +1,4 @@
-// The persistent structures of core/base beside std::map and std::deque.
+// Benchmarks the persistent containers of core/base against std::map and std::deque.
 #include <cstdint>
 #include <deque>
 #include <map>

@@ -1,4 +1,4 @@
-// orrery-door-load: the same load over gRPC for any etcd, ours or stock: calls a second, latencies, and what they cost.
+// orrery-door-load puts the same gRPC load on Orrery or upstream etcd, and reports throughput, latency and cost.
 //   used by: tests/bench/compare-door    uses: nghttp2, proto
 //   ideas:   one thread, and a client that costs less than the servers it measures: HTTP/2 by nghttp2, each message
 //            written by our own codecs. Clients have a connection and one call at a time each.

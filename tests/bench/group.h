@@ -1,7 +1,7 @@
-// Group: Raft members in one memory, their messages carried by hand: the least around a Raft that commits.
+// Group is the smallest harness in which Raft commits: several members in one process, with messages passed directly.
 //   used by: raft_bench.cc, instructions/    uses: core/cluster/raft
-//   ideas:   no network, no disk, no clock: what is measured is Raft and its storage. The order of everything is
-//            fixed, so that peers/raft/main.go can do the very same work; whoever changes one changes the other.
+//   ideas:   without a network, disk or clock, only Raft and its storage are measured. The order of operations is
+//            fixed, and must be kept the same as in peers/raft/main.go.
 #pragma once
 
 #include <array>

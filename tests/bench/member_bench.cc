@@ -1,5 +1,5 @@
-// A whole cluster under callers, leases that end together, permissions; lessor and auth store alone, beside etcd's.
-// What `peers/member` does with etcd's lease and auth packages is the same work: same ids, keys, order and counts.
+// Benchmarks a cluster under client load, mass lease expiry and permission checks, and the lessor and auth store alone.
+// `peers/member` does the same work with etcd's lease and auth packages: the same IDs, keys, order and counts.
 #include <string>
 
 #include <benchmark/benchmark.h>

@@ -1,5 +1,5 @@
-// The store: puts, reads, transactions, both indexes, restore, compaction. peers/mvcc does the same work with etcd's
-// mvcc over bbolt, under the same names and counts; tests/bench/compare mvcc puts them side by side.
+// Benchmarks the MVCC store: puts, reads, transactions, both indexes, restore and compaction. peers/mvcc does the same
+// work with etcd's mvcc over bbolt, and `tests/bench/compare mvcc` compares the two.
 // note: etcd's commits reach a disk; ours make the same pages and leave the writing to a World. Only CPU time counts.
 #include <cstdint>
 #include <optional>

@@ -1,5 +1,5 @@
-// Raft in memory: what a commit, a message, a quorum and a Ready cost. peers/raft/main.go does the same work with
-// etcd's Raft, under the same names and counts; tests/bench/compare raft puts them side by side.
+// Benchmarks Raft in memory: a commit, a message, a quorum and a Ready. peers/raft/main.go does the same work with
+// etcd's Raft, and `tests/bench/compare raft` compares the two.
 #include <cstdint>
 #include <sys/resource.h>
 #include <vector>

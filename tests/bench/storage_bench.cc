@@ -1,6 +1,6 @@
-// The log and the store's file on a virtual disk: append, replay, puts, gets, scans, commits, defragmentation.
-// peers/storage does the same work with etcd's wal and bbolt, under the same names and counts;
-// tests/bench/compare storage puts them side by side.
+// Benchmarks the WAL and the backend on a simulated disk: append, replay, puts, gets, scans, commits and
+// defragmentation. peers/storage does the same work with etcd's wal and bbolt, and `tests/bench/compare storage`
+// compares the two.
 // note: theirs write to a file system in memory with fsync off; ours write and sync a virtual disk, phase by phase.
 #include <array>
 #include <cstdint>

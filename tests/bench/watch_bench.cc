@@ -1,5 +1,5 @@
-// Watch: the interval tree, registering, telling, catching up, cancelling. peers/watch does the same work with etcd's
-// watchable store and interval tree; tests/bench/compare watch puts them side by side.
+// Benchmarks watches: the interval tree, registration, notification, catching up and cancellation. peers/watch does the
+// same work with etcd's watchable store and interval tree, and `tests/bench/compare watch` compares the two.
 #include <cstdint>
 #include <string>
 #include <vector>

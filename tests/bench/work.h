@@ -1,4 +1,4 @@
-// What mvcc_bench.cc and watch_bench.cc share: keys and values that peers/ makes alike, counters that are compared.
+// Provides the keys, values and counters that mvcc_bench.cc and watch_bench.cc share with the Go programs in peers/.
 //   used by: mvcc_bench.cc, watch_bench.cc    uses: google benchmark
 #pragma once
 

@@ -1,4 +1,4 @@
-// The headline figures: what a whole three-member world costs.
+// Benchmarks a whole three-member world, which gives the headline measurements.
 #include <string>
 
 #include <benchmark/benchmark.h>

@@ -1,4 +1,4 @@
-// The program as a person or a script meets it: arguments, streams, exit statuses.
+// Tests the `orrery` program from outside: arguments, streams and exit statuses.
 #include <filesystem>
 #include <string>
 #include <unistd.h>
@@ -129,7 +129,7 @@ TEST(Program, HuntsUntilAnInvariantBreaksAndSavesTheRun) {
   std::filesystem::remove_all(folder);
 }
 
-// Processes that share the seeds find what one would; a claim of one's own is looked at like the others.
+// Workers that share the seeds find what one process would, and a user's invariant is checked like the built-in ones.
 TEST(Program, HuntsWithWorkersAndOwnInvariants) {
   const std::string fuzz = "hunt --only none --claim 'rev(n1) < 5' --members 1 --budget 900 --all ";
   const Ran two = orrery(fuzz + "--seeds 1..4 --workers 2");
@@ -184,7 +184,7 @@ TEST(Program, RunsRaftScriptsAndRewritesThem) {
   ::unlink(file.c_str());
 }
 
-// Two programs share the seeds of one hunt; together they find what one would.
+// Two processes share the seeds of one fuzzing run, and together find what one would.
 TEST(Program, HuntsInPartsAreSummedUp) {
   const std::string fuzz = "hunt --quirk auth_ops_skip_ci_save --all --budget 3000 --json --seeds ";
   const auto part = [&](const std::string& seeds, const std::string& shard) {

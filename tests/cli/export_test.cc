@@ -1,4 +1,4 @@
-// `orrery export`: each format is read by the grammar that its tool documents.
+// Tests that each format of `orrery export` follows the grammar that its tool documents.
 #include <map>
 #include <regex>
 #include <set>

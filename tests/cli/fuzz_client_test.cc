@@ -1,4 +1,4 @@
-// A program from outside on trial: what it prints is judged, and a fault comes at one of its own writes.
+// Tests fuzzing an external client: its output is checked, and faults are injected at its own writes.
 #include <string>
 
 #include <gmock/gmock.h>

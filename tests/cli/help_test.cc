@@ -1,4 +1,4 @@
-// The help pages: each names all that the command takes, explains it, and shows a line to type.
+// Tests that each help page names and explains all arguments of its command, and shows an example.
 #include <algorithm>
 #include <regex>
 #include <string>

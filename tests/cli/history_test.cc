@@ -1,4 +1,4 @@
-// `orrery check-history`: what clients were told, judged and explained.
+// Tests that `orrery check-history` checks a client history and explains its verdict.
 #include <filesystem>
 #include <map>
 #include <sstream>

@@ -1,4 +1,4 @@
-// Labs and scripts as a student meets them: from a pipe, and at a terminal of its own.
+// Tests labs and scripts as a student runs them, from a pipe and at a terminal.
 #include <chrono>
 #include <string>
 #include <thread>

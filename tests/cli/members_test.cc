@@ -1,4 +1,4 @@
-// `open`: members' data directories, whole and damaged, as one cluster that goes on; the files stay as they are.
+// Tests that `open` continues a cluster from intact or damaged data directories, and leaves the files unchanged.
 #include <chrono>
 #include <filesystem>
 #include <fstream>

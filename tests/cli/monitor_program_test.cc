@@ -1,4 +1,4 @@
-// The monitor's table when a member is down, and its page for Prometheus.
+// Tests the monitor's table when a member is down, and its Prometheus page.
 #include <string>
 
 #include <gtest/gtest.h>

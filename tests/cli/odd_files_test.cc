@@ -1,4 +1,4 @@
-// Files that are packed, endless or too long: each is read, or refused in one short sentence.
+// Tests that compressed, endless and oversized files are either read or refused with a short message.
 #include <cstdlib>
 #include <filesystem>
 #include <string>

@@ -1,4 +1,4 @@
-// Lines as etcd's pages write them for a shell, and what they must answer at the prompt.
+// Tests that shell commands written in the style of etcd's documentation work at the prompt.
 #include <string>
 #include <vector>
 

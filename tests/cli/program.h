@@ -1,4 +1,4 @@
-// The program `orrery`, run as a person runs it.
+// Runs the `orrery` program as a user would.
 //   used by: the tests of this folder    uses: host
 #pragma once
 

@@ -1,4 +1,4 @@
-// Disks go out of a world and back in; the commands over files read what came out.
+// Tests exporting and importing members' disks, and the commands that read the exported files.
 #include <filesystem>
 #include <string>
 

@@ -1,4 +1,4 @@
-// What a teacher types: a hand-out, and the grades of a class.
+// Tests the teacher's commands for creating starter code and grading a class.
 #include <filesystem>
 #include <string>
 

@@ -1,8 +1,8 @@
-// Every line that the README and the tour ask a reader to type. Blocks of these kinds:
-//     ```console   is typed and its output compared: "$ " begins a line for the shell, "> " one for `orrery console`;
-//                  "..." stands for any words, as a line for any lines. ORRERY_REWRITE=1 writes what was printed.
-//     ```sh        is for a terminal, a window or a second program: only looked at. The program is one that labs/start
-//                  builds, and knows the command and its flags.
+// Checks every command that the README and the tour ask a reader to type. There are two kinds of block:
+// - A `console` block is run and its output compared. "$ " begins a shell command and "> " one for `orrery console`.
+//   "..." matches any words, or any lines if it is alone on a line. ORRERY_REWRITE=1 updates the expected output.
+// - An `sh` block needs a terminal, a window or a second program, so it is not run. Its program must be one that
+//   labs/start builds, and must know the command and its flags.
 #include <algorithm>
 #include <cstdlib>
 #include <filesystem>

@@ -1,4 +1,4 @@
-// What authors and teachers do with labs: new ones, hand-outs, students' worlds, the table of a class.
+// Tests the tools for lab authors and teachers: new labs, starter code, per-student worlds and the class table.
 #include <algorithm>
 #include <cstdlib>
 #include <filesystem>

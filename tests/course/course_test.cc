@@ -1,4 +1,4 @@
-// Every part of every lab can be taken over: its world is built, its task is not done yet, and one way leads there.
+// Tests that every part of every lab builds its world, starts unsolved and has a solution.
 #include <unistd.h>
 
 #include <gtest/gtest.h>
@@ -20,7 +20,7 @@ Course open_course(const std::string& what) {
   return std::move(*course);
 }
 
-// Plays nobody's scenes.
+// Ignores the scene.
 void unseen(const LabScene& /*scene*/) {}
 
 void type(Course& course, const std::string& line) {

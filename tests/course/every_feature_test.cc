@@ -1,5 +1,5 @@
-// A run that uses everything a member can do, and a crash of any member after any of its steps: nothing acknowledged
-// is lost, all members are equal at the end.
+// Crashes each member after each step of a run that uses every feature. No acknowledged write may be lost, and all
+// members must end up equal.
 #include <cstdlib>
 #include <string>
 

@@ -1,4 +1,4 @@
-// What a task asks for is told in sentences.
+// Tests that a task's goal is described in sentences.
 #include "course/scoring/goal_text.h"
 
 #include <gtest/gtest.h>

@@ -1,4 +1,4 @@
-// Grades of lab 1: right and wrong answers, stops that are early, late or right.
+// Tests grading lab 1: right and wrong answers, and stopping early, late or on time.
 #include "course/grade.h"
 
 #include <set>
@@ -112,7 +112,7 @@ TEST(Grade, ALostPointIsASentenceWithNumbersAndAStepToLookAt) {
       << lost.why;
 }
 
-// At "Done" nobody stops playing.
+// Students keep playing after a task is done.
 TEST(Grade, ATaskThatWasDoneStaysDone) {
   for (const char* more : {"settle\nput hello world9\n", "crash n1\n", "again\n", "cluster 1\n"}) {
     const Grade grade = graded(

@@ -1,4 +1,4 @@
-// What a class hands in, as platforms hand it out, and its points as they take them back.
+// Tests reading submissions as learning platforms export them, and writing grades as they import them.
 #include "course/gradebook/gradebook.h"
 
 #include <filesystem>
@@ -252,7 +252,7 @@ TEST(Copies, ArePairsThatShareWhatFewOthersHaveTyped) {
   EXPECT_NE(words_of(pairs, rows).find("s3 and s7 have 8 lines in common"), std::string::npos)
       << words_of(pairs, rows);
   EXPECT_NE(html_of(pairs, rows).find("<mark>put my-1 1</mark>"), std::string::npos);
-  // What everybody has found is nobody's.
+  // A solution that every student has found identifies none of them.
   for (CohortRow& one : rows) one.parts[0].typed = own;
   EXPECT_TRUE(alike_in(rows, lab).empty());
   rows.resize(2);

@@ -1,4 +1,4 @@
-// Labs are found, play to their end, and are told in the shape that was asked for.
+// Tests that labs are found, play to their end and print in the requested format.
 #include <algorithm>
 #include <iterator>
 #include <sstream>

@@ -1,4 +1,4 @@
-// A run as the lines of a session make it.
+// Builds a run from the lines of a console session.
 #pragma once
 
 #include <initializer_list>

@@ -1,4 +1,4 @@
-// What people ask about etcd: each answer plays, holds, and marks its moment.
+// Tests that the script for each common question about etcd plays, meets its expectations and marks its key step.
 #include <filesystem>
 #include <unistd.h>
 

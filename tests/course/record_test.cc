@@ -1,4 +1,5 @@
-// What a record keeps, and that it is worth the same whoever grades it: hand-outs, attempts, records of old.
+// Tests what a lab record stores, and that it earns the same points wherever it is graded: student copies, attempts and
+// old records.
 #include <filesystem>
 #include <unistd.h>
 
@@ -65,7 +66,7 @@ std::vector<lang::Ask> questions_of(Course& course, std::size_t part) {
   return out;
 }
 
-// The numbers that a student of this hand-out types for the right answers, or for others.
+// Returns the numbers that a student with this copy of the lab types for the right answers, or for wrong ones.
 std::vector<std::string> answers_to(const Lab& hand_out, const std::string& worlds, bool is_right) {
   auto shown = Course::open(hand_out.folder);
   auto whole = Course::open(kFirst, worlds);
@@ -112,7 +113,7 @@ TEST_F(Records, AnAnswerToAHandOutCountsByItsWords) {
   }
 }
 
-// Its numbers are those of the hand-out, which was made for everybody, and nothing says so.
+// The record's numbers refer to the copy made for the whole class, but the record does not say so.
 TEST_F(Records, ARecordOfOldFromAHandOutCountsToo) {
   const std::vector<std::string> answers = answers_to(handed_out_to("", "a"), "", true);
   std::string json = "{\"student\":\"anna\"";
@@ -133,7 +134,7 @@ TEST_F(Records, WhatTheQuestionRefusedIsNoAnswer) {
 
 TEST_F(Records, ItIsOfItsLabWhateverTheFolderIsCalled) {
   EXPECT_EQ(handed_out_to("", "Lab 1 (2)").record_name(), "first-watch");
-  // Older hand-outs didn't say it: what no lab is called is taken for this one.
+  // Older student copies did not store this, so an unknown name is taken to mean this lab.
   ASSERT_TRUE(platform::write_file(
       home_ + "old.json", "{\"Lab 1 (2) 1 lines\":\"answer 3\\nput hello world1\\nsettle\\n\"}"));
   const auto old = record_of(*find_lab(kFirst), home_ + "old.json");
@@ -146,7 +147,7 @@ TEST_F(Records, ItIsOfItsLabWhateverTheFolderIsCalled) {
             "This file contains nothing for the lab first-watch: it is a record of timed-out.");
 }
 
-// A few lines in an editor claim everything; the lines that are played again do nothing.
+// A forged record asserts that everything is solved, but replaying its lines achieves nothing.
 TEST_F(Records, WhatAFileInvariantsIsWorthNothing) {
   std::string json = "{\"format\":2,\"student\":\"anna\"";
   for (int part = 1; part <= 4; ++part) {
@@ -198,7 +199,7 @@ TEST_F(Records, WhatWasRightInAnyAttemptCounts) {
   EXPECT_EQ(graded(mine).parts[3].points, grade.points) << "who is shown a way loses nothing";
 }
 
-// However often somebody comes back, and whatever he does then.
+// This holds however many attempts follow, and whatever they do.
 TEST_F(Records, AShortAttemptThatWasRightOutlivesLongOnes) {
   LabRecord mine = record();
   mine.begin(1);

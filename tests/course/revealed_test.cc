@@ -1,4 +1,4 @@
-// Questions that the world answers, tasks with limits, and what a run tells when it is played on from its steps.
+// Tests questions that the world answers, tasks with limits, and continuing a run from its recorded steps.
 #include <array>
 #include <unistd.h>
 

@@ -1,4 +1,4 @@
-// What the judge says of a function. The core's own gets every point: a rule that it breaks would be none.
+// Tests the grader's verdicts on functions. The core's own implementation must get every point.
 #include <algorithm>
 #include <array>
 #include <cstdio>
@@ -70,7 +70,7 @@ TEST(Points, ASearchIsSeenToLookAtManyRanges) {
   EXPECT_EQ(seen->step, run.position());
 }
 
-// Two halves of a cluster that each take themselves for the majority. A defect stands in for a student's function.
+// Both halves of a cluster believe that they are the majority. A bug switch plays the part of a student's function.
 Verdict of_two_majorities() {
   return try_point({.rule = "Majorities meet",
                     .story = R"(cluster 3 --quirk campaign_with_unapplied_conf --seed 2
@@ -125,7 +125,7 @@ TEST(Judge, ARandomScheduleInWhichNobodyCanCommitIsLost) {
   EXPECT_TRUE(why.ends_with("of a random schedule, but no leader committed an entry.")) << why;
 }
 
-// While it lives, a file stands in the place of one of the program's streams.
+// Redirects one of the program's streams to a file for the lifetime of this object.
 class InPlaceOf {
  public:
   InPlaceOf(int stream, const std::string& file) : stream_(stream), own_(::dup(stream)) {

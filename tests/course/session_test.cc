@@ -1,4 +1,4 @@
-// Files that a script names lie beside it, whoever plays it from wherever.
+// Tests that a script's file names are relative to the script, not to the working directory.
 #include <filesystem>
 #include <unistd.h>
 

@@ -1,4 +1,4 @@
-// SharedPage: a page needs nobody, shows what was typed as it was typed, and holds the run.
+// Tests that a shared page is self-contained, shows users' text unchanged and contains the run.
 #include "course/shared_page.h"
 
 #include <gtest/gtest.h>
@@ -43,7 +43,7 @@ TEST(SharedPage, NamesWhatIsBroken) {
   EXPECT_NE(page.find("<b>WatchResumable</b>"), std::string::npos);
 }
 
-// No claim speaks of what a program from outside was told: whoever saved the run says it.
+// No invariant covers an external program's results, so the user who saved the run supplies the description.
 TEST(SharedPage, TellsWhatIsWrongWhereNoInvariantDoes) {
   sim::Timeline run = played({"cluster 1", "until leader != none within 5s"});
   const std::size_t fault = run.position() + 1;

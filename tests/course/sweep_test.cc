@@ -1,4 +1,4 @@
-// A crash after every step of a script: recovery always succeeds, and no acknowledged write is missing.
+// Tests a crash after every step of a script: recovery always succeeds, and no acknowledged write is missing.
 #include <gtest/gtest.h>
 
 #include "course/crash_sweep.h"

@@ -1,4 +1,4 @@
-// The key in each page for teachers does what its lab asks for.
+// Tests that the reference solution in each teacher's page solves its lab.
 #include <cstddef>
 #include <string>
 #include <string_view>
@@ -18,7 +18,7 @@ namespace {
 const std::string kSources = ORRERY_SOURCE_DIR;
 const std::string kPages = kSources + "/docs/teaching/labs/";
 
-// The page's only block of crank lines, which is a record.
+// Returns the page's only script block, which is a lab record.
 std::string key_in(const std::string& page) {
   constexpr std::string_view kBegin = "```orrery\n";
   const std::size_t from = page.find(kBegin);
@@ -45,7 +45,7 @@ TEST_P(TeachersPage, HasAKeyThatReachesEveryGoal) {
   ASSERT_TRUE(grade) << grade.error().detail;
   for (const PartGrade& part : grade->parts) {
     for (const LostPoint& lost : part.lost) {
-      // Its questions are answered by whoever reads them.
+      // The page leaves the questions to its reader.
       EXPECT_TRUE(lost.why.ends_with("was not answered.")) << part.name << ": " << lost.why;
     }
   }

@@ -1,4 +1,4 @@
-// Claims are tried on runs with and without a defect: what they catch, and whom they accuse.
+// Tests students' invariants on runs with and without a bug: what they catch, and what they wrongly report.
 #include <algorithm>
 #include <cstdlib>
 #include <filesystem>

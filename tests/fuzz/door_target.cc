@@ -1,4 +1,5 @@
-// The door's target: what a connection could bring: methods, their bytes, tokens, streams, farewells, in any order.
+// Fuzzes the API server with what a connection can deliver, in any order: methods, payloads, tokens, streams and
+// disconnects.
 #include "base/assert.h"
 #include "net/server/live_world.h"
 #include "net/server/lock_election_services.h"

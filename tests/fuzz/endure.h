@@ -1,4 +1,4 @@
-// What is asked of a fuzz target in every run of the tests: always the same inputs, a short while.
+// Runs a fuzz target briefly on fixed inputs, as part of the ordinary tests.
 //   used by: files_test.cc, network_test.cc
 #pragma once
 

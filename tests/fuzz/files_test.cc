@@ -1,4 +1,4 @@
-// The parsers of what lies on a disk: whatever they are given, they read it or refuse it.
+// Tests that the parsers of on-disk formats read or refuse any input.
 #include "tests/fuzz/endure.h"
 
 namespace orrery::parser_fuzz {

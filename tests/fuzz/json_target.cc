@@ -1,4 +1,4 @@
-// The target of JSON over HTTP/1: a head, a body in pieces as the net cuts them, and answers that come when they like.
+// Fuzzes JSON over HTTP/1 with a header, a body split at any point, and responses at any time.
 #include <algorithm>
 #include <array>
 #include <chrono>

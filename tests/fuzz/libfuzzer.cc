@@ -1,4 +1,5 @@
-// One target under clang's libFuzzer: ORRERY_FUZZ_TARGET names it. Its seeds go into the first folder it is given.
+// Runs the target that ORRERY_FUZZ_TARGET names under clang's libFuzzer. Its seeds are written to the first folder
+// given.
 #include <cstddef>
 #include <cstdint>
 #include <filesystem>

@@ -1,4 +1,4 @@
-// The front door and its wires: whatever comes over a connection, they answer or refuse it.
+// Tests that the API server and its transports answer or refuse any input on a connection.
 #include "tests/fuzz/endure.h"
 
 namespace orrery::parser_fuzz {

@@ -1,6 +1,6 @@
-// orrery-fuzz TARGET SECONDS [SEED]: mutations of a target's corpus for a given time, without any fuzzing library.
-// A crash leaves the input in orrery-fuzz.input (the program's last words are the system's); run it again with
-// orrery-fuzz TARGET --input FILE. Exit status: 0 nothing found; 1 a promise was broken; 2 wrong use.
+// `orrery-fuzz TARGET SECONDS [SEED]` mutates a target's corpus for the given time, without a fuzzing library. A crash
+// leaves its input in orrery-fuzz.input; replay it with `orrery-fuzz TARGET --input FILE`. The exit status is 0 if
+// nothing was found, 1 if a check failed and 2 for a usage error.
 #include <chrono>
 #include <cstdio>
 #include <cstdlib>

@@ -1,9 +1,9 @@
-// Fuzz targets: one for each parser of what lies on a disk, and three for the front door; each takes any bytes and must
-// come back.
+// Declares the fuzz targets: one for each parser of an on-disk format, and three for the API server. Each must return
+// on any input.
 //   used by: files_test.cc and network_test.cc (short), mutate.cc (`orrery-fuzz`, for a given time), libfuzzer.cc
 //            (clang's libFuzzer)
-//   ideas:   beyond "does not crash": what a target reads successfully it writes and reads again, and looks for a
-//            difference. A broken promise is an exception, which both drivers take for a finding.
+//   ideas:   besides not crashing, a target must encode and decode again what it has read, without a difference. A
+//            failed check throws an exception, which both drivers report.
 #pragma once
 
 #include <optional>

@@ -1,5 +1,5 @@
-// The wire's target: a connection's bytes below the calls: HTTP/2 frames good and bad, in any order, and answers that
-// come when they like.
+// Fuzzes a connection below the level of calls, with valid and invalid HTTP/2 frames in any order and responses at any
+// time.
 #include <algorithm>
 #include <chrono>
 
@@ -84,7 +84,7 @@ class Line {
     return connection_.receive(frame(type % 11, flags, stream, bytes.substr(3)), now_);
   }
 
-  // Time passes, somebody is answered, a leader is lost.
+  // Lets time pass, answers a call or loses the leader.
   bool step_aside(std::uint8_t kind, BytesView bytes) {
     now_ += std::chrono::seconds(kind);
     if (kind % 8 == 7) connection_.end_leaderless();

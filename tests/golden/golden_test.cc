@@ -1,5 +1,5 @@
-// Golden scripts: what each block prints is what stands under it. `orrery play --rewrite FILE` renews one.
-// Those of the museum come in pairs: a defect, and the same story without it.
+// Checks that each block of a golden script prints the output below it. `orrery play --rewrite FILE` updates a script.
+// Museum scripts come in pairs, with and without the bug.
 #include <filesystem>
 #include <string>
 #include <unistd.h>

@@ -1,4 +1,4 @@
-// One QApplication on the offscreen platform for all tests of a program, and where the labs stand.
+// Provides one offscreen QApplication for all tests of a program, and the location of the labs.
 //   used by: tests/gui
 #pragma once
 

@@ -77,7 +77,7 @@ class SavedLayout : public ::testing::Test {
     QSettings::setPath(QSettings::NativeFormat, QSettings::UserScope, folder_.path());
   }
 
-  // Somebody comes again.
+  // Starts the program again.
   std::unique_ptr<MainWindow> start() {
     auto window = std::make_unique<MainWindow>(&session_, Theme());
     window->remember_settings();

@@ -1,6 +1,6 @@
-// How long the window takes: from a click to the new picture, from the start to a page that can be used, and how long
-// it is deaf at most while something goes on. Also what the start page costs while nobody does anything.
-//   a benchmark of Google's: gui_bench --benchmark_filter=ClickToPaint
+// Benchmarks the window's latency: from a click to the new picture, from startup to a usable page, and the longest time
+// without handling input. It also measures the idle start page. Run one with `gui_bench
+// --benchmark_filter=ClickToPaint`.
 //   ideas:   real clicks and keys in the real window. What counts is the processor's time of the window's thread, since
 //            others may want the machine too.
 #include <algorithm>
@@ -38,7 +38,7 @@ double quantile(std::vector<double> times, double share) {
   return times[static_cast<std::size_t>(share * static_cast<double>(times.size() - 1))];
 }
 
-// Somebody at the window.
+// Simulates a user of the window.
 class Person {
  public:
   explicit Person(WindowView view) {
@@ -93,7 +93,7 @@ class Person {
 
 // -- a click on Step, until what it changes has been painted
 
-// Has the window been painted since somebody asked?
+// Records whether the window has been painted since it was last asked.
 class Painted : public QObject {
  public:
   explicit Painted(QWidget& window) { window.installEventFilter(this); }
@@ -265,7 +265,7 @@ void idle_start_page(benchmark::State& state) {
 }
 BENCHMARK(idle_start_page)->Name("IdleStartPage")->Iterations(1)->Unit(benchmark::kSecond);
 
-// -- a directory of somebody's (tests/bench/large_directory.py makes a large one)
+// -- a user's data directory (tests/bench/large_directory.py makes a large one)
 
 // What only this program holds: pages of files are the system's. units: MB
 double memory_held() {
@@ -307,7 +307,7 @@ void opened_directory(benchmark::State& state) {
 }
 BENCHMARK(opened_directory)->Name("OpenedDirectory")->Iterations(1)->Unit(benchmark::kMillisecond);
 
-// -- how long nobody is heard
+// -- how long input goes unhandled
 
 // Hears a timer as often as the window could hear a key.
 class Ear : public QObject {

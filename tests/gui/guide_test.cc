@@ -1,4 +1,5 @@
-// The guide and what frames the stage: what is said holds, answers are proven, time can be looked at from farther away.
+// Tests the lab guide and the controls around the stage: statements are true, answers are proven, and the timeline
+// zooms out.
 #include <algorithm>
 
 #include <QFile>
@@ -33,7 +34,7 @@ bool is_seen(const QWidget* widget) {
   return !widget->visibleRegion().isEmpty();
 }
 
-// Somebody who has just opened the small lab.
+// A student who has just opened the small lab.
 class Student : public ProgramApi {
  public:
   explicit Student(const char* scenario = kSmallLab) : lab_(scenario) {

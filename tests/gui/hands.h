@@ -1,4 +1,4 @@
-// ProgramApi: somebody at the window with a mouse and a keyboard: every act is an event, and is counted.
+// Simulates a user with a mouse and a keyboard. Every action is a real event, and is counted.
 //   used by: tests/gui    uses: MainWindow, QtTest
 //   ideas:   clicks go to places of the window, so that what is covered or clipped can't be clicked. ORRERY_PICTURES
 //            names a folder that keeps a picture of the window after each act.

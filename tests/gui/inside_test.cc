@@ -1,4 +1,4 @@
-// "Look inside": every panel, of the chosen member, readable at any size of the text.
+// Tests that every "Look inside" panel shows the selected member and is readable at any text size.
 #include <algorithm>
 
 #include <QScrollBar>

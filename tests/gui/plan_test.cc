@@ -1,4 +1,4 @@
-// Where the Debugger's panels stand, as plain values: moved, closed, brought back, kept, read back, laid out.
+// Tests the Debugger's panel layout as plain values: moving, closing, restoring, saving, loading and geometry.
 #include <random>
 
 #include <gtest/gtest.h>

@@ -1,4 +1,5 @@
-// Readable: no words of a picture lie on words, and none stick out of it. Whole: none are cut but what users typed.
+// Checks that no text in a picture overlaps other text or leaves the picture, and that only users' own text is
+// truncated.
 //   used by: tests/gui    uses: picture.h, ruler.h
 #pragma once
 

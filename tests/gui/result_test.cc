@@ -1,4 +1,4 @@
-// What was done in a lab: it is kept, it is worth points, and each lost one leads to its step.
+// Tests that lab work is saved and scored, and that each lost point links to its step.
 #include <algorithm>
 
 #include <QtTest>
@@ -57,7 +57,7 @@ class LabPoints : public ::testing::Test {
     hands_->press(Qt::Key_S);
   }
 
-  // Part 1 with the wrong answer and the right deed, part 2 left open, in part 3 the wrong member taken down.
+  // Plays part 1 with a wrong answer and the right action, leaves part 2 open, and crashes the wrong member in part 3.
   void play_badly() {
     go_to_task(Qt::Key_A);
     put(u"b 2"_s);

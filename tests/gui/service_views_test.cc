@@ -1,4 +1,4 @@
-// What the tables of members, leases, users, clients and evidence say, from worlds made by commands.
+// Tests the tables of members, leases, users, clients and evidence, on worlds built by commands.
 #include <algorithm>
 
 #include <gtest/gtest.h>

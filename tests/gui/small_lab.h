@@ -1,4 +1,5 @@
-// A small lab in a folder of its own: an answer that the lab proves, one that the reader's deed proves, three tasks.
+// Creates a small lab in its own folder, with three tasks, an answer that the lab proves and one that the student's
+// action proves.
 //   used by: tests/gui
 #pragma once
 

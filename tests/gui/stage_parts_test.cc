@@ -1,5 +1,5 @@
-// Every state that a thing on the stage can be in, as the picture's items and shapes have it. ORRERY_PICTURES names a
-// folder that keeps the pictures.
+// Tests the items and shapes for every state of each object on the stage. ORRERY_PICTURES names a folder for the
+// pictures.
 #include <algorithm>
 #include <cmath>
 #include <set>

@@ -1,4 +1,4 @@
-// The stage's pictures: what they say, in which order, and that no words lie on words.
+// Tests what the stage's pictures say and in which order, and that no text overlaps.
 #include "gui/scene/stage/stage.h"
 
 #include <cmath>
@@ -281,7 +281,7 @@ TEST(Stage, OneClickChoosesAndChangesNothing) {
   }
 }
 
-// -- under somebody's hands
+// -- mouse and keyboard input
 
 class StagePanel {
  public:

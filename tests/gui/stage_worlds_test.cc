@@ -1,5 +1,5 @@
-// Many worlds that chance has made, each at a size that chance has chosen: the stage stays readable, everything on it
-// has a name, and what can be chosen has its choices. ORRERY_PICTURES names a folder that keeps the pictures.
+// Tests random worlds at random sizes: the stage stays readable, every item has a name, and every selectable item has
+// actions. ORRERY_PICTURES names a folder for the pictures.
 #include <array>
 #include <random>
 

@@ -1,5 +1,5 @@
-// The Storage view: what it shows as safe survives a crash at that moment, and what it shows as a ghost does not: the
-// engine is asked, at many random moments.
+// Tests at random steps that what the Storage view shows as durable survives a crash, and what it shows as volatile
+// does not.
 #include "gui/scene/member_detail/storage_picture.h"
 
 #include <map>

@@ -1,4 +1,4 @@
-// What the Disk & WAL and Pages panels say, by their items' names, along a run with crashes in it.
+// Tests the item names of the Disk & WAL and Pages panels during a run with crashes.
 #include <gtest/gtest.h>
 
 #include "base/text.h"

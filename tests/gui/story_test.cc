@@ -1,4 +1,4 @@
-// The window as a student uses it: from the start page, by mouse and keys, each tale in at most 15 acts.
+// Tests that a student can complete each scenario from the start page in at most 15 mouse and keyboard actions.
 #include <QtTest>
 #include <gtest/gtest.h>
 

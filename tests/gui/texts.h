@@ -1,4 +1,4 @@
-// Texts: is everything that is written in a part of the window whole, and apart from the rest?
+// Checks that no text in a part of the window is truncated or overlaps other text.
 //   used by: tests/gui    uses: Qt Widgets
 #pragma once
 

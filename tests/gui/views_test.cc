@@ -1,4 +1,4 @@
-// What pictures say about a world: by their items' names, which are also what a screen reader reads.
+// Tests what pictures say about a world through their item names, which a screen reader also reads.
 #include "gui/scene/views/views.h"
 
 #include <gtest/gtest.h>

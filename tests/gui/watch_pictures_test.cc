@@ -1,5 +1,5 @@
-// The pictures of watching and compacting: each is made from a world, asked what it says, and painted light and dark.
-// ORRERY_PICTURES names a folder that keeps them.
+// Tests the watch and compaction pictures: their content, and painting in both themes. ORRERY_PICTURES names a folder
+// for the pictures.
 #include <cstdlib>
 #include <functional>
 #include <set>

@@ -1,4 +1,4 @@
-// What a picture says in words.
+// Extracts the text of a picture.
 //   used by: tests/gui    uses: gui/qt/paint/picture.h
 #pragma once
 

@@ -1,5 +1,5 @@
-// Faults that are switched: ORRERY_FAULT=N makes the one of this number real.
-// ORRERY_FAULTS_MET=FILE: in this file of kMost bytes, those that the program comes by are set to one.
+// Switches mutations at run time. ORRERY_FAULT=N enables mutation N. ORRERY_FAULTS_MET=FILE names a file of kMost
+// bytes, in which the byte of each mutation that the program reaches is set to 1.
 #pragma once
 
 #include <cstdlib>

@@ -1,4 +1,4 @@
-// Callers without a transport: what the front door's thread would get, in a line.
+// Simulates clients without a transport, by queuing the events that the API server's thread would produce.
 //   used by: tests/net    uses: live_world.h
 #pragma once
 
@@ -107,7 +107,7 @@ class Callers {
     return count;
   }
 
-  // Who calls from here on comes over this connection. The one before is closed, unless somebody keeps its presence.
+  // Uses this connection for later calls. The previous one is closed, unless the test still holds its Presence.
   void connect(std::string name, Presence its = new_presence()) {
     peer = std::move(name);
     presence = std::move(its);

@@ -1,4 +1,4 @@
-// Clients of others' making, unchanged, against `orrery etcd` in the place of etcd.
+// Runs unmodified third-party clients against `orrery etcd`.
 #include <filesystem>
 #include <string>
 

@@ -1,4 +1,4 @@
-// One `orrery etcd` as a test suite starts it, and raw HTTP to ask it with.
+// Starts one `orrery etcd` as a test suite would, and queries it with raw HTTP.
 //   used by: tests/net, tests/cli    uses: programs.h
 #pragma once
 
@@ -31,7 +31,7 @@ class Etcd {
     std::filesystem::create_directories(folder);
     pid_ = ::fork();
     if (pid_ != 0) return;
-    ::setsid();  // nobody types here
+    ::setsid();  // detach from the terminal
     const std::string command = "cd '" + folder + "' && " + before + " exec " + program + " " +
                                 flags + " >'" + log_ + "' 2>&1";
     ::execl("/bin/sh", "sh", "-c", command.c_str(), nullptr);

@@ -1,4 +1,4 @@
-// A stock etcdctl against `orrery serve`: the recorded conversations.
+// Replays the recorded sessions with upstream etcdctl against `orrery serve`.
 #include <csignal>
 #include <filesystem>
 #include <string>

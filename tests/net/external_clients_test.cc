@@ -1,4 +1,4 @@
-// What guests say, as lines.
+// Tests how external clients' requests are written as command lines.
 #include "sim/client/external_clients.h"
 
 #include <gtest/gtest.h>

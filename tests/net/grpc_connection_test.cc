@@ -1,4 +1,4 @@
-// The gRPC server without a network: clients on a pair of sockets, and an owner who answers by hand.
+// Tests the gRPC server over socket pairs, with responses supplied by the test.
 #include <atomic>
 #include <thread>
 
@@ -100,7 +100,7 @@ TEST(ServerConnection, WhatIsNoCallIsRefused) {
   EXPECT_TRUE(fixture.incoming.empty());
 }
 
-// The head of a message is enough: nobody waits for the rest.
+// The message's header is enough to refuse it, without waiting for the rest.
 TEST(ServerConnection, AMessageBeyondTheLimitIsRefusedByItsHead) {
   ServerFixture fixture;
   Http2Client client(fixture.connect());
@@ -204,7 +204,7 @@ TEST(ServerConnection, StreamsBeyondTheLimitAreRefused) {
   EXPECT_EQ(client.heard(calls[4]).reset, static_cast<std::uint32_t>(NGHTTP2_REFUSED_STREAM));
 }
 
-// An informer that begins anew, a proxy with many callers: each leaves a stream that he has cancelled.
+// A restarting informer or a busy proxy leaves many canceled streams behind.
 TEST(ServerConnection, WhoCancelsThousandsOfStreamsIsServedOn) {
   ServerFixture fixture;
   Http2Client client(fixture.connect());

@@ -1,4 +1,4 @@
-// One connection of HTTP/2 to the door, frame by frame: what a client must not do can be done with it, too.
+// Drives one HTTP/2 connection to the API server frame by frame, which also allows protocol violations.
 //   used by: tests/net    uses: nghttp2, sockets
 #pragma once
 

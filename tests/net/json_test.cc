@@ -1,4 +1,4 @@
-// JSON over HTTP/1 for gRPC's methods: what comes in as a call, and what goes out of its answer.
+// Tests the translation between JSON over HTTP/1 and gRPC calls and responses.
 #include <chrono>
 #include <optional>
 #include <thread>

@@ -1,4 +1,4 @@
-// Tokens signed with an operator's key: what etcdctl and other callers see of --auth-token jwt, and what stays inside.
+// Tests `--auth-token jwt` with an operator's key: what clients see, and what stays internal.
 #include "auth/jwt.h"
 
 #include <array>
@@ -162,7 +162,7 @@ TEST_F(SignedTokens, WhatAnotherKeyHasSignedIsRefusedByAllThatAskForAToken) {
     const auto jwt = auth::parse_jwt(good);
     ASSERT_TRUE(jwt);
     expect_refused(get(one.endpoints(), auth::join_jwt(auth::jwt_body("none", jwt->claims), "")));
-    // What the world itself takes is good for nobody outside.
+    // The simulation's internal tokens are not valid for external clients.
     const auto status =
         GrpcClient(one.endpoints())
             .call("/etcdserverpb.Maintenance/Status", BytesView(), kTimeLimit, good);
@@ -174,7 +174,7 @@ TEST_F(SignedTokens, WhatAnotherKeyHasSignedIsRefusedByAllThatAskForAToken) {
   }
 }
 
-// Whoever has the public key could sign with it as with a secret, if the token chose the method.
+// If a token could choose the algorithm, anyone could sign one by using the public key as an HMAC secret.
 TEST_F(SignedTokens, TheMethodIsTheServersAndNotTheTokens) {
   const Serving serving("--as v3.4.23 --listen-client-port 0 " + flag("RS256", "rsa1.pem"));
   enable(serving.endpoints());

@@ -1,4 +1,4 @@
-// The flags of etcd's gRPC server, at the program.
+// Tests the flags of etcd's gRPC server on the running program.
 #include <arpa/inet.h>
 #include <netinet/in.h>
 

@@ -1,4 +1,4 @@
-// A live world with callers, without any transport.
+// Tests a live world with clients but no transport.
 #include "net/server/live_world.h"
 
 #include <gtest/gtest.h>
@@ -347,7 +347,7 @@ TEST(LiveWorld, ARunWithNoticesIsTheSameWhenItIsPlayedAgain) {
   }
   EXPECT_GE(live.take_told().size(), 4U);
 
-  // It performs everything anew, and compares.
+  // Saving replays every action and compares the result.
   const auto saved = live.saved();
   EXPECT_TRUE(saved) << saved.error().detail;
 }

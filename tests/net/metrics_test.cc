@@ -1,4 +1,4 @@
-// /metrics: etcd's names and types, read by Prometheus's own tools.
+// Tests that /metrics has etcd's names and types, using Prometheus's own tools.
 #include <map>
 #include <set>
 #include <sstream>

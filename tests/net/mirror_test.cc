@@ -1,4 +1,5 @@
-// orrery mirror-script: scripts played against a stock etcd and against `orrery serve`, each answer beside the model's.
+// Tests `orrery mirror-script`, which plays a script against upstream etcd or `orrery serve` and compares each response
+// with the model's.
 #include <filesystem>
 #include <optional>
 #include <string>
@@ -67,8 +68,8 @@ std::int64_t time_limit_for(const lang::Command& command) {
   return repeat == nullptr ? 0 : repeat->integer("COUNT", 0) / 100;
 }
 
-// What its cluster wants; none = it is not of clients alone, has defects, or takes long. How full a file is when is a
-// matter of time: a script with a quota is none of these either.
+// Returns the script's cluster, or nothing if the script has more than client commands, uses bugs or takes long.
+// Scripts with a quota are excluded too, because file sizes depend on timing.
 std::optional<lang::Cluster> goal_texts_of(const std::string& file) {
   const auto words = platform::read_file(file);
   const auto script = words ? lang::read_script(file, *words) : fail(words.error());
@@ -124,7 +125,7 @@ TEST_F(MirroredByStock, EveryScriptOfClientsAloneIsAnsweredAsByTheModel) {
   EXPECT_GE(played, 4U);
 }
 
-// A stock 3.4.23 has this defect (issue 18089): the model with it agrees, the mended model does not.
+// Upstream 3.4.23 has this bug (etcd #18089), so only the model with the bug agrees with it.
 TEST_F(MirroredByStock, AKnownBugThatTheClusterHasIsADifferenceUnlessTheModelHasItToo) {
   const std::string story =
       "until leader != none within 5s\nput a 1\ndel a\nput b 1\ncompact 3 --physical\n"

@@ -1,4 +1,4 @@
-// What operators see of a member beside others: probes of a learner, metrics before there is a leader, peers' pages.
+// Tests what operators see of a cluster member: a learner's probes, metrics before an election, and the peer pages.
 #include <chrono>
 #include <csignal>
 #include <filesystem>
@@ -24,7 +24,7 @@ using testing::kReady;
 using testing::Output;
 using testing::shell;
 
-// Asks by itself: no stock program is needed.
+// Makes its own requests, so it needs no upstream program.
 class Operators : public testing::Others {
  protected:
   void SetUp() override {}

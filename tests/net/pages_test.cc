@@ -1,4 +1,4 @@
-// What probes, browsers and scripts ask a member over HTTP, by release.
+// Tests a member's HTTP endpoints for probes, browsers and scripts, for each release.
 #include <chrono>
 #include <string>
 #include <string_view>

@@ -1,4 +1,4 @@
-// A paused world: a stock etcdctl hangs until somebody has cranked its messages through.
+// Tests that upstream etcdctl waits on a paused world until the user steps its messages through.
 #include <cstdlib>
 #include <string>
 
@@ -83,7 +83,7 @@ TEST_F(Paused, AnEndedCallAndALateOneAreActionsToo) {
                                 HasSubstr("etcdserver: request timed out")));
   EXPECT_TRUE(console.shows("put a 1")) << console.shown();
   EXPECT_TRUE(console.shows("cancels its request")) << console.shown();
-  // Nobody waits any more, and still it happens.
+  // The client has given up, but its request still takes effect.
   console.type("settle");
   console.type("get a");
   EXPECT_TRUE(console.shows("a\r\n1\r\n")) << console.shown();

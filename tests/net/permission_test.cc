@@ -1,4 +1,5 @@
-// Who may do what: every method, asked by every kind of caller, in the process and over gRPC, ours and a stock etcd.
+// Tests the authorization of every method for every kind of caller, in process and over gRPC, on Orrery and upstream
+// etcd.
 #include <algorithm>
 #include <array>
 #include <functional>
@@ -31,7 +32,7 @@ constexpr NodeId kNobody(999);
 // A watch that is created and canceled at once has no code of its own.
 constexpr int kCanceled = -1;
 
-// Whoever answers: a method, its request, a token.
+// Sends a method's request with a token to the server under test.
 using Ask =
     std::function<Reply(std::string_view path, const Bytes& request, const std::string& token)>;
 
@@ -84,7 +85,7 @@ void add_data_rows(std::vector<Call>& out) {
   out.push_back(row("KV/DeleteRange", gone));
   out.push_back(row("KV/Txn", txn_on("a1")));
   rpc::CompactionRequest compact;
-  compact.revision = 1'000'000;  // lies ahead: whoever is let through hears of that
+  compact.revision = 1'000'000;  // a future revision, so an authorized caller gets that error
   out.push_back(row("KV/Compact", compact));
   rpc::WatchCreateRequest watch;
   watch.key = Blob("a1");
@@ -304,7 +305,7 @@ Ask in_process(Callers& callers) {
 // units: gRPC's codes; -1 = a watch that is canceled at once
 struct Expected {
   std::string_view name;
-  std::array<int, 5> codes_34;  // as a stock etcd 3.4.23 answers
+  std::array<int, 5> codes_34;  // as upstream etcd 3.4.23 answers
   std::array<int, 5> codes_36;  // as the last patches of 3.6 have it
 };
 
@@ -312,7 +313,7 @@ constexpr std::array kTable{
 #include "tests/net/permission_table.inc"
 };
 
-constexpr int kUnimplemented = 12;  // an endpoint says so, and nobody behind it
+constexpr int kUnimplemented = 12;  // returned by the endpoint itself
 
 std::string differences(const std::map<std::string, Replies>& got, bool newer,
                         Rows which = Rows::All) {
@@ -339,7 +340,7 @@ TEST(Permissions, TheTableHoldsWithoutATransport) {
   EXPECT_EQ(differences(ask_all(in_process(newer), Rows::OfTheWorld), true, Rows::OfTheWorld), "");
 }
 
-// As stock ones of these releases answer: below.
+// The expected answers below are those of the upstream releases.
 TEST(Permissions, EachPatchAsksWhoAsksAsItsReleaseDoes) {
   const auto codes_of = [](const std::string& release, const std::string& call) {
     const Serving serving(text("--as {} --listen-client-port 0", release));

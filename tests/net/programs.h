@@ -1,4 +1,4 @@
-// Programs of this build and of a stock etcd, run as a person runs them.
+// Runs the programs of this build and of upstream etcd as a user would.
 //   used by: tests/net, tests/cli
 #pragma once
 
@@ -97,7 +97,7 @@ inline std::string etcdctl() {
   return std::string(ORRERY_STOCK_FOLDER) + "/usr/bin/etcdctl";
 }
 
-// Unpacks a stock etcd into the build folder unless it is there.
+// Unpacks upstream etcd into the build folder unless it is already there.
 inline Output fetch_stock() {
   return shell(std::string("'") + ORRERY_SOURCE_DIR + "/tests/stock/fetch' '" +
                ORRERY_STOCK_FOLDER + "'");
@@ -121,7 +121,7 @@ class TempDirectory {
   std::string path_;
 };
 
-// An address at which nobody answers: taken as long as this lives, and not listened at.
+// Reserves an address, without listening on it, for the lifetime of this object.
 class Unanswered {
  public:
   Unanswered() : socket_(::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0)) {
@@ -228,7 +228,7 @@ class Terminal {
   std::size_t seen_ = 0;
 };
 
-// A command whose end nobody waits for yet.
+// A command that runs in the background.
 class Background {
  public:
   explicit Background(const std::string& command)

@@ -1,4 +1,4 @@
-// Lock and Election over a live world, without a transport.
+// Tests the Lock and Election services on a live world, without a transport.
 #include <deque>
 
 #include <gtest/gtest.h>
@@ -36,7 +36,7 @@ class RecipeCallers {
     run(std::move(events));
   }
 
-  // Whatever has been heard goes on until nobody asks any more.
+  // Processes events until no request is left.
   void run(std::vector<RpcEvent> events) {
     std::deque<RpcEvent> waiting(events.begin(), events.end());
     do {

@@ -1,4 +1,4 @@
-// Server reflection: what a client that knows nothing learns of the services, beside protobuf's own reading.
+// Tests what a client learns through server reflection, against protobuf's own descriptors.
 #include "net/transport/reflection.h"
 
 #include <array>

@@ -1,4 +1,4 @@
-// The gRPC server without a network: connections are pairs of sockets, and the test owns the world behind it.
+// Runs the gRPC server over socket pairs, with a world that the test controls.
 //   used by: tests/net    uses: door (grpc_server.h), http2_client.h
 #pragma once
 
@@ -17,7 +17,7 @@
 
 namespace orrery::net::testing {
 
-// A server, and whoever owns the world behind it.
+// A server and the code that drives its world.
 class ServerFixture {
  public:
   explicit ServerFixture(const GrpcOptions& options = {})

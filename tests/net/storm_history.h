@@ -1,4 +1,4 @@
-// What the loops and watchers of a storm have written down, read back and compared.
+// Reads and compares the histories that the writers and watchers of storm_test.cc have recorded.
 //   used by: storm_test.cc    uses: etcdctl's words, as `-w json` prints them
 #pragma once
 
@@ -29,8 +29,8 @@ std::vector<Attempt> read_attempts(std::string_view log);
 // A watcher's file: a JSON object a line; other lines are words about a watch that ended.
 std::vector<Change> read_changes(std::string_view log);
 
-// Nothing, or what is wrong: an acknowledged write that the history does not have at its revision, a change that nobody
-// asked for or that happened twice, revisions of a loop that go back.
+// Describes what is wrong, if anything: an acknowledged write that is missing at its revision, a change that was not
+// requested or happened twice, or a writer's revisions going backward.
 std::string complaint(const std::vector<std::vector<Attempt>>& loops,
                       const std::vector<Change>& history);
 

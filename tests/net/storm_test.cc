@@ -1,6 +1,6 @@
-// Three loops of a stock etcdctl and a watcher, while members crash and links are cut: nothing acknowledged is lost,
-// and the watcher sees everything once and in order. Twenty seconds; five minutes with ORRERY_LONG.
-// ORRERY_STORM_SECONDS sets how many, ORRERY_STORM_SEED which faults.
+// Runs three upstream etcdctl loops and a watcher while members crash and links are cut. No acknowledged write may be
+// lost, and the watcher must see each event once and in order. It takes 20 seconds, or five minutes with ORRERY_LONG.
+// ORRERY_STORM_SECONDS sets the duration and ORRERY_STORM_SEED the faults.
 #include <chrono>
 #include <cstdlib>
 #include <filesystem>
@@ -58,7 +58,7 @@ bool becomes_true(Condition condition, milliseconds time_limit) {
   return true;
 }
 
-// A cluster under `orrery serve`, at whose console somebody sits.
+// A cluster under `orrery serve`, controlled through its console.
 class StormyCluster {
  public:
   explicit StormyCluster(const std::string& record)
@@ -182,7 +182,7 @@ class StormOfFaults : public ::testing::Test {
     return "ETCDCTL_API=3 '" + etcdctl() + "' --endpoints " + endpoints + " " + arguments;
   }
 
-  // Puts values that nobody else puts, to keys that all put to, until the file `stop` is there.
+  // Puts unique values to shared keys until the file `stop` exists.
   std::string loop(const std::string& endpoints, int no) const {
     return text(
         "i=0; while [ ! -e '{}' ]; do i=$((i+1)); key=storm/$((i % 7)); "
@@ -191,7 +191,7 @@ class StormOfFaults : public ::testing::Test {
         file(text("loop{}", no)));
   }
 
-  // A watch that ended (no leader at its member) is begun anew behind the last change that was seen.
+  // A watch that ends, because its member has no leader, is restarted after the last change seen.
   std::string watcher(const std::string& endpoints) const {
     const std::string log = file("watch");
     return text(

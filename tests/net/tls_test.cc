@@ -1,4 +1,4 @@
-// TLS: certificates on both sides, the name in one as the user, pages over HTTPS.
+// Tests TLS: mutual authentication, a certificate's name as the user, and HTTPS pages.
 #include <filesystem>
 #include <string>
 
@@ -100,7 +100,7 @@ TEST_F(Tls, TheCertificatesNameIsTheUserAndATokenGoesBeforeIt) {
   EXPECT_EQ(ctl(serving, "bob", "put b 1").words, "OK\n");
   EXPECT_NE(ctl(serving, "bob", "put a 2").words.find("etcdserver: permission denied"),
             std::string::npos);
-  // The server's own certificate names somebody who is no user.
+  // The server's own certificate does not name a user.
   EXPECT_NE(ctl(serving, "server", "get b").words.find("etcdserver: permission denied"),
             std::string::npos);
   EXPECT_EQ(ctl(serving, "bob", "--user root:pw put a 3").words, "OK\n");

@@ -1,4 +1,5 @@
-// Tests that need a stock etcd's programs: skipped, with the reason, where they cannot be had.
+// Provides a fixture for tests that need upstream etcd's programs, which skips them with a reason if those are
+// unavailable.
 //   used by: tests/net    uses: programs.h
 #pragma once
 

@@ -1,4 +1,5 @@
-// What a submission's build steps and nodes cannot do to the teacher's files and processes, on any Landlock version.
+// Tests that a submission's build steps and nodes cannot touch the teacher's files and processes, on any Landlock
+// version.
 #include <array>
 #include <cerrno>
 #include <csignal>

@@ -1,4 +1,4 @@
-// Somebody else's program that answers line by line: what it may do, and how it ends.
+// Tests an external program that answers line by line: its limits and how it ends.
 #include "platform/sandbox/coprocess.h"
 
 #include <filesystem>

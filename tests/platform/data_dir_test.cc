@@ -1,4 +1,4 @@
-// Data directories that are written for other programs.
+// Tests writing data directories for other programs.
 #include "platform/data_dir.h"
 
 #include <filesystem>

@@ -1,4 +1,4 @@
-// A folder that follows a simulated disk.
+// Tests mirroring a simulated disk to a host folder.
 #include "platform/disk_mirror/disk_mirror.h"
 
 #include <filesystem>

@@ -1,4 +1,4 @@
-// Host files: whole or not at all.
+// Tests that host files are written completely or not at all.
 #include "platform/files.h"
 
 #include <csignal>

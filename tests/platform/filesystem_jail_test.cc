@@ -1,4 +1,4 @@
-// A program that is kept in one folder. Each case runs in a process of its own, since there is no way back.
+// Tests confining a program to one folder. Each case runs in its own process, because confinement cannot be undone.
 #include "platform/sandbox/filesystem_jail.h"
 
 #include <cerrno>

@@ -1,4 +1,4 @@
-// Whoever has started this process, and what it is allowed.
+// Tests what this process learns about its parent and its own limits.
 #include "platform/parent_process.h"
 
 #include <array>

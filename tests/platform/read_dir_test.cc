@@ -1,4 +1,4 @@
-// Directories of somebody else's, who may go on writing to them.
+// Tests reading directories that another program may still be writing.
 #include <cstdlib>
 #include <filesystem>
 #include <fstream>

@@ -1,4 +1,4 @@
-// Somebody else's programs, with limits. The system's own small ones stand for them.
+// Tests running untrusted programs with limits, using small system programs as examples.
 #include "platform/sandbox/sandbox.h"
 
 #include <gtest/gtest.h>

@@ -1,4 +1,4 @@
-// Several files synced at once.
+// Tests syncing several files in parallel.
 #include <array>
 #include <cstdio>
 #include <unistd.h>

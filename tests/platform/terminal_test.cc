@@ -1,4 +1,4 @@
-// The console and the terminal, on a pseudo terminal of the test's own.
+// Tests the console and terminal handling on a pseudo-terminal.
 #include "platform/terminal.h"
 
 #include <array>

@@ -1,4 +1,4 @@
-// What people have packed is read as if they hadn't.
+// Tests that archives and compressed files are read transparently.
 #include "platform/archive/unpack.h"
 
 #include <array>

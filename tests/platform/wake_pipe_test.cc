@@ -1,4 +1,4 @@
-// A descriptor by which one thread wakes another.
+// Tests the descriptor through which one thread wakes another.
 #include "platform/wake_pipe.h"
 
 #include <poll.h>

@@ -1,4 +1,4 @@
-// Jobs in processes of their own: what one does wrong is its own affair.
+// Tests that jobs run in separate processes, so that one's failure does not affect the others.
 #include "platform/worker_pool.h"
 
 #include <cstdlib>

@@ -1,4 +1,4 @@
-// Claims that compare members are shown to fail: one member's disk is changed by one bit while it is down.
+// Tests that the invariants which compare members can fail, by flipping one bit on a stopped member's disk.
 #include <string>
 
 #include <gtest/gtest.h>

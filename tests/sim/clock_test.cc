@@ -1,4 +1,4 @@
-// Clocks of members: their arithmetic, and what goes by them.
+// Tests the arithmetic of members' clocks, and the timers that use them.
 #include "sim/clock.h"
 
 #include <gtest/gtest.h>
@@ -18,7 +18,7 @@ World with_clock(World world, std::uint32_t no, std::uint32_t pace) {
   return world;
 }
 
-// Default steps until the world's clock has come this far; every claim is looked at on the way.
+// Runs default steps for this long, checking every invariant on the way.
 Violations run_for(World& world, Nanos time) {
   checks::WorldChecks seen;
   const Nanos end = world.now() + time.value();

@@ -1,4 +1,4 @@
-// The vocabulary of the sim tests: a cluster one can tell things in a line.
+// Provides the simulator tests with one-line helpers for driving a cluster.
 //   used by: tests/sim, tests/sim/invariants    uses: sim
 #pragma once
 

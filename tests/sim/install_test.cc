@@ -1,4 +1,4 @@
-// A member's machine gets another disk: who the member is from then on, and with whom.
+// Tests replacing a member's disk, and the identity and cluster that it has afterward.
 #include <algorithm>
 #include <utility>
 #include <vector>

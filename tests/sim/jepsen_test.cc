@@ -1,5 +1,6 @@
-// Random runs in Jepsen's manner (random_run.h). ORRERY_RUNS sets how many (otherwise 25; with ORRERY_LONG 20,000),
-// ORRERY_SEED the first seed, ORRERY_STEPS how long each is before its faults stop; ORRERY_STORY prints every action.
+// Runs Jepsen-style random tests (random_run.h). ORRERY_RUNS sets their number (default 25, or 20,000 with
+// ORRERY_LONG), ORRERY_SEED the first seed, and ORRERY_STEPS the steps before the faults stop. ORRERY_STORY prints
+// every action.
 #include <cstdlib>
 
 #include <gtest/gtest.h>
@@ -48,8 +49,8 @@ TEST(Jepsen, RandomRunsAgreeWithTheModelAndBreakNoInvariant) {
   EXPECT_GT(counts["virtual second"], count * 2);
 }
 
-// 2361: a member that missed a join never answered the newcomer that led. 17128: one that missed its own removal kept a
-// lock waiting. 19525: a lease was revoked that a promotion had just given its time anew.
+// Seed 2361: a member that missed a join never answered the new member when it led. 17128: a member that missed its own
+// removal kept a lock waiting. 19525: a lease was revoked just after a promotion had restarted its TTL.
 TEST(Jepsen, RunsThatOnceBrokeAInvariantHold) {
   for (const std::uint64_t seed : {2361U, 17128U, 19525U}) {
     RandomRun run(seed);

@@ -1,4 +1,4 @@
-// Members that ran in worlds of their own, as one cluster.
+// Tests joining members that ran in separate worlds into one cluster.
 #include <algorithm>
 #include <string>
 #include <vector>

@@ -13,7 +13,7 @@ bool LogModel::is_root(const std::string& name) const {
   return user != users_.end() && user->second.roles.contains("root");
 }
 
-// By the same search that judges every member's deeds, over rows made from what stands here.
+// Uses the same permission search as the invariants, over records built from this model.
 bool LogModel::may_use_keys(const rpc::InternalRequest& entry, const rpc::Request& request) const {
   if (entry.username.empty() || entry.auth_revision < auth_revision_) return false;
   const auto found = users_.find(entry.username);

@@ -1,7 +1,7 @@
-// LogModel: what a log means, entry by entry, without a step, a lane or a row: keys, leases, users and roles.
+// LogModel is a sequential model of what a log does to keys, leases, users and roles, without lanes or storage.
 //   used by: random_run.cc    uses: model (keys), check (permissions by plain search)
-//   ideas:   a second telling of what server, lease and auth in core/cluster do in many phases; where they differ one
-//            of them is wrong. Users hold the names of their roles and nothing is cached.
+//   ideas:   this is an independent implementation of what server, lease and auth in core/cluster do in many phases, so
+//            any difference is a bug in one of them. Users hold their role names, and nothing is cached.
 //   from: etcd server/auth/store.go, server/etcdserver/apply
 #pragma once
 

@@ -1,4 +1,4 @@
-// The messages in flight on one channel.
+// Tests the messages in flight on one channel.
 #include "sim/network.h"
 
 #include <gtest/gtest.h>

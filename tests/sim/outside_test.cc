@@ -1,4 +1,4 @@
-// Members in worlds of their own: what leaves one arrives in another, and each can be had again by its record.
+// Tests members in separate worlds that exchange messages, and replaying each from its record.
 #include <algorithm>
 #include <vector>
 
@@ -100,7 +100,7 @@ TEST(Outside, EachIsHadAgainByItsRecordAlone) {
   }
 }
 
-// What member `at` says to somebody who wants this member to go.
+// Returns the response of member `at` to a request to remove the member `id`.
 std::string removal(std::vector<Process>& all, std::size_t at, NodeId id) {
   client::BeginCall call;
   call.line = "remove";

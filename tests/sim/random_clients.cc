@@ -1,4 +1,4 @@
-// RandomRun: what its clients ask for.
+// Implements the client requests of RandomRun.
 #include <algorithm>
 
 #include "base/text.h"
@@ -11,7 +11,7 @@ namespace {
 constexpr std::uint32_t kClients = 4;
 constexpr std::uint32_t kMostMembers = 7;
 
-// What appends to a list: the new value only if nobody wrote since it was read.
+// Appends to a list by writing the new value only if the key is unchanged since it was read.
 rpc::TxnRequest append(const Blob& key, std::int64_t read_at, const std::string& value) {
   rpc::TxnRequest txn;
   rpc::Compare unchanged;
@@ -28,7 +28,7 @@ rpc::TxnRequest append(const Blob& key, std::int64_t read_at, const std::string&
 
 }  // namespace
 
-// In a run with auth most call as root, some as a user with one permission, some as nobody.
+// With auth, most clients are root, some are a user with one permission, and some are anonymous.
 client::Login RandomRun::some_login() {
   if (auth_steps_ < 3) return {};
   const std::uint64_t dice = pick(10);
@@ -150,7 +150,7 @@ void RandomRun::use_locks() {
   attempt(Submit{client, begin});
 }
 
-// Somebody who believes that it holds the lock writes its token, if its key is still there: the fence.
+// A client that believes it holds the lock writes its fencing token, on condition that its key still exists.
 void RandomRun::write_fenced() {
   for (const auto& [no, client] : world_.clients()) {
     for (const auto& [number, program] : client->programs()) {

@@ -1,4 +1,4 @@
-// RandomRun: its end. The faults stop, the cluster settles, and what was said is compared with what is.
+// Implements the end of a RandomRun: faults stop, the cluster settles, and responses are compared with the final state.
 #include <set>
 #include <sstream>
 
@@ -169,7 +169,7 @@ void RandomRun::judge_workloads() {
   judge_account();
 }
 
-// No element stands in the list twice, and each whose transaction succeeded stands there.
+// Checks that the list has no duplicates, and has every element whose transaction succeeded.
 void RandomRun::judge_list() {
   const server::VolatileState& run = *leading(world_);
   const auto list =

@@ -1,4 +1,4 @@
-// RandomRun: the steps of a run, and its nemesis.
+// Implements the steps and the nemesis of RandomRun.
 #include "tests/sim/random_run.h"
 
 #include "base/assert.h"
@@ -126,7 +126,7 @@ void RandomRun::crash() {
   if (perform(Crash{.member = some_member(), .survivors = survivors})) ++counts_["crash"];
 }
 
-// Whoever was removed for good stays away.
+// A permanently removed member is not restarted.
 void RandomRun::restart(std::uint32_t no) {
   if (is_gone_for_good(world_.member(no))) return;
   if (perform(Restart{.member = no})) ++counts_["restart"];

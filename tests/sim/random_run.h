@@ -1,8 +1,8 @@
-// RandomRun: five members, clients that use everything, and a nemesis, in Jepsen's manner.
+// RandomRun is a Jepsen-style test with five members, clients that use every feature, and a nemesis.
 //   used by: jepsen_test.cc    uses: sim, check (claims after every step), log_model.h (the end)
-//   ideas:   a seed says everything: what clients ask, who crashes, is cut off, stands still, goes by a wrong clock,
-//            comes and leaves. All of it is actions, so a run can be played again. At the end the faults stop, the
-//            cluster settles, and the log is played through the model.
+//   ideas:   the seed determines all requests and faults: crashes, partitions, pauses, clock skew and membership
+//            changes. All are actions, so a run can be replayed. At the end the faults stop, the cluster settles, and
+//            the log is played through the model.
 //   workloads: registers, a set, a list that grows by transactions, locks (with a fenced account), leases, users and
 //            roles (in each fourth run with auth switched on), members and learners.
 #pragma once

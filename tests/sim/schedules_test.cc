@@ -1,6 +1,6 @@
-// Random schedules with crashes, restarts, partitions and losses: nothing acknowledged is lost, logs match, replay
-// gives equal worlds. ORRERY_SCHEDULES sets how many (default 200; with ORRERY_LONG 10,000), ORRERY_SEED the first
-// seed.
+// Tests random schedules with crashes, restarts, partitions and losses: no acknowledged write is lost, logs match, and
+// replay gives equal worlds. ORRERY_SCHEDULES sets their number (default 200, or 10,000 with ORRERY_LONG) and
+// ORRERY_SEED the first seed.
 #include <cstdlib>
 #include <string>
 #include <vector>
@@ -25,7 +25,7 @@ std::uint64_t schedule_count() {
   return from_environment("ORRERY_SCHEDULES", std::getenv("ORRERY_LONG") == nullptr ? 200 : 10'000);
 }
 
-// One schedule: chooses, performs, remembers, looks at every claim after every step.
+// Chooses, performs and records the actions of one schedule, and checks every invariant after each.
 class Schedule {
  public:
   explicit Schedule(std::uint64_t seed) : seed_(seed), world_(config(seed)) {}

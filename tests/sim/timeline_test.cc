@@ -1,4 +1,4 @@
-// The timeline: back, jump, branches, and that every way to a position gives the same world.
+// Tests stepping back, jumping and branching, and that every route to a position gives the same world.
 #include "sim/timeline.h"
 
 #include <vector>
@@ -120,7 +120,7 @@ TEST(Timeline, ANameIsTakenOnce) {
   EXPECT_FALSE(run.timeline.switch_to("yours"));
 }
 
-// It takes seconds, and whoever steps about behind it would wait for it each time.
+// Such a start takes seconds, and would otherwise be replayed for each later step back.
 TEST(Timeline, TheWorldBehindAStartFromALargeDiskIsKept) {
   Timeline timeline;
   disk::Disk disk = timeline.world().member(1).disk();

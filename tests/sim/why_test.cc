@@ -1,4 +1,4 @@
-// "Why?" on a dozen situations: each answer names the guard that decided, with its numbers and its place in the source.
+// Tests that "Why?" names the deciding guard, with its values and source location, in a dozen situations.
 #include <algorithm>
 #include <optional>
 #include <string>
@@ -29,7 +29,7 @@ std::string listing(const Records& records) {
   return out;
 }
 
-// The claim was decided so, in this file, and the record has this number under this name.
+// Expects a guard with this outcome in this file, whose record has this named value.
 void expect_decided(const Records& records, std::string_view description, bool held,
                     std::string_view file, std::string_view number = "") {
   const GuardRecord* record = find(records, description, held);

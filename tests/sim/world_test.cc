@@ -1,4 +1,4 @@
-// What a world promises: elections, replication, recovery from the disk, and equal runs from equal actions.
+// Tests a world's elections, replication and recovery from disk, and that equal actions give equal runs.
 #include "sim/world.h"
 
 #include <gtest/gtest.h>

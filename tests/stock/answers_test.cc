@@ -1,4 +1,4 @@
-// Shows: a stock etcd, our store and the model answer alike, request by request, errors included.
+// Tests that upstream etcd, Orrery's store and the model give the same response to each request, including errors.
 #include <algorithm>
 #include <array>
 #include <cstdio>
@@ -24,7 +24,7 @@ using Answer = Result<rpc::Response>;
 struct Tally {
   std::map<std::string, std::uint64_t> answers;  // by kind
   std::map<std::string, std::uint64_t> errors;   // by text
-  std::uint64_t panics = 0;                      // not asked: a stock etcd would not come back
+  std::uint64_t panics = 0;                      // skipped, because upstream etcd would crash
 
   std::uint64_t requests() const {
     std::uint64_t out = 0;

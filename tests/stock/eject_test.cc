@@ -1,4 +1,4 @@
-// Shows: a stock etcd boots from our members' disks and agrees with them.
+// Tests that upstream etcd starts from Orrery's disks and agrees with their members.
 #include <memory>
 
 #include <gtest/gtest.h>

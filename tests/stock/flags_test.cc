@@ -1,5 +1,4 @@
-// `orrery etcd` beside the stock program of the same release: which flags there are, which values they take, what is
-// said of a start that cannot be, and with which exit status.
+// Compares `orrery etcd` with the same upstream release: flags, accepted values, startup errors and exit statuses.
 #include <algorithm>
 #include <array>
 #include <cstdlib>

@@ -1,4 +1,4 @@
-// Gateway: a stock etcd's KV service as JSON over HTTP, one conversation for thousands of requests.
+// Gateway calls upstream etcd's KV service as JSON over HTTP, with one connection for thousands of requests.
 //   used by: answers_test.cc    uses: proto/rpc.h, a socket on loopback
 //   ideas:   requests and answers are our own values; what JSON leaves out is a message's default, as it is in ours.
 //            Of a header only the revision is kept: the rest says who answered.

@@ -1,4 +1,4 @@
-// KV's requests as the gateway's JSON, and its JSON as our answers.
+// Converts KV requests to the gateway's JSON, and its JSON to responses.
 //   used by: gateway.cc    uses: proto/rpc.h
 //   from: etcd api/etcdserverpb/rpc.proto (names), protobuf's JSON mapping
 #pragma once

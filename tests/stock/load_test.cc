@@ -1,4 +1,4 @@
-// Shows: our member goes on from a stock etcd's data directory, and a stock etcd from ours.
+// Tests that Orrery continues from upstream etcd's data directory, and upstream etcd from Orrery's.
 #include <gtest/gtest.h>
 
 #include "base/text.h"

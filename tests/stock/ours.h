@@ -1,4 +1,4 @@
-// Our own member for the comparisons with a stock etcd: a world that does a lot, and what it then says of itself.
+// Runs a varied workload on an Orrery member and reports its state, for comparison with upstream etcd.
 //   used by: the tests of this folder    uses: sim
 #pragma once
 
@@ -21,9 +21,8 @@ inline sim::World world_of(std::uint32_t members, server::Version version) {
 // Runs until everything submitted is answered and every member has applied its log; false = it did not come to that.
 bool quiet(sim::World& world);
 
-// `count` operations drawn from the seed: puts, deletes, ranges of deletes, transactions, compactions,
-// defragmentations.
-// Errors of single operations are theirs (a compaction may come too late). False = an operation was not answered.
+// Runs `count` random operations: puts, deletes, range deletes, transactions, compactions and defragmentations. An
+// operation may fail, for example a late compaction. Returns false if one got no response.
 bool work(sim::World& world, std::uint64_t seed, int count);
 
 // A put that is on its way and not waited for.

@@ -1,7 +1,6 @@
-// Shows: defects of the release that Debian has, provoked from outside; ours has them with that release's preset, and
-// not without.
-//   note: where a defect needs a moment that nobody can choose from outside, or a snapshot that a member is sent in it,
-//         there is a script in tests/golden/museum alone.
+// Triggers the bugs of Debian's etcd release from outside, and tests that Orrery has them only with that release's
+// preset.
+//   note:    a bug that needs precise timing or a snapshot transfer has only a script in tests/golden/museum.
 #include <array>
 #include <memory>
 #include <string>
@@ -24,7 +23,7 @@ using Lines = std::vector<std::string>;
 constexpr const char* kAsDebian = "--preset v3.4.23";
 constexpr const char* kHealed = "--preset fixed";
 
-// What the last line prints on a cluster of ours, and the two seconds after it.
+// Returns what the last line prints on an Orrery cluster, including the next two seconds.
 std::string on_ours(const std::string& cluster, const Lines& lines) {
   lang::Interpreter stepping;
   const auto run = [&](const std::string& line) {

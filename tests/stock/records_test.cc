@@ -1,4 +1,4 @@
-// Shows: every record of a stock etcd's data directory passes our codecs unchanged.
+// Tests that every record in upstream etcd's data directory survives a round trip through Orrery's codecs.
 #include <set>
 
 #include <gtest/gtest.h>
@@ -20,7 +20,7 @@ namespace {
 
 class Records : public BesideStock {};
 
-// What one stock member wrote with everything it can do switched on.
+// Returns what an upstream member wrote with all its features in use.
 disk::Disk rich_directory(const TempDirectory& scratch) {
   Upstream upstream({.name = "n1",
                      .data_dir = scratch / "rich",

@@ -1,5 +1,5 @@
-// Shows: disks that hold leases, users, roles, alarms, learners and members that came and went, carried between our
-// members and stock etcds; both then answer the same to the same commands.
+// Moves disks with leases, users, roles, alarms, learners and membership changes between Orrery and upstream etcd, and
+// expects the same responses from both.
 #include <map>
 #include <memory>
 #include <regex>
@@ -59,7 +59,7 @@ std::unique_ptr<Upstream> stock_on(const std::string& folder) {
       .name = "n1", .data_dir = folder, .peer_url = "", .more = {"--quota-backend-bytes=600000"}});
 }
 
-// Leases, users and roles, a role and a user that are gone again; whoever carries it out.
+// Creates leases, users and roles, and deletes one role and one user, on either implementation.
 template <class Say>
 void use_services(const Say& say) {
   for (const char* line : {"put plain 1",
@@ -157,7 +157,7 @@ std::string answers_of(const Upstream& upstream, const std::string& user = "") {
       user);
 }
 
-// `endpoint health` asks as nobody, whom a cluster with auth refuses.
+// `endpoint health` is unauthenticated, so a cluster with auth refuses it.
 bool lets_in(const Upstream& upstream, const std::string& line) {
   for (int i = 0; i < 100; ++i) {
     if (upstream.etcdctl(line).status == 0) return true;

@@ -1,6 +1,6 @@
-// A stock etcdctl says the same before a stock etcd and before `orrery serve --as` its release: every line of the files
-// in side_by_side/, its output, its errors and its status. ORRERY_CASES sets another folder, ORRERY_RELEASE
-// another release than Debian's 3.4.23, ORRERY_PACE how many times as long a busy machine may take.
+// Tests that upstream etcdctl gives the same output, errors and status against upstream etcd and `orrery serve --as`
+// its release, for every line in side_by_side/. ORRERY_CASES sets another folder, ORRERY_RELEASE a release other than
+// Debian's 3.4.23, and ORRERY_PACE a time factor for a busy machine.
 #include <algorithm>
 #include <array>
 #include <chrono>
@@ -28,7 +28,7 @@ using net::testing::Background;
 using net::testing::Serving;
 using net::testing::Unanswered;
 
-// Addresses at which nobody answers: $SILENT1 and so on.
+// Addresses that do not answer: $SILENT1 and so on.
 using SilentOnes = std::array<Unanswered, 6>;
 
 // A file of lines for bash. "members 3" asks for so many; "since 3.5": there is nothing of it before; "~ LINE": what it
@@ -130,7 +130,7 @@ std::string sorted_lines(const std::string& words) {
   return out;
 }
 
-// All pauses and patience of a conversation are longer on a busy machine.
+// Scales a session's pauses and timeouts on a busy machine.
 constexpr const char* kPace = R"sh(
 longer() { awk "BEGIN { print $1 * ${ORRERY_PACE:-1} }"; }
 sleep() { command sleep "$(longer "$1")"; }
@@ -179,7 +179,8 @@ class Speaker {
   }
 
  private:
-  // The stock one refuses a flag whose variable is set, so that a line with --endpoints would say nothing but this.
+  // Upstream etcdctl refuses a flag whose environment variable is also set, so a line with --endpoints would only print
+  // that error.
   void write_program(const std::string& name, const std::string& program) const {
     const std::string path = folder_ + "/" + name;
     std::ofstream(path) << "#!/bin/sh\ncase \" $*\" in *' --endpoints'*) unset ETCDCTL_ENDPOINTS;; "
@@ -193,7 +194,7 @@ class Speaker {
   std::unique_ptr<Background> running_;
 };
 
-// Members of a stock etcd that form a cluster.
+// A cluster of upstream etcd members.
 class StockCluster {
  public:
   StockCluster(const std::string& folder, const std::string& release, std::size_t members)

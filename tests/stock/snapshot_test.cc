@@ -1,4 +1,4 @@
-// Shows: snapshots pass between etcdctl and us, both ways, with equal figures.
+// Tests that snapshots pass between etcdctl and Orrery in both directions, with the same status.
 #include <gtest/gtest.h>
 #include <nlohmann/json.hpp>
 
@@ -102,7 +102,7 @@ TEST_F(Snapshot, WeAcceptEtcdctls) {
   EXPECT_EQ(upstream.revision(), at);
   EXPECT_EQ(upstream.all_keys(), keys);
 
-  // A member of ours starts from it too.
+  // An Orrery member starts from it too.
   sim::World world = world_of(1, server::Version::V3_4);
   const auto loaded = load(world, 1, *restored);
   ASSERT_TRUE(loaded) << loaded.error().detail;

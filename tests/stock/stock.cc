@@ -63,7 +63,7 @@ std::uint16_t free_port() {
   address.sin_addr.s_addr = htonl(INADDR_LOOPBACK);
   auto* const any = reinterpret_cast<sockaddr*>(&address);
   socklen_t size = sizeof(address);
-  // Without a port whoever asked says so.
+  // The caller reports a failure to get a port.
   const bool is_bound = ::bind(number, any, size) == 0 && ::getsockname(number, any, &size) == 0;
   ::close(number);
   return is_bound ? ntohs(address.sin_port) : 0;

@@ -1,5 +1,5 @@
-// A stock etcd for tests: Debian's etcd 3.4.23, unpacked into the build folder, run on loopback, stopped by its pid.
-// Later releases are there if somebody has built them with `fetch-release`.
+// Runs upstream etcd for tests: Debian's 3.4.23, unpacked into the build folder, on loopback, and stopped by its PID.
+// Later releases are available once `fetch-release` has built them.
 //   used by: the tests of this folder    uses: host, the packages that `fetch` unpacks
 //   ideas:   one process a Stock, with a data directory and free ports; the destructor ends it. Where the packages
 //            cannot be had, available() says so and tests are skipped with that message.
@@ -44,7 +44,7 @@ class TempDirectory {
   std::string path_;
 };
 
-// A port that nobody listens on now.
+// Returns a port that is currently unused.
 std::uint16_t free_port();
 
 struct Ran {

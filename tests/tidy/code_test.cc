@@ -1,4 +1,4 @@
-// Rules of the code that correctness hangs on: what a World can reach, and where includes point.
+// Checks the source rules that correctness depends on: what a World can reach, and which folders may include which.
 #include <algorithm>
 #include <array>
 #include <map>
@@ -64,7 +64,7 @@ bool is_a_parameter(const File& file, std::size_t i) {
   return i > 0 && file.lines[i - 1].find("never a member") != std::string::npos;
 }
 
-// What an address is worth nobody can see who never compares it; the line says so, or the one above.
+// An address cannot affect a run if it is never compared. That line or the one above must say so.
 bool is_never_compared(const File& file, std::size_t i, const Ban& ban) {
   constexpr std::string_view kWords = "never compared";
   const auto says = [&](std::size_t line) {
@@ -117,7 +117,7 @@ TEST(Code, NothingIsStaticAndMutable) {
   }
 }
 
-// Headers whose types can stand in a World list their fields for digests.
+// Headers whose types can be part of a World list their fields for digests.
 bool defines_state(const File& file) {
   return std::ranges::any_of(file.code, [](const std::string& line) {
     return has_word(line, "ORRERY_FIELDS") || line.find("fields(F") != std::string::npos;
@@ -207,7 +207,7 @@ std::map<std::string, std::set<std::string>> included_folders() {
   return out;
 }
 
-// Whoever reads a folder needs to know only what it includes, and never comes back to it.
+// Without include cycles, a folder can be understood from the folders that it includes.
 TEST(Code, NoFolderIncludesWhatIncludesIt) {
   const auto included = included_folders();
   ASSERT_FALSE(included.empty());
@@ -276,7 +276,7 @@ TEST(Code, NoLineIsWiderThanTheWindow) {
   }
 }
 
-// Whoever looks for a name finds one thing. Messages have the names that etcd's .proto files give them.
+// A search for a type's name should find one definition. Messages keep their names from etcd's .proto files.
 TEST(Code, NoTwoHeadersGiveATypeTheSameName) {
   const std::regex definition(
       R"(^(?:(?:struct|class|enum class) (\w+)(?: final)?(?: : .*)? \{|using (\w+) =))");

@@ -93,7 +93,7 @@ Lines without_indent(Lines lines) {
   return lines;
 }
 
-// What should stand in the block. Empty = the comment leads nowhere.
+// Returns the lines that the block should contain, or none if the comment points nowhere.
 Lines excerpt(const Origin& origin) {
   const File* file = find_file(origin.path);
   if (file == nullptr) return {};

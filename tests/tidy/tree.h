@@ -1,4 +1,4 @@
-// tree: the checkout as the tidy tests see it: files, their lines, and the lines without comments.
+// Gives the tidy tests the checkout's files, their lines, and the lines without comments.
 //   used by: the tests of this folder            uses: std::filesystem
 //   ideas:   what is generated or hidden (build/, dotfiles) is not part of it.
 #pragma once

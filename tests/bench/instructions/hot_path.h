@@ -1,4 +1,4 @@
-// HotPath: something that happens in every step or every put, to be counted in instructions.
+// HotPath is an operation that runs in every step or every put, and whose instructions are counted.
 //   used by: hot_paths.cc (runs them), parts.cc and worlds.cc (are them)
 //   ideas:   make() sets up and hands back the operation; the operation is then run a fixed number of times. A run of
 //            no operations costs the set-up alone, so the difference of two runs is the operations'.
@@ -22,7 +22,7 @@ struct HotPath {
 std::vector<HotPath> paths_of_parts();
 std::vector<HotPath> paths_of_worlds();
 
-// The optimiser must believe that somebody looks at it.
+// Keeps the optimizer from removing the computation of a value.
 template <class T>
 void keep(const T& value) {
   asm volatile("" : : "r"(&value) : "memory");

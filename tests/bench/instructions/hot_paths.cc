@@ -1,4 +1,4 @@
-// orrery-hot-paths: runs one hot path, for tests/bench/count-instructions to count under callgrind.
+// orrery-hot-paths runs one hot path, which tests/bench/count-instructions measures under callgrind.
 #include <cstdio>
 #include <string>
 #include <string_view>

@@ -1,4 +1,4 @@
-// Hot paths of single parts: the structures of base, a Raft message, the log, the store.
+// Defines the hot paths of single components: the containers, a Raft message, the log and the store.
 #include <memory>
 #include <string>
 #include <utility>

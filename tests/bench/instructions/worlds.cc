@@ -1,4 +1,4 @@
-// Hot paths of a whole world of three members: a put, and a copy's first steps with their digest.
+// Defines the hot paths of a three-member world: a put, and a copy's first steps with their digest.
 #include <utility>
 
 #include "base/assert.h"

@@ -1,4 +1,4 @@
-// Users, roles, and the rules of root: what etcd allows, refuses, and counts as a change.
+// Tests users, roles and root: what etcd allows, what it refuses and what advances the auth revision.
 #include "auth/auth_store.h"
 
 #include <gtest/gtest.h>

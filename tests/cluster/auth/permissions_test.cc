@@ -1,4 +1,4 @@
-// What ranges together allow, beside a model that asks for every key.
+// Tests combined permission ranges against a model that checks every key.
 #include "auth/permissions.h"
 
 #include <gtest/gtest.h>

@@ -1,4 +1,4 @@
-// Passwords and tokens: bcrypt, simple tokens with their time, signed tokens.
+// Tests bcrypt passwords, the expiry of simple tokens, and JWTs.
 #include <limits>
 #include <string>
 
@@ -96,7 +96,7 @@ TEST(Jwt, ClaimsOfOtherWritersAreRead) {
                                       .expires = 175}));
 }
 
-// A token whose middle part is this. Whoever writes one leaves out the signs at the end.
+// Builds a token with this payload, encoded without base64 padding.
 std::optional<Jwt> jwt_saying(std::string_view claims) {
   std::string token = text("{}.{}.cw", base64(R"({"alg":"HS256"})"), base64(claims));
   std::erase(token, '=');

@@ -138,7 +138,7 @@ TEST(Backend, AReadTransactionKeepsItsStateAndItsPages) {
   EXPECT_EQ(read.get(Bucket::Key, "z"), Blob("buffered"));
   EXPECT_EQ(bytes_of(read.snapshot()), before);
   EXPECT_GT(backend.free_list().pending_count(), 0U);
-  // What the reader's state uses still stands in the file.
+  // The pages that the reader's state uses are still in the file.
   for (const PageInfo& page : inspect(read.file().pages).pages) {
     if (page.kind != PageKind::Leaf && page.kind != PageKind::Branch) continue;
     EXPECT_EQ(file.blocks[page.id.value()], read.file().pages[page.id.value()]);

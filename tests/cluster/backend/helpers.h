@@ -1,4 +1,4 @@
-// What the tests of the backend share: a file that takes a commit's phases, and draws.
+// Provides the backend tests with random values and a file that performs a commit's phases.
 #pragma once
 
 #include <cstdint>

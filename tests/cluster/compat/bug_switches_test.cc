@@ -1,4 +1,4 @@
-// The table of defects, the releases that had them, and what a member does with its own.
+// Tests the table of bugs, the releases that had them, and a member's own bug switches.
 #include "compat/bug_switches.h"
 
 #include <set>
@@ -87,7 +87,7 @@ std::string cards_of(const char* name) {
   return out;
 }
 
-// Each one's releases stand in etcd's issues, which docs/museum.md names.
+// The affected releases come from the etcd issues that docs/museum.md cites.
 TEST(Presets, AReleaseHasTheKnownBugsItHad) {
   EXPECT_EQ(cards_of("v3.4.3"),
             "A2 B1 B2 B7 B8 B10 B11 B12 B13 B14 B16 B17 B18 B19 B20 B21 B22 B28 B31");

@@ -1,4 +1,4 @@
-// Logs and databases of our own making, dumped, checked and compared; damage is named, never fatal.
+// Tests dumping, checking and comparing generated WALs and databases. Damage must be reported without a crash.
 #include "datadir/dump.h"
 
 #include <gmock/gmock.h>

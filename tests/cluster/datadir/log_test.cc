@@ -1,4 +1,4 @@
-// Logs of several segments, and the identity that a log gives its member.
+// Tests WALs with several segments, and the member identity that is read from a WAL.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
@@ -132,7 +132,7 @@ TEST(Identity, FollowsTheConfigurationChangesOfAllSegments) {
   EXPECT_EQ(identity->members, (std::vector{member_of(2), member_of(3)}));
 }
 
-// As a stock member writes both: what is not said is null, or isn't there.
+// Upstream etcd writes both changes this way: unchanged fields are null or absent.
 TEST(Identity, APromotionAndAnUpdateLeaveTheRestOfAMemberAsItWas) {
   ShortLog log;
   MemberInfo learner = member_of(1);

@@ -1,4 +1,4 @@
-// Payloads of Raft entries, by release.
+// Tests the payloads of Raft entries for each release.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 

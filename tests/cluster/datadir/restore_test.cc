@@ -1,4 +1,4 @@
-// A restored member is a new member of a new cluster with the old rows.
+// Tests that a restored member belongs to a new cluster and has the old records.
 #include "datadir/restore.h"
 
 #include <gmock/gmock.h>
@@ -21,7 +21,7 @@ using testing::HasSubstr;
 
 Bytes db_of_another_cluster() {
   backend::Backend backend;
-  // So many that the pages they leave stand in the middle of the file.
+  // Enough keys that the pages they free are in the middle of the file.
   for (int i = 100; i < 400; ++i) {
     backend.put(backend::Bucket::Members, text("old{}", i), Blob("{\"id\":1}"));
   }

@@ -1,5 +1,5 @@
-// Rows of every bucket, shown as docs/formats/rows.md shows them. After a change of format, run with
-// ORRERY_REWRITE=1 in the environment to write the page anew, and review the difference.
+// Checks that docs/formats/rows.md shows the records of every bucket correctly. After a format change, regenerate the
+// page with ORRERY_REWRITE=1 and review the difference.
 #include <cstdlib>
 #include <fstream>
 #include <sstream>

@@ -1,4 +1,4 @@
-// Trees print as text and as JSON; any message is read by its table, and no bytes make the reader fall over.
+// Tests printing decoded messages as text and JSON, and that no input crashes the table-driven decoder.
 #include <gtest/gtest.h>
 
 #include "base/text.h"

@@ -1,4 +1,4 @@
-// The bytes of a file, against a plain string.
+// Tests a file's content against a plain string.
 #include <string>
 
 #include <gtest/gtest.h>

@@ -1,4 +1,4 @@
-// What a crash leaves of one file.
+// Tests what a crash leaves of one file.
 #include <gtest/gtest.h>
 
 #include "disk/disk.h"

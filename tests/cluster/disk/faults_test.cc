@@ -1,4 +1,4 @@
-// Full disk, failing fsync, bits that turn over, writes that go astray.
+// Tests disk faults: a full disk, failing fsync, flipped bits and misdirected writes.
 #include <gtest/gtest.h>
 
 #include "disk/disk.h"

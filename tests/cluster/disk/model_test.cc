@@ -1,4 +1,4 @@
-// A disk under random work and crashes, against a model that keeps whole files as strings.
+// Tests a disk under random operations and crashes against a model that keeps whole files as strings.
 #include <map>
 #include <string>
 #include <vector>

@@ -1,4 +1,4 @@
-// Directory changes: durable by sync_dir, or by the file's own fsync.
+// Tests that directory changes become durable through sync_dir or the file's own fsync.
 #include <gtest/gtest.h>
 
 #include "disk/disk.h"

@@ -1,4 +1,4 @@
-// Drawn numbers and bytes, and what a write does to a string that stands for a file.
+// Provides random numbers and bytes, and applies a write to a string that models a file.
 //   used by: content_test.cc, model_test.cc
 #pragma once
 

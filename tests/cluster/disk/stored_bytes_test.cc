@@ -1,4 +1,4 @@
-// A file's bytes in one piece.
+// Tests reading a file's bytes as one contiguous piece.
 #include "disk/stored_bytes.h"
 
 #include <memory>

@@ -1,4 +1,4 @@
-// The text form of what a crash leaves.
+// Tests the text form of a crash outcome.
 #include <gtest/gtest.h>
 
 #include "disk/crash_outcome.h"

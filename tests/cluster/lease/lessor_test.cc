@@ -1,4 +1,4 @@
-// Leases: who counts their time, what a renewal does, when one is handed out as expired.
+// Tests which member times leases, what a renewal does, and when a lease is reported as expired.
 #include "lease/lessor.h"
 
 #include <gtest/gtest.h>

@@ -1,4 +1,4 @@
-// Random grants, renewals, attachments, revocations and changes of the primary beside a plain model.
+// Tests random grants, renewals, attachments, revocations and primary changes against a simple model.
 #include <map>
 
 #include <gtest/gtest.h>

@@ -1,4 +1,4 @@
-// Compaction: what stays, what a crash between batches leaves, and the defects that lived there.
+// Tests what compaction keeps, what a crash between batches leaves, and etcd's compaction bugs.
 #include <gtest/gtest.h>
 
 #include "base/seeded_random.h"

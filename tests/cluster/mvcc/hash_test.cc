@@ -1,4 +1,4 @@
-// HashKV against numbers that a stock etcd gave.
+// Tests HashKV against hashes recorded from upstream etcd.
 #include <gtest/gtest.h>
 
 #include "mvcc/kv_hash.h"

@@ -1,4 +1,4 @@
-// Kit: a store with its backend, and short words for requests.
+// Kit bundles a store with its backend and short helpers for requests.
 //   used by: the tests of core/cluster/mvcc and core/sim/model
 //   ideas:   crash() goes back to what the last commit made durable and restores, as a restart does.
 #pragma once

@@ -1,4 +1,4 @@
-// Random histories against the plainest store there is: one whole std::map for every revision.
+// Tests random histories against a model that keeps a whole std::map for every revision.
 #include <map>
 
 #include <gtest/gtest.h>

@@ -1,4 +1,4 @@
-// Reading: intervals, time travel, limits, sorting, filters.
+// Tests reads: intervals, past revisions, limits, sorting and filters.
 #include <gtest/gtest.h>
 
 #include "mvcc/interval.h"
@@ -178,7 +178,7 @@ TEST(Range, WithoutAnOrderTheLimitCutsBeforeTheSort) {
   EXPECT_TRUE(kit.range(request).more);
 }
 
-// from: a stock etcd 3.4.23, asked by etcdctl.
+// from: upstream etcd 3.4.23, queried with etcdctl.
 TEST(Range, EqualOnesEndWhereGoLeavesThem) {
   Kit kit;
   for (int i = 10; i < 34; ++i) kit.put(text("p{}", i), text("{}", i * 7 % 3));

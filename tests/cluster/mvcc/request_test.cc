@@ -1,4 +1,4 @@
-// What is refused before anything else happens, with etcd's words.
+// Tests that invalid requests are refused up front, with etcd's error messages.
 #include "mvcc/request.h"
 
 #include <gtest/gtest.h>

@@ -1,4 +1,4 @@
-// Puts, deletes and transactions: answers, revisions, errors, and the steps they are made of.
+// Tests puts, deletes and transactions: their responses, revisions, errors and steps.
 #include <gtest/gtest.h>
 
 #include "base/overloaded.h"

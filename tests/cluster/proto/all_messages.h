@@ -1,4 +1,4 @@
-// Every message that is written or read anywhere, beside its name in the .proto files.
+// Lists every message that Orrery encodes or decodes, with its name in the .proto files.
 #pragma once
 
 #include "proto/mvccpb.h"
@@ -88,7 +88,7 @@ void payloads_of(Random& random, Visit& visit) {
   (one(Group(random.template some<Ms>())), ...);
 }
 
-// What may stand in a log: a request of each kind that changes every member.
+// Visits one request of each kind that can appear in the log.
 template <class Random, class Visit>
 void for_each_payload(Random& random, Visit visit) {
   payloads_of<rpc::Request, rpc::RangeRequest, rpc::PutRequest, rpc::DeleteRangeRequest,

@@ -1,5 +1,5 @@
-// The list of fields that each message has in the core is the one in its .proto file.
-// Compiled alone: whoever sees how messages are written makes codecs of his own.
+// Checks that each message has the same fields in the core as in its .proto file. This file is compiled alone, because
+// including the codec templates instantiates separate codecs.
 #include <cctype>
 
 #include <gtest/gtest.h>

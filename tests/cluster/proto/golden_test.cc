@@ -1,4 +1,4 @@
-// Bytes that a stock etcd writes, and what they mean here.
+// Tests decoding bytes that upstream etcd wrote.
 #include <gtest/gtest.h>
 
 #include "base/text.h"

@@ -1,4 +1,4 @@
-// Judge: libprotobuf, which reads and writes every message by the .proto files.
+// Judge wraps libprotobuf as the reference codec for the messages in the .proto files.
 #pragma once
 
 #include <memory>
@@ -15,7 +15,7 @@ class Judge {
  public:
   Judge();
 
-  // As it stands in the .proto files: "etcdserverpb.PutRequest".
+  // `name` is as in the .proto files, such as "etcdserverpb.PutRequest".
   const google::protobuf::Descriptor& type(const std::string& name) const;
   // Null = the bytes are no such message.
   std::unique_ptr<google::protobuf::Message> read(const std::string& name, BytesView bytes);

@@ -1,4 +1,4 @@
-// Every message is written and read as libprotobuf writes and reads it, good bytes and bad.
+// Tests that every message is encoded and decoded as by libprotobuf, for valid and invalid input.
 #include <gtest/gtest.h>
 
 #include "base/text.h"
@@ -67,7 +67,7 @@ Bytes unknown_field(RandomValues& random) {
   }
 }
 
-// Cuts, bends or adds: what a torn file or somebody's own client may hold.
+// Truncates, alters or extends the bytes, as a torn file or a faulty client might.
 Bytes damaged(Bytes bytes, RandomValues& random) {
   const std::size_t at = random.below_bound(bytes.size() + 1);
   const char any = static_cast<char>(random.below_bound(256));

@@ -1,4 +1,4 @@
-// Random messages for the codec tests: every field has a fair chance to be zero, small, or huge.
+// Generates random messages for the codec tests, in which each field may be zero, small or huge.
 #pragma once
 
 #include <cstdint>
@@ -90,7 +90,7 @@ class RandomValues {
     } else {
       --depth_;
       out.fields([&](const char*, const auto& field) {
-        // fields() shows a message as it is; this one is ours.
+        // fields() gives const access, but this message is not const.
         fill(const_cast<std::remove_cvref_t<decltype(field)>&>(field));  // NOLINT
       });
       ++depth_;

@@ -1,4 +1,4 @@
-// Messages of the services beside KV: their bytes as protobuf's rules and etcd's field numbers give them.
+// Tests that messages of the non-KV services follow protobuf's rules and etcd's field numbers.
 #include <gtest/gtest.h>
 
 #include "base/text.h"

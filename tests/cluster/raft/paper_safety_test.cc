@@ -1,4 +1,4 @@
-// The Raft paper's sentences, continued: 5.4 (safety), 6 (membership), 7 (compaction), 8 (clients).
+// Tests the Raft paper's statements in sections 5.4 (safety), 6 (membership), 7 (compaction) and 8 (clients).
 // from: Ongaro, Ousterhout: In Search of an Understandable Consensus Algorithm (extended version)
 #include <gtest/gtest.h>
 
@@ -368,7 +368,7 @@ TEST(Paper7, AMemberThatGotItsSnapshotIsSentWhatFollows) {
   EXPECT_EQ(sent[0].entries.size(), 1U);
 }
 
-// A report comes once; a second one, or one about somebody else, moves nothing.
+// A repeated report, or one about another member, changes nothing.
 TEST(Paper7, AReportWithoutASnapshotUnderWayChangesNothing) {
   Raft raft = compacted_leader();
   const Raft before = raft;

@@ -1,4 +1,4 @@
-// One test for each sentence of the Raft paper that can be tested: Figure 2, sections 5.1 to 5.4, 6, 7 and 8.
+// Has one test for each testable statement of the Raft paper: Figure 2 and sections 5.1 to 5.4, 6, 7 and 8.
 // from: Ongaro, Ousterhout: In Search of an Understandable Consensus Algorithm (extended version)
 #include <set>
 

@@ -1,4 +1,4 @@
-// The small parts of Raft by themselves: quorum arithmetic, window, storage, reads, and what a Raft is as a value.
+// Tests Raft's components in isolation: quorums, the in-flight window, storage, reads, and Raft as a value.
 #include <algorithm>
 #include <concepts>
 #include <deque>
@@ -481,7 +481,7 @@ TEST(Why, ExplainingAndLoggingChangeNothing) {
   EXPECT_FALSE(log.lines.empty());
 }
 
-// ---- values and claims
+// ---- values and invariants
 
 TEST(Raft, ACopyGoesItsOwnWay) {
   Raft raft = leader({});

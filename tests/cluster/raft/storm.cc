@@ -243,7 +243,7 @@ void Storm::compact(std::size_t i) {
   if (!storage.create_snapshot(applied, member.conf_state, Blob("state"))) return;
   const Index to = applied - std::min(draw() % 4, applied.value());
   if (to >= storage.first_index()) static_cast<void>(storage.compact(to));
-  // Whoever applies ahead of the append thread knows that the entries are committed.
+  // A member that applies ahead of the append thread knows that the entries are committed.
   raftpb::HardState state = storage.hard_state();
   state.commit = std::max(state.commit, applied);
   storage.set_hard_state(state);
@@ -330,7 +330,7 @@ void Storm::apply(std::size_t i, const std::vector<raftpb::Entry>& entries) {
   }
 }
 
-// As etcd's server does: what is sent is the state machine of now, whose configuration knows the newcomer.
+// Like etcd's server, sends the current state machine, whose configuration includes the joining member.
 void Storm::refresh(std::size_t i, raftpb::Snapshot& snapshot) {
   const Log& log = members_[i].raft.log();
   if (log.applied() <= snapshot.index) return;

@@ -1,7 +1,7 @@
-// Storm: a group of members whose every move is drawn: ticks, deliveries in any order, losses, duplicates, crashes at
-// any point between a Ready and its end, snapshots, proposals, configuration changes, reads, transfers.
+// Storm drives a Raft group with random actions: ticks, deliveries in any order, losses, duplicates, crashes at any
+// point in a Ready, snapshots, proposals, configuration changes, reads and transfers.
 //   used by: storm_test.cc    uses: core/cluster/raft
-//   ideas:   each move touches one member; the claims are checked right after it. A seed names the whole run.
+//   ideas:   each action touches one member, and the invariants are checked after it. A seed determines the run.
 #pragma once
 
 #include <cstdint>
@@ -38,12 +38,12 @@ class Storm {
   // The network heals, everybody is up: does the group go on? What is missing, or nothing.
   std::string heal();
 
-  // Why a group that does not go on is none of Raft's faults, or nothing:
-  // 1. No member can win an election by the rules: who could campaign lacks entries of a voter it needs, and that
-  //    voter has left by a change that the candidate has not applied. Raft as etcd has it, where a configuration
-  //    counts from when it is applied, cannot exclude this once few voters stay.
-  // 2. Without pre-vote and check-quorum a removed member that does not know it campaigned and raised a learner's
-  //    term above the leader's: nobody may answer, and a learner does not campaign.
+  // Explains why the group may legitimately be stuck, or returns an empty string. There are two cases:
+  // 1. No member can win an election. Each possible candidate lacks entries of a voter that it needs, and that voter
+  //    has left through a change that the candidate has not applied. etcd's Raft, where a configuration takes effect
+  //    when it is applied, cannot exclude this once few voters remain.
+  // 2. Without pre-vote and check-quorum, a member that is unaware of its removal has campaigned and raised a learner's
+  //    term above the leader's. The learner neither answers the leader nor campaigns.
   std::string excuse() const;
 
   const Violations& violations() const { return violations_; }

@@ -1,5 +1,5 @@
-// Random steps over 3, 5 and 7 members: the safety claims hold after each of them, and the group goes on afterwards.
-// ORRERY_LONG=1 makes it 5,000,000 steps; ORRERY_RAFT_STEPS sets how many, ORRERY_RAFT_SEED where to begin.
+// Tests random steps on 3, 5 and 7 members: the safety invariants hold after each, and the group makes progress
+// afterward. ORRERY_LONG=1 runs 5,000,000 steps; ORRERY_RAFT_STEPS sets the number and ORRERY_RAFT_SEED the first seed.
 #include "tests/cluster/raft/storm.h"
 
 #include <cstdlib>

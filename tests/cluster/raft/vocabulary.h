@@ -1,4 +1,4 @@
-// DockArea: a vocabulary for tests of one member or a few: make one with a given log, hand it messages, see what it
+// Provides helpers for testing a few Raft members: create one with a given log, deliver messages and inspect what it
 // sends.
 //   used by: paper_test.cc and its neighbours    uses: core/cluster/raft
 #pragma once

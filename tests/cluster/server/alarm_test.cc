@@ -1,4 +1,4 @@
-// Maintenance: a full quota's whole life, defragmentation, hashes, automatic compaction.
+// Tests maintenance: the quota alarm from start to end, defragmentation, hashes and automatic compaction.
 #include <gtest/gtest.h>
 
 #include "base/text.h"

@@ -1,4 +1,4 @@
-// apply, the consistent index and the commit: what the file says is true, at every moment.
+// Tests that the backend file and its consistent index agree at every moment of apply and commit.
 #include <gtest/gtest.h>
 
 #include "base/text.h"

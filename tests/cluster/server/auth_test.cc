@@ -1,4 +1,4 @@
-// Auth in a cluster: tokens known to every member, permissions checked at apply, passwords kept out of the log.
+// Tests auth in a cluster: every member knows a token, apply checks permissions, and passwords stay out of the log.
 #include <gtest/gtest.h>
 
 #include "auth/bcrypt.h"

@@ -1,4 +1,4 @@
-// What a member writes when it is born, and what it finds when it comes back.
+// Tests what a member writes at bootstrap and recovers at restart.
 #include <gtest/gtest.h>
 
 #include "proto/codec.h"

@@ -1,4 +1,4 @@
-// Every error of etcd's that a member can answer with: its code, its words, and the test in which it arises.
+// Lists every etcd error that a member can return, with its code, its message and the test that provokes it.
 #include <array>
 #include <fstream>
 #include <sstream>
@@ -87,9 +87,8 @@ constexpr auto kRows = std::to_array<Row>({
     {Errc::Unavailable, "Errc::Unavailable", 14, "sim/client/client_test.cc"},
 });
 
-// Founders know the cluster's version, nobody stops gracefully, a client's cancel ends with it, and readers wait
-// for apply
-// without a limit of their own: these cannot arise in a world.
+// These cannot occur in a simulation: initial members know the cluster version, no member stops gracefully, a client's
+// cancellation ends at the client, and readers wait for apply without a timeout of their own.
 constexpr std::array kElsewhere{Errc::NotCapable, Errc::Stopped, Errc::Canceled,
                                 Errc::TimeoutWaitApplied};
 
@@ -159,7 +158,7 @@ TEST(Errors, ALeaderThatHeardOfTooFewAddsNobody) {
   for (std::uint32_t no = 1; no <= 3; ++no) {
     if (no != leader) (void)world.perform(sim::Crash{.member = no, .survivors = {}});
   }
-  // Within an election timeout, while it still leads, nobody has been heard of since the last look.
+  // Within an election timeout it still leads, but has heard from no member since the last quorum check.
   (void)run_until(world, [&](const World& w) {
     const raft::ProgressMap* progress = memory(w, leader).raft.progress();
     if (progress == nullptr) return true;
@@ -175,7 +174,7 @@ TEST(Errors, ALeaderThatHeardOfTooFewAddsNobody) {
 
 TEST(Errors, ATransferToAMemberThatIsDownTakesTooLong) {
   Settings settings;
-  settings.calls.client_timeout = millis(700);  // the client's patience, shorter than raft's
+  settings.calls.client_timeout = millis(700);  // shorter than the election timeout
   sim::WorldConfig config;
   config.settings = settings;
   World world = elected(config);

@@ -1,4 +1,5 @@
-// Streams of one client share a connection; a reader that stops closes its window, and at last its watcher is a victim.
+// Tests that a client's streams share a connection, and that a stalled reader's window closes until its watcher becomes
+// a victim.
 #include <algorithm>
 
 #include <gtest/gtest.h>

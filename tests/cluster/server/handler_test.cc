@@ -1,4 +1,4 @@
-// A call from its arrival to its answer: what is refused, with etcd's words, and what waits.
+// Tests a call from arrival to response: what is refused, with etcd's messages, and what waits.
 #include <algorithm>
 #include <string>
 #include <vector>

@@ -1,4 +1,4 @@
-// Frames and windows of one connection, without a member around it.
+// Tests the frames and flow-control windows of one connection, without a member.
 #include "server/http2.h"
 
 #include <gtest/gtest.h>

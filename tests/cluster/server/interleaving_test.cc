@@ -1,6 +1,5 @@
-// Pairs of steps that must not be merged: for each, somebody else acts between the two.
-//   from: facts, section "Order of steps the model must not merge"; the names of the defects that merging would hide
-//         stand at each test.
+// Tests pairs of steps that must stay separate, by running another action between the two. Each test names the bugs
+// that merging them would hide.
 #include <algorithm>
 #include <string>
 #include <vector>
@@ -267,7 +266,7 @@ TEST(NotMerged, ALeadersReadWaitsForTheAcknowledgementOfItsOwnHeartbeat) {
   EXPECT_EQ(last_word(world), "ok");
 }
 
-// Each phase of a commit is a place where somebody else acts, and where a crash leaves a whole file.
+// Between any two phases of a commit, another lane can act, and a crash leaves an intact file.
 TEST(NotMerged, EveryPhaseOfACommitHasACrashAndAForeignActionInIt) {
   World world = alone();
   hold(world, lane(1, LaneKind::Commit));

@@ -1,4 +1,4 @@
-// The vocabulary of the server tests: lanes by name, and what a member's disk would give back.
+// Provides helpers for the server tests: lanes by name, and what a restart would read from a member's disk.
 //   used by: tests/cluster/server    uses: sim, tests/sim/cluster.h
 #pragma once
 

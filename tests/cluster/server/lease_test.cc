@@ -1,4 +1,4 @@
-// Leases in a cluster: the leader counts, every member deletes, and a change of leader never ends one early.
+// Tests leases in a cluster: the leader keeps time, every member deletes, and a leader change never ends a lease early.
 #include <gtest/gtest.h>
 
 #include "tests/cluster/server/services.h"
@@ -50,7 +50,7 @@ TEST(LeaseCluster, AFollowerForwardsARenewalToTheLeader) {
   EXPECT_EQ(keep_alive(world, LeaseId(12345), follower), 0) << "unknown: no error, no time";
 }
 
-// Its successor knows nothing of the time that it would promise.
+// Its successor would not know of the TTL that it granted.
 TEST(LeaseCluster, WhoWasReplacedAndHasNotSeenItRenewsNothing) {
   const sim::WorldConfig config;
   World world = elected(config);

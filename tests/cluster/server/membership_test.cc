@@ -1,4 +1,4 @@
-// Members that come and go: ids, checks, joining, learning, promotion, removal for good.
+// Tests membership changes: IDs, validation, joining, learners, promotion and permanent removal.
 #include <gtest/gtest.h>
 
 #include "base/text.h"
@@ -117,7 +117,7 @@ TEST(Members, AMemberThatMissedAJoinAnswersTheNewcomerThatLeads) {
   EXPECT_TRUE(has_caught_up(world, away));
 }
 
-// It waits for somebody to speak to it: nobody else knows yet where it listens.
+// It waits to be contacted, because no other member knows its address yet.
 TEST(Members, ANewcomerInAProcessOfItsOwnIsSpokenToFirst) {
   Settings settings;
   settings.members.others_outside = true;
@@ -193,7 +193,7 @@ TEST(Members, ARemovedMemberStopsAndItsIdNeverComesBack) {
   EXPECT_EQ(memory(world, leader).membership.validate(again, 1).error().code, Errc::MemberNotFound);
 }
 
-// It has no vote and asks for none: only its streams, opened anew, bring it to the others.
+// A learner never requests votes, so it reaches the others only by reopening its streams.
 TEST(Members, ALearnerThatWasRemovedWhileItWasCutOffHearsOfItLater) {
   for (const bool reopens : {false, true}) {
     sim::WorldConfig config;
@@ -232,7 +232,7 @@ TEST(Members, ARestartKnowsTheMembersFromItsRows) {
   }
 }
 
-// etcd #19557: rows of 3.5 that call a voter a learner; see the defect member_update_not_overwritten.
+// etcd #19557: records written by 3.5 list a voter as a learner. See the bug member_update_not_overwritten.
 TEST(Members, Before36ARestartBelievesItsLogAndWritesItsRowsAgain) {
   for (const bool believes : {false, true}) {
     sim::WorldConfig config;
@@ -247,7 +247,7 @@ TEST(Members, Before36ARestartBelievesItsLogAndWritesItsRowsAgain) {
     run_for(world, seconds(2));
     ASSERT_EQ(ask_cluster(world, rpc::MemberPromoteRequest{id}, leader_of(world)), "ok");
     run_for(world, seconds(1));
-    // Whoever starts tells its name, and all write its row.
+    // A starting member publishes its name, so all members rewrite its record.
     ASSERT_TRUE(world.perform(sim::Crash{.member = 4, .survivors = {}}));
     ASSERT_TRUE(world.perform(sim::Restart{.member = 4, .as = {}, .bugs = {}}));
     run_for(world, seconds(2));
@@ -293,7 +293,7 @@ TEST(Members, OnlyBefore35EveryVoterMustBeConnectedForOneMore) {
             "ok");
 }
 
-// A follower has no messages of the others, but it sees that the newcomer has never started.
+// A follower gets no messages from the other followers, but it sees that the joining member has never started.
 TEST(Members, Before35AFollowerAddsNobodyWhileANewcomerIsAwaited) {
   sim::WorldConfig config;
   config.version = Version::V3_4;

@@ -1,5 +1,4 @@
-// What watches over the cluster as a whole: versions and downgrades, corruption checks, the snapshot's stream,
-// traces of apply.
+// Tests cluster-wide monitoring: versions and downgrades, corruption checks, the snapshot stream and apply traces.
 #include <gtest/gtest.h>
 
 #include "datadir/disk_archive.h"
@@ -286,7 +285,7 @@ TEST(Timeouts, SayWhatTheMemberKnowsOfTheCause) {
   World world = cluster_of(Version::V3_6, settings);
   const std::uint32_t follower = leader_of(world) % 3 + 1;
   run_for(world, seconds(3));
-  // Its connections are gone when the call comes, and nobody leads it when the time is over.
+  // Its connections are gone when the call arrives, and it has no leader when the call times out.
   for (std::uint32_t other = 1; other <= 3; ++other) {
     if (other == follower) continue;
     (void)world.perform(sim::Cut{member_address(follower), member_address(other)});

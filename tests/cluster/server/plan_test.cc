@@ -1,4 +1,4 @@
-// Names and ids of a new cluster are those a stock etcd derives.
+// Tests that a new cluster gets the names and IDs that upstream etcd derives.
 #include <gtest/gtest.h>
 
 #include "server/member.h"
@@ -6,7 +6,7 @@
 namespace orrery::server {
 namespace {
 
-// facts: computed by a stock etcd for these URLs and the token etcd-cluster
+// Upstream etcd computed these IDs for these URLs and the token etcd-cluster.
 TEST(ClusterPlan, IdsAreThoseAStockEtcdComputes) {
   const ClusterPlan plan = plan_cluster(3, Version::V3_6);
 

@@ -1,4 +1,4 @@
-// The raft lane: the order of sending, writing and applying, and a log that goes to its next segment.
+// Tests the Raft lane's order of sending, writing and applying, and the rollover to a new WAL segment.
 #include <string>
 
 #include <gtest/gtest.h>
@@ -124,7 +124,7 @@ TEST(RaftLane, AFullSegmentIsCutPhaseByPhase) {
     phases += std::string(wal::to_text(memory(world, 1).raft_lane.cut)) + ", ";
     EXPECT_GE(durable_last(world, 1), written - 1) << phases;
     ASSERT_TRUE(world.perform(lane(1, LaneKind::Raft)));
-    // Somebody else acts between any two phases.
+    // Another lane runs between any two phases.
     ASSERT_TRUE(world.perform(lane(1, LaneKind::Node)));
   }
 

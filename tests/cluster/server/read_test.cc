@@ -1,4 +1,4 @@
-// The read lane: one round at a time, an index for all readers of a round, and what ends a round early.
+// Tests the read lane: one round at a time, one index for all readers of a round, and what ends a round early.
 #include <gtest/gtest.h>
 
 #include "base/text.h"
@@ -124,7 +124,7 @@ TEST(Read, AsksAgainEachHalfSecondAndTimesOut) {
   ASSERT_TRUE(world.perform(get("a", 1, follower)));
   ASSERT_TRUE(
       run_until(world, [&](const World& w) { return read_at(w, follower, ReadPhase::WaitIndex); }));
-  // Without ticks nobody notices that the leader is out of reach, so nothing ends the round early.
+  // Without ticks, no member notices that the leader is unreachable, so nothing ends the round early.
   for (std::uint32_t no = 1; no <= 3; ++no) hold(world, lane(no, LaneKind::Node));
   const Nanos begun = world.now();
 
@@ -136,12 +136,12 @@ TEST(Read, AsksAgainEachHalfSecondAndTimesOut) {
   EXPECT_GE(world.now(), begun + seconds(7).value());
   ASSERT_TRUE(run_until(world, [](const World& w) { return answered(w); }));
 
-  // The client asks again until its own patience is over.
+  // The client retries until its own timeout.
   EXPECT_EQ(last_word(world), "context deadline exceeded");
   EXPECT_GT((*world.clients().find(1))->calls().last()->second.attempts, 1U);
 }
 
-// Found by the hunter (v3.6, seed 930): of an acknowledged put the entry is on the disk, the commit index is not yet.
+// Found by the fuzzer (v3.6, seed 930): an acknowledged put's entry is on disk, but its commit index is not.
 TEST(Read, ALoneMemberThatComesBackReadsWhatWasAcknowledgedBeforeItHasCommittedAnything) {
   World world = alone();
   ASSERT_TRUE(world.perform(put("a", "1")));

@@ -1,4 +1,4 @@
-// A client goes away: what it has asked for, and the streams that it leaves.
+// Tests what happens to a client's calls and streams when it disconnects.
 #include <string>
 #include <string_view>
 #include <utility>

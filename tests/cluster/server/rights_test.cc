@@ -1,4 +1,4 @@
-// Who may do what inside a transaction, and what a full store refuses there: by patch release.
+// Tests permissions and quota checks inside transactions, for each patch release.
 #include <gtest/gtest.h>
 
 #include "tests/cluster/server/services.h"

@@ -1,4 +1,4 @@
-// Calls of the services beside KV, and what they were answered, for the server tests.
+// Provides the server tests with calls to the non-KV services and access to their responses.
 //   used by: tests/cluster/server    uses: tests/cluster/server/kit.h
 #pragma once
 

@@ -1,4 +1,4 @@
-// Durations and limits of a world are part of what it is.
+// Tests that durations and limits are part of a world's state.
 #include <functional>
 #include <vector>
 

@@ -1,4 +1,4 @@
-// Snapshots: made by count, sent to whoever is too far behind, received and installed; a crash at every place.
+// Tests taking, sending, receiving and installing snapshots, with a crash at every point.
 #include <set>
 
 #include <gtest/gtest.h>
@@ -368,7 +368,7 @@ TEST(Snapshots, ACrashAnywhereOnTheReceivingSideRecovers) {
   }
 }
 
-// The same for whoever makes a snapshot of its own.
+// The same for a member that takes its own snapshot.
 TEST(Snapshots, ACrashAnywhereWhileOneIsMadeRecovers) {
   for (const Version version : {Version::V3_4, Version::V3_5, Version::V3_6}) {
     World world = cluster(version, often());

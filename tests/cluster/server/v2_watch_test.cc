@@ -1,4 +1,4 @@
-// v2's long polls beside v3's streams, in one world.
+// Tests v2 long polls and v3 streams in the same world.
 #include <gtest/gtest.h>
 
 #include "tests/cluster/server/kit.h"

@@ -1,4 +1,4 @@
-// The ring of v2: what it remembers, and what it says of the rest.
+// Tests which events v2's ring buffer keeps, and what it reports for older ones.
 #include "v2watch/event_history.h"
 
 #include <gtest/gtest.h>

@@ -1,4 +1,4 @@
-// Long polls: who is answered, with what, and that each is answered once.
+// Tests that each long poll is answered once, with the right event.
 #include <gtest/gtest.h>
 
 #include "base/text.h"

@@ -1,4 +1,4 @@
-// Random saving, crashing and opening again: what was synced is there, and nothing was invented.
+// Tests random writes, crashes and reopening: synced data survives, and nothing is invented.
 #include <gtest/gtest.h>
 
 #include "base/text.h"

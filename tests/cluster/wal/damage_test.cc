@@ -1,4 +1,5 @@
-// A log or .snap file that was cut or bent is repaired or refused with a reason, and never makes anything up.
+// Tests that a truncated or corrupted WAL or .snap file is repaired or refused with a reason, and never yields invented
+// data.
 #include <set>
 
 #include <gtest/gtest.h>

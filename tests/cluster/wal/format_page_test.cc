@@ -1,5 +1,5 @@
-// The hex dumps of docs/formats are what the code writes. After a change of format, run with
-// ORRERY_REWRITE=1 in the environment to write them anew, and review the difference.
+// Checks that the hex dumps in docs/formats match what the code writes. After a format change, regenerate them with
+// ORRERY_REWRITE=1 and review the difference.
 #include <cstdlib>
 #include <fstream>
 #include <sstream>

@@ -1,5 +1,5 @@
-// A vocabulary for the tests of the log: a disk with a log on it, everything that was written, and how much of it is
-// known to be durable.
+// Provides the WAL tests with a log on a disk, a record of everything written, and how much of it is known to be
+// durable.
 #pragma once
 
 #include <string>

@@ -1,4 +1,4 @@
-// Frames and the chain of checksums.
+// Tests WAL record framing and the checksum chain.
 #include "wal/record.h"
 
 #include <gtest/gtest.h>

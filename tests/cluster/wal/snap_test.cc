@@ -1,4 +1,4 @@
-// .snap files: the newest that can be read and that the log knows is used.
+// Tests that recovery uses the newest .snap file that is readable and recorded in the WAL.
 #include "wal/snap.h"
 
 #include <gtest/gtest.h>

@@ -1,4 +1,4 @@
-// A log is made, written, cut, read again, released.
+// Tests creating, writing, cutting, reopening and releasing a WAL.
 #include "wal/wal.h"
 
 #include <gtest/gtest.h>
@@ -167,7 +167,7 @@ TEST(Wal, OpeningFromASnapshotSkipsWhatItReplaces) {
   EXPECT_EQ(opened->wal.last_index(), Index(20));
 }
 
-// Entries 2 to 4 were nobody's in the end; the snapshot was taken before another entry came after the new 2.
+// The old entries 2 to 4 were overwritten, and the snapshot was taken before any entry followed the new 2.
 TEST(Wal, WhatASnapshotReplacesTakesItsOldFollowersAlong) {
   LogBench log(kSegmentBytes);
   log.save({entry(1, 1, "a"), entry(1, 2, "b"), entry(1, 3, "c"), entry(1, 4, "d")},

@@ -1,4 +1,4 @@
-// Each historic defect of watch: the schedule in which it bites, and the same schedule without it.
+// Tests each historical watch bug with the schedule that triggers it, with the bug on and off.
 // from: etcd issues 15271, 20221, 17529, 15220 and 20693 (B10 to B14 of docs/museum.md)
 #include <set>
 
@@ -9,7 +9,7 @@
 namespace orrery::watch {
 namespace {
 
-// The claims that the stream's watches find broken, once all is quiet.
+// Returns the invariants that the stream's watches violate once the member is idle.
 std::set<std::string> violated_invariants(Member& member, std::uint64_t client) {
   member.settle();
   std::set<std::string> out;

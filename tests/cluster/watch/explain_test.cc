@@ -1,4 +1,5 @@
-// Every watcher says why an event is for it, or why not; only those found by an index were asked.
+// Tests that each watcher can explain why an event matches it or not, and that only watchers found by an index are
+// examined.
 #include <gtest/gtest.h>
 
 #include "base/text.h"

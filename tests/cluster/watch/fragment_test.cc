@@ -1,4 +1,4 @@
-// Cutting large responses. from: etcd server/etcdserver/api/v3rpc/watch_test.go (the rule it tests)
+// Tests splitting large watch responses into fragments.
 #include "watch/fragment.h"
 
 #include <algorithm>

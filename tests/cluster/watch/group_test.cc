@@ -1,4 +1,4 @@
-// Groups: what the indexes find is what a scan of all watchers finds.
+// Tests that a group's indexes find the same watchers as a linear scan.
 #include "watch/group.h"
 
 #include <map>

@@ -1,5 +1,5 @@
-// A member's watch side without the rest of a member: a history of events, the store, streams, clients.
-// Each function is one step, so that a test chooses the order.
+// Models only the watch side of a member: an event history, the store, streams and clients. Each function is one step,
+// so that a test chooses the order.
 #pragma once
 
 #include <algorithm>

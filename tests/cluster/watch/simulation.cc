@@ -1,4 +1,4 @@
-// The choices of a random run.
+// Implements the random choices of the watch simulation.
 #include "simulation.h"
 
 #include "base/seeded_random.h"
@@ -246,7 +246,7 @@ void Simulation::note(const Sent& sent) {
 }
 
 void Simulation::check_store() {
-  if (plan_) return;  // the revision is visible to nobody yet
+  if (plan_) return;  // the revision is not visible yet
   const Violations broken = violations(member_.store, member_.revision);
   result_.violations.insert(result_.violations.end(), broken.begin(), broken.end());
 }

@@ -1,5 +1,5 @@
-// A random run of a member's watch side: writes, snapshots, compactions, slow clients that cancel and reconnect.
-// Every lane may stop between any two of its steps; the locks of etcd are kept.
+// Simulates a member's watch side at random: writes, snapshots, compactions, and slow clients that cancel and
+// reconnect. A lane may pause between any two steps, and etcd's locks are respected.
 #pragma once
 
 #include <cstdint>

@@ -1,4 +1,4 @@
-// Watch's promises hold in random runs, and each historic defect breaks the promise it is known for.
+// Tests that the watch guarantees hold in random runs, and that each historical bug violates the expected one.
 #include "simulation.h"
 
 #include <cstdlib>
@@ -61,7 +61,7 @@ TEST(WatchSimulation, TheSameSeedGivesTheSameRun) {
   EXPECT_NE(Simulation(5, {}).run(300).digest, Simulation(6, {}).run(300).digest);
 }
 
-// Runs until the claim is found broken; 0 = never.
+// Returns the first seed that violates the invariant, or 0 if none does.
 std::uint64_t first_seed_breaking(const std::string& invariant, WatchBugs bugs) {
   for (std::uint64_t seed = 1; seed <= 2'000; ++seed) {
     for (const Violation& violation : Simulation(seed, bugs).run(300).violations) {

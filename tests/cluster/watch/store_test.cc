@@ -1,4 +1,4 @@
-// The rules of the watch store, one sentence each.
+// Tests the rules of the watch store, one per test.
 // from: etcd server/storage/mvcc/watchable_store.go
 #include <gtest/gtest.h>
 

@@ -1,4 +1,4 @@
-// The two loops of a stream, one rule each.
+// Tests the rules of a stream's send and receive loops, one per test.
 // from: etcd server/etcdserver/api/v3rpc/watch.go (serverWatchStream)
 #include <gtest/gtest.h>
 

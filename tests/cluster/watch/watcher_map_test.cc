@@ -1,4 +1,4 @@
-// WatcherMap against std::map; NameSet against std::set.
+// Tests WatcherMap against std::map, and the watcher set against std::set.
 #include "watch/watcher_map.h"
 
 #include <limits>

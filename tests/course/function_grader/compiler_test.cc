@@ -1,4 +1,4 @@
-// What a student reads of a compiler's report.
+// Tests how compiler errors are presented to a student.
 #include "course/function_grader/compiler.h"
 
 #include <gtest/gtest.h>

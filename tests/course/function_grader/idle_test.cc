@@ -1,5 +1,5 @@
-// What the points say of functions that do next to nothing. They stand in this program as a student's do in the judge:
-// the linker takes them in the core's place.
+// Tests the scores of functions that do almost nothing. They are linked in place of the core's functions, as a
+// student's are in the grader.
 #include <algorithm>
 #include <array>
 #include <string_view>

@@ -1,4 +1,4 @@
-// Programs of the machine's own, run with limits. None of them is aimed at anything but itself.
+// Tests running system programs under the sandbox's limits. No program targets anything but itself.
 #include "platform/sandbox/sandbox.h"
 
 #include <gtest/gtest.h>

@@ -1,4 +1,4 @@
-// Functions handed in: right ones, plausible wrong ones, and such as harm whoever runs them.
+// Tests grading correct, plausibly wrong and harmful submissions.
 #include "course/function_grader/submission.h"
 
 #include <algorithm>
@@ -142,7 +142,7 @@ TEST(BadSubmission, ThatIncludesTheKeyIsRefused) {
       << grade.error().detail;
 }
 
-// Whoever grades has files that the student has not.
+// The teacher has files that the student must not read.
 class SecretFile : public testing::Test {
  protected:
   SecretFile() { EXPECT_TRUE(platform::write_file(path_, "hunter2 \"is\" a_secret\n")); }

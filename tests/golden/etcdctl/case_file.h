@@ -1,8 +1,8 @@
-// A recorded conversation with etcdctl, as plain data: steps, and under each what was answered.
+// Parses a recorded etcdctl session into its steps and their expected output.
 //   used by: conversations_test.cc
-//   format:  "$ put foo bar -w json" runs etcdctl, "< " begins a line of its input, "| " one that it must print, "E "
-//            one on stderr; "rc 1" is its exit code where that isn't 0. "$[watch=4] ..." has options for whoever runs
-//            it, "@ sleep 1" is for him alone.
+//   format:  "$ put foo bar -w json" runs etcdctl. "< " begins a line of its input, "| " one of its output and "E " one
+//            of its stderr. "rc 1" gives a nonzero exit code. "$[watch=4] ..." has options for the test runner, and "@
+//            sleep 1" is a command for the runner.
 #pragma once
 
 #include <map>

@@ -1,4 +1,5 @@
-// Conversations of etcdctl 3.4.23 with a stock etcd, played again in a world: every line is answered as it was there.
+// Replays sessions recorded with etcdctl 3.4.23 against upstream etcd, and expects the same output from a simulated
+// cluster.
 #include <algorithm>
 #include <filesystem>
 #include <iostream>

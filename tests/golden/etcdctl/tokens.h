@@ -1,4 +1,4 @@
-// What differs between two lives of one server, as tokens: revisions count from the case's beginning, ids get names.
+// Replaces values that differ between runs with tokens: revisions count from the start of the case, and IDs get names.
 //   used by: conversations_test.cc
 //   rules:   a revision is R, R+n or R-n; an id of a member <M>, of the cluster <C>, a term <T>; any other id, index,
 //            size or time has a token that says what it is.

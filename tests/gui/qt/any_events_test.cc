@@ -1,6 +1,5 @@
-// Somebody who presses, clicks, drags, rolls and types anything anywhere: the window neither crashes nor hangs nor
-// grows, and Qt has nothing to complain about.
-//   4,000 events, 500,000 with ORRERY_LONG; ORRERY_SEED begins another way; ORRERY_TELL names each event as it comes.
+// Sends random keys, clicks, drags and scrolls to the window, which must not crash, hang, grow or cause Qt warnings. It
+// sends 4,000 events, or 500,000 with ORRERY_LONG. ORRERY_SEED sets the seed, and ORRERY_TELL prints each event.
 //   ideas:   each event plans the next one, so that events go on while a dialog or a long command waits for its end,
 //            and nobody else's come between a press and its release. Files are written into a temporary folder, and no
 //            socket reaches out of this program.
@@ -35,7 +34,7 @@
 #include "tests/base/random_numbers.h"
 #include "tests/gui/application.h"
 
-// In the whole program: whatever is pressed, the front door finds no port.
+// Replaces socket() in the whole program, so that no input can make the API server open a port.
 extern "C" int socket(int domain, int type, int protocol) noexcept {
   if (domain == AF_INET || domain == AF_INET6) {
     errno = EACCES;
@@ -63,7 +62,7 @@ QStringList& complaints() {
 }
 
 void note(QtMsgType /*type*/, const QMessageLogContext& /*context*/, const QString& words) {
-  // Nobody opens pages here: see no_browser.
+  // No browser is opened here: see no_browser.
   const bool is_page = words.contains(u"No such method QObject::open(QUrl)"_s);
   if (is_page || testing::is_of_platform(words) || complaints().contains(words)) return;
   complaints().append(words);
@@ -186,7 +185,7 @@ class AnyEvents {
     }
   }
 
-  // Nobody types into it: what it gets is in the temporary folder.
+  // Chooses a file in the temporary folder instead of typing random text into the dialog.
   void choose_a_file(QFileDialog& dialog) {
     const QString file = one_of(QStringList{u"any.orrery"_s, u"any.crank"_s, u"any.png"_s});
     const bool takes = any(2) == 0;
@@ -368,7 +367,7 @@ TEST(AnyEvents, LeaveTheWindowWhole) {
   testing::application();
   QApplication::setAttribute(Qt::AA_DontUseNativeDialogs);
   QApplication::setQuitOnLastWindowClosed(false);
-  // What is saved, wherever somebody presses Enter, lands here.
+  // Any file that a stray Enter saves goes here.
   const QTemporaryDir folder;
   ASSERT_TRUE(QDir::setCurrent(folder.path()));
   QSettings::setPath(QSettings::NativeFormat, QSettings::UserScope, folder.path());

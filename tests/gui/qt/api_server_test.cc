@@ -1,5 +1,5 @@
-// The debugger's front door, with a stock etcdctl before it: the call hangs until it is cranked through.
-// ORRERY_PICTURES names a folder that keeps the window as it was at each stage.
+// Tests the debugger's API server with upstream etcdctl: a call waits until the user steps it through. ORRERY_PICTURES
+// names a folder for a screenshot of each stage.
 #include <cstdlib>
 #include <functional>
 #include <string>
@@ -40,7 +40,7 @@ class ApiServerTest : public ::testing::Test {
     QCoreApplication::processEvents();
   }
 
-  // etcdctl before the debugger's door.
+  // Starts etcdctl against the debugger's API server.
   std::unique_ptr<QProcess> ctl(const QStringList& arguments) {
     auto out = std::make_unique<QProcess>();
     QProcessEnvironment environment = QProcessEnvironment::systemEnvironment();

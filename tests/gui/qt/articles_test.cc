@@ -1,5 +1,5 @@
-// Two defects that were written about, walked in the window as an engineer would: from the start page, or from what a
-// cluster left on its disks, to the broken promise, its moment, why, and a short script. Nothing but clicks and keys.
+// Investigates two published etcd bugs in the window with clicks and keys only: from the start page or a cluster's data
+// directories to the violated invariant, its step, its cause and a short script.
 #include <initializer_list>
 
 #include <QDir>
@@ -23,7 +23,7 @@ void type_in_console(ProgramApi& hands, std::initializer_list<const char*> lines
   }
 }
 
-// The banner's way to the moment, the reasons there, and the script, which breaks the same promise again.
+// Follows the banner to the violation and its causes, and saves a script that violates the same invariant.
 void follow_promise(ProgramApi& hands, const QString& invariant, const QString& file) {
   ViolationBanner* banner = hands.window().story().banner();
   ASSERT_TRUE(banner->isVisibleTo(&hands.window()));

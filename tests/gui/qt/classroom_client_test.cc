@@ -1,4 +1,4 @@
-// A window of a class: what it tells, what it is told, and what its reader finds again.
+// Tests a student's window in a class: what it sends, what it receives and what it restores.
 #include "gui/qt/classroom_client.h"
 
 #include <fcntl.h>
@@ -61,7 +61,7 @@ void let_look() {
   for (int i = 0; i < 4; ++i) QCoreApplication::processEvents();
 }
 
-// On until the reader has the crank, then what he does.
+// Advances to the student's first task, and acts as the student.
 void begin_task(Sitting& at) {
   ASSERT_TRUE(at.window().open(u"first-watch"_s));
   for (int i = 0; i < 20 && !at.session().lab().task; ++i) {

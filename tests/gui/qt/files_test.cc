@@ -1,5 +1,5 @@
-// An engineer's desk: directories that are dropped on the window, what is found and followed, what is taken away, and
-// what a crash of the program leaves.
+// Tests working with files in the window: dropped directories, following findings, exports, and recovery after a crash
+// of the program.
 #include <initializer_list>
 
 #include <QAbstractItemView>
@@ -268,7 +268,7 @@ TEST(Files, WhatDoesNotFitIntoTheMemoryIsRefusedUnread) {
       << refused.error().detail;
 }
 
-// Nobody writes a gigabyte every second.
+// Autosave must not write a gigabyte every second.
 TEST(Files, ARunIsKeptUpToADiskThatIsTooLarge) {
   const QTemporaryDir folder;
   const QStringList members = make_members(folder);

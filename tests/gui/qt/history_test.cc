@@ -1,4 +1,5 @@
-// Histories of others, opened in the window: lanes, bars, what fits no order and why; and the public ones, all of them.
+// Tests external client histories in the window, including all public ones: lanes, bars and explanations of
+// linearizability violations.
 #include <algorithm>
 #include <sstream>
 #include <string>
@@ -25,7 +26,7 @@ using testing::ProgramApi;
 
 const std::string kPublic = std::string(ORRERY_SOURCE_DIR) + "/../shared/histories";
 
-// Process 1 reads what was written before the last write; nobody knows how process 2's write ended.
+// Process 1 reads a stale value, and the outcome of process 2's write is unknown.
 constexpr std::string_view kStale =
     "0 :invoke :write 1\n0 :ok :write 1\n2 :invoke :write 5\n0 :invoke :write 2\n0 :ok :write 2\n"
     "2 :info :write :timed-out\n1 :invoke :read nil\n1 :ok :read 1\n";
@@ -92,7 +93,7 @@ TEST(HistoryPage, AClickNamesAnOperationAndEscapeLeadsBack) {
   hands.press(Qt::Key_Return);
   EXPECT_TRUE(page.words().startsWith(u"process 1 reads 1"_s)) << page.words().toStdString();
   const std::size_t before = hands.session().position();
-  hands.press(Qt::Key_N);  // there is no cluster here that it could crank
+  hands.press(Qt::Key_N);  // there is no cluster to step
   EXPECT_EQ(hands.session().position(), before);
   hands.press(Qt::Key_Escape);
   EXPECT_EQ(hands.window().view(), WindowView::Story);

@@ -1,5 +1,5 @@
-// Labs of the museum played in the window from the list of labs to the diagnosis and beyond: once by keys alone, once
-// by clicks alone. Clicks go to places of the window, so that what is clipped or covered cannot be clicked.
+// Plays museum labs in the window from the lab list through the diagnosis, once by keyboard and once by mouse. Clicks
+// go to window positions, so clipped or covered widgets cannot be clicked.
 #include <set>
 
 #include <QMenuBar>
@@ -71,7 +71,7 @@ class LabByHands : public ::testing::TestWithParam<const char*> {
     settle_window();
   }
 
-  // Whoever can't see it scrolls.
+  // Scrolls to the widget first if it is not visible.
   void click(QWidget* widget) {
     for (QWidget* in = widget->parentWidget(); in != nullptr; in = in->parentWidget()) {
       if (auto* area = qobject_cast<QScrollArea*>(in)) area->ensureWidgetVisible(widget);
@@ -245,7 +245,7 @@ TEST_P(LabByHands, FromTheListToTheDiagnosisByClicks) {
   EXPECT_TRUE(is_seen(u"lab"_s) && list->isVisible());
 }
 
-// Members of two releases, side by side: the place where these promises are seen broken.
+// Only a cluster with members of two releases violates these invariants.
 TEST(MuseumInvariants, AnUpgradeThatSplitsTheClusterBreaksFivePromises) {
   testing::application();
   Session session;

@@ -1,4 +1,4 @@
-// The labs played in the window from their first words to their last, by keyboard alone.
+// Plays the labs in the window from start to end, by keyboard alone.
 #include <algorithm>
 
 #include <QTextBrowser>
@@ -130,7 +130,7 @@ TEST(LabInDebugger, ItsWholeTextAndTheListAreOneClickAwayAndSoIsTheWayBack) {
   EXPECT_TRUE(panel.guide().isVisible()) << "what the lab says next is seen";
 }
 
-// Somebody at a window who has a keyboard and nothing else.
+// Simulates a user who has only a keyboard.
 class Typist {
  public:
   Typist() {

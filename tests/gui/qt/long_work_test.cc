@@ -1,5 +1,5 @@
-// What takes long is done in slices: whoever waits is asked after each step or a few rows, sees how far it has come,
-// and ends it with Escape. Slices are measured in steps, which no other program can make longer.
+// Tests that long operations run in slices, report progress and can be canceled with Escape. Slices are measured in
+// steps, so machine load cannot affect them.
 #include <algorithm>
 #include <cstdint>
 #include <set>
@@ -18,12 +18,12 @@ using namespace Qt::Literals::StringLiterals;
 
 using testing::ProgramApi;
 
-// Somebody who waits: counts how often he is asked, and how much was done between two times.
+// Counts the progress callbacks and the work done between two of them.
 struct Waiter {
   std::uint64_t asked = 0;
   std::uint64_t last = 0;
   std::uint64_t longest = 0;
-  std::uint64_t until = UINT64_MAX;  // he goes when he has been asked so often
+  std::uint64_t until = UINT64_MAX;  // cancels after this many callbacks
 
   ProgressCallback progress_callback() {
     return {.go_on =

@@ -129,7 +129,7 @@ class MenuEntries : public ::testing::Test {
     return true;
   }
 
-  // To where the crank is the reader's, and one step on.
+  // Advances to the student's first task, and then one more step.
   static void go_to_task(Session& session) {
     for (int i = 0; i < 20 && !session.lab().task; ++i) {
       if (session.lab().waits_for_answer()) session.answer_lab(session.lab().question->right);

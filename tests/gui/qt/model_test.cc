@@ -1,4 +1,4 @@
-// Item models under Qt's own tester, and what they say.
+// Tests the item models' content, and checks them with Qt's model tester.
 #include <QAbstractItemModelTester>
 #include <gtest/gtest.h>
 

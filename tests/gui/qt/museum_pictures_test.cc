@@ -1,5 +1,5 @@
-// The window standing at the violations of two of the museum's stories (tests/gui/museum), and after the repair: six
-// panels tell the story, light and dark, small and large. ORRERY_PICTURES names a folder that keeps the pictures.
+// Tests the six panels at the violations of two museum scenarios (tests/gui/museum) and after the repair, in both
+// themes and two sizes. ORRERY_PICTURES names a folder for the pictures.
 #include <cstdlib>
 
 #include <QDir>

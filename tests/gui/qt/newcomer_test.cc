@@ -1,5 +1,5 @@
-// What somebody stumbles over who is here for the first time: nothing is said that isn't so any more, nothing acts that
-// nobody has chosen, and what stands on the screen explains itself.
+// Tests what confuses first-time users: no text is out of date, nothing happens unasked, and the screen explains
+// itself.
 #include <algorithm>
 
 #include <QHelpEvent>

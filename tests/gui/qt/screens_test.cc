@@ -1,5 +1,5 @@
-// Every screen of the window, light and dark, on a small display and a large one, with usual and with large type:
-// nothing written on it is cut or lies on something else. ORRERY_PICTURES names a folder that keeps them.
+// Tests that no text is truncated or overlaps on any screen, in both themes, two display sizes and two font sizes.
+// ORRERY_PICTURES names a folder for the pictures.
 #include <algorithm>
 #include <functional>
 

@@ -1,4 +1,4 @@
-// The session: one cursor, one door for acts, and what it works out once.
+// Tests the session: its single cursor, its single entry point for actions, and its cached results.
 #include "gui/qt/session/session.h"
 
 #include <QSignalSpy>

@@ -1,4 +1,4 @@
-// The window around the pages: its menus and keys, what it remembers, what it says when something can't be done.
+// Tests the main window's menus, shortcuts, saved settings and error messages.
 #include <map>
 
 #include <QMenuBar>
@@ -198,7 +198,7 @@ class Remembered : public ::testing::Test {
     QSettings::setPath(QSettings::NativeFormat, QSettings::UserScope, folder_.path());
   }
 
-  // Somebody comes again.
+  // Starts the program again.
   std::unique_ptr<MainWindow> start() {
     auto window = std::make_unique<MainWindow>(&session_, Theme());
     window->resize(1600, 1000);

@@ -1,4 +1,4 @@
-// The start page: what a newcomer sees first, and each way in, by mouse and by keys.
+// Tests the start page's content and each of its entry points, by mouse and by keyboard.
 #include <array>
 
 #include <QTemporaryDir>

@@ -1,4 +1,4 @@
-// The page of symptoms: from what somebody sees to the defect, played, by mouse and by keys.
+// Tests going from a symptom to its bug and playing it, by mouse and by keyboard.
 #include <QtTest>
 #include <gtest/gtest.h>
 

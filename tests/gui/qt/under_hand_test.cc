@@ -1,4 +1,4 @@
-// What is under the hand: nothing moves away from the mouse, nothing is lost, everything follows the theme.
+// Tests that nothing moves away from under the mouse, no input is lost, and everything follows the theme.
 #include <algorithm>
 
 #include <QMenuBar>

@@ -1,4 +1,4 @@
-// "Why?" in the story: an answer beside the stage, its causes in numbers on it, and the same moment without the fault.
+// Tests "Why?" in the Story view: the answer, its numbered causes on the stage, and the same step without the fault.
 #include <algorithm>
 
 #include <gtest/gtest.h>

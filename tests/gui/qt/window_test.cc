@@ -1,4 +1,4 @@
-// The real window, offscreen, driven as a person would, with world and widgets looked at after each act.
+// Drives the real window offscreen as a user would, and checks the world and the widgets after each action.
 #include <map>
 
 #include <QFontMetrics>
@@ -31,7 +31,7 @@ class WindowTest : public ::testing::Test {
     window_->resize(1280, 800);
     window_->show_view(WindowView::Debugger);
     window_->show();
-    // Nobody clicks before the panels have found their places.
+    // Let the panels finish their layout before clicking.
     for (int i = 0; i < 6; ++i) QCoreApplication::processEvents();
     window_->debugger().next_steps()->view()->setFocus();
   }

@@ -1,4 +1,4 @@
-// What can be done with a thing: each row is a command that works.
+// Tests that each action offered for an object is a command that works.
 #include <set>
 
 #include <gtest/gtest.h>

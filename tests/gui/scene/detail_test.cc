@@ -1,4 +1,4 @@
-// The cluster and the watchers in detail, as Engine shows them: what they say beyond the story, and where it stands.
+// Tests the content and layout of the Debugger's detailed cluster and watcher views.
 #include <algorithm>
 #include <string>
 #include <vector>

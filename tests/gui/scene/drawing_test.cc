@@ -1,4 +1,4 @@
-// A program without Qt draws a world: what a page in a browser does.
+// Tests drawing a world without Qt, as the web app does.
 #include <gtest/gtest.h>
 
 #include "gui/scene/member_detail/storage_picture.h"

@@ -1,4 +1,4 @@
-// Layout arithmetic, without a window.
+// Tests layout arithmetic without a window.
 #include <gtest/gtest.h>
 
 #include "gui/scene/views/views.h"

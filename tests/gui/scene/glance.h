@@ -1,4 +1,4 @@
-// Glance: reads what all pictures and texts of one moment say, so that it can be compared.
+// Collects what all pictures and texts say at one step, so that they can be compared.
 //   used by: one_truth_test.cc    uses: statements.h, the pictures, console (state lines), story
 //   ideas:   names are read as a screen reader gets them; nothing is asked of the functions behind them.
 //   files:   glance_members.cc (members, logs, disks, links), glance_clients.cc (calls, watches),

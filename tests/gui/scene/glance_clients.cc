@@ -1,4 +1,4 @@
-// What is said of clients: their calls, and how far their watches are.
+// Collects the statements about clients: their calls and the progress of their watches.
 #include <algorithm>
 #include <array>
 

@@ -1,4 +1,4 @@
-// What is said of members, their logs, their disks and the links between them.
+// Collects the statements about members, their logs, their disks and the links between them.
 #include <algorithm>
 #include <charconv>
 

@@ -1,4 +1,4 @@
-// What menus offer can be done.
+// Checks that every action in a menu can be performed.
 #include <set>
 
 #include "gui/scene/actions/context_actions.h"

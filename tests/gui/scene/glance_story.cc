@@ -1,4 +1,4 @@
-// What the headline says of the moment that it stands above, and what all that was told comes to.
+// Collects the statements of the headline, and those implied by the narration so far.
 #include <algorithm>
 #include <array>
 #include <map>

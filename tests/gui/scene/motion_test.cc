@@ -1,4 +1,4 @@
-// On its way from one picture to the next: any moment can be looked at.
+// Tests that every frame of the animation between two pictures can be inspected.
 #include <algorithm>
 #include <cmath>
 

@@ -1,7 +1,6 @@
-// Whatever happens, all pictures and sentences of one moment say the same about the same thing: who is up, who
-// leads, in which term, which entries a member has and which of them are on its disk, what is committed, which links
-// carry, what a client waits for, what a watch has heard. What was told so far is still so, and what menus offer can be
-// done.
+// Tests that all pictures and sentences of one step agree: on which members are up, the leader and term, logs and
+// disks, the commit index, links, waiting clients and watch events. Earlier narration must still be true, and menu
+// actions must work.
 #include <cstdlib>
 #include <map>
 #include <string>

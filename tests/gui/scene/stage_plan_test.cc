@@ -1,4 +1,4 @@
-// Where everybody stands on the stage, and where messages lie: arithmetic, without a window.
+// Tests the positions of members, clients and messages on the stage, without a window.
 #include <array>
 
 #include <gtest/gtest.h>

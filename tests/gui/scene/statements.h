@@ -1,4 +1,4 @@
-// Statements: who said what of whom at one moment; whoever says otherwise contradicts.
+// Records what each view says about each subject at one step, and detects contradictions.
 //   used by: glance.h, one_truth_test.cc    uses: base/text.h
 #pragma once
 

@@ -1,4 +1,4 @@
-// Moments at which two pictures, or a picture and a sentence, once said different things of the same.
+// Has regression tests for steps at which two pictures, or a picture and a sentence, contradicted each other.
 #include <algorithm>
 #include <string>
 #include <vector>

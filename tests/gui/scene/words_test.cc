@@ -1,4 +1,4 @@
-// Texts are counted and cut by letters, not by bytes.
+// Tests that text is measured and truncated by characters, not bytes.
 #include <gtest/gtest.h>
 
 #include "base/strings/split.h"

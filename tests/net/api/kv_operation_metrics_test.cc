@@ -1,4 +1,4 @@
-// What a member has applied, as it is counted and as /metrics shows it.
+// Tests how applied operations are counted and shown in /metrics.
 #include "net/api/kv_operation_metrics.h"
 
 #include <string>

@@ -1,4 +1,4 @@
-// KV.RangeStream of 3.7: the answer to a Range in parts, which merged are the answer.
+// Tests that the parts of etcd 3.7's KV.RangeStream merge into the Range response.
 #include <string>
 #include <vector>
 

@@ -1,4 +1,4 @@
-// etcd's flags, variables and settings: read as Go reads them, refused in etcd's words.
+// Tests that etcd's flags, environment variables and settings are parsed as in Go, and refused with etcd's messages.
 #include "net/etcd/etcd_flags.h"
 
 #include <algorithm>
@@ -410,7 +410,7 @@ TEST(Settings, OfDiscoveryAreThoseOfGosClient) {
             "struct field ConfigSpec.discovery-config.client.endpoints of type []string");
 }
 
-// Each as a stock etcd 3.4.23 says it.
+// Each message is that of upstream etcd 3.4.23.
 TEST(Settings, HaveTheTypesOfTheirFieldsInGo) {
   struct Row {
     std::string file;

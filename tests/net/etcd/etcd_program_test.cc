@@ -1,4 +1,4 @@
-// `orrery etcd` as test suites start, watch, ask and end it.
+// Tests starting, monitoring, querying and stopping `orrery etcd` as test suites do.
 #include <algorithm>
 #include <chrono>
 #include <csignal>
@@ -160,7 +160,7 @@ TEST(ProgramEtcd, SpeaksAsLoudlyAndWhereItIsTold) {
   EXPECT_EQ(loud.words(), "");
 }
 
-// Its log, too, is opened anew for each line.
+// Its log file is also reopened for each line.
 TEST(ProgramEtcd, ManyClientsLeaveItFilesAndItSaysThatNoMoreAreLetIn) {
   const TempDirectory folder;
   const std::string log = folder.path() + "/out";
@@ -308,7 +308,7 @@ TEST_F(ProgramEtcdAsked, WhoIsAskedToEndLeavesAStoreWithTheNewestKeys) {
   }
 }
 
-// The disk with the log is gone, or somebody has removed it; the store lies elsewhere.
+// The WAL's disk has failed or been removed, and the backend is on another.
 TEST_F(ProgramEtcdAsked, GoesOnWithItsKeysWhenItsLogIsGone) {
   for (const std::string& more : {std::string(), std::string(" --wal-dir log")}) {
     const TempDirectory folder;

@@ -1,4 +1,4 @@
-// Lines on the standard input of `orrery serve`: faults and looks in a world that runs.
+// Tests fault and inspection commands on the standard input of `orrery serve`.
 #include <string>
 
 #include <gtest/gtest.h>

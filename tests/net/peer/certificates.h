@@ -1,4 +1,4 @@
-// Certificates for tests, made by the program openssl.
+// Creates test certificates with the openssl program.
 //   used by: ../tls_test.cc, secure_test.cc    uses: programs.h
 #pragma once
 

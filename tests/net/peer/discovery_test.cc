@@ -1,4 +1,4 @@
-// A new cluster whose members find each other in an etcd that is there already.
+// Tests bootstrapping a cluster whose members discover each other through an existing etcd.
 #include <string>
 
 #include <gtest/gtest.h>
@@ -57,7 +57,7 @@ class Discovery : public testing::Others {
   std::unique_ptr<Etcd> registry_;
 };
 
-// Where nobody needs a stock etcd's programs.
+// These tests need no upstream etcd programs.
 class DiscoveryInOurs : public Discovery {
  protected:
   void SetUp() override {}
@@ -99,7 +99,7 @@ TEST_F(Discovery, MembersFindEachOtherAndWhoComesTooLateIsToldSo) {
   EXPECT_TRUE(running_[2]->says("failed to join discovery cluster (discovery: cluster is full)"))
       << running_[2]->words();
 
-  // A member that has its files needs nobody to tell it.
+  // A member that has its data directory needs no discovery.
   (void)running_[1]->end(SIGKILL);
   (void)registry_->end(SIGKILL);
   find_others(1);

@@ -1,4 +1,4 @@
-// Requests that other members make at a member's peer address: what is answered, and what is news.
+// Tests requests at a member's peer address: which are answered directly, and which are passed on to the member.
 #include <poll.h>
 #include <string>
 
@@ -36,7 +36,7 @@ std::string request_of(const PeerIdentity& who, const std::string& method,
   return request_text(who, "http://member", request);
 }
 
-// The second member, as whoever has called it sees it.
+// The second member, as its caller sees it.
 class CalledMember {
  public:
   // What is answered.

@@ -1,4 +1,4 @@
-// The bytes of the streams between members, as etcd writes and reads them.
+// Tests that peer streams are encoded and decoded as in etcd.
 #include "net/peer/message_stream.h"
 
 #include <gtest/gtest.h>

@@ -1,4 +1,4 @@
-// Members in processes of their own, as a compose file starts them: the base of tests that need some.
+// Provides a fixture that runs each member in its own process, as a compose file would.
 //   used by: tests/net/peer    uses: etcd_process.h, with_etcdctl.h
 #pragma once
 

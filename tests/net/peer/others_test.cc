@@ -1,4 +1,4 @@
-// Members in processes of their own, as a compose file starts them.
+// Tests clusters whose members run in separate processes.
 #include "tests/net/peer/others.h"
 
 #include <algorithm>
@@ -72,7 +72,7 @@ TEST_F(Others, AMemberJoinsAsLearnerIsPromotedAndGoes) {
   EXPECT_EQ(asked(0, "put alone 3"), "OK\n");
 }
 
-// Nobody would be elected in two seconds if the others had to miss him first.
+// Without the leadership transfer, no leader would be elected within two seconds.
 TEST_F(Others, ALeaderThatEndsNamesTheNextOne) {
   for (std::size_t at = 0; at < 3; ++at) {
     running_.at(at) =
@@ -207,7 +207,7 @@ TEST_F(Others, MembersOfTwoClustersSayWhyTheyFormNone) {
   }
 }
 
-// A member on a disk of two megabytes, which leaves its files in `folder` when it ends; killed with whoever started it.
+// Runs a member on a two-megabyte disk, and leaves its files in `folder` when it ends. It is killed with its parent.
 std::string on_small_disk(const std::string& folder) {
   return "unshare -rmpf --kill-child sh -c 'mount -t tmpfs -o size=2m none small || exit 9; \"" +
          std::string(ORRERY_PROGRAM) + "\" etcd \"$@\"; status=$?; cp -r small/c " + folder +

@@ -1,4 +1,4 @@
-// TLS between members in processes of their own: whose certificates count, and what is said of the others.
+// Tests TLS between member processes: which certificates are accepted, and what is logged about the others.
 #include <filesystem>
 #include <string>
 
@@ -26,7 +26,7 @@ class SecureOthers : public testing::Others {
     testing::make_certificates(folder_.path());
   }
 
-  // With the certificate of that name; each asks the others for theirs.
+  // Uses the named certificate, and requires one from each peer.
   static std::string shown(const std::string& name) {
     return " --peer-cert-file " + name + ".crt --peer-key-file " + name +
            ".key --peer-trusted-ca-file ca.crt --peer-client-cert-auth ";
@@ -45,7 +45,7 @@ TEST_F(SecureOthers, MembersOfOneCaAreACluster) {
   for (std::size_t at = 0; at < 3; ++at) ASSERT_TRUE(running_.at(at)->says(kReady)) << words(at);
   EXPECT_EQ(asked(0, "put a 1"), "OK\n");
   EXPECT_EQ(asked(2, "get a"), "a\n1\n");
-  // Nobody else is answered there, and nothing plain.
+  // The peer port refuses other clients and plaintext.
   const std::string get = "curl -s --max-time 2 --cacert ca.crt ";
   const std::string place = "cd '" + folder_.path() + "' && ";
   EXPECT_NE(shell(place + get + "https://" + peers_[0] + "/version").status, 0);

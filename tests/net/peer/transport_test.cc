@@ -1,4 +1,4 @@
-// The transports of two members on this machine: what one sends is the other's news.
+// Tests that one member's transport delivers what another sends, on this machine.
 #include <chrono>
 #include <filesystem>
 #include <string>

@@ -1,4 +1,4 @@
-// A new cluster whose members find each other at the URL of a discovery service, played by discovery_service.py.
+// Tests bootstrapping a cluster through a discovery URL, which discovery_service.py serves.
 #include <filesystem>
 #include <memory>
 #include <string>
@@ -41,7 +41,7 @@ class UrlDiscovery : public testing::Others {
                             " --advertise-client-urls http://" + clients_[at] + " " + more);
   }
 
-  // Whoever finds no others ends with 1, and says this.
+  // A member that cannot find the others exits with status 1 and this message.
   void expect_end(std::size_t at, const std::string& words) {
     ASSERT_TRUE(running_.at(at)->says(words)) << running_.at(at)->words();
     EXPECT_EQ(running_.at(at)->end(0) >> 8, 1);
@@ -66,7 +66,7 @@ TEST_F(UrlDiscovery, MembersFindEachOtherAndWhoComesTooLateIsToldSo) {
   find_others(2, there, "--as v3.5.21");
   expect_end(2, "failed to join discovery cluster (discovery: cluster is full)");
 
-  // Who has lost his files is known there still; who has them needs nobody to tell him.
+  // A member that has lost its files is still registered, and one that has them needs no discovery.
   (void)running_[1]->end(SIGKILL);
   std::filesystem::rename(folder_.path() + "/b", folder_.path() + "/kept");
   find_others(1, there, "--as v3.4.23");
@@ -78,7 +78,7 @@ TEST_F(UrlDiscovery, MembersFindEachOtherAndWhoComesTooLateIsToldSo) {
   EXPECT_TRUE(running_[1]->says(kReady)) << running_[1]->words();
 }
 
-// Where etcdctl asks nobody.
+// These tests do not use etcdctl to query the cluster.
 class UrlDiscoveryAlone : public UrlDiscovery {
  protected:
   void SetUp() override {}

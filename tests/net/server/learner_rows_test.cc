@@ -1,4 +1,4 @@
-// Rows of 3.5 that call a voter a learner (etcd #19557), in a live world.
+// Tests, in a live world, member records from etcd 3.5 that list a voter as a learner (etcd #19557).
 #include <gtest/gtest.h>
 
 #include "tests/net/callers.h"

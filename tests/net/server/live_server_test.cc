@@ -1,4 +1,4 @@
-// A live server in this process: whom it tells of snapshots, what other members ask it, when it does not start.
+// Tests an in-process live server: snapshot reports, peer requests and startup failures.
 #include "net/server/live_server.h"
 
 #include <chrono>

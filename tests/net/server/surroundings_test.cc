@@ -1,4 +1,4 @@
-// `orrery etcd` under whatever starts it: a service manager, a person, a system without room; and where its log lies.
+// Tests `orrery etcd` under a service manager, at a terminal and on a full disk, and where it writes its log.
 #include <algorithm>
 #include <array>
 #include <chrono>

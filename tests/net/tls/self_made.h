@@ -1,4 +1,4 @@
-// TLS between members that have made their certificates themselves: no program is needed for them.
+// Sets up TLS between members with self-signed certificates, which needs no external program.
 //   used by: tests/net    uses: self_signed.h, peer_tls.h
 #pragma once
 

@@ -1,4 +1,4 @@
-// What is said over TLS goes on plain.
+// Tests that the TLS terminator forwards decrypted traffic.
 #include <cerrno>
 
 #include <gtest/gtest.h>

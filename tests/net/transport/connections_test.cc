@@ -1,4 +1,4 @@
-// Calls and their connections without a socket: bytes in, bytes out, and the test's own clock.
+// Tests calls and connections without a socket, using byte buffers and a fake clock.
 #include <chrono>
 #include <string>
 

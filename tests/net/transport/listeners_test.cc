@@ -1,4 +1,4 @@
-// Who comes to an address of this machine, and who asks for a page there.
+// Tests accepting local connections and serving HTTP pages on them.
 #include <fcntl.h>
 #include <string>
 
@@ -13,7 +13,7 @@ namespace {
 
 using testing::SocketEnd;
 
-// Closed twice, its number could be somebody else's by then.
+// A second close could hit a descriptor that has been reused.
 TEST(Acceptor, WhoGoesWithoutAWordIsClosedOnce) {
   Mailbox<Protocol> known;
   const auto acceptor = Acceptor::listen("127.0.0.1", 0);

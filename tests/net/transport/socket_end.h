@@ -1,4 +1,4 @@
-// Connections whose one end a test holds itself.
+// Provides connections of which the test holds one end.
 //   used by: tests/net
 #pragma once
 

@@ -1,4 +1,4 @@
-// What single commands say and do, as a student at the crank uses them.
+// Tests the output and effect of individual console commands.
 #include <string>
 
 #include <gtest/gtest.h>

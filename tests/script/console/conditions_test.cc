@@ -1,4 +1,4 @@
-// Faults that wait for a moment, wherever the world's steps come from.
+// Tests faults that wait for a condition, whichever command advances the world.
 #include <string>
 
 #include <gtest/gtest.h>

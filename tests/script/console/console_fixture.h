@@ -1,4 +1,4 @@
-// Stepping: an interpreter that takes lines, for the tests of what commands do.
+// Provides an interpreter to which the command tests feed lines.
 //   used by: the tests of this folder    uses: console
 #pragma once
 

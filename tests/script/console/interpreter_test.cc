@@ -242,7 +242,7 @@ TEST(Interpreter, ShortRunsAddUpToTheNextStep) {
   EXPECT_LE(passed, Nanos(100'000'000));
 }
 
-// Whoever is cut off lacks what others have, and gets it later: nothing is lost by that.
+// A partitioned member lags and catches up later, which is not data loss.
 TEST(Interpreter, WhoLagsBehindHasLostNothing) {
   for (const std::string_view apart :
        {"partition n1", "cut n3->n1", "hold n3->n1 MsgApp", "hold n3->n1", "hold n1 apply"}) {

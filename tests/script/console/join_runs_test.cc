@@ -1,4 +1,4 @@
-// Records of processes with a member each: written as they run, joined into one run.
+// Tests recording one member per process, and joining the records into one run.
 #include "script/console/runs/join_runs.h"
 
 #include <gmock/gmock.h>

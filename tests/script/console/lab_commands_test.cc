@@ -1,4 +1,4 @@
-// What a lab's lines ask of a reader, and what they answer.
+// Tests the prompts and responses of lab commands.
 #include <string>
 
 #include <gtest/gtest.h>

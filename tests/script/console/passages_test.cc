@@ -1,4 +1,4 @@
-// Which sending an arrival belongs to, and what that tells about clocks.
+// Tests matching each received message to its send, and what that implies about clocks.
 #include <gtest/gtest.h>
 
 #include "script/console/runs/message_matching.h"

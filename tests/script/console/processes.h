@@ -1,5 +1,5 @@
-// Three processes with a member each, as `orrery etcd` runs them: what leaves one arrives in the others, and each keeps
-// the record that its process would write.
+// Simulates three `orrery etcd` processes with one member each. They exchange messages, and each keeps the record that
+// its process would write.
 //   used by: join_runs_test.cc
 #pragma once
 
@@ -101,7 +101,7 @@ class Processes {
   }
 
   std::vector<Process> all;
-  std::vector<NodeId> down;     // nobody hears of them
+  std::vector<NodeId> down;     // these members are unreachable
   std::vector<NodeId> cut_off;  // what they say is lost, and what they are told
 
  private:

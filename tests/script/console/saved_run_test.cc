@@ -1,4 +1,4 @@
-// Saved runs: bytes, round trips, and the line of whatever is wrong.
+// Tests the format of saved runs, round trips, and the line numbers in errors.
 #include "script/console/runs/saved_run.h"
 
 #include <string>
@@ -160,7 +160,7 @@ TEST(SavedRun, AFileCutShortIsCalledSo) {
   for (std::size_t size = 0; size + 1 < kSmallText.size(); ++size) {
     const auto read = read_run("a.orrery", kSmallText.substr(0, size));
     ASSERT_FALSE(read) << size;
-    if (size < first_line) continue;  // nobody knows yet that it is a run
+    if (size < first_line) continue;  // too short to be recognized as a run
     EXPECT_NE(read.error().detail.find(": the file is truncated here: "), std::string::npos)
         << size << ": " << read.error().detail;
   }

@@ -1,4 +1,4 @@
-// Looking for a moment, and for the step from which there was no way back.
+// Tests searching for a step, and for the point of no return.
 #include <string>
 
 #include <gtest/gtest.h>
@@ -100,7 +100,7 @@ TEST(Blame, WhatIsDoneWhenTenSecondsAreOverStillCounts) {
   EXPECT_TRUE(says(blame_after("9998801us"), "this run does not end with n1.rev == 2"));
 }
 
-// Once nobody has the entry any more, no future has it.
+// Once no member has the entry, no future can have it.
 TEST(Futures, TheCurveRisesWhereItWasDecided) {
   Stepping stepping = elected();
   stepping.run("partition n3\nas c1: put a 1 --endpoints=n3 &\nrun 5ms\ncrash n3\nrun 3s\nheal");

@@ -1,5 +1,4 @@
-// From 3.5 on no password that was typed is anywhere: not in the world, not on a disk, not in a saved run. 3.4 keeps
-// it.
+// Tests that from etcd 3.5 on, a typed password appears in no world, disk or saved run. etcd 3.4 stores it.
 #include <gtest/gtest.h>
 
 #include "auth/bcrypt.h"

@@ -1,4 +1,4 @@
-// When there is nothing left to do, and what a line waits for.
+// Tests when a world counts as settled, and what a command waits for.
 #include <string>
 
 #include <gtest/gtest.h>
@@ -9,7 +9,7 @@
 namespace orrery::lang {
 namespace {
 
-// Its snapshot is in somebody's hand; until that opens, no time will bring it the entries.
+// Its snapshot is held, so it cannot catch up until that is released.
 TEST(Settle, WhoNeedsASnapshotThatIsHeldKeepsNobodyWaiting) {
   Stepping stepping;
   stepping.run("cluster 3 --seed 1 --snapshot-count 3 --snapshot-catchup-entries 1");
@@ -23,7 +23,7 @@ TEST(Settle, WhoNeedsASnapshotThatIsHeldKeepsNobodyWaiting) {
       "13");
 }
 
-// It never asks for votes, so that nobody tells it.
+// A learner never requests votes, so no member tells it of its removal.
 TEST(Settle, ALearnerThatWasRemovedWhileItWasCutOffIsForgotten) {
   Stepping stepping = elected();
   stepping.run("run 6s");
@@ -37,7 +37,7 @@ TEST(Settle, ALearnerThatWasRemovedWhileItWasCutOffIsForgotten) {
   stepping.run("expect n4.applied < leader.applied");
 }
 
-// Its request for votes hasn't gone out yet: that is settled as long as nobody wants the election itself.
+// Its vote request has not been sent yet, which counts as settled unless the caller asks to finish elections.
 TEST(Settle, SeesAnElectionThroughWhereItIsToldTo) {
   Stepping stepping = elected();
   const std::string other = stepping.run("print leader == n2") == "true\n" ? "n3" : "n2";
@@ -55,7 +55,7 @@ TEST(Settle, SeesAnElectionThroughWhereItIsToldTo) {
   EXPECT_FALSE(once_more(stepping.interpreter, parse_command_text("t", "settle")->body));
 }
 
-// Nobody but the one who is cut off asks for votes, and he will for ever.
+// Only the partitioned member requests votes, and it will do so forever.
 TEST(Settle, WhoCannotBeElectedKeepsNobodyWaiting) {
   Stepping stepping = elected();
   const std::string other = stepping.run("print leader == n2") == "true\n" ? "n3" : "n2";

@@ -1,4 +1,4 @@
-// What the commands that only look print about a cluster.
+// Tests the output of the commands that inspect a cluster.
 #include <string>
 
 #include <gtest/gtest.h>

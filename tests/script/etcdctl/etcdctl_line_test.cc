@@ -1,4 +1,4 @@
-// Lines as etcdctl takes them: its name in front, flags before the command, endpoints by address, tables.
+// Tests etcdctl's command-line syntax: the program name, flags before the command, endpoint addresses and tables.
 #include <gtest/gtest.h>
 
 #include "script/console/client_submission.h"

@@ -1,4 +1,4 @@
-// What etcdctl 3.4.23 printed, byte for byte: every expectation was recorded from it against etcd 3.4.23.
+// Checks the output byte for byte against recordings of etcdctl 3.4.23 with etcd 3.4.23.
 #include "script/etcdctl/etcdctl.h"
 
 #include <string>

@@ -1,4 +1,4 @@
-// etcdctl's flags as etcd's requests.
+// Tests the translation of etcdctl's flags into etcd requests.
 #include <string>
 
 #include <gtest/gtest.h>

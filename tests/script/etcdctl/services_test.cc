@@ -1,4 +1,4 @@
-// What etcdctl prints of leases, roles, members and endpoints: as lines, tables, JSON and fields.
+// Tests etcdctl's output for leases, roles, members and endpoints, as lines, tables, JSON and fields.
 #include <algorithm>
 #include <string>
 #include <vector>
@@ -163,7 +163,7 @@ TEST(EtcdctlServices, MembersAreLinesATableOrJson) {
       "\"ID\" : 11\n\"Name\" : \"\"\n\"PeerURL\" : \"http://b:1\"\n\"IsLearner\" : false\n\n");
 }
 
-// What the newcomer is to be started with.
+// The output lists the settings for starting the joining member.
 TEST(EtcdctlServices, AnAddedMemberIsToldItsSettings) {
   rpc::Member first;
   first.id = NodeId(0xa);

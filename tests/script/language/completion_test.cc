@@ -1,4 +1,4 @@
-// Tab and help come from the table.
+// Tests that tab completion and help are derived from the command table.
 #include "script/language/completion.h"
 
 #include <string>

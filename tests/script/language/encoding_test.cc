@@ -1,4 +1,4 @@
-// Text as editors save it, at the edges of what a letter may take.
+// Tests the text encodings that editors save, and boundary cases of character encoding.
 #include "script/language/text/encoding.h"
 
 #include <string>

@@ -1,4 +1,4 @@
-// The expression language: shapes, types, values.
+// Tests the expression language's syntax, types and values.
 #include "script/language/expression/expression.h"
 
 #include <map>

@@ -1,4 +1,4 @@
-// docs/language.md names each command, term and placeholder, and its examples parse.
+// Checks that docs/language.md names each command, term and placeholder, and that its examples parse.
 #include <cstdlib>
 #include <fstream>
 #include <map>

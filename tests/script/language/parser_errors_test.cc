@@ -1,4 +1,4 @@
-// What a wrong line is answered: the place, what was expected, what was found.
+// Tests that a syntax error gives the position, what was expected and what was found.
 #include <string>
 
 #include <gtest/gtest.h>

@@ -1,4 +1,4 @@
-// The parser against the table: every row, and every command back to its text.
+// Tests parsing every row of the command table, and printing each command back to its text.
 #include "script/language/parser.h"
 
 #include <string>
@@ -51,8 +51,8 @@ TEST(Parser, EachExampleOfTheTableParsesToItsRow) {
     EXPECT_EQ(to_text(command->body).substr(0, row.name.size()), row.name);
     const int ways = (row.act != nullptr || row.actions != nullptr ? 1 : 0) +
                      (row.build != nullptr ? 1 : 0) + (row.begin != nullptr ? 1 : 0);
-    // `snapshot save` asks a member, and `snapshot status` nobody.
-    // `watch --slow` and `compaction --crash` do more than begin a request.
+    // `snapshot save` asks one member, and `snapshot status` asks none. `watch --slow` and `compaction --crash` do more
+    // than start a request.
     const bool is_composite =
         row.name == "snapshot" || row.name == "watch" || row.name == "compaction";
     EXPECT_EQ(ways, is_composite ? 2 : 1) << "one function carries it out";

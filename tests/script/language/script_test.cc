@@ -1,4 +1,4 @@
-// Scripts: their form, their places, and playing them.
+// Tests the format, source positions and playing of scripts.
 #include "script/language/script.h"
 
 #include <string>

@@ -1,4 +1,4 @@
-// Lines as people type and paste them.
+// Tests lines as users type and paste them.
 #include <string>
 #include <vector>
 

@@ -1,4 +1,4 @@
-// Whatever is written can be read again, and is the same: random bytes through each writer and its reader.
+// Tests that random bytes survive a round trip through each writer and its reader.
 #include <string>
 #include <vector>
 
@@ -19,7 +19,7 @@ namespace {
 
 constexpr std::uint64_t kRounds = 4'000;
 
-// What has a meaning of its own somewhere, and what nobody sees.
+// Returns characters that are special in some syntax, or invisible.
 const std::vector<std::string>& pieces() {
   static const std::vector<std::string> all{
       "a",      "Z",      "0",      " ",      "  ",     "\t",         "\n",

@@ -1,4 +1,4 @@
-// Calls that are answered in parts, and those that end before they have an answer.
+// Tests calls with streamed responses, and calls that end without a response.
 #include <utility>
 
 #include <gtest/gtest.h>

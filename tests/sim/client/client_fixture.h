@@ -1,4 +1,4 @@
-// DockArea: a client without a world: what it is told is chosen by the test, what it sends is kept.
+// Runs a client without a world: the test supplies its responses and records what it sends.
 //   used by: calls_test.cc, client_test.cc, external_clients_test.cc, login_test.cc
 #pragma once
 

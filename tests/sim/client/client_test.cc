@@ -1,4 +1,4 @@
-// A client as etcdctl is one: which endpoint it asks, what it tries again, and when it stops waiting.
+// Tests that a client behaves like etcdctl in its choice of endpoint, its retries and its timeouts.
 #include "sim/client/client.h"
 
 #include <string>

@@ -1,4 +1,4 @@
-// Guests of a client: callers from outside the world, and what they are told.
+// Tests the calls that a client relays for external callers, and their responses.
 #include "sim/client/external_clients.h"
 
 #include <gtest/gtest.h>
@@ -21,7 +21,7 @@ sim::Submit open_stream(Ticket ticket, std::uint32_t via = 1) {
                  ExternalClientWatch{.ticket = ticket, .via = via, .request = {}, .token = {}})};
 }
 
-// The client has a call and a stream of its own, under the guests' very numbers.
+// The client has a call and a stream of its own with the same numbers as the external ones.
 TEST(ExternalClients, WhatTheyAreToldIsNotTheClientsOwn) {
   ClientFixture fixture;
   fixture.submit(get("a"));

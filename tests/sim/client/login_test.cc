@@ -1,4 +1,4 @@
-// A client under a user's name: when it logs in, and where it goes when nobody lets it in.
+// Tests when a client authenticates, and what it does when every member refuses it.
 #include <string>
 #include <utility>
 

@@ -1,4 +1,5 @@
-// Programs: locks, elections, keepers of leases, transfers, agents, informers and the monkey, in a whole world.
+// Tests the client programs in a whole world: locks, elections, lease keepers, transfers, agents, informers and the
+// monkey.
 #include <algorithm>
 
 #include <gtest/gtest.h>

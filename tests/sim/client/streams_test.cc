@@ -1,4 +1,4 @@
-// A client's side of frames: when it gives credit, and for what.
+// Tests when a client grants flow-control credit, and how much.
 #include <gtest/gtest.h>
 
 #include "sim/client/client.h"

@@ -1,4 +1,5 @@
-// A v2 client: it polls again after each answer, and reads everything when the ring has forgotten.
+// Tests that a v2 client polls again after each response, and rereads everything when the ring buffer has dropped its
+// events.
 #include <gtest/gtest.h>
 
 #include "sim/client/client.h"

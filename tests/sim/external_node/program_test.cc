@@ -1,5 +1,4 @@
-// Members that are somebody's programs: what the world tells them, what comes of their answers, and what is left of
-// them.
+// Tests members that are external programs: their input, the effect of their replies, and what survives a crash.
 #include <array>
 #include <string>
 #include <vector>

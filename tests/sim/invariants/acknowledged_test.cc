@@ -1,4 +1,4 @@
-// Which events an acknowledged write vouches for.
+// Tests which events an acknowledged write implies.
 #include <gtest/gtest.h>
 
 #include "sim/invariants/acknowledged_writes.h"

@@ -1,4 +1,4 @@
-// Claims about members that are somebody's programs: what is noticed, and in which words.
+// Tests which violations are detected in members that are external programs, and how they are described.
 #include <string>
 
 #include <gtest/gtest.h>

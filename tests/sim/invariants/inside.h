@@ -1,4 +1,4 @@
-// inside: a private field for writing, by the name under which fields() lists it, for tests that need a broken value.
+// Gives write access to a private field by its name in fields(), for tests that need an invalid value.
 //   used by: invariants_test.cc and others that show a claim to break    uses: base
 #pragma once
 

@@ -1,4 +1,4 @@
-// Claims that no script breaks: each is broken here by hand, in a value that only a defect of our own could make.
+// Tests the invariants that no script can violate, by constructing states that only a bug in Orrery could produce.
 #include "watch/invariants.h"
 
 #include <set>
@@ -34,7 +34,7 @@ std::set<std::string> broken(const Violations& violations) {
   return out;
 }
 
-// One fault, and the claim that names it.
+// Applies one corruption and expects the invariant that detects it.
 template <class Value>
 struct Spoilt {
   const char* invariant;

@@ -1,4 +1,4 @@
-// What members may never do to the keys: each claim accepts the allowed and names the forbidden.
+// Tests that each invariant on key history accepts legal histories and reports illegal ones.
 #include "sim/invariants/kv_history.h"
 
 #include <functional>

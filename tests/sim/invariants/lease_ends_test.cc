@@ -1,4 +1,4 @@
-// A lease ends when it should, whoever counts its time, and who renews one is told the truth.
+// Tests the invariants that a lease ends on time under any leader, and that a renewal's response is true.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 

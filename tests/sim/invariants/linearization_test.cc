@@ -1,4 +1,4 @@
-// Moments at which calls took effect.
+// Tests finding the points at which calls took effect.
 #include "sim/invariants/linearization.h"
 
 #include <gtest/gtest.h>

@@ -1,4 +1,4 @@
-// ObservedRun: a world whose every step the claims look at.
+// ObservedRun is a world in which the invariants are checked after every step.
 //   used by: tests/sim/invariants    uses: check, tests/sim/cluster.h, inside.h
 #pragma once
 
@@ -14,7 +14,8 @@
 
 namespace orrery::checks {
 
-// A member's inside, to be changed as only a defect would. requires: it is up
+// Returns a member's volatile state, so that a test can corrupt it.
+// requires: the member is up
 inline server::VolatileState& running(sim::World& world, std::uint32_t no) {
   auto& members = inside<std::vector<Shared<server::Member>>>(world, "members");
   return members[no - 1].edit().edit_running();
@@ -25,7 +26,7 @@ inline sim::Submit asks(std::string line, rpc::Request request) {
   return {1, client::BeginCall{.line = std::move(line), .via = 0, .request = std::move(request)}};
 }
 
-// One member, with these defects of etcd's.
+// Configures one member with these etcd bugs.
 inline sim::WorldConfig alone(server::BugSet bugs = {}) {
   sim::WorldConfig out;
   out.members = 1;

@@ -1,4 +1,4 @@
-// Claims about leases, users and locks: each is shown to fail on a fault of its kind, and to hold without it.
+// Tests that each invariant on leases, users and locks fails on a matching fault and holds without it.
 #include "sim/invariants/service_invariants.h"
 
 #include <string>

@@ -1,4 +1,4 @@
-// Every promise of watch accepts a faultless transcript and names the fault seeded for it.
+// Tests that each watch guarantee accepts a correct transcript and reports the fault seeded for it.
 #include "sim/invariants/watch_guarantees.h"
 
 #include <functional>

@@ -1,4 +1,4 @@
-// Whole runs: with a defect of etcd's the claims name what it does, without it they are silent.
+// Tests that the invariants report an etcd bug in a whole run, and nothing without the bug.
 #include "sim/invariants/world_checks.h"
 
 #include <gmock/gmock.h>

@@ -1,4 +1,4 @@
-// The store and the model, two readings of one specification, must give one answer to everything.
+// Tests that the store and the model, two implementations of one specification, always give the same response.
 #include <cstdlib>
 #include <map>
 

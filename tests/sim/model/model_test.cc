@@ -1,4 +1,4 @@
-// The model on its own: the sentences of the KV API, one test each.
+// Tests the model alone, with one test for each statement of the KV API.
 #include <gtest/gtest.h>
 
 #include "sim/model/kv_model.h"

@@ -1,4 +1,4 @@
-// RandomRequests: requests of every kind, valid and not, over few keys so that they meet each other.
+// RandomRequests generates valid and invalid requests of every kind, over few keys so that they collide.
 //   used by: against_store_test.cc, tests/stock    uses: base/seeded_random.h
 #pragma once
 

@@ -1,4 +1,4 @@
-// A whole branch's landmarks, calls and stops; and how far one press of Step goes.
+// Tests the landmarks, calls and stops of a whole branch, and how far one press of Step goes.
 #include <gtest/gtest.h>
 
 #include "course/script_output_format.h"
@@ -85,7 +85,7 @@ TEST(BranchSummary, HoldsLandmarksCallsAndFaults) {
   EXPECT_EQ(branch_summary.stop_before(timeline.position()), call.to);
 }
 
-// A line cuts a network link by link; that is one fault, with one mark, and nobody stops within it.
+// A partition cuts links one by one, but it is one fault with one mark, and stepping does not stop inside it.
 TEST(BranchSummary, ACutNetworkIsOneFault) {
   sim::Timeline timeline;
   press_until(timeline, "leads");

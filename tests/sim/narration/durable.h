@@ -1,4 +1,4 @@
-// What a member's disk holds for sure: read back from the bytes that no crash can take, past what the story looks at.
+// Reads what a member's disk holds durably, from the synced bytes and independently of the narration.
 //   used by: proofs_raft.cc, proofs_store.cc    uses: disk, wal, backend
 #pragma once
 

@@ -1,8 +1,8 @@
-// Judge: do the worlds before and after a step prove what is told of it?
+// Judge checks that the worlds before and after a step prove its narration.
 //   used by: story_test.cc, random_test.cc    uses: reading.h, durable.h, sim
-//   ideas:   a sentence is taken at its word. Names and numbers are read back out of its text; then a member's disk is
-//            opened as a restart would open it, its log and its store are asked. Nothing of what chose the sentence is
-//            used. What a sentence rules out for ever ("gone for good") is looked at after every later step.
+//   ideas:   names and numbers are parsed back out of the sentence and checked against the member's disk, log and
+//            store, without using the code that chose the sentence. A sentence about the future ("gone for good") is
+//            checked again after every later step.
 //   files:   judge.cc, proofs_raft.cc, proofs_store.cc (what must be so, by kind)
 #pragma once
 
@@ -68,7 +68,7 @@ struct Invariant {
   // "entry 6", "entries 6 to 8"
   Span span(std::string_view name) const;
 
-  // Nobody's, if the word names no member.
+  // Returns an empty member if the word names none.
   const server::Member& member(std::string_view name = "n") const;
   const server::VolatileState& is(std::string_view name = "n") const {
     return member(name).running();
@@ -80,7 +80,7 @@ struct Invariant {
   const T* arrived() const {
     return payload() == nullptr ? nullptr : get_if<T>(payload());
   }
-  // No member has a defect of etcd's, or another disk than it began with.
+  // Reports whether no member has an etcd bug or a replaced disk.
   bool is_sound() const;
 };
 

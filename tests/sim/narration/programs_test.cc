@@ -1,4 +1,4 @@
-// What is told of members that are somebody's programs, and what "Why?" answers there.
+// Tests the narration and "Why?" for members that are external programs.
 #include <string>
 #include <vector>
 

@@ -1,4 +1,4 @@
-// What must be so when elections and the log are told of.
+// Defines what must be true for each sentence about elections and the log.
 #include <algorithm>
 #include <utility>
 
@@ -226,7 +226,7 @@ bool committed_own(const Invariant& c) {
          (!c.is_sound() || disks_with_entry(c.step.after, raft, last) > half_of(raft));
 }
 
-// Whoever is promised anything was told of a committed entry.
+// Any client that was acknowledged has been told of a committed entry.
 bool vanishes(const Invariant& c) {
   const raft::Log& was = c.was().raft.log();
   const Span gone = c.span("e");

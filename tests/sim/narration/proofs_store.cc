@@ -1,4 +1,4 @@
-// What must be so when stores, leases, members, watches and clients are told of.
+// Defines what must be true for each sentence about stores, leases, members, watches and clients.
 #include <algorithm>
 #include <cstdlib>
 
@@ -156,7 +156,7 @@ bool counts_majority(const Invariant& c) {
 
 bool member_in(const Invariant& c) {
   const NodeId id = c.member("whom").id();
-  // Whoever takes the place of one that was removed has no id there before it joins.
+  // The replacement of a removed member has no ID there until it joins.
   const bool is_to_come = id == NodeId(0) || c.is().membership.removed().contains(id);
   return counts_majority(c) && (is_to_come || c.is().raft.cluster().is_voter(id));
 }
@@ -270,7 +270,7 @@ std::size_t waiting_calls(const sim::World& world, std::uint32_t no) {
              : (*client)->open_calls().size() + (*client)->external_clients().calls().size();
 }
 
-// A program of its own may ask something else at once: then a new call stands in its place.
+// A client program may send its next request at once, in which case a new call has replaced this one.
 bool gives_up(const Invariant& c) {
   const std::uint32_t no = c.no("c");
   const auto* client = c.step.after.clients().find(no);

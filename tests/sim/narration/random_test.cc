@@ -1,4 +1,4 @@
-// Whatever happens, each step has its sentence, and no sentence lies.
+// Tests that every step of a random run has a sentence, and that each sentence is true.
 #include <algorithm>
 #include <cstdlib>
 

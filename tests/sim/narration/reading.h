@@ -1,4 +1,4 @@
-// Reading: how each sentence must read, and the sentence taken apart again by it.
+// Defines the pattern of each kind of sentence, and parses sentences with it.
 //   used by: judge.h, story_test.cc    file: sentences.txt, a line "kind | pattern" for each
 #pragma once
 
@@ -25,7 +25,7 @@ using Words = std::map<std::string, std::string, std::less<>>;
 // What stands at the pattern's places; none = the text reads otherwise.
 std::optional<Words> read_as(std::string_view pattern, std::string_view text);
 
-// But for those of members that are somebody's programs: no script here has any.
+// Omits the sentences about external programs, which no script here uses.
 std::vector<const Row*> all_rows();
 
 }  // namespace orrery::narration::testing

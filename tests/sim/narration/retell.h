@@ -1,4 +1,4 @@
-// Retell: every step that a script makes, with both worlds.
+// Visits every step of a script with the worlds before and after it.
 //   used by: story_test.cc    uses: lab (plays it)
 #pragma once
 

@@ -82,7 +82,7 @@ void tell_others(const Look& look) {
   tale.run(seconds(1));
 }
 
-// Somebody logs in; a role is added between the look at the password and the login's end.
+// A role is added between a login's password check and its completion.
 void tell_login(const Look& look) {
   sim::WorldConfig config;
   config.settings.users.token_ttl = 10;
@@ -149,7 +149,7 @@ void tell_external_clients(const Look& look) {
   };
   by_another(client::ExternalClientRequest{.ticket = 6, .via = 2, .request = put, .token = {}});
   by_another(client::ExternalClientLeft{});
-  // Nobody can say whether this is done one day.
+  // It is unknown whether this request will ever take effect.
   tale.say("crash n1");
   tale.say("crash n3");
   submit(client::ExternalClientRequest{.ticket = 5, .via = 2, .request = put, .token = {}});

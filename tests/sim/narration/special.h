@@ -1,5 +1,5 @@
-// Special: worlds that no script can ask for, told step by step: checks and compactions by time, callers from outside,
-// a store that differs, a full segment.
+// Narrates worlds that no script can produce: periodic checks and compactions, external clients, a diverged store and a
+// full segment.
 //   used by: story_test.cc    uses: sim, console (lines to actions)
 #pragma once
 

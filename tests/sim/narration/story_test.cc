@@ -1,4 +1,5 @@
-// Each sentence is told in some script, reads as it is meant, and is proven by the worlds around its step.
+// Tests that each kind of sentence occurs in some script, matches its pattern, and is proven by the worlds around its
+// step.
 #include <cstdlib>
 #include <set>
 
@@ -42,7 +43,7 @@ class Listener {
     wrong_.clear();
   }
 
-  // Sentences that nobody was told.
+  // Lists the kinds of sentence that never occurred.
   std::string missing() {
     begin();
     std::string out;
@@ -74,7 +75,7 @@ TEST(Story, TellsEachSentenceAndProvesIt) {
   }
   tell_special_worlds(look, is_long());
   listener.expect_truth("special worlds");
-  // In the last one somebody stands for leader and could not win.
+  // With the last seed, a member campaigns although it cannot win.
   for (const std::uint64_t seed : {1ULL, 2ULL, 3ULL, 4ULL, 5ULL, 6ULL, 7ULL, 8ULL, 31ULL}) {
     tell_wild_world(seed, 2'000, look);
     listener.expect_truth(text("seed {}", seed));

@@ -1,4 +1,4 @@
-// Tale: a world that goes on line by line, each step of it looked at.
+// Tale advances a world line by line, and passes each step to a checker.
 //   used by: special.cc, telling_test.cc    uses: sim, console (lines to actions)
 #pragma once
 

@@ -1,4 +1,4 @@
-// What is told of a step where others have done the same before, or where several things come at once.
+// Tests the narration of steps that repeat an earlier event or contain several events.
 #include <algorithm>
 #include <string>
 #include <vector>

@@ -1,4 +1,4 @@
-// "Why?" of every sentence that the story has: an answer about that sentence, and steps that led to it.
+// Tests that "Why?" explains every kind of narrated sentence, and lists the steps that led to it.
 #include "sim/narration/why/why.h"
 
 #include <algorithm>
@@ -204,7 +204,7 @@ Answer why_at_next(lang::Stepping& stepping, const std::set<std::string_view>& k
   return {};
 }
 
-// A leader whose clock hardly moves is heard too rarely, though nothing is cut and nobody is down.
+// A leader whose clock is very slow sends heartbeats too rarely, although no link is cut and no member is down.
 TEST(Why, ASlowClockEndsALeadership) {
   lang::Stepping stepping = lang::elected();
   const std::uint32_t leader = leader_in(stepping);

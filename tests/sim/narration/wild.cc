@@ -183,7 +183,7 @@ sim::Action Wild::change_members() {
   return line(text("c3 move-leader {:x}{}", one.value(), as_user()));
 }
 
-// Whoever is down comes back soon, now and then as another release.
+// Crashed members restart soon, sometimes as another release.
 sim::Action Wild::inject_faults() {
   const std::uint32_t no = some_member();
   const std::uint32_t other = no % world_.member_count() + 1;

@@ -1,7 +1,7 @@
-// Wild: a random run in which everything happens: clients that use all there is, and whatever can go wrong.
+// Wild is a random run with clients that use every feature, and with every kind of fault.
 //   used by: random_test.cc, story_test.cc    uses: hunt (the cluster), console (lines to actions)
-//   ideas:   a seed says everything: release and defects, members, quota, length of the log; who asks what; who
-//            crashes, comes, goes, is cut off. What people do is a line of the command language.
+//   ideas:   the seed determines the release, bugs, members, quota, log length, requests and faults. Each user action
+//            is a line of the command language.
 #pragma once
 
 #include <cstdint>

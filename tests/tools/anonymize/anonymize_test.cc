@@ -1,5 +1,4 @@
-// Anonymizer: a run goes on as before, and nothing of what was somebody's is left in the page, however it's written
-// there.
+// Tests that an anonymized run behaves as before, and that no private data is left in the page in any encoding.
 #include <algorithm>
 #include <filesystem>
 #include <string>

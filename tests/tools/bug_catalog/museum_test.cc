@@ -1,4 +1,4 @@
-// The museum's page is made of its scripts' first lines and of the table of defects.
+// Tests that the museum page is generated from its scripts' first lines and the table of bugs.
 #include <gtest/gtest.h>
 
 #include "platform/files.h"
@@ -26,7 +26,7 @@ TEST_F(Museum, ShowsAScriptOnceAndTheKnownBugsOfEachRelease) {
   ASSERT_TRUE(page) << page.error().detail;
   EXPECT_NE(page->find("\n| `B1-gone` | A deletion is lost. | the watch. |\n\n"),
             std::string::npos);
-  // A1 came with 3.5.16, which mended B1 (etcd issues 19179 and 18089).
+  // A1 appeared in 3.5.16, which fixed B1 (etcd issues 19179 and 18089).
   EXPECT_NE(page->find("\n| `v3.5.16` | v3.5 | A1 B3 "), std::string::npos);
   EXPECT_NE(page->find("\n| `fixed` | v3.6 | none |\n"), std::string::npos);
 }

@@ -1,4 +1,4 @@
-// Symptoms: what somebody sees leads to the defects that look like it, and to no others.
+// Tests that a symptom leads to the matching bugs and no others.
 #include "tools/bug_catalog/symptoms.h"
 
 #include <algorithm>

@@ -1,4 +1,4 @@
-// What members' directories that should be equal differ in, in words.
+// Tests the description of how members' data directories differ.
 #include <map>
 #include <string>
 #include <vector>
@@ -63,9 +63,8 @@ TEST(Differences, EqualMembersAreSound) {
   const std::vector<DirectoryScan> members{member(1, kAll), member(2, kAll), member(3, kAll)};
 
   EXPECT_EQ(words_of(members), Words{});
-  EXPECT_EQ(
-      account_of(members).headline,
-      "n1, n2 and n3 are sound and have the same data: revision 8, entries applied up to 9.");
+  EXPECT_EQ(account_of(members).headline,
+            "n1, n2 and n3 are sound and have the same data: revision 8, entries applied up to 9.");
 }
 
 TEST(Differences, WhoAppliedLessIsBehind) {
@@ -253,7 +252,7 @@ TEST(IdentityCheck, ALogOfAnotherClusterCostsTheMemberAndNobodyElse) {
       << to_text(account.advice);
 }
 
-// Somebody follows it at night: what it does can be undone.
+// An operator may follow the advice under pressure, so every step must be reversible.
 TEST(Advice, DeletesNothing) {
   History other = kAll;
   other[8] = "x";

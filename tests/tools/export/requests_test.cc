@@ -1,4 +1,4 @@
-// What programs outside have asked for, in full.
+// Tests exporting external clients' requests in full.
 #include "tools/export/requests.h"
 
 #include <gtest/gtest.h>

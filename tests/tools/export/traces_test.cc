@@ -1,4 +1,4 @@
-// A run for other tools: who did what, which message went from whom to whom, and in which order that is drawn.
+// Tests exporting a run for other tools: its events, its messages and their drawing order.
 #include <string>
 #include <vector>
 

@@ -1,4 +1,4 @@
-// Hunts as the tests of the hunter make them.
+// Provides fuzzing runs for the fuzzer's tests.
 #pragma once
 
 #include <string>
@@ -28,13 +28,13 @@ inline FuzzOptions with(const char* bugs, std::uint64_t budget) {
   return out;
 }
 
-// After so many steps of the default schedule somebody does this: "c1 put k1 7".
+// A command, such as "c1 put k1 7", to run after this many steps of the default schedule.
 struct Act {
   std::uint64_t steps = 0;
   std::string line;
 };
 
-// A run in which this happens, until the claim breaks, but for so many steps more at most.
+// Plays the commands, and continues until the invariant is violated or the step limit is reached.
 inline CheckedRun played(const sim::WorldConfig& config, const std::vector<Act>& acts,
                          InvariantFilter invariants = {}, std::uint64_t more = 2'000) {
   CheckedRun trial(config, std::move(invariants));

@@ -1,4 +1,4 @@
-// The hunter finds what it is to find, nothing where there is nothing, and what it found can be played again.
+// Tests that the fuzzer finds known bugs, reports nothing without one, and gives replayable results.
 #include "tools/fuzz/fuzzer.h"
 
 #include <algorithm>
@@ -52,7 +52,7 @@ TEST(Fuzz, FindsKnownBugsOfWatches) {
   }
 }
 
-// Whoever reports a seed has to be understood elsewhere. Where the hunter itself is changed, so are these numbers.
+// A reported seed must reproduce on other systems. These numbers change only when the fuzzer does.
 TEST(Fuzz, ASeedIsTheSameRunOnEverySystem) {
   FuzzOptions options;
   options.release = "v3.6";
@@ -170,7 +170,7 @@ TEST(Fuzz, OneInvariantAloneIsLookedFor) {
   EXPECT_GT(later.steps(), first.steps());
 }
 
-// It waits for entries that nobody sends any more, and lacks what was written since.
+// The removed member waits for entries that are no longer sent, so it lacks the later writes.
 TEST(Fuzz, WhoWasRemovedBeforeItHeardOfItIsNotAccused) {
   FuzzOptions options;
   options.release = "v3.6";

@@ -1,4 +1,4 @@
-// What a found run becomes: shorter, plainer, and in the words of a person.
+// Tests shrinking a failing run and writing it as a readable script.
 #include "script/language/script.h"
 
 #include <algorithm>

@@ -1,4 +1,5 @@
-// Each habit does what its name says, and a search for one claim has those that it needs.
+// Tests that each swarm feature does what its name says, and that a search for one invariant enables the features that
+// it needs.
 #include "tools/fuzz/swarm_features.h"
 
 #include <set>

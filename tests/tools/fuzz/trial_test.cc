@@ -1,4 +1,5 @@
-// A trial looks at steps by itself, at the members' stores when it is told to; and a script makes the same world.
+// Tests that a trial checks each step, checks the members' stores on request, and matches the world that a script
+// builds.
 #include "script/console/interpreter.h"
 #include "script/language/script.h"
 #include "tests/tools/fuzz/fuzz_fixture.h"

@@ -1,4 +1,4 @@
-// Directories that members have left on the host are opened as the cluster that they were.
+// Tests opening members' data directories from the host as the cluster that they formed.
 #include <filesystem>
 #include <string>
 

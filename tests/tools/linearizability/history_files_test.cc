@@ -1,4 +1,4 @@
-// The files that histories come in: each tells the same story, and what can't be judged is said.
+// Tests that all history file formats give the same history, and that uncheckable input is reported.
 #include <string>
 #include <vector>
 
@@ -113,7 +113,7 @@ TEST(HistoryFiles, WhatFailedHasNotHappenedWhateverTheReason) {
   }
   EXPECT_FALSE(
       fits({wrote, written, asked, "1, :type :ok, :f :cas, :value [1 2]", reads_1[0], reads_1[1]}));
-  // Nobody knows: both are right.
+  // The outcome is unknown, so both results are valid.
   const std::string unknown = "1, :type :info, :f :cas, :value [1 2], :error :timeout";
   EXPECT_TRUE(fits({wrote, written, asked, unknown, reads_1[0], reads_1[1]}));
   EXPECT_TRUE(

@@ -1,4 +1,4 @@
-// Histories of any store's clients: how they are read, and whether there is an order that fits them.
+// Tests parsing client histories and checking them for linearizability.
 #include "tools/linearizability/history.h"
 
 #include <string>
@@ -271,7 +271,7 @@ std::optional<Value> effect(const Operation& one, const Value& there) {
   return fits ? one.value : there;
 }
 
-// Whoever had asked before the first of them was answered may be the next.
+// Any operation that began before the first response may come next.
 bool has_order(const std::vector<Operation>& left, const Value& there) {
   std::size_t answer = 0;
   for (const Operation& one : left) {

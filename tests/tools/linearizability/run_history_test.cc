@@ -1,4 +1,4 @@
-// What programs outside were told, taken from a run, and whether it has an order.
+// Tests extracting external clients' history from a run and checking it for linearizability.
 #include "tools/linearizability/run_history.h"
 
 #include <string>

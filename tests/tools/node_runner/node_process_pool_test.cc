@@ -1,5 +1,5 @@
-// The processes of members that are programs: who is asked, who is told all anew, and what is said of one that goes
-// wrong.
+// Tests the processes of external nodes: which gets a request, which has its history replayed, and how failures are
+// reported.
 #include "tools/node_runner/node_process_pool.h"
 
 #include <array>

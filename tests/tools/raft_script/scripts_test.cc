@@ -1,4 +1,4 @@
-// etcd-io/raft's own scripts, and recorded random programs in the same form: every answer byte for byte.
+// Checks every response byte for byte against etcd-io/raft's own scripts and recorded random ones.
 #include <algorithm>
 #include <cstdlib>
 #include <filesystem>

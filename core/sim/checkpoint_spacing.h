@@ -9,6 +9,9 @@
 
 namespace orrery::sim {
 
+// The least interval between a timeline's checkpoints, except near the cursor.
+inline constexpr std::size_t kDistantInterval = 1024;
+
 // The interval between checkpoints that are `distance` steps from the cursor, in a run of `length` steps. It is a
 // power of two and at least `least`, so a checkpoint that is kept at one distance is also kept at any shorter one.
 // requires: `least` is a power of two

@@ -16,7 +16,7 @@ namespace {
 // Within kNearSpan of the cursor there is a checkpoint every kNear actions, so a step back replays at most that many.
 // Farther away they are at least kFar apart (checkpoint_spacing.h).
 constexpr std::size_t kNear = 32;
-constexpr std::size_t kFar = 1024;
+constexpr std::size_t kFar = kDistantInterval;
 constexpr std::size_t kNearSpan = 2048;
 
 // What a member's raft lane doesn't send while it is held piles up, and each checkpoint has a copy of all of it: the

@@ -25,6 +25,17 @@ bool is_needed(std::size_t at, std::size_t focus, std::size_t length) {
   return at % sim::checkpoint_interval(distance, length, kEvery) == 0;
 }
 
+// A replayed world duplicates all of the run's data. In a long run, it is exchanged for the timeline's equal
+// checkpoint wherever there is one.
+void share_memory(const sim::Timeline& timeline, std::size_t at, sim::World& world) {
+  constexpr std::size_t kLongRun = 16 * sim::kDistantInterval;
+  if (at < kLongRun || at > timeline.position()) return;
+  const std::size_t length = timeline.branches()[timeline.branch()].length();
+  const std::size_t interval =
+      sim::checkpoint_interval(timeline.position() - at, length, sim::kDistantInterval);
+  if (at % std::max(interval, kLongRun) == 0) world = sim::Timeline(timeline).world_at(at);
+}
+
 // Ignores removed members.
 bool all_up(const sim::World& world) {
   for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
@@ -72,7 +83,10 @@ const ViolationLog::State& ViolationLog::walk(const sim::Timeline& timeline, std
     for (Violation& one : state.checks.observe(before, state.world)) {
       state.found.push_back({at, std::move(one)});
     }
-    if (at % kEvery == 0 && is_needed(at, position, length)) states_.insert_or_assign(at, state);
+    if (at % kEvery == 0 && is_needed(at, position, length)) {
+      share_memory(timeline, at, state.world);
+      states_.insert_or_assign(at, state);
+    }
     should_thin = should_thin || at % kThinEvery == 0;
   }
   if (should_thin) {

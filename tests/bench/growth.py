@@ -50,16 +50,17 @@ def slowest_back(orrery: str, puts: int) -> float:
 
         timed(f"repeat {puts} put key% value%")
         times = [timed("back") for _ in range(100)]
-        print(f"  jump to the middle: {timed(f'jump {32 * puts}'):.0f} ms")
+        print(f"  jump to the middle: {timed(f'jump {33 * puts}'):.0f} ms")
         return max(times + [timed("back") for _ in range(100)])
 
 
 def measure_puts(orrery: str, scale: float) -> bool:
+    """The keys are scattered, which is the worst case for checkpoints: each put touches another index page."""
     holds = True
     for count in (int(20_000 * scale), int(100_000 * scale)):
         print(f"{count} puts")
         for flags in (["--quiet"], []):
-            seconds, megabytes = play(orrery, (f"put key{i} value{i}" for i in range(count)), *flags)
+            seconds, megabytes = play(orrery, (f"put /pods/{i * 2654435761 % 2**32:08x} value{i}" for i in range(count)), *flags)
             print(f"  {' '.join(['play', *flags])}: {megabytes:.0f} MB, {seconds:.1f} s")
             holds &= megabytes <= MOST_MEGABYTES
         back = slowest_back(orrery, count)

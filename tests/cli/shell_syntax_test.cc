@@ -116,7 +116,7 @@ TEST(ShellSyntax, PrintedAdviceQuotesAFileNameAndTheConsoleOpensIt) {
   const std::string script = scratch("Bob's $(run).crank");
   const std::string page = scratch("Bob's $(run).html");
   ASSERT_TRUE(platform::write_file(script, "cluster 1\nput a b\n"));
-  const Ran shared = orrery("share --text " + shell_word(script));
+  const Ran shared = orrery("share --text " + shell_word(script) + " --page " + shell_word(page));
   const std::size_t advice = shared.out.find("orrery console ");
   ASSERT_NE(advice, std::string::npos) << shared.out << shared.err;
 

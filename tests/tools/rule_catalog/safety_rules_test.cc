@@ -7,6 +7,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include "base/assert.h"
 #include "base/strings/split.h"
 #include "base/text.h"
 #include "platform/files.h"
@@ -149,6 +150,43 @@ TEST(SafetyRules, ARuleThatIsSwitchedOnAgainProtectsAgain) {
   stepping.run("cluster 3 --seed 2 --without commit_quorum\nsettle\nrule commit_quorum on");
 
   stepping.run("partition n1\nput x 1 &\nrun 100ms\nexpect n1.commit < n1.last");
+}
+
+TEST(SafetyRules, ApplyingUncommittedEntriesDoesNotCompactThem) {
+  Stepping stepping;
+  stepping.run("cluster 3 --seed 2 --snapshot-count 4 --snapshot-catchup-entries 1\nsettle");
+  stepping.run("rule apply_only_committed off n1\nhold n2->n1\nhold n3->n1");
+
+  stepping.run("repeat 12 put x % &\nrun 50ms");
+
+  stepping.run("expect n1.applied > n1.commit and n1.first <= n1.commit + 1");
+  stepping.run("release\nrun 50ms\nshow story 100\nexpect n1.status == up");
+}
+
+// A proposal without entries fails an assertion in the leader.
+void deliver_empty_proposal(sim::World& world) {
+  raftpb::Message proposal;
+  proposal.type = raftpb::MessageType::Prop;
+  proposal.from = NodeId(7);
+  proposal.to = world.member(1).id();
+  ASSERT_TRUE(world.perform(
+      sim::Arrive{.sender = proposal.from, .payload = Shared<server::Payload>(proposal)}));
+  for (int i = 0; i < 50 && world.member(1).up(); ++i) ASSERT_TRUE(world.perform(*world.next()));
+}
+
+TEST(SafetyRules, AFailedAssertionStopsOnlyTheMemberOnceARuleWasOmitted) {
+  sim::WorldConfig config;
+  config.members = 1;
+  config.settings.members.others_outside = true;
+  sim::World usual(config);
+  while (!usual.member(1).running().raft.is_leader()) ASSERT_TRUE(usual.perform(*usual.next()));
+  sim::World omitting = usual;
+  ASSERT_TRUE(omitting.perform(sim::SetRule{.rule = named("persist_vote")}));
+
+  deliver_empty_proposal(omitting);
+
+  EXPECT_EQ(omitting.member(1).panic_text(), "assertion failed: a proposal has an entry");
+  EXPECT_THROW(deliver_empty_proposal(usual), ContractViolation);
 }
 
 TEST(SafetyRules, OmissionsAreSavedAndReplayed) {

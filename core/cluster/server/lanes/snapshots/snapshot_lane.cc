@@ -93,7 +93,9 @@ void compact(Context& context) {
   const bool none_under_way =
       context.step.guards()(run.snap_send.transfers.empty(), "no snapshot is on its way",
                             {{"on their way", run.snap_send.transfers.size()}});
-  const Index to = compact_to(context, index);
+  // Raft still needs the entries that it has not handed out. Only a member that applies uncommitted entries has a
+  // snapshot beyond them.
+  const Index to = std::min(compact_to(context, index), run.raft.log().applying());
   end_job(run.snapshot);
   // What follows a snapshot that is under way must still be there when it arrives.
   if (!none_under_way || to < run.raft.storage().first_index()) return;

@@ -5,13 +5,13 @@ set(folders
   cluster/lease cluster/auth cluster/v2watch cluster/compat cluster/server
   tools/raft_script tools/diagnose tools/rule_catalog
   sim/client sim/external_node sim/model sim tools/linearizability sim/invariants sim/narration tools/export
-  script/language script/etcdctl script/console
+  script/language script/etcdctl script/console tools/fuzz
   platform tools/node_runner net net/etcd
-  tools/fuzz tools/importer tools/anonymize tools/bug_catalog
+  tools/importer tools/anonymize tools/bug_catalog
   course
   cli)
 if(ORRERY_PAGE)
-  # The web app has no operating system below it, so it takes only the folders up to the console.
+  # The web app has no operating system below it, so it takes only the folders up to the fuzzer.
   list(FIND folders platform first_native)
   list(SUBLIST folders 0 ${first_native} folders)
 endif()

@@ -13,10 +13,12 @@
 #include "script/console/expected_output_comparison.h"
 #include "script/console/runs/run_file.h"
 #include "script/console/show/world_terms.h"
+#include "script/console/source/counterexample_run.h"
 #include "script/etcdctl/etcdctl.h"
 #include "script/language/script.h"
 #include "script/language/shell/shell_operators.h"
 #include "script/language/text/encoding.h"
+#include "tools/fuzz/rule_search.h"
 #include "tools/importer/find_data_dirs.h"
 #include "tools/importer/import_cluster.h"
 #include "tools/importer/run_to_script.h"
@@ -43,6 +45,20 @@ bool is_run(std::string_view bytes, std::string_view file) {
 Capabilities for_loaded(Capabilities capabilities) {
   capabilities.programs = capabilities.for_opened_file().programs;
   return capabilities;
+}
+
+Result<void> fuzz_without(const lang::FuzzWithoutRule& wish, lang::Interpreter& run,
+                          lang::Outcome& outcome) {
+  auto found = fuzz::search_without_rule(wish.rule, wish.seed, lang::kSeedsPerSearch,
+                                         run.progress_callback());
+  if (!found) return fail(found.error());
+  outcome.add(
+      lang::Piece::Kind::Output,
+      text("seed {}: {} is violated at step {}: {}\n", found->seed, found->violation.invariant,
+           found->timeline.position(), found->violation.sentence),
+      lang::Piece::Wording::Free);
+  lang::adopt_keeping_line_breakpoints(run, std::move(found->timeline));
+  return {};
 }
 
 }  // namespace
@@ -168,6 +184,9 @@ Result<void> FileSession::do_demand(lang::Outcome& outcome, const lang::TextPlac
           },
           [&](const lang::InspectSnapshot& one) {
             return read(one.file, [&](Path path) { return snapshot_status(one, path, outcome); });
+          },
+          [&](const lang::FuzzWithoutRule& one) {
+            return fuzz_without(one, interpreter_, outcome);
           },
           [&](const lang::Guidance& wish) -> Result<void> {
             if (!interpreter_.in_lab()) {

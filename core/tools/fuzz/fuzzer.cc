@@ -260,13 +260,7 @@ void Fuzzer::finish() {
 }
 
 sim::Timeline Fuzzer::timeline() const {
-  sim::Timeline out(world().config());
-  for (const Action& action : trial_.actions()) {
-    if (is_act(action)) out.begin_command("perform " + sim::to_text(action));
-    const auto done = out.perform(action);
-    check(done.has_value(), "a run can be performed again");
-  }
-  return out;
+  return timeline_of(trial_);
 }
 
 }  // namespace orrery::fuzz

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "base/assert.h"
 #include "base/text.h"
 #include "script/console/show/quiescence_check.h"
 #include "script/console/show/world_terms.h"
@@ -116,6 +117,16 @@ void CheckedRun::judge(Violations violations) {
     return invariants_.alone.empty() || one.invariant == invariants_.alone;
   });
   if (first != violations.end()) found_ = std::move(*first);
+}
+
+sim::Timeline timeline_of(const CheckedRun& run) {
+  sim::Timeline out(run.config());
+  for (const sim::Action& action : run.actions()) {
+    if (is_act(action)) out.begin_command("perform " + sim::to_text(action));
+    const auto done = out.perform(action);
+    check(done.has_value(), "a run can be performed again");
+  }
+  return out;
 }
 
 }  // namespace orrery::fuzz

@@ -12,7 +12,7 @@
 #include "sim/action.h"
 #include "sim/external_node_interface.h"
 #include "sim/invariants/world_checks.h"
-#include "sim/world.h"
+#include "sim/timeline.h"
 
 namespace orrery::fuzz {
 
@@ -69,5 +69,8 @@ class CheckedRun {
   std::optional<Violation> found_;
   bool found_at_rest_ = false;
 };
+
+// The run as a timeline, with one command line per operation or fault.
+sim::Timeline timeline_of(const CheckedRun& run);
 
 }  // namespace orrery::fuzz

@@ -9,6 +9,7 @@
 #include "script/console/commands/name_lookup.h"
 #include "script/console/debugger/step_search.h"
 #include "script/console/interpreter.h"
+#include "script/console/source/line_trigger.h"
 #include "script/language/parser.h"
 #include "script/language/text/duration.h"
 #include "sim/narration/key_and_entry_format.h"
@@ -59,6 +60,7 @@ Result<Trigger> message_trigger(const sim::World& world, const Arguments& argume
 Result<Trigger> trigger_of(const sim::World& world, const Arguments& arguments) {
   if (arguments.has("KEY")) return key_trigger(world, arguments);
   if (arguments.has("TYPE")) return message_trigger(world, arguments);
+  if (arguments.has("FILE:LINE")) return line_trigger(world, arguments);
   if (arguments.has("violation")) return Trigger{.kind = Trigger::Kind::Violation};
   if (arguments.has("EXPR")) {
     return Trigger{.kind = Trigger::Kind::Change, .expression = arguments.expression("EXPR")};
@@ -73,6 +75,14 @@ std::optional<std::uint64_t> number_or_all(const Arguments& arguments) {
 Result<void> set_breakpoint(Interpreter& on, const Arguments& arguments) {
   auto trigger = trigger_of(on.world(), arguments);
   if (!trigger) return fail(trigger.error());
+  // A line has one breakpoint, as its gutter has one dot, so setting it again changes when it stops.
+  const auto same_line = std::ranges::find_if(on.breakpoints(), [&](const Breakpoint& one) {
+    return trigger->kind == Trigger::Kind::Line && one.trigger.site == trigger->site;
+  });
+  if (same_line != on.breakpoints().end()) {
+    on.note(text("breakpoint {} on the same line is replaced", same_line->number));
+    if (auto deleted = on.delete_breakpoint(same_line->number); !deleted) return deleted;
+  }
   on.add_breakpoint(std::move(*trigger), arguments.count("N", 1));
   return {};
 }
@@ -187,14 +197,16 @@ Result<void> search_text(Interpreter& on, const Arguments& arguments) {
 }
 
 constexpr std::array kDebuggerCommands{
-    CommandRow{.name = "break",
-               .usage = "[hit N] (key KEY [on MEMBER] | change EXPR | message TYPE [LINK] | "
-                        "violation | CONDITION)",
-               .help = "sets a breakpoint on a write to a key, a changing value, a delivered "
-                       "message, an invariant violation or a condition that becomes true; with "
-                       "hit N it stops from the Nth hit on",
-               .example = "break n2.role == leader",
-               .act = set_breakpoint},
+    CommandRow{
+        .name = "break",
+        .usage = "[hit N] (key KEY [on MEMBER] | change EXPR | message TYPE [LINK] | "
+                 "violation | FILE:LINE [true | false] [on MEMBER] | CONDITION)",
+        .help =
+            "sets a breakpoint on a write to a key, a changing value, a delivered "
+            "message, an invariant violation, a source line or a condition that becomes true; with "
+            "hit N it stops from the Nth hit on",
+        .example = "break n2.role == leader",
+        .act = set_breakpoint},
     CommandRow{.name = "breakpoints",
                .help = "lists the breakpoints with their hit counts",
                .example = "breakpoints",

@@ -19,7 +19,7 @@ std::vector<CommandRow> all_commands() {
   add(Group::Stepping, {stepping_commands()});
   add(Group::Fault, {message_commands(), fault_commands(), moment_commands()});
   add(Group::Time, {time_commands(), search_commands()});
-  add(Group::Debugger, {debugger_commands()});
+  add(Group::Debugger, {debugger_commands(), source_commands()});
   add(Group::Look, {look_commands()});
   add(Group::Invariant, {invariant_commands()});
   add(Group::Session, {session_commands()});

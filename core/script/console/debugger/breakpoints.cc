@@ -5,6 +5,7 @@
 
 #include "base/text.h"
 #include "script/console/show/world_terms.h"
+#include "script/console/source/step_trace.h"
 #include "script/language/expression/evaluate.h"
 #include "script/language/text/scanner.h"
 
@@ -37,6 +38,12 @@ bool key_changed(const KeyStates& before, const KeyStates& after) {
   return false;
 }
 
+std::string line_trigger_text(const Trigger& trigger) {
+  return text("{}{}{}", to_text(trigger.site),
+              trigger.outcome ? text(" is {}", *trigger.outcome) : "",
+              trigger.member == 0 ? "" : " on " + member_text(trigger.member));
+}
+
 }  // namespace
 
 std::string to_text(const Trigger& trigger) {
@@ -50,7 +57,7 @@ std::string to_text(const Trigger& trigger) {
       return text("{} delivered{}", trigger.message_type,
                   trigger.link.empty() ? "" : " on " + trigger.link);
     case Trigger::Kind::Violation: return "invariant violated";
-    case Trigger::Kind::Line: return text("{}:{}", trigger.site.file, trigger.site.first_line);
+    case Trigger::Kind::Line: return line_trigger_text(trigger);
   }
   return {};
 }
@@ -73,6 +80,10 @@ TriggerSample sample(const Trigger& trigger, const sim::World& world,
 }
 
 bool is_matching_step(const Trigger& trigger, const sim::World& world, const sim::Action& action) {
+  if (trigger.kind == Trigger::Kind::Line) {
+    if (trigger.member != 0 && trigger.member != acting_member(action)) return false;
+    return line_matching(trigger, trace_step(world, action)) != nullptr;
+  }
   const auto* deliver = get_if<sim::Deliver>(&action);
   if (trigger.kind != Trigger::Kind::Message || deliver == nullptr) return false;
   const sim::MessageId& id = deliver->message;

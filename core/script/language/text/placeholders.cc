@@ -90,6 +90,12 @@ std::string party(std::string_view word) {
   return word.starts_with('{') ? word_text(word) : std::string(word);
 }
 
+// A missing or malformed number is accepted here, so that the command can say which lines the file has.
+bool is_source_line(std::string_view word) {
+  return word.substr(0, word.find(':')).ends_with(".cc") &&
+         word.find(':') != std::string_view::npos;
+}
+
 // -- how they are written
 
 std::string decimal(std::string_view digits) {
@@ -118,7 +124,7 @@ std::string duration(std::string_view word) {
   return duration_text(parse_duration(word).value_or(Nanos(0)));
 }
 
-constexpr std::array<Placeholder, 45> kPlaceholders{{
+constexpr auto kPlaceholders = std::to_array<Placeholder>({
     {"KEY", "a key", is_anything, word_text},
     {"RANGE_END", "a range end", is_anything, word_text},
     {"VALUE", "a value", is_anything, word_text},
@@ -154,6 +160,8 @@ constexpr std::array<Placeholder, 45> kPlaceholders{{
     {"NAME", "a name", is_name},
     {"NAME:", "a name and a colon (safe:)", is_invariant_name},
     {"FILE", "a file name", is_anything, word_text},
+    {"FILE:LINE", "a source line (commit.cc:19)", is_source_line},
+    {"PLACE", "a function, a source file or a line (maybe_commit, commit.cc:19)", is_anything},
     {"FOLDER", "a folder", is_anything, word_text},
     {"VERSION", "a version (v3.6.0)", is_name},
     {"PRESET", "a release with its known bugs (v3.4.23, mixed-3.2-3.3, fixed)", is_name},
@@ -166,7 +174,7 @@ constexpr std::array<Placeholder, 45> kPlaceholders{{
      is_anything},
     {"ACTION", "an action, written as `enabled` prints it", is_anything},
     {"TEXT", "a text", is_anything},
-}};
+});
 
 }  // namespace
 

@@ -1,0 +1,235 @@
+// Implements the commands of the Source workspace: listing code with its outcomes, counting and visiting the
+// executions of a traced line, and loading the counterexample of a safety rule.
+#include <algorithm>
+#include <array>
+
+#include "base/text.h"
+#include "compat/safety_rule_table.h"
+#include "script/console/commands/command_groups.h"
+#include "script/console/commands/name_lookup.h"
+#include "script/console/interpreter.h"
+#include "script/console/source/counterexample_run.h"
+#include "script/console/source/execution_counts.h"
+#include "script/console/source/line_trigger.h"
+#include "script/console/source/step_trace.h"
+#include "sim/replay.h"
+
+namespace orrery::lang {
+namespace {
+
+Result<ExecutionCounts> count_executions(Interpreter& on) {
+  constexpr std::size_t kStepsBetweenReports = 1024;
+  const std::size_t length = on.timeline().branches()[on.timeline().branch()].length();
+  ExecutionCounts counts;
+  while (!counts.follow(on.timeline(), kStepsBetweenReports)) {
+    if (!on.progress_callback().lasts(counts.counted_steps(), length)) return on.stopped();
+  }
+  return counts;
+}
+
+// The outcomes in this step and the count on this branch, for the line below a condition.
+std::string annotation_of(const SourceSite& site, const StepTrace& trace,
+                          const ExecutionCounts& counts) {
+  constexpr std::size_t kMostOutcomes = 5;
+  std::vector<std::string> parts;
+  for (const TracedLine& one : trace.lines) {
+    if (!one.condition || !site.contains(one.file, one.line)) continue;
+    if (parts.size() < kMostOutcomes) parts.push_back(outcome_text(*one.condition));
+  }
+  parts.push_back(to_text(counts.of(site), site));
+  return joined(parts, "; ");
+}
+
+std::string listing_of(const SourcePlace& place, const StepTrace& trace,
+                       const ExecutionCounts& counts) {
+  constexpr unsigned kLinesOutsideFunctions = 20;
+  const SourceFile& file = *place.file;
+  const SourceFunction* function = file.function_at(place.line);
+  const unsigned first = function == nullptr ? place.line : function->comment_line;
+  const unsigned last = function == nullptr
+                            ? std::min(file.line_count(), first + kLinesOutsideFunctions)
+                            : function->last_line;
+  const std::string counterpart = file.counterpart(place.line);
+  std::string out = file.path() + (counterpart.empty() ? "" : ", in etcd: " + counterpart) + "\n";
+  for (unsigned line = first; line <= last; ++line) {
+    const std::string_view code = file.line(line);
+    out +=
+        text("{}{:>4}{}{}\n", line == place.line ? '>' : ' ', line, code.empty() ? "" : "  ", code);
+    const SourceSite* site = file.site_at(line);
+    if (site == nullptr || site->last_line != line || !site->is_condition) continue;
+    out += text("{:>9}[{}]\n", "", annotation_of(*site, trace, counts));
+  }
+  return out;
+}
+
+Result<SourcePlace> place_of_work(const StepTrace& trace) {
+  const TracedLine* work = work_line(trace);
+  const SourceFile* file = work == nullptr ? nullptr : source_file(work->file);
+  if (file != nullptr) return SourcePlace{file, work->line};
+  return fail(Errc::WrongUse,
+              "no traced code led to this position; take a step, or name a place, as in "
+              "`source maybe_commit`");
+}
+
+Result<void> list_source(Interpreter& on, const Arguments& arguments) {
+  const StepTrace trace = trace_last_step(on.timeline());
+  const auto place =
+      arguments.has("PLACE") ? find_place(arguments.text("PLACE")) : place_of_work(trace);
+  if (!place) return fail(place.error());
+  const auto counts = count_executions(on);
+  if (!counts) return fail(counts.error());
+  std::string out;
+  if (!arguments.has("PLACE")) {
+    std::vector<std::string> names;
+    for (const FunctionVisit& one : functions_of(trace)) names.push_back(one.name);
+    out = text("step {} went through {}\n", on.timeline().position(), joined(names, ", "));
+  }
+  on.say_prose(Piece::Wording::Free, out + listing_of(*place, trace, *counts));
+  return {};
+}
+
+Result<void> print_executions(Interpreter& on, const Arguments& arguments) {
+  const auto trigger = line_trigger(on.world(), arguments);
+  if (!trigger) return fail(trigger.error());
+  const auto counts = count_executions(on);
+  if (!counts) return fail(counts.error());
+  const Executions found = counts->of(trigger->site, trigger->member);
+  on.print(text("{} {}{}", to_text(*trigger), to_text(found, trigger->site),
+                found.count == 0 ? "" : text(", in steps {} to {}", found.first, found.last)));
+  return {};
+}
+
+Result<void> go_to_execution(Interpreter& on, const Trigger& trigger, std::size_t position,
+                             std::string_view direction) {
+  if (position == 0) {
+    on.note(text("no recorded step {} step {} matches {}", direction, on.timeline().position(),
+                 to_text(trigger)));
+    return {};
+  }
+  on.note(text("{} at step {}", to_text(trigger), position));
+  return on.go_to(position);
+}
+
+Result<void> previous_execution(Interpreter& on, const Arguments& arguments) {
+  const auto trigger = line_trigger(on.world(), arguments);
+  if (!trigger) return fail(trigger.error());
+  const auto position =
+      on.last_firing(*trigger, std::max<std::size_t>(on.timeline().position(), 1) - 1);
+  return position ? go_to_execution(on, *trigger, *position, "before") : fail(position.error());
+}
+
+Result<void> next_execution(Interpreter& on, const Arguments& arguments) {
+  const auto trigger = line_trigger(on.world(), arguments);
+  if (!trigger) return fail(trigger.error());
+  const sim::Timeline& timeline = on.timeline();
+  const std::size_t length = timeline.branches()[timeline.branch()].length();
+  sim::World world = on.world();
+  for (std::size_t at = timeline.position(); at < length; ++at) {
+    if (at % 64 == 0 && !on.progress_callback().lasts(at, length)) return on.stopped();
+    if (is_matching_step(*trigger, world, timeline.action_before(at + 1))) {
+      return go_to_execution(on, *trigger, at + 1, "after");
+    }
+    sim::walk_on(timeline, at, world);
+  }
+  return go_to_execution(on, *trigger, 0, "after");
+}
+
+Result<SafetyRule> rule_for_new_run(const Interpreter& on, const Arguments& arguments) {
+  if (!on.in_lab() || on.task_words().empty())
+    return server::parse_safety_rule(arguments.text("RULE"));
+  return fail(Errc::WrongUse,
+              "a counterexample would replace the cluster of this lab's task; start a new cluster "
+              "outside the lab first");
+}
+
+std::string story_text(const CounterexampleRun& run, rules::RuleState state) {
+  std::string out;
+  for (std::size_t i = 0; i < run.story.size() && state == rules::RuleState::Off; ++i) {
+    out += text("{}. {} (step {})\n", i + 1, run.story[i].sentence, run.story[i].position);
+  }
+  if (!run.violation) return out + "no invariant is violated\n";
+  return out + text("{} is violated at step {}: {}\n", run.violation->what.invariant,
+                    run.violation->position, run.violation->what.sentence);
+}
+
+Result<void> load_counterexample(Interpreter& on, const Arguments& arguments) {
+  const auto rule = rule_for_new_run(on, arguments);
+  if (!rule) return fail(rule.error());
+  const auto state = arguments.has("on") ? rules::RuleState::On : rules::RuleState::Off;
+  auto run = run_counterexample(*rule, state);
+  if (!run) return fail(run.error());
+  on.say_prose(Piece::Wording::Free, story_text(*run, state));
+  // The runs with and without the rule differ in length, so a step of one may lie beyond the other.
+  const std::uint64_t end = run->timeline.position();
+  adopt_keeping_line_breakpoints(on, std::move(run->timeline));
+  return on.go_to(static_cast<std::size_t>(std::min(arguments.count("COUNT", end), end)));
+}
+
+Result<void> find_counterexample(Interpreter& on, const Arguments& arguments) {
+  const auto rule = rule_for_new_run(on, arguments);
+  if (!rule) return fail(rule.error());
+  on.demand(FuzzWithoutRule{std::string(server::row_of(*rule).name), arguments.count("N", 1)});
+  return {};
+}
+
+constexpr std::array kSourceCommands{
+    CommandRow{.name = "source",
+               .usage = "[PLACE]",
+               .help = "lists the function that did the last step's work, or another one, with "
+                       "the outcome of each condition",
+               .example = "source maybe_commit",
+               .act = list_source},
+    CommandRow{.name = "executions",
+               .usage = "FILE:LINE [on MEMBER]",
+               .help = "counts how often a traced line ran on this branch, and how often it was "
+                       "false",
+               .example = "executions commit.cc:27",
+               .act = print_executions},
+    CommandRow{.name = "previous-execution",
+               .usage = "FILE:LINE [true | false] [on MEMBER]",
+               .help = "goes back to the last step that ran a traced line",
+               .example = "previous-execution commit.cc:27 false",
+               .act = previous_execution},
+    CommandRow{.name = "next-execution",
+               .usage = "FILE:LINE [true | false] [on MEMBER]",
+               .help = "goes forward to the next recorded step that ran a traced line",
+               .example = "next-execution commit.cc:27 on n1",
+               .act = next_execution},
+    CommandRow{.name = "counterexample",
+               .usage = "RULE [on | off] [at COUNT]",
+               .help = "replaces the run with a safety rule's counterexample, at its end or at a "
+                       "step; with `on`, the rule stays on and the same script is safe",
+               .example = "counterexample commit_own_term at 0",
+               .act = load_counterexample},
+    CommandRow{.name = "find-counterexample",
+               .usage = "RULE [N]",
+               .help = "fuzzes a cluster without a safety rule, from seed N on, and replaces the "
+                       "run with the first violation, shrunk",
+               .example = "find-counterexample one_vote_per_term",
+               .act = find_counterexample},
+};
+
+}  // namespace
+
+Result<Trigger> line_trigger(const sim::World& world, const Arguments& arguments) {
+  const auto site = find_site(arguments.text("FILE:LINE"));
+  if (!site) return fail(site.error());
+  Trigger out{.kind = Trigger::Kind::Line, .site = *site};
+  if (arguments.has("true") || arguments.has("false")) out.outcome = arguments.has("true");
+  if (out.outcome && !site->is_condition) {
+    return fail(Errc::WrongUse,
+                text("{} is the start of a function, not a condition; leave out `{}`",
+                     to_text(*site), *out.outcome));
+  }
+  if (!arguments.has("MEMBER")) return out;
+  const auto member = member_of(world, arguments.text("MEMBER"));
+  if (!member) return fail(member.error());
+  out.member = *member;
+  return out;
+}
+
+std::span<const CommandRow> source_commands() {
+  return kSourceCommands;
+}
+
+}  // namespace orrery::lang

@@ -1,0 +1,34 @@
+// Plays a safety rule's counterexample, so that the debugger can show it as a story and step through it.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "script/console/interpreter.h"
+#include "tools/rule_catalog/rule_catalog.h"
+
+namespace orrery::lang {
+
+// How many seeds one `find-counterexample` tries.
+inline constexpr std::uint64_t kSeedsPerSearch = 100;
+
+struct StoryMoment {
+  std::string sentence;      // what happens with the rule off
+  std::size_t position = 0;  // at which it has happened
+};
+
+struct CounterexampleRun {
+  sim::Timeline timeline;  // with the cursor at its end
+  std::vector<StoryMoment> story;
+  std::optional<Finding> violation;  // of the rule's own invariant if possible, or else the first
+};
+
+Result<CounterexampleRun> run_counterexample(SafetyRule rule, rules::RuleState state);
+
+// Replaces the interpreter's run, but keeps its breakpoints on source lines, which mean the same in any run.
+void adopt_keeping_line_breakpoints(Interpreter& on, sim::Timeline timeline);
+
+}  // namespace orrery::lang

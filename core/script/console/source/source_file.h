@@ -1,0 +1,82 @@
+// SourceFile is one embedded file of the reference implementation, with its functions, its traced lines and its
+// counterpart in etcd. All of these are read from the text, so that they cannot fall out of step with the code.
+//
+// The scanner relies on the project's formatting: a function starts and ends in the first column, or in the third
+// inside a class.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "base/result.h"
+#include "script/console/debugger/breakpoints.h"
+
+namespace orrery::lang {
+
+struct SourceToken {
+  enum class Kind : std::uint8_t { Word, Keyword, Literal, Comment, Punctuation };
+  Kind kind = Kind::Word;
+  std::string_view text;  // a part of the line
+};
+
+// Splits one line of C++ into tokens, leaving out the blanks between them.
+std::vector<SourceToken> tokens_of(std::string_view line);
+
+struct SourceFunction {
+  std::string name;
+  unsigned comment_line = 0;  // where its comment starts, or first_line if it has none
+  unsigned first_line = 0;
+  unsigned last_line = 0;
+};
+
+class SourceFile {
+ public:
+  SourceFile(std::string_view path, std::string_view text, std::string_view header_comment);
+
+  const std::string& path() const { return path_; }
+  unsigned line_count() const { return static_cast<unsigned>(lines_.size()); }
+  // requires: 1 <= number <= line_count()
+  std::string_view line(unsigned number) const { return lines_[number - 1]; }
+
+  const std::vector<SourceFunction>& functions() const { return functions_; }
+  const std::vector<SourceSite>& sites() const { return sites_; }
+  // These return null if the line is not part of one.
+  const SourceFunction* function_at(unsigned line) const;
+  const SourceSite* site_at(unsigned line) const;
+
+  // Where etcd has this code, from the nearest `from:` comment: the function's, the file's or its header's. Empty for
+  // code that only a simulator needs.
+  std::string counterpart(unsigned line) const;
+
+ private:
+  void find_functions();
+  void find_sites();
+
+  std::string path_;
+  std::vector<std::string_view> lines_;
+  std::string_view header_comment_;
+  std::vector<SourceFunction> functions_;
+  std::vector<SourceSite> sites_;
+};
+
+// Null if no embedded file has this path.
+const SourceFile* source_file(std::string_view path);
+// The shortest end of the path that names no other file: "commit.cc", but "raft/membership.cc".
+std::string short_file_name(std::string_view path);
+// For example "commit.cc:19".
+std::string to_text(const SourceSite& site);
+
+struct SourcePlace {
+  const SourceFile* file = nullptr;
+  unsigned line = 0;
+};
+
+// Accepts FILE, FILE:LINE or the name of a function. Any end of a path will do for FILE.
+Result<SourcePlace> find_place(std::string_view name);
+// The traced line that stands for FILE:LINE. As in gdb, a line that cannot be stopped at stands for the next one in its
+// function that can, or else for the last one before it.
+Result<SourceSite> find_site(std::string_view file_and_line);
+
+}  // namespace orrery::lang

@@ -43,6 +43,12 @@ put /registry/pods/web-4 running &
 continue
 """
 
+SOURCE = """
+break commit.cc:27 false
+counterexample commit_own_term on at 0
+continue within 10s
+"""
+
 LOST_DELETE = """
 cluster 1 --bug mvcc_restore_ignores_lone_tombstone
 until leader != none within 10s
@@ -141,6 +147,7 @@ def main() -> None:
     with tempfile.TemporaryDirectory() as name:
         folder = Path(name)
         render(gui, folder, "debugger", WORKSPACE, ["--view", "debugger", "--size", "1440x900"])
+        render(gui, folder, "source", SOURCE, ["--view", "source", "--size", "1440x900"])
         render(gui, folder, "lost-delete", LOST_DELETE, ["--panel", "revisions", "--size", "720x280"])
         animate(gui, folder)
 

@@ -146,6 +146,7 @@ void MainWindow::add_view_commands() {
   view.add("Story", {u"F5"_s}, [this] { show_view(WindowView::Story); });
   view.add("Storage", {u"F6"_s}, [this] { show_view(WindowView::Storage); });
   view.add("Debugger", {u"F7"_s}, [this] { show_view(WindowView::Debugger); });
+  view.add("Source", {u"Shift+F7"_s}, [this] { show_view(WindowView::Source); });
   view.add("Lecture", {u"F11"_s}, [this] {
     show_view(view_ == WindowView::Lecture ? before_lecture_ : WindowView::Lecture);
   });
@@ -184,7 +185,7 @@ void MainWindow::add_panel_commands() {
   const MenuPart layouts{commands_, Menu::View, phrase("Layouts")};
   for (const LayoutWords& row : kLayouts) {
     layouts.add(row.words, {q(row.key)}, [this, layout = row.layout] {
-      if (view_ != WindowView::Debugger) show_view(WindowView::Debugger);
+      if (view() != WindowView::Debugger) show_view(WindowView::Debugger);
       debugger().set_layout(layout);
       follow_question();
     });
@@ -210,11 +211,11 @@ void MainWindow::add_help_commands() {
   help.add("Explain the focused panel", {u"F1"_s}, [this] { explain_focus(); });
   help.add("Tour of the window", {u"Shift+F1"_s}, [this] { tour_->begin(parts_on_screen()); });
   help.add("Type a command", {u"Ctrl+G"_s}, [this] {
-    show_view(WindowView::Debugger);
+    if (view() != WindowView::Source) show_view(WindowView::Debugger);
     debugger().type_in_console({});
   });
   help.add("Console commands", {}, [this] {
-    show_view(WindowView::Debugger);
+    if (view() != WindowView::Source) show_view(WindowView::Debugger);
     debugger().raise_panel(u"console"_s);
     Q_EMIT debugger().console()->transcript_wanted(true);
     session_->execute(u"help"_s);

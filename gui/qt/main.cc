@@ -2,7 +2,7 @@
 //   orrery-gui [PATH...]
 //     Opens a lab, run, script, snapshot, history or data directories (also --scenario PATH), or the start page.
 //   orrery-gui --render OUT.png [PATH...] [--at STEP] [--part N]
-//              [--view start|story|storage|debugger|lecture|result|symptoms] [--panel NAME] [--size WxH]
+//              [--view start|story|storage|debugger|source|lecture|result|symptoms] [--panel NAME] [--size WxH]
 //              [--theme light|dark] [--text PERCENT] [--select n2]
 //              [--layout start|raft|watch|storage|services|diagnosis]
 //     Saves a screenshot. --layout applies to the Debugger workspace.
@@ -62,7 +62,7 @@ void add_options(QCommandLineParser& parser) {
       {u"at"_s, phrase("the step to show"), u"STEP"_s},
       {u"part"_s, phrase("the part of the lab to begin with, or to draw at its end"), u"N"_s},
       {u"panel"_s, phrase("one panel instead of the window"), u"NAME"_s},
-      {u"view"_s, phrase("start, story, storage, debugger, lecture, result or symptoms"),
+      {u"view"_s, phrase("start, story, storage, debugger, source, lecture, result or symptoms"),
        u"VIEW"_s},
       {u"size"_s, phrase("in pixels"), u"WxH"_s, u"1280x800"_s},
       {u"theme"_s, phrase("light or dark"), u"THEME"_s, u"light"_s},
@@ -108,7 +108,7 @@ QString read_look(const QCommandLineParser& parser, RenderOrder& order) {
     const auto view = place_in(kViewNames, view_name == u"engine"_s ? u"debugger"_s : view_name);
     if (!view) {
       return phrase(
-          "--view: expected start, story, storage, debugger, lecture, result or symptoms");
+          "--view: expected start, story, storage, debugger, source, lecture, result or symptoms");
     }
     order.view = static_cast<WindowView>(*view);
   }

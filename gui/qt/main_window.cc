@@ -21,6 +21,15 @@ namespace {
 constexpr int kGuideWidth = 328;
 constexpr int kBesideFrom = 900;  // in a narrower window the guide goes below the views
 
+// The parts of the toolbar's switch.
+constexpr std::array kSwitchViews{WindowView::Story, WindowView::Storage, WindowView::Debugger,
+                                  WindowView::Source};
+
+int switch_part_of(WindowView view) {
+  const auto found = std::ranges::find(kSwitchViews, view);
+  return found == kSwitchViews.end() ? 0 : static_cast<int>(found - kSwitchViews.begin());
+}
+
 // Hidden pages must not contribute to the window's minimum size.
 void give_room_to_current(const QStackedWidget& pages) {
   for (int i = 0; i < pages.count(); ++i) {
@@ -105,10 +114,8 @@ void MainWindow::connect_tools() {
   connect(tools_, &ToolBar::form_wanted, this, &MainWindow::show_form);
   connect(tools_->play(), &QAbstractButton::clicked, player_, &Player::toggle);
   connect(tools_->run_to(), &QAbstractButton::clicked, this, &MainWindow::show_goals);
-  connect(tools_->views(), &Switch::changed, this, [this](int part) {
-    constexpr std::array kViews{WindowView::Story, WindowView::Storage, WindowView::Debugger};
-    show_view(kViews[static_cast<std::size_t>(part)]);
-  });
+  connect(tools_->views(), &Switch::changed, this,
+          [this](int part) { show_view(kSwitchViews[static_cast<std::size_t>(part)]); });
   const auto to_main_part = [this] { main_part()->setFocus(); };
   connect(tools_->search(), &SearchBox::chosen, this, to_main_part);
   connect(tools_->search(), &SearchBox::left, this, to_main_part);
@@ -200,6 +207,7 @@ DebuggerView& MainWindow::debugger() {
   debugger_ = new DebuggerView(session_, &theme_, views_);
   views_->addWidget(debugger_);
   debugger_->restore(saved_layout_);
+  connect(debugger_, &DebuggerView::source_wanted, this, [this] { show_view(WindowView::Source); });
   connect_guide(debugger_->lab()->guide());
   return *debugger_;
 }
@@ -253,7 +261,10 @@ QWidget* MainWindow::main_part() {
     case WindowView::Start: return start().invitations().front();
     case WindowView::Story:
     case WindowView::Storage: return story().main_part();
-    case WindowView::Debugger: return debugger().next_steps()->view();
+    case WindowView::Debugger:
+    case WindowView::Source:
+      if (debugger().shows_source_workspace()) return debugger().panel(u"source"_s);
+      return debugger().next_steps()->view();
     case WindowView::Lecture: return lecture().stage();
     case WindowView::Result: return &result();
     case WindowView::Symptoms: return symptoms().seen().front();
@@ -263,9 +274,17 @@ QWidget* MainWindow::main_part() {
   return this;
 }
 
+WindowView MainWindow::view() const {
+  const bool is_source = view_ == WindowView::Debugger && debugger_->shows_source_workspace();
+  return is_source ? WindowView::Source : view_;
+}
+
 void MainWindow::show_view(WindowView view) {
-  if (view == WindowView::Lecture && view_ != WindowView::Lecture) before_lecture_ = view_;
-  if (view == WindowView::History && view_ != WindowView::History) before_history_ = view_;
+  if (view == WindowView::Lecture && view_ != WindowView::Lecture) before_lecture_ = this->view();
+  if (view == WindowView::History && view_ != WindowView::History) before_history_ = this->view();
+  const bool is_source = view == WindowView::Source;
+  if (is_source) view = WindowView::Debugger;
+  if (view == WindowView::Debugger) debugger().show_source_workspace(is_source);
   view_ = view;
   menuBar()->setVisible(view != WindowView::Lecture);
   if (!has_cluster()) player_->stop();
@@ -280,7 +299,7 @@ void MainWindow::show_view(WindowView view) {
   give_room_to_current(*views_);
   if (!tells_story() && story_ != nullptr) story_->why()->hide();
   place_guide();
-  tools_->views()->choose(view == WindowView::Debugger ? 2 : view == WindowView::Storage ? 1 : 0);
+  tools_->views()->choose(switch_part_of(this->view()));
   session_->set_detail(view == WindowView::Debugger  ? debugger_detail_
                        : view == WindowView::Storage ? Detail::Storage
                                                      : Detail::Student);

@@ -39,13 +39,14 @@ enum class WindowView : std::uint8_t {
   Lecture,
   Result,
   Symptoms,
+  Source,
   History,
   Diverged  // imported members whose data differs
 };
 
 // The names for --view, in the order of WindowView. The last two views are reached only by opening files.
-inline constexpr std::array kViewNames{"start",   "story",  "storage", "debugger",
-                                       "lecture", "result", "symptoms"};
+inline constexpr std::array kViewNames{"start",   "story",  "storage",  "debugger",
+                                       "lecture", "result", "symptoms", "source"};
 
 class MainWindow : public QMainWindow {
  public:
@@ -53,7 +54,7 @@ class MainWindow : public QMainWindow {
   ~MainWindow() override;
 
   void show_view(WindowView view);
-  WindowView view() const { return view_; }
+  WindowView view() const;
   // Sets the colors and the text size.
   void set_theme(const Theme& theme);
   const Theme& theme() const { return theme_; }
@@ -209,7 +210,7 @@ class MainWindow : public QMainWindow {
   Session* session_;
   Theme theme_;
   Motion motion_ = Motion::None;
-  WindowView view_ = WindowView::Start;
+  WindowView view_ = WindowView::Start;  // Debugger for Source too, which shares its page
   WindowView before_lecture_ = WindowView::Story;
   WindowView before_history_ = WindowView::Start;
   Detail debugger_detail_ = Detail::Engineer;

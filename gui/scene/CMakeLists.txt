@@ -19,6 +19,8 @@ add_library(orrery_scene STATIC
   debugger/interval_tree_view.cc debugger/key_axis.cc debugger/key_labels.cc debugger/log_window.cc
   debugger/member_status.cc debugger/raft_logs_view.cc debugger/revision_window.cc debugger/revisions_view.cc
   debugger/selection_links.cc debugger/tree_lookup.cc debugger/watcher_groups_view.cc debugger/watcher_list.cc
+  source/code_view.cc source/counterexample_view.cc source/rule_list_view.cc source/source_workspace.cc
+  source/step_functions_view.cc
   member_detail/after_crash.cc member_detail/flow_labels.cc member_detail/member_contents.cc member_detail/revision_origins.cc member_detail/storage_picture.cc
   member_detail/storage_layout.cc
   timeline/branch_comparison.cc timeline/history_picture.cc timeline/history_layout.cc timeline/key_events_line.cc timeline/imported_members.cc timeline/overview_picture.cc

@@ -21,6 +21,8 @@ orrery_test(window
 # The Debugger workspace, its forms and every menu item, by mouse.
 orrery_test(debugger_window SOURCES qt/debugger_test.cc qt/menu_entries_test.cc USES gui LINKS Qt6::Test)
 orrery_test(opened_files SOURCES qt/untrusted_files_test.cc USES gui LINKS Qt6::Test)
+# The Source workspace, by mouse.
+orrery_test(source_window SOURCES qt/source_test.cc USES gui LINKS Qt6::Test)
 # Anything anywhere; by itself, since it lets no socket out of the program.
 orrery_test(any_events SOURCES qt/any_events_test.cc USES gui LINKS Qt6::Test)
 target_compile_definitions(window_test PRIVATE ORRERY_STOCK_FOLDER="${PROJECT_BINARY_DIR}/stock")

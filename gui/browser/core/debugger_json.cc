@@ -135,8 +135,26 @@ Json form(PageSession& session, const Json& question) {
           {"invalid", commands ? "" : commands.error().detail}};
 }
 
-constexpr std::array kDebuggerFacts{FactRow{"panels", panels}, FactRow{"server_log", server_log},
-                                    FactRow{"search", search}, FactRow{"form", form}};
+// The page runs the "command", if there is one, and sends the action "tick" after "tick_after" milliseconds.
+Json source_action(PageSession& session, const Json& question) {
+  const std::string command = session.source().apply(question.at("panel").get<std::string>(),
+                                                     question.at("action").get<std::string>(),
+                                                     session.interpreter(), session.runs());
+  return {{"command", command},
+          {"tick_after", session.source().is_playing() ? scene::kStoryTickMillis : 0}};
+}
+
+Json source_link(PageSession& session, const Json& /*question*/) {
+  const scene::SourceLink link = scene::source_link(session.interpreter());
+  return {{"text", link.text}, {"tooltip", link.tooltip}};
+}
+
+constexpr std::array kDebuggerFacts{FactRow{"source_action", source_action},
+                                    FactRow{"source_link", source_link},
+                                    FactRow{"panels", panels},
+                                    FactRow{"server_log", server_log},
+                                    FactRow{"search", search},
+                                    FactRow{"form", form}};
 
 }  // namespace
 

@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "gui/scene/base/view_state.h"
+#include "gui/scene/source/source_workspace.h"
 #include "gui/session/controller.h"
 #include "sim/narration/why/why.h"
 
@@ -38,6 +39,7 @@ class PageSession : public gui::Controller {
   const narration::Answer& explanation() const { return explanation_; }
   // The filter, zoom and scroll position of the panel with this name.
   scene::ViewState& view_state(const std::string& panel) { return view_states_[panel]; }
+  scene::SourceWorkspace& source() { return source_; }
 
  private:
   void print(gui::LineKind kind, const std::string& words) override;
@@ -52,6 +54,7 @@ class PageSession : public gui::Controller {
   std::deque<PageLine> lines_;
   narration::Answer explanation_;
   std::map<std::string, scene::ViewState> view_states_;
+  scene::SourceWorkspace source_;
   std::uint64_t viewed_run_ = 0;  // runs() when view_states_ was last reset
 };
 

@@ -72,6 +72,9 @@ constexpr std::string_view kEach = "all-";
 std::optional<Picture> draw_view(PageSession& session, std::string_view name, const Scene& scene) {
   const auto view = std::ranges::find(kViews, name, &View::name);
   if (view != kViews.end()) return view->draw(session, scene);
+  if (std::ranges::count(scene::kSourcePanels, name, &scene::SourcePanelRow::name) > 0) {
+    return session.source().draw(name, session.interpreter(), session.runs(), scene);
+  }
   if (name.starts_with(kEach)) name.remove_prefix(kEach.size());
   const auto rows = scene::picture_rows();
   const auto row = std::ranges::find(rows, name, &scene::PictureRow::name);

@@ -1,8 +1,9 @@
 // The Debugger workspace: Raft logs, revisions, watcher groups and the interval tree beside the cluster, breakpoints,
 // pinned values and next steps, with the toolbar that acts on them. From 1280 px up all panels are visible; below that,
 // and when one is maximized, tabs choose a single panel. debugger.css has the layout.
+// The Source workspace is a second set of panels in the same frame, shown while the current panel is one of them.
 /// <reference path="./globals.d.ts" />
-/* global at, FormDialog, Icons, ListPanel, make, PicturePanel */
+/* global at, FormDialog, Icons, ListPanel, make, PicturePanel, SourcePanels */
 /* exported Debugger */
 'use strict';
 
@@ -31,6 +32,7 @@ class Debugger {
     this.isShown = false;
     this.granularity = 'event';
     this.current = 'raft-logs';
+    this.lastOfDebugger = this.current;
     this.isMaximized = false;
     this.member = 1;
     /** The member that all views show; with 0 they follow the steps. */
@@ -46,11 +48,12 @@ class Debugger {
     const picture = (name, title) => new PicturePanel(name, title, run, (ref, anchor) => page.stage.openMenu(ref, anchor, true));
     this.pictures = [picture('cluster-overview', 'Cluster'), picture('raft-logs', 'Raft logs'), picture('revisions', 'Revisions'),
       picture('watchers', 'Watcher groups'), picture('interval-tree', 'Interval tree')];
+    this.source = new SourcePanels(run);
     this.breakpoints = new ListPanel('breakpoints', 'Breakpoints', run, 'None. Continue and Play stop at breakpoints.');
     this.pins = new ListPanel('pinned', 'Pinned values', run, 'None. A pinned expression shows how each step changes it.');
     this.next = new ListPanel('next-steps', 'Next steps', run, 'No step is enabled.');
     this.log = new ListPanel('server-log', 'Server log', run, 'This member has logged nothing yet.');
-    this.panels = [...this.pictures, this.breakpoints, this.pins, this.next, this.log];
+    this.panels = [...this.pictures, this.breakpoints, this.pins, this.next, this.log, ...this.source.panels];
     this.buildPanels();
     this.connectToolbar();
     run.addEventListener('stand', () => this.onStand());
@@ -62,7 +65,7 @@ class Debugger {
 
   /** @param {PainterApi} painter */
   set painter(painter) {
-    for (const panel of this.pictures) panel.painter = painter;
+    for (const panel of [...this.pictures, ...this.source.panels]) panel.painter = painter;
   }
 
   buildPanels() {
@@ -79,6 +82,7 @@ class Debugger {
       panel.maximize.onclick = () => this.showPanel(panel.name, !this.isMaximized);
       at('panels').append(panel.element);
       at('tabs').append(make('button', { type: 'button', 'data-panel': panel.name,
+        className: this.source.has(panel.name) ? 'of-source' : '',
         onclick: () => this.showPanel(panel.name, this.isMaximized) }, panel.title));
       resized.observe(panel.body);
     }
@@ -97,7 +101,9 @@ class Debugger {
     at('reverse').onclick = () => this.reverseContinue();
     at('resume').onclick = () => this.continue();
     at('to-story').onclick = () => this.show(false);
-    at('to-debugger').onclick = () => this.show(true);
+    at('to-debugger').onclick = () => this.showWorkspace(this.lastOfDebugger);
+    at('to-source').onclick = () => this.showWorkspace('source');
+    at('source-link').onclick = () => this.showWorkspace('source');
     const granularity = /** @type {HTMLSelectElement} */ (at('granularity'));
     granularity.onchange = () => this.setGranularity(granularity.value);
     at('show-log').onclick = () => at('show-log').setAttribute('aria-pressed', String(at('panels').classList.toggle('with-log')));
@@ -125,11 +131,24 @@ class Debugger {
     this.isShown = isShown;
     at('debugger').hidden = !isShown;
     document.body.classList.toggle('debugging', isShown);
-    at('to-story').setAttribute('aria-pressed', String(!isShown));
-    at('to-debugger').setAttribute('aria-pressed', String(isShown));
+    this.markWorkspace();
     this.run.tell('view');
     // Story has no control for the granularity.
     if (!isShown) await this.setGranularity('event');
+  }
+
+  /** @param {string} panel */
+  showWorkspace(panel) {
+    this.showPanel(panel, this.isMaximized && panel === this.current);
+    return this.show(true);
+  }
+
+  markWorkspace() {
+    const isSource = this.source.has(this.current);
+    at('debugger').classList.toggle('source', isSource);
+    at('to-story').setAttribute('aria-pressed', String(!this.isShown));
+    at('to-debugger').setAttribute('aria-pressed', String(this.isShown && !isSource));
+    at('to-source').setAttribute('aria-pressed', String(this.isShown && isSource));
   }
 
   /** @param {string} size */
@@ -148,6 +167,8 @@ class Debugger {
   showPanel(name, isMaximized = this.isMaximized) {
     if (this.panels.every((panel) => panel.name !== name)) return false;
     this.current = name;
+    if (!this.source.has(name)) this.lastOfDebugger = name;
+    this.markWorkspace();
     this.isMaximized = isMaximized;
     at('debugger').classList.toggle('maximized', isMaximized);
     for (const panel of this.panels) {
@@ -191,7 +212,8 @@ class Debugger {
     for (const panel of this.panels) panel.showMembers(answer.members, answer.members_shown[panel.name], this.pinned);
     for (const panel of this.pictures) panel.member = answer.members_shown[panel.name];
     this.showLists(answer);
-    await Promise.all([...this.pictures.map((panel) => panel.draw()), this.showLog(), this.showInvariants()]);
+    await Promise.all([...[...this.pictures, ...this.source.panels].map((panel) => panel.draw()), this.source.showLink(),
+      this.showLog(), this.showInvariants()]);
   }
 
   /** @param {PanelsAnswer} answer */

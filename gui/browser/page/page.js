@@ -134,6 +134,7 @@ class Page {
     this.showPlace(name);
     this.run.choose(null);
     this.workspace.pinned = 0;
+    if (!this.workspace.isShown) this.workspace.showPanel(this.workspace.lastOfDebugger);
     await this.workspace.show(isDebugging);
     await this.stage.look(null);
     const went = await begin();

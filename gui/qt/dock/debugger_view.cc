@@ -21,7 +21,7 @@
 #include "gui/qt/panels/inspector_panel.h"
 #include "gui/qt/panels/next_steps_panel.h"
 #include "gui/qt/panels/refresh_coalescer.h"
-#include "gui/qt/panels/source_panel.h"
+#include "gui/qt/panels/source_panels.h"
 #include "gui/scene/actions/value_actions.h"
 #include "gui/scene/views/view_registry.h"
 
@@ -140,7 +140,10 @@ void DebuggerView::make_panels() {
   add_panel(u"lab"_s, "Lab", {.widget = lab_, .is_sidebar = true});
   inspector_ = new InspectorPanel(session_, theme_, this);
   add_panel(u"inspector"_s, "Inspector", {.widget = inspector_, .is_sidebar = true});
-  add_panel(u"source"_s, "Source", {.widget = new SourcePanel(session_, theme_, this)});
+  auto* source = new SourcePanels(session_, theme_, this);
+  for (const auto& [name, title] : scene::kSourcePanels) {
+    add_panel(q(name), title, {.widget = source->make_panel(name, this)});
+  }
   add_panel(u"checks"_s, "Invariants",
             {.widget = new ChecksPanel(session_, theme_, this), .is_sidebar = true});
 }
@@ -168,7 +171,7 @@ void DebuggerView::connect_all() {
   connect(console_, &ConsolePanel::transcript_wanted, this, [this](bool wanted) {
     dock_area_->set_strip_height(u"console"_s, wanted ? kOpenConsole : kConsoleStrip);
   });
-  connect(sentence_, &SentenceLine::source_wanted, this, [this] { raise_panel(u"source"_s); });
+  connect(sentence_, &SentenceLine::source_wanted, this, &DebuggerView::source_wanted);
   connect(sentence_, &SentenceLine::why_wanted, this,
           [this] { why_->isHidden() ? show_why() : why_->hide(); });
   connect(why_, &WhyPanel::conditions_wanted, this, [this] {
@@ -241,10 +244,25 @@ void DebuggerView::set_layout(Layout layout) {
   const QWidget* focus = QApplication::focusWidget();
   const OpenLab& lab = session_->lab();
   Arrangement next = arrangement_for(layout, lab.is_open() && !lab.is_over());
+  debugger_plan_.reset();
+  host_ = next.host;
   dock_area_->set_host(next.host);
   dock_area_->set_plan({.root = std::move(next.root)});
   // Qt may have moved the focus into a text field, where letter keys would stop working.
   if (focus != nullptr && QApplication::focusWidget() != focus) next_steps_->view()->setFocus();
+}
+
+void DebuggerView::show_source_workspace(bool shown) {
+  if (shown == shows_source_workspace()) return;
+  if (shown) {
+    debugger_plan_ = dock_area_->plan();
+    dock_area_->set_host(source_arrangement().host);
+    dock_area_->set_plan(source_plan_);
+    return;
+  }
+  source_plan_ = dock_area_->plan();
+  dock_area_->set_host(host_);
+  dock_area_->set_plan(*std::exchange(debugger_plan_, std::nullopt));
 }
 
 QWidget* DebuggerView::panel(const QString& name) const {
@@ -295,7 +313,7 @@ void DebuggerView::type_in_console(const QString& text) {
 }
 
 QByteArray DebuggerView::arrangement() const {
-  return to_bytes(dock_area_->plan());
+  return to_bytes(debugger_plan_.value_or(dock_area_->plan()));
 }
 
 void DebuggerView::restore(const QByteArray& arrangement) {

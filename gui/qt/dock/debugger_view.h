@@ -1,8 +1,10 @@
 // The DebuggerView is the Debugger workspace: the sentence line above a dock area that holds every panel.
+// The Source workspace is another arrangement of the same dock area.
 // Panels do not know each other. This class creates them all and gives them nothing but the session.
 #pragma once
 
 #include <array>
+#include <optional>
 
 #include "gui/qt/dock/dock_area.h"
 #include "gui/qt/panels/picture_panel.h"
@@ -34,12 +36,18 @@ bool is_retired_default(const DockLayout& layout);
 
 // Returns a predefined layout. If `reads` is set, a lab is open and its panel is in front.
 Arrangement arrangement_for(Layout layout, bool reads);
+Arrangement source_arrangement();
 
 class DebuggerView : public QWidget {
+  Q_OBJECT
+
  public:
   DebuggerView(Session* session, const Theme* theme, QWidget* parent);
 
   void set_layout(Layout layout);
+  // Each of the two workspaces keeps its arrangement while the other is shown.
+  void show_source_workspace(bool shown);
+  bool shows_source_workspace() const { return debugger_plan_.has_value(); }
 
   // "cluster", "raft-logs", ...; null = no panel of that name.
   QWidget* panel(const QString& name) const;
@@ -70,6 +78,9 @@ class DebuggerView : public QWidget {
   QByteArray arrangement() const;
   void restore(const QByteArray& arrangement);
 
+ Q_SIGNALS:
+  void source_wanted();
+
  private:
   void make_panels();
   void add_panel(const QString& name, const char* title, PanelFace face);
@@ -89,6 +100,9 @@ class DebuggerView : public QWidget {
   ConsolePanel* console_ = nullptr;
   LabPanel* lab_ = nullptr;
   InspectorPanel* inspector_ = nullptr;
+  QString host_;                             // of the Debugger workspace's layout
+  std::optional<DockLayout> debugger_plan_;  // set aside while the Source workspace is shown
+  DockLayout source_plan_{.root = source_arrangement().root};
 };
 
 }  // namespace orrery::gui

@@ -40,9 +40,7 @@ Arrangement raft_layout(bool reads) {
                                   720)},
                        600),
                 stack_of({u"timeline"_s}, 150),
-                row_of({stack_of({u"console"_s}, 620), stack_of({u"source"_s}, 520),
-                        stack_of({u"partition"_s}, 360)},
-                       220)},
+                row_of({stack_of({u"console"_s}, 1140), stack_of({u"partition"_s}, 360)}, 220)},
                1500)}),
       .host = u"raft-logs"_s};
 }
@@ -51,7 +49,7 @@ Arrangement watch_layout(bool reads) {
   return {.root = row_of(
               {stack_of({u"next-steps"_s}, 340),
                column_of({stack_of({u"cluster"_s}, 540), stack_of({u"timeline"_s}, 150),
-                          row_of({stack_of({u"console"_s, u"source"_s}, 400),
+                          row_of({stack_of({u"console"_s}, 400),
                                   stack_of(beside_lab(reads, {u"inspector"_s, u"checks"_s}), 400)},
                                  240)},
                          790),
@@ -72,7 +70,7 @@ struct Pair {
 Arrangement dock_area_of(const Pair& pair, bool reads) {
   return {.root = row_of({stack_of({u"next-steps"_s}, 330),
                           column_of({stack_of({u"cluster"_s}, 480), stack_of({u"timeline"_s}, 150),
-                                     row_of({stack_of({u"console"_s, u"source"_s}, 330),
+                                     row_of({stack_of({u"console"_s}, 330),
                                              stack_of(beside_lab(reads, pair.others), 330)},
                                             290)},
                                     660),
@@ -114,6 +112,17 @@ bool is_retired_default(const DockLayout& layout) {
                                                       [](const Area* stack, const QString& name) {
                                                         return stack->panels.contains(name);
                                                       });
+}
+
+Arrangement source_arrangement() {
+  Area left = column_of(
+      {stack_of({u"step-functions"_s}, 205), stack_of({u"safety-rules"_s, u"breakpoints"_s}, 470)},
+      275);
+  return {.root = column_of({row_of({std::move(left), stack_of({u"source"_s}, 805),
+                                     stack_of({u"counterexample"_s}, 330)},
+                                    1'000),
+                             stack_of({u"landmarks"_s}), stack_of({u"console"_s})}),
+          .host = u"counterexample"_s};
 }
 
 Arrangement arrangement_for(Layout layout, bool reads) {

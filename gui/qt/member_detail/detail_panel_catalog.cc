@@ -10,7 +10,7 @@
 #include "gui/qt/panels/inspector_panel.h"
 #include "gui/qt/panels/next_steps_panel.h"
 #include "gui/qt/panels/picture_panel.h"
-#include "gui/qt/panels/source_panel.h"
+#include "gui/qt/panels/source_panels.h"
 #include "gui/scene/views/view_registry.h"
 
 namespace orrery::gui {
@@ -33,7 +33,7 @@ constexpr std::array kLists{
     ListRow{{"next-steps", "Next steps"}, make<NextStepsPanel>},
     ListRow{{"inspector", "Inspector"}, make<InspectorPanel>},
     ListRow{{"checks", "Invariants"}, make<ChecksPanel>},
-    ListRow{{"source", "Source"}, make<SourcePanel>},
+    ListRow{{"source", "Source"}, make_code_panel},
     ListRow{{kAllPanels, "All panels"}, make<PanelList>},
 };
 

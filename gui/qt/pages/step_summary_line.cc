@@ -3,7 +3,7 @@
 #include "gui/qt/controls/layout_helpers.h"
 #include "gui/qt/paint/qt_strings.h"
 #include "gui/qt/panels/refresh_coalescer.h"
-#include "gui/scene/queries/labels_and_tooltips.h"
+#include "gui/scene/source/source_workspace.h"
 
 namespace orrery::gui {
 
@@ -36,12 +36,11 @@ void SentenceLine::refresh() {
       u"<p>%1</p><p>%2</p>"_s.arg(q(said.text).toHtmlEscaped(), q(said.why).toHtmlEscaped()));
   if (is_new && isVisible()) announce(sentence_);
 
-  const Why& why = session_->why();
-  source_->setVisible(why.deciding >= 0);
-  if (why.deciding < 0) return;
-  const GuardRecord& guard = why.guards[static_cast<std::size_t>(why.deciding)];
-  source_->set_words(Icon::None, q(guard.file).section(u'/', -2) + u':' + q(guard.line));
-  source_->setToolTip(q(function_name(guard.function)) + u": "_s + q(guard_words(guard)));
+  if (session_->is_busy()) return;
+  const scene::SourceLink link = scene::source_link(session_->interpreter());
+  source_->setVisible(!link.text.empty());
+  source_->set_words(Icon::None, q(link.text));
+  source_->setToolTip(q(link.tooltip));
 }
 
 void SentenceLine::paintEvent(QPaintEvent*) {

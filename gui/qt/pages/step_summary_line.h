@@ -1,4 +1,4 @@
-// The sentence line of the Debugger workspace says what the last step did, links to the source line that decided it,
+// The sentence line of the Debugger workspace says what the last step did, links to the code that did its work,
 // and offers "Why?".
 #pragma once
 

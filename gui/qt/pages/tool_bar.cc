@@ -42,7 +42,8 @@ ToolBar::ToolBar(Session* session, const Theme* theme, QWidget* parent)
       continue_(new Button(theme, Button::Kind::Plain, Icon::Play, phrase("Continue"), this)),
       play_(new Button(theme, Button::Kind::Plain, Icon::Play, phrase("Play"), this)),
       run_to_(new Button(theme, Button::Kind::Plain, Icon::None, phrase("Run to"), this)),
-      views_(new Switch(theme, {phrase("Story"), phrase("Storage"), phrase("Debugger")}, this)),
+      views_(new Switch(
+          theme, {phrase("Story"), phrase("Storage"), phrase("Debugger"), phrase("Source")}, this)),
       search_(new SearchBox(session, theme, this)),
       row_(new_row(this, kToolSpacing, {kToolBarMargin, 7, kToolBarMargin, 8})) {
   run_to_->set_opens(true);

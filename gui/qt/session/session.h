@@ -26,7 +26,7 @@ struct ConsoleLine {
   QString text;
 };
 
-// The last step with the conditions that decided it, for the Inspector and Source panels.
+// The last step with the conditions that decided it, for the Inspector.
 struct Why {
   QString action;  // empty at step 0
   QString exact;   // the action in etcd's terms: "MsgAppResp from n1"

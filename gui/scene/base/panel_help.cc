@@ -82,7 +82,12 @@ constexpr std::array kParts{
     PartRow{"lab", "The lab's instructions, questions and text."},
     PartRow{"inspector",
             "The selection as a tree and as bytes, and the conditions that decided the last step."},
-    PartRow{"source", "The source lines that decided the last step."},
+    PartRow{"source",
+            "The code that did the last step's work, with the outcome of each condition. Click a "
+            "line number to set a breakpoint."},
+    PartRow{"step-functions", "The functions that the last step went through, in order."},
+    PartRow{"safety-rules", "The safety rules. Switch one off, or click its name to read it."},
+    PartRow{"counterexample", "What goes wrong without the chosen rule, as a story to play."},
     PartRow{"breakpoints",
             "Continue, Reverse continue and Play stop at these. The number counts hits."},
     PartRow{

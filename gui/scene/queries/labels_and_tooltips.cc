@@ -212,16 +212,6 @@ std::string exact_words(const sim::World& world, const sim::Action& action) {
   return text("{} from {}", what, server::to_text(deliver->message.from));
 }
 
-std::string function_name(std::string_view signature) {
-  std::string name(signature);
-  for (const std::string_view nobody : {"(anonymous namespace)::", "{anonymous}::"}) {
-    for (std::size_t at = 0; (at = name.find(nobody)) != std::string::npos;) {
-      name.erase(at, nobody.size());
-    }
-  }
-  return std::string(behind_last(behind_last(until(name, "("), " "), "::"));
-}
-
 std::string position_words(const server::Member& member, const server::LaneId& lane) {
   std::string at = server::position_of(member, lane);
   constexpr std::string_view kCommit = "commit: ";

@@ -23,8 +23,6 @@ std::string action_words(const sim::World& world, const sim::Action& action);
 std::string exact_words(const sim::World& world, const sim::Action& action);
 // The text for a member without watchers: "None here. n1 has 2.", or how to start a watch if no member has one.
 std::string no_watchers_words(const sim::World& world);
-// "maybe_commit" of a function's whole signature.
-std::string function_name(std::string_view signature);
 // A lane's next phase, such as "take-tx". A commit nested in another lane is marked as such.
 std::string position_words(const server::Member& member, const server::LaneId& lane);
 // Whether the lane is waiting for a response and is enabled only by its timeout.

@@ -1,0 +1,57 @@
+#include "gui/qt/panels/source_panels.h"
+
+#include "gui/qt/paint/qt_strings.h"
+
+namespace orrery::gui {
+
+SourcePanels::SourcePanels(Session* session, const Theme* theme, QObject* parent)
+    : QObject(parent), session_(session), theme_(theme) {
+  playback_.setSingleShot(true);
+  playback_.setInterval(scene::kStoryTickMillis);
+  connect(&playback_, &QTimer::timeout, this, [this] { apply("counterexample", "tick"); });
+  // Setting a breakpoint changes no world, so only the console signals it.
+  connect(session_, &Session::console_changed, this, &SourcePanels::redraw);
+  connect(session_, &Session::rested, this, &SourcePanels::redraw);
+}
+
+PicturePanel* SourcePanels::make_panel(const char* name, QWidget* parent) {
+  // A repaint during a long command keeps the old picture, because tracing would slow the command down.
+  const auto draw = [this, name, last = Picture()](const Session& shown,
+                                                   const Scene& scene) mutable {
+    if (shown.is_busy()) return last;
+    last = workspace_.draw(name, shown.interpreter(), shown.runs(), scene);
+    if (name == std::string_view("source") && workspace_.is_counting()) {
+      QTimer::singleShot(0, this, &SourcePanels::redraw);
+    }
+    return last;
+  };
+  auto* panel = new PicturePanel(session_, theme_, draw, Follow::Nothing, parent);
+  panel->set_fits();
+  connect(panel, &PicturePanel::view_action_given, this,
+          [this, name](const QString& action) { apply(name, action.toStdString()); });
+  panels_.push_back(panel);
+  return panel;
+}
+
+void SourcePanels::apply(const char* panel, const std::string& action) {
+  if (!session_->is_busy()) {
+    const std::string command =
+        workspace_.apply(panel, action, session_->interpreter(), session_->runs());
+    if (!command.empty()) session_->execute(q(command));
+  }
+  if (workspace_.is_playing() && !playback_.isActive()) playback_.start();
+  redraw();
+}
+
+void SourcePanels::redraw() {
+  for (PicturePanel* panel : panels_) panel->stale();
+}
+
+QWidget* make_code_panel(Session* session, const Theme* theme, QWidget* parent) {
+  auto* panels = new SourcePanels(session, theme, nullptr);
+  PicturePanel* panel = panels->make_panel("source", parent);
+  panels->setParent(panel);
+  return panel;
+}
+
+}  // namespace orrery::gui

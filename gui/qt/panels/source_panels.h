@@ -1,0 +1,36 @@
+// SourcePanels creates the panels of the Source workspace and connects them to their shared, toolkit-free state
+// (gui/scene/source/source_workspace.h).
+#pragma once
+
+#include <vector>
+
+#include <QObject>
+#include <QTimer>
+
+#include "gui/qt/panels/picture_panel.h"
+#include "gui/scene/source/source_workspace.h"
+
+namespace orrery::gui {
+
+class SourcePanels : public QObject {
+ public:
+  SourcePanels(Session* session, const Theme* theme, QObject* parent);
+
+  // requires: the name is one of scene::kSourcePanels
+  PicturePanel* make_panel(const char* name, QWidget* parent);
+
+ private:
+  void apply(const char* panel, const std::string& action);
+  void redraw();
+
+  Session* session_;
+  const Theme* theme_;
+  scene::SourceWorkspace workspace_;
+  std::vector<PicturePanel*> panels_;
+  QTimer playback_;
+};
+
+// The code panel alone, for the Story view.
+QWidget* make_code_panel(Session* session, const Theme* theme, QWidget* parent);
+
+}  // namespace orrery::gui

@@ -1,0 +1,397 @@
+#include "gui/scene/source/code_view.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "base/text.h"
+#include "gui/scene/queries/labels_and_tooltips.h"
+
+namespace orrery::scene {
+namespace {
+
+using lang::SourceSite;
+
+// units: pixels at 100 %
+constexpr double kCodeRowHeight = 20;
+constexpr double kCodeGutter = 58;
+constexpr double kCodeHeading = 30;
+constexpr double kMemberStrip = 64;
+constexpr double kExecutionLinksWidth = 270;
+
+// A condition in a loop may run thousands of times in one step.
+constexpr std::size_t kMostOutcomesShown = 3;
+
+// One row on screen: a line of code or the rest of a wrapped one, or an annotation below a traced line.
+struct CodeRow {
+  enum class Kind : std::uint8_t { Code, Outcome, Executions, BreakOutcome, BreakMember };
+  Kind kind = Kind::Code;
+  unsigned line = 0;
+  std::size_t indent = 0;                // units: characters
+  std::string_view code = {};            // Code: a part of the line
+  bool is_continuation = false;          // Code
+  const GuardRecord* outcome = nullptr;  // Outcome
+  std::size_t more_outcomes = 0;         // Outcome: how many later ones are left out
+  bool has_executions = false;           // Outcome: the links fit on the same row
+};
+
+Color token_color(lang::SourceToken::Kind kind) {
+  using Kind = lang::SourceToken::Kind;
+  if (kind == Kind::Keyword) return Color::Accent;
+  if (kind == Kind::Literal) return Color::Warn;
+  return kind == Kind::Comment ? Color::Muted : Color::Text;
+}
+
+std::string break_command(const SourceSite& site, std::optional<bool> outcome,
+                          std::uint32_t member) {
+  return text("break {}{}{}", lang::to_text(site), outcome ? text(" {}", *outcome) : "",
+              member == 0 ? "" : text(" on n{}", member));
+}
+
+std::string pill_text(const CodeRow& row) {
+  return lang::outcome_text(*row.outcome) +
+         (row.more_outcomes == 0 ? "" : text(" (and {} more)", row.more_outcomes));
+}
+
+class CodePainter {
+ public:
+  CodePainter(const CodeModel& model, const Scene& scene, Canvas& canvas)
+      : model_(model),
+        scene_(scene),
+        canvas_(canvas),
+        file_(*model.shown.file),
+        name_(lang::short_file_name(file_.path())),
+        letter_(canvas.text_width(std::string(100, '0'), Face::MonoDense) / 100) {}
+
+  void draw(const Rect& area) {
+    for (unsigned line = 1; line <= file_.line_count(); ++line) add_rows(line);
+    const double pitch = canvas_.px(kCodeRowHeight);
+    const auto visible = static_cast<std::size_t>(std::max(1.0, area.height() / pitch));
+    const std::int64_t wanted = scene_.view.row.value_or(following_row(visible));
+    const std::size_t first = scroll_list(canvas_, area, wanted, visible, rows_.size());
+    Rect at(0, area.top(), area.width() - canvas_.px(10), pitch);
+    for (std::size_t i = first; i < std::min(rows_.size(), first + visible); ++i) {
+      draw_row(rows_[i], at);
+      at.translate(0, pitch);
+    }
+  }
+
+ private:
+  double column_x(std::size_t column) const {
+    return canvas_.px(kCodeGutter) + letter_ * static_cast<double>(column);
+  }
+
+  const lang::Breakpoint* breakpoint_at(const SourceSite* site) const {
+    const std::vector<lang::Breakpoint>& all = model_.run.breakpoints();
+    const auto found = std::ranges::find_if(all, [&](const lang::Breakpoint& one) {
+      return site != nullptr && one.trigger.site == *site;
+    });
+    return found == all.end() ? nullptr : &*found;
+  }
+
+  // -- rows
+
+  void add_rows(unsigned line) {
+    add_code_rows(line);
+    const SourceSite* site = file_.site_at(line);
+    if (site == nullptr || site->last_line != line) return;
+    const std::size_t indent = file_.line(site->first_line).find_first_not_of(' ') + 2;
+    if (site->is_condition) add_outcome_rows(*site, indent);
+    if (breakpoint_at(site) == nullptr) return;
+    if (site->is_condition) rows_.push_back({CodeRow::Kind::BreakOutcome, line, indent});
+    rows_.push_back({CodeRow::Kind::BreakMember, line, indent});
+  }
+
+  // Long lines wrap at a blank, so that the view never scrolls sideways.
+  void add_code_rows(unsigned line) {
+    constexpr double kFewestColumns = 24;
+    std::string_view rest = file_.line(line);
+    const std::size_t indent = std::min(rest.find_first_not_of(' '), rest.size());
+    rest.remove_prefix(indent);
+    const double room = (canvas_.width() - canvas_.px(12) - column_x(0)) / letter_;
+    const auto columns = static_cast<std::size_t>(std::max(kFewestColumns, room));
+    CodeRow row{.line = line, .indent = std::min(indent, columns / 3)};
+    do {
+      const std::size_t most = columns - row.indent;
+      const std::size_t end =
+          rest.size() <= most ? rest.size() : std::min(rest.rfind(' ', most), most);
+      row.code = rest.substr(0, end);
+      rows_.push_back(row);
+      rest.remove_prefix(std::min(rest.find_first_not_of(' ', end), rest.size()));
+      if (!std::exchange(row.is_continuation, true)) row.indent += 3;
+    } while (!rest.empty());
+  }
+
+  void add_outcome_rows(const SourceSite& site, std::size_t indent) {
+    std::size_t count = 0;
+    for (const lang::TracedLine& one : model_.trace.lines) {
+      if (!one.condition || !site.contains(one.file, one.line)) continue;
+      if (++count > kMostOutcomesShown) {
+        ++rows_.back().more_outcomes;
+        continue;
+      }
+      rows_.push_back({.kind = CodeRow::Kind::Outcome,
+                       .line = site.last_line,
+                       .indent = indent,
+                       .outcome = &*one.condition});
+    }
+    if (count > 0) {
+      const double pill = canvas_.text_width(pill_text(rows_.back()), Face::DenseStrong);
+      const double end = column_x(indent) + pill + canvas_.px(40 + kExecutionLinksWidth);
+      rows_.back().has_executions = end <= canvas_.width();
+    }
+    if (!rows_.back().has_executions) {
+      rows_.push_back({CodeRow::Kind::Executions, site.last_line, indent});
+    }
+  }
+
+  // Starts at the function's comment, unless that would push the shown line into the bottom quarter.
+  std::int64_t following_row(std::size_t visible) const {
+    const auto row_of = [&](unsigned line) -> std::int64_t {
+      return std::ranges::find(rows_, line, &CodeRow::line) - rows_.begin();
+    };
+    const unsigned line = model_.shown.line;
+    const lang::SourceFunction* function = file_.function_at(line);
+    const std::int64_t top = row_of(function == nullptr ? line : function->comment_line) - 1;
+    return std::max(top, row_of(line) - static_cast<std::int64_t>(visible * 2 / 3));
+  }
+
+  // -- drawing
+
+  void draw_row(const CodeRow& row, const Rect& at) {
+    const SourceSite* site = file_.site_at(row.line);
+    const bool is_shown = row.line == model_.shown.line ||
+                          (site != nullptr && site == file_.site_at(model_.shown.line));
+    if (is_shown) canvas_.picture().box(at, kRelatedTint);
+    const Rect rest = from_x(at, column_x(row.indent));
+    switch (row.kind) {
+      case CodeRow::Kind::Code: return draw_code_row(row, at, site, is_shown);
+      case CodeRow::Kind::Outcome: return draw_outcome(row, rest, *site);
+      case CodeRow::Kind::Executions: return draw_executions(rest, *site);
+      case CodeRow::Kind::BreakOutcome: return draw_outcome_choices(rest, *site);
+      case CodeRow::Kind::BreakMember: return draw_member_choices(rest, *site);
+    }
+  }
+
+  void draw_code_row(const CodeRow& row, const Rect& at, const SourceSite* site, bool is_shown) {
+    if (!row.is_continuation) draw_gutter(row.line, at, site, is_shown);
+    const bool is_entry = site != nullptr && !site->is_condition;
+    const char* const end = row.code.data() + row.code.size();
+    // Neighbors of one color are drawn together, which keeps the picture small.
+    std::vector<std::pair<std::string_view, Color>> runs;
+    for (const lang::SourceToken& token : lang::tokens_of(file_.line(row.line))) {
+      const char* const from = std::max(token.text.data(), row.code.data());
+      const char* const to = std::min(token.text.data() + token.text.size(), end);
+      if (from >= to) continue;
+      const Color color = is_entry ? Color::Muted : token_color(token.kind);
+      if (runs.empty() || runs.back().second != color)
+        runs.emplace_back(std::string_view(from, to), color);
+      runs.back().first = std::string_view(runs.back().first.data(), to);
+    }
+    for (const auto& [code, color] : runs) {
+      const double x =
+          column_x(row.indent + static_cast<std::size_t>(code.data() - row.code.data()));
+      canvas_.picture().words(Rect(x, at.top(), std::max(0.0, canvas_.width() - x), at.height()),
+                              std::string(code), color, Face::MonoDense);
+    }
+    if (is_entry) draw_executions(from_x(at, column_x(row.indent + row.code.size() + 2)), *site);
+  }
+
+  void draw_gutter(unsigned line, const Rect& at, const SourceSite* site, bool is_shown) {
+    const Rect gutter(0, at.top(), canvas_.px(kCodeGutter - 10), at.height());
+    canvas_.write(gutter, text("{}", line), Color::Muted, Face::MonoDense, Align::Right);
+    const lang::Breakpoint* set = breakpoint_at(site);
+    if (site != nullptr && site->first_line == line) {
+      canvas_.picture().circle({canvas_.px(13), at.centre().y()}, canvas_.px(4.5),
+                               set != nullptr ? Color::Bad : Color::None,
+                               set != nullptr ? Color::Bad : Color::Frame, 1.4);
+    }
+    Item item{.area = gutter, .name = text("{}: {}", line, file_.line(line))};
+    const std::string place = text("{}:{}", name_, line);
+    if (set != nullptr) {
+      item.name += text("; breakpoint {}, a click removes it", set->number);
+      item.command = text("delete {}", set->number);
+    } else if (lang::find_site(place)) {
+      item.name += "; a click sets a breakpoint";
+      item.command = "break " + place;
+    }
+    if (is_shown) item.name += "; shown";
+    item.is_button = !item.command.empty();
+    canvas_.picture().item(std::move(item));
+  }
+
+  void draw_outcome(const CodeRow& row, const Rect& at, const SourceSite& site) {
+    const std::string words = pill_text(row);
+    const double margin = canvas_.px(9);
+    const double wide = canvas_.text_width(words, Face::DenseStrong) + 2 * margin + 2;
+    const Rect pill(at.left(), at.top() + 1, std::min(wide, at.width()), at.height() - 2);
+    const bool held = row.outcome->held;
+    canvas_.picture().round(pill, held ? Color::AddedTint : Color::RemovedTint, Color::None, 1,
+                            pill.height() / 2);
+    canvas_.write(pill.adjusted(margin, 0, -margin, 0), words, held ? Color::Good : Color::Bad,
+                  Face::DenseStrong);
+    canvas_.picture().item({.area = pill, .name = guard_words(*row.outcome)});
+    if (row.has_executions) draw_executions(from_x(at, pill.right() + canvas_.px(12)), site);
+  }
+
+  // Draws a label at the left end of `line`, clickable if the item has a command, and shortens `line`.
+  void draw_link(Rect& line, const std::string& label, Color color, Item item) {
+    if (canvas_.text_width(label, Face::Dense) > line.width()) return;
+    const double end = canvas_.write(line, label, color);
+    item.area = Rect(line.left(), line.top(), end - line.left(), line.height());
+    item.is_button = !item.command.empty();
+    if (!item.name.empty()) canvas_.picture().item(std::move(item));
+    line = from_x(line, std::min(line.right(), end + canvas_.px(12)));
+  }
+
+  void draw_executions(Rect line, const SourceSite& site) {
+    const lang::Executions ran = model_.counts.of(site);
+    const sim::Timeline& timeline = model_.run.timeline();
+    const bool is_partial =
+        model_.counts.counted_steps() < timeline.branches()[timeline.branch()].length();
+    const std::string place = lang::to_text(site);
+    const auto jump = [&](const char* label, const char* direction, bool exists) {
+      if (!exists && !is_partial) return draw_link(line, label, Color::Frame, {});
+      draw_link(line, label, Color::Accent,
+                {.name = text("Go to the {} execution of {}", direction, place),
+                 .command = text("{}-execution {}", direction, place)});
+    };
+    if (ran.count > 0 || is_partial) {
+      jump("\u2039 previous", "previous", ran.first < timeline.position());
+      jump("next \u203a", "next", ran.last > timeline.position());
+    }
+    const std::string count =
+        lang::to_text(ran, site) +
+        (is_partial ? text(" in the first {}", counted(model_.counts.counted_steps(), "step"))
+                    : "");
+    draw_link(line, count, Color::Muted, {.name = text("{} {}", place, count)});
+  }
+
+  void draw_choice(Rect& line, const std::string& label, bool is_chosen, std::string command) {
+    const Rect chip(line.left(), line.top() + 1,
+                    canvas_.text_width(label, Face::Dense) + canvas_.px(14), line.height() - 2);
+    if (chip.right() > line.right()) return;
+    canvas_.outline(chip, is_chosen ? Color::Accent : Color::Card,
+                    is_chosen ? Color::Accent : Color::Line, 1, false);
+    canvas_.write(chip, label, is_chosen ? Color::OnAccent : Color::Text, Face::Dense,
+                  Align::Centre);
+    canvas_.picture().item({.area = chip,
+                            .name = text("Stop {}{}", label, is_chosen ? "; chosen" : ""),
+                            .command = std::move(command),
+                            .is_button = true});
+    line = from_x(line, std::min(line.right(), chip.right() + canvas_.px(4)));
+  }
+
+  void draw_outcome_choices(Rect line, const SourceSite& site) {
+    const lang::Trigger& set = breakpoint_at(&site)->trigger;
+    const auto choice = [&](const char* label, std::optional<bool> outcome) {
+      draw_choice(line, label, set.outcome == outcome, break_command(site, outcome, set.member));
+    };
+    draw_link(line, "stop", Color::Muted, {});
+    choice("always", std::nullopt);
+    choice("if true", true);
+    choice("if false", false);
+  }
+
+  void draw_member_choices(Rect line, const SourceSite& site) {
+    const lang::Trigger& set = breakpoint_at(&site)->trigger;
+    draw_link(line, "stop", Color::Muted, {});
+    for (std::uint32_t no = 0; no <= scene_.now.member_count(); ++no) {
+      draw_choice(line, no == 0 ? "on any member" : text("on n{}", no), set.member == no,
+                  break_command(site, set.outcome, no));
+    }
+  }
+
+  const CodeModel& model_;
+  const Scene& scene_;
+  Canvas& canvas_;
+  const lang::SourceFile& file_;
+  std::string name_;
+  double letter_;  // the width of a character
+  std::vector<CodeRow> rows_;
+};
+
+void draw_code_heading(Canvas& canvas, const CodeModel& model, const Scene& scene) {
+  Rect line = canvas.line_at(canvas.px(4), canvas.px(kCodeHeading - 8));
+  const double field = std::min(canvas.px(210), line.width() / 2);
+  canvas.field({.area = from_x(line, line.right() - field),
+                .verb = "lookup",
+                .text = scene.view.lookup,
+                .placeholder = "Go to a function or file"},
+               {});
+  line.set_width(std::max(0.0, line.width() - field - canvas.px(10)));
+  std::string words = model.lookup_error;
+  if (words.empty() && model.shown.file != nullptr) {
+    const std::string counterpart = model.shown.file->counterpart(model.shown.line);
+    words = counterpart.empty() ? "part of the simulator" : "in etcd: " + counterpart;
+  }
+  canvas.write(line, words, model.lookup_error.empty() ? Color::Muted : Color::Bad);
+  if (!words.empty()) canvas.picture().item({.area = line, .name = words});
+  canvas.rule(canvas.px(kCodeHeading) - 1);
+}
+
+using MemberValues = std::vector<std::pair<std::string, std::string>>;
+
+MemberValues member_values(const sim::World& world, std::uint32_t no) {
+  if (no > world.member_count()) return {};
+  const server::Member& member = world.member(no);
+  MemberValues out{{"role", role_words(member)}};
+  if (!member.up() || member.program() != nullptr) return out;
+  const server::VolatileState& state = member.running();
+  out.emplace_back("term", text("{}", state.raft.term().value()));
+  out.emplace_back("commit", text("{}", state.raft.log().committed().value()));
+  out.emplace_back("last index", text("{}", state.raft.log().last_index().value()));
+  out.emplace_back("applied", text("{}", state.applied.value()));
+  out.emplace_back("revision", text("{}", state.store.current_revision()));
+  if (!state.raft.is_leader()) return out;
+  for (std::uint32_t other = 1; other <= world.member_count(); ++other) {
+    const auto* progress = state.raft.state().leader().progress.find(world.member(other).id());
+    if (progress == nullptr || other == no) continue;
+    out.emplace_back(text("match n{}", other), text("{}", progress->match.value()));
+  }
+  return out;
+}
+
+void draw_member_strip(Canvas& canvas, const CodeModel& model, const Scene& scene) {
+  const std::uint32_t no = model.trace.member;
+  const double top = canvas.height() - canvas.px(kMemberStrip);
+  canvas.rule(top);
+  canvas.write(canvas.line_at(top + canvas.px(4), canvas.px(18)), text("n{} at this step", no),
+               Color::Muted, Face::SmallStrong);
+  const MemberValues before = member_values(model.before_step, no);
+  Rect label = canvas.line_at(top + canvas.px(22), canvas.px(16));
+  for (const auto& [name, now] : member_values(scene.now, no)) {
+    const auto was = std::ranges::find(before, name, &MemberValues::value_type::first);
+    const bool has_changed = was != before.end() && was->second != now;
+    const std::string value = has_changed ? was->second + " \u2192 " + now : now;
+    const double wide = std::max(canvas.text_width(name, Face::Small),
+                                 canvas.text_width(value, Face::LabelStrong)) +
+                        2;
+    if (wide > label.width()) break;
+    const Rect below(label.left(), label.bottom(), wide, canvas.px(20));
+    canvas.write(label, name, Color::Muted, Face::Small);
+    canvas.write(below, value, has_changed ? Color::Accent : Color::Text, Face::LabelStrong);
+    canvas.picture().item({.area = below, .name = text("n{} {}: {}", no, name, value)});
+    label = from_x(label, label.left() + wide + canvas.px(24));
+  }
+}
+
+}  // namespace
+
+Picture draw_code(const CodeModel& model, const Scene& scene) {
+  Canvas canvas(scene);
+  draw_code_heading(canvas, model, scene);
+  const bool has_strip = model.trace.member != 0 && canvas.height() >= canvas.px(5 * kMemberStrip);
+  const double top = canvas.px(kCodeHeading + 3);
+  const Rect area(0, top, canvas.width(),
+                  std::max(0.0, canvas.height() - top - (has_strip ? canvas.px(kMemberStrip) : 0)));
+  if (model.shown.file == nullptr) {
+    canvas.empty_state(area, "No code has run here.",
+                       "Take a step, choose a safety rule, or go to a function by its name.");
+    return canvas.finish({});
+  }
+  CodePainter(model, scene, canvas).draw(area);
+  if (has_strip) draw_member_strip(canvas, model, scene);
+  return canvas.finish(model.shown.file->path());
+}
+
+}  // namespace orrery::scene

@@ -1,0 +1,36 @@
+// Draws the two views of the Source workspace that show a step's code: the functions that it went through, and one
+// file with the outcomes, counts and breakpoints of its traced lines.
+//   in: code_view.cc, step_functions_view.cc
+#pragma once
+
+#include <string>
+
+#include "gui/scene/debugger/canvas.h"
+#include "script/console/interpreter.h"
+#include "script/console/source/execution_counts.h"
+#include "script/console/source/step_trace.h"
+
+namespace orrery::scene {
+
+struct CodeModel {
+  const lang::Interpreter& run;
+  const lang::StepTrace& trace;  // of the step that led to the cursor
+  const lang::ExecutionCounts& counts;
+  const sim::World& before_step;
+  lang::SourcePlace shown;  // its file is null if there is nothing to show
+  std::string lookup_error = {};
+};
+
+Picture draw_code(const CodeModel& model, const Scene& scene);
+// A click on a function gives the view action `open FILE:LINE`.
+Picture draw_step_functions(const CodeModel& model, const Scene& scene);
+
+// For example "commit.cc:19".
+std::string place_text(const lang::SourcePlace& place);
+
+// Sets up the gestures of a list that scrolls by rows, three for each notch of the wheel, and draws its scroll bar.
+// Returns the first row to show: `wanted`, within the limits.
+std::size_t scroll_list(Canvas& canvas, const Rect& area, std::int64_t wanted, std::size_t visible,
+                        std::size_t total);
+
+}  // namespace orrery::scene

@@ -1,0 +1,286 @@
+#include "gui/scene/source/source_workspace.h"
+
+#include <algorithm>
+#include <map>
+#include <optional>
+#include <tuple>
+#include <utility>
+
+#include "base/safety_rules.h"
+#include "base/strings/split.h"
+#include "base/text.h"
+#include "gui/scene/queries/labels_and_tooltips.h"
+#include "gui/scene/source/code_view.h"
+#include "gui/scene/source/rule_views.h"
+
+namespace orrery::scene {
+namespace {
+
+using rules::RuleState;
+
+// A longer run is counted over several frames.
+constexpr std::size_t kStepsCountedAtOnce = 10'000;
+
+// The breakpoint on a source line that stopped the run at the cursor, or null.
+const lang::Trigger* stopping_line(const lang::Interpreter& run) {
+  for (const lang::Breakpoint& one : run.breakpoints()) {
+    const bool has_stopped = std::ranges::count(run.stopped_by(), one.number) > 0;
+    if (has_stopped && one.trigger.kind == lang::Trigger::Kind::Line) return &one.trigger;
+  }
+  return nullptr;
+}
+
+const lang::TracedLine* stopped_line(const lang::Interpreter& run, const lang::StepTrace& trace) {
+  const lang::Trigger* trigger = stopping_line(run);
+  return trigger == nullptr ? nullptr : lang::line_matching(*trigger, trace);
+}
+
+// Compilers name different lines of a call that spans several, so the first one stands for it.
+lang::SourcePlace place_of_line(std::string_view path, unsigned line) {
+  const lang::SourceFile* file = lang::source_file(path);
+  const lang::SourceSite* site = file == nullptr ? nullptr : file->site_at(line);
+  return {file, site == nullptr ? line : site->first_line};
+}
+
+bool continues_run(const sim::Timeline& timeline, const sim::Timeline& recorded) {
+  const std::size_t length = recorded.position();
+  if (timeline.branches()[timeline.branch()].length() < length) return false;
+  if (timeline.config() != recorded.config()) return false;
+  for (std::size_t at = 1; at <= length; ++at) {
+    if (timeline.action_before(at) != recorded.action_before(at)) return false;
+  }
+  return true;
+}
+
+}  // namespace
+
+class SourceWorkspace::State {
+ public:
+  void follow(const lang::Interpreter& run, std::uint64_t run_number);
+  Picture draw(std::string_view panel, const lang::Interpreter& run, Scene& scene);
+  std::string apply(std::string_view panel, std::string_view action, const lang::Interpreter& run);
+
+  bool is_playing() const { return playing_to_.has_value(); }
+  bool is_counting() const { return is_counting_; }
+
+ private:
+  void begin_run(const lang::Interpreter& run);
+  void show(const lang::SourcePlace& place);
+  void look_up(std::string_view name);
+  void choose(SafetyRule rule);
+  void open_rule(std::string_view name);
+  const Result<lang::CounterexampleRun>& counterexample(RuleState state);
+  RuleModel rule_model(const lang::Interpreter& run);
+  std::string play(RuleState state, const lang::Interpreter& run);
+  std::string play_next_moment(const lang::Interpreter& run);
+  std::string search(const lang::Interpreter& run);
+  ViewState& view_of(std::string_view panel) { return views_[std::string(panel)]; }
+
+  // The run, branch, position and stopping breakpoints that the fields below describe.
+  using RunId = std::pair<std::uint64_t, std::uint64_t>;
+  using Cursor = std::tuple<RunId, sim::BranchNo, std::size_t, std::vector<std::uint64_t>>;
+  std::optional<Cursor> cursor_;
+  sim::World before_step_;
+  lang::StepTrace trace_;
+  lang::ExecutionCounts counts_;
+  bool is_counting_ = false;
+
+  lang::SourcePlace shown_;
+  std::string lookup_error_;
+  std::map<std::string, ViewState> views_;
+
+  SafetyRule rule_ = SafetyRule::CommitOwnTerm;
+  std::uint32_t member_ = 0;
+  std::map<RuleState, Result<lang::CounterexampleRun>> counterexamples_;  // of rule_
+  std::optional<std::size_t> playing_to_;  // where the last command of the playback should end
+  std::uint64_t next_seed_ = 1;
+};
+
+void SourceWorkspace::State::follow(const lang::Interpreter& run, std::uint64_t run_number) {
+  const sim::Timeline& timeline = run.timeline();
+  const std::size_t position = timeline.position();
+  if (member_ > run.world().member_count()) member_ = 0;
+  const RunId run_id{run_number, run.timelines()};
+  const Cursor now{run_id, timeline.branch(), position, run.stopped_by()};
+  const std::optional<Cursor> was = std::exchange(cursor_, now);
+  if (was == now) return;
+  if (!was || std::get<0>(*was) != run_id) begin_run(run);
+  trace_ = {};
+  if (position > 0) {
+    before_step_ = sim::Timeline(timeline).world_at(position - 1);
+    trace_ = lang::trace_step(before_step_, timeline.action_before(position));
+  }
+  const lang::TracedLine* stopped = stopped_line(run, trace_);
+  const lang::TracedLine* line = stopped != nullptr ? stopped : lang::work_line(trace_);
+  // Without code of its own, a step leaves the reader where they were.
+  if (line != nullptr) show(place_of_line(line->file, line->line));
+  const bool is_at_rule = stopped != nullptr && stopped->condition && stopped->condition->rule;
+  if (is_at_rule && rule_model(run).loaded == nullptr) choose(*stopped->condition->rule);
+  view_of("step-functions").row.reset();
+  view_of("counterexample").row.reset();
+}
+
+void SourceWorkspace::State::begin_run(const lang::Interpreter& run) {
+  counts_ = {};
+  const SafetyRuleSet omitted = run.world().ever_omitted_rules();
+  if (hides_rules(run) || omitted.has(rule_)) return;
+  for (const server::SafetyRuleRow& row : server::safety_rule_table()) {
+    if (omitted.has(row.rule)) return choose(row.rule);
+  }
+}
+
+void SourceWorkspace::State::show(const lang::SourcePlace& place) {
+  shown_ = place;
+  lookup_error_.clear();
+  view_of("source").row.reset();
+}
+
+void SourceWorkspace::State::look_up(std::string_view name) {
+  lookup_error_.clear();
+  if (name.empty()) return;
+  const auto place = lang::find_place(name);
+  if (place) return show(*place);
+  lookup_error_ = place.error().detail;
+}
+
+void SourceWorkspace::State::choose(SafetyRule rule) {
+  if (std::exchange(rule_, rule) == rule) return;
+  counterexamples_.clear();
+  playing_to_.reset();
+  next_seed_ = 1;
+  view_of("safety-rules").row.reset();
+  view_of("counterexample").row.reset();
+}
+
+void SourceWorkspace::State::open_rule(std::string_view name) {
+  const auto rule = server::parse_safety_rule(name);
+  if (!rule) return;
+  choose(*rule);
+  const rules::RuleLocation line = rules::source_lines_of(*rule).front();
+  show(place_of_line(line.file, line.line));
+}
+
+const Result<lang::CounterexampleRun>& SourceWorkspace::State::counterexample(RuleState state) {
+  const auto known = counterexamples_.find(state);
+  if (known != counterexamples_.end()) return known->second;
+  return counterexamples_.emplace(state, lang::run_counterexample(rule_, state)).first->second;
+}
+
+RuleModel SourceWorkspace::State::rule_model(const lang::Interpreter& run) {
+  RuleModel model{.run = run,
+                  .chosen = server::row_of(rule_),
+                  .member = member_,
+                  .counterexample = counterexample(RuleState::Off),
+                  .is_playing = is_playing()};
+  for (const RuleState state : {RuleState::Off, RuleState::On}) {
+    const Result<lang::CounterexampleRun>& candidate = counterexample(state);
+    if (!candidate || !continues_run(run.timeline(), candidate->timeline)) continue;
+    model.loaded_state = state;
+    model.loaded = &*candidate;
+  }
+  return model;
+}
+
+std::string SourceWorkspace::State::play(RuleState state, const lang::Interpreter& run) {
+  const RuleModel model = rule_model(run);
+  const bool resumes =
+      model.loaded_state == state && run.timeline().position() < model.loaded->timeline.position();
+  if (resumes) return play_next_moment(run);
+  playing_to_ = 0;
+  return text("counterexample {}{} at 0", model.chosen.name, state == RuleState::On ? " on" : "");
+}
+
+std::string SourceWorkspace::State::play_next_moment(const lang::Interpreter& run) {
+  playing_to_.reset();
+  const lang::CounterexampleRun* loaded = rule_model(run).loaded;
+  if (loaded == nullptr) return {};
+  const std::size_t position = run.timeline().position();
+  const auto next =
+      std::ranges::upper_bound(loaded->story, position, {}, &lang::StoryMoment::position);
+  if (next == loaded->story.end()) return {};
+  playing_to_ = next->position;
+  return text("continue steps {}", next->position - position);
+}
+
+// A search that finds nothing leaves the run as it is, so the next one must start after all of its seeds.
+std::string SourceWorkspace::State::search(const lang::Interpreter& run) {
+  playing_to_.reset();
+  const std::uint64_t seed = next_seed_;
+  next_seed_ += lang::kSeedsPerSearch;
+  return text("find-counterexample {} {}", rule_model(run).chosen.name, seed);
+}
+
+std::string SourceWorkspace::State::apply(std::string_view panel, std::string_view action,
+                                          const lang::Interpreter& run) {
+  const std::vector<std::string_view> words = words_in(action);
+  const auto word = [&](std::size_t i) { return i < words.size() ? words[i] : std::string_view(); };
+  const std::string_view verb = word(0);
+  if (verb == "play") return play(word(1) == "on" ? RuleState::On : RuleState::Off, run);
+  if (verb == "search") return search(run);
+  if (verb == "tick") {
+    // A breakpoint or the user has moved the cursor elsewhere.
+    const bool is_on_course = playing_to_ == run.timeline().position() && !run.break_met();
+    if (is_on_course) return play_next_moment(run);
+  }
+  if (verb == "tick" || verb == "pause") playing_to_.reset();
+  if (verb == "member") member_ = leading_number<std::uint32_t>(word(1));
+  if (verb == "open" || verb == "lookup") look_up(word(1));
+  if (verb == "rule") {
+    open_rule(word(1));
+    view_of("safety-rules").row = whole_number<std::int64_t>(word(2));
+  }
+  apply_view_action(view_of(panel), action);
+  return {};
+}
+
+Picture SourceWorkspace::State::draw(std::string_view panel, const lang::Interpreter& run,
+                                     Scene& scene) {
+  scene.view = view_of(panel);
+  if (panel == "safety-rules") return draw_rule_list(rule_model(run), scene);
+  if (panel == "counterexample") return draw_counterexample(rule_model(run), scene);
+  const CodeModel model{run, trace_, counts_, before_step_, shown_, lookup_error_};
+  if (panel == "step-functions") return draw_step_functions(model, scene);
+  is_counting_ = !counts_.follow(run.timeline(), kStepsCountedAtOnce);
+  return draw_code(model, scene);
+}
+
+SourceWorkspace::SourceWorkspace() : state_(std::make_unique<State>()) {}
+SourceWorkspace::~SourceWorkspace() = default;
+
+Picture SourceWorkspace::draw(std::string_view panel, const lang::Interpreter& run,
+                              std::uint64_t run_number, Scene scene) {
+  state_->follow(run, run_number);
+  return state_->draw(panel, run, scene);
+}
+
+std::string SourceWorkspace::apply(std::string_view panel, std::string_view action,
+                                   const lang::Interpreter& run, std::uint64_t run_number) {
+  state_->follow(run, run_number);
+  return state_->apply(panel, action, run);
+}
+
+bool SourceWorkspace::is_playing() const {
+  return state_->is_playing();
+}
+
+bool SourceWorkspace::is_counting() const {
+  return state_->is_counting();
+}
+
+SourceLink source_link(const lang::Interpreter& run) {
+  const lang::StepTrace trace = lang::trace_last_step(run.timeline());
+  const lang::TracedLine* stopped = stopped_line(run, trace);
+  const lang::TracedLine* line = stopped != nullptr ? stopped : lang::work_line(trace);
+  const lang::SourcePlace place =
+      line == nullptr ? lang::SourcePlace() : place_of_line(line->file, line->line);
+  if (place.file == nullptr) return {};
+  const lang::SourceFunction* function = place.file->function_at(place.line);
+  SourceLink out{place_text(place), function == nullptr ? "" : function->name};
+  if (line->condition) out.tooltip += ": " + guard_words(*line->condition);
+  if (stopped == nullptr) return out;
+  out.text = text("breakpoint: {}{}", out.text,
+                  line->condition ? text(" is {}", line->condition->held) : "");
+  return out;
+}
+
+}  // namespace orrery::scene

@@ -1,0 +1,60 @@
+// SourceWorkspace is the state that the four panels of the Source workspace share: the line and the rule that they show,
+// their scroll positions, and the playback of a counterexample. It uses no toolkit. A front end draws each panel with
+// draw(), passes every view action to apply(), runs the command that comes back, and redraws all four.
+#pragma once
+
+#include <array>
+#include <cstdint>
+#include <memory>
+#include <string>
+#include <string_view>
+
+#include "gui/scene/base/scene.h"
+#include "script/console/interpreter.h"
+
+namespace orrery::scene {
+
+struct SourcePanelRow {
+  const char* name;
+  const char* title;
+};
+
+inline constexpr std::array kSourcePanels{SourcePanelRow{"step-functions", "This step"},
+                                          SourcePanelRow{"source", "Source"},
+                                          SourcePanelRow{"safety-rules", "Safety rules"},
+                                          SourcePanelRow{"counterexample", "Without this rule"}};
+
+// While a story plays, the front end applies the action "tick" at this interval.
+inline constexpr int kStoryTickMillis = 1'400;
+
+class SourceWorkspace {
+ public:
+  SourceWorkspace();
+  ~SourceWorkspace();
+
+  // `run_number` changes whenever another run replaces this one.
+  // requires: the panel is one of kSourcePanels
+  Picture draw(std::string_view panel, const lang::Interpreter& run, std::uint64_t run_number,
+               Scene scene);
+  // Returns a console command to run, or nothing. Unknown actions change nothing.
+  std::string apply(std::string_view panel, std::string_view action, const lang::Interpreter& run,
+                    std::uint64_t run_number);
+
+  bool is_playing() const;
+  // Whether the code panel has more steps to count, which it does each time that it is drawn.
+  bool is_counting() const;
+
+ private:
+  class State;
+  std::unique_ptr<State> state_;
+};
+
+// The link from a step's sentence to its code.
+struct SourceLink {
+  std::string text;  // "commit.cc:19" or "breakpoint: commit.cc:19 is false"; empty if no code ran
+  std::string tooltip = {};
+};
+
+SourceLink source_link(const lang::Interpreter& run);
+
+}  // namespace orrery::scene

@@ -1,0 +1,103 @@
+// Tests the Source workspace by mouse, in the real window. With ORRERY_PICTURES set, each click leaves a screenshot.
+#include "gui/qt/pages/step_summary_line.h"
+#include "gui/qt/paint/qt_strings.h"
+#include "tests/gui/hands.h"
+
+namespace orrery::gui {
+namespace {
+
+using namespace Qt::Literals::StringLiterals;
+
+class SourceWindow : public ::testing::Test {
+ protected:
+  void SetUp() override { user_.click(window().start().invitations()[1]); }
+
+  MainWindow& window() { return user_.window(); }
+  Session& session() { return user_.session(); }
+  PicturePanel& view(const QString& name) {
+    return *qobject_cast<PicturePanel*>(window().debugger().panel(name));
+  }
+  std::string text_of(const QString& name) { return view(name).picture().text_twin(); }
+  QString link() { return window().debugger().sentence_line()->source()->text(); }
+
+  void click(const QString& panel, std::string_view words) {
+    for (const Item& item : view(panel).picture().items) {
+      if (item.name.find(words) == std::string::npos) continue;
+      return user_.click_at(
+          view(panel).viewport()->mapTo(&window(), q(item.area.centre()).toPoint()));
+    }
+    FAIL() << words << " is not in\n" << text_of(panel);
+  }
+
+  // A playback ends at a breakpoint or with its story.
+  void wait_for_playback() {
+    while (text_of(u"counterexample"_s).find("Pause") != std::string::npos) QTest::qWait(50);
+  }
+
+  const raft::Log& log_of(std::uint32_t no) {
+    return user_.world().member(no).running().raft.log();
+  }
+
+  testing::ProgramApi user_{QSize(1440, 900)};
+};
+
+TEST_F(SourceWindow, WithoutTheCommitRuleFigure8LosesACommittedEntry) {
+  user_.click(window().tools().views()->part(3));
+  click(u"safety-rules"_s, "Commit own term only. Without");
+  click(u"source"_s, "a click sets a breakpoint; shown");
+  click(u"source"_s, "Stop if false");
+  click(u"counterexample"_s, "Play with the rule on");
+  wait_for_playback();
+  const std::size_t stop = session().position();
+  user_.click(window().tools().reverse());
+  ASSERT_EQ(session().position(), 0U);
+  user_.click(window().tools().continue_button());
+  ASSERT_EQ(session().position(), stop);
+  ASSERT_TRUE(link().startsWith(u"breakpoint: commit.cc:"_s) && link().endsWith(u" is false"_s))
+      << link().toStdString();
+  const std::uint32_t leader = scene::mark_of(session().timeline().action_before(stop)).owner;
+  const Index committed = log_of(leader).committed();
+
+  click(u"safety-rules"_s, "Switch off: Commit own term only");
+  ASSERT_EQ(session().position(), stop);
+  const Index lost = log_of(leader).committed();
+  ASSERT_GT(lost, committed) << "without the rule, the same step commits";
+  const Term lost_term = log_of(leader).term_or_zero(lost);
+  EXPECT_LT(lost_term, user_.world().member(leader).running().raft.term());
+
+  click(u"source"_s, "a click removes it");
+  click(u"counterexample"_s, "Play this counterexample");
+  wait_for_playback();
+  ASSERT_TRUE(session().timeline().at_tip());
+  bool is_overwritten = false;
+  for (std::uint32_t no = 1; no <= user_.world().member_count(); ++no) {
+    if (!user_.world().member(no).up() || !user_.world().member(no).running().raft.is_leader())
+      continue;
+    is_overwritten = log_of(no).term_or_zero(lost) != lost_term;
+  }
+  EXPECT_TRUE(is_overwritten);
+  click(u"counterexample"_s, "Leader Completeness is violated");
+  EXPECT_EQ(
+      std::ranges::find(session().checks(), "Leader Completeness", &CheckLight::invariant)->state,
+      CheckLight::State::Broken);
+}
+
+TEST_F(SourceWindow, TheSentenceLinksToTheWorkAndEachWorkspaceKeepsItsLayout) {
+  ASSERT_TRUE(session().execute(u"put a 1 &"_s) && session().execute(u"until leader.commit > 4"_s));
+  window().debugger().raise_panel(u"inspector"_s);
+  user_.settle();
+  const QByteArray layout = window().debugger().arrangement();
+  EXPECT_TRUE(link().startsWith(u"commit.cc:"_s)) << link().toStdString();
+  user_.click(window().debugger().sentence_line()->source());
+  EXPECT_EQ(window().view(), WindowView::Source);
+  EXPECT_EQ(view(u"source"_s).picture().subtitle, "core/cluster/raft/rules/commit.cc");
+  EXPECT_FALSE(window().debugger().panel(u"inspector"_s)->isVisible());
+  EXPECT_EQ(window().debugger().arrangement(), layout);
+  user_.press(Qt::Key_F7);
+  EXPECT_TRUE(window().debugger().panel(u"inspector"_s)->isVisible());
+  user_.press(Qt::Key_F7, Qt::ShiftModifier);
+  EXPECT_EQ(window().view(), WindowView::Source);
+}
+
+}  // namespace
+}  // namespace orrery::gui

@@ -1,0 +1,230 @@
+// Tests the embedded sources and the console commands of the Source workspace.
+#include <algorithm>
+#include <string>
+#include <vector>
+
+#include <gtest/gtest.h>
+
+#include "base/safety_rules.h"
+#include "base/text.h"
+#include "compat/safety_rule_table.h"
+#include "course/file_session.h"
+#include "platform/files.h"
+#include "script/console/source/counterexample_run.h"
+#include "script/console/source/embedded_sources.h"
+#include "script/console/source/execution_counts.h"
+#include "script/console/source/step_trace.h"
+#include "source_dir.h"
+#include "tests/script/console/console_fixture.h"
+
+namespace orrery::lang {
+namespace {
+
+// Lines are looked up by their text, so that edits to the files do not break the tests.
+std::string line_with(std::string_view file, std::string_view words) {
+  const SourceFile& found = *find_place(file)->file;
+  for (unsigned line = 1; line <= found.line_count(); ++line) {
+    if (has(std::string(found.line(line)), words)) return text("{}:{}", file, line);
+  }
+  ADD_FAILURE() << file << " has no line with " << words;
+  return {};
+}
+
+std::string commit_rule_line() {
+  return line_with("commit.cc", "SafetyRule::CommitOwnTerm");
+}
+
+std::vector<std::size_t> line_stops(Stepping& console, const std::string& command) {
+  std::vector<std::size_t> stops;
+  for (console.run(command); console.interpreter.break_met(); console.run(command)) {
+    stops.push_back(console.interpreter.timeline().position());
+  }
+  return stops;
+}
+
+TEST(EmbeddedSources, AreTheFilesThatWereCompiled) {
+  ASSERT_GT(embedded_sources().size(), 80U);
+  for (const EmbeddedSource& one : embedded_sources()) {
+    EXPECT_EQ(platform::read_file(text("{}/{}", ORRERY_SOURCE_DIR, one.path)), one.text)
+        << one.path;
+  }
+}
+
+TEST(EmbeddedSources, EachTracedFileOfAMemberNamesItsCounterpartInEtcd) {
+  for (const EmbeddedSource& one : embedded_sources()) {
+    const SourceFile& file = *source_file(one.path);
+    if (!one.path.starts_with("core/cluster/") || file.sites().empty()) continue;
+    EXPECT_NE(file.counterpart(1), "") << one.path << " or its header needs a `from:` line";
+  }
+  EXPECT_TRUE(has(find_place("commit.cc")->file->counterpart(1), "maybeCommit"));
+}
+
+TEST(EmbeddedSources, EachTracedLineCanBeNamedInABreakpoint) {
+  for (const EmbeddedSource& one : embedded_sources()) {
+    for (const SourceSite& site : source_file(one.path)->sites()) {
+      EXPECT_EQ(find_site(to_text(site)), site) << to_text(site);
+    }
+  }
+}
+
+TEST(EmbeddedSources, EveryLineThatARunRecordsIsASiteInAFunction) {
+  Stepping console = elected();
+  console.run(
+      "watch a --prefix &\nput a 1\nget a\nlease grant 2\nuser add root:pw\ncrash n2\ndel a\n"
+      "compact 2\nrestart n2\ndefrag\nrun 3s");
+  const sim::Timeline& timeline = console.interpreter.timeline();
+  sim::World world = console.interpreter.world_at(0);
+  for (std::size_t at = 1; at <= timeline.position(); ++at) {
+    const StepTrace trace = trace_step(world, timeline.action_before(at));
+    ASSERT_NE(work_line(trace), nullptr) << sim::to_text(timeline.action_before(at));
+    for (const TracedLine& one : trace.lines) {
+      const SourceFile* file = source_file(one.file);
+      ASSERT_TRUE(file != nullptr && file->function_at(one.line) != nullptr)
+          << one.file << ":" << one.line;
+      const SourceSite* site = file->site_at(one.line);
+      ASSERT_NE(site, nullptr) << one.file << ":" << one.line;
+      EXPECT_EQ(site->is_condition, one.condition.has_value()) << to_text(*site);
+    }
+    ASSERT_TRUE(world.perform(timeline.action_before(at)));
+  }
+}
+
+TEST(LineBreakpoint, StopsWhereTheLeaderCommitsLiveReplayedAndInReverse) {
+  Stepping console = elected();
+  const std::size_t start = console.interpreter.timeline().position();
+  console.run("break " + commit_rule_line() + " true");
+  std::vector<std::size_t> live;
+  for (const char* write : {"put a 1 &", "put b 1 &", "del a &"}) {
+    console.run(write);
+    for (const std::size_t stop : line_stops(console, "continue within 3s")) live.push_back(stop);
+  }
+  ASSERT_EQ(live.size(), 3U);
+  for (const std::size_t stop : live) {
+    const std::uint32_t no = acting_member(console.interpreter.timeline().action_before(stop));
+    const auto committed = [&](std::size_t at) {
+      return console.interpreter.world_at(at).member(no).running().raft.log().committed();
+    };
+    EXPECT_GT(committed(stop), committed(stop - 1));
+  }
+  std::vector<std::size_t> reversed = line_stops(console, "reverse-continue");
+  std::erase_if(reversed, [&](std::size_t stop) { return stop <= start; });
+  EXPECT_EQ(std::vector(reversed.rbegin(), reversed.rend()), live);
+  console.run(text("jump {}", start));
+  EXPECT_EQ(line_stops(console, "continue within 1s"), live);
+}
+
+TEST(LineBreakpoint, ChangesNoWorld) {
+  Stepping plain = elected();
+  Stepping traced = elected();
+  traced.run("break " + commit_rule_line() + " false\nsource");
+  for (Stepping* one : {&plain, &traced}) one->run("put a 1\nrun 1s");
+  EXPECT_EQ(traced.interpreter.world().digest(), plain.interpreter.world().digest());
+}
+
+TEST(LineBreakpoint, OnOneMemberIgnoresTheOthersAndReplacesTheOneOnItsLine) {
+  Stepping console = elected();
+  const std::string line = line_with("raft_lane.cc", "void wal_write(");
+  console.run("break " + line + "\nbreak " + line + " on n2\nput a 1 &");
+  ASSERT_EQ(console.interpreter.breakpoints().size(), 1U);
+  const std::vector<std::size_t> stops = line_stops(console, "continue within 1s");
+  ASSERT_FALSE(stops.empty());
+  for (const std::size_t stop : stops) {
+    EXPECT_EQ(sim::to_text(console.interpreter.timeline().action_before(stop)), "run n2 raft");
+    EXPECT_EQ(server::position_of(console.interpreter.world_at(stop - 1).member(2),
+                                  {.kind = server::LaneKind::Raft}),
+              "wal-write");
+  }
+}
+
+TEST(LineBreakpoint, SaysWhatIsWrongWithALine) {
+  Stepping console;
+  EXPECT_TRUE(has(console.error("break comit.cc:19"), "the nearest name is commit.cc"));
+  EXPECT_TRUE(
+      has(console.error("break membership.cc:19"), "raft/membership.cc or server/membership.cc"));
+  for (const char* line : {"0", "9999", "x", "", "99999999999999999999"}) {
+    EXPECT_TRUE(
+        has(console.error(text("break commit.cc:{}", line)), "expected a number from 1 to"));
+  }
+  EXPECT_TRUE(has(console.error("break commit.cc:1"), "the nearest traced line is commit.cc:"));
+  EXPECT_TRUE(has(console.error("break " + line_with("raft_lane.cc", "void wal_write(") + " false"),
+                  "not a condition"));
+  EXPECT_TRUE(has(console.error("break " + commit_rule_line() + " on n7"), "n7"));
+  EXPECT_TRUE(has(console.error("source no_such_function"), "has no function"));
+  EXPECT_TRUE(has(console.error("source"), "take a step"));
+  EXPECT_TRUE(console.interpreter.breakpoints().empty());
+}
+
+TEST(Executions, AreCountedOnTheWholeBranchAndVisitedInBothDirections) {
+  Stepping console = elected();
+  const std::string line = commit_rule_line();
+  console.run("put a 1\nput a 2\nsettle\njump 0");
+  // The leader's empty entry and the two puts.
+  EXPECT_TRUE(has(console.run("executions " + line), "ran 3 times, 0 false"));
+  std::vector<std::size_t> visited;
+  for (int i = 0; i < 4; ++i) {
+    console.run("next-execution " + line);
+    visited.push_back(console.interpreter.timeline().position());
+  }
+  EXPECT_TRUE(0 < visited[0] && visited[0] < visited[1] && visited[1] < visited[2]);
+  EXPECT_EQ(visited[3], visited[2]);
+  EXPECT_TRUE(has(console.run("source maybe_commit"),
+                  "[true: index 6, term of the entry 2, term 2; ran 3"));
+  console.run("previous-execution " + line);
+  EXPECT_EQ(console.interpreter.timeline().position(), visited[1]);
+  EXPECT_TRUE(
+      has(console.notes("previous-execution " + line + " false"), "no recorded step before"));
+}
+
+TEST(Executions, FollowASwitchToAShorterBranch) {
+  Stepping console = elected();
+  const SourceSite site = *find_site(commit_rule_line());
+  const std::size_t fork = console.interpreter.timeline().position();
+  console.run("put a 1\nput a 2");
+  ExecutionCounts counts;
+  EXPECT_FALSE(counts.follow(console.interpreter.timeline(), 10));
+  EXPECT_TRUE(counts.follow(console.interpreter.timeline(), 100'000));
+  EXPECT_EQ(counts.of(site).count, 3U);
+  console.run(text("jump {}\nput b 1", fork));
+  EXPECT_TRUE(counts.follow(console.interpreter.timeline(), 100'000));
+  EXPECT_EQ(counts.of(site).count, 2U);
+}
+
+TEST(Counterexample, EachRuleHasAStoryThatEndsInItsViolation) {
+  for (const server::SafetyRuleRow& row : server::safety_rule_table()) {
+    SCOPED_TRACE(row.name);
+    const auto run = run_counterexample(row.rule, rules::RuleState::Off);
+    ASSERT_TRUE(run) << run.error().detail;
+    ASSERT_TRUE(run->violation && !run->story.empty());
+    EXPECT_EQ(run->violation->what.invariant, row.invariant);
+    EXPECT_TRUE(std::ranges::is_sorted(run->story, {}, &StoryMoment::position));
+    EXPECT_EQ(run->story.back().position, run->timeline.position());
+    EXPECT_NE(source_file(rules::source_lines_of(row.rule).front().file), nullptr);
+  }
+}
+
+TEST(Counterexample, KeepsLineBreakpointsAndIsSafeWithTheRuleOn) {
+  Stepping console;
+  console.run("break " + commit_rule_line() + " false\nbreak key a");
+  EXPECT_TRUE(
+      has(console.run("counterexample commit_own_term on at 0"), "no invariant is violated"));
+  ASSERT_EQ(console.interpreter.breakpoints().size(), 1U);
+  console.run("continue");
+  EXPECT_TRUE(console.interpreter.break_met());
+  EXPECT_TRUE(
+      has(console.run("counterexample commit_own_term"), "Leader Completeness is violated"));
+  EXPECT_TRUE(console.interpreter.timeline().at_tip());
+  EXPECT_TRUE(has(console.error("counterexample commit_own"), "commit_own"));
+}
+
+TEST(Counterexample, TheFuzzerFindsAnother) {
+  lab::FileSession session;
+  const std::string line = "find-counterexample skip_applied_entries";
+  const Outcome outcome = session.execute(*parse_command_text("", line), line);
+  ASSERT_FALSE(outcome.error) << outcome.error->detail;
+  EXPECT_TRUE(
+      session.interpreter().world().ever_omitted_rules().has(SafetyRule::SkipAppliedEntries));
+  EXPECT_FALSE(session.interpreter().found_violations().empty()) << output_of(outcome);
+}
+
+}  // namespace
+}  // namespace orrery::lang

@@ -1,0 +1,87 @@
+#!/usr/bin/env node
+// Uses the Source workspace in Chromium: breaks on the commit rule, switches it off, and watches Figure 8 lose an entry.
+//   use: use_source.mjs CHROMIUM SITE [FOLDER]      SITE is a folder or a URL; FOLDER receives screenshots
+import assert from 'node:assert/strict';
+import { writeFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { Browser } from './browser.mjs';
+
+const [program, site, screenshots] = process.argv.slice(2);
+const address = site.startsWith('http') ? site : pathToFileURL(resolve(site, 'orrery.html')).href;
+const page = await Browser.open(program, address);
+const step = async () => parseInt(await page.text('#where'), 10);
+
+/** @type {(panel: string) => Promise<string>} */
+const namesIn = (panel) => page.ask(`[...document.querySelectorAll('#panel-${panel} .things button')].map((one) => one.title).join('\\n')`);
+/** @type {(panel: string, words: string) => Promise<void>} */
+const click = (panel, words) => page.click(`#panel-${panel} .things button`, words);
+const untilPaused = () => page.until(async () => !(await namesIn('counterexample')).includes('Pause'));
+
+/** @param {string} name */
+async function screenshot(name) {
+  if (screenshots) writeFileSync(join(screenshots, `source-${name}.png`), await page.driver.shot());
+}
+
+async function breakOnTheCommitRule() {
+  await page.click('#ways button', 'Explore a cluster');
+  await page.click('#source-link');
+  assert.equal(await page.ask('document.getElementById("to-source").getAttribute("aria-pressed")'), 'true');
+  await click('safety-rules', 'Commit own term only. Without');
+  assert.match(await namesIn('source'), /in etcd: .*maybeCommit/);
+  await click('source', 'a click sets a breakpoint; shown');
+  await click('source', 'Stop if false');
+  await click('counterexample', 'Play with the rule on');
+  await untilPaused();
+  assert.match(await page.text('#source-link'), /^breakpoint: commit\.cc:\d+ is false$/);
+  const stop = await step();
+  await page.click('#back');
+  await page.click('#resume');
+  assert.equal(await step(), stop);
+  assert.match(await namesIn('step-functions'), /on_append_accepted[^]*maybe_commit in commit\.cc:\d+; shown/);
+  assert.doesNotMatch(await namesIn('source'), /commit: \d+ → \d+/);
+  await screenshot('breakpoint');
+}
+
+async function loseACommittedEntry() {
+  const stop = await step();
+  await click('safety-rules', 'Switch off: Commit own term only');
+  assert.equal(await step(), stop);
+  assert.match(await namesIn('source'), /commit: \d+ → \d+/);
+  await click('source', 'a click removes it');
+  await click('counterexample', 'Play this counterexample');
+  await untilPaused();
+  assert(await step() > stop);
+  assert.match(await page.text('#invariants'), /violated/);
+  await screenshot('violation');
+}
+
+async function searchForAnother() {
+  await click('safety-rules', 'Commit only on a majority. Without');
+  await click('counterexample', 'Search for another');
+  await page.until('/seed \\d+: .* is violated/.test(document.getElementById("said").textContent)');
+  await page.settle();
+  assert.match(await page.text('#invariants'), /violated/);
+}
+
+async function usePhone() {
+  await page.driver.resize(390, 844);
+  await page.until('document.documentElement.classList.contains("narrow")');
+  await page.click('#tabs button', 'Source');
+  assert.equal(await page.ask('document.documentElement.scrollWidth'), 390);
+  await screenshot('phone');
+  await page.click('#to-debugger');
+  await page.click('#tabs button', 'Raft logs');
+}
+
+try {
+  await page.driver.resize(1440, 900);
+  await breakOnTheCommitRule();
+  await loseACommittedEntry();
+  await searchForAnother();
+  await usePhone();
+  assert.deepEqual(page.faults, []);
+} finally {
+  await page.close();
+}
+console.log('The Source workspace stops at the commit rule, and without the rule Figure 8 loses a committed entry.');

@@ -206,7 +206,7 @@ TEST(Shared, AValueGoesWithTheLastThatHoldsIt) {
 TEST(Shared, KeepsAValueWhenMovedFrom) {
   Shared<std::string> one("one");
   Shared<std::string> other = std::move(one);
-  EXPECT_EQ(*one, "one");  // NOLINT: that is the claim
+  EXPECT_EQ(*one, "one");  // NOLINT: this is what the test checks
   EXPECT_EQ(*other, "one");
   Shared<std::string>& alias = other;
   other = alias;

@@ -1,6 +1,6 @@
 // Benchmarks the MVCC store: puts, reads, transactions, both indexes, restore and compaction. peers/mvcc does the same
 // work with etcd's mvcc over bbolt, and `tests/bench/compare mvcc` compares the two.
-// note: etcd's commits reach a disk; ours make the same pages and leave the writing to a World. Only CPU time counts.
+//   note: etcd's commits reach a disk, whereas Orrery's only produce the same pages, so only CPU time counts.
 #include <cstdint>
 #include <optional>
 #include <utility>

@@ -1,7 +1,7 @@
 // Benchmarks the WAL and the backend on a simulated disk: append, replay, puts, gets, scans, commits and
 // defragmentation. peers/storage does the same work with etcd's wal and bbolt, and `tests/bench/compare storage`
 // compares the two.
-// note: theirs write to a file system in memory with fsync off; ours write and sync a virtual disk, phase by phase.
+//   note: etcd writes to an in-memory file system without fsync. Orrery writes and syncs a simulated disk.
 #include <array>
 #include <cstdint>
 #include <utility>

@@ -1,6 +1,6 @@
 // Benchmarks the window's latency: from a click to the new picture, from startup to a usable page, and the longest time
-// without handling input. It also measures the idle start page. Run one with `gui_bench
-// --benchmark_filter=ClickToPaint`.
+// without handling input. It also measures the idle start page.
+// Run one with `gui_bench --benchmark_filter=ClickToPaint`.
 //   ideas:   real clicks and keys in the real window. What counts is the processor's time of the window's thread, since
 //            others may want the machine too.
 #include <algorithm>

@@ -1,5 +1,5 @@
 // Runs the gRPC server over socket pairs, with a world that the test controls.
-//   used by: tests/net    uses: door (grpc_server.h), http2_client.h
+//   used by: tests/net    uses: grpc_server.h, http2_client.h
 #pragma once
 
 #include <array>

@@ -1,4 +1,4 @@
-// Tests what this process learns about its parent and its own limits.
+// Tests notifying the service manager, raising the open-file limit, and handling Ctrl-C.
 #include "platform/parent_process.h"
 
 #include <array>

@@ -1,5 +1,5 @@
 // RandomRun is a Jepsen-style test with five members, clients that use every feature, and a nemesis.
-//   used by: jepsen_test.cc    uses: sim, check (claims after every step), log_model.h (the end)
+//   used by: jepsen_test.cc    uses: sim, invariants (after every step), log_model.h (the end)
 //   ideas:   the seed determines all requests and faults: crashes, partitions, pauses, clock skew and membership
 //            changes. All are actions, so a run can be replayed. At the end the faults stop, the cluster settles, and
 //            the log is played through the model.

@@ -1,4 +1,5 @@
 // Tests splitting large watch responses into fragments.
+//   from: etcd server/etcdserver/api/v3rpc/watch_test.go (the rule it tests)
 #include "watch/fragment.h"
 
 #include <algorithm>

@@ -1,8 +1,8 @@
 // Sends random keys, clicks, drags and scrolls to the window, which must not crash, hang, grow or cause Qt warnings. It
 // sends 4,000 events, or 500,000 with ORRERY_LONG. ORRERY_SEED sets the seed, and ORRERY_TELL prints each event.
-//   ideas:   each event plans the next one, so that events go on while a dialog or a long command waits for its end,
-//            and nobody else's come between a press and its release. Files are written into a temporary folder, and no
-//            socket reaches out of this program.
+//   ideas:   each event schedules the next, so that events continue during a dialog or a long command, and no other
+//            event comes between a press and its release. Files go to a temporary folder, and no socket leaves this
+//            program.
 #include <algorithm>
 #include <array>
 #include <cerrno>

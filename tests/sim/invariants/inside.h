@@ -1,5 +1,5 @@
 // Gives write access to a private field by its name in fields(), for tests that need an invalid value.
-//   used by: invariants_test.cc and others that show a claim to break    uses: base
+//   used by: invariants_test.cc and others that violate an invariant    uses: base
 #pragma once
 
 #include <concepts>

@@ -1,5 +1,5 @@
 // Wild is a random run with clients that use every feature, and with every kind of fault.
-//   used by: random_test.cc, story_test.cc    uses: hunt (the cluster), console (lines to actions)
+//   used by: random_test.cc, story_test.cc    uses: fuzz (the cluster), console (lines to actions)
 //   ideas:   the seed determines the release, bugs, members, quota, log length, requests and faults. Each user action
 //            is a line of the command language.
 #pragma once

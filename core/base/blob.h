@@ -83,7 +83,8 @@ class Blob {
 
   struct ApartBody : Body {
     const char* bytes;
-    std::shared_ptr<const void> keeper;  // of the bytes, never compared; null = they are its own
+    // owns the bytes, never compared; null if they are stored here
+    std::shared_ptr<const void> keeper;
   };
 
   void retain() const {

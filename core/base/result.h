@@ -104,7 +104,7 @@ struct Error {
 template <class T>
 using Result = tl::expected<T, Error>;
 
-// etcd's wording as it stands on the wire, e.g. "etcdserver: key is not provided"; empty for our own codes.
+// Returns etcd's error message, such as "etcdserver: key is not provided", or nothing for Orrery's own codes.
 std::string_view wire_text(Errc code);
 // The gRPC status code etcd gives it (google.rpc.Code numbers); 2 (Unknown) where etcd maps none.
 int grpc_code(Errc code);

@@ -24,7 +24,7 @@ std::string text(fmt::format_string<Args...> format, Args&&... args) {
 inline const struct Quoted {
   std::string operator()(std::string_view bytes) const;
 } quoted{};
-// Of "a,b": what stands between the commas, without empty parts.
+// Splits "a,b" at the commas, omitting empty parts.
 std::vector<std::string> split_list(std::string_view list);
 std::string joined(const std::vector<std::string>& parts, std::string_view between);
 // Lower-case hex, two digits a byte, nothing between.

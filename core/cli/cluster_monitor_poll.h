@@ -43,9 +43,9 @@ void judge(Round& round, const MonitorOptions& options);
 void count_compared(Round& round);
 
 std::string table_of(const Round& round);
-// As Prometheus reads it.
+// Formats the round in Prometheus's text format.
 std::string metrics_of(const Round& round);
-// What the table means, in a sentence.
+// Summarizes the round in one sentence.
 std::string verdict_of(const Round& round);
 int status_of_round(const Round& round);
 

@@ -27,12 +27,11 @@ int play(const PlayOptions& options);
 
 struct LabOptions {
   std::string what;      // a lab's number, name or folder, or a script; empty = the labs are listed
-  std::size_t part = 1;  // whose world is built
+  std::size_t part = 1;  // the part whose world is built
   std::string save;      // a file for the run at the end; empty = none
   std::string record;    // record file; empty = the default, in interactive sessions
-  std::size_t step =
-      0;  // of what the record has of this part: it is played, and this step looked at
-  std::string student;      // whose variant; empty = the record's, or the unvaried lab
+  std::size_t step = 0;  // replay this part's record and show this step
+  std::string student;   // selects the variant; empty = the record's, or the default lab
   std::size_t attempt = 0;  // attempt to show, from 1; 0 = the latest
 };
 
@@ -68,7 +67,7 @@ struct GradeOptions {
   std::string what;                // a lab's number, name or folder
   std::vector<std::string> files;  // records (none = the default), or a function such as vote.cc
   bool json = false;
-  std::string student;  // whose variant; empty = each record's own
+  std::string student;  // selects the variant; empty = each record's own
   std::string folder;   // a folder of records to tabulate
   std::string csv;      // where the table goes; neither = to the terminal
   std::string html;

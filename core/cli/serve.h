@@ -16,7 +16,7 @@ struct ServeOptions {
   std::uint64_t seed = 0;  // 0 = unpredictable, because auth tokens derive from it
   std::string host = "127.0.0.1";
   std::vector<std::uint16_t> ports;          // one per member; empty = 2379, 22379, 32379, ...
-  std::vector<std::uint16_t> metrics_ports;  // likewise, for HTTP alone; empty = none
+  std::vector<std::uint16_t> metrics_ports;  // ports that serve only HTTP; empty = none
   bool listen_any = false;                   // accept connections from other hosts
   // Where durable state is mirrored, with a subfolder per member if there are several. Empty keeps it in memory.
   std::string data_dir;

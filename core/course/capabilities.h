@@ -14,7 +14,7 @@ namespace orrery::lab {
 // Asks the user whether the program that a file names may be started.
 struct ProgramPrompt {
   bool (*approves)(void* whose,
-                   const std::string& program) = nullptr;  // null if nobody can be asked
+                   const std::string& program) = nullptr;  // null if there is no user to ask
   void* whose = nullptr;
 };
 

@@ -87,7 +87,7 @@ class FileSession {
   ScriptFiles files_;
   Variation variation_;
   ProgressCallback progress_callback_;
-  int depth_ = 0;  // of scripts that include scripts
+  int depth_ = 0;  // the nesting depth of included scripts
   bool is_strict_ = false;
   std::vector<lang::TextPlace> prose_differences_;
 };

@@ -25,9 +25,9 @@ struct Lab {
 
 // The nearest `labs` folder that contains a lab, from the working directory upward, or else the installed one.
 std::string labs_folder();
-// Of this folder, by number.
+// Returns the labs in a folder, ordered by number.
 std::vector<Lab> labs_in(const std::string& parent);
-// Of that folder.
+// Returns the labs in the default folder.
 std::vector<Lab> all_labs();
 // By folder ("labs/01-first-watch"), number ("1", "01") or name ("first-watch"). Errors: WrongUse, listing the labs.
 Result<Lab> find_lab(std::string_view wanted);

@@ -21,7 +21,7 @@ struct RecordText {
 // Parses either form, accepting a byte-order mark, UTF-16 and any line endings. Errors: Syntax.
 Result<RecordText> read_record(const std::string& file, std::string_view bytes);
 std::string to_json(const RecordText& record);
-// Of one lab.
+// Formats one lab's records.
 std::string to_script(const std::string& lab, const std::string& student, const PartRecords& parts);
 
 }  // namespace orrery::lab

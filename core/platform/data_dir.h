@@ -17,7 +17,7 @@ namespace orrery::platform {
 Result<disk::Disk> read_data_dir(const std::string& folder,
                                  const ProgressCallback& progress_callback = {});
 
-// What a file, or all in a folder, takes on the disk; holes take nothing. units: bytes
+// Returns the disk space that a file or folder uses, not counting holes. units: bytes
 std::uint64_t bytes_on_disk(const std::string& path);
 
 // Every file as the member would see it, in a folder that must be new or empty.

@@ -30,7 +30,7 @@ class Histogram {
   }
 
   const std::vector<std::int64_t>& bounds() const { return bounds_; }
-  // Of one bucket alone, without those before it.
+  // Returns the count of each bucket, not cumulative.
   const std::vector<std::uint64_t>& counts() const { return counts_; }
   std::uint64_t total() const { return total_; }
   std::int64_t sum() const { return sum_; }

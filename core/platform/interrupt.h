@@ -7,7 +7,7 @@
 
 namespace orrery::platform {
 
-// What it means for a call that waits for input, of this thread.
+// Whether an interrupt ends this thread's blocking wait for input.
 enum class Waiting : std::uint8_t { GoesOn, Ends };
 
 class Interrupt {

@@ -12,10 +12,10 @@
 
 namespace orrery::platform {
 
-// What may stand where the cursor is.
+// The completions at the cursor.
 struct Candidates {
-  std::size_t begin = 0;           // of the word under the cursor
-  std::vector<std::string> words;  // that complete it
+  std::size_t begin = 0;           // the start of the word under the cursor
+  std::vector<std::string> words;  // the words that complete it
   std::string hint;                // shown when there are none
 };
 
@@ -31,7 +31,7 @@ struct EventSource {
   std::function<std::string()> poll;
 };
 
-// Of a pipe, in bytes; what is longer comes cut off after it. As long as a script may be.
+// The longest line read from a pipe, in bytes, which equals the limit for a script. Longer lines are truncated.
 inline constexpr std::size_t kLongestLine = 10'000'000;
 
 class Console {

@@ -10,7 +10,7 @@
 namespace orrery::platform {
 
 struct Pipe {
-  // With pipe2()'s flags. Neither end is open where the system has none.
+  // Takes pipe2()'s flags. If that call fails, neither end is open.
   explicit Pipe(int flags);
 
   Descriptor from;  // is read
@@ -19,13 +19,13 @@ struct Pipe {
 
 // False = errno says why not.
 bool write_all(int to, std::string_view bytes);
-// What can be read now is added. False = there will be nothing more.
+// Appends the bytes that can be read now. Returns false at the end of the input.
 bool read_some(int from, std::string& bytes);
-// As waitpid() gives it, once the process has ended.
+// Waits for the process to end, and returns its waitpid() status.
 int status_of(pid_t process);
 // Every folder above the path, for its owner alone.
 Result<void> make_parents(const std::string& path);
-// Of the environment; empty = it isn't set.
+// Returns an environment variable, or an empty string if it is not set.
 std::string variable(const char* name);
 
 }  // namespace orrery::platform

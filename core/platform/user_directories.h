@@ -11,10 +11,9 @@ namespace orrery::platform {
 std::string data_home();
 // Where a teacher keeps the keys of labs, as ORRERY_KEYS has it; empty = in the labs' own folders.
 std::string keys_folder();
-// What came with the program lies in here as it does in the checkout (labs, docs, core): share/orrery beside an
-// installed program, else the checkout itself.
+// Returns the folder with the labs, docs and sources: share/orrery for an installed program, otherwise the checkout.
 std::string share_folder();
-// With all folders above it. One that is there already is fine.
+// Creates the folder and its parents, unless they exist.
 Result<void> make_folder(const std::string& path);
 
 }  // namespace orrery::platform

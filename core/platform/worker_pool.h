@@ -19,7 +19,7 @@ class WorkerPool {
     std::size_t job = 0;
     std::string bytes;
     std::string trouble;  // how its process ended, if not as it should; `bytes` is incomplete then
-    int signal = 0;       // that has ended it; 0 = none
+    int signal = 0;       // the signal that ended it; 0 = none
   };
 
   WorkerPool() = default;

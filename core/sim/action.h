@@ -118,7 +118,7 @@ struct Restart {
   std::uint32_t member = 0;
   std::optional<server::Version> as = {};   // with the binary of this release instead
   std::optional<server::BugSet> bugs = {};  // if set, replaces the member's bug switches
-  std::optional<int> patch = {};            // of `as`
+  std::optional<int> patch = {};            // the patch number for `as`
 
   template <class F>
   void fields(F&& f) const {
@@ -222,7 +222,7 @@ struct Reply {
 // The clock goes on to this time, and nothing else happens: nothing may be due before.
 struct Wait {
   Nanos until;
-  std::uint32_t member = 0;  // of a joined world (merged_cluster.h): whose clock; 0 = everybody's
+  std::uint32_t member = 0;  // in a merged cluster, the member whose clock it is; 0 = all
 
   template <class F>
   void fields(F&& f) const {

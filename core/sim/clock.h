@@ -15,11 +15,11 @@
 namespace orrery::sim {
 
 inline constexpr std::uint32_t kRightPace = 100;     // units: percent of the world's pace
-inline constexpr std::uint32_t kFastestPace = 1000;  // 0 = it stands still
+inline constexpr std::uint32_t kFastestPace = 1000;  // a pace of 0 stops the clock
 
 class Clock {
  public:
-  // What it shows at this moment of the world.
+  // Returns the clock's reading at this world time.
   Nanos at(Nanos moment) const;
   // The first moment of the world, from the last change of its pace on, when it shows this; none = it never will.
   std::optional<Nanos> when(Nanos own) const;
@@ -32,8 +32,8 @@ class Clock {
 
  private:
   struct Stretch {
-    Nanos from;  // of the world's time
-    Nanos own;   // what the clock shows then
+    Nanos from;  // a world time
+    Nanos own;   // the clock's reading at that time
     std::uint32_t pace = kRightPace;
 
     ORRERY_FIELDS(from, own, pace);

@@ -21,13 +21,13 @@ struct WorldConfig {
   std::optional<int> patch = {};  // absent if only the minor version was named
   server::Settings settings;
   std::vector<server::PeerPlace> places;  // n1 first; who has none has the usual one
-  std::string token;                      // of the cluster; empty = the usual one
+  std::string token;                      // the cluster token; empty = the default
   std::vector<server::BugSet> bugs = {};  // n1 first; a member without an entry has no bugs
   std::string program = {};  // command line of the external nodes; empty for the built-in etcd
 
   // -- of members that ran in processes of their own (merged_cluster.h)
   std::vector<WorldConfig> worlds = {};  // not empty: this world shows those as one cluster
-  std::uint32_t joins_as = 0;  // of such a world: the number that its member has in the common one
+  std::uint32_t joins_as = 0;  // in each of those worlds, its member's number in the merged cluster
   Nanos ahead = {};            // how much more the common clock shows than its own
 
   std::vector<SafetyRuleSet> omitted_rules = {};  // one set per member, or none

@@ -12,7 +12,7 @@
 namespace orrery::sim {
 
 struct Programs {
-  // What the member's program says to the event that waits there. Errors: it can't be started.
+  // Returns the reply of the member's program to its pending event. Fails if the program cannot be started.
   using Answer = Result<Reply> (*)(void* whose, const World& world, std::uint32_t member);
 
   Answer answer = nullptr;  // null if external nodes cannot be started

@@ -22,8 +22,8 @@
 namespace orrery::sim {
 
 struct MergedCluster {
-  std::vector<Shared<World>> worlds;                 // as the configuration has them
-  std::vector<std::size_t> current;                  // by member, n1 first: which of them it is in
+  std::vector<Shared<World>> worlds;  // as the configuration has them
+  std::vector<std::size_t> current;   // each member's current index in `worlds`, n1 first
   OrderedMap<ChannelId, Sequence<InFlight>> on_way;  // sent, and not arrived; common numbers
   std::vector<NodeId> strangers;  // members that no world has: numbered behind the others
 
@@ -44,7 +44,7 @@ struct MergedCluster {
   static Action common_action(const World& common, std::uint32_t member, Action own);
 
  private:
-  // What a member's world was before a step, as far as the common one follows it by the difference.
+  // The parts of a member's world before a step from which the merged world derives its changes.
   struct Before {
     explicit Before(const World& world);
 
@@ -66,7 +66,7 @@ struct MergedCluster {
   // Returns 0 for an unknown ID.
   std::uint32_t number_of(NodeId id) const;
   std::uint32_t common_number(std::uint32_t member, std::uint32_t own) const;
-  // 0 = the member has not heard of it.
+  // Translates a member number of the merged cluster. Returns 0 if `member` does not know that member.
   std::uint32_t own_number(std::uint32_t member, std::uint32_t common) const;
   // The member in whose world the channel ends, or begins where it leads to a client. 0 = none.
   std::uint32_t holder_of(const ChannelId& common) const;

@@ -13,7 +13,7 @@ struct MergedCluster;  // merged_cluster.h
 
 struct RemoteMembers {
   std::vector<server::Packet>
-      outgoing;  // what the last action has sent there: gone with the next one
+      outgoing;  // the messages that the last action sent; cleared by the next
   std::vector<Shared<MergedCluster>>
       joined;  // one where a world shows the runs of several processes, else none
 };

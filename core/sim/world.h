@@ -31,7 +31,7 @@
 
 namespace orrery::sim {
 
-// Who acts, in the order in which equal due times are served.
+// The actor of a step. Its order breaks ties between equal due times.
 struct Subject {
   enum class Kind : std::uint8_t { Message, Lane, ClientTimer, ClientWake };
   Kind kind = Kind::Message;
@@ -88,7 +88,7 @@ class World {
   // Lanes and messages that cannot go on, with the reason. Explaining a lane is costly and each watch stream has two,
   // so no more than `per_member` lanes of one member are listed.
   std::vector<BlockedAction> blocked(std::size_t per_member = SIZE_MAX) const;
-  // What the default schedule takes; none when nothing will ever happen by itself.
+  // Returns the default schedule's next action, or nothing if the world would stay idle forever.
   std::optional<Action> next() const;
   // When it is due.
   std::optional<Nanos> next_due() const;
@@ -109,7 +109,7 @@ class World {
   // What the member's clock shows, now or at another moment of the world's.
   Nanos clock_of(std::uint32_t no) const { return clock_of(no, now_); }
   Nanos clock_of(std::uint32_t no, Nanos moment) const;
-  // Of the members whose clocks have ever gone at a pace of their own.
+  // The clocks of the members that have ever run at their own pace.
   const OrderedMap<std::uint32_t, Clock>& clocks() const { return clocks_; }
   std::uint64_t steps() const { return steps_; }  // actions performed since the beginning
   std::uint32_t member_count() const { return static_cast<std::uint32_t>(members_.size()); }
@@ -122,11 +122,11 @@ class World {
   bool can_leave(std::uint32_t client) const;
   const Network& network() const { return network_; }
   const OrderedMap<EventQueueKey, bool>& event_queue() const { return event_queue_; }
-  // What the default schedule leaves alone.
+  // The held subjects, which the default schedule skips.
   const OrderedMap<Subject, bool>& held() const { return held_; }
   // The last action's responses to external clients. The next action clears them.
   const std::vector<client::ExternalClientResponse>& told() const { return told_; }
-  // Of members that live in processes of their own.
+  // The members that run in other processes.
   const RemoteMembers& elsewhere() const { return elsewhere_; }
   // The safety rules that any member has omitted at any time. The damage outlasts the omission.
   SafetyRuleSet ever_omitted_rules() const { return ever_omitted_rules_; }
@@ -198,7 +198,7 @@ class World {
   server::Readiness readiness(const server::Member& member, const server::LaneId& lane,
                               const Guards& guards) const;
   void refresh_lane(std::uint32_t no, server::Member& member, const server::LaneId& lane);
-  // What the client's step has left for the world to do, messages first.
+  // Carries out the effects of a client's step, messages first.
   void run_errands(ActionContext& effects, server::Effects& step, std::uint32_t client);
 
   WorldConfig config_;

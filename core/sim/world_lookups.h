@@ -14,7 +14,7 @@ inline const server::VolatileState* find_running(const World& world, std::uint32
   return is_up ? &world.member(no).running() : nullptr;
 }
 
-// Of those that are up, n1 first.
+// Returns the volatile state of each running member, n1 first.
 inline std::vector<const server::VolatileState*> all_running(const World& world) {
   std::vector<const server::VolatileState*> out;
   for (std::uint32_t no = 1; no <= world.member_count(); ++no) {

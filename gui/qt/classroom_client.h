@@ -52,7 +52,7 @@ class ClassroomClient : public QObject {
   QByteArray heard_;
   QJsonObject told_;
   QTimer soon_;   // delays the report of a change
-  QTimer later_;  // what changed is kept
+  QTimer later_;  // delays saving the changes
   bool is_visiting_ = false;
   bool is_opening_ = false;
 };

@@ -335,7 +335,7 @@ class Controller : public scene::RunFacts {
 
   scene::StepIndex steps_;
   narration::BranchSummary branch_summary_;
-  bool is_slice_due_ = false;      // of branch_summary_
+  bool is_slice_due_ = false;      // a slice of branch_summary_ is scheduled
   bool tells_exact_step_ = false;  // until the cursor moves
   mutable std::optional<CursorNarration> told_;
   mutable std::optional<std::vector<scene::CheckLight>> checks_;

@@ -60,7 +60,7 @@ class alignas(__STDCPP_DEFAULT_NEW_ALIGNMENT__) BTreeNode {
   // The minimum number of entries in a node other than the root.
   std::size_t least() const { return type.most / 2; }
 
-  // Where entry i stands.
+  // Returns the address of entry i.
   void* place(std::size_t i) { return places() + i * type.size; }
 
   // requires: `type` is that of Item

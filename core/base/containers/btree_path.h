@@ -76,7 +76,7 @@ class BTreePath {
     --levels_[depth_ - 1].at;
   }
 
-  // Leaves the subtree whose root stands on this level, for the entry after it.
+  // Moves past the subtree rooted at this level, to the entry after it.
   void leave(std::size_t level) {
     depth_ = level;
     settle();

@@ -13,7 +13,7 @@
 
 namespace orrery {
 
-// Is end a at or before end b? An empty end lies behind all others.
+// Reports whether end a is at or before end b. An empty end is after all others.
 inline bool end_at_most(BytesView a, BytesView b) {
   return b.empty() || (!a.empty() && a <= b);
 }
@@ -53,7 +53,7 @@ inline BytesHead head_of_end(BytesView end) {
   return end.empty() ? BytesHead::greatest() : BytesHead(end);
 }
 
-// Of a range's begin and end.
+// The leading bytes of a range's begin and end, for fast comparison.
 struct RangeHeads {
   BytesHead begin;
   BytesHead end;
@@ -117,11 +117,11 @@ struct Wanted {
   }
 };
 
-// What a node knows of the key that is searched for.
+// How a node's range and subtree relate to the key being searched for.
 struct RangeNode {
-  bool begins_later = false;    // its range begins only behind the key
+  bool begins_later = false;    // its range begins after the key
   bool has_ended = false;       // its range has ended before the key
-  bool all_have_ended = false;  // so has every range below it
+  bool all_have_ended = false;  // every range in its subtree ends before the key
 };
 
 // Where ranges can be that hold the key.

@@ -69,7 +69,7 @@ struct RbNode {
     heads = other.heads;
   }
 
-  // Of the node's item alone.
+  // Summarizes the node's own item, without its subtrees.
   Summary own_summary() const { return Rule::summary(heads, item); }
 
   Summary fresh_summary() const {

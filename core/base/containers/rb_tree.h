@@ -204,7 +204,7 @@ class RbTree {
     return true;
   }
 
-  // What of a red-black tree's rules does not hold? For tests.
+  // Returns the violated red-black invariants, for tests.
   friend std::vector<std::string> violations(const RbTree& tree) {
     std::vector<std::string> out;
     if (Node::is_red(tree.root_)) out.emplace_back("the root is black");
@@ -285,7 +285,7 @@ class RbTree {
       }
       Node::own(uncle);
       parent->red = uncle->red = false;
-      grand->red = true;  // and the question is the same two levels up
+      grand->red = true;  // the fix-up continues two levels up
     }
   }
 

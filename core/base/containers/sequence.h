@@ -136,7 +136,7 @@ class Sequence {
     for (std::size_t i = common; i < b.size(); ++i) visit(i, none, &b[i]);
   }
 
-  // What of the tree's rules does not hold? For tests.
+  // Returns the violated tree invariants, for tests.
   friend std::vector<std::string> violations(const Sequence& sequence) {
     std::vector<std::string> out;
     if (sequence.root_) sequence.root_->examine(true, out);
@@ -346,7 +346,7 @@ class Sequence {
     return 0;
   }
 
-  // As far as `enough`.
+  // Stops counting at `enough`.
   static std::size_t changes_in_place(const Sequence& a, const Sequence& b, std::size_t enough) {
     const std::size_t common = std::min(a.size(), b.size());
     std::size_t out = a.size() + b.size() - 2 * common;

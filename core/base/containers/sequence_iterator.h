@@ -23,7 +23,7 @@ struct SequenceRun {
   std::size_t begin = 0;
   std::size_t end = 0;
 
-  // Of the chunk that holds element i; past the end an empty one.
+  // Returns the chunk that holds element i, or an empty one past the end.
   static SequenceRun at(Node* root, Node* tail, std::size_t i) {
     const std::size_t in_tree = root != nullptr ? root->size : 0;
     const std::size_t in_tail = tail != nullptr ? tail->size : 0;

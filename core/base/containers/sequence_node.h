@@ -32,7 +32,7 @@ class SequenceNode {
   static constexpr unsigned kInnerBits = 5;
   static constexpr std::size_t kLeafSlots = std::size_t{1} << kLeafBits;
   static constexpr std::size_t kInnerSlots = std::size_t{1} << kInnerBits;
-  // Of a leaf: four small elements, or one large one; most sequences of large elements are short.
+  // A leaf's minimum capacity. It is lower for large elements, because most sequences of those are short.
   static constexpr std::size_t kLeastSlots = sizeof(T) <= 16 ? 4 : sizeof(T) <= 32 ? 2 : 1;
 
   std::uint32_t refs = 1;
@@ -161,7 +161,7 @@ class SequenceNode {
     hash_ = 0;
   }
 
-  // So many elements below the first child are gone.
+  // Records that `count` elements were removed from the first child.
   void lose_front(std::size_t count) {
     size -= count;
     vacant += count;
@@ -176,7 +176,7 @@ class SequenceNode {
     forget();
   }
 
-  // What of the rules does not hold below? For tests.
+  // Appends the invariants that this subtree violates, for tests.
   void examine(bool on_left_edge, std::vector<std::string>& out) {
     if (first > 0 && !on_left_edge) out.emplace_back("vacant slots lie on the left edge");
     if (first >= last) out.emplace_back("a node is not empty");
@@ -274,7 +274,7 @@ class SequenceNode {
 
   Ptr* children() { return std::launder(reinterpret_cast<Ptr*>(raw())); }
 
-  std::uint8_t known_ = 0;  // so many slots from `first` on are in hash_
+  std::uint8_t known_ = 0;  // the number of slots from `first` on that hash_ covers
   std::uint64_t hash_ = 0;
 };
 

@@ -11,11 +11,11 @@
 
 namespace orrery {
 
-// For bytes that come piece by piece.
+// Computes SHA-256 incrementally.
 class Sha256 {
  public:
   void add(BytesView bytes);
-  // Of all that was added: 32 bytes.
+  // Returns the 32-byte hash of everything added.
   Bytes result() const;
 
  private:

@@ -66,7 +66,7 @@ class MirroredCluster {
 
   std::vector<std::string> endpoints_;
   std::vector<net::GrpcClient> callers_;  // by endpoint
-  std::vector<std::uint64_t> ids_;        // likewise: who answers there
+  std::vector<std::uint64_t> ids_;        // the member ID at each endpoint
   client::Login login_;
   std::string version_;
   std::map<std::uint64_t, std::uint64_t> members_;  // simulated ID -> real ID

@@ -12,7 +12,7 @@ namespace orrery::auth {
 
 struct TokenClaims {
   std::string username;
-  std::uint64_t revision = 0;  // of the auth store, when the user logged in
+  std::uint64_t revision = 0;  // the auth revision when the user logged in
   // units: seconds. None = not said, and then no limit.
   std::optional<std::int64_t> expires = {};
   std::optional<std::int64_t> not_before = {};

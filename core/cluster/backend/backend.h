@@ -254,13 +254,13 @@ class Backend {
   const BucketRows& rows(View view) const { return view == View::Batch ? batch_ : read_buffer_; }
 
   PageFile file_;                             // committed
-  FreeList free_;                             // of file_
+  FreeList free_;                             // the free pages of file_
   BucketRows batch_;                          // since the last commit, erasures included
   std::array<bool, kBucketCount> created_{};  // buckets created in the batch
   Sequence<Write> write_buffer_;              // puts since the last end_tx
   BucketRows read_buffer_;                    // puts published since the last commit
   std::uint64_t pending_ = 0;                 // operations since the last commit
-  std::uint64_t pending_erases_ = 0;          // those of them that erase
+  std::uint64_t pending_erases_ = 0;          // how many of the pending changes are deletions
   std::uint64_t free_at_commit_ = 0;          // units: pages; without those still pending then
   bool fill_densely_ = false;                 // a defragmentation's target
   OrderedMap<std::uint64_t, std::uint64_t> readers_;  // txid -> read transactions open on it

@@ -112,7 +112,7 @@ class TreeCursor {
   std::array<Level, 24> levels_;    // root first; two keys a branch make 24 levels plenty
   std::size_t depth_ = 0;           // 0 = past the last row
   std::size_t leaf_rows_ = 0;       // in the current leaf page
-  LeafRow row_;                     // where it stands
+  LeafRow row_;                     // the current record
 };
 
 // The value under `key`, as it lies in the page.

@@ -130,14 +130,14 @@ struct BugRow {
   Severity severity = {};
   std::string_view affected;   // releases, in words
   std::string_view invariant;  // the check of core/sim/invariants that finds it; empty = none does
-  std::string_view sentence;   // what it does, in one
+  std::string_view sentence;   // its effect, in one sentence
   std::span<const Releases> lines;  // where it can be switched on
   BugSet needs;                     // come with it
-  BugSet bars;                      // cannot stand beside it
+  BugSet bars;                      // the bugs that cannot be combined with it
 };
 
 std::span<const BugRow> bug_table();
-// As the museum has them: A1, A2, ... B2, ... B10.
+// Returns the bugs in the museum's order: A1, A2, ... B2, ... B10.
 std::vector<const BugRow*> bugs_by_card();
 const BugRow& row_of(Bug bug);
 std::string_view to_text(Bug bug);
@@ -146,14 +146,14 @@ std::string to_text(const BugSet& bugs);
 
 // Names with commas between, or "none". Errors: an unknown name, with the nearest one.
 Result<BugSet> parse_bugs(std::string_view names);
-// With what each of them needs. Errors: two that bar each other.
+// Adds the bugs that these depend on. Fails if two exclude each other.
 Result<BugSet> with_needs(BugSet bugs);
 // Can a member of this release line have them? Errors: one that it cannot, and which lines can.
 Result<void> check_fits(const BugSet& bugs, Version version);
 // The newest line that can have all of them. Errors: there is none.
 Result<Version> fitting_version(const BugSet& bugs);
 
-// Those that a patch release had; none of a line without a patch.
+// Returns the bugs that a patch release had, or none for a minor version without a patch number.
 BugSet known_bugs_of(const Release& release);
 
 // A release and its bugs. In a mixed-version cluster, each member has its own.
@@ -164,7 +164,7 @@ struct Preset {
 
 // "v3.4.23" or any other release of 3.4 to 3.7, "mixed-3.2-3.3", "fixed". Errors: another name.
 Result<Preset> preset_of(std::string_view name, std::uint32_t members);
-// Those that are worth a name in a list.
+// Returns the presets to show in lists.
 std::span<const std::string_view> preset_names();
 
 }  // namespace orrery::server

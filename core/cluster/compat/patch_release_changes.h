@@ -62,7 +62,7 @@ struct RuleRow {
   // In Orrery 0.1, worlds that named no patch had the rule from this minor version on, or never (see saved_run_compatibility.h).
   std::optional<Version> legacy_since = {};
   std::string_view source;    // "#15814 #15815", or an advisory
-  std::string_view sentence;  // what holds since then
+  std::string_view sentence;  // describes the behavior since that release
 };
 
 std::span<const RuleRow> rule_table();
@@ -76,7 +76,8 @@ struct ReleasedFlag {
 };
 
 std::span<const ReleasedFlag> late_flags();
-// False = the flag came with a later patch. Of those that whole lines have or lack the flags' own table tells.
+// Returns false if the flag was added in a later patch release. Differences between minor versions are in the flag
+// table.
 bool has_flag(const Release& release, std::string_view name);
 
 }  // namespace orrery::server

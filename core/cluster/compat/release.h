@@ -10,9 +10,9 @@
 
 namespace orrery::server {
 
-// "3.4.23"; for a line without a patch the one that stands for it in worlds.
+// Formats a release as "3.4.23". A minor version gives the patch release that the simulator uses for it.
 std::string release_of(const Release& release);
-// What find_release reads: "v3.4.23", "v3.4".
+// Formats a release as find_release reads it: "v3.4.23", "v3.4".
 std::string word_of(const Release& release);
 // "3.4.0": a version without its patch, as a cluster decides it.
 std::string cluster_version_of(Version version);
@@ -25,7 +25,7 @@ int modeled_patch(Version line);
 
 struct NamedRelease {
   Release release;
-  // What was asked for and is not known, with the nearest one, which `release` is; empty = it is known.
+  // A notice that the requested release is unknown and `release` is the nearest one; empty if it is known.
   std::string told;
 };
 

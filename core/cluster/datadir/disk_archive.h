@@ -28,7 +28,7 @@ class Archive {
   // Every file as if it had always been there.
   const disk::Disk& disk() const { return *disk_; }
   Bytes packed() const { return pack(*disk_); }
-  // Of packed().
+  // Returns the size of packed().
   std::uint64_t size() const;
 
   ORRERY_FIELDS(disk_);
@@ -38,7 +38,7 @@ class Archive {
   Shared<disk::Disk> disk_;
 };
 
-// As text without blanks (base64), and back. Errors: a character that is none of base64's.
+// Decodes base64 text. Fails on any other character.
 Result<Bytes> unbase64(std::string_view words);
 
 }  // namespace orrery::datadir

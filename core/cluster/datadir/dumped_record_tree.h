@@ -26,7 +26,7 @@ struct Tree {
     Object,
     List,
   };
-  std::string name;  // of the member of its object; the record's kind at the top; "" in a list
+  std::string name;  // the field name; the record's kind at the top; "" in a list
   Kind kind = Kind::Object;
   std::uint64_t number = 0;  // Bool, Int (two's complement), Uint, Id
   Bytes bytes;               // Words, Bytes, Json

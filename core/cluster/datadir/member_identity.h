@@ -32,7 +32,7 @@ struct Identity {
 
 // Returns the ID of an initial member: the first 8 bytes of the SHA-1 of its sorted peer URLs and the cluster token.
 NodeId member_id(std::vector<std::string> peer_urls, std::string_view token);
-// Likewise over the members' ids, sorted, 8 bytes each, big endian.
+// Derives the cluster ID from the sorted member IDs, each as 8 big-endian bytes.
 std::uint64_t cluster_id(std::vector<NodeId> members);
 // As Go's encoding/json writes membership.Member and raftpb.ConfState.
 std::string to_json(const MemberInfo& member);

@@ -21,7 +21,7 @@ struct RestoreOptions {
     std::string name;
     std::string url;
   };
-  std::string name = "default";  // who is restored; one of `cluster`
+  std::string name = "default";  // the member to restore; one of `cluster`
   std::vector<Peer> cluster = {{.name = "default", .url = "http://localhost:2380"}};
   std::string token = "etcd-cluster";
   bool skip_hash_check = false;

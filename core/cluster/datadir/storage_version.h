@@ -9,7 +9,7 @@ namespace orrery::datadir {
 enum class StorageVersion : std::uint8_t {
   V3_4,  // membership in the v2 store inside .snap
   V3_5,  // the same, and in the bucket `members`; term and confState in `meta`
-  V3_6,  // and 3.7: the same; .snap without what users wrote
+  V3_6,  // also 3.7; its .snap files have no user data
 };
 
 }  // namespace orrery::datadir

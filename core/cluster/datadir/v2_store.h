@@ -21,7 +21,7 @@ std::string encode_v2_store(const std::vector<MemberInfo>& members, std::string_
 // Errors: no JSON, or no v2 store.
 Result<std::vector<MemberInfo>> read_v2_members(BytesView json);
 
-// What stands under /0/members/ID/attributes: {"name":"n1","clientURLs":["http://..."]}, empty ones left out.
+// Encodes the value of /0/members/ID/attributes, omitting empty fields: {"name":"n1","clientURLs":["http://..."]}.
 std::string encode_attributes(const rpc::MemberAttributes& attributes);
 // Errors: Errc::Corrupt, no such JSON.
 Result<rpc::MemberAttributes> decode_attributes(std::string_view json);

@@ -13,7 +13,7 @@
 
 namespace orrery::datadir {
 
-// What the record's data say, in an object named after the record's type.
+// Decodes the record's data into an object named after the record's type.
 Tree describe(const walpb::Record& record);
 // The payload of an entry: a request, a conf change, or the empty entry of a new leader.
 Tree describe_payload(const raftpb::Entry& entry);

@@ -83,7 +83,7 @@ class Names {
 
   NameMap cached_;
   NameMap durable_;
-  Sequence<NameChange> journal_;  // what leads from durable_ to cached_
+  Sequence<NameChange> journal_;  // the changes from durable_ to cached_
 };
 
 }  // namespace orrery::disk

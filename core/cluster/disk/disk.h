@@ -60,7 +60,7 @@ class Disk {
   Result<std::uint64_t> size(std::string_view path) const;
   // The size, or less when only zeros follow (whole blocks of them).
   Result<std::uint64_t> stored_size(std::string_view path) const;
-  // As many of the bytes as exist.
+  // Reads up to `size` bytes, fewer at the end of the file.
   Result<Bytes> read(std::string_view path, std::uint64_t offset, std::uint64_t size) const;
   Result<Bytes> read_all(std::string_view path) const;
   // 4096 bytes, zeros past the end; an empty Blob when all are zero. Nothing is copied.

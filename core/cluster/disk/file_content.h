@@ -33,12 +33,12 @@ class Content {
   // Cuts, or extends with zeros.
   void resize(std::uint64_t size);
 
-  // As many of the bytes as exist.
+  // Reads up to `size` bytes, fewer at the end of the file.
   Bytes read(std::uint64_t offset, std::uint64_t size) const;
   // 4096 bytes, zeros past the end; an empty Blob when all are zero.
   Blob block(std::uint64_t number) const;
 
-  // Those that are kept, from the first on.
+  // Returns the stored blocks, in file order.
   const Sequence<Blob>& blocks() const { return blocks_; }
 
   Digest digest() const { return combine(blocks_.digest(), size_); }

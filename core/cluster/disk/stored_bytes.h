@@ -12,7 +12,7 @@ namespace orrery::disk {
 
 class StoredBytes {
  public:
-  // Of a file that is missing: none.
+  // A missing file gives no bytes.
   StoredBytes(const Disk& disk, std::string_view path);
   StoredBytes(const StoredBytes&) = delete;
   StoredBytes& operator=(const StoredBytes&) = delete;

@@ -19,7 +19,7 @@ namespace orrery::mvcc {
 struct RestoredKey {
   Blob key;
   KeyIndex index;
-  LeaseId lease{};  // that the newest row names
+  LeaseId lease{};  // the lease in the key's newest record
 };
 
 class RestoredKeys {

@@ -49,7 +49,7 @@ namespace orrery::mvcc {
 using backend::Backend;
 using backend::View;
 
-inline constexpr std::size_t kStoredHashes = 10;  // of compactions, the newest
+inline constexpr std::size_t kStoredHashes = 10;  // how many compaction hashes are kept
 
 // Reports whether the lessor knows a lease. It is only passed as a parameter, because state must stay copyable.
 using LeaseKnown = std::function<bool(LeaseId)>;
@@ -193,7 +193,7 @@ class Store {
   Rules rules_;                         // set once, from the member's version and bug switches
   TreeIndex index_;                     // all keys with revisions that are not compacted
   std::int64_t current_revision_ = 1;   // never falls while the member runs
-  std::int64_t compact_revision_ = -1;  // likewise
+  std::int64_t compact_revision_ = -1;  // never falls while the member runs
   Sequence<KeyValueHash> hashes_;       // ascending revisions
 };
 

@@ -67,7 +67,7 @@ class TreeIndex {
   Map keys_;
 };
 
-// Of the tree and of every key.
+// Checks the invariants of the tree and of every key.
 Violations violations(const TreeIndex& index);
 
 }  // namespace orrery::mvcc

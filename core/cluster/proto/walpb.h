@@ -40,7 +40,7 @@ struct Snapshot {
   friend bool operator==(const Snapshot&, const Snapshot&) = default;
 };
 
-// Whose log it is; the same in every file of a log.
+// Identifies the member and cluster that own a WAL. It is the same in every segment.
 struct Metadata {
   NodeId node_id;
   std::uint64_t cluster_id = 0;

@@ -47,8 +47,8 @@ inline void append_bytes_field(Bytes& out, unsigned field, BytesView bytes) {
 struct Field {
   std::uint32_t number = 0;
   WireType type = WireType::Number;
-  std::uint64_t value = 0;  // of a number
-  BytesView bytes;          // of all others
+  std::uint64_t value = 0;  // the value of a numeric field
+  BytesView bytes;          // the value of any other field
 };
 
 // Takes a number off `rest`. False = it does not end, or has more bytes than `most`.

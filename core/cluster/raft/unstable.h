@@ -44,7 +44,7 @@ class Unstable {
     return std::nullopt;
   }
 
-  // What has not been handed out for writing yet.
+  // Reports whether any entries have not been handed out for writing yet.
   bool has_next_entries() const { return in_progress_ < end(); }
 
   std::vector<raftpb::Entry> next_entries() const;

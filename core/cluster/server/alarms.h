@@ -17,7 +17,7 @@ class Alarms {
  public:
   // False = it stood already.
   bool raise(backend::Backend& backend, NodeId member, rpc::AlarmType type);
-  // False = it did not stand.
+  // Clears an alarm. Returns false if it was not raised.
   bool lower(backend::Backend& backend, NodeId member, rpc::AlarmType type);
   bool any(rpc::AlarmType type) const;
   // None = of every type.

@@ -36,7 +36,7 @@ struct ClusterPlan {
   // n1 first; those that were added later, as known when this member started
   std::vector<Peer> peers;
   std::uint32_t initial_members = 0;  // how many of them were there at birth
-  std::string token;                  // of the cluster; empty = the usual one
+  std::string token;                  // the cluster token; empty = the default
   BugSet bugs;                        // this member's own, as its version is
   std::vector<Peer> replaced;         // initial members whose address another member has taken
   std::optional<int>

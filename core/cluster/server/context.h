@@ -53,7 +53,7 @@ struct Context {
   // When an fsync ends that begins now.
   Nanos when_synced() const { return step.now() + settings().disk.fsync_latency.value(); }
 
-  // Tells people what this member does, if anybody listens: "n2 " and the words.
+  // Records a note about this member, prefixed with its name, if notes are being collected.
   template <class... Args>
   void note(fmt::format_string<Args...> words, Args&&... args) const {
     if (!step.noting()) return;
@@ -80,7 +80,7 @@ struct ConstContext {
   }
 };
 
-// What a member can't go on without: it stops with the words of the failure.
+// Returns the result's value, or panics the member with its error.
 template <class T>
 T must(const Effects& step, Result<T> result, std::string_view what) {
   if (!result) step.panic(text("{}: {}", what, result.error().detail));
@@ -98,7 +98,7 @@ const Kind* lease_request(const rpc::Request& request) {
   return get_if<Kind>(get_if<rpc::LeaseRequest>(&request));
 }
 
-// As far as the server has seen; Raft may know better by now.
+// Reports the role that the server last saw, which may lag behind Raft's.
 inline bool is_leader(const VolatileState& run) {
   return run.seen_role == raft::RoleName::Leader;
 }
@@ -124,7 +124,7 @@ backend::Backend open_backend(const Effects& step, const disk::Disk& disk, std::
 // 0 = there is none yet.
 Index consistent_index_of(const backend::Backend& backend);
 void recover_index(VolatileState& run, const backend::Backend& backend);
-// All that the snapshot stands for counts as applied.
+// Marks all entries that the snapshot covers as applied.
 void recover_position(VolatileState& run, const raftpb::Snapshot& snapshot);
 void recover_lessor(const Context& context, const backend::Backend& backend);
 // requires: the lessor was recovered
@@ -132,17 +132,17 @@ void recover_store(const Context& context);
 void recover_alarms(const Context& context);
 void recover_auth(const Context& context);
 void recover_membership(const Context& context);
-// Who was there at the cluster's birth.
+// Returns the members with which the cluster was bootstrapped.
 std::vector<rpc::Member> initial_members(const ClusterPlan& plan);
 
 // -- membership.cc
-// The row of a member as it stands now; of a member that is gone, that it was removed.
+// Writes a member's current record, or records that it was removed.
 void write_member_row(Context& context, NodeId id);
 // Validates peer URLs as etcd does (a port, no path), and normalizes a new member's URLs (trimmed and sorted).
 bool are_urls(const std::vector<std::string>& urls);
 std::vector<std::string> tidy_urls(std::vector<std::string> urls);
-// Where a member listens, as this member was told at its start, or else as the configuration or the member itself says.
-// So connections go on when a member's URLs change, as etcd's streams do. 0 = not known.
+// Returns the number at which a member listens, or 0 if unknown. The initial cluster takes precedence over the
+// configuration and the member's own messages, so connections survive a change of URLs, as etcd's streams do.
 std::uint32_t number_of(const Member& member, NodeId id);
 // Assigns a number to each cluster member that runs in another process.
 void meet_members(Context& context);

@@ -21,7 +21,7 @@ struct CrashPlace {
     NobodyToTell,    // no watcher hears of the transaction, so its end follows in the same phase
     LastBatch,       // this batch of the compaction finishes it
     AfterLastBatch,  // the batch before this commit finished it
-    AfterBatch,      // it did not
+    AfterBatch,      // the batch before this commit did not finish it
     ForCompaction,   // the commit writes a scheduled compaction
     ConfChange,      // the entry is a configuration change
     Normal,          // the entry is none

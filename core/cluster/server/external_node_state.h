@@ -51,7 +51,7 @@ struct ProgramOperation {
   friend bool operator==(const ProgramOperation&, const ProgramOperation&) = default;
 };
 
-// What a client waits for.
+// A client call that awaits its response.
 struct ProgramCall {
   std::uint32_t client = 0;
   std::uint64_t call = 0;
@@ -79,10 +79,10 @@ struct ProgramState {
   // -- since the program started last
   Sequence<std::string> events;
   Sequence<std::string> answers;                 // to the first of them
-  Digest so_far = 0;                             // of all that was answered: chained()
+  Digest so_far = 0;                             // the digest of all answered events; see chained()
   OrderedMap<std::string, ProgramTimer> timers;  // by name
   Sequence<ProgramOperation> waiting;
-  std::uint64_t writing = 0;  // so many of them, the first, are the write under way
+  std::uint64_t writing = 0;  // how many of the first waiting operations are being written
   Nanos written;              // when it is done, by the member's clock
   OrderedMap<std::string, ProgramCall> calls;
   Sequence<ProgramApplied> applied;
@@ -92,7 +92,7 @@ struct ProgramState {
   bool awaits_answer() const { return events.size() > answers.size(); }
   // requires: awaits_answer()
   const std::string& next_event() const { return events[answers.size()]; }
-  // Counted from the member's beginning, as people are told.
+  // The next event's number as shown to users, counted from the member's first start.
   std::uint64_t next_number() const { return told - (events.size() - answers.size()) + 1; }
 
   // Events and replies are covered by `so_far`.
@@ -106,7 +106,7 @@ struct ProgramState {
   friend bool operator==(const ProgramState&, const ProgramState&) = default;
 };
 
-// Of a conversation that goes on by one event and its answer.
+// Extends a conversation's digest by one event and its answer.
 inline Digest chained(Digest so_far, const std::string& event, const std::string& answer) {
   return combine(combine(so_far, digest_of(event)), digest_of(answer));
 }

@@ -28,7 +28,7 @@ inline constexpr std::uint64_t kWriteQuota = 65'536;
 
 // What the receiver asked for when the connection was opened.
 struct Http2Settings {
-  std::uint32_t window = 65'535;  // of each stream, at its beginning
+  std::uint32_t window = 65'535;  // each stream's initial window
   std::uint32_t frame = 16'384;   // the largest DATA frame
 
   ORRERY_FIELDS(window, frame);
@@ -76,7 +76,7 @@ class Connection {
   const OrderedMap<std::uint64_t, OutStream>& streams() const { return streams_; }
 
   void open(std::uint64_t stream);
-  // What was to be sent on it is dropped.
+  // Closes the stream and drops its unsent data.
   void close(std::uint64_t stream);
 
   // May the send loop hand over another response of the stream?
@@ -86,7 +86,8 @@ class Connection {
   // Is there a frame to be sent: a stream with bytes left and a window?
   bool has_frame(const Guards& guards) const { return next_stream(guards) != nullptr; }
 
-  // Of the stream whose turn it is. requires: has_frame
+  // Takes a frame from the stream whose turn it is.
+  // requires: has_frame
   Frame take_frame();
 
   // Nothing waits but this one message of at most a frame, and the windows take it: it goes out without a wait.
@@ -111,7 +112,7 @@ class Connection {
   OrderedMap<std::uint64_t, bool> waiting_;  // streams with bytes left
   std::uint64_t turn_ = 0;                   // the stream that sent last
   std::uint64_t frames_ = 0;                 // sent so far, DATA only
-  std::uint64_t bytes_ = 0;                  // of them, with their heads
+  std::uint64_t bytes_ = 0;                  // the size of those frames, including headers
 };
 
 }  // namespace orrery::server

@@ -22,7 +22,7 @@ struct Context;
 struct ConstContext;
 struct VolatileState;
 
-// With what each does, and its header in lanes/. A put needs Handler, Raft and Apply.
+// The kinds of lane, each with its job and its header in lanes/. A put needs Handler, Raft and Apply.
 enum class LaneKind : std::uint8_t {
   Node,          // ticks Raft's clock: node_lane.h
   Raft,          // writes and sends what Raft asks for: raft_lane.h
@@ -46,7 +46,7 @@ enum class LaneKind : std::uint8_t {
   StreamSend,    // likewise, sends its responses; cases: event, control, response, progress
   Transport,     // one for each client's connection: watch/transport_lane.h
   // -- lanes of an external node
-  Disk,   // what it saves comes to the disk
+  Disk,   // writes the data that the node saves
   Timer,  // one per timer
 };
 

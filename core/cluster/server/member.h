@@ -143,7 +143,7 @@ struct VolatileState {
   OrderedMap<std::pair<Address, std::uint64_t>, std::uint64_t> stream_numbers;
   OrderedMap<std::uint32_t, Connection> connections;  // by client
   legacy::Hub old_watches;                            // etcd 2's
-  OrderedMap<std::uint64_t, bool> waiting_streams;    // those whose inbox is not empty
+  OrderedMap<std::uint64_t, bool> waiting_streams;    // the streams whose inbox is not empty
   OrderedMap<std::uint64_t, std::uint64_t> waiters;   // request id -> handler
 
   std::vector<std::uint64_t>

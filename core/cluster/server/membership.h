@@ -43,7 +43,7 @@ class Membership {
   // From a row of the bucket `members`, or of `members_removed`.
   void restore_member(const rpc::Member& member) { members_.put(member.id, member); }
   void restore_removed(NodeId id) { removed_.put(id, true); }
-  // What all members can speak, "3.6.0", as the leader decided it; empty = not yet.
+  // The cluster version that the leader has chosen, such as "3.6.0"; empty until then.
   const std::string& version() const { return version_; }
   void set_version(std::string version) { version_ = std::move(version); }
   // From 3.5 on: is the cluster on its way to an older version?

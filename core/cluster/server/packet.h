@@ -81,7 +81,7 @@ struct WatchCall {
   std::uint64_t stream = 0;  // the client's number for it
   rpc::WatchRequest request;
   std::string token;  // as above
-  // What the client takes, said when the connection is opened; 0 = the default (http2.h).
+  // The client's flow-control window, sent when the connection opens; 0 = the default (http2.h).
   std::uint32_t window = 0;
   std::uint32_t frame = 0;
   bool needs_leader = false;  // the stream's "hasleader" metadata (clientv3.WithRequireLeader)
@@ -135,7 +135,7 @@ struct ConnectionReset {
 // A stream between the sender and this member is open.
 // from: etcd server/etcdserver/api/rafthttp peer_status.go (activate)
 struct ConnectionMade {
-  NodeId member;  // who has opened it; 0 = a member of another process
+  NodeId member;  // the member that opened it; 0 = one in another process
 
   template <class Visit>
   void fields(Visit&& visit) const {
@@ -154,7 +154,7 @@ struct SnapshotPost {
   friend bool operator==(const SnapshotPost&, const SnapshotPost&) = default;
 };
 
-// Its answer, once Raft has the message.
+// The reply to a snapshot, sent once Raft has the message.
 struct SnapshotReply {
   std::uint64_t transfer = 0;
   bool ok = false;
@@ -184,7 +184,7 @@ struct CallReset {
 // The peer that a message was posted to answers 410 Gone: its sender was removed from the cluster for good.
 // from: etcd server/etcdserver/api/rafthttp pipeline.go, stream.go (StatusGone)
 struct RemovedNotice {
-  NodeId member;  // who was removed; a later member at the same address is not meant
+  NodeId member;  // the removed member, not a later one at the same address
 
   ORRERY_FIELDS(member);
   friend bool operator==(const RemovedNotice&, const RemovedNotice&) = default;

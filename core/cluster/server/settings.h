@@ -117,7 +117,7 @@ struct MemberSettings {
 struct CheckSettings {
   bool at_start = false;   // against the peers
   Nanos every = Nanos(0);  // 0 = off
-  // Of the hashes at compactions; 0 = off. etcd: a minute when the feature is on
+  // How often compaction hashes are compared; 0 = never. etcd uses one minute when the feature is on.
   Nanos compactions_every = Nanos(0);
 
   friend bool operator==(const CheckSettings&, const CheckSettings&) = default;

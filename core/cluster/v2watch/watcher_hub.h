@@ -17,7 +17,7 @@
 
 namespace orrery::legacy {
 
-// Whose connection: the client's number, and its number for the watcher.
+// Identifies a long poll by its client and the client's number for the watcher.
 struct PollKey {
   std::uint32_t client = 0;
   std::uint64_t poll = 0;
@@ -26,7 +26,7 @@ struct PollKey {
   friend auto operator<=>(const PollKey&, const PollKey&) = default;
 };
 
-// Of a member, since it started.
+// A member's v2 watch statistics since it started.
 struct HubCounters {
   std::uint64_t requests = 0;
   std::uint64_t answers = 0;

@@ -24,7 +24,7 @@ class LogReader {
   LogReader(const disk::Disk& disk, std::string_view dir)
       : LogReader(disk, dir, segment_names(disk, dir)) {}
 
-  // Of these segments alone.
+  // Reads only the named segments.
   LogReader(const disk::Disk& disk, std::string_view dir, std::vector<std::string> names);
 
   // Moves to the first or next segment. Returns false, without moving, if there is none.
@@ -32,7 +32,7 @@ class LogReader {
 
   // -- of the segment that it is in
 
-  // As SegmentReader's.
+  // Behaves like SegmentReader::next.
   const Located* next() { return reader_->next(); }
 
   const Segment& segment() const { return reader_->segment(); }

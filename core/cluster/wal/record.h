@@ -27,7 +27,7 @@ void append_record(Bytes& out, std::uint32_t& chain, walpb::RecordType type, Byt
 // The same, for data that is already in `out` from offset `at` to the end.
 void frame_record(Bytes& out, std::size_t at, std::uint32_t& chain, walpb::RecordType type);
 
-// A record where it stands.
+// A record with its position in the segment.
 struct Located {
   std::uint64_t offset = 0;  // of its length word
   std::uint64_t size = 0;    // of the whole frame, padding included

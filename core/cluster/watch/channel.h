@@ -23,7 +23,7 @@ inline constexpr std::uint64_t kControlSlots = 16;
 
 using Events = Shared<std::vector<Event>>;
 
-// What the store tells one watcher at a time; the send loop makes a WatchResponse of it.
+// One delivery from the store to a watcher. The send loop turns it into a WatchResponse.
 struct WatchBatch {
   WatchId watch_id = 0;               // kInvalidWatchId = progress for the whole stream
   Events events{};                    // none = progress, or a compaction notice

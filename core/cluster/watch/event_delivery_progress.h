@@ -71,10 +71,10 @@ struct NotifyPlan {
 struct SyncRound {
   static constexpr std::int64_t kNothing = std::numeric_limits<std::int64_t>::max();
 
-  std::int64_t current_revision = 0;     // of the store, when chosen
-  std::int64_t compact_revision = 0;     // likewise; -1 = never compacted
+  std::int64_t current_revision = 0;     // the store's revision when the round began
+  std::int64_t compact_revision = 0;     // as of the same moment; -1 = never compacted
   std::int64_t min_revision = kNothing;  // the scan begins here and ends with current_revision
-  WatcherGroup group{};                  // whose keys the scan is for
+  WatcherGroup group{};                  // the watchers whose keys the scan reads
   Sequence<WatcherKey> notices{};        // to be told that their past is compacted; served first
   Sequence<WatcherKey> chosen{};         // the others, until their events are given
   Sequence<PendingSend> sends{};         // the others, once their events are given

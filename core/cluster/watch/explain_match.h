@@ -29,7 +29,7 @@ struct EventVerdicts {
   friend bool operator==(const EventVerdicts&, const EventVerdicts&) = default;
 };
 
-// As if the event were to be told now.
+// Explains which watchers would get the event if it happened now.
 EventVerdicts verdicts_of(const WatchStore& store, const Event& event);
 
 // "s1/0 \"a\" synced: accepted, ...": one line per watcher, and one for the cost.

@@ -15,7 +15,7 @@
 
 namespace orrery::watch {
 
-// What finding the watchers of a key cost, beside what asking each one would have.
+// The cost of finding a key's watchers, compared with checking every watcher.
 struct MatchCost {
   std::uint64_t looked_at = 0;      // nodes of the tree visited and names in the table read
   std::uint64_t naive_scanned = 0;  // watchers that a scan of the group would ask

@@ -25,7 +25,7 @@ namespace orrery::watch {
 // units: bytes. max-request-bytes + 512 KiB, beyond which a response is cut if the client asked for it.
 inline constexpr std::uint64_t kFragmentBytes = 1'572'864 + 524'288;
 
-// What a client wished beside the events, per watch id; entries only for those who wished something.
+// A watch's optional settings. Only watches that set one have an entry.
 struct WatchOptions {
   bool progress_notify = false;
   bool progress_due = false;  // nothing was sent for it since the last tick

@@ -46,9 +46,9 @@ std::string to_text(WatcherKey key);
 enum class Place : std::uint8_t {
   Synced,     // up to date; notified at the end of each write
   Unsynced,   // has a past to catch up with; the sync-watchers lane reads it from the history
-  Victim,     // its channel was full; what it was to get waits in a victim batch
+  Victim,     // its channel was full; its events wait in a victim batch
   Moving,     // a victim that the sync-victims lane has taken and not yet put anywhere
-  Compacted,  // has been told that its past is gone; waits for its cancel
+  Compacted,  // was sent a compaction error; awaits its cancellation
 };
 
 std::string_view to_text(Place place);
@@ -56,7 +56,7 @@ std::string_view to_text(Place place);
 struct Watcher {
   Blob key{};
   Blob range_end{};                 // as in a request: empty = `key` alone, "\0" = no upper end
-  Digest key_digest = 0;            // of key, noted at birth; 0 = not noted
+  Digest key_digest = 0;            // the digest of `key`, cached at creation; 0 = not cached
   std::int64_t start_revision = 0;  // as asked for; 0 = from now on
   std::int64_t min_revision = 0;    // all of its events below are handed over; never falls
   Place place = Place::Synced;
@@ -93,7 +93,7 @@ enum class Admission : std::uint8_t {
   Filtered,
 };
 
-// What a watcher says to one event, and the reason as a sentence: "minRev 12 > 10".
+// Whether an event matches a watcher, with the reason: "minRev 12 > 10".
 struct Match {
   Admission verdict = Admission::Accepted;
   std::string reason;

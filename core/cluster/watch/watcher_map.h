@@ -18,7 +18,7 @@ namespace orrery::watch {
 
 class WatcherMap {
   using Block = Slots<Watcher>;
-  using Blocks = OrderedMap<WatcherKey, Block>;  // by the least name that a block has a place for
+  using Blocks = OrderedMap<WatcherKey, Block>;  // keyed by the lowest key that each block can hold
 
  public:
   using value_type = std::pair<WatcherKey, const Watcher&>;

@@ -11,7 +11,7 @@ namespace orrery::lab::code {
 struct Sources {
   std::string file;      // the student's
   std::string name;      // the core file that it replaces: "vote.cc"
-  std::string function;  // that it must have
+  std::string function;  // the function that the submission must define
   std::string build;     // the folder of a finished build
   std::string program;   // to be made
 };

@@ -18,7 +18,7 @@ struct LostRule {
   std::string rule = {};    // what should hold
   std::string why = {};     // one sentence on what failed, with the values
   std::string run = {};     // saved run that ends at the failure; empty = none
-  std::size_t presses = 0;  // of Step, until it shows
+  std::size_t presses = 0;  // presses of Step until the failure shows
   std::size_t points = 1;
   std::string name = {};  // a Raft rule's name, as scenarios mark it
   std::string says = {};  // the sentence to display, if `rule` is only an identifier

@@ -10,7 +10,7 @@ namespace orrery::net {
 
 // Go's errors begin with a small letter.
 std::string uncapitalised(std::string words);
-// Of an errno: "connection refused".
+// Returns Go's text for an errno, such as "connection refused".
 std::string go_error(int error);
 // ["a" "b"] with a blank between them, as %q has it; with a comma as JSON has.
 std::string quoted_list(const std::vector<std::string>& words, std::string_view between);

@@ -17,7 +17,7 @@ struct HttpAccess {
   std::set<std::string, std::less<>> origins{"*"};
   bool has_gateway = true;  // gRPC's methods with JSON
 
-  // Of a "Host" header, with or without its port.
+  // Reports whether a Host header, with or without a port, is allowed.
   bool lets_in(std::string_view host) const;
   // Returns the allowed origin for a request from `origin`: "*", the origin itself, or empty for none.
   std::string reader_for(std::string_view origin) const;
@@ -25,7 +25,7 @@ struct HttpAccess {
 
 // "127.0.0.1" of "127.0.0.1:2379"
 std::string_view host_name_of(std::string_view host);
-// For who names a host that is not on the list.
+// Returns the response to a request for a host that is not allowed.
 HttpResponse unknown_host_page(std::string_view host);
 
 }  // namespace orrery::net

@@ -18,7 +18,7 @@ struct Operations {
   std::uint64_t puts = 0;
   std::uint64_t deletes = 0;
   std::uint64_t ranges = 0;  // in transactions that write
-  std::uint64_t txns = 0;    // of more than one operation
+  std::uint64_t txns = 0;    // transactions with more than one operation
   std::uint64_t put_bytes = 0;
   std::uint64_t leases_granted = 0;
   std::uint64_t leases_revoked = 0;

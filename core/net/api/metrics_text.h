@@ -89,7 +89,7 @@ class MetricsText {
   }
 
   std::string text_;
-  std::set<std::string, std::less<>> names_;  // those whose head was said
+  std::set<std::string, std::less<>> names_;  // the metrics whose header has been written
 };
 
 }  // namespace orrery::net

@@ -8,7 +8,7 @@
 
 namespace orrery::net {
 
-// Of members that live in the same process nothing is measured: `others` is empty then.
+// Adds the per-peer metrics. Members in the same process are not measured, so `others` is then empty.
 void add_peer_metrics(MetricsText& out, const server::Member& member, const FiguresByPeer& others);
 
 }  // namespace orrery::net

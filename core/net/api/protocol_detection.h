@@ -9,7 +9,7 @@
 namespace orrery::net {
 
 enum class Protocol : std::uint8_t {
-  Unknown,  // it has said too little
+  Unknown,  // too few bytes have arrived
   Grpc,     // HTTP/2
   Json,     // HTTP/1: gRPC's methods with JSON
   Socket,   // likewise, over a WebSocket

@@ -30,7 +30,7 @@ inline Presence new_presence() {
   return std::make_shared<const bool>();
 }
 
-// Who calls: at which member's endpoint, on which connection, and as whom.
+// Identifies a caller by the member's endpoint, the connection and the credentials.
 struct Caller {
   std::uint32_t member = 1;
   std::string peer = {};      // the transport's name for the connection
@@ -67,14 +67,14 @@ struct RpcCancelled {
 
 using RpcEvent = OneOf<RpcRequest, RpcWatchRequest, RpcBytesRead, RpcCancelled>;
 
-// Of a page: /version, /metrics, /health (version_metrics_pages.h).
+// A request for a page such as /version, /metrics or /health (version_metrics_pages.h).
 struct HttpRequest {
   Ticket ticket = 0;
   std::uint32_t member = 1;
   std::string method = "GET";
   std::string path = {};         // "/health"
   std::string query = {};        // "exclude=NOSPACE"
-  bool is_about_health = false;  // it came to an address that shows metrics and health alone
+  bool is_about_health = false;  // arrived at an address that serves only metrics and health
 };
 
 // A call of Lock or Election: a recipe over other calls (lock_election_services.h).
@@ -112,7 +112,8 @@ class Mailbox {
     if (after_put_) after_put_();
   }
 
-  // For an owner who waits elsewhere: called after each put(), by the thread that puts. To be set before the first.
+  // Sets a callback that the producing thread runs after each put(), to wake a consumer that waits elsewhere. Set it
+  // before the first put().
   void on_put(std::function<void()> callback) { after_put_ = std::move(callback); }
 
   bool has_items() {

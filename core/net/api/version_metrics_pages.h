@@ -29,7 +29,7 @@ struct HttpResponse {
   std::string origin = "*";
 };
 
-// What /metrics shows beside the member's own state: counted by its gRPC server, or by who watches the world.
+// Measurements for /metrics that come from outside the member's own state.
 struct ProcessFacts {
   std::uint64_t resident_bytes = 0;
   std::uint64_t virtual_bytes = 0;
@@ -62,12 +62,12 @@ struct ServerMetrics {
   std::uint64_t leader_changes = 0;
   std::uint64_t healthy_answers = 0;  // of /health
   std::uint64_t unhealthy_answers = 0;
-  ProcessFacts process;                // of all members together, as the two below
+  ProcessFacts process;                // this and the next two cover all members together
   std::optional<Histogram> log_syncs;  // none = nothing is synced
   std::optional<Histogram> store_syncs;
   Operations operations;
   FiguresByPeer others;  // in other processes
-  // Of /livez and /readyz.
+  // Counts the results of one /livez or /readyz check.
   struct Checked {
     std::uint64_t successes = 0;
     std::uint64_t failures = 0;

@@ -32,8 +32,8 @@ class GrpcClient {
 
   struct Reply {
     int code = 0;       // gRPC's; 0 = it is answered
-    std::string words;  // of an error
-    Bytes bytes;        // of the answer
+    std::string words;  // the error message
+    Bytes bytes;        // the encoded response
 
     friend bool operator==(const Reply&, const Reply&) = default;
   };

@@ -16,13 +16,13 @@ namespace orrery::net {
 
 using Lines = std::vector<std::string>;
 
-// Of a method's answer: "/etcdserverpb.KV/Put".
+// Normalizes the response of a method such as "/etcdserverpb.KV/Put".
 Lines answer_lines(std::string_view method, BytesView bytes);
-// Of a call that failed. `code` is gRPC's.
+// Normalizes a failed call. `code` is the gRPC status.
 Lines error_lines(int code, const std::string& words);
-// Of the model's error.
+// Normalizes an error of the model.
 Lines error_lines(const Error& error);
-// Of a WatchResponse: whether it was created or canceled, and its events, a line each; a progress report has none.
+// Normalizes a WatchResponse into one line per creation, cancellation or event. A progress notification gives none.
 Lines watch_lines(BytesView bytes);
 
 bool are_same(const Lines& model, const Lines& cluster);

@@ -14,7 +14,7 @@
 
 namespace orrery::etcd {
 
-// `words` stand behind the program's name.
+// `words` are the arguments after the program's name.
 int run(const std::vector<std::string>& words);
 
 }  // namespace orrery::etcd

@@ -14,10 +14,11 @@
 
 namespace orrery::etcd {
 
-// With --initial-cluster as the registry has it. Errors: Unmapped, in etcd's words; Io (a certificate).
+// Returns the options with --initial-cluster taken from the registry. Errors: Unmapped, with etcd's message; Io for a
+// certificate.
 Result<EtcdOptions> discover_cluster(const EtcdOptions& options,
                                      const std::function<void(const std::string& words)>& say);
-// Likewise, as the service has it.
+// Does the same with a discovery service's URL.
 Result<EtcdOptions> discover_at_url(const EtcdOptions& options,
                                     const std::function<void(const DiscoveryLogLine& news)>& tell);
 

@@ -24,7 +24,7 @@ class EtcdFlags {
     // No release was selected, so flags of other releases are accepted and reported (strangers).
     ToAny
   };
-  // Of one release; none = of all of them.
+  // Defines the flags of one release, or of all releases if none is given.
   explicit EtcdFlags(std::optional<server::Version> version = std::nullopt,
                      Known known = Known::ToRelease, std::optional<int> patch = std::nullopt);
   EtcdFlags(const EtcdFlags&) = delete;
@@ -59,11 +59,11 @@ class EtcdFlags {
     std::string name;
     std::string would;  // "it would have ..."
   };
-  // What was asked for and has no effect here.
+  // Returns the flags that were set but have no effect in Orrery.
   std::vector<Idle> without_effect() const;
-  // What was set and is no flag of the release.
+  // Returns the names that were set but are not flags of this release.
   std::vector<std::string> strangers() const;
-  // What the release says of flags that it will give up.
+  // Returns the release's warnings about deprecated flags.
   std::vector<std::string> deprecations() const;
 
   // All flags, each with what it is for.

@@ -28,7 +28,7 @@ class EtcdLog {
   void say(ZapLevel level, std::string_view package, const std::string& plain,
            std::string_view words, const std::string& fields,
            const std::source_location& caller = std::source_location::current()) const;
-  // Of the same form, for who looks at the program.
+  // Returns a log with the same format that writes to the terminal.
   EtcdLog at_terminal() const {
     EtcdLog out = *this;
     out.outputs_ = "default";

@@ -13,7 +13,7 @@ void say_start(const EtcdLog& log, const EtcdFlags& flags, server::Version versi
 // Once everybody can ask. The last line is what test suites wait for.
 void say_ready(const EtcdLog& log, const net::LiveServer& api_server);
 
-// What to do where a discovery service had no place for this member. `why` is its last word.
+// Logs advice for a member that the discovery service had no place for. `why` is the service's last error.
 void say_undiscovered(const EtcdLog& log, const EtcdOptions& options, const std::string& why);
 
 }  // namespace orrery::etcd

@@ -8,7 +8,7 @@
 
 namespace orrery::net {
 
-// Of this host, now.
+// Returns the page that reports this host's current time.
 std::string clock_page();
 
 // Returns how far this host's clock is ahead of the time in the page (negative if behind), or nothing if the page has

@@ -16,7 +16,7 @@ struct HostAndPort {
   std::string host;
   std::string port;
 };
-// Of "http://[::1]:2380".
+// Splits a URL such as "http://[::1]:2380".
 HostAndPort host_and_port(std::string_view url);
 
 class Dial {
@@ -30,7 +30,7 @@ class Dial {
   State step();
   // To be polled for output; below 0 = there is none yet.
   int descriptor() const { return socket_.number(); }
-  // Of a connection that stands.
+  // Takes the socket of an established connection.
   platform::Descriptor take() { return std::move(socket_); }
   // Why it has failed, in Go's words.
   const std::string& why() const { return why_; }

@@ -31,7 +31,7 @@ class IncomingConnection : public PeerConnection {
   std::size_t write(const raftpb::Message& message);
   void write_sign();
 
-  // What is waited for; 0 = nothing.
+  // The ticket that this connection waits for, or 0.
   Ticket ticket() const { return ticket_; }
   void answer(const PeerAnswer& answer);
 
@@ -54,9 +54,9 @@ class IncomingConnection : public PeerConnection {
   PeerClock::time_point since_;  // the request at hand
 
   PeerContext* peer_context_;
-  std::string head_;              // of the request at hand; empty = none yet
+  std::string head_;              // the current request's header; empty until it arrives
   std::optional<HttpBody> body_;  // likewise
-  std::string bytes_;             // of its body
+  std::string bytes_;             // the body so far
   PeerRequest request_;
   Ticket ticket_ = 0;
   bool closes_ = false;  // after the answer

@@ -61,7 +61,7 @@ class StreamReader {
   Term term_;  // as the writer's
   Index index_;
   Bytes buffer_;
-  std::size_t read_ = 0;    // of the buffer
+  std::size_t read_ = 0;    // bytes of the buffer already read
   std::size_t needed_ = 1;  // bytes behind that before it is worth another look
 };
 

@@ -15,7 +15,7 @@
 
 namespace orrery::net {
 
-// Whom a line is to reach.
+// The peer that a connection is to reach.
 struct Callee {
   std::string url;         // "https://127.0.0.1:2380"
   PeerTls* tls = nullptr;  // for https
@@ -33,7 +33,7 @@ class OutgoingConnection : public PeerConnection {
         began_(PeerClock::now()) {}
 
   short events() const override;
-  // Of the connection that is being made, too.
+  // Returns the descriptor to poll, also while the connection is being established.
   int polled() const { return dial_ == nullptr ? descriptor() : dial_->descriptor(); }
   bool serve(short happened, PeerClock::time_point now) override;
   // Returns the connection error in Go's wording, or an empty string if the peer was reached or merely silent.
@@ -46,15 +46,15 @@ class OutgoingConnection : public PeerConnection {
   virtual bool hear_head(int status) = 0;
   // More of its body, in bytes_.
   virtual bool hear_body() = 0;
-  // All of it was heard, or it broke off.
+  // Called when the response is complete or has broken off.
   virtual void hear_all(bool is_whole) = 0;
 
   PeerClock::duration since_question() const { return PeerClock::now() - began_; }
   // Has the other side said nothing for too long?
   bool is_silent() const { return is_silent_; }
 
-  std::string head_;   // of the answer
-  std::string bytes_;  // of its body
+  std::string head_;   // the response's header
+  std::string bytes_;  // the body so far
 
  private:
   bool receive() final;
@@ -65,7 +65,7 @@ class OutgoingConnection : public PeerConnection {
   bool secure();
 
   Callee callee_;
-  std::unique_ptr<Dial> dial_;  // null = it stands
+  std::unique_ptr<Dial> dial_;  // null once the connection is established
   std::string unreached_;
   std::string request_;
   PeerClock::duration time_limit_;

@@ -18,7 +18,7 @@ namespace orrery::net {
 struct PeerRequest {
   std::string method = "GET";
   std::string path;
-  std::string type = {};  // of the body
+  std::string type = {};  // the body's content type
   std::string body = {};
 };
 
@@ -37,7 +37,7 @@ std::optional<std::vector<rpc::Member>> members_in(const PeerAnswer& answer);
 
 // None: nothing that members ask over HTTP.
 std::optional<PeerRequest> as_http(const rpc::Request& request);
-// What came of it.
+// Converts a peer's HTTP response to the call's answer.
 server::CallAnswer answer_in(const rpc::Request& request, const PeerAnswer& answer);
 
 // The other side. None: no such page, or a body that is none.

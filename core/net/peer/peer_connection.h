@@ -20,7 +20,7 @@ class PeerConnection {
   virtual ~PeerConnection() = default;
 
   int descriptor() const { return socket_.number(); }
-  // What it waits for, as poll() has it. 0 = for nothing of the socket's: it must be served again soon.
+  // Returns the poll() events to wait for. 0 means that it does not wait for the socket and must be served again soon.
   virtual short events() const;
   // False = it is over.
   virtual bool serve(short happened, PeerClock::time_point now);
@@ -41,7 +41,7 @@ class PeerConnection {
   void set_tls(std::unique_ptr<TlsStream> tls) { tls_ = std::move(tls); }
   PeerClock::time_point heard_at() const { return heard_at_; }
 
-  std::string come_;  // and not used yet
+  std::string come_;  // bytes received but not yet consumed
 
  private:
   ssize_t send_now(std::string_view words);
@@ -51,7 +51,7 @@ class PeerConnection {
   platform::Descriptor socket_;
   std::unique_ptr<TlsStream> tls_;  // ends first: it still has a last word
   std::string to_go_;
-  std::size_t gone_ = 0;  // of it
+  std::size_t gone_ = 0;  // bytes of to_go_ already sent
   PeerClock::time_point heard_at_;
   bool is_over_ = false;
 };

@@ -68,7 +68,8 @@ struct PeerContext {
   // Unknown members that have contacted this one, with the URLs that they reported. They must be answered, or this
   // member would never learn of them.
   std::map<NodeId, std::vector<std::string>> strangers;
-  std::set<std::pair<NodeId, std::string>> told;  // troubles, until the member is heard again
+  // warnings already logged; reset when the member responds
+  std::set<std::pair<NodeId, std::string>> told;
   PeerEvents news;
   FiguresByPeer figures = {};
 

@@ -37,7 +37,7 @@ class PeerTransport {
 
   // These methods may be called from any thread. Takes over an accepted connection to this member's peer address.
   void adopt(int descriptor, bool is_secure);
-  // Who belongs to the cluster from here on.
+  // Updates the set of peers to the cluster's current members.
   void follow(const PeerTable& table);
   void send(NodeId to, const raftpb::Message& message);
   // An answer comes as news with the same ticket.
@@ -46,11 +46,11 @@ class PeerTransport {
   // Replies to a peer that posted a snapshot or requested a page.
   void answer(Ticket ticket, const PeerAnswer& answer);
   PeerEvents take();
-  // Of all members that there ever were.
+  // Returns the measurements of all past and present peers.
   FiguresByPeer figures();
 
  private:
-  static constexpr std::size_t kKinds = 2;  // of streams
+  static constexpr std::size_t kKinds = 2;  // the number of stream kinds
   static constexpr auto kFirstLook = std::chrono::seconds(5);
 
   // Another member, or one that is not known yet.
@@ -59,7 +59,7 @@ class PeerTransport {
     std::size_t picked = 0;  // which of them is tried
     std::array<PeerClock::time_point, kKinds> next_dial{};
     std::deque<Bytes> posts;  // messages that wait
-    int posting = 0;          // that are under way
+    int posting = 0;          // posts in flight
 
     const std::string& url() const { return urls[picked % urls.size()]; }
   };

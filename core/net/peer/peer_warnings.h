@@ -17,12 +17,12 @@ namespace orrery::net {
 
 struct Trouble {
   NodeId with;                 // 0 for an unknown caller
-  std::string words;           // as since 3.5
+  std::string words;           // the message from etcd 3.5 on
   std::string fields;          // JSON, with a comma before each
   std::string plain;           // the line as before 3.5
   std::string about = {};      // the same words about the same thing are said once of a member
   bool is_error = false;       // otherwise a warning
-  bool is_plain_error = true;  // likewise, before 3.5
+  bool is_plain_error = true;  // the same as is_error, before 3.5
   std::string_view package = "rafthttp";
 };
 
@@ -51,7 +51,7 @@ struct Refusal {
 std::vector<Trouble> refused_dial(const PeerIdentity& self, const Refusal& refusal);
 std::vector<Trouble> refused_post(const PeerIdentity& self, const Refusal& refusal);
 
-// A stream that was heard has broken off.
+// Returns the warnings for an incoming stream that has broken off.
 std::vector<Trouble> lost_stream(const PeerIdentity& self, NodeId whom, StreamKind kind,
                                  const std::string& why);
 

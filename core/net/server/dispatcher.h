@@ -33,10 +33,10 @@ class Dispatcher {
     tokens_ = TokenExchange(std::move(key));
   }
 
-  // Whose times are shown among the metrics. The pool outlives the dispatcher.
+  // Includes this pool's fsync times in the metrics. The pool must outlive the dispatcher.
   void show_syncs(const platform::SyncPool& pool) { syncs_ = &pool; }
 
-  // What connections to the members of other processes have carried is shown there, too.
+  // Includes the traffic to members in other processes in the metrics.
   void show_others(std::function<FiguresByPeer()> figures) { others_ = std::move(figures); }
 
   // What the world is to get now: what has come for it, and the next calls of recipes. HTTP pages that only show
@@ -46,7 +46,7 @@ class Dispatcher {
   void on_response(const client::ExternalClientResponse& told, const sim::World& world);
   // All responses go out.
   void send();
-  // What callers wait for goes out at once; watchers' events with the next Endpoints::take().
+  // Sends call responses at once. Watch events follow with the next Endpoints::take().
   void send_answers();
   // Ends streams on members that have had no leader for three checks, made once per simulated election timeout.
   void end_leaderless_streams(const sim::World& world);

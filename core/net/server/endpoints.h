@@ -63,7 +63,7 @@ class Endpoints {
 
   void respond(const HttpRequest& request, const HttpResponse& response);
   ServerMetrics metrics(std::uint32_t member) const;
-  // Every call that waits is told this; connections stay.
+  // Fails every pending call with this error, but keeps the connections.
   void fail_calls(const Error& error) { grpc_->fail_calls(error); }
 
   // "127.0.0.1:2379", the first of each member, n1's first.
@@ -71,7 +71,7 @@ class Endpoints {
   // All of a member's, with the ports that the system has chosen.
   const MemberAddresses& addresses_of(std::uint32_t member) const { return addresses_[member - 1]; }
   const HttpAccess& http_access() const { return http_access_; }
-  // Of the further addresses for HTTP, likewise.
+  // Returns the additional HTTP addresses in the same form.
   std::vector<std::string> metrics_addresses() const;
 
  private:
@@ -86,7 +86,7 @@ class Endpoints {
     void admit(const SocketAddress& address) { (address.is_secure ? is_secure : is_plain) = true; }
   };
 
-  // Of a member that is up.
+  // The listeners of a running member.
   struct Endpoint {
     std::vector<Entrance> entrances;
     std::unique_ptr<HttpServer> http;

@@ -41,13 +41,13 @@ class Probes {
     std::uint64_t failures = 0;
     decltype(ServerMetrics::checks) checks = {};
   };
-  // Of /health, and of each check of the others; by member.
+  // Returns a member's counts for /health and for each check of the other probes.
   Counts counts_of(std::uint32_t member) const;
 
  private:
   struct Check {
     std::string_view name;
-    std::optional<Ticket> read;  // that it waits for
+    std::optional<Ticket> read;  // the read that the probe waits for
     std::string trouble = {};    // empty = none
   };
   struct Probe {
@@ -65,7 +65,7 @@ class Probes {
   HttpResponse health_answer(const Probe& probe, server::Version version);
 
   std::map<std::uint64_t, Probe> probes_;  // by number
-  std::map<Ticket, std::uint64_t> reads_;  // whose probe
+  std::map<Ticket, std::uint64_t> reads_;  // maps each read to its probe
   std::map<std::uint32_t, Counts> counts_;
   std::uint64_t next_ = 1;
 };

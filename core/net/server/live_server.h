@@ -34,7 +34,7 @@ struct LiveServerOptions {
   struct Place {
     MemberAddresses addresses;
     std::string data_dir;  // empty = in memory alone
-    std::string wal_dir;   // of the log's files; empty = in there
+    std::string wal_dir;   // the WAL's folder; empty = inside the data directory
   };
   sim::WorldConfig config;
   std::vector<Place> places;  // n1 first, one for each member
@@ -59,7 +59,7 @@ struct LiveServerOptions {
   // The world's one member among those that live in other processes.
   struct Others {
     std::vector<SocketAddress> listen;  // where they reach it
-    std::vector<std::string> urls;      // and under which URLs
+    std::vector<std::string> urls;      // the peer URLs that it advertises
     NamedUrls cluster = {};  // all initial members; if empty, read from the data directory
     bool joins = false;      // a cluster that is there already
     std::string name = {};
@@ -85,7 +85,7 @@ class LiveServer {
   const MemberAddresses& addresses_of(std::uint32_t member) const {
     return endpoints_.addresses_of(member);
   }
-  // Of the further addresses for HTTP, likewise.
+  // Returns the additional HTTP addresses in the same form.
   std::vector<std::string> metrics_endpoints() const { return endpoints_.metrics_addresses(); }
   // Returns why peers cannot reach this member although some are expected, or an empty string.
   const std::string& why_alone() const { return why_alone_; }
@@ -100,7 +100,7 @@ class LiveServer {
   // From any thread.
   void stop();
 
-  // What an operator wants done or shown: a fault, a view of the world.
+  // An operator's command to run on the world, such as a fault or a query.
   using Task = std::function<void(LiveWorld&)>;
   // Carried out by run()'s thread, at the host's time. From any thread.
   void post(Task task);
@@ -156,12 +156,12 @@ class LiveServer {
   std::unique_ptr<RecordFile> record_;  // null = none
   std::function<void(const Error&)> on_record_lost_;
   std::function<void(Index)> on_snapshot_;
-  std::map<std::uint32_t, Index> snapshots_;                    // that were told, by member
+  std::map<std::uint32_t, Index> snapshots_;  // the last snapshot reported, by member
   std::vector<std::unique_ptr<platform::DiskMirror>> mirrors_;  // by member; null = in memory alone
   platform::SyncPool sync_pool_;
   Nanos written_at_;  // the moment of the world whose writes the pool has
   std::chrono::steady_clock::time_point began_;
-  Nanos began_at_;  // what the world's clock showed then
+  Nanos began_at_;  // the world's time at began_
   std::atomic<bool> stopping_ = false;
   std::optional<Error> broken_;  // the first failure of a mirror
   bool has_defragmented_ = false;

@@ -43,7 +43,7 @@ class LiveWorld {
 
   // Time passes until now, if nothing is due before.
   void advance_to(Nanos now);
-  // What has come, at this moment.
+  // Submits the events that have arrived by `now`.
   void submit(const std::vector<RpcEvent>& events, Nanos now);
   // Runs everything that is due by `now`. Returns false if work remains, because each call is bounded in steps and in
   // responses.
@@ -56,7 +56,7 @@ class LiveWorld {
   void await(lang::Condition condition) { conditions_.add(std::move(condition)); }
   void tell_faults(std::function<void(const std::string&)> tell) { tell_fault_ = std::move(tell); }
 
-  // What there is to say outside since the last time.
+  // Takes the responses for external clients that have accumulated since the last call.
   std::vector<client::ExternalClientResponse> take_told();
   // When something will happen by itself.
   std::optional<Nanos> next_due() const { return world_.next_due(); }

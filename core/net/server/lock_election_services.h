@@ -52,7 +52,7 @@ class Recipes {
     Phase phase = Phase::Simple;
     Ticket awaited = 0;  // what it waits for; 0 = nothing
     Blob key;
-    std::int64_t revision = 0;  // that created the own key
+    std::int64_t revision = 0;  // the revision that created the caller's key
     rpc::ResponseHeader header;
   };
 
@@ -73,7 +73,7 @@ class Recipes {
   void observe(Output output, Recipe& recipe);
 
   std::map<Ticket, Recipe> recipes_;         // by the caller's ticket
-  std::map<Ticket, Ticket> recipe_by_call_;  // whose call a ticket is
+  std::map<Ticket, Ticket> recipe_by_call_;  // maps an internal call to its caller's ticket
 };
 
 }  // namespace orrery::net

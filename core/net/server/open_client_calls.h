@@ -37,7 +37,7 @@ class CallTable {
   std::optional<client::ExternalClientResponse> own_answer(const server::Packet& packet);
 
   std::size_t open() const { return tickets_.size(); }
-  // Of an open call; 0 = there is none.
+  // Returns the client of an open call, or 0 if there is no such call.
   std::uint32_t client_of(Ticket ticket) const;
   // Drops all open calls. Connections keep their client names.
   void forget_calls() { tickets_.clear(), own_.clear(); }
@@ -57,8 +57,8 @@ class CallTable {
   std::uint32_t client_for(Ticket ticket, const Caller& caller, const sim::World& world);
 
   std::map<std::string, Connection> connections_;  // by the transport's name
-  std::map<Ticket, std::uint32_t> tickets_;        // of which client
-  std::set<Ticket> own_;                           // of members that ask themselves
+  std::map<Ticket, std::uint32_t> tickets_;        // maps each ticket to its client
+  std::set<Ticket> own_;                           // calls that members make themselves
   std::uint32_t next_ = kFirstExternalClientNo;
   bool has_newcomer_ = false;  // since departures() was asked
 };

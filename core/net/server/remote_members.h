@@ -37,14 +37,14 @@ class Outside {
   void open(const sim::World& world, const std::vector<std::string>& urls,
             std::function<void()> on_news);
   PeerTls* tls() const { return tls_.get(); }
-  // What has come.
+  // Takes the messages that have arrived.
   std::vector<sim::Arrive> take(const sim::World& world);
-  // What the world's last action has to say to them.
+  // Sends the messages that the world's last action addressed to remote members.
   void send(const sim::World& world);
   FiguresByPeer figures() const {
     return transport_ == nullptr ? FiguresByPeer() : transport_->figures();
   }
-  // Who belongs to the cluster now.
+  // Updates the peers to the cluster's current members.
   void follow(const sim::World& world);
 
  private:
@@ -80,7 +80,7 @@ class Outside {
   std::unique_ptr<TlsTerminator> callers_tls_;  // null = they come plain
   std::vector<PeerEntrance> entrances_;
   server::Membership known_;                 // as of the last follow()
-  std::map<Ticket, Asked> asked_;            // and not answered yet
+  std::map<Ticket, Asked> asked_;            // requests that await an answer
   std::map<Ticket, PeerRequest> to_answer_;  // questions of others
 };
 

@@ -16,7 +16,7 @@ namespace orrery::net {
 
 struct LostLog {
   bool is_new = false;  // nothing was ever written into the store: the member begins as a new one
-  std::string told;     // what was done; empty = the log is there, or there is no store either
+  std::string told;     // describes the recovery; empty if the WAL exists or there is no backend
 };
 
 // Errors: several members, or a store that cannot be read; the folder is as it was.

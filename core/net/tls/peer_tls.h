@@ -24,14 +24,14 @@ struct TlsOptions {
   std::string key_file;
   std::string trusted_ca_file;  // clients must show a certificate that it has signed; empty = none
   bool client_cert_auth = false;  // the certificate's common name is the user
-  std::string client_crl_file;    // of certificates that are no longer believed; empty = none
+  std::string client_crl_file;    // the certificate revocation list; empty = none
   std::string cipher_suites;      // as Go names them, with commas; empty = OpenSSL's choice
   // Or "TLS1.3"; empty = the least that OpenSSL knows to be safe.
   std::string min_version = "TLS1.2";
   std::string max_version;        // empty = the newest
   std::string allowed_hostnames;  // the client's certificate is for one of them; empty = for any
-  std::string allowed_names;      // likewise its common name
-  std::string flags = "--";       // what the flags that say this begin with, for errors
+  std::string allowed_names;      // the allowed common names
+  std::string flags = "--";       // the prefix of these options' flags, for error messages
   std::function<void(const TlsRefusal& refusal)> on_refusal = {};  // from any thread
 
   bool empty() const { return cert_file.empty(); }
@@ -58,7 +58,7 @@ class PeerTls {
   PeerTls(const PeerTls&) = delete;
   PeerTls& operator=(const PeerTls&) = delete;
 
-  // Of a connection that another has made, and of one to this host. Null = there are no certificates for it.
+  // These wrap an incoming and an outgoing connection in TLS. They return null if there are no certificates for it.
   std::unique_ptr<TlsStream> answer(int descriptor);
   std::unique_ptr<TlsStream> call(int descriptor, const std::string& host);
 

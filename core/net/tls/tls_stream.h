@@ -12,7 +12,7 @@
 #include "net/tls/address_check.h"
 
 struct ssl_ctx_st;  // OpenSSL's SSL_CTX
-struct ssl_st;      // and its SSL
+struct ssl_st;      // OpenSSL's SSL
 
 namespace orrery::net {
 
@@ -24,7 +24,7 @@ class TlsStream {
     std::string host = {};
     // Server side: the client's certificate must name the address that it connects from.
     bool checks_address = false;
-    std::string crl_file = {};  // likewise: it must not be on this list; empty = there is none
+    std::string crl_file = {};  // the certificate revocation list; empty = none
   };
 
   // The socket stays its owner's.
@@ -33,18 +33,18 @@ class TlsStream {
   TlsStream(const TlsStream&) = delete;
   TlsStream& operator=(const TlsStream&) = delete;
 
-  // As recv() and send() have it: 0 = the other side has ended; below 0 = nothing now (errno is EAGAIN), or ever.
+  // These return what recv() and send() do: 0 if the peer has closed, and a negative number on an error or EAGAIN.
   ssize_t receive(char* to, std::size_t size);
   ssize_t send(std::string_view words);
-  // What it waits for, as poll() has it. 0 = for nothing of the socket's: it is to be looked at again soon.
+  // Returns the poll() events to wait for. 0 means that it does not wait for the socket and must be served again soon.
   short events(bool has_words) const;
   // Do both sides know who they are?
   bool is_open() const { return state_ == State::Open; }
-  // Whom the other side's certificate names; none = it has shown none.
+  // Returns the name in the peer's certificate, or nothing if it presented none.
   std::optional<std::string> name() const;
-  // What has gone wrong, in Go's words; empty = nothing.
+  // The error, worded as in Go, or an empty string.
   const std::string& why() const { return why_; }
-  // Of the other side, "127.0.0.1:4001".
+  // The peer's address, such as "127.0.0.1:4001".
   std::string address() const { return host_ + ":" + port_; }
 
  private:
@@ -55,13 +55,13 @@ class TlsStream {
   void check();
   // True = bytes may pass.
   bool is_ready();
-  // What a call that has moved nothing comes to.
+  // Translates the result of an OpenSSL call that transferred no bytes.
   ssize_t outcome(int result);
   void fail(const std::string& reason);
 
   ssl_st* ssl_;
   Side side_;
-  std::string host_;  // of the other side: "127.0.0.1", also where it came to an IPv6 address
+  std::string host_;  // the peer's host: "127.0.0.1", even on an IPv6 listener
   std::string port_;
   State state_ = State::Greeting;
   bool wants_to_write_ = false;

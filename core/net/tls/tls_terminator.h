@@ -27,7 +27,7 @@ class TlsTerminator {
   struct Come {
     int descriptor = -1;
     Protocol protocol = Protocol::Unknown;
-    ListenerRole address = ListenerRole::All;  // what the address that it came to is for
+    ListenerRole address = ListenerRole::All;  // the role of the listener that accepted it
     std::string user = {};                     // the certificate's common name, if any
   };
   using Handler = std::function<void(const Come& come)>;

@@ -28,7 +28,7 @@ struct TokenKeyOptions {
   std::chrono::nanoseconds ttl = std::chrono::minutes(5);
 };
 
-// Of sign-method: HS, RS, PS and ES, each with 256, 384 and 512.
+// Reports whether this is a sign-method: HS, RS, PS or ES, followed by 256, 384 or 512.
 bool is_signing_method(std::string_view name);
 
 class TokenKey {
@@ -53,7 +53,7 @@ class TokenKey {
   Result<void> read_pair(const TokenKeyOptions& options);
 
   const SigningMethod* method_ = nullptr;
-  std::string secret_;                // of HMAC
+  std::string secret_;                // the HMAC key
   std::shared_ptr<evp_pkey_st> key_;  // private, or public if nothing can be signed
   bool can_sign_ = true;
   std::chrono::nanoseconds ttl_{};

@@ -36,18 +36,19 @@ struct SlowCall {
 struct GrpcOptions {
   std::size_t max_request_bytes = std::size_t{3} * 512 * 1024;
   server::Version version = server::Version::V3_6;      // some methods are newer than 3.4
-  std::uint32_t max_concurrent_streams = 0xffff'ffffU;  // of one connection
+  std::uint32_t max_concurrent_streams = 0xffff'ffffU;  // per connection
   // Between a client's pings
   std::chrono::nanoseconds keepalive_min_time = std::chrono::seconds(5);
   // idle time before the server pings
   std::chrono::nanoseconds keepalive_interval = std::chrono::hours(2);
-  std::chrono::nanoseconds keepalive_timeout = std::chrono::seconds(20);  // for the answer to it
-  HttpAccess http = {};                                                   // for who speaks JSON
-  bool counts_times = false;                                              // of calls, for /metrics
-  // A call with one answer that took longer is told of; 0 = none.
+  // how long to wait for a ping's reply
+  std::chrono::nanoseconds keepalive_timeout = std::chrono::seconds(20);
+  HttpAccess http = {};       // access rules for JSON clients
+  bool counts_times = false;  // record call durations for /metrics
+  // A unary call that takes longer is logged; 0 = never.
   std::chrono::nanoseconds slow_time = std::chrono::nanoseconds(0);
   std::function<void(const SlowCall& call)> on_slow = {};
-  // So many clients are there that no more are let in. Of any thread.
+  // Called, on any thread, when the connection limit is reached.
   std::function<void()> on_full = {};
 };
 
@@ -59,7 +60,7 @@ struct GrpcServerState {
   Mailbox<Incoming>* to = nullptr;
   std::map<Ticket, GrpcCall*> waiting;
   std::set<std::pair<HostTime, GrpcCall*>> deadlines;
-  std::map<std::uint32_t, ServerMetrics> metrics;     // by member; nothing of leaders
+  std::map<std::uint32_t, ServerMetrics> metrics;     // by member, without leader changes
   std::map<std::uint32_t, std::uint32_t> json_calls;  // under way, by member
   std::set<std::uint32_t> learners;
 };
@@ -71,7 +72,7 @@ class GrpcCall {
     std::uint32_t member = 1;
     std::uint64_t connection = 0;
     std::int32_t stream = 0;
-    std::string user = {};  // whom the connection's certificate names
+    std::string user = {};  // the user in the connection's certificate
     Presence presence = {};
   };
 
@@ -95,7 +96,7 @@ class GrpcCall {
   void read_more();
 
   void respond(const RpcResponse& response);
-  // What waits to go out is dropped.
+  // Ends the call and drops any unsent responses.
   void finish(GrpcStatus status);
   void end_leaderless();
   // Handles an expired deadline. As in etcd, a write gets "request timed out", because "deadline exceeded" makes
@@ -152,9 +153,9 @@ class GrpcCall {
   std::string encoding_;
   std::string timeout_;
   std::string bearer_;
-  std::string api_version_ = "unknown";  // that the client knows
+  std::string api_version_ = "unknown";  // the API version that the client reports
   std::size_t header_bytes_ = 0;
-  // What is called.
+  // -- the request
   const rpc::Method* method_ = nullptr;
   std::optional<ExtraMethod> extra_method_;  // instead of a method of etcdserverpb
   Caller caller_;
@@ -163,10 +164,10 @@ class GrpcCall {
   bool half_closed_ = false;
   std::optional<HostTime> deadline_;
   HostTime began_;
-  ServerMetrics::Traffic* traffic_ = nullptr;  // of its path; null = it has not begun
+  ServerMetrics::Traffic* traffic_ = nullptr;  // its method's counters; null until the call begins
   std::size_t request_bytes_ = 0;
   std::size_t response_bytes_ = 0;
-  // What goes out.
+  // -- the response
   std::string http_status_;
   std::deque<Bytes> queue_;
   std::size_t front_at_ = 0;      // bytes of the first that are taken

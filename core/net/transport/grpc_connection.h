@@ -21,7 +21,7 @@ namespace orrery::net {
 
 class GrpcConnection : public ServerConnection {
  public:
-  // Of a connection: whose endpoint it came to, its number, and whom its certificate names.
+  // Takes the member whose endpoint accepted the connection, the connection's number, and the user in its certificate.
   GrpcConnection(GrpcServerState& server, std::uint32_t member, std::uint64_t number,
                  std::string user);
   ~GrpcConnection() override;
@@ -39,7 +39,7 @@ class GrpcConnection : public ServerConnection {
     std::unique_ptr<GrpcCall> call;
     std::size_t uncredited = 0;  // bytes that have come while the call read no further
     bool has_responded = false;  // the response has begun
-    bool is_deferred = false;    // it waits for more to be said
+    bool is_deferred = false;    // waits for more data to send
   };
   friend struct Http2Callbacks;
 
@@ -59,7 +59,7 @@ class GrpcConnection : public ServerConnection {
   nghttp2_session* session_ = nullptr;
   std::map<std::int32_t, Stream> streams_;
   std::vector<std::int32_t> touched_;  // streams that something has happened to
-  HostTime now_;                       // of what is being received
+  HostTime now_;                       // the arrival time of the bytes being processed
   HostTime last_received_;             // when the last bytes came
   std::optional<HostTime> ping_sent_;
   HostTime last_ping_;

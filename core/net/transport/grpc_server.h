@@ -51,7 +51,7 @@ class GrpcServer {
   void mark_learner(std::uint32_t member, bool is_learner);
   // Every call that waits ends with this.
   void fail_calls(const Error& error);
-  // Of the calls so far; nothing of leaders.
+  // Returns the metrics of the calls so far, without leader changes.
   ServerMetrics metrics(std::uint32_t member);
   // A member's connections are closed.
   void close(std::uint32_t member);

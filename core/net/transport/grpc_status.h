@@ -51,7 +51,7 @@ inline GrpcStatus status_of(const Error& error, server::Version version = server
   return {grpc_code(error.code), error.detail};
 }
 
-// As grpc-go says it: the service is known or it is not.
+// Returns grpc-go's status for an unknown service or method.
 inline GrpcStatus unknown(std::string_view path) {
   const std::size_t slash = path.rfind('/');
   if (slash == 0 || slash == std::string_view::npos) {

@@ -26,13 +26,13 @@ class HttpServer {
   HttpServer(const HttpServer&) = delete;
   HttpServer& operator=(const HttpServer&) = delete;
 
-  // What a connection may ask for; who comes over TLS may name any host.
+  // What a connection may request. A TLS client may name any host.
   enum class Scope : std::uint8_t { Everything, EverythingSecurely, Health };
   // Takes over a connection that was accepted; closes it in the end. From any thread, as deliver().
   void adopt(int descriptor, Scope scope = Scope::Everything);
   void deliver(Ticket ticket, const HttpResponse& response);
   void stop();
-  // For an address where metrics and health are shown alone.
+  // Returns the handlers for an address that serves only metrics and health.
   Acceptor::Handlers handlers();
 
  private:
@@ -42,7 +42,7 @@ class HttpServer {
     std::chrono::steady_clock::time_point since = std::chrono::steady_clock::now();
     std::string request = {};
     std::string method = {};    // once it has asked
-    std::string origin = {};    // who may read the answer
+    std::string origin = {};    // the CORS origin
     Ticket ticket = 0;          // 0 = it has not asked yet
     std::string response = {};  // what is left to be sent
   };

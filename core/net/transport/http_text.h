@@ -26,17 +26,18 @@ struct RequestLine {
   std::string_view query;
 };
 
-// Of a whole request. None = it is no HTTP/1.
+// Parses the first line of a complete request. Returns nothing if it is not HTTP/1.
 std::optional<RequestLine> read_request_line(std::string_view request);
 // The value of a header, whose name is given in small letters; empty = it is not there.
 std::string_view header_in(std::string_view request, std::string_view name);
-// Of a header's letter, and one of a word in small letters.
+// Compares a header's letter with a lowercase one, ignoring case.
 bool is_same_letter(char one, char small);
 
 // The body of a message as it comes, piece by piece.
 class HttpBody {
  public:
-  // Of a whole head, up to its empty line. A request that says nothing has none; an answer goes on until its end.
+  // These take a complete header, up to its empty line. Without a stated length, a request has no body, and a
+  // response's body lasts until the connection closes.
   static HttpBody of_request(std::string_view head) { return HttpBody(head, false); }
   static HttpBody of_answer(std::string_view head) { return HttpBody(head, true); }
 
@@ -68,7 +69,7 @@ std::string_view reason_of(int status);
 // Status line and headers; `more` are further ones, each with its end of line. An answer ends its connection.
 std::string http_head(int status, std::string_view type, std::string_view more,
                       std::string_view origin = "*");
-// Who asks for the HEAD gets no body.
+// Formats a response, without its body if the method is HEAD.
 std::string http_response(const HttpResponse& response, std::string_view method = "GET");
 // An empty one ends the body.
 std::string http_chunk(std::string_view bytes);

@@ -42,18 +42,18 @@ class JsonConnection : public ServerConnection {
   // call that finds no free stream waits, and retries at least once per second.
   bool has_room();
   std::size_t most_body() const;
-  // Of which one has come at least.
+  // Reports whether the method takes a request stream and at least one request has arrived.
   bool is_stream_of_requests() const { return method_.takes_stream && has_asked_; }
   void read_head(HostTime now);
   void begin_call(std::string_view head, std::string_view path, HostTime now);
   void read_body();
-  // What is wrong with them; empty = nothing.
+  // Decodes the chunks. Returns an error message, or an empty string.
   std::string_view unpack_chunks();
-  // As far as the call takes more; the end of the body comes behind them.
+  // Passes values to the call while it accepts them, and then the end of the body.
   void take_values();
   void end_of_body();
   void send_request(const Bytes& request);
-  // The client is told why it gets nothing else.
+  // Sends this error response instead of any other.
   void refuse(HttpResponse response);
   void reject(const std::string& what);
 
@@ -67,22 +67,22 @@ class JsonConnection : public ServerConnection {
   GrpcServerState* server_;
   GrpcCall::Place place_;
   bool is_secure_;
-  std::string origin_ = "*";  // who may read the answer
+  std::string origin_ = "*";  // the CORS origin
   Phase phase_ = Phase::Head;
   bool has_room_ = false;
   std::optional<HostTime> last_received_;
   JsonMethod method_;
   std::optional<GrpcCall> call_;
-  // What comes.
+  // -- input
   std::string incoming_;
   JsonValues values_;  // of the body, without its transfer coding
   bool is_chunked_ = false;
   std::size_t body_left_ = 0;  // if it is not chunked
   bool has_all_ = false;       // the body has ended
   bool has_asked_ = false;
-  // What goes out.
-  std::string frames_;  // of the call's answer
-  std::string result_;  // of a call with one
+  // -- output
+  std::string frames_;  // the call's response frames
+  std::string result_;  // the response of a unary call
   bool has_begun_ = false;
   std::string ready_;
   std::string going_;  // what next_bytes() gave last

@@ -18,17 +18,17 @@ class JsonValues {
   // Bytes that are kept and no part of a value that was taken.
   std::size_t size() const { return text_.size() - begin_; }
 
-  // The next object, as far as its braces tell; valid until the next call. None = there is more to come. Errors:
-  // WrongUse: what comes next begins none.
+  // Returns the next object, found by matching braces, or nothing if it is incomplete. It is valid until the next call.
+  // Errors: WrongUse if the input does not begin an object.
   Result<std::optional<std::string_view>> next();
   // Has one begun that is not whole? Right after next() has given none.
   bool has_begun_one() const { return depth_ > 0; }
 
  private:
   std::string text_;
-  std::size_t begin_ = 0;  // of what was not taken
-  std::size_t at_ = 0;     // so far it is read
-  std::size_t depth_ = 0;  // of braces and brackets that are open there
+  std::size_t begin_ = 0;  // the start of the unconsumed input
+  std::size_t at_ = 0;     // the scan position
+  std::size_t depth_ = 0;  // open braces and brackets at that position
   bool is_quoted_ = false;
   bool is_escaped_ = false;
 };

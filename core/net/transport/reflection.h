@@ -22,7 +22,8 @@ namespace orrery::net {
 
 class Reflection {
  public:
-  // Of a FileDescriptorSet. requires: protoc has made it
+  // Takes an encoded FileDescriptorSet.
+  // requires: protoc has made it
   explicit Reflection(BytesView descriptor_set);
   // Describes the services of the API server.
   static const Reflection& of_api_server();

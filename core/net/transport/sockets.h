@@ -27,7 +27,7 @@ bool is_ip_address(const std::string& host);
 // "127.0.0.1:2380" of "http://127.0.0.1:2380".
 std::string_view without_scheme(std::string_view url);
 
-// Of what recv() or send() gave: nothing now, but it goes on.
+// Reports whether a result of recv() or send() means "try again later".
 inline bool comes_later(ssize_t moved) {
   return moved < 0 && (errno == EAGAIN || errno == EINTR);
 }

@@ -37,7 +37,7 @@ class WebSocketConnection : public ServerConnection {
   // Takes whole frames from the front. False = they are none.
   bool read_frames(HostTime now);
   void on_message(HostTime now);
-  // What the call has said, as far as it is whole: its head goes, its lines become messages.
+  // Drops the header of the call's response, and sends each complete line as a message.
   void take_answer();
   void say_line(std::string_view line);
   void say(std::uint8_t kind, std::string_view payload);
@@ -53,7 +53,7 @@ class WebSocketConnection : public ServerConnection {
   // The call's answer in HTTP.
   std::string answer_;
   std::optional<HttpBody> body_;  // none = its head is not whole yet
-  std::string line_;              // that is not whole yet
+  std::string line_;              // an incomplete line
   std::string ready_;
   std::string going_;  // what next_bytes() gave last
 };

@@ -21,9 +21,9 @@ struct Unread {
 // Where an archive's files go.
 struct NewFolder {
   std::string path = {};
-  std::uint64_t room = kMostStored;  // so many bytes may still come
+  std::uint64_t room = kMostStored;  // the number of bytes that may still be stored
   std::vector<Unread> unread = {};
-  std::string encoding = {};  // that was assumed for the names; empty if they were UTF-8
+  std::string encoding = {};  // the encoding assumed for the names; empty if UTF-8
 };
 
 class NewFile {
@@ -46,7 +46,7 @@ class NewFile {
   std::string path_;
   Descriptor file_;
   std::uint64_t size_ = 0;
-  std::uint64_t room_ = 0;  // so many bytes were found free
+  std::uint64_t room_ = 0;  // the free space found at the last check
   bool is_whole_ = false;
 };
 

@@ -20,7 +20,7 @@ bool is_packed(const std::string& path);
 struct Unpacked {
   std::shared_ptr<const TempDirectory> files = {};
   std::vector<Unread> unread = {};
-  std::string encoding = {};  // that was assumed for the names; empty if they were UTF-8
+  std::string encoding = {};  // the encoding assumed for the names; empty if UTF-8
 };
 
 // Extracts what it can and names the damaged files. `room` is the byte budget, reduced by what is extracted. Errors

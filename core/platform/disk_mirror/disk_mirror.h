@@ -75,8 +75,8 @@ class DiskMirror {
 
   std::string folder_;
   Descriptor lock_;
-  Descriptor store_lock_;  // of the file that has its name now
-  disk::Disk known_;       // as of the last time
+  Descriptor store_lock_;  // locks the current backend file
+  disk::Disk known_;       // the disk as last mirrored
   std::map<std::string, std::shared_ptr<const Descriptor>> files_;  // open ones, by path
   LogPages log_pages_;
 };

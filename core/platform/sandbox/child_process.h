@@ -31,7 +31,7 @@ class Child {
   }
   ~Child() { end(); }
 
-  // With all that it has started.
+  // Ends the process and all its descendants.
   void end();
   // Both give what waitpid() gives; none = it runs still. requires: neither has given it before
   int wait();

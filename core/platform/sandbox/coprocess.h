@@ -19,7 +19,7 @@ class Coprocess {
  public:
   struct Limits {
     std::uint64_t cpu_ms =
-        2'000;  // for one answer; five times as much for the first, with its own start
+        2'000;  // per answer; five times as much for the first, which includes startup
     std::uint64_t idle_ms = 5'000;  // without computing
     std::uint64_t memory = std::uint64_t{4} << 30U;
     std::uint64_t line = std::uint64_t{1} << 20U;  // the longest answer
@@ -30,7 +30,7 @@ class Coprocess {
     std::string beside;              // standard error
     bool has_ended = false;
     ProcessEnd how = ProcessEnd::Exited;  // if it has
-    int status = 0;                       // likewise: the exit status or the signal
+    int status = 0;                       // if it has ended, the exit status or the signal
   };
 
   // words[0] is found as a shell finds it.
@@ -51,7 +51,7 @@ class Coprocess {
   Descriptor from_;
   Descriptor beside_;
   Limits limits_;
-  std::string unread_;  // of its output
+  std::string unread_;  // output not yet consumed
   bool has_answered_ = false;
 };
 

@@ -24,9 +24,9 @@ enum class ProcessEnd : std::uint8_t {
   Exited,
   Crashed,     // status: the signal
   OutOfTime,   // the processor's
-  Waited,      // for longer than it may
+  Waited,      // it was idle for too long
   Talked,      // more than it may print
-  Overstepped  // `told` is what it was about to do
+  Overstepped  // it attempted a forbidden operation, which `told` names
 };
 
 struct Ended {

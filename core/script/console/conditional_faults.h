@@ -27,7 +27,7 @@ struct Condition {
 // Parses the arguments of `when`. Errors: those of the fault, or `for` on a fault that cannot be undone.
 Result<Condition> condition_of(const Arguments& arguments);
 
-// What is to happen now.
+// A fault whose condition has become true.
 struct DueFault {
   std::string line;  // "hold n1->n3"
   Result<Actions> actions;

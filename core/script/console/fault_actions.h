@@ -12,7 +12,7 @@ namespace orrery::lang {
 // The actions in execution order. Empty if the world is already in the requested state.
 struct Actions {
   std::vector<sim::Action> all;
-  std::string told = {};     // what they aren't quite: "there is no v3.5.99 here; ..."
+  std::string told = {};     // a notice of a substitution: "there is no v3.5.99 here; ..."
   std::string already = {};  // the message to print if there are no actions
 };
 

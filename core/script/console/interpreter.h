@@ -124,7 +124,7 @@ class Interpreter {
   // Counts violations of `always` invariants.
   std::uint64_t violations() const { return violations_; }
 
-  // For Tab.
+  // Returns the names for tab completion.
   CompletionNames names() const;
 
   // Called every few actions of a command. Returning false cancels the command with a Budget error.
@@ -162,7 +162,7 @@ class Interpreter {
   };
   struct ProgramRests {  // the program is blocked or has finished
     std::string name;
-    bool ended = false;  // it must be over
+    bool ended = false;  // wait until it has finished
   };
   struct Holds {
     Expression goal;
@@ -362,9 +362,9 @@ class Interpreter {
   mutable ViolationLog ledger_;  // a cache: what it answers depends on the timeline alone
   Conditions conditions_;
   std::uint64_t next_break_ = 1;
-  Nanos idle_;                                                          // see idle()
-  std::optional<std::size_t> idle_at_;                                  // at this step of the run
-  bool break_met_ = false;                                              // by the step just made
+  Nanos idle_;                          // see idle()
+  std::optional<std::size_t> idle_at_;  // at this step of the run
+  bool break_met_ = false;              // the last step hit a breakpoint
   OrderedMap<std::string, std::pair<std::string, std::size_t>> marks_;  // name: branch, position
   std::optional<sim::BranchNo> live_line_;
   std::vector<client::ExternalClientResponse> told_;  // by steps of the live line
@@ -377,7 +377,7 @@ class Interpreter {
   sim::Programs programs_;
   std::optional<server::LegacyModel> legacy_;
 
-  // Of the command at hand:
+  // -- the current command
   Outcome outcome_;
   std::string line_;
   bool line_marked_ = false;

@@ -17,7 +17,7 @@ namespace orrery::lang {
 
 struct Capture {
   std::string name;  // the placeholder, keyword or flag ("--prefix")
-  std::string text;  // what stood there
+  std::string text;  // the argument as typed
   TextPlace place;
   Expression expression;  // EXPR only
 };
@@ -29,7 +29,7 @@ class Arguments {
   Arguments(TextPlace command, std::vector<Capture> captures, std::vector<SourceLine> block)
       : command_(std::move(command)), captures_(std::move(captures)), block_(std::move(block)) {}
 
-  // Of the command's first word.
+  // The position of the command's first word.
   const TextPlace& place() const { return command_; }
 
   const std::vector<SourceLine>& block() const { return block_; }

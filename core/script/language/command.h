@@ -24,7 +24,7 @@ struct PlainCommand {
   const CommandRow* row = nullptr;  // points into command_table(); null only before parsing
   Arguments arguments;
 
-  // They say the same.
+  // Compares the commands' meaning.
   friend bool operator==(const PlainCommand& a, const PlainCommand& b);
 };
 
@@ -69,7 +69,7 @@ struct Ask {
   std::vector<Expression> conditions =
       {};                  // `*`: of each choice; the one that holds at `reveal` is right
   Expression sought = {};  // `?`: what it comes to at `reveal` is the answer; there are no choices
-  std::string found = {};  // that, once it is revealed; a list has blanks between
+  std::string found = {};  // the revealed answer; a list is separated by spaces
   std::uint32_t points = 1;  // what a right answer is worth; each mistake in a list costs one
   // `~`: the question as it was first published, then its choices in the order of `choices`; empty = never reworded.
   // Records store the text of the chosen answer, and the question's text seeds the order of the choices.

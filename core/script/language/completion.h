@@ -18,18 +18,18 @@ struct CompletionNames {
   std::vector<std::string> lanes;
   std::vector<std::string> timers;
   std::vector<std::string> points;    // crash points
-  std::vector<std::string> aspects;   // of show
-  std::vector<std::string> types;     // of messages
+  std::vector<std::string> aspects;   // the aspects that `show` accepts
+  std::vector<std::string> types;     // the message types
   std::vector<std::string> versions;  // releases and presets
 };
 
 struct Completion {
   std::size_t begin = 0;           // where the word under the cursor begins
-  std::vector<std::string> words;  // that could stand there, sorted
+  std::vector<std::string> words;  // the possible words at the cursor, sorted
   std::string hint;                // "expected ...", for when nothing can be listed
 };
 
-// For the line up to the cursor.
+// Completes the line up to the cursor.
 Completion complete(std::string_view line, const CompletionNames& names);
 
 }  // namespace orrery::lang

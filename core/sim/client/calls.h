@@ -44,7 +44,7 @@ struct Call {
   std::uint32_t attempts = 1;  // endpoints tried
   // Auxiliary requests that etcdctl sends, one by one, before the call itself.
   std::vector<rpc::Request> asides;
-  std::vector<rpc::AlarmMember> alarms;  // that were taken back one by one
+  std::vector<rpc::AlarmMember> alarms;  // the alarms disarmed so far
   Login login = {};
   bool logging_in = false;       // Authenticate is under way
   std::string token;             // of the last Authenticate
@@ -71,7 +71,7 @@ struct Watch {
   std::string line;
   std::string name;           // empty = a program's
   std::uint64_t stream = 0;   // several watches may share one
-  std::uint64_t program = 0;  // the program that is told; 0 = a person
+  std::uint64_t program = 0;  // the program that gets the response; 0 = the user
   std::uint32_t via = 0;
   bool fixed_via = false;
   std::uint32_t attempts = 1;      // endpoints tried since the last response
@@ -81,7 +81,7 @@ struct Watch {
   rpc::WatchCreateRequest request;
   State state = State::Opening;
   bool canceling = false;     // while Open: its cancel was sent
-  std::uint64_t asked = 0;    // its creation is under way on its stream, as the nth; 0 = it is not
+  std::uint64_t asked = 0;    // its position among the stream's pending creations; 0 = not pending
   std::int64_t watch_id = 0;  // from the created response
   Sequence<rpc::WatchResponse> responses;
   std::uint64_t events = 0;  // delivered so far
@@ -89,8 +89,8 @@ struct Watch {
   Sequence<rpc::WatchResponse> unread;  // arrived while paused
   std::uint64_t held_bytes = 0;         // of the stream, arrived and not read
   std::uint64_t read_bytes = 0;         // read, credit not yet given
-  std::uint32_t window = 65'535;        // of the connection that it opens
-  std::uint32_t frame = 0;              // likewise the largest, as BeginWatch has it
+  std::uint32_t window = 65'535;        // the flow-control window of the connection that it opens
+  std::uint32_t frame = 0;              // that connection's maximum frame size
   PrintStyle style;
   bool needs_leader = false;  // as BeginWatch has it
 
@@ -105,14 +105,14 @@ std::string_view to_text(Watch::State state);
 struct WatchConnection {
   bool open = false;
   std::uint64_t taken = 0;        // bytes whose credit is not given yet
-  std::uint32_t window = 65'535;  // of its streams, as the watch that opened it had it
-  std::uint32_t frame = 0;        // likewise
+  std::uint32_t window = 65'535;  // the stream window, from the watch that opened it
+  std::uint32_t frame = 0;        // the maximum frame size, from the same watch
 
   ORRERY_FIELDS(open, taken, window, frame);
   friend bool operator==(const WatchConnection&, const WatchConnection&) = default;
 };
 
-// What a generation of watching has cost a client.
+// A client's traffic for one version of the watch API.
 struct WatchCost {
   std::uint64_t connections = 0;  // open now
   std::uint64_t opened = 0;       // ever
@@ -141,7 +141,7 @@ struct Poll {
   Sequence<legacy::OldAnswer> answers;
   std::uint64_t events = 0;
   std::uint64_t lost = 0;     // indexes that the ring had forgotten
-  std::uint64_t rereads = 0;  // of everything, after error 401
+  std::uint64_t rereads = 0;  // full rereads after error 401
 
   ORRERY_FIELDS(line, name, via, attempts, key, recursive, state, next_index, answers, events, lost,
                 rereads);

@@ -93,7 +93,7 @@ class Client {
   // A watch, a poll or a program of this name.
   bool has(std::string_view name) const;
   const OrderedMap<TimerId, Nanos>& timers() const { return timers_; }
-  // Of v2's long polls, and of v3's streams.
+  // The traffic of v2 long polls and of v3 streams.
   const WatchCost& old_traffic() const { return old_traffic_; }
   const WatchCost& new_traffic() const { return new_traffic_; }
   const ExternalClients& external_clients() const { return external_clients_; }

@@ -42,7 +42,7 @@ struct BeginWatch {
   Login login = {};
   // If this opens the connection: bytes it takes unasked on a stream; 0 = the default
   std::uint32_t window = 0;
-  std::uint32_t frame = 0;  // likewise the largest frame
+  std::uint32_t frame = 0;  // the maximum frame size
   std::string shares = {};  // another watch of this client, whose stream it uses too
   PrintStyle style = {};
   bool needs_leader = false;  // like `style`, it follows from `line` and so is not in digests

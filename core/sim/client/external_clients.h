@@ -84,7 +84,7 @@ struct ExternalClientResponse {
   OneOf<rpc::Response, rpc::WatchResponse> what = {};  // meaningless with an error
   std::optional<Error> error = {};
   bool is_last = true;  // nothing follows on this ticket
-  // Of a watch response's last frame: to be read before there is new credit
+  // The size of a watch response's last frame, which must be read before new credit is granted.
   std::uint64_t bytes = 0;
 
   ORRERY_FIELDS(ticket, what, error, is_last, bytes);
@@ -93,7 +93,7 @@ struct ExternalClientResponse {
 
 class ExternalClients {
  public:
-  // What is waiting for an answer.
+  // A call that awaits its response.
   struct Call {
     std::uint32_t via = 0;
     rpc::Request request;

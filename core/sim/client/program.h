@@ -43,12 +43,12 @@ struct LockHold {
   Phase phase = Phase::Grant;
   Blob name;
   Blob value;  // a candidate's proposal
-  // What is done while it is held; empty = it is held until the program is canceled
+  // The command to run while the lock is held. If it is empty, the lock is held until the program is canceled.
   std::string command;
   std::int64_t ttl = 60;
   LeaseId lease;
   Blob key;
-  // Of the key's creation: it grows from holder to holder, a fencing token
+  // The key's creation revision. It increases from holder to holder, so it serves as a fencing token.
   std::int64_t revision = 0;
   std::uint64_t awaited = 0;  // WatchOwner: the watch
   std::optional<Nanos> renew_at;
@@ -112,7 +112,7 @@ struct Transfer {
 
 // Common mistakes in such an agent, as independent switches. With all off, the agent is correct.
 struct AgentFaults {
-  bool no_revision = false;  // its watch begins with "now", not behind its list
+  bool no_revision = false;  // its watch starts at "now" instead of after its list
   // After a broken connection it watches from "now", not behind what it has seen
   bool no_resume = false;
   bool no_relist = false;    // where history is compacted it watches from "now", and lists nothing
@@ -152,7 +152,7 @@ struct Monkey {
 
 using Work = OneOf<LockHold, Observe, KeepAlive, Transfer, ListWatch, Monkey>;
 
-// What a paused program has not heard yet.
+// Input that arrived for a paused program and awaits its resumption.
 struct PendingInput {
   std::uint64_t call = 0;  // or:
   std::uint64_t watch = 0;
@@ -183,7 +183,7 @@ struct Program {
   bool stopping = false;                 // was canceled, and tidies up
   int status = 0;                        // etcdctl's exit status, once over
   std::uint64_t asked = 0;               // the call whose answer is waited for; 0 = none
-  std::optional<rpc::Request> question;  // of that call, for another try
+  std::optional<rpc::Request> question;  // that call's request, kept for a retry
   std::optional<Nanos> retry_at;         // when to retry the request or start the next operation
   Sequence<PendingInput> inbox;
   Sequence<ProgramLine> lines;

@@ -37,7 +37,7 @@ class ProgramApi {
   void sleep_until(Nanos due) { program().retry_at = due; }
   void say(std::string line);
   void complain(std::string line);
-  // What etcdctl prints and returns when it gives up.
+  // Ends the program with etcdctl's error output and exit status.
   void fail_with(const std::string& words);
   void end(int status);
   void restart_member(std::uint32_t no) { client_.errands_.restarts.push_back(no); }
@@ -50,7 +50,7 @@ class ProgramApi {
   std::uint64_t no_;
 };
 
-// What a work is told. Each returns at once; what comes of it are calls, watches and sleeps.
+// The event handlers of each kind of program. Each returns at once, after starting calls, watches or sleeps.
 void start(ProgramApi& hands, LockHold& work);
 void start(ProgramApi& hands, Observe& work);
 void start(ProgramApi& hands, KeepAlive& work);

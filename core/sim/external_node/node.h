@@ -18,7 +18,7 @@ namespace orrery::external_node {
 // -- node.cc
 // Starts it with what its disk holds.
 void start_program(server::Effects& step, server::Member& member);
-// What it has shown is gone with it.
+// Stops the program and discards the state that it has reported.
 void stop_program(server::Member& member);
 // The write under way has come to the disk just before the power failed.
 void keep_writes(server::Member& member);
@@ -43,8 +43,8 @@ std::string ask_event(
     const server::Effects& step, const std::string& id, std::string_view op,
     const std::vector<std::pair<std::string_view, std::optional<BytesView>>>& more);
 
-// -- client_calls.cc: what clients of etcd ask, as a program is told, and its answers as they read them
-// Refuses what no program is asked.
+// -- client_calls.cc: translates between etcd client calls and a program's events
+// Refuses requests that programs do not support.
 void ask_program(server::Effects& step, server::Member& member, const server::Packet& packet,
                  const server::CallRequest& request);
 void refuse_watch(server::Effects& step, const server::Member& member, const server::Packet& packet,
@@ -57,7 +57,7 @@ void answer_call(server::Effects& step, server::Member& member,
 void refuse_call(server::Effects& step, server::Member& member,
                  const server::ProgramOperation& operation);
 
-// -- reported_state.cc: into the member's running(), where pictures and claims look
+// -- reported_state.cc: copies reported state into the member's running(), for views and invariants
 struct Shown;
 void show_program(server::Effects& step, server::Member& member, const Shown& shown);
 void show_applied(server::Member& member);

@@ -22,7 +22,7 @@ struct SetTimer {
   std::optional<std::pair<std::int64_t, std::int64_t>> time;
 };
 
-// What is left out stays as it was.
+// The state that a program reports. Omitted fields keep their values.
 struct Shown {
   std::optional<std::string> role;
   std::optional<std::uint64_t> term;

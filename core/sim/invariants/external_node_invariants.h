@@ -25,7 +25,7 @@ class ProgramRecord {
 
  private:
   OrderedMap<std::uint64_t, std::pair<std::uint32_t, std::string>>
-      entries_;  // who was first, and what
+      entries_;  // the first member seen with each entry, and its content
   OrderedMap<std::uint32_t, std::pair<std::uint64_t, std::uint64_t>>
       seen_;  // member: its start, and how many
 };

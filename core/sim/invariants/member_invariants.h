@@ -39,7 +39,7 @@ class MemberRecord {
   // Where a member's store was when it was last at rest.
   struct Rest {
     std::uint64_t restarts = 0;
-    std::uint64_t installs = 0;  // of another disk
+    std::uint64_t installs = 0;  // how often its disk was replaced
     Index applied;
     std::int64_t revision = 0;
 

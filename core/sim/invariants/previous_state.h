@@ -22,7 +22,7 @@ Gauges gauges_of(const server::Member& member);
 // Reports whether the member is between two entries, with no store operation in progress.
 bool is_at_rest(const server::VolatileState& run);
 
-// Of a member.
+// The parts of a member's state before a step that the invariants compare.
 struct PreviousMemberState {
   // `compacts`: its compaction may go on.
   explicit PreviousMemberState(const server::Member& member, bool compacts = true);
@@ -45,7 +45,7 @@ struct PreviousMemberState {
   bool counts_leases = false;
   OrderedMap<LeaseId, lease::Lease> leases;
 
-  // Who may do what, where an entry is about to be carried out.
+  // The users and roles just before an entry is applied.
   struct Permissions {
     OrderedMap<std::string, rpc::UserRow> users;
     OrderedMap<std::string, rpc::RoleRow> roles;
@@ -67,7 +67,7 @@ class Past {
 
   // Captures everything that the action may change and that an invariant checks.
   Past(const sim::World& before, const sim::Action& action);
-  // Of what has changed.
+  // Captures what differs between two worlds.
   Past(const sim::World& before, const sim::World& after);
 
   std::uint32_t member_count() const { return member_count_; }

@@ -32,7 +32,7 @@ struct LeasePromise {
   Nanos gained = {};     // by the fastest of the members' clocks since then
 };
 
-// Of all clients, answered.
+// Collects all clients' acknowledged grants and renewals of a lease.
 std::vector<LeasePromise> promises_of(const sim::World& world, LeaseId lease);
 // A client asked for the lease's end, answered or not.
 bool was_revoked_by_a_client(const sim::World& world, LeaseId lease);
@@ -51,7 +51,7 @@ Violations attachment_violations(const std::string& member, std::span<const Atta
 
 // -- users
 
-// May the user do this, by the roles as they stand? Root may all; leases and the like are not looked at.
+// Reports whether the current roles permit the request. Root may do everything, and only keys are checked.
 bool is_permitted(const OrderedMap<std::string, rpc::UserRow>& users,
                   const OrderedMap<std::string, rpc::RoleRow>& roles, const std::string& user,
                   const rpc::Request& request);
@@ -65,7 +65,7 @@ struct LockHolder {
   bool key_is_there = false;  // with that creation, in the newest store
 };
 
-// Of those who believe that they hold one lock at one revision, at most one has its key.
+// Among the clients that believe they hold a lock at one revision, at most one may still have its key.
 Violations holder_violations(std::int64_t revision, std::span<const LockHolder> holders);
 
 // -- along a run

@@ -49,7 +49,7 @@ inline constexpr std::size_t kMaxTxnOps = 128;
 // An empty store.
 ModelState initial();
 
-// What the request does and what it is answered. Headers: only the revision.
+// Returns the request's effect and response. Response headers have only the revision.
 ModelOutcome apply(ModelState state, const rpc::Request& request,
                    std::size_t max_txn_ops = kMaxTxnOps);
 

@@ -24,10 +24,10 @@ bool enters_crash_window(const sim::World& before, const sim::Action& action,
 class Press {
  public:
   enum class End : std::uint8_t {
-    None,    // it goes on
+    None,    // the press continues
     Told,    // telling() has a sentence
     Idle,    // nothing more will happen by itself but heartbeats
-    Budget,  // so many steps, and nothing to tell
+    Budget,  // the step limit passed without a narrated event
   };
 
   explicit Press(Rank limit = Rank::Story, std::size_t most = 20'000)
@@ -37,22 +37,22 @@ class Press {
   enum class CrashWindows : std::uint8_t { Stop, Pass };
   void set_crash_windows(CrashWindows windows) { windows_ = windows; }
 
-  // What to perform next; none = the press is over.
+  // Returns the next action, or nothing when the press is over.
   std::optional<sim::Action> next(const sim::World& world);
   void performed(const sim::World& before, const sim::Action& action, const sim::World& after);
   void heard(const sim::World& before, const sim::Reply& reply, const sim::World& after);
 
   End end() const { return end_; }
 
-  // Of the last step.
+  // The narration of the last step.
   const StepNarration& telling() const { return telling_; }
 
   // Steps performed.
   std::size_t steps() const { return steps_; }
-  // And what programs answered to them.
+  // The number of replies from external programs.
   std::size_t replies() const { return replies_; }
 
-  // Those of them that ran along, heartbeats and ticks not counted.
+  // The number of minor steps, not counting heartbeats and ticks.
   std::size_t smaller() const { return smaller_; }
 
  private:

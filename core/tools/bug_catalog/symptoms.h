@@ -39,7 +39,7 @@ std::span<const SymptomRow> symptom_table();
 // By its name, or its number in the table from 1 on. Errors: WrongUse, listing them.
 Result<Symptom> parse_symptom(std::string_view word);
 
-// What is asked; the answers to the first ones tell most.
+// The questions to ask, the most informative first.
 inline constexpr std::array kComplaintQuestions{
     "What symptom do you see?",
     "Which release of etcd?",

@@ -30,7 +30,7 @@ std::optional<DivergencePoint> parting_of(const DirectoryScan& a, const Director
 struct AgreementGroups {
   std::vector<Which> sides = {};  // most advanced member first; one group means no divergence
   Which behind = {};              // have not come to where the others part
-  DivergencePoint parting = {};   // of the first two sides
+  DivergencePoint parting = {};   // where the first two groups diverge
 };
 
 // requires: the stores are readable

@@ -18,7 +18,7 @@ namespace orrery::datadir {
 struct EntryMark {
   Term term = {};
   raftpb::EntryType type = raftpb::EntryType::Normal;
-  std::uint64_t digest = 0;  // of what it asks for
+  std::uint64_t digest = 0;  // the digest of its request
 
   friend bool operator==(const EntryMark&, const EntryMark&) = default;
 };
@@ -28,7 +28,7 @@ struct LogScan {
   Index last = {};
   std::vector<EntryMark> entries = {};  // from `first` to `last`
   Term last_term = {};                  // of the last entry
-  Index commit = {};     // as the last hard state has it: what is committed may be further
+  Index commit = {};                    // from the last hard state; more may be committed
   std::string end = {};  // how it ends, where that is not as it should be: "in a torn record ..."
   // A record that was once valid is corrupt, which a restart cannot repair.
   bool is_damaged = false;
@@ -61,7 +61,7 @@ struct StoreScan {
   std::string version = {};  // the cluster's, "3.4.0"; empty = it says none
   std::vector<AlarmRow> alarms = {};
   std::vector<NodeId> members = {};
-  std::vector<NodeId> removed = {};  // who was a member once
+  std::vector<NodeId> removed = {};  // former members
 };
 
 struct DirectoryScan {
@@ -71,7 +71,7 @@ struct DirectoryScan {
   Identity identity = {};
   LogScan log = {};
   StoreScan store = {};
-  disk::Disk disk = {};  // what was looked at
+  disk::Disk disk = {};  // the scanned disk
 
   const std::string& path_or_name() const { return path.empty() ? name : path; }
 };

@@ -27,8 +27,7 @@ bool was_restored_beside(const DirectoryScan& one, const DirectoryScan& other);
 struct IdentityMismatch {
   std::string words = {};
   std::string why = {};
-  AgreementGroups agreement_groups =
-      {};  // by what their stores hold; one side = nothing to compare
+  AgreementGroups agreement_groups = {};  // grouped by store content; one group = no difference
   Advice advice = {};
 };
 

@@ -13,7 +13,7 @@ namespace orrery::datadir {
 struct StripCell {
   Index entry = {};
   Term term = {};
-  std::string words = {};  // of the first that is another: "puts \"a\""
+  std::string words = {};  // describes the first differing entry: "puts \"a\""
 };
 
 struct Strip {

@@ -25,7 +25,7 @@ struct LogChange {
 // requires: `entries` as entries_between() gives them
 std::vector<LogChange> changes_in(std::span<const raftpb::Entry> entries);
 
-// "puts \"a\""; what stands behind "entry 14 of n1".
+// Describes an entry as a phrase that can follow "entry 14 of n1", such as "puts \"a\"".
 std::string words_of(const raftpb::Entry& entry);
 // The same of an entry in a member's log; empty = it has none there.
 std::string entry_words(const DirectoryScan& one, Index at);

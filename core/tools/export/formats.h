@@ -16,7 +16,7 @@ namespace orrery::narration {
 
 struct Format {
   std::string_view name;    // "shiviz"
-  std::string_view ending;  // of its files: "log"
+  std::string_view ending;  // the file extension, such as "log"
   std::string_view words;   // "a log for ShiViz: who knew of what"
   // Returns nothing if canceled.
   std::optional<std::string> (*write)(const sim::Timeline& timeline,
@@ -30,7 +30,7 @@ const Format* find_format(std::string_view name);
 // Two lines an event: its text; its host and vector clock. Heartbeats are left out.
 // from: bitbucket.org/bestchai/shiviz (log parsing: the default expression)
 std::string to_shiviz(const RunTrace& trace, const ProgressCallback& progress_callback);
-// What the log of to_shiviz is read with.
+// The regular expression with which ShiViz parses the output of to_shiviz.
 inline constexpr std::string_view kShivizExpression =
     R"((?<event>.*)\n(?<host>\S*) (?<clock>{.*}))";
 

@@ -17,8 +17,7 @@ struct TracedStep {
   std::size_t position = 0;
   Nanos when = {};
   server::Address at = {};  // no = 0: it happened to a link or to time
-  std::string part =
-      {};  // of a member: its lane, "apply"; "network" where a message arrived; else empty
+  std::string part = {};  // a member's lane, such as "apply"; "network" for a delivery; else empty
   std::string action = {};  // as saved runs have it
   std::string text = {};    // the sentence; may be empty
   Rank rank = Rank::Quiet;
@@ -38,7 +37,7 @@ struct TracedMessage {
 struct RunTrace {
   std::vector<server::Address> parties = {};  // clients, then members
   std::vector<TracedStep> steps = {};
-  std::vector<TracedMessage> letters = {};  // by arrival; then those on their way
+  std::vector<TracedMessage> letters = {};  // in order of arrival, then those in flight
   Nanos end = {};
 };
 

@@ -11,7 +11,7 @@ namespace orrery::narration {
 
 std::string steps_table(const RunTrace& trace, const ProgressCallback& progress_callback);
 std::string members_table(const sim::Timeline& timeline, const ProgressCallback& progress_callback);
-// Of the member that is furthest.
+// Lists the keys of the most advanced member.
 std::string keys_table(const sim::Timeline& timeline, const ProgressCallback& progress_callback);
 std::string changes_table(const sim::Timeline& timeline, const ProgressCallback& progress_callback);
 std::string calls_table(const sim::Timeline& timeline, const ProgressCallback& progress_callback);

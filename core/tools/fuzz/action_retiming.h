@@ -10,7 +10,7 @@
 
 namespace orrery::fuzz {
 
-// The story itself, where it can't be told so in so many steps.
+// Returns the scenario unchanged if it cannot be retimed within the budget.
 FuzzScenario retold(const FuzzScenario& story, std::uint64_t budget,
                     const ProgressCallback& progress_callback);
 

@@ -36,7 +36,7 @@ struct FuzzOptions {
   std::optional<SwarmFeatures> only;  // these all the time; none = a choice that changes
   InvariantFilter invariants;
   std::string program = {};  // command line of the external nodes; empty for the built-in etcd
-  bool calm = false;         // what is due first comes first, and no monkey plays along
+  bool calm = false;         // steps run in due order, and no monkey runs
   bool aims = true;          // every other world has one of its own: feature_focus.h
   const FuzzFocus* aim = nullptr;  // this one whatever the seed says; not in the number of members
   std::string without = {};        // the omitted safety rules, as `cluster` takes them
@@ -86,7 +86,7 @@ class Fuzzer {
   void perform(const sim::Action& action);
   // A line of a client's: "c1 put k1 7". What cannot be asked now is left out.
   void ask(const std::string& line);
-  // By weight; of `otherwise` as well, for which null is returned.
+  // Chooses an operation by weight. With the weight `otherwise`, it returns null.
   const TrafficEvent* choose(std::span<const TrafficEvent> operations, std::uint64_t otherwise);
 
   void step();
@@ -176,7 +176,7 @@ class Fuzzer {
   std::uint64_t features_end_ = 0;  // at this step both change
   std::uint64_t next_look_ = 0;     // at this step stores are compared
   std::uint64_t favour_ = 0;        // another number, another ranking
-  std::uint64_t time_limit_ = 0;    // how long what stands still does so, about. units: steps
+  std::uint64_t time_limit_ = 0;    // the approximate length of a stall. units: steps
   std::uint64_t died_at_ = 0;       // step of the last targeted crash, or 0
   std::uint32_t copied_ = 0;  // the member whose file was copied last, while it runs; 0 = none
   std::uint32_t lost_ = 0;    // the member that is never started again; 0 = none

@@ -17,7 +17,7 @@
 
 namespace orrery::fuzz {
 
-// So many actions of the default schedule.
+// A number of consecutive actions of the default schedule.
 struct DefaultSteps {
   std::uint64_t steps = 0;
   friend bool operator==(const DefaultSteps&, const DefaultSteps&) = default;

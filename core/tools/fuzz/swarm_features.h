@@ -18,10 +18,10 @@ enum class SwarmFeature : std::uint8_t {
   // Faults:
   Crashes,
   Cuts,
-  Stalls,  // a lane or a channel stands still for a while: a slow disk, a long pause, a full buffer
+  Stalls,  // a lane or channel pauses: a slow disk, a long pause, a full buffer
   Delays,
   Clocks,
-  Favours,  // who is next goes by rank, not by time
+  Favours,  // the next actor is chosen by priority, not by time
   // Clients':
   Compactions,
   Watches,

@@ -15,8 +15,8 @@ namespace orrery::lab {
 
 struct MemberPlace {
   std::string path = {};   // a data directory, or a database's file
-  std::string log = {};    // the log's folder where it lies apart
-  std::string shown = {};  // as it was named
+  std::string log = {};    // the WAL's folder, if it is separate
+  std::string shown = {};  // the path as the user gave it
   bool is_database = false;
   bool lacks_log = false;  // no WAL in its directory, and none given separately
 };

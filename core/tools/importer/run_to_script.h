@@ -11,7 +11,7 @@
 
 namespace orrery::lab {
 
-// Of its branch: where a member gets a disk.
+// Returns the actions of the current branch that install a disk.
 std::vector<sim::Install> installs_of(const sim::Timeline& timeline);
 
 // Writes the branch at the cursor. Fails if a file cannot be written, and with Budget if canceled.

@@ -19,21 +19,21 @@ namespace orrery::checks {
 // The limits of the search. go_on is called every few thousand attempts, so the caller can enforce a time limit
 // there.
 struct HistoryBudget {
-  std::size_t bytes = std::size_t{1} << 30;  // of remembered tries
+  std::size_t bytes = std::size_t{1} << 30;  // the memory limit for visited states
   bool (*go_on)(void* whose) = nullptr;      // false = it ends here
   void* whose = nullptr;
-  std::uint64_t tries = 0;  // of one search; 0 = as many as it takes
+  std::uint64_t tries = 0;  // the limit for one search; 0 = unlimited
 };
 
 enum class Order : std::uint8_t { Exists, None, NotKnown };
 
-// Of what there was too little to know.
+// The limit that ended a search before it reached a verdict.
 enum class ExhaustedLimit : std::uint8_t { None, Tries, Time, Memory };
 
 // A response that no linearization can explain.
 struct OrderViolation {
   Operation operation = {};
-  // What could have been there instead; at least one when that was found out.
+  // The values that the operation could legally have seen; at least one if they were determined.
   std::vector<std::optional<std::string>> possible = {};
   bool has_more = false;     // there may be others
   bool never_there = false;  // no client ever wrote the value returned

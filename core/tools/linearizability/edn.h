@@ -43,9 +43,9 @@ class EdnReader {
   // Errors: "column N: ..." of line().
   Result<Edn> read() { return read_one(0); }
   std::string_view rest_of_line();
-  // What is missing is missing behind the last word.
+  // Reports an unexpected end of input, at the position after the last token.
   tl::unexpected<Error> ends_early(const std::string& expected);
-  // Of what comes next, or of the last error.
+  // The line of the next token, or of the last error.
   std::size_t line();
 
  private:

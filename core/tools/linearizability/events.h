@@ -54,7 +54,7 @@ class EventReader {
 
   EdnReader reader_;
   std::size_t odd_line_ = 0;        // on which what can be read, but means nothing, begins
-  char list_end_ = '\0';            // of the list that holds the events; '\0' = they stand alone
+  char list_end_ = '\0';            // closes the list of events; '\0' if they are not in a list
   std::vector<ClientEvent> timed_;  // the next one last
   std::set<std::string> ignored_fields_;
 };

@@ -18,7 +18,7 @@ namespace orrery::checks {
 
 inline constexpr char kItem = '\x1f';
 
-// What a history counts: lines of its file, events in it, or steps of a run, whose processes are connections.
+// A history's unit of time: lines of its file, events in it, or steps of a run, whose processes are connections.
 enum class Moments : std::uint8_t { Lines, Events, Steps };
 
 struct Operation {
@@ -29,7 +29,8 @@ struct Operation {
   std::size_t invoked = 0;  // units: `moments`, from 1
   // 0 if the outcome is unknown: the operation may take effect at any later time, or never.
   std::size_t returned = 0;
-  // What was read (none = there was no value), or is to be there. A list is kItem, and each item with one behind it.
+  // The value read or expected, or nothing if the key was absent. A list is encoded as kItem, then each item followed
+  // by kItem.
   std::optional<std::string> value = {};
   std::optional<std::string> expected = {};  // Swap: what must be there
   bool swapped = true;                       // Swap or conditional Write: the answer
@@ -46,7 +47,7 @@ struct Operation {
 
 struct History {
   std::vector<Operation> operations = {};        // by invocation
-  std::optional<std::string> initial = {};       // what every key begins with
+  std::optional<std::string> initial = {};       // the initial value of every key
   std::vector<std::string> ignored_fields = {};  // in the file's events, with no known meaning
 
   friend bool operator==(const History&, const History&) = default;

@@ -16,9 +16,9 @@
 
 namespace orrery::checks {
 
-// What one operation is taken for, apart from what the history says.
+// Overrides the recorded result of one operation.
 struct Reading {
-  bool is_answer_known = true;            // false: it may have been told anything ...
+  bool is_answer_known = true;            // if false, it may have returned anything ...
   std::vector<HeldValue> ruled_out = {};  // ... but that there was one of these values
 };
 
@@ -46,7 +46,7 @@ class OrderSearch {
 
   struct Choice {
     std::size_t event = 0;
-    std::size_t changes = 0;  // so many were made before it
+    std::size_t changes = 0;  // the number of changes made before it
     bool is_free = true;      // another one might do better
   };
 
@@ -85,14 +85,14 @@ class OrderSearch {
   std::vector<std::size_t> twin_of_;
   std::vector<bool> done_;
   bool counts_changes_;                 // answers tell how often
-  std::vector<std::size_t> keys_;       // of all steps of all operations, one behind the other
+  std::vector<std::size_t> keys_;       // the keys of all operations' steps, concatenated
   std::vector<std::size_t> first_key_;  // by operation, its place in keys_
   std::vector<std::size_t> there_;      // by key, the number of its value
   std::vector<Change> changes_;
   std::vector<Choice> choices_;
   HistoryValues values_;
   Tried tried_;
-  Print now_;  // what is done, and what is there
+  Print now_;  // the fingerprint of the ordered operations and current values
   std::uint64_t tries_ = 0;
   ExhaustedLimit shortage_ = ExhaustedLimit::None;
   std::size_t ordered_ = 0;

@@ -26,7 +26,7 @@ class Tried {
  public:
   // False = it was there before.
   bool insert(Print one) {
-    if (one == Print()) one.a = 1;  // that is an empty slot
+    if (one == Print()) one.a = 1;  // the zero value marks an empty slot
     if (2 * (size_ + 1) > slots_.size()) grow();
     if (!place(one)) return false;
     ++size_;

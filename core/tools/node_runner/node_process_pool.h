@@ -20,7 +20,7 @@ class NodeProcessPool {
  public:
   NodeProcessPool();
 
-  // For worlds of any program; valid as long as this or a copy of it lives.
+  // Returns a handle for worlds of any program. It is valid while this pool or a copy of it lives.
   sim::Programs programs() const;
 
  private:

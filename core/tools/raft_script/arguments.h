@@ -16,7 +16,7 @@ tl::unexpected<Error> wrong(std::string why);
 
 // A node of the group by its id.
 Result<NodeId> node_of(Environment& environment, std::string_view word);
-// By the position of the word, by the name of the argument, all words.
+// These read node IDs by position, by argument name, or from all words.
 Result<NodeId> node_at(Environment& environment, const Directive& d, std::size_t position);
 Result<NodeId> node_named(Environment& environment, const Directive& d, std::string_view key);
 Result<std::vector<NodeId>> nodes_of(Environment& environment, const Directive& d);

@@ -23,7 +23,7 @@ class CodeEditor : public QDialog {
   bool save();
 
  Q_SIGNALS:
-  // It is saved.
+  // Emitted after the file has been saved.
   void check_wanted();
 
  private:

@@ -20,7 +20,7 @@ class MarkedLabel : public WrappedLabel {
     setAccessibleName(without_marks(words));
   }
 
-  // As it was written.
+  // Returns the text as it was given.
   const QString& words() const { return said_; }
 
  private:

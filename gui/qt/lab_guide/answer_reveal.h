@@ -22,7 +22,7 @@ struct Answered {
 
   bool is_right() const;
   QString words() const;        // the reader's
-  QString right_words() const;  // what is so
+  QString right_words() const;  // the correct answer
 };
 
 // The positions at which the animation pauses, including the end. There are fewer than `most`, to keep it short.
@@ -77,7 +77,7 @@ class AnswerReveal : public QObject {
   bool waits_for_operation_ = false;
   QString said_before_;
   std::vector<std::size_t> stops_;
-  std::size_t next_ = 0;  // of stops_
+  std::size_t next_ = 0;  // an index into stops_
 };
 
 }  // namespace orrery::gui

@@ -71,7 +71,7 @@ class QuestionCard : public QWidget {
   std::vector<Choosable*> choices_;
   QLineEdit* typed_;  // where there are none
   Button* skip_;
-  std::optional<lang::Ask> asked_;  // what it shows
+  std::optional<lang::Ask> asked_;  // the question shown
 };
 
 // Shows whether the answer was correct, and why.

@@ -42,7 +42,7 @@ class MemberHead : public QWidget {
   Label* inside_;
   QWidget* control_ = nullptr;
   Switch* members_ = nullptr;
-  QString words_;  // of the title, uncut
+  QString words_;  // the full title
   bool of_one_ = true;
 };
 

@@ -38,7 +38,7 @@ class DraftDialog : public QDialog {
   Label* trouble_;
   QPlainTextEdit* answer_;
   std::size_t stood_at_ = 0;  // before the line
-  std::size_t heard_ = 0;     // of the console's lines, then
+  std::size_t heard_ = 0;     // the number of console lines at that time
 };
 
 }  // namespace orrery::gui

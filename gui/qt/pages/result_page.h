@@ -89,7 +89,7 @@ class ResultPage : public ScrollPage {
   Label* note_;
   std::vector<PartResult*> parts_;
   std::vector<CodeCard*> code_;
-  QString shown_lab_;  // whose they are
+  QString shown_lab_;  // the lab whose results are shown
   lab::Grade grade_;
 };
 

@@ -17,7 +17,7 @@ struct NextRow {
   QString due = {};         // empty: not enabled
   QString command = {};     // empty: not enabled
   QString reason = {};      // why it is blocked, or its full description
-  bool is_default = false;  // what the schedule takes
+  bool is_default = false;  // the default schedule would take this step
   bool is_held = false;
   bool is_new = false;  // was not enabled in the world that is compared with
   int number = 0;       // the digit key that chooses it; 0 = none

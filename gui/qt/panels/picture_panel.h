@@ -40,7 +40,7 @@ class PicturePanel : public QAbstractScrollArea {
   // Shows a view of the registry.
   PicturePanel(Session* session, const Theme* theme, const PictureRow& row, QWidget* parent);
 
-  // What lies behind the picture.
+  // Sets the background color.
   void set_ground(Color ground) { ground_ = ground; }
   void hide_bars();
   // For a view whose picture is exactly as large as the panel; see PictureRow::fits.

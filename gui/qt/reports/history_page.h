@@ -13,7 +13,7 @@
 
 namespace orrery::gui {
 
-// Its first bytes say so.
+// Reports whether the file's first bytes look like a client history.
 bool holds_history(const QString& path);
 
 class HistoryPage : public Surface {
@@ -38,7 +38,7 @@ class HistoryPage : public Surface {
   Button* nearer() { return nearer_; }
   Button* farther() { return farther_; }
   QString verdict() const { return verdict_->text(); }
-  // Of the chosen operation.
+  // The description of the selected operation.
   QString words() const { return words_->text(); }
 
  Q_SIGNALS:

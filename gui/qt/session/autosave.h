@@ -35,7 +35,7 @@ class Autosave : public QObject {
   QString folder_;
   QTimer timer_;
   lang::RunFollower follower_;
-  std::uint64_t runs_ = 0;  // of the session, when the follower was begun
+  std::uint64_t runs_ = 0;  // the session's run count when the follower was created
   bool has_ended_ = false;
 };
 

@@ -79,7 +79,7 @@ struct LabCardWords {
   QString name;
   int minutes = 0;  // 0 = lab.md doesn't say
   std::size_t parts = 1;
-  std::size_t done = 0;  // of them
+  std::size_t done = 0;  // how many are done
 };
 
 // Shows a lab's number and name, with one progress segment per part.

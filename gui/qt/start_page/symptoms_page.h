@@ -59,7 +59,7 @@ class SymptomsPage : public ScrollPage {
   QString headline() const { return headline_->text(); }
   // The error in the typed release, or empty.
   QString trouble() const { return trouble_->text(); }
-  // Those that fit.
+  // Returns the cards of the matching bugs.
   std::vector<KnownBugCard*> known_bugs() const;
 
  Q_SIGNALS:

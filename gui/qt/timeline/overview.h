@@ -23,7 +23,7 @@ class Overview : public QWidget {
 
  private:
   std::size_t position_at(double x) const;
-  // Of the branch, at least 1.
+  // The branch's length, at least 1.
   std::size_t length() const;
 
   Session* session_;

@@ -20,10 +20,11 @@ namespace orrery::scene {
 struct Chosen {
   const sim::World& world;
   std::string title = {};
-  std::vector<std::pair<std::string, std::string>> names = {};  // "{n}" and what stands for it
+  // placeholders such as "{n}", and their values
+  std::vector<std::pair<std::string, std::string>> names = {};
 
   const server::Member* member = nullptr;  // {n}
-  std::uint32_t pace = 100;                // of its clock
+  std::uint32_t pace = 100;                // the pace of its clock
   server::Address a = {};                  // {a}: of a link, or the client
   server::Address b = {};                  // {b}: no = 0: there is none
   const sim::InFlight* message = nullptr;
@@ -47,7 +48,7 @@ bool can_restart(const Chosen& chosen);
 bool is_cut_off(const Chosen& chosen);  // from at least one other member
 bool can_be_cut_off(const Chosen& chosen);
 bool can_stand(const Chosen& chosen);  // can campaign, once it has applied its committed entries
-bool stands(const Chosen& chosen);     // and may again
+bool stands(const Chosen& chosen);     // is a candidate, and may campaign again
 // A message.
 bool can_arrive(const Chosen& chosen);
 bool waits_behind(const Chosen& chosen);

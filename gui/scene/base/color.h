@@ -16,19 +16,19 @@ enum class Color : std::uint8_t {
   Card,    // behind things
   Frame,   // around things that must be told apart
   Line,    // hairlines between areas and around cards
-  Wire,    // what joins members
+  Wire,    // links between members
   Faint,   // grids, gauge grounds
   Text,    // words and strong lines
   Muted,   // secondary text, still with 4.5:1 contrast
-  Accent,  // what can be acted on
+  Accent,  // interactive elements
   OnAccent,
   Warn,
   Good,  // reserved for what is safe
   Bad,
-  AddedTint,     // also behind what is good
-  ChangedTint,   // also where a light falls
-  RemovedTint,   // also behind what is bad
-  SelectedTint,  // also behind what can be acted on
+  AddedTint,     // also the background of good news
+  ChangedTint,   // also the background of highlights
+  RemovedTint,   // also the background of bad news
+  SelectedTint,  // also the background of interactive elements
   OnTerm,        // words on a term's fill
   Term0,         // before the first election; the term colors that follow repeat
   Term1,
@@ -52,7 +52,7 @@ enum class Mode : std::uint8_t { Light, Dark };
 std::uint32_t colour(Color color, Mode mode);
 
 enum class Face : std::uint8_t {
-  // Of panels that hold much.
+  // For panels with much content.
   Normal,
   Small,
   Bold,
@@ -65,8 +65,8 @@ enum class Face : std::uint8_t {
   Body,
   BodyMedium,
   BodyStrong,
-  Name,      // of a member
-  Sentence,  // what has happened
+  Name,      // a member's name
+  Sentence,  // narration
   Headline,
   Lead,  // below it
   // For the dense rows of the debugger's views.

@@ -113,7 +113,7 @@ class Rect {
             std::max(height_, -height_)};
   }
 
-  // With its edges.
+  // Includes the edges.
   bool contains(Point point) const;
   bool contains(const Rect& other) const;
   // Do they share more than an edge?

@@ -20,7 +20,7 @@ std::string cut_words(std::string_view words, std::size_t most);
 std::string_view until(std::string_view words, std::string_view sign);
 // The text after the last `sign`, or all of it if there is none.
 std::string_view behind_last(std::string_view words, std::string_view sign);
-// What stands between blanks.
+// Splits text at spaces.
 std::vector<std::string> single_words(std::string_view words);
 // Whatever the letters' case.
 bool holds(std::string_view words, std::string_view wanted);

@@ -16,10 +16,9 @@ namespace orrery::scene {
 // A call that the member has yet to answer.
 struct HeldCall {
   std::uint32_t client = 0;
-  std::string asks;   // "put hello world3"
-  std::string waits;  // "waits for entry 9"
-  std::uint64_t entry =
-      0;  // that one; 0 = it waits for none, or for one that the member doesn't have yet
+  std::string asks;         // "put hello world3"
+  std::string waits;        // "waits for entry 9"
+  std::uint64_t entry = 0;  // the awaited entry; 0 if none, or if the member lacks it
 };
 
 // A revision of the store.

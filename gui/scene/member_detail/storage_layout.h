@@ -16,7 +16,7 @@ struct StorageLayout {
   Rect disk = {};
   Rect call = {};         // the first request's card
   Point next_call = {};   // from there to the next
-  std::size_t calls = 2;  // that fit
+  std::size_t calls = 2;  // how many calls fit
   double log = 0;         // left edge of the log's column
   double cells = 0;       // width that its cells may take
   double store = 0;       // left edge of the store's column

@@ -18,7 +18,7 @@ struct CheckLight {
   std::string name;
   std::string meaning;  // what the invariant states
   State state = State::Holds;
-  std::string sentence;                   // what is the case
+  std::string sentence;                   // the current finding
   std::string invariant = {};             // its name in the command language; may be empty
   std::optional<std::size_t> since = {};  // the first step that violated it
   std::string check_command = {};         // checks an invariant whose state is Unknown

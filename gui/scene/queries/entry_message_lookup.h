@@ -16,7 +16,7 @@ const raftpb::Entry* entry_at(const server::VolatileState* run, std::uint64_t in
 struct MessageInFlight {
   sim::MessageId id;
   const sim::InFlight* message = nullptr;
-  bool is_first = false;  // of its channel
+  bool is_first = false;  // it is first in its channel
 };
 
 // All messages in flight, by channel and in channel order.

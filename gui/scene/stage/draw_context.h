@@ -40,11 +40,11 @@ struct DrawContext {
   const TextMeasurer& measurer;
   double scale = 1;  // of the text
   std::vector<StageMember> members = {};
-  std::vector<std::uint32_t> clients = {};  // those that are shown
+  std::vector<std::uint32_t> clients = {};  // the clients shown
   bool has_logs = true;
   StageSizes sizes = {};
   StageLayout plan = {};
-  std::vector<Rect> taken = {};  // where no message may lie
+  std::vector<Rect> taken = {};  // areas that messages must avoid
   std::vector<VoteMark> marks = {};
   std::vector<DrawnLink> links = {};
 

@@ -29,13 +29,13 @@ struct StageMember {
   std::uint64_t term = 0;   // 0 = unknown, because the member is down
   bool is_learner = false;  // also while it is down
   double time_limit = -1;  // share of its time that is left until it asks for votes; -1 = none runs
-  std::vector<Vote> votes = {};  // for it, while an election is on or just won; may be empty
+  std::vector<Vote> votes = {};  // its votes, during or just after an election; may be empty
   LogEnd log = {};
 
   std::size_t yes() const;
 };
 
-// Those that were removed have left the stage.
+// Omits removed members.
 std::vector<StageMember> members_on_stage(const sim::World& world);
 // All of them, and what they are by Raft's names.
 std::vector<StageMember> members_in_detail(const sim::World& world);
@@ -56,13 +56,13 @@ std::vector<StageLink> links_between(const sim::World& world,
 struct StageMessage {
   sim::MessageId id;
   Carried carries;
-  double share = 0.5;  // of its way, as its delay has it
+  double share = 0.5;  // the fraction of its path traveled, from its delay
   Nanos due;
   bool is_next = false;  // the first of its channel, and the link carries
   bool is_held = false;  // until it is released
 };
 
-// By the time at which they are due.
+// Returns the messages in order of their due time.
 std::vector<StageMessage> messages_on_stage(const sim::World& world);
 
 // The two sides of a network that is cut in two, n1's side first; nothing = it is whole, or in more pieces.

@@ -19,8 +19,8 @@ namespace orrery::scene {
 // units: pixels
 struct StageSizes {
   double radius = 32;        // of a member, without its rings
-  double least_radius = 24;  // that still holds a name
-  double cell = 32;          // of an entry: wide enough for its number
+  double least_radius = 24;  // the smallest radius that fits a name
+  double cell = 32;          // a log cell's width, enough for its index
   double cell_height = 32;
   double least_cell_height = 24;
   double least_log = 0;        // minimum width of a log
@@ -41,7 +41,7 @@ struct StageSizes {
 enum class Below : std::uint8_t {
   Log,    // or its votes if logs are hidden; the role label goes on the outer side
   Card,   // detailed view: its card, placed like a log but much taller
-  Words,  // what it is
+  Words,  // a line that describes the member
 };
 
 struct StageCounts {

@@ -13,17 +13,17 @@ namespace orrery::scene {
 
 struct PlacedOperation {
   checks::Operation operation = {};
-  std::size_t lane = 0;      // of HistoryLayout::clients
+  std::size_t lane = 0;      // an index into HistoryLayout::clients
   std::size_t from = 0;      // the moment of its call, from 0
   std::size_t to = 0;        // of its response; past the end if there was none
-  int order_violation = -1;  // of HistoryLayout::misfits; -1 = it has its place in the order
+  int order_violation = -1;  // an index into HistoryLayout::misfits; -1 if it is linearizable
 
   friend bool operator==(const PlacedOperation&, const PlacedOperation&) = default;
 };
 
 struct HistoryLayout {
   std::vector<std::int64_t> clients = {};            // their numbers, rising
-  std::vector<std::size_t> lines = {};               // of the file, by moment
+  std::vector<std::size_t> lines = {};               // the file's line for each moment
   std::vector<PlacedOperation> operations = {};      // by call
   std::vector<checks::OrderViolation> misfits = {};  // by call
   checks::HistoryVerdict verdict = {};

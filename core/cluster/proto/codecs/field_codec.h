@@ -23,12 +23,12 @@
 
 namespace orrery::wire {
 
-// What a message is called where something inside is wrong; empty = its reader says what it read.
+// The message's name in decoding errors. If it is empty, the caller names the message.
 template <class M>
 inline constexpr std::string_view kName;
 
-// Specialised for a message M: a struct whose fields stand on the wire instead. It is made from an M, and value() gives
-// the M; one that can be empty is so before it is read.
+// Specialize this to encode a message M as another struct. That struct is constructed from an M, and its value()
+// returns the M. If it can be empty, it starts empty before decoding.
 template <class M>
 struct WireAdapter {};
 template <class M>
@@ -149,7 +149,7 @@ class FieldWriter {
     }
   }
 
-  // Numbers stand behind each other in one field, but for proto2.
+  // Repeated numbers are packed into one field, except in proto2.
   template <class T>
   void put_all(unsigned number, const std::vector<T>& list) {
     if constexpr (IsNumber<T> && !kZeros) {

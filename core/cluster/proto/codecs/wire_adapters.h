@@ -78,7 +78,7 @@ struct WireAdapter<walpb::Record> {
   ORRERY_FIELDS(type, crc, data);
 };
 
-// What a key is compared with has a field for each kind, of which one is there, zero or not.
+// A comparison's target is a oneof: exactly one of its fields is encoded, even if it is zero.
 template <>
 struct WireAdapter<rpc::Compare> {
   using Version = Strong<struct VersionTag, std::int64_t>;

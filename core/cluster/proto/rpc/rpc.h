@@ -214,7 +214,7 @@ using ResponseKinds =
 using Request = Choice<RequestKinds>;
 using Response = Choice<ResponseKinds>;
 
-// What a range of all keys with this prefix ends with: the first key behind them, or "\0" when there is none.
+// Returns the range end for a prefix: the first key after all keys with that prefix, or "\0" if there is none.
 Bytes prefix_end(BytesView prefix);
 
 // The header of an answer, whatever its kind; null where etcd sends none.

@@ -11,7 +11,7 @@ namespace orrery::raft {
 
 class PreviousRaftState {
  public:
-  // As of a Raft{}.
+  // Matches a default-constructed Raft.
   PreviousRaftState() = default;
   PreviousRaftState(const Raft& raft);  // NOLINT(google-explicit-constructor): it stands for it
 

@@ -25,7 +25,7 @@ struct CommitFrame {
   enum class Phase : std::uint8_t { Hook, WritePages, SyncPages, WriteMeta, SyncMeta };
   Phase phase = Phase::Hook;
   backend::CommitPlan plan;
-  Index consistent;  // what the file will hold of the consistent index
+  Index consistent;  // the consistent index that this commit stores
   Nanos due;         // when the running fsync ends
 
   ORRERY_FIELDS(phase, plan, consistent, due);

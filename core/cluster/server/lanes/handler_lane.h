@@ -24,12 +24,12 @@
 
 namespace orrery::server {
 
-// Maintenance.Snapshot, inside a handler: the backend's file as it stands after a commit, 32 KiB a message, and at
-// last the SHA-256 of it all.
+// The state of a Maintenance.Snapshot call, which streams the committed backend file in 32 KiB messages and then its
+// SHA-256.
 struct SnapshotStream {
   std::optional<CommitFrame> commit;
   Sequence<Blob> blocks;
-  std::uint64_t sent = 0;  // of the blocks
+  std::uint64_t sent = 0;  // blocks sent so far
 
   ORRERY_FIELDS(commit, blocks, sent);
   friend bool operator==(const SnapshotStream&, const SnapshotStream&) = default;
@@ -81,7 +81,7 @@ struct HandlerLane {
   auth::AuthInfo who;
   std::optional<rpc::Request> proposal;      // what goes into the log instead of `request`
   std::optional<raftpb::ConfChange> change;  // or this does
-  NodeId changed;                            // by it: the member added
+  NodeId changed;                            // the member that `change` adds
   std::optional<DefragFrame> defrag;
   std::optional<SnapshotStream> snapshot;
   Phase after_apply = Phase::Answer;
@@ -112,14 +112,14 @@ void run_handler(Context& context, std::uint64_t no);
 void answer(HandlerLane& handler, rpc::Response response);
 void refuse(HandlerLane& handler, Error error);
 void refuse(HandlerLane& handler, Errc why);  // in etcd's words
-// It goes on when the read lane lets it.
+// Suspends the handler until the read lane releases it.
 void await_read(Context& context, std::uint64_t no, HandlerLane& handler);
 // The answer to a waiting handler of this member, if there is one.
 void wake_handler(Context& context, std::uint64_t request_id, const std::optional<Error>& error,
                   const rpc::Response& response);
 // A call of the member's own; its handler's number.
 std::uint64_t begin_own_call(Context& context, rpc::Request request);
-// Tells the cluster that this member is out of space; `wakes`: the waiter to be told afterwards, 0 = none.
+// Proposes a NOSPACE alarm for this member. `wakes` is the waiter to answer afterward, or 0.
 void raise_no_space(Context& context, std::uint64_t wakes);
 
 // -- request_checks.cc
@@ -130,7 +130,7 @@ Error as_told(const Context& context, const rpc::Request& request, Error error);
 
 // -- handler_services.cc: calls of the services beside KV
 void admit_service(Context& context, std::uint64_t no, HandlerLane& handler);
-// What the log carries in the request's place: a hashed password, a lease with an id.
+// Returns the request as it goes into the log, for example with a hashed password or a chosen lease ID.
 rpc::Request proposal_of(Context& context, const HandlerLane& handler);
 void check_password(Context& context, HandlerLane& handler);
 void confirm_token(Context& context, HandlerLane& handler);
@@ -154,7 +154,7 @@ void wait_leader(Context& context, HandlerLane& handler);
 // -- Timeouts
 // The connection to the peer has carried since before `start`.
 bool active_before(const VolatileState& run, NodeId id, Nanos start);
-// Why a proposal's time is over, as far as the member can tell.
+// Returns the most specific timeout error that the member can determine for a proposal.
 Errc why_timed_out(const Context& context, const HandlerLane& handler);
 
 // -- handler_snapshot.cc

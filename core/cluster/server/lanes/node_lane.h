@@ -16,8 +16,8 @@ namespace orrery::server {
 struct NodeLane {
   Nanos next_tick;
   bool publishing = false;       // the member's own name is proposed
-  bool tells_again = false;      // that name, though all know it
-  std::optional<Nanos> stop_at;  // it was removed from the cluster
+  bool tells_again = false;      // publishes its name although the cluster has it already
+  std::optional<Nanos> stop_at;  // set once this member is removed from the cluster
   // Raft as its last call left it, to notice changes.
   raft::RoleName role = raft::RoleName::Follower;
   Term term;
@@ -43,7 +43,7 @@ void after_raft(Context& context);
 void see_leadership(Context& context, const raft::SoftState& soft);
 // `sender`: the member that sent it; not message.from where a follower forwards what others asked.
 void receive_raft(Context& context, std::uint32_t sender, const raftpb::Message& message);
-// False, and the sender is told: it was removed from the cluster for good.
+// Returns false, and notifies the sender, if the sender was removed from the cluster.
 bool still_belongs(Context& context, std::uint32_t sender, NodeId who);
 // A peer says that this member was removed: it stops at its next tick.
 void receive_removed(Context& context, const RemovedNotice& notice);

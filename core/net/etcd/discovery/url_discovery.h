@@ -13,10 +13,10 @@
 namespace orrery::etcd {
 
 struct JoiningMember {
-  std::string url;    // of the folder
-  std::string proxy;  // by which it is reached; empty = none
+  std::string url;    // the discovery folder's URL
+  std::string proxy;  // the HTTP proxy; empty = none
   std::string id;     // the member's key there
-  std::string words;  // and what it has to say: its name and URLs
+  std::string words;  // this member's name and URLs
 };
 
 // A line of the log, as EtcdLog::say has it.
@@ -27,7 +27,7 @@ struct DiscoveryLogLine {
   std::string plain;
 };
 
-// What all members say of themselves, the first first. Errors: Unmapped, in etcd's words.
+// Returns every member's registration, in order of arrival. Errors: Unmapped, with etcd's message.
 Result<std::vector<std::string>> meet_others(
     const JoiningMember& self, const std::function<void(const DiscoveryLogLine& news)>& tell);
 

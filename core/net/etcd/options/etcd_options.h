@@ -54,7 +54,7 @@ struct EtcdOptions {
   std::string initial_cluster_token = "etcd-cluster";
   std::string initial_cluster_state = "new";
   std::string discovery;        // the URL of a discovery service
-  std::string discovery_proxy;  // by which that is reached; empty = none
+  std::string discovery_proxy;  // the proxy for discovery; empty = none
   DiscoveryOptions discovery_service;
   bool force_new_cluster = false;
   std::uint64_t snapshot_count = 0;  // 0 = the release's
@@ -94,7 +94,7 @@ struct EtcdOptions {
   std::uint32_t self_signed_cert_validity = 1;  // units: years
   net::PeerTlsOptions peer_tls;
   bool peer_auto_tls = false;  // likewise
-  // Of HTTP, on connections without TLS: hosts that requests may name, and origins that may read the answers
+  // For HTTP without TLS: the hosts that requests may name, and the origins that may read the responses.
   std::string host_whitelist = "*";
   std::string cors = "*";
   bool enable_grpc_gateway = true;
@@ -105,22 +105,22 @@ struct EtcdOptions {
   std::string log_output;                   // 3.4's older word for it
   std::string log_format = "json";          // or "console"
   bool debug = false;                       // 3.4's older word for a log level
-  std::map<std::string, std::string> idle;  // what flags without an effect were given
+  std::map<std::string, std::string> idle;  // the values of flags that have no effect
   // -- not done, and refused where they ask for something
   std::string proxy = "off";
   std::string discovery_srv;
   std::string discovery_fallback;
 };
 
-// What etcd refuses itself, in these words.
+// Returns an error that etcd also gives, with etcd's message.
 inline tl::unexpected<Error> etcd_says(std::string words) {
   return fail(Errc::Unmapped, std::move(words));
 }
 
-// Of a flag without an effect; empty = nothing.
+// Returns the value given to a flag that has no effect, or an empty string.
 std::string given_to(const std::string& flag, const EtcdOptions& options);
 std::string data_dir_of(const EtcdOptions& options);
-// As --initial-cluster names this member.
+// Returns an --initial-cluster value that lists only this member.
 std::string cluster_of_one(const EtcdOptions& options);
 
 }  // namespace orrery::etcd

@@ -29,7 +29,7 @@ struct EtcdUrl {
   }
 };
 
-// Of "a,b". Errors: WrongUse, in etcd's words.
+// Parses a comma-separated list of URLs. Errors: WrongUse, with etcd's message.
 Result<std::vector<EtcdUrl>> parse_urls(std::string_view list);
 // An empty list changes nothing.
 GoFlags::Read urls_into(std::string& field);
@@ -41,7 +41,7 @@ inline constexpr std::string_view kReachable =
     "anyone who can reach that address could read and change all data; pass --listen-any or set "
     "ORRERY_LISTEN_ANY=1 to allow this";
 
-// Of "n1=http://...,n2=http://...": each name with its URLs, in the order of the names.
+// The parsed form of "n1=http://...,n2=http://...": each name with its URLs, sorted by name.
 using EtcdCluster = std::vector<std::pair<std::string, std::vector<std::string>>>;
 // Errors: WrongUse, in etcd's words.
 Result<EtcdCluster> parse_initial_cluster(const std::string& words);

@@ -19,7 +19,7 @@ Result<void> set_feature_gates(std::string_view words, server::Version version,
 
 // The gate that an experimental flag has become; empty = none.
 std::string_view gate_of_flag(std::string_view flag);
-// Those that are on or off against the usual and have no effect here, each with what it would have done.
+// Returns the gates that differ from their default but have no effect in Orrery, each with its effect in etcd.
 std::vector<std::pair<std::string_view, std::string_view>> idle_gates(const EtcdOptions& options);
 
 }  // namespace orrery::etcd

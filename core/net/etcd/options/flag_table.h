@@ -17,7 +17,7 @@ namespace orrery::etcd {
 
 struct EtcdOptions;
 
-// Of a flag's value, and of its setting in a file.
+// The Go type of a flag's value and of its setting in a file.
 enum class GoType : std::uint8_t { Text, Switch, Uint, Uint32, Uint64, Int, Int64, Time, List };
 // "time.Duration"
 std::string_view to_text(GoType type);
@@ -26,7 +26,7 @@ enum class FlagEffect : std::uint8_t {
   Works,
   Idle,     // accepted, with a warning if it asks for something
   Refused,  // if it asks for something
-  Ignored   // by etcd itself
+  Ignored   // etcd ignores it too
 };
 
 // The help of a flag that is read and does nothing.
@@ -43,7 +43,7 @@ struct EtcdFlag {
   std::string_view would = {};  // "it would have ..."
 };
 
-// By name; what they read goes there.
+// Returns the flags by name. Each stores its value in `to`.
 std::vector<EtcdFlag> flag_rows_into(EtcdOptions& to);
 // The same, to be looked at.
 std::span<const EtcdFlag> flag_rows();

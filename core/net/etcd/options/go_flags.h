@@ -53,10 +53,10 @@ class GoFlags {
   // "data-dir" is PREFIX_DATA_DIR; an empty one says nothing. Errors: WrongUse.
   Result<Surroundings> read_variables(std::string_view prefix, const Variables& variables);
 
-  // By name, as from a file. False = no such flag. Errors: WrongUse.
+  // Sets a flag by name, as a configuration file does. Returns false if there is no such flag. Errors: WrongUse.
   Result<bool> set(const std::string& name, const std::string& value);
   bool is_set(const std::string& name) const { return set_.contains(name); }
-  // As if nothing but these had been set.
+  // Treats all flags but these as unset.
   void forget_all_but(std::initializer_list<std::string_view> names) {
     std::erase_if(
         set_, [&](const std::string& one) { return std::ranges::find(names, one) == names.end(); });
@@ -90,7 +90,7 @@ std::optional<T> parse_go_number(std::string_view words) {
 // "1", "true", "F": as strconv.ParseBool.
 std::optional<bool> parse_go_bool(std::string_view words);
 
-// As Go reads a value of the field's type.
+// Each overload parses a value as Go does for the field's type.
 GoFlags::Read into(std::string& field);
 GoFlags::Read into(bool& field);
 GoFlags::Read into(std::optional<bool>& field);
@@ -106,9 +106,9 @@ GoFlags::Read into(T& field) {
   };
 }
 
-// As etcd's own kind of flag reads it, whose reasons are strconv's.
+// Parses like etcd's own uint32 flag type, which reports strconv's errors.
 GoFlags::Read uint32_into(std::uint32_t& field);
-// Of a signed number; below nothing there is nothing.
+// Parses a signed number, and stores a negative one as 0.
 GoFlags::Read count_into(std::uint64_t& field);
 // The word itself, once it is known to be a time.
 GoFlags::Read go_time_into(std::string& field);

@@ -14,8 +14,8 @@ namespace orrery::etcd {
 enum class SettingKind : std::uint8_t { Text, Bool, Number, List, Map };
 
 struct FileSetting {
-  std::string name;  // of one inside another: "client-transport-security.cert-file"
-  // Of a list: its parts with commas between; of a map: empty, and its own settings follow.
+  std::string name;  // dotted if nested: "client-transport-security.cert-file"
+  // A list's items are joined with commas. A map's value is empty, and its own settings follow it.
   std::string value;
   SettingKind kind = SettingKind::Text;
 };

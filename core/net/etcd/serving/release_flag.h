@@ -11,12 +11,12 @@ namespace orrery::etcd {
 
 // Which release --as asks for: "v3.4.23" that one, "3.4" its newest patch, nothing the newest of 3.6. Errors: WrongUse.
 Result<server::NamedRelease> release_asked(const std::string& as);
-// Its line.
+// Returns the minor version of that release.
 Result<server::Version> version_of(const std::string& as);
 // Sets the release of all members. "v3.4.23" selects that release's behavior and its bugs, except those that damage
 // stored data; "3.4" selects the behavior only. Fails with WrongUse.
 Result<void> set_release(const std::string& as, sim::WorldConfig& config);
-// On standard error, where another release stands for one that is not known.
+// Warns on standard error if an unknown release is replaced by the nearest known one.
 void say_instead(const std::string& as);
 
 }  // namespace orrery::etcd

@@ -12,13 +12,13 @@ namespace orrery::etcd {
 
 // The seed itself, or one from the system.
 std::uint64_t fresh_seed(std::uint64_t seed);
-// May one listen there without being told that others can reach it?
+// Reports whether only this machine can reach the host, so that listening there needs no warning.
 bool is_loopback(const std::string& host);
 // Treats SIGHUP like SIGTERM, unless `nohup` has disabled it. Call it before hold_back_signals().
 void stop_on_hangup();
 // Before any thread: SIGINT and SIGTERM are left to run_until_signal.
 void hold_back_signals();
-// Serves until one of the two comes, and tells which. Errors: as LiveServer::run.
+// Serves until a termination signal arrives, and returns that signal. Errors: as LiveServer::run.
 Result<int> run_until_signal(net::LiveServer& api_server);
 
 }  // namespace orrery::etcd

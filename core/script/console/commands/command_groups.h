@@ -33,7 +33,7 @@ std::span<const CommandRow> lab_commands();
 CommandRow claims_command();
 CommandRow listen_command();
 
-// Of what kind a member's binary is: flags of cluster and of restart.
+// The flags of `cluster` and `restart` that choose a member's release and bugs.
 inline constexpr std::array kBinaryFlags{
     FlagRow{"as", '\0', "VERSION", "", "simulate this etcd release without its known bugs"},
     FlagRow{"preset", '\0', "PRESET", "", "simulate this etcd release, including its known bugs"},

@@ -34,7 +34,7 @@ struct RecordedMember {
   std::vector<Nanos> times = {};  // after each of them
   std::vector<Passage> sent = {};
   std::vector<Passage> arrived = {};
-  sim::World end;           // what it came to
+  sim::World end;           // the world at the end of the record
   std::string broken = {};  // why the recording is incomplete; empty = complete
 
   NodeId member() const { return end.member(1).id(); }

@@ -23,7 +23,7 @@ struct RecordStep {
 
 struct MatchedMessages {
   std::map<RecordStep, RecordStep> sent_at;  // maps each delivery to its send
-  // What a step has sent and what never came, though the addressee's record goes on; and to whom something came
+  // The messages that each step sent and that never arrived, although the receiver's record continues.
   std::map<RecordStep, std::vector<Passage>> lost;
   std::set<std::pair<RecordStep, NodeId>> came;
   std::size_t from_nobody = 0;  // deliveries missing from the sender's recording

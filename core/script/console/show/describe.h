@@ -24,7 +24,7 @@ using StateLine = std::pair<std::string, std::string>;  // "n1 commit", "7"
 // Every fact that diff compares, by name.
 std::vector<StateLine> state_lines(const sim::World& world);
 
-// What show can look at.
+// Returns the aspects of a member that `show` accepts.
 std::vector<std::string> member_aspects();
 std::vector<std::string> cluster_aspects();
 

@@ -148,7 +148,7 @@ Result<Expression> as_begun(const Expression& expression, const Lookup& lookup) 
   return out;
 }
 
-// For conditions.
+// Evaluates an expression as a condition.
 template <class Lookup>
 Result<bool> holds(const Expression& expression, const Lookup& lookup) {
   const auto value = evaluate(expression, lookup);

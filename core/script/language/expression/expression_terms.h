@@ -59,7 +59,7 @@ std::size_t parameter_count(const TermRow& row);
 std::string to_text(const Type& type);
 // Can the bare word stand for a value of this kind? ("leader" for a Role, "n2" for a Member)
 bool is_word_of(Kind kind, std::string_view word);
-// and, or, not, ...
+// Reports whether the word is a keyword, such as "and", "or" or "not".
 bool is_reserved(std::string_view word);
 
 }  // namespace orrery::lang

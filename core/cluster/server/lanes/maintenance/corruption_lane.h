@@ -16,7 +16,7 @@
 
 namespace orrery::server {
 
-// Its question to a peer is a call whose number has this bit.
+// This bit in a call number marks the lane's requests to peers.
 inline constexpr std::uint64_t kCorruptionCall = std::uint64_t{1} << 62U;
 
 // What a peer said about its data.

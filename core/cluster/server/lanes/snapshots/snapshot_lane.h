@@ -67,7 +67,7 @@ bool wants_snapshot(const VolatileState& run, const Settings& settings, const Be
 bool wants_snapshot_on_disk(const VolatileState& run, const Settings& settings,
                             const Behavior& behavior);
 void begin_snapshot(Context& context);
-// By their ids, and who of them learns.
+// Compares the members' IDs and which of them are learners.
 bool are_same_members(const Membership& one, const Membership& other);
 // Raft's snapshot of what is applied now: its position, and the members in etcd 2's form (the v2 store).
 raftpb::Snapshot applied_snapshot(const Context& context);

@@ -21,7 +21,7 @@ struct SnapshotTransfer {
   NodeId to;
   std::uint32_t to_no = 0;
   Index index;
-  bool arrived = false;  // it only counts as on its way a while longer
+  bool arrived = false;  // delivered, but still counted as in flight for a while
   Nanos due;             // given up then; once arrived: no longer counted
 
   ORRERY_FIELDS(to, to_no, index, arrived, due);
@@ -46,7 +46,7 @@ void run_snap_send(Context& context);
 // Answers the oldest MsgSnap with what is applied now. requires: the batch is committed
 void send_merged_snapshot(Context& context);
 void receive_snapshot_reply(Context& context, const SnapshotReply& reply);
-// What was sent to a member of another process did not get there.
+// Handles the loss of a message to a member in another process.
 void receive_loss(Context& context, const Address& from);
 // `who`: as ConnectionMade has it.
 void receive_connection(Context& context, const Address& from, NodeId who);

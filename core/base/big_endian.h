@@ -17,7 +17,7 @@ inline Bytes big_endian(std::uint64_t value) {
   return bytes;
 }
 
-// Nothing: not eight bytes.
+// Returns nothing unless there are exactly eight bytes.
 inline std::optional<std::uint64_t> from_big_endian(BytesView bytes) {
   if (bytes.size() != 8) return std::nullopt;
   std::uint64_t out = 0;

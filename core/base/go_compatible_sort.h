@@ -22,7 +22,7 @@ class GoSort {
 
  private:
   static constexpr std::size_t kInsertedBelow = 13;
-  // Worth nine looks for a pivot, and moving what is out of place
+  // From this length on, the pivot is chosen from nine samples, and a few misplaced elements are shifted.
   static constexpr std::size_t kLong = 50;
 
   enum class Looks : std::uint8_t { Ascending, Descending, Mixed };

@@ -83,7 +83,7 @@ enum class Errc : std::uint8_t {
   Canceled,
   Unmapped,  // an inner error that etcd lets out as it is
   // -- Orrery's own
-  Corrupt,      // bytes that are not what their format says
+  Corrupt,      // bytes that violate their format
   Torn,         // bytes that end too early: an unexpected end of file
   OutOfRange,   // a position that does not exist
   Io,           // the disk refused: full, failed fsync, missing file
@@ -95,7 +95,7 @@ enum class Errc : std::uint8_t {
 
 struct Error {
   Errc code = Errc::WrongUse;
-  std::string detail;  // the full text for a person; for the first two blocks etcd's own words
+  std::string detail;  // the full message; for the first two groups of codes, etcd's own
 
   ORRERY_FIELDS(code, detail);
   friend bool operator==(const Error&, const Error&) = default;
@@ -109,7 +109,7 @@ std::string_view wire_text(Errc code);
 // The gRPC status code etcd gives it (google.rpc.Code numbers); 2 (Unknown) where etcd maps none.
 int grpc_code(Errc code);
 
-// An error with etcd's own words (first two blocks).
+// Returns an error with etcd's own message, for the first two groups of codes.
 inline tl::unexpected<Error> fail(Errc code) {
   return tl::unexpected<Error>(Error{code, std::string(wire_text(code))});
 }

@@ -73,7 +73,7 @@ std::string settle(Watched& run, std::uint64_t budget) {
 std::string recover(Watched run, std::uint32_t member, const disk::Survivors& survivors,
                     std::uint64_t budget) {
   if (auto broken = crash_members(run, member, survivors); !broken.empty()) return broken;
-  lang::set_free(run.world);  // what a script may have left cut or held
+  lang::set_free(run.world);  // undo any cuts and holds that the script left
   if (auto broken = restart_all(run); !broken.empty()) return broken;
   if (auto broken = settle(run, budget); !broken.empty()) return broken;
   const Violations whole = run.seen.run_violations(run.world);

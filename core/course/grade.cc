@@ -18,7 +18,8 @@ namespace {
 
 using lang::Expression;
 
-// So often may the interpreter look up while it plays a part's lines: every 16 steps, and at each turn of a `repeat`.
+// Limits the interpreter's progress callbacks while it replays a part. One occurs every 16 steps and in each `repeat`
+// iteration.
 constexpr std::uint64_t kMostLooks = 40'000;
 
 // The last position of the student's run, from this one on, at which all of them held; 0 = never.
@@ -136,7 +137,8 @@ Result<void> grade_trials(Course& course, PartGrade& out) {
   return {};
 }
 
-// What one attempt is worth. Its questions stand apart: who was right once, and does the task another time, has both.
+// The score of one attempt. Questions are scored separately, so a right answer in one attempt and a solved task in
+// another both count.
 struct AttemptGrade {
   std::vector<AskedGrade> asked;
   PartGrade task;
@@ -269,12 +271,12 @@ Result<AttemptGrade> grade_attempt(Courses& courses, std::size_t part, const Att
   return *best;
 }
 
-// What an earlier attempt has more of than the later ones.
+// Adds whatever an earlier attempt scored better than the later ones.
 void add_earlier(AttemptGrade earlier, AttemptGrade& best) {
   for (std::size_t i = 0; i < std::min(earlier.asked.size(), best.asked.size()); ++i) {
     AskedGrade& now = best.asked[i];
     AskedGrade& then = earlier.asked[i];
-    // Of two that are worth the same the one that says why.
+    // Between equal scores, prefer the one with an explanation.
     const bool says_more = then.points == now.points && now.lost.empty() && !then.lost.empty();
     if (then.points > now.points || says_more) now = std::move(then);
   }

@@ -117,7 +117,7 @@ void find_turn(Part& part, std::size_t behind, const std::vector<const lang::Com
       [](const lang::Command* one) { return lang::arguments_of(one->body, "aim") == nullptr; });
 }
 
-// Emphasis has no place in plain text; what stands between ` is to be typed as it is.
+// Removes emphasis markers, except between backticks, where text must be typed as it is.
 std::string without_emphasis(std::string_view line) {
   std::string out;
   bool is_code = false;
@@ -308,7 +308,7 @@ std::vector<std::string> Course::closing_words() const {
   for (std::size_t at = parts_[part_].end; at < parts_[part_].behind; ++at) {
     const auto* said = get_if<lang::Say>(&commands[at]->body);
     if (said == nullptr) continue;
-    // What asks for a number that this run doesn't have isn't about it.
+    // Skip a sentence that needs a value which this run does not have.
     const auto words = run.filled(without_announcement(said->words));
     if (words && !words->empty()) out.push_back(*words);
   }

@@ -64,7 +64,7 @@ std::pair<std::string, std::string_view> condition_of(const server::Member& memb
 
 std::vector<Span> spans_of(const sim::Timeline& timeline) {
   std::vector<Span> out;
-  std::map<std::uint32_t, std::size_t> open;  // by member: its place in `out`
+  std::map<std::uint32_t, std::size_t> open;  // maps each member to its index in `out`
   sim::World world(timeline.config());
   for (std::size_t at = 0;; ++at) {
     for (std::uint32_t no = 1; no <= world.member_count(); ++no) {

@@ -22,7 +22,7 @@ Room& room() {
   return own;
 }
 
-// What it takes on the disk: a file may have holes.
+// Returns the disk space used, which is less than the size for a sparse file.
 std::uint64_t taken_by(const std::filesystem::path& file) {
   constexpr std::uint64_t kUnit = 512;
   struct stat facts = {};

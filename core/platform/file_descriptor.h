@@ -13,7 +13,7 @@
 
 namespace orrery::platform {
 
-// Says what the system said last.
+// Returns an error that describes errno.
 inline tl::unexpected<Error> failed(std::string_view what, const std::string& path) {
   return fail(Errc::Io, text("{}: cannot {}: {}", path, what, std::strerror(errno)));
 }

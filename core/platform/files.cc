@@ -49,7 +49,7 @@ Result<void> write_stream(const std::string& path, std::string_view bytes) {
 Result<std::string> read_file(const std::string& path, std::uint64_t most) {
   const Descriptor file(::open(path.c_str(), O_RDONLY | O_CLOEXEC));
   if (!file.is_open()) return failed("read", path);
-  // What has no end is noticed while it is read.
+  // An endless file is detected while it is read.
   struct stat facts = {};
   if (::fstat(file.number(), &facts) != 0) return failed("read", path);
   if (static_cast<std::uint64_t>(facts.st_size) > most) return too_long(path, most);

@@ -12,7 +12,7 @@ enum class Waiting : std::uint8_t { GoesOn, Ends };
 
 class Interrupt {
  public:
-  // From here on, until it is destroyed.
+  // Catches Ctrl-C for the lifetime of this object.
   explicit Interrupt(Waiting waiting = Waiting::GoesOn);
   Interrupt(const Interrupt&) = delete;
   Interrupt& operator=(const Interrupt&) = delete;

@@ -46,7 +46,7 @@ class Console {
   // The next line without its newline; none at the end of input (Ctrl-D). Ctrl-C gives an empty line.
   std::optional<std::string> read_line(const std::string& prompt);
 
-  // From now on read_line() polls this too, or nothing else.
+  // Sets or removes an event source that read_line() also polls.
   void watch(std::optional<EventSource> events);
 
   bool is_interactive() const { return interactive_; }

@@ -7,7 +7,7 @@ namespace orrery::platform {
 
 class TempDirectory {
  public:
-  // In the system's place for such folders.
+  // Creates a folder in the system's temporary directory.
   TempDirectory();
   explicit TempDirectory(const std::string& place);
   TempDirectory(const TempDirectory&) = delete;

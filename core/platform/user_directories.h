@@ -9,7 +9,7 @@ namespace orrery::platform {
 
 // "~/.local/share" in full, or as XDG_DATA_HOME has it; empty = the person has no home.
 std::string data_home();
-// Where a teacher keeps the keys of labs, as ORRERY_KEYS has it; empty = in the labs' own folders.
+// Returns ORRERY_KEYS, the teacher's folder of reference solutions. If it is empty, they are in the labs' own folders.
 std::string keys_folder();
 // Returns the folder with the labs, docs and sources: share/orrery for an installed program, otherwise the checkout.
 std::string share_folder();

@@ -49,7 +49,7 @@ class WorkerPool {
     std::string bytes = {};
   };
 
-  // In the new process: where it is to write. In the old one: -1.
+  // Forks. Returns the descriptor for the result in the child, and -1 in the parent.
   std::optional<int> start(std::size_t job);
   [[noreturn]] static void end_with(int to, std::string_view bytes);
   static Done part_with(Worker worker);

@@ -41,7 +41,7 @@ std::optional<Nanos> read_time(std::string_view word) {
   return count && *count >= 0 ? std::optional(Nanos(*count)) : std::nullopt;
 }
 
-// What stands before the sign, and behind it: nothing, where there is none.
+// Splits a word at the separator. The second part is empty if there is none.
 std::pair<std::string_view, std::string_view> diverged_at(std::string_view word,
                                                           std::string_view sign) {
   const std::size_t at = word.find(sign);

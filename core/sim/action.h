@@ -147,7 +147,7 @@ struct Install {
   friend bool operator==(const Install&, const Install&) = default;
 };
 
-// One direction of a link stops carrying: what is in flight waits, what is sent meanwhile is lost.
+// Cuts one direction of a link. Messages in flight wait, and those sent meanwhile are lost.
 struct Cut {
   server::Address from;
   server::Address to;
@@ -199,7 +199,7 @@ struct SetClock {
 
 // A member that lives in another process has said something to one of this world: it is in flight from here on.
 struct Arrive {
-  NodeId sender;             // 0 = it does not say which it is
+  NodeId sender;             // 0 = the sender does not identify itself
   std::uint32_t member = 1;  // to whom
   server::Channel channel = server::Channel::General;
   Shared<server::Payload> payload;

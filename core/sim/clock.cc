@@ -14,7 +14,7 @@ namespace orrery::sim {
 namespace {
 
 constexpr std::int64_t kWhole = kRightPace;
-// Farther than any run goes; what lies beyond counts as this far.
+// A time beyond any run, to which later times are clamped.
 constexpr std::int64_t kFarAway = INT64_MAX / 4;
 
 }  // namespace

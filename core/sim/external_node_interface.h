@@ -20,7 +20,7 @@ struct Programs {
 
   // requires: an event waits there
   Result<Reply> ask(const World& world, std::uint32_t member) const;
-  // All that wait are answered.
+  // Obtains the replies to all pending events.
   Result<void> settle(World& world) const;
 };
 

@@ -34,7 +34,7 @@ Result<void> Programs::settle(World& world) const {
   return {};
 }
 
-// What can be taken for a list stands as it was said.
+// A reply that can be read as a list is written verbatim.
 std::string to_text(const Reply& reply) {
   const std::string head = text("reply n{} ", reply.member);
   const bool is_plain =

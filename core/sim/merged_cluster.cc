@@ -30,7 +30,7 @@ bool is_same(const raftpb::Message& a, const raftpb::Message& b) {
          a.entries.size() == b.entries.size() && a.reject == b.reject && a.context == b.context;
 }
 
-// Where a sentence begins with its subject, "n1 ...", "n1@3 ...", the member's common name stands.
+// Replaces a sentence's subject, "n1 ..." or "n1@3 ...", with the member's name in the merged cluster.
 std::string renamed(std::string sentence, std::uint32_t member) {
   const bool is_own = sentence.starts_with("n1") &&
                       (sentence.size() == 2 || sentence[2] < '0' || sentence[2] > '9');
@@ -79,7 +79,7 @@ Result<void> MergedCluster::perform_in(World& common, std::uint32_t no, const Ac
   const auto done = world.perform_guarded(own, guards, notes == nullptr ? nullptr : &said);
   if (!done) return fail(done.error().code, renamed(done.error().detail, no));
   for (std::string& sentence : said) {
-    // Of what is sent, send() speaks.
+    // send() narrates the messages that are sent.
     const bool is_sent = sentence.starts_with("n1 -> n") || sentence.starts_with("n1 x n");
     if (!is_sent) notes->push_back(renamed(std::move(sentence), no));
   }
@@ -162,7 +162,7 @@ Result<void> MergedCluster::drop(World& common, const Drop& action, const Guards
   return {};
 }
 
-// Its clock shows the common time, if nothing of its own is due before.
+// Advances the member's clock to the common time, unless one of its own events is due earlier.
 void MergedCluster::wake_up(World& common, std::uint32_t member, const Guards& guards) {
   const World& world = world_of(member);
   const Nanos now = clock_of(world, common.now_);

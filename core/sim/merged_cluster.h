@@ -34,7 +34,7 @@ struct MergedCluster {
 
   // requires: a configuration with worlds, for the members from n1 on
   static void begin(World& common);
-  // Does the action concern the links alone, which are the common world's own?
+  // Reports whether the action concerns only the links, which belong to the merged world.
   static bool is_of_links(const Action& action);
   static Result<void> perform(World& common, const Action& action, const Guards& guards,
                               std::vector<std::string>* notes);

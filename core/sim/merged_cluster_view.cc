@@ -213,7 +213,7 @@ const raftpb::Message* MergedCluster::message_in(const server::Payload& payload)
   return get_if<raftpb::Message>(&payload);
 }
 
-// What members ask each other over HTTP is seen when it has arrived.
+// HTTP requests between members are shown only once they arrive.
 void MergedCluster::send(World& common, std::uint32_t member, std::vector<std::string>* notes) {
   const std::vector<Packet> packets = world_of(member).elsewhere().outgoing;
   for (const Packet& packet : packets) {

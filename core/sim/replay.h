@@ -8,10 +8,11 @@
 
 namespace orrery::sim {
 
-// From the world at `position` of the timeline's branch to the next one. requires: position < length
+// Advances `world` by the step at `position` of the timeline's branch.
+// requires: position < length
 void walk_on(const Timeline& timeline, std::size_t position, World& world);
 
-// Does the action read a large store? `world` is that before it, or behind it.
+// Reports whether the action reads a large store. `world` may be from before or after it.
 bool reads_large_store(const World& world, const Action& action);
 
 }  // namespace orrery::sim

@@ -79,7 +79,7 @@ Digest timeless(const T& value) {
 Digest of_member(const server::Member& member) {
   Digest out = combine(static_cast<Digest>(member.status()), member.installs());
   out = combine(out, digest_of(member.disk()));
-  // All that its program was ever told: it may remember it.
+  // A program may remember any event that it has received, so all of them count.
   if (member.program() != nullptr) out = combine(out, digest_of(*member.program()));
   return member.up() ? combine(out, of_fields(member.running())) : out;
 }

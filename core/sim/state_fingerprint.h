@@ -19,7 +19,7 @@ struct WorldContent {
 };
 
 WorldContent content_of(const World& world);
-// The same, of a world that came from `before` by few steps.
+// Computes the same incrementally, for a world that is a few steps after `before`.
 WorldContent content_of(const World& world, const World& before, const WorldContent& known);
 
 }  // namespace orrery::sim

@@ -65,10 +65,10 @@ class Timeline {
   void mark_last(std::string line);
   // Starts an empty branch at the cursor and switches to it. Errors: the name is taken.
   Result<void> start_branch(std::string name);
-  // To the tip of another branch. Errors: no such branch.
+  // Moves to the tip of another branch. Errors: no such branch.
   Result<void> switch_to(std::string_view name);
 
-  // To a position of the current branch. Errors: OutOfRange, saying how long the branch is.
+  // Moves to a position of the current branch. Errors: OutOfRange, with the branch's length.
   Result<void> jump(std::size_t position);
   // The world at any position of the current branch, without moving the cursor. requires: position <= length
   World world_at(std::size_t position);

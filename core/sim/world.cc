@@ -103,7 +103,7 @@ client::Client& World::edit_client(std::uint32_t no) {
 
 Digest World::digest() const {
   Digest out = 0;
-  // What a joined world shows follows from its members' own ones.
+  // A merged world's state is derived from its members' own worlds.
   if (!elsewhere_.joined.empty()) {
     out = combine(digest_of(config_), combine(digest_of(now_), steps_));
     out = combine(out, combine(digest_of(held_), digest_of(network_.cuts())));
@@ -132,7 +132,7 @@ Explanation World::explain(const Action& action) const {
   return out;
 }
 
-// Raft's ids mean nothing to people: where a guard compared one, its member's number stands instead.
+// Replaces Raft IDs in a guard's values with member numbers, which users recognize.
 void World::name_members(GuardRecord& record) const {
   for (auto& [name, value] : record.facts) {
     const std::uint32_t no = number_of(NodeId(static_cast<std::uint64_t>(value)));

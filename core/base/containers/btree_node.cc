@@ -250,7 +250,7 @@ void BTreeNode::add_missing() {
 
 // -- checks
 
-// As digest(), from the entries alone.
+// Computes digest() from the entries, ignoring cached values.
 Digest BTreeNode::digest_afresh() {
   Digest out = 0;
   for (std::size_t i = 0; i < count; ++i) out += type.digest(place(i));

@@ -30,7 +30,7 @@ class BTreePath {
 
   const Level& last() const { return levels_[depth_ - 1]; }
 
-  // Is it the place behind the last entry of the whole tree, in the last leaf?
+  // Reports whether this is the position after the tree's last entry.
   bool is_behind_all() const {
     for (std::size_t l = depth_; l-- > 0;) {
       if (levels_[l].at != levels_[l].node->count) return false;

@@ -67,7 +67,7 @@ class HashMap {
 
     const_iterator(Buckets bucket, Buckets end) : bucket_(bucket), end_(end) { settle(); }
 
-    // On to the next bucket with an entry.
+    // Advances to the next nonempty bucket.
     void settle() {
       for (; bucket_ != end_ && at_ == bucket_->size(); at_ = 0) ++bucket_;
     }

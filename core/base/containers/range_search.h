@@ -98,14 +98,14 @@ struct Wanted {
         begin_head(its_begin),
         end_head(head_of_end(its_end)) {}
 
-  // Does a range, or the last of several, end before the key?
+  // Reports whether a range, or the last of several, ends before the key.
   bool is_behind(const BytesHead& end_head_of_range, const Blob& end_of_range) const {
     return end_head_of_range == begin_head
                ? begin_head.is_whole() || !before_end(begin, end_of_range)
                : end_head_of_range < begin_head;
   }
 
-  // Does a range begin only behind the key?
+  // Reports whether a range begins after the key.
   bool is_before(const BytesHead& begin_head_of_range, const Blob& begin_of_range) const {
     if (begin_head_of_range < begin_head) return false;
     if (begin_head_of_range == begin_head && (begin_head.is_whole() || begin_of_range <= begin)) {
@@ -124,7 +124,7 @@ struct RangeNode {
   bool all_have_ended = false;  // every range in its subtree ends before the key
 };
 
-// Where ranges can be that hold the key.
+// Where the search must continue to find ranges that contain the key.
 struct Turn {
   bool left = false;   // among those that begin before the node's
   bool here = false;   // the node's own does

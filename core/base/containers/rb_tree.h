@@ -150,7 +150,7 @@ class RbTree {
     if (root_) root_->red = false;
   }
 
-  // False = there was none.
+  // Returns false if there was no such item.
   template <class Q>
   bool erase(const Q& key) {
     const Way way = way_to(key);
@@ -250,7 +250,8 @@ class RbTree {
     return out;
   }
 
-  // On to the node of the next item. requires: there are nodes on the right
+  // Advances the trail to the next item's node.
+  // requires: there are nodes on the right
   static void own_first_on_the_right(Trail& trail) {
     trail.go(false);
     Node::own(*trail.slots[trail.turns]);

@@ -35,7 +35,7 @@ Bytes bytes_of(const std::array<std::uint32_t, N>& words) {
   return out;
 }
 
-// What follows the last whole block, filled up to whole blocks.
+// Pads the bytes after the last complete block to whole blocks.
 Bytes last_blocks(BytesView rest, std::uint64_t size) {
   Bytes out(rest);
   out += '\x80';

@@ -9,7 +9,7 @@ namespace orrery {
 
 std::string excerpt(std::string_view bytes) {
   std::size_t end = 0;
-  // What is invisible is shown by several characters.
+  // An unprintable byte takes several characters to show.
   for (std::size_t shown = 0; end < bytes.size();) {
     const std::size_t length = std::max<std::size_t>(first_rune(bytes.substr(end)).length, 1);
     const std::size_t wide = quoted(bytes.substr(end, length)).size() - 2;

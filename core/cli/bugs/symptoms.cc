@@ -68,7 +68,7 @@ std::string what_is_seen() {
   return out;
 }
 
-// With what may be answered.
+// Formats a question with its possible answers.
 std::string asked(std::size_t number, const char* answers) {
   return text("{}{}\n", lab::kComplaintQuestions.at(number), answers);
 }

@@ -260,10 +260,10 @@ class Lesson {
   std::optional<lang::Ask> open_question_;  // its answer has not been revealed yet
   std::size_t skipped_ = 0;                 // skipped questions that are not recorded yet
   bool looks_back_ = false;
-  std::size_t attempt_ = 0;   // that is looked at
-  bool has_control_ = false;  // the task has been told
+  std::size_t attempt_ = 0;   // the attempt being viewed
+  bool has_control_ = false;  // the task has been presented
   std::size_t over_ = 0;      // limits, and said
-  bool is_done_ = false;      // and said
+  bool is_done_ = false;      // its completion has been announced
   bool was_done_ = false;     // before `again`, too
   bool is_warned_ = false;
   bool leads_there_ = true;  // replaying the part's lines reaches the same state

@@ -25,7 +25,7 @@ using SeedProgress = void (*)(void* whose, std::uint64_t steps);
 SeedReport fuzz_seed(const FuzzCommand& command, std::uint64_t seed,
                      SeedProgress progress = nullptr, void* whose = nullptr);
 
-// From one process to another.
+// Serializes a report, to pass it between processes.
 std::string to_bytes(const SeedReport& report);
 // Returns nothing if the bytes are truncated.
 std::optional<SeedReport> report_from(std::string_view bytes);

@@ -58,7 +58,7 @@ void AuthStore::bump(Backend& backend) {
 }
 
 void AuthStore::refresh_cache(const std::string& user) {
-  if (cache_.empty() && users_.size() > 1) return refresh_cache();  // it was forgotten
+  if (cache_.empty() && users_.size() > 1) return refresh_cache();  // a bug left the cache empty
   add_to_cache(user);
 }
 

@@ -78,7 +78,7 @@ Result<void> AuthStore::grant_role(Backend& backend, const std::string& user,
   const rpc::UserRow* found = users_.find(user);
   if (found == nullptr) return fail(Errc::UserNotFound);
   if (role != kRoot && !roles_.contains(role)) return fail(Errc::RoleNotFound);
-  if (holds(*found, role)) return {};  // and the revision stays, as in etcd
+  if (holds(*found, role)) return {};  // the auth revision stays, as in etcd
   rpc::UserRow row = *found;
   row.roles.push_back(role);
   std::ranges::sort(row.roles);

@@ -17,7 +17,7 @@ inline std::string certificate_word(std::string_view name) {
   return std::string(kCertificateWord) + base64(name);
 }
 
-// None = some other token.
+// Returns nothing for any other kind of token.
 inline std::optional<std::string> name_in_certificate_word(std::string_view token) {
   if (!token.starts_with(kCertificateWord)) return std::nullopt;
   return from_base64(token.substr(kCertificateWord.size()));

@@ -13,7 +13,7 @@ namespace orrery::auth {
 struct TokenClaims {
   std::string username;
   std::uint64_t revision = 0;  // the auth revision when the user logged in
-  // units: seconds. None = not said, and then no limit.
+  // units: seconds. Unset if the token never expires.
   std::optional<std::int64_t> expires = {};
   std::optional<std::int64_t> not_before = {};
   std::optional<std::int64_t> issued_at = {};

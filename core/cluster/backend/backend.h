@@ -155,8 +155,7 @@ class Backend {
 
   static Backend create() { return Backend(); }
 
-  // From a file's blocks (inspect.h says what they may be). The error names the page and what is
-  // wrong.
+  // Opens a file from its blocks (see inspect.h). An error names the page and the problem.
   static Result<Backend> open(const Sequence<Blob>& blocks);
 
   // -- the batch

@@ -12,7 +12,7 @@ namespace {
 constexpr std::size_t kChecksumAt = 56;
 
 struct Place {
-  std::uint64_t at = 0;  // of the key, from the page's beginning
+  std::uint64_t at = 0;  // the key's offset in the page
   std::uint64_t key_size = 0;
   std::uint64_t value_size = 0;  // branch: 0
 };

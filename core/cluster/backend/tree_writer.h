@@ -18,7 +18,7 @@
 
 namespace orrery::backend {
 
-// One row's change; nothing = erased.
+// A change to one record. A missing value erases it.
 struct RowChange {
   BytesView key;
   std::optional<BytesView> value;
@@ -46,7 +46,7 @@ class TreeWriter {
 
   FreeList& free() { return free_; }
 
-  // In the order of pages, once finish() is through.
+  // Returns the written pages in page order, after finish().
   const std::vector<WrittenPage>& written() const { return written_; }
 
  private:

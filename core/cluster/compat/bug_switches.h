@@ -132,7 +132,7 @@ struct BugRow {
   std::string_view invariant;  // the check of core/sim/invariants that finds it; empty = none does
   std::string_view sentence;   // its effect, in one sentence
   std::span<const Releases> lines;  // where it can be switched on
-  BugSet needs;                     // come with it
+  BugSet needs;                     // the bugs that it depends on
   BugSet bars;                      // the bugs that cannot be combined with it
 };
 

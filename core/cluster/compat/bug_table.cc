@@ -27,7 +27,7 @@ constexpr std::array kDefersProgress{Releases{V3_4, 25, 31}, Releases{V3_5, 8, 1
 constexpr std::array kMinusOne{Releases{V3_4, 0, 38}, Releases{V3_5, 0, 24}, Releases{V3_6, 0, 6}};
 constexpr std::array kInterruptedHash{Releases{V3_5, 5, 10}};
 
-// The line stands in for an older one; no release of it is known to have the defect.
+// For bugs of older etcd versions, which are simulated on 3.4 although no 3.4 release is known to have them.
 constexpr std::array kOfOlderLines{Releases{V3_4, 0, 0}};
 // Not settled upstream: a switch in all of them, and a part of no release.
 constexpr std::array kAnyLine{Releases{V3_4, 0, 0}, Releases{V3_5, 0, 0}, Releases{V3_6, 0, 0}};

@@ -79,7 +79,7 @@ Result<NamedRelease> find_release(std::string_view word) {
   if (dot == std::string_view::npos) return out;
   const std::string_view number = word.substr(dot + 1);
   if (number == "x") return out;  // "v3.5.x", as people write of the whole line
-  // What comes before a release has its number, too: "v3.6.0-rc.1".
+  // A pre-release such as "v3.6.0-rc.1" counts as its release.
   const std::size_t digits = std::min(number.find_first_not_of("0123456789"), number.size());
   const bool is_whole = digits == number.size();
   if (digits == 0 || (!is_whole && number[digits] != '-')) return no_release(word);

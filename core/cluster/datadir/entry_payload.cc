@@ -20,7 +20,7 @@ constexpr std::string_view kVersionPath = "/0/version";
 constexpr std::string_view kMembersPath = "/0/members/";
 constexpr std::string_view kAttributes = "/attributes";
 
-// What 3.4 has only as a PUT of the v2 store, and 3.5 still writes so.
+// Converts the requests that etcd 3.4 and 3.5 write as a PUT to the v2 store.
 std::optional<rpc::V2Request> as_v2(const rpc::InternalRequest& request) {
   const auto* cluster = get_if<rpc::ClusterRequest>(&request.request);
   if (cluster == nullptr) return std::nullopt;

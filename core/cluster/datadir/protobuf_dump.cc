@@ -42,7 +42,7 @@ constexpr std::string_view enum_words() {
   return std::is_same_v<E, rpc::PermissionType> ? "READ WRITE READWRITE" : "";
 }
 
-// Of a field of type T; a list or an optional is shown as what it holds.
+// Describes a field of type T. A list or an optional is shown by its element type.
 template <class T>
 constexpr FieldForm as();
 

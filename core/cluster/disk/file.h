@@ -59,7 +59,7 @@ class File {
 
   bool synced() const { return pending_.empty(); }
 
-  // Would a crash change nothing?
+  // Reports whether a crash would leave the file unchanged.
   bool fresh() const { return pending_.empty() && !diverged_; }
 
   // Into how many pieces the pending changes fall (crash_outcome.h).

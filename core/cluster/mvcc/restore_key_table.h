@@ -31,7 +31,7 @@ class RestoredKeys {
 
   std::size_t size() const { return met_.size(); }
 
-  // All, in the order of their keys.
+  // Returns all keys, sorted.
   std::vector<RestoredKey> sorted() &&;
 
  private:

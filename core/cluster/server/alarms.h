@@ -15,12 +15,12 @@ namespace orrery::server {
 
 class Alarms {
  public:
-  // False = it stood already.
+  // Raises an alarm. Returns false if it was already raised.
   bool raise(backend::Backend& backend, NodeId member, rpc::AlarmType type);
   // Clears an alarm. Returns false if it was not raised.
   bool lower(backend::Backend& backend, NodeId member, rpc::AlarmType type);
   bool any(rpc::AlarmType type) const;
-  // None = of every type.
+  // AlarmType::None lists the alarms of every type.
   std::vector<rpc::AlarmMember> list(rpc::AlarmType type) const;
   // Error: Corrupt, naming the row.
   Result<void> restore(const backend::Backend& backend);

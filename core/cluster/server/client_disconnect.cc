@@ -36,7 +36,7 @@ bool can_be_left(HandlerPhase phase) {
   return false;
 }
 
-// What it has proposed is applied all the same.
+// An entry that the call has already proposed is still applied.
 void leave_call(Context& context, const Address& client, std::uint64_t call) {
   VolatileState& run = context.run;
   for (const auto& [no, known] : run.handlers) {

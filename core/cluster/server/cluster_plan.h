@@ -63,7 +63,7 @@ struct ClusterPlan {
   friend bool operator==(const ClusterPlan&, const ClusterPlan&) = default;
 };
 
-// Where a member is to be found; what is empty is as usual (n1, http://127.0.0.1:2380, ...).
+// A member's name and URLs. Empty fields get the defaults (n1, http://127.0.0.1:2380, ...).
 struct PeerPlace {
   std::string name;
   std::string peer_url;

@@ -50,7 +50,7 @@ struct Context {
   // The handler may have become ready, or ceased to be: see Member::touch.
   void touch_handler(std::uint64_t no) { member.touch({.kind = LaneKind::Handler, .no = no}); }
 
-  // When an fsync ends that begins now.
+  // Returns the time at which an fsync that starts now completes.
   Nanos when_synced() const { return step.now() + settings().disk.fsync_latency.value(); }
 
   // Records a note about this member, prefixed with its name, if notes are being collected.

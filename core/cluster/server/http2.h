@@ -90,7 +90,7 @@ class Connection {
   // requires: has_frame
   Frame take_frame();
 
-  // Nothing waits but this one message of at most a frame, and the windows take it: it goes out without a wait.
+  // Reports whether the stream's only pending message fits one frame and both windows, so that it is sent at once.
   bool is_immediate(std::uint64_t stream) const;
 
   // stream 0 = the connection's own window.

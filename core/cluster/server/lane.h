@@ -69,7 +69,7 @@ std::string to_text(const LaneId& lane);
 // "control" of that one.
 std::string_view case_of(const LaneId& send_lane);
 
-// May the lane's case go on, and from when? `due` 0 = from the moment it became possible.
+// Whether a lane's case is enabled, and from when. A `due` of 0 means as soon as it became enabled.
 struct Readiness {
   bool enabled = false;
   Nanos due;
@@ -87,7 +87,7 @@ constexpr Readiness ready_if(bool condition) {
 
 // The next tick of a ticker of this period that started with the world, strictly after now.
 Nanos next_tick_after(Nanos now, Nanos period);
-// Where a loop of this period finds something that happens at `at`: at its tick then, or the one after.
+// Returns the first tick at or after `at` of a loop with this period.
 Nanos tick_for(Nanos at, Nanos next, Nanos period);
 
 }  // namespace orrery::server

@@ -122,7 +122,7 @@ void recover_logged(VolatileState& run, const ClusterPlan& plan,
   for (const rpc::Member& one : *members) run.logged.restore_member(one);
 }
 
-// Who is a learner follows from the log, whatever the rows say (etcd #19557).
+// Takes learner status from the log, because the stored records may be wrong (etcd #19557).
 void take_learners_from_log(VolatileState& run) {
   std::vector<rpc::Member> members = run.membership.list();
   for (rpc::Member& one : members) {

@@ -58,7 +58,7 @@ std::vector<std::pair<LaneId, Slot>> Member::slots() const {
 
 namespace {
 
-// Of its send loop; the ticker's case is the last.
+// Returns the number of cases of a stream's send loop. The ticker's case is the last.
 std::uint8_t stream_cases(const VolatileState& run, std::uint64_t stream) {
   const StreamLane* lane = run.streams.find(stream);
   return lane == nullptr || lane->progress_every != Nanos(0) ? 4 : 3;

@@ -174,7 +174,7 @@ class Member {
   NodeId id() const { return plan_.peers.empty() ? NodeId(0) : plan_.peers[no_ - 1].id; }
   const std::string& name() const { return plan_.peers[no_ - 1].name; }
   const ClusterPlan& plan() const { return plan_; }
-  // How the binary behaves that this member last started with.
+  // The behavior of the release with which this member last started.
   const Behavior& behavior() const { return behavior_; }
   void set_behavior(const Behavior& behavior) { behavior_ = behavior; }
   // Takes effect at once, and lasts across restarts.
@@ -206,7 +206,7 @@ class Member {
   void set_status(Status status, std::string panic_text = {});
   void count_restart() { ++restarts_; }
   void count_install() { ++installs_; }
-  // How many random-looking numbers (Step::draw) this member has taken, counted on.
+  // Returns the sequence number of this member's next seeded random value.
   std::uint64_t next_draw() { return draws_++; }
 
   // -- for the event queue: when each lane case is scheduled, and which handlers and streams to recheck

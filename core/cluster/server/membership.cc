@@ -18,7 +18,7 @@ namespace {
 
 using raftpb::ConfChangeType;
 
-// Voters, and those of them that have told the others their names.
+// Counts the voters, and those of them that have published their names.
 struct Started {
   std::size_t all = 0;
   std::size_t started = 0;

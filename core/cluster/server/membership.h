@@ -52,7 +52,7 @@ class Membership {
   // A started member's name and where clients reach it.
   void set_attributes(NodeId id, const rpc::MemberAttributes& attributes);
 
-  // Would enough of the members be started to go on? Errors: NotEnoughStarted.
+  // Checks that enough members have started to keep a quorum with one more voter. Errors: NotEnoughStarted.
   Result<void> ready_to_add_voter(const Guards& guards = {}) const;
   Result<void> ready_to_remove(NodeId id, const Guards& guards = {}) const;
   Result<void> ready_to_promote(NodeId id, const Guards& guards = {}) const;

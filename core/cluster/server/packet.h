@@ -41,7 +41,7 @@ constexpr Address client_address(std::uint32_t no) {
 // "n2", "c1"
 std::string to_text(const Address& address);
 
-// A member of another process that asks without saying which it is.
+// The number for a member of another process that calls without identifying itself.
 inline constexpr std::uint32_t kUnnamedMember = 1'000;
 
 enum class Channel : std::uint8_t {

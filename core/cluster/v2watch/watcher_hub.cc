@@ -35,7 +35,7 @@ void Hub::forget(PollKey who) {
   polls_.erase(who);
 }
 
-// The key itself, and what lies above it: "", "a/", "a", "a/b/", "a/b" of "a/b/c".
+// Finds the polls on the key and its prefixes. For "a/b/c", those are "", "a/", "a", "a/b/" and "a/b".
 std::vector<PollKey> Hub::waiting_for(const OldEvent& event) {
   const BytesView key = event.key;
   std::vector<PollKey> out;

@@ -41,7 +41,7 @@ using PollAnswer = std::pair<PollKey, OldAnswer>;
 
 class Hub {
  public:
-  // Has anybody ever polled here?
+  // Reports whether any client has ever polled this member.
   bool open() const { return history_.has_value(); }
 
   // requires: open()
@@ -53,7 +53,7 @@ class Hub {
   // The events of one ended transaction. The answers are of polls that waited, in the order of names per event.
   std::vector<PollAnswer> notify(const std::vector<mvccpb::Event>& events);
 
-  // The connection is gone.
+  // Removes a poll whose connection has closed.
   void forget(PollKey who);
 
   void count_read() { ++counters_.requests, ++counters_.answers; }

@@ -16,7 +16,7 @@
 
 namespace orrery::wal {
 
-// In order. Other names (N.tmp, *.broken) are no segments.
+// Returns the segment names in order, ignoring other files (N.tmp, *.broken).
 std::vector<std::string> segment_names(const disk::Disk& disk, std::string_view dir);
 
 class LogReader {

@@ -24,7 +24,7 @@ class SegmentReader {
   // The read position, how the segment ended, and the records not yet taken.
   const Segment& segment() const { return out_; }
 
-  // All that are left.
+  // Reads all remaining records.
   Segment take();
 
  private:

@@ -28,7 +28,7 @@ struct WatchBatch {
   WatchId watch_id = 0;               // kInvalidWatchId = progress for the whole stream
   Events events{};                    // none = progress, or a compaction notice
   std::int64_t revision = 0;          // for the header; 0 in a compaction notice
-  std::int64_t compact_revision = 0;  // not 0 = the watcher's past is gone below this revision
+  std::int64_t compact_revision = 0;  // if nonzero, the history below it is compacted
 
   ORRERY_FIELDS(watch_id, events, revision, compact_revision);
 

@@ -26,7 +26,7 @@ using WatchId = std::int64_t;
 
 // In a create request: the server chooses.
 inline constexpr WatchId kAutoWatchId = 0;
-// In a response: of no watch (a refused create) or of all (progress on request).
+// In a response, marks a refused creation, or a progress notification for all watches.
 inline constexpr WatchId kInvalidWatchId = -1;
 
 // A watcher's name on a member. The order of these is the order in which watchers are served.

@@ -55,7 +55,7 @@ class WatcherMap {
       settle();
     }
 
-    // On to a place that is taken, of this block or a later one.
+    // Advances to the next occupied slot, in this block or a later one.
     void settle() {
       for (; block_ != end_; ++block_, at_ = 0) {
         at_ = block_->second.next(at_);

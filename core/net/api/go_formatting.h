@@ -14,7 +14,7 @@ std::string uncapitalised(std::string words);
 std::string go_error(int error);
 // ["a" "b"] with a blank between them, as %q has it; with a comma as JSON has.
 std::string quoted_list(const std::vector<std::string>& words, std::string_view between);
-// In one of strftime()'s forms.
+// `form` is a strftime() format.
 std::string utc_text(std::time_t time, const char* form);
 // "%2F" for each byte but those that stay.
 std::string percent_encoded(std::string_view words, bool (*stays)(char one));

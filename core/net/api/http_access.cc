@@ -13,7 +13,7 @@ std::string HttpAccess::reader_for(std::string_view origin) const {
   return origins.contains(origin) ? std::string(origin) : std::string();
 }
 
-// As Go's net.SplitHostPort has it: what it cannot cut stays whole.
+// Splits like Go's net.SplitHostPort, and returns the whole string if that fails.
 std::string_view host_name_of(std::string_view host) {
   if (host.starts_with('[')) {
     const std::size_t end = host.find("]:");

@@ -26,7 +26,7 @@ struct Operations {
 
 class OperationCount {
  public:
-  // After each step.
+  // Call this after each step.
   void see(const sim::World& world);
   // Zeros for a member that was never seen.
   Operations of(std::uint32_t member) const;

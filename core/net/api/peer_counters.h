@@ -12,7 +12,7 @@
 namespace orrery::net {
 
 struct PeerCounters {
-  // One way.
+  // Snapshot counters for one direction.
   struct Snapshots {
     std::uint64_t successes = 0;
     std::uint64_t failures = 0;

@@ -57,8 +57,8 @@ bool is_always_on(const server::Settings& /*settings*/) {
   return true;
 }
 
-// What has no effect here is as always.
-// from: etcd server/features/etcd_features.go
+// Features that have no effect in Orrery are reported with their defaults.
+//   from: etcd server/features/etcd_features.go
 constexpr std::array kFeatures{
     FeatureRow{"AllAlpha", "ALPHA", is_never_on},
     FeatureRow{"AllBeta", "BETA", is_never_on},

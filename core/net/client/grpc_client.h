@@ -17,7 +17,7 @@ class Channel;
 
 namespace orrery::net {
 
-// How a client trusts and shows itself: PEM, empty = the system's authorities, no certificate of its own.
+// A client's TLS settings, as PEM. If they are empty, it trusts the system's authorities and presents no certificate.
 struct ClientTls {
   std::string authorities;
   std::string certificate;

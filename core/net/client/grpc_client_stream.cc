@@ -24,7 +24,7 @@ std::chrono::system_clock::time_point in(Nanos time) {
 struct GrpcClientStream::Impl {
   explicit Impl(const std::shared_ptr<grpc::Channel>& channel) : stub(channel) {}
 
-  // What was begun is told by these; what they point to means nothing.
+  // These tags identify completed operations. Only their addresses matter.
   void* tag_of_start() { return &started; }
   void* tag_of_write() { return &written; }
   void* tag_of_read() { return &incoming; }

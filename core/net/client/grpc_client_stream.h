@@ -26,7 +26,7 @@ class GrpcClientStream {
   bool write(BytesView request);
   // None = nothing has come in that time, or the stream is over.
   std::optional<Bytes> read(Nanos timeout);
-  // How it ended; none = it goes on.
+  // The stream's final status, or nothing while it is open.
   const std::optional<GrpcClient::Reply>& ending() const;
 
  private:

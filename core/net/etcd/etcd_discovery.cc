@@ -70,7 +70,7 @@ class Registry {
     return static_cast<std::size_t>(*size);
   }
 
-  // Who came first stands first.
+  // Returns the members in order of registration.
   Result<std::vector<Registered>> members() {
     const std::string prefix = folder_ + "/members";
     const auto found = get({.key = Blob(prefix), .range_end = Blob(rpc::prefix_end(prefix))});
@@ -104,7 +104,7 @@ class Registry {
     return bytes ? rpc::decode<rpc::RangeResponse>(*bytes) : fail(bytes.error());
   }
 
-  // Of the first that answers.
+  // Returns the response of the first endpoint that answers.
   Result<Bytes> call(std::string_view method, BytesView request) {
     Error last{.code = Errc::Unavailable, .detail = "no endpoints"};
     for (net::GrpcClient& client : clients_) {

@@ -29,7 +29,8 @@ Result<void> check_binding(const std::string& urls) {
   return {};
 }
 
-// Of a file, as Go's net.SplitHostPort sees it; empty = nothing. Since 3.7 any file will do.
+// Returns the error that Go's net.SplitHostPort gives for a socket file's URL, or an empty string. From 3.7 on, any
+// file is accepted.
 std::string fault_of_file(const EtcdUrl& url, Version version) {
   const std::string host = url.host.substr(0, url.host.find('/'));
   if (version >= Version::V3_7 || host.find(':') != std::string::npos) return {};
@@ -37,7 +38,7 @@ std::string fault_of_file(const EtcdUrl& url, Version version) {
                       : text("address {}: missing port in address", host);
 }
 
-// What others are told must name a host.
+// An advertised URL must name a host.
 Result<void> check_hosts(std::string_view flag, const std::string& urls, Version version) {
   const auto parsed = parse_urls(urls);
   if (!parsed) return etcd_says(parsed.error().detail);

@@ -23,7 +23,7 @@ bool is_own_or_of(std::string_view flag, const server::Release& release) {
   return row != nullptr && is_known_to(*row, release.line) && server::has_flag(release, flag);
 }
 
-// What is left of the store of etcd 2: each release knows its own words, and does by itself what it does.
+// Parses the v2 store's deprecation stage. Each release accepts its own values, and none has an effect here.
 GoFlags::Read deprecation_into(std::optional<server::Version> version, EtcdOptions& to) {
   return [version, &to](const std::string& value) -> Result<void> {
     constexpr std::array<std::string_view, 4> kStages{"write-only", "write-only-drop-data", "gone",
@@ -38,7 +38,7 @@ GoFlags::Read deprecation_into(std::optional<server::Version> version, EtcdOptio
   };
 }
 
-// As Go reads a value of the type; what it was given is kept as it is.
+// Validates a value as Go does for the type, and stores it unchanged.
 GoFlags::Read idle_into(GoType type, const std::string& name, EtcdOptions& to) {
   return [type, name, &to](const std::string& value) -> Result<void> {
     bool is_good = true;

@@ -10,7 +10,7 @@
 
 namespace orrery::etcd {
 
-// Are there the certificates that the URLs and the other flags need?
+// Checks that the certificates required by the URLs and other flags are given.
 Result<void> check_peer_tls(const EtcdOptions& options);
 // Makes certificates where --peer-auto-tls says so.
 Result<net::LiveServerOptions::Others> others_of(const EtcdOptions& options,

@@ -44,7 +44,7 @@ Result<std::vector<net::SocketAddress>> addresses_of(const EtcdOptions& options,
   return out;
 }
 
-// "8", "1h30m", "90s": hours where no unit stands.
+// Parses "8", "1h30m" or "90s". A number without a unit means hours.
 std::optional<Nanos> retention_of(const std::string& words) {
   if (const auto hours = parse_go_number<std::int64_t>(words); hours && *hours >= 0) {
     return seconds(*hours * 3'600);
@@ -64,7 +64,7 @@ Result<void> set_compaction(server::Settings& settings, const EtcdOptions& optio
   if (options.auto_compaction_mode == "periodic") {
     settings.compaction.every = *period;
   } else {
-    // As etcd reads it, "1h" is so many nanoseconds, and they are the number.
+    // As in etcd, a duration such as "1h" is taken as its number of nanoseconds.
     settings.compaction.keep_revisions = revisions.value_or(period->value());
   }
   return {};

@@ -17,7 +17,7 @@ namespace {
 struct SettingGroup {
   std::string_view name;               // "client-transport-security"
   std::string_view go_type;            // "securityConfig"
-  std::string_view prefix;             // of the flags that say the same
+  std::string_view prefix;             // the prefix of the equivalent flags
   std::string_view package = "embed";  // Go's, of the type
 };
 
@@ -33,7 +33,7 @@ constexpr std::array<std::string_view, 8> kSecurityNames{
     "cert-file",        "key-file",        "client-cert-file", "client-key-file",
     "client-cert-auth", "trusted-ca-file", "auto-tls",         "skip-client-san-verification"};
 
-// Flags that no setting stands for, or one of another name, or one inside a group.
+// Flags that have no top-level setting of the same name.
 constexpr std::array<std::string_view, 12> kNoSettings{
     "config-file",     "version",         "raft-read-timeout", "raft-write-timeout",
     "client-crl-file", "peer-crl-file",   "cert-file",         "key-file",

@@ -92,7 +92,7 @@ Result<void> check_rotation(const EtcdOptions& options, const std::vector<std::s
   return wrong.empty() ? Result<void>() : etcd_says("invalid log rotation config: " + wrong);
 }
 
-// What cannot be written would be lost without a word.
+// Checks that the log files are writable, since their lines would otherwise be lost silently.
 Result<void> check_files(const std::vector<std::string>& outputs, Version version) {
   for (const std::string& output : outputs) {
     if (!is_file(output)) continue;

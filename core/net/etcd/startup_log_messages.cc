@@ -22,7 +22,7 @@ std::string go_time(std::uint32_t millis) {
   return text("{}s", static_cast<double>(millis) / 1'000);
 }
 
-// Of a number, or of true or false.
+// Formats an unquoted field: a number or a boolean.
 std::string bare_field(std::string_view name, const auto& value) {
   return text(R"(,"{}":{})", name, value);
 }
@@ -192,7 +192,7 @@ void say_ready(const EtcdLog& log, const net::LiveServer& api_server) {
     log.say(ZapLevel::Warn, "orrery", api_server.lost_log(), api_server.lost_log(), "");
   }
   say_published(log, world);
-  // Who waits for it may ask at once.
+  // A script that waits for this line may send requests at once.
   log.say(ZapLevel::Info, "embed", "ready to serve client requests",
           "ready to serve client requests", "");
   for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
@@ -212,7 +212,7 @@ void say_ready(const EtcdLog& log, const net::LiveServer& api_server) {
 void say_undiscovered(const EtcdLog& log, const EtcdOptions& options, const std::string& why) {
   const std::string& token =
       options.discovery.empty() ? options.discovery_service.token : options.discovery;
-  // The service's own words stand between the brackets.
+  // The service's own message is between the parentheses.
   const std::size_t inner = why.find('(') + 1;
   const auto fields = [&](const std::string& error) {
     return log_field("discovery-token", token) + log_field("error", error);

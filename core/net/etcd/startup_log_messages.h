@@ -8,9 +8,9 @@
 
 namespace orrery::etcd {
 
-// Before anything is begun: flags that the release gives up, flags without an effect, and all that counts.
+// Logs deprecated flags, flags without an effect, and the effective configuration.
 void say_start(const EtcdLog& log, const EtcdFlags& flags, server::Version version);
-// Once everybody can ask. The last line is what test suites wait for.
+// Logs that the server accepts clients. Test suites wait for the last line.
 void say_ready(const EtcdLog& log, const net::LiveServer& api_server);
 
 // Logs advice for a member that the discovery service had no place for. `why` is the service's last error.

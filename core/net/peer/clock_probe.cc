@@ -32,7 +32,7 @@ nanoseconds take_fraction(std::string_view& words) {
   return nanoseconds(out);
 }
 
-// Of "Z" or "+01:30".
+// Parses a time zone such as "Z" or "+01:30".
 std::optional<std::chrono::seconds> zone_of(std::string_view words) {
   if (words == "Z") return std::chrono::seconds(0);
   if (words.size() != 6 || (words[0] != '+' && words[0] != '-') || words[3] != ':') return {};

@@ -25,9 +25,9 @@ class IncomingConnection : public PeerConnection {
 
   bool serve(short happened, PeerClock::time_point now) override;
 
-  // None = it is none.
+  // Unset if this connection is not a stream.
   const std::optional<Stream>& stream() const { return stream_; }
-  // How many bytes that was.
+  // Returns the number of bytes written.
   std::size_t write(const raftpb::Message& message);
   void write_sign();
 

@@ -25,7 +25,7 @@ class StreamWriter {
 
   // Adds the message's bytes.
   void write(Bytes& out, const raftpb::Message& message);
-  // Nothing to say, but the line is alive.
+  // Writes a link heartbeat, which shows that an idle stream is alive.
   void write_sign(Bytes& out) const;
 
  private:
@@ -62,7 +62,7 @@ class StreamReader {
   Index index_;
   Bytes buffer_;
   std::size_t read_ = 0;    // bytes of the buffer already read
-  std::size_t needed_ = 1;  // bytes behind that before it is worth another look
+  std::size_t needed_ = 1;  // further bytes needed before decoding is retried
 };
 
 // A message behind its length, as a posted snapshot begins.

@@ -13,7 +13,7 @@ namespace {
 constexpr auto kDialTime = std::chrono::seconds(5);
 constexpr auto kSilence = std::chrono::seconds(5);  // etcd: ConnReadTimeout
 
-// Of "HTTP/1.1 200 OK"; 0 = it is none.
+// Returns the status code in "HTTP/1.1 200 OK", or 0 if the line is not a status line.
 int status_of(std::string_view head) {
   if (!head.starts_with("HTTP/1.") || head.size() < 12) return 0;
   return leading_number<int>(head.substr(9, 3));

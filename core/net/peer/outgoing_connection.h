@@ -61,7 +61,7 @@ class OutgoingConnection : public PeerConnection {
   void hear_end() final;
   void tell(bool is_whole);
   bool serve_dial(PeerClock::time_point now);
-  // False = there is no certificate to go with.
+  // Starts TLS. Returns false if there is no certificate for it.
   bool secure();
 
   Callee callee_;

@@ -27,7 +27,7 @@ struct PeerAnswer {
   std::string type = "text/plain; charset=utf-8";
   std::string body = {};
   std::string cluster = {};            // the id that the answer names, if it does
-  std::string location = {};           // where it says that one should ask instead
+  std::string location = {};           // the target of a redirect
   std::chrono::nanoseconds time = {};  // since the question went out
 };
 
@@ -35,7 +35,7 @@ struct PeerAnswer {
 PeerAnswer members_page(const std::vector<rpc::Member>& members);
 std::optional<std::vector<rpc::Member>> members_in(const PeerAnswer& answer);
 
-// None: nothing that members ask over HTTP.
+// Returns nothing for a request that members do not send over HTTP.
 std::optional<PeerRequest> as_http(const rpc::Request& request);
 // Converts a peer's HTTP response to the call's answer.
 server::CallAnswer answer_in(const rpc::Request& request, const PeerAnswer& answer);

@@ -22,7 +22,7 @@ class PeerConnection {
   int descriptor() const { return socket_.number(); }
   // Returns the poll() events to wait for. 0 means that it does not wait for the socket and must be served again soon.
   virtual short events() const;
-  // False = it is over.
+  // Returns false when the connection has ended.
   virtual bool serve(short happened, PeerClock::time_point now);
   void end() { is_over_ = true; }
   bool is_over() const { return is_over_; }
@@ -33,7 +33,7 @@ class PeerConnection {
  protected:
   // Sends what the socket takes.
   void say(std::string_view words);
-  // More has come. False = it is over.
+  // Handles newly received bytes. Returns false when the connection has ended.
   virtual bool receive() = 0;
   // The other side has closed.
   virtual void hear_end() {}

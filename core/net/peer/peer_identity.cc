@@ -11,7 +11,7 @@ namespace orrery::net {
 
 namespace {
 
-constexpr std::string_view kSilent = "2.0.0";  // who says no version
+constexpr std::string_view kSilent = "2.0.0";  // assumed for a peer that sends no version
 
 using Numbers = std::pair<int, int>;
 

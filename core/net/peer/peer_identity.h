@@ -31,7 +31,7 @@ inline constexpr std::string_view kOldestCluster = "3.0.0";
 // Compares major and minor versions. An unparsable version is never older.
 bool is_older(std::string_view version, std::string_view than);
 
-// The lines of a request's head that say who asks, each with its end.
+// Returns the HTTP header lines that identify the caller, with their line endings.
 std::string identity_lines(const PeerIdentity& self);
 // Returns etcd's error text if the caller must be rejected, or an empty string.
 std::string why_refused(const PeerIdentity& self, std::string_view head);

@@ -19,13 +19,15 @@ constexpr auto kSigns = milliseconds(1'666);  // etcd: ConnReadTimeout / 3
 constexpr auto kRedial = milliseconds(100);
 constexpr auto kProbeInterval =
     std::chrono::seconds(30);  // at the others' clocks; etcd: statusMonitoringInterval
-constexpr auto kMostAhead = std::chrono::seconds(1);  // of them, without a word
+// the clock difference tolerated without a warning
+constexpr auto kMostAhead = std::chrono::seconds(1);
 constexpr auto kPostTime = std::chrono::seconds(5);
-constexpr auto kSnapshotTime = std::chrono::seconds(60);        // of silence, when all has gone out
+// how long to wait for a reply after sending
+constexpr auto kSnapshotTime = std::chrono::seconds(60);
 constexpr std::size_t kMostPosts = 64;                          // etcd: pipelineBufSize
 constexpr int kPostsAtOnce = 4;                                 // etcd: connPerPipeline
 constexpr std::size_t kMostWaitingBytes = 256UL * 1024 * 1024;  // on one stream
-constexpr std::size_t kMostLines = 4'096;                       // that others have made
+constexpr std::size_t kMostLines = 4'096;                       // the limit on incoming connections
 constexpr std::array kStreamKinds{StreamKind::Appends, StreamKind::Others};
 
 }  // namespace

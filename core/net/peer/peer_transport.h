@@ -40,7 +40,7 @@ class PeerTransport {
   // Updates the set of peers to the cluster's current members.
   void follow(const PeerTable& table);
   void send(NodeId to, const raftpb::Message& message);
-  // An answer comes as news with the same ticket.
+  // The result arrives as an event with the same ticket.
   void post_snapshot(NodeId to, Ticket ticket, const raftpb::Message& message, const Bytes& db);
   void ask(NodeId to, Ticket ticket, const PeerRequest& request);
   // Replies to a peer that posted a snapshot or requested a page.
@@ -73,7 +73,7 @@ class PeerTransport {
   void begin_request(NodeId to, const PeerRequest& request, QuestionLine::Done done);
   void dial_streams(PeerClock::time_point now);
   bool hears(NodeId from, StreamKind kind) const;
-  // Does any stream carry between them and this member?
+  // Reports whether any stream to or from that peer is connected.
   bool is_linked(NodeId id) const;
   void serve_incoming(const std::vector<pollfd>& polled, std::size_t count);
   void serve_outgoing(const std::vector<pollfd>& polled, std::size_t from);

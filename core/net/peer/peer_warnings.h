@@ -20,7 +20,7 @@ struct Trouble {
   std::string words;           // the message from etcd 3.5 on
   std::string fields;          // JSON, with a comma before each
   std::string plain;           // the line as before 3.5
-  std::string about = {};      // the same words about the same thing are said once of a member
+  std::string about = {};      // the subject; a warning is logged once per subject and member
   bool is_error = false;       // otherwise a warning
   bool is_plain_error = true;  // the same as is_error, before 3.5
   std::string_view package = "rafthttp";
@@ -47,7 +47,7 @@ struct Refusal {
   std::string why;
   std::string cluster;
 };
-// None = etcd says nothing of it.
+// Returns no warnings where etcd logs none.
 std::vector<Trouble> refused_dial(const PeerIdentity& self, const Refusal& refusal);
 std::vector<Trouble> refused_post(const PeerIdentity& self, const Refusal& refusal);
 

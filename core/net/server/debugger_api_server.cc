@@ -136,7 +136,7 @@ void SteppedServer::send_responses(lang::Interpreter& interpreter,
   if (told.empty()) return dispatcher_.send();
   const sim::World world = interpreter.live_world();
   for (const client::ExternalClientResponse& one : told) {
-    // Who has stopped waiting is told nothing.
+    // A caller that has stopped waiting gets no response.
     const std::uint32_t asker = calls_.client_of(one.ticket);
     if (asker != 0) lines.push_back(text("c{}'s {}", asker, answer_in_words(one)));
     calls_.on_response(one);

@@ -26,7 +26,7 @@ constexpr std::string_view kNoLearner = "non_learner";
 constexpr std::array kLiveChecks{kSerializable};
 constexpr std::array kReadyChecks{kCorruption, kSerializable, kLinearizable, kNoLearner};
 
-// Of "a=1&b=2&a=3": those of one name.
+// Returns all values of one name in a query such as "a=1&b=2&a=3".
 std::vector<std::string> values_in(std::string_view query, std::string_view name) {
   std::vector<std::string> out;
   for (const std::string_view one : words_in(query, "&")) {

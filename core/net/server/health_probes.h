@@ -21,7 +21,7 @@ namespace orrery::net {
 
 class Probes {
  public:
-  // Is it a probe's path, of this release? Then there is an answer at once, or one that comes with a read.
+  // Reports whether the path is a probe in this release. A probe is answered at once, or after a read.
   static bool is_probe(std::string_view path, const server::Release& release);
 
   using Answer = std::pair<HttpRequest, HttpResponse>;

@@ -27,7 +27,7 @@ std::string world_key(const sim::World& world) {
   return auth::world_jwt_key(world.member(1).plan().cluster_id);
 }
 
-// By the host's clock; what is not said does not limit.
+// Checks the token's time limits against the host's clock. A missing limit does not apply.
 bool is_of_today(const auth::TokenClaims& claims, nanoseconds now) {
   const std::int64_t second = now.count() / kSecond;
   return claims.expires.value_or(second + 1) > second &&

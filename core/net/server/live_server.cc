@@ -257,7 +257,7 @@ void LiveServer::mirror_disks(const sim::World& world) {
   }
 }
 
-// Those that it starts with are no news.
+// Reports new snapshots, but not those that a member started with.
 void LiveServer::tell_snapshots(const sim::World& world) {
   if (!on_snapshot_) return;
   for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
@@ -316,7 +316,7 @@ Result<void> LiveServer::run() {
   return {};
 }
 
-// As etcd closes its log and its store when it is told to end.
+// Closes each member's WAL and backend, as etcd does on shutdown.
 void LiveServer::close_members() {
   sync_disks();
   for (std::size_t i = 0; i < mirrors_.size() && !broken_; ++i) {

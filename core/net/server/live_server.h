@@ -44,7 +44,7 @@ struct LiveServerOptions {
   bool recording = false;
   // The run is written there as it happens (run_recording_file.h); empty = it isn't
   std::string record = {};
-  // The record can't be written any more: the members go on without it
+  // Called when the record can no longer be written. The members continue without it.
   std::function<void(const Error&)> on_record_lost = {};
   // A member has a snapshot of its log on disk, up to this entry. Of the server's thread.
   std::function<void(Index)> on_snapshot = {};
@@ -125,9 +125,9 @@ class LiveServer {
   Result<void> load_disks(const LiveServerOptions& options);
   // Starts these members from their disks. Fails if one panics or belongs to another cluster.
   Result<void> start_members(const std::vector<std::uint32_t>& members);
-  // Has it files to start from? Errors: as replace_lost_log.
+  // Reports whether the member has files to start from. Errors: as replace_lost_log.
   Result<bool> has_files(std::uint32_t no, const LiveServerOptions& options);
-  // Without the others, if it goes on alone.
+  // With `goes_on_alone`, the other members are removed from its cluster.
   Result<void> load_disk(std::uint32_t no, bool goes_on_alone);
   Result<void> listen_to_others(const LiveServerOptions::Others& others, server::Version version);
   // The first start of a member whose cluster has others. True = there are some.

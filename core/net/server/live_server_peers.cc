@@ -69,7 +69,7 @@ Result<bool> LiveServer::begin_among(const LiveServerOptions::Others& others) {
                   text("member {:x} has already been bootstrapped", self.value()));
     }
   }
-  // Its time begins with the host's, as that of the others.
+  // Its clock starts from the host's time, like those of the other members.
   const auto stopped = live_->act(sim::Crash{.member = 1, .survivors = {}});
   return stopped ? Result<bool>(true) : fail(stopped.error());
 }

@@ -38,7 +38,7 @@ class LiveWorld {
   // Lets virtual time pass until the members have a leader and have said where they listen. Errors: Budget.
   Result<void> settle();
 
-  // Is it so far?
+  // Reports whether the cluster has settled.
   bool is_settled() const;
 
   // Time passes until now, if nothing is due before.

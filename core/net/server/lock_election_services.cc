@@ -206,7 +206,7 @@ void Recipes::on_txn(Output output, Recipe& recipe, const rpc::TxnResponse& txn)
     const rpc::KeyValue& own = range_in(txn.responses.at(0)).kvs.at(0);
     recipe.revision = own.create_revision;
     if (is_election(recipe.method) && own.value != recipe.request.value) {
-      // A candidate that stands already proclaims its new value, beside its wait.
+      // A client that is already campaigning updates its value while it keeps waiting.
       const rpc::PutRequest put = put_of(recipe.key, recipe.request.value, recipe.request.lease);
       ask_beside(output, recipe.caller, while_owned(recipe.key, recipe.revision, {put}));
     }

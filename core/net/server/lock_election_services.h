@@ -25,9 +25,9 @@ class Recipes {
   };
 
   void begin(Output output, const RecipeRequest& request);
-  // False = not of a call that a recipe has made. Else the recipe goes on.
+  // Continues the recipe that made this call. Returns false if no recipe did.
   bool on_response(Output output, const client::ExternalClientResponse& told);
-  // The caller is gone. False = the ticket is no recipe's.
+  // Cancels the recipe of a caller that has left. Returns false if the ticket has no recipe.
   bool cancel(Output output, Ticket ticket);
 
   std::size_t size() const { return recipes_.size(); }
@@ -59,7 +59,7 @@ class Recipes {
   void call(Output output, Recipe& recipe, rpc::Request request);
   void watch(Output output, Recipe& recipe, rpc::WatchCreateRequest request);
   void unwatch(Output output, Recipe& recipe);
-  // None = it ends without a word.
+  // An empty `answer` ends the call without a response.
   void end(Output output, Recipe& recipe, Result<std::optional<Bytes>> answer);
   void start(Output output, Recipe& recipe);
   void try_to_acquire(Output output, Recipe& recipe);

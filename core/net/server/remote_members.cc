@@ -47,7 +47,7 @@ bool wants_http2_alone(int descriptor) {
          hello.find("\x08http/1.1") == std::string_view::npos;
 }
 
-// What can be said at once; none = the member has to look.
+// Returns the response if it can be given at once, or nothing if the member must handle the request.
 std::optional<PeerAnswer> page_of(const PeerRequest& asked, const sim::World& world) {
   const server::Member& member = world.member(1);
   if (!member.up()) return PeerAnswer{.status = 503, .body = "the member has stopped\n"};

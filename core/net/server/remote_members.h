@@ -63,7 +63,7 @@ class Outside {
   void send(const sim::World& world, const server::Packet& packet);
   void ask(NodeId whom, const server::CallRequest& call);
   void post(NodeId whom, const server::SnapshotPost& post);
-  // None = it is answered already.
+  // Returns nothing if the request has been answered directly.
   std::optional<sim::Arrive> arrival_of(const PeerEvents::Page& page, const sim::World& world);
   std::optional<sim::Arrive> arrival_of(const PeerEvents::Answer& answer);
 
@@ -77,7 +77,7 @@ class Outside {
   OnTrouble on_trouble_;
   std::unique_ptr<PeerTransport> transport_;    // null before open()
   OnCaller on_caller_;                          // if empty, only members are accepted
-  std::unique_ptr<TlsTerminator> callers_tls_;  // null = they come plain
+  std::unique_ptr<TlsTerminator> callers_tls_;  // null if peers connect without TLS
   std::vector<PeerEntrance> entrances_;
   server::Membership known_;                 // as of the last follow()
   std::map<Ticket, Asked> asked_;            // requests that await an answer

@@ -57,7 +57,7 @@ Result<LostLog> replace_lost_log(const platform::DiskMirror& mirror, const serve
   left.install(datadir::kDbPath, *bytes);
   const datadir::StoreScan found = datadir::directory_scan("", left).store;
   if (!found.is_readable) return refused(store, "the file cannot be read: " + found.fault);
-  // It has taken part in nothing yet, not even in the making of its cluster.
+  // The member has applied nothing, not even the bootstrap entries.
   if (found.applied == Index(0)) return LostLog{.is_new = true, .told = {}};
   if (!is_alone)
     return refused(store, "restarting without it is unsafe in a cluster with other members");

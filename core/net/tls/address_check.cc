@@ -46,7 +46,7 @@ AddressList look_up_host(const std::string& host, int flags) {
   return AddressList(::getaddrinfo(host.c_str(), nullptr, &hints, &all) == 0 ? all : nullptr);
 }
 
-// As the system writes it: the name, or with NI_NUMERICHOST the address. Empty = it has none.
+// Returns the host name, or the numeric address with NI_NUMERICHOST. Returns an empty string on failure.
 std::string written_host(const addrinfo& address, int flags) {
   std::array<char, NI_MAXHOST> out{};
   const int failed =

@@ -63,7 +63,7 @@ class PeerTls {
   std::unique_ptr<TlsStream> call(int descriptor, const std::string& host);
 
  private:
-  // One of the two sides.
+  // The cached context for the client or the server side.
   struct Kept {
     TlsOptions options;
     std::shared_ptr<ssl_ctx_st> context;  // null = there is none yet

@@ -41,7 +41,7 @@ bool give_number(X509* certificate) {
          ::BN_to_ASN1_INTEGER(random.get(), ::X509_get_serialNumber(certificate)) != nullptr;
 }
 
-// Its own issuer. Null = the library did not want to.
+// Creates a self-signed certificate. Returns null if OpenSSL fails.
 Certificate certificate_of(EVP_PKEY* key, const std::vector<std::string>& hosts,
                            std::uint32_t years) {
   Certificate out(::X509_new());

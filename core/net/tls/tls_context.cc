@@ -59,7 +59,7 @@ Result<std::string> cipher_list(const std::string& suites) {
   return out;
 }
 
-// As Go has it, any certificate in the file may be the last of a chain.
+// As in Go, any certificate in the file may end a chain.
 Result<void> trust(SSL_CTX* context, const TlsOptions& options) {
   ::X509_VERIFY_PARAM_set_flags(::SSL_CTX_get0_param(context), X509_V_FLAG_PARTIAL_CHAIN);
   if (options.trusted_ca_file.empty()) {
@@ -104,7 +104,7 @@ bool lists(const X509_CRL* list, const X509* certificate) {
   return false;
 }
 
-// What both sides are held to but certificates.
+// Creates a context with the restrictions that clients and servers share, apart from certificates.
 Result<TlsContext> limited_context(const SSL_METHOD* method, const TlsOptions& options) {
   TlsContext context(::SSL_CTX_new(method));
   if (context == nullptr) return fail(Errc::WrongUse, "TLS: " + tls_reason());

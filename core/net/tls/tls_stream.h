@@ -53,7 +53,7 @@ class TlsStream {
   void find_other_side(int descriptor);
   void greet();
   void check();
-  // True = bytes may pass.
+  // Returns true once application data can be transferred.
   bool is_ready();
   // Translates the result of an OpenSSL call that transferred no bytes.
   ssize_t outcome(int result);

@@ -50,12 +50,12 @@ struct TlsTerminator::Connection {
   std::unique_ptr<TlsStream> stream;  // ends first, and says so
   bool outer_over = false;            // it sends no more
   bool inner_over = false;
-  bool told_inner = false;  // that the outer side is over
+  bool told_inner = false;  // the inner side knows that the outer one has closed
   std::string to_inner;
   std::string to_outer;
   Clock::time_point since = Clock::now();
 
-  // What it waits for, of both sides.
+  // Adds the events that this connection waits for on both sides.
   void add_polls(std::vector<pollfd>& polled) const {
     const int reads_outer = !outer_over && to_inner.size() < kMostWaiting ? POLLIN : 0;
     const int reads_inner = !inner_over && to_outer.size() < kMostWaiting ? POLLIN : 0;

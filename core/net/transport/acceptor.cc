@@ -32,7 +32,7 @@ struct Undecided {
   Clock::time_point since;
 };
 
-// What it speaks; none = it is gone.
+// Detects the connection's protocol. Returns nothing if it has closed.
 std::optional<Protocol> sniff_protocol(int descriptor) {
   std::array<char, kSniffBytes> first{};
   const ssize_t size = ::recv(descriptor, first.data(), first.size(), MSG_PEEK | MSG_DONTWAIT);
@@ -110,7 +110,7 @@ bool accept_one(int listener, const Acceptor::Handlers& handlers,
     handlers.any(descriptor);
     return true;
   }
-  // Who has said less does not wake us.
+  // Do not wake up until enough bytes have arrived to detect the protocol.
   set_low_water(descriptor, static_cast<int>(kSniffBytes));
   if (undecided.size() == kMostUndecided) undecided.erase(undecided.begin());
   undecided.push_back({.socket = platform::Descriptor(descriptor), .since = Clock::now()});

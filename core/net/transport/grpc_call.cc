@@ -23,7 +23,7 @@ constexpr std::size_t kOverhead = 524'288;
 constexpr std::size_t kMostHeaderBytes = 65'536;  // names and values of one call
 constexpr std::uint64_t kCreditUnit = 16'384;     // bytes taken that are reported together
 
-// It becomes a label of a metric.
+// The version becomes a metric label, so it must be validated.
 bool is_version_word(std::string_view word) {
   constexpr std::size_t kLongest = 32;
   return !word.empty() && word.size() <= kLongest && std::ranges::all_of(word, [](char one) {
@@ -342,7 +342,7 @@ void GrpcCall::end_with(GrpcStatus status) {
 
 void GrpcCall::finish(GrpcStatus status) {
   if (finished_) return;
-  // What has begun to go out must end.
+  // A partly sent message must be completed.
   if (front_at_ > 0) {
     queue_.erase(queue_.begin() + 1, queue_.end());
   } else {

@@ -67,7 +67,7 @@ struct GrpcServerState {
 
 class GrpcCall {
  public:
-  // Where it has come in.
+  // Where the call arrived.
   struct Place {
     std::uint32_t member = 1;
     std::uint64_t connection = 0;
@@ -103,7 +103,7 @@ class GrpcCall {
   // clientv3 retry if its own deadline has not passed, which would apply the write twice.
   void on_deadline();
   bool wants_leader() const { return caller_.needs_leader && is_stream(); }
-  // Does it take more bytes now? Not before what was asked is answered, and the answer taken.
+  // Reports whether the call accepts more input. It does not until the last request's response has been taken.
   bool can_read() const { return finished_ || is_watch() || (ticket_ == 0 && queue_.empty()); }
 
   // -- what goes out
@@ -113,7 +113,7 @@ class GrpcCall {
   bool has_bytes() const { return !queue_.empty(); }
   // Copies what is next, with the heads of messages; how much that was.
   std::size_t take(std::uint8_t* to, std::size_t most);
-  // How it ended; null = there is more to come.
+  // The final status, or null while more output may follow.
   const GrpcStatus* ending() const { return queue_.empty() && last_ ? &*last_ : nullptr; }
 
  private:
@@ -173,7 +173,7 @@ class GrpcCall {
   std::size_t front_at_ = 0;      // bytes of the first that are taken
   std::uint64_t unreported_ = 0;  // bytes taken and not yet reported
   bool finished_ = false;
-  std::optional<GrpcStatus> last_;  // to be said once the queue is empty
+  std::optional<GrpcStatus> last_;  // sent once the queue is empty
 };
 
 }  // namespace orrery::net

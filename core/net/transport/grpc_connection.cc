@@ -13,11 +13,11 @@ namespace orrery::net {
 namespace {
 
 constexpr std::int32_t kStreamWindow = 262'144;        // bytes that a caller may send ahead
-constexpr std::int32_t kConnectionWindow = 1'048'576;  // likewise, on all streams together
+constexpr std::int32_t kConnectionWindow = 1'048'576;  // the window for all streams together
 constexpr int kMostPingStrikes = 2;
 constexpr auto kPingsWithoutStreams = std::chrono::hours(2);  // grpc-go: defaultPingTimeout
 
-// What goes out is copied by nghttp2, unless it is a literal.
+// nghttp2 copies a header unless it is a literal.
 nghttp2_nv field(std::string_view name, std::string_view value) {
   const auto bytes = [](std::string_view text) {
     // nghttp2 only reads, and wants no const.
@@ -44,7 +44,7 @@ constexpr std::string_view kContentType = "application/grpc";
 
 }  // namespace
 
-// What nghttp2 calls, always inside receive() or next_bytes().
+// nghttp2's callbacks, which run only inside receive() or next_bytes().
 struct Http2Callbacks {
   static GrpcConnection& connection(void* self) { return *static_cast<GrpcConnection*>(self); }
 

@@ -26,8 +26,8 @@ using Clock = std::chrono::steady_clock;
 constexpr std::size_t kReadSize = 65'536;             // bytes at a time of one connection
 constexpr std::size_t kWriteSize = 65'536;            // bytes that are gathered for one write
 constexpr int kEvents = 256;                          // connections looked at in one go
-constexpr auto kLookEvery = std::chrono::seconds(1);  // for silent connections
-// Of the connections with events alone, between two looks at what has come: so many, or half of them.
+constexpr auto kLookEvery = std::chrono::seconds(1);  // how often idle connections are checked
+// Between two polls for input, this many connections with only watch events are served, or half of them.
 constexpr std::size_t kEventSockets = 32;
 constexpr std::size_t kEventParts = 2;
 constexpr std::uint64_t kWakeUp = 0;  // the event that is no connection's
@@ -178,7 +178,7 @@ void GrpcServer::Impl::write_events(std::size_t most) {
   }
 }
 
-// Whose deadline is over.
+// Ends the calls whose deadline has passed.
 void GrpcServer::Impl::end_late_calls(HostTime now) {
   while (!state.deadlines.empty() && state.deadlines.begin()->first <= now) {
     GrpcCall& call = *state.deadlines.begin()->second;

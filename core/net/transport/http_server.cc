@@ -95,7 +95,7 @@ void HttpServer::handle_request(Connection& connection) {
   if (!is_about_health) {
     connection.origin = access_.reader_for(header_in(connection.request, "origin"));
   }
-  // Of a browser, which wants to know whether a page may ask.
+  // A browser's CORS preflight request.
   if (line->method == "OPTIONS" && !is_about_health) {
     connection.response = http_response({.body = "", .origin = connection.origin});
     return;

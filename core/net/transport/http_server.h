@@ -53,7 +53,7 @@ class HttpServer {
 
   void run();
   void take_updates();
-  // False = it is over.
+  // Returns false when the connection has ended.
   bool serve(Connection& connection, bool is_readable);
   bool read(Connection& connection);
   static bool write(Connection& connection);

@@ -43,7 +43,7 @@ class HttpBody {
 
   // Moves what has come of the body, from the one to the other. False = that is no HTTP.
   bool take(std::string& from, std::string& to);
-  // Only an end of the connection ends the others.
+  // Reports whether the body is complete. A body without a length ends only with its connection.
   bool is_whole() const { return way_ != Way::UntilTheEnd && state_ == State::Over; }
   bool is_chunked() const { return way_ == Way::Chunks; }
   bool ends_with_connection() const { return way_ == Way::UntilTheEnd; }

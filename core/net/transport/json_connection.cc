@@ -158,7 +158,7 @@ void JsonConnection::read_body() {
   if (incoming_.size() + values_.size() > most_body()) refuse(too_large());
 }
 
-// Of a method with one request the first is taken, and what is behind it is not looked at.
+// A method with a single request takes the first value and ignores the rest.
 void JsonConnection::take_values() {
   while (method_.takes_stream ? call_->can_read() : !has_asked_) {
     const auto value = values_.next();
@@ -214,7 +214,7 @@ std::string_view JsonConnection::next_bytes() {
   return going_;
 }
 
-// As much as goes out next: what the client has not taken stays with the call.
+// Prepares only the next chunk of output. The rest stays with the call until the client has read it.
 void JsonConnection::answer() {
   constexpr std::size_t kPiece = 16'384;
   std::array<std::uint8_t, kPiece> piece{};
@@ -222,7 +222,7 @@ void JsonConnection::answer() {
     const std::size_t size = call_->take(piece.data(), piece.size());
     frames_.append(reinterpret_cast<const char*>(piece.data()), size);
     take_messages();
-    // Who has taken an answer may have asked on, or said that this was all.
+    // After reading a response, the client may have sent more requests or ended its body.
     if (phase_ == Phase::Body) take_values();
     if (!call_) return;
     call_->read_more();

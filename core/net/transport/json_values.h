@@ -21,7 +21,7 @@ class JsonValues {
   // Returns the next object, found by matching braces, or nothing if it is incomplete. It is valid until the next call.
   // Errors: WrongUse if the input does not begin an object.
   Result<std::optional<std::string_view>> next();
-  // Has one begun that is not whole? Right after next() has given none.
+  // After next() has returned nothing, reports whether an incomplete object is pending.
   bool has_begun_one() const { return depth_ > 0; }
 
  private:

@@ -108,7 +108,7 @@ void Reflection::read_message(const std::string& scope, BytesView message,
   for (const BytesView one : all_in(message, message_field::kEnum)) read_enum(name, one, file);
 }
 
-// An enum's values stand beside it, as in C.
+// An enum's values are in the enclosing scope, as in C.
 void Reflection::read_enum(const std::string& scope, BytesView descriptor,
                            const std::string& file) {
   add_symbol(scope, descriptor, file);

@@ -21,7 +21,7 @@ Schema::Schema() {
   const std::string_view bytes = service_descriptors();
   check(all.ParseFromArray(bytes.data(), static_cast<int>(bytes.size())),
         "the services are described");
-  // A file stands before those that need it only if it was named first.
+  // A file may be listed after those that depend on it, so several passes are needed.
   for (int turn = 0; turn < all.file_size(); ++turn) {
     for (const pb::FileDescriptorProto& file : all.file()) add(file);
   }

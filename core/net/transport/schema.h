@@ -16,7 +16,7 @@ namespace orrery::net {
 
 class Schema {
  public:
-  // One for all, from any thread.
+  // Returns the shared, thread-safe instance.
   static const Schema& of_api_server();
 
   // Null = the bytes are none of it.

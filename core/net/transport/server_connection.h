@@ -16,19 +16,19 @@ class ServerConnection {
   ServerConnection(const ServerConnection&) = delete;
   ServerConnection& operator=(const ServerConnection&) = delete;
 
-  // False = what came is not its protocol: the connection is to be closed.
+  // Returns false on a protocol error, after which the connection must be closed.
   virtual bool receive(std::string_view bytes, HostTime now) = 0;
-  // A call of this connection has something to say.
+  // Called when one of the connection's calls has output.
   virtual void on_output(std::int32_t stream) = 0;
   // The next bytes to be sent, empty = nothing now. Valid until the next call.
   virtual std::string_view next_bytes() = 0;
-  // Both sides have said all.
+  // Reports whether both sides have finished.
   virtual bool is_over() const = 0;
   // True = the other side has been silent for too long.
   virtual bool has_timed_out(HostTime now) = 0;
   // Streams whose callers asked for a leader end.
   virtual void end_leaderless() = 0;
-  // Nothing new is let in.
+  // Stops accepting new calls.
   virtual void go_away() = 0;
 };
 

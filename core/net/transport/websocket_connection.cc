@@ -27,7 +27,7 @@ bool has_word(std::string_view header, std::string_view word) {
   return !std::ranges::search(header, word, is_same_letter).empty();
 }
 
-// What shows the client that its request was understood.
+// Computes the Sec-WebSocket-Accept value for a key.
 std::string accept_word(std::string_view key) {
   const std::string asked = std::string(key) + "258EAFA5-E914-47DA-95CA-C5AB0DC85B11";
   std::array<unsigned char, SHA_DIGEST_LENGTH> digest{};
@@ -58,7 +58,7 @@ std::string authorization_in(std::string_view head) {
 struct FrameHead {
   std::uint8_t kind = 0;
   bool is_last = false;
-  bool is_masked = false;     // as each of a client's must be
+  bool is_masked = false;     // required for every client frame
   std::size_t size = 0;       // of the payload
   std::size_t head_size = 0;  // with the mask
 };
@@ -208,7 +208,7 @@ void WebSocketConnection::say_line(std::string_view line) {
   if (!line.empty()) say(kText, line);
 }
 
-// What a server says is never masked.
+// A server's frames are never masked.
 void WebSocketConnection::say(std::uint8_t kind, std::string_view payload) {
   constexpr std::size_t kShort = 126;
   constexpr std::size_t kMedium = 65'536;

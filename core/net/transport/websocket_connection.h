@@ -49,7 +49,7 @@ class WebSocketConnection : public ServerConnection {
   bool is_over_ = false;
   std::optional<HostTime> since_;
   std::string incoming_;
-  std::string message_;  // the parts that have come of one
+  std::string message_;  // the fragments of the current message
   // The call's answer in HTTP.
   std::string answer_;
   std::optional<HttpBody> body_;  // none = its head is not whole yet

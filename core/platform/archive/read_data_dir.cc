@@ -27,7 +27,8 @@ struct Part {
   off_t end = 0;    // of one, or of the file
 };
 
-// The next from `at` on; empty = only holes follow. Where the file system tells of no holes, all is one part.
+// Returns the next data range from `at` on, or an empty one if only holes follow. Without hole support, the whole file
+// is one range.
 Part written_part(const Descriptor& file, off_t at, off_t size) {
   const off_t data = ::lseek(file.number(), at, SEEK_DATA);
   if (data < 0 && errno == ENXIO) return {size, size};
@@ -58,7 +59,7 @@ class FileReader {
       if (at >= size) break;
       const auto read = read_some(at, static_cast<std::size_t>(part.end - at));
       if (!read) return fail(read.error());
-      if (*read == 0) break;  // it has become shorter
+      if (*read == 0) break;  // the file has shrunk
       at += static_cast<off_t>(*read);
     }
     return {};

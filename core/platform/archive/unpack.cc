@@ -26,7 +26,7 @@ struct Mark {
   std::string_view bytes;
   std::size_t at = 0;
   Packing packing = Packing::Other;
-  const char* tool = "";  // what unpacks it
+  const char* tool = "";  // the program that unpacks it
 };
 
 constexpr std::array kMarks{

@@ -34,7 +34,7 @@ class DiskMirror {
   Result<void> lead_log_to(const std::string& folder) const;
   // Does the folder hold a member's files already?
   bool has_member() const;
-  // Is its store there, and nothing of its log?
+  // Reports whether the folder has a backend but no WAL.
   bool lacks_log() const;
   // Declares that the folder already matches this disk, so nothing is written.
   void adopt(const disk::Disk& disk);
@@ -47,7 +47,7 @@ class DiskMirror {
  private:
   struct Move {
     std::string from;  // empty = a file that is new
-    std::string to;    // empty = a file that goes
+    std::string to;    // empty = the file is deleted
     disk::Inode inode;
   };
 
@@ -60,7 +60,7 @@ class DiskMirror {
 
   DiskMirror(std::string folder, int lock) : folder_(std::move(folder)), lock_(lock) {}
 
-  // False = another process has locked it. True where there is none yet.
+  // Returns false if another process has locked the backend file, and true if there is no file yet.
   bool lock_store();
   Moves moves_to(const disk::Disk& disk) const;
   Result<void> follow_names(const disk::Disk& disk, SyncPool& pool);

@@ -16,7 +16,7 @@ namespace orrery::platform {
 
 class Child {
  public:
-  // How it has ended before the program began.
+  // The exit statuses of a child that failed before its program started.
   static constexpr int kNoWall = 126;
   static constexpr int kNoProgram = 127;
 

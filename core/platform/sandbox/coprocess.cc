@@ -15,7 +15,7 @@
 namespace orrery::platform {
 namespace {
 
-// What is kept of what it writes on standard error.
+// How much of its standard error is kept.
 constexpr std::size_t kBeside = std::size_t{64} * 1024;
 
 // False = there will be nothing more.
@@ -94,7 +94,7 @@ Coprocess::Answers Coprocess::ask(std::string_view lines, std::size_t count) {
   Answers out;
   std::uint64_t alive = milliseconds_of(CLOCK_MONOTONIC);
   std::uint64_t looked = alive;  // at its limits
-  std::uint64_t before = 0;      // what it had computed when the last answer came
+  std::uint64_t before = 0;      // its CPU time at the last answer
   std::uint64_t known = 0;
   bool has_waited = false;
   std::size_t had = 0;
@@ -115,7 +115,7 @@ Coprocess::Answers Coprocess::ask(std::string_view lines, std::size_t count) {
       if (out.beside.size() > 2 * kBeside) out.beside.erase(0, out.beside.size() - kBeside);
     }
     if (streams[0].revents != 0 && !read_more(from_, unread_)) from_.close();
-    // Who has closed its output may run on.
+    // A process may keep running after it closes its output.
     if (const auto status = from_.is_open() ? std::nullopt : process_.status()) {
       (void)take_lines(out, count);
       return ended(std::move(out), ProcessEnd::Exited, *status);
@@ -131,7 +131,7 @@ Coprocess::Answers Coprocess::ask(std::string_view lines, std::size_t count) {
     if (spent - before > limits_.cpu_ms * more) return ended(std::move(out), ProcessEnd::OutOfTime);
     if (now - alive > limits_.idle_ms * more) return ended(std::move(out), ProcessEnd::Waited);
   }
-  // What it had written beside the answer, poll() told together with it.
+  // poll() has reported any standard error output together with the answer.
   has_answered_ = true;
   return out;
 }

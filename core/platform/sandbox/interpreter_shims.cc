@@ -15,12 +15,12 @@
 namespace orrery::platform {
 namespace {
 
-// How a language's program tells where it is.
+// How to ask a language's interpreter for its location.
 struct Question {
   std::string_view name;
   std::string_view flag;
   std::string_view words;
-  std::string_view below;  // what it tells, the program lies there
+  std::string_view below;  // the program's path below the reported location
 };
 
 constexpr std::array<Question, 4> kQuestions{
@@ -41,7 +41,7 @@ bool is_shim(std::string_view file) {
                           file.find("/.cargo/bin/") != std::string_view::npos);
 }
 
-// It is the machine's own program; on a busy one it may take its time.
+// The interpreter is a trusted system program, and may be slow on a busy machine.
 constexpr Limits kPatient{.cpu_ms = 20'000, .idle_ms = 60'000};
 
 std::string in_path(const std::string& word) {

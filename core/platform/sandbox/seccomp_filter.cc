@@ -208,7 +208,7 @@ const std::vector<std::uint64_t>& filter_of(SyscallFilter::Policy policy) {
   return single;
 }
 
-// What a call that was refused is about, in a student's words.
+// Describes a refused system call in terms that a student understands.
 const char* operation_of(long number) {
   switch (number) {
     case __NR_openat:

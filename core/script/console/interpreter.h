@@ -268,8 +268,8 @@ class Interpreter {
   // The output, as of the cursor, of the last call or of the watch or program with this name.
   std::string last_output(std::string_view watch) const;
 
-  // -- lab_questions.cc: what a lab's script asks
-  // The last one asked.
+  // -- lab_questions.cc
+  // The last question that the lab's script asked.
   const std::optional<Asked>& asked() const { return asked_; }
   void put_question(Ask ask);
   // Errors: no question is open, or the answer is not one of its choices.

@@ -30,7 +30,7 @@ std::string refusal(const client::Call& call) {
   return revokes ? text("failed to revoke lease ({})", detail) : detail;
 }
 
-// Of "snapshot save FILE".
+// Returns FILE from "snapshot save FILE".
 std::string file_in(const std::string& line) {
   const auto words = all_words({.file = {}, .number = 1, .text = line});
   return words && words->size() > 2 ? words->at(2).text : "";

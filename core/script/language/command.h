@@ -67,9 +67,9 @@ struct Ask {
   std::uint32_t right = 1;  // the right choice, from 1; 0 = not revealed yet
   std::string explanation;
   std::vector<Expression> conditions =
-      {};                  // `*`: of each choice; the one that holds at `reveal` is right
-  Expression sought = {};  // `?`: what it comes to at `reveal` is the answer; there are no choices
-  std::string found = {};  // the revealed answer; a list is separated by spaces
+      {};                    // `*`: of each choice; the one that holds at `reveal` is right
+  Expression sought = {};    // for `?`: its value at `reveal` is the answer; there are no choices
+  std::string found = {};    // the revealed answer; a list is separated by spaces
   std::uint32_t points = 1;  // what a right answer is worth; each mistake in a list costs one
   // `~`: the question as it was first published, then its choices in the order of `choices`; empty = never reworded.
   // Records store the text of the chosen answer, and the question's text seeds the order of the choices.

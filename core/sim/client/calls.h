@@ -101,7 +101,7 @@ struct Watch {
 };
 std::string_view to_text(Watch::State state);
 
-// To a member, for watch streams.
+// A connection to a member that carries watch streams.
 struct WatchConnection {
   bool open = false;
   std::uint64_t taken = 0;        // bytes whose credit is not given yet
@@ -137,7 +137,7 @@ struct Poll {
   Blob key;
   bool recursive = false;
   State state = State::Waiting;
-  std::int64_t next_index = 0;  // wanted next; 0 = what comes
+  std::int64_t next_index = 0;  // the next index wanted; 0 = the next event
   Sequence<legacy::OldAnswer> answers;
   std::uint64_t events = 0;
   std::uint64_t lost = 0;     // indexes that the ring had forgotten

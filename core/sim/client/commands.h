@@ -27,7 +27,7 @@ struct BeginCall {
   Login login = {};
   // Several endpoints; empty = all members the client began with
   std::vector<std::uint32_t> among = {};
-  bool each = false;  // asks every one of `among` for itself
+  bool each = false;  // sends the request to each of `among` separately
   PrintStyle style = {};
 
   ORRERY_FIELDS(line, via, request, login, among, each);
@@ -59,7 +59,7 @@ struct CancelWatch {
   friend bool operator==(const CancelWatch&, const CancelWatch&) = default;
 };
 
-// Asks the server how far a watch's stream has come.
+// Requests a progress notification on a watch's stream.
 struct AskProgress {
   std::string line;
   std::string name;
@@ -85,7 +85,7 @@ struct BeginPoll {
   std::string name;  // unique per world, among watches too
   Blob key;
   bool recursive = false;
-  std::int64_t after = 0;  // the first index wanted is the one behind it; 0 = what comes next
+  std::int64_t after = 0;  // watch from the index after this; 0 = from the next event
 
   ORRERY_FIELDS(line, via, name, key, recursive, after);
   friend bool operator==(const BeginPoll&, const BeginPoll&) = default;

@@ -18,7 +18,7 @@ std::string with_token(const std::string& line, const std::string& token) {
   return token.empty() ? line : line + " " + token;
 }
 
-// No bytes are "=": a word must stand there.
+// Empty bytes are written as "=", so that the word is not missing.
 std::string word_of(BytesView bytes) {
   return bytes.empty() ? "=" : base64(bytes);
 }

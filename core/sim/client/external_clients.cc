@@ -61,7 +61,7 @@ void ExternalClients::begin(Effects& step, std::uint32_t client, const ExternalC
   if (stream == nullptr) return;
   const std::uint32_t via = stream->via;
   streams_.erase(end.ticket);
-  // With its last stream the connection ends, and whatever was counted on it.
+  // The connection ends with its last stream, and so does its flow-control count.
   if (streams_.empty()) taken_.clear();
   send_to(step, client, via, server::CallReset{.number = end.ticket, .is_watch = true});
 }

@@ -72,7 +72,7 @@ struct Observe {
   friend bool operator==(const Observe&, const Observe&) = default;
 };
 
-// Renews a lease each third of its time until it is gone.
+// Renews a lease every third of its TTL until it is gone.
 struct KeepAlive {
   LeaseId lease;
 
@@ -113,7 +113,7 @@ struct Transfer {
 // Common mistakes in such an agent, as independent switches. With all off, the agent is correct.
 struct AgentFaults {
   bool no_revision = false;  // its watch starts at "now" instead of after its list
-  // After a broken connection it watches from "now", not behind what it has seen
+  // After a broken connection, it watches from "now" instead of resuming after its last event.
   bool no_resume = false;
   bool no_relist = false;    // where history is compacted it watches from "now", and lists nothing
   bool no_retry = false;     // it ends at the first error

@@ -178,7 +178,7 @@ void Client::tell_program(server::Effects& step, std::uint64_t number, const Pen
   after_program(number);
 }
 
-// The one timer of a program stands at the first of what it waits for.
+// A program has one timer, which is set to the earliest time that it waits for.
 void Client::after_program(std::uint64_t number) {
   const Program& program = *programs_.find(number);
   std::optional<Nanos> due = program.retry_at;

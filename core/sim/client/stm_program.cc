@@ -37,7 +37,7 @@ std::vector<rpc::Compare> compares_of(const Transfer& work) {
   out.push_back(modified(work.from, rpc::CompareResult::Equal, work.from_read.mod_revision));
   out.push_back(modified(work.to, rpc::CompareResult::Equal, work.to_read.mod_revision));
   if (work.isolation != Isolation::SerializableSnapshot) return out;
-  // What is written must not have been written since the first read either.
+  // The keys to write must also be unchanged since the first read.
   out.push_back(modified(work.from, rpc::CompareResult::Less, work.first_revision + 1));
   out.push_back(modified(work.to, rpc::CompareResult::Less, work.first_revision + 1));
   return out;

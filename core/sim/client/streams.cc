@@ -365,7 +365,7 @@ void Client::watches_lost(Effects& step, std::uint32_t from, bool refused) {
   OrderedMap<std::uint64_t, std::uint64_t> streams;
   for (const std::uint64_t number : lost) {
     Watch& watch = *watches_.edit(number);
-    // What stood in the connection's buffers is lost with it, and asked for again.
+    // Buffered events are lost with the connection, and are requested again.
     watch.unread.clear();
     std::uint64_t& stream = streams.at_or_new(watch.stream);
     if (stream == 0) stream = next_stream_++;

@@ -26,7 +26,7 @@ namespace {
 
 using nlohmann::json;
 
-// What a program is asked, or why it isn't.
+// A request for a program, or the reason why it cannot be passed on.
 struct Question {
   std::string op;
   std::vector<std::pair<std::string_view, std::optional<BytesView>>> fields;
@@ -59,7 +59,7 @@ Question question_of(const rpc::DeleteRangeRequest& erase) {
   return {.op = "delete", .fields = {{"key", erase.key.view()}}, .why_not = {}};
 }
 
-// What the value must be for the put: nothing = the comparison is another one.
+// Returns the value that the comparison requires, or nothing for another kind of comparison.
 std::optional<std::optional<BytesView>> expected_by(const rpc::Compare& compare) {
   if (compare.result != rpc::CompareResult::Equal || !compare.range_end.empty())
     return std::nullopt;
@@ -175,7 +175,7 @@ std::string complaint_about_call(const ProgramState& program, const ProgramOpera
   return {};
 }
 
-// Who has been answered, or has asked an earlier life of the program, waits no more.
+// A call no longer waits if it was answered already or was made before the program's restart.
 void answer_call(Effects& step, Member& member, const ProgramOperation& operation) {
   const ProgramCall* found = member.program()->calls.find(operation.name);
   if (found == nullptr) return;

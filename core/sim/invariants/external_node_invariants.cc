@@ -14,7 +14,7 @@ namespace {
 
 using Kind = Operation::Kind;
 
-// What was asked, as the judge of histories reads it. Nothing = it has nothing to do with keys.
+// Converts a request for the linearizability checker. Returns nothing if it does not concern keys.
 std::optional<Operation> asked_in(const rpc::Request& request) {
   const auto words = [](const Blob& bytes) { return std::string(bytes.view()); };
   if (const auto* put = get_if<rpc::PutRequest>(&request)) {
@@ -70,7 +70,7 @@ void number_moments(std::vector<Operation>& operations,
   }
 }
 
-// Who wrote a program knows its members by their names: "n1", and no identity.
+// A program's author knows the members by name, such as "n1", not by ID.
 void name_members(Violations& all, const sim::World& world) {
   for (Violation& one : all) {
     for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
@@ -97,7 +97,7 @@ Violations first_order_violation(const HistoryVerdict& verdict) {
 
 }  // namespace
 
-// What programs show of themselves, and what they do. They have no store of etcd's.
+// Checks the reported state and behavior of external programs, which have no etcd store.
 Violations WorldChecks::observe_programs(const Past& before, const sim::World& after) {
   Violations out;
   const auto collect = [&](const Violations& more) {

@@ -17,7 +17,7 @@ namespace orrery::checks {
 
 class ProgramRecord {
  public:
-  // After a step of the member's.
+  // Checks a member after one of its steps.
   Violations observe(const server::Member& now);
 
   ORRERY_FIELDS(entries_, seen_);

@@ -30,7 +30,7 @@ struct Gauges {
   std::uint64_t consistent_index = 0;
   std::int64_t revision = 0;  // of the KV store
   std::int64_t compact_revision = -1;
-  // How often the member was started; two gauges with different ones see a restart
+  // How often the member was started. A change between two gauges reveals a restart.
   std::uint64_t starts = 0;
 
   ORRERY_FIELDS(member, term, commit, applied, consistent_index, revision, compact_revision,

@@ -99,7 +99,7 @@ void LeaseEnds::observe(const Past& before, const World& after, Violations& out)
   const Nanos now = after.now();
   const std::int64_t pause = now - counted_;
   counted_ = now;
-  if (then == nullptr) return;  // it is as it was
+  if (then == nullptr) return;  // unchanged
   // Twice the election timeout: the promotion adds one, and the log takes its time.
   const std::int64_t more = settings.leases.checkpoint_interval.value() + pause +
                             2 * settings.raft.election_timeout().value();

@@ -24,7 +24,7 @@ bool is_at_rest(const server::VolatileState& run);
 
 // The parts of a member's state before a step that the invariants compare.
 struct PreviousMemberState {
-  // `compacts`: its compaction may go on.
+  // `compacts` says whether the step may advance the member's compaction.
   explicit PreviousMemberState(const server::Member& member, bool compacts = true);
 
   // Has it run since then without a restart?

@@ -89,7 +89,7 @@ Violations watch_framed(const WatchRecord& watch, const WatchHistory& history);
 Violations watch_complete(const WatchRecord& watch, const WatchHistory& history,
                           std::int64_t settled);
 
-// All of them but the last.
+// Checks all guarantees above except the last.
 Violations watch_violations(const WatchRecord& watch, const WatchHistory& history);
 
 }  // namespace orrery::checks

@@ -166,7 +166,7 @@ std::int64_t first_revision_of(const std::vector<AcknowledgedWrite>& writes) {
   return out;
 }
 
-// The highest revision that anybody had been told of before this moment.
+// Returns the highest revision that any client had received before this moment.
 std::int64_t told_before(const World& world, Nanos moment) {
   std::int64_t told = 1;
   for (const auto& [no, client] : world.clients()) {
@@ -246,7 +246,7 @@ bool has_pending_request(const World& world) {
   return false;
 }
 
-// Who votes and who learns: the member's own list against Raft's configuration.
+// Compares the voters and learners in the member's own list with Raft's configuration.
 Violations list_violations(const Member& member) {
   const raft::ClusterConfig& config = member.running().raft.cluster();
   Violations out;

@@ -10,7 +10,7 @@
 
 namespace orrery::model {
 
-// Nothing = the request may go on to the state.
+// Returns the error for an invalid request, or nothing if it may be applied.
 std::optional<Errc> refuse(const rpc::Request& request, std::size_t max_txn_ops);
 
 }  // namespace orrery::model

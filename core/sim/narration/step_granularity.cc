@@ -25,7 +25,7 @@ bool only_beats(const sim::World& world) {
   });
 }
 
-// A member that hears from nobody stands for election before this is over.
+// Returns the time within which a member that hears from no leader starts an election.
 std::int64_t longest_timeout(const sim::World& world) {
   const server::RaftSettings& raft = world.config().settings.raft;
   return 2 * raft.election_timeout().value() + raft.tick.value();
@@ -80,7 +80,7 @@ void Press::heard(const sim::World& before, const sim::Reply& reply, const sim::
 
 namespace {
 
-// False = somebody can't be asked.
+// Returns false if a program cannot be reached.
 bool hear_all(sim::World& world, const sim::Programs& programs, Press& press) {
   while (const std::uint32_t no = world.awaited_program()) {
     const auto reply = programs.ask(world, no);
@@ -102,7 +102,7 @@ Press look_ahead(sim::World world, Rank limit, const sim::Programs& programs,
     try {
       if (!world.perform(*action)) break;
     } catch (const ContractViolation&) {
-      break;  // whoever performs it on the timeline reports it
+      break;  // the caller reports the error when it performs the action
     }
     press.performed(before, *action, world);
     if (!hear_all(world, programs, press)) break;

@@ -16,7 +16,7 @@
 namespace orrery::lab {
 namespace {
 
-// What stands at this place of a client's command.
+// Returns the kind of data at this position of a client command.
 std::optional<Datum> datum_at(const lang::CommandRow& row, std::string_view place) {
   if (place == "KEY" || place == "RANGE_END") return Datum::Key;
   if (place == "VALUE") return row.name == "user" ? Datum::Secret : Datum::Value;

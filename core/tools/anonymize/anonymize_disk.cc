@@ -21,7 +21,7 @@ Result<void> change_entry(Pseudonyms& words, raftpb::Entry& entry) {
   if (entry.type != raftpb::EntryType::Normal || entry.data.empty()) return {};
   const auto known = datadir::decode_payload(entry.data.view());
   if (!known) return fail(known.error());
-  // What members say of themselves.
+  // These requests hold only the members' own attributes.
   if (holds_alternative<rpc::ClusterRequest>(known->request)) return {};
   auto data = anonymized_bytes<rpc::InternalRequest>(words, entry.data.view());
   if (!data) return fail(data.error());
@@ -49,7 +49,7 @@ class LogWriter {
       wal::append_record(out, chain_, one.record.type, *data);
     }
     old_chain_ = old.chain;
-    // Of a record that was never written to its end its length is enough.
+    // A torn record keeps only its length.
     if (old.ending == wal::Ending::Torn && old.end < stored.size()) {
       out.append(stored.substr(old.end, 8));
     }

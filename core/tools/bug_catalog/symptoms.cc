@@ -98,7 +98,7 @@ constexpr std::array kSigns{
 static_assert(kSigns.size() == server::kBugs, "each defect has its signs");
 
 bool fits(const Signs& one, const SymptomAnswers& complaint) {
-  // What is needed, and surely not there, speaks against it.
+  // A bug is less likely if one of its preconditions is known to be absent.
   const auto lacks = [&](unsigned what, const std::optional<bool>& there) {
     return (one.needs & what) != 0 && there == false;
   };

@@ -24,12 +24,12 @@ struct DivergencePoint {
 // readable
 std::int64_t difference_of_stores(const DirectoryScan& a, const DirectoryScan& b);
 
-// None = what both have is the same.
+// Returns nothing if the two agree on everything that both have.
 std::optional<DivergencePoint> parting_of(const DirectoryScan& a, const DirectoryScan& b);
 
 struct AgreementGroups {
   std::vector<Which> sides = {};  // most advanced member first; one group means no divergence
-  Which behind = {};              // have not come to where the others part
+  Which behind = {};              // members that have not reached the point of divergence
   DivergencePoint parting = {};   // where the first two groups diverge
 };
 

@@ -265,7 +265,7 @@ class Finder {
     return text("member {:x}", id.value());
   }
 
-  // Of members that have applied as much.
+  // Compares the records of two members with the same applied index.
   void compare_rows(const DirectoryScan& one, const DirectoryScan& first) {
     if (one.store.applied != first.store.applied) return;
     if (one.store.auth_revision != first.store.auth_revision) {
@@ -321,7 +321,7 @@ class Finder {
   AgreementGroups agreement_groups_;
   std::vector<Suspect> suspects_;
   std::set<std::size_t> removed_;  // or else not to be started: that they are behind says nothing
-  std::set<std::size_t> others_logs_;  // who have another cluster's
+  std::set<std::size_t> others_logs_;  // members whose WAL belongs to another cluster
   std::vector<Weighed> found_;
   Account out_;
 };

@@ -20,7 +20,7 @@ Bytes key_in(BytesView row) {
   return kv ? Bytes(kv->key.view()) : Bytes();
 }
 
-// The lowest row that any of them stands at.
+// Returns the lowest key among the cursors.
 std::optional<BytesView> next_row(const std::vector<backend::TreeCursor>& at) {
   std::optional<BytesView> out;
   for (const auto& one : at) {

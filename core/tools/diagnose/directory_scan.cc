@@ -46,7 +46,7 @@ void follow_entry(const raftpb::Entry& entry, LogScan& out) {
   if (out.forced == Index(0) && is_forced(entry)) out.forced = entry.index;
 }
 
-// One that came from the leader stands for all entries up to it.
+// A snapshot from the leader replaces all entries up to its index.
 void follow_snapshot(BytesView data, LogScan& out) {
   const auto snapshot = walpb::decode<walpb::Snapshot>(data);
   if (!snapshot || snapshot->index <= out.last) return;

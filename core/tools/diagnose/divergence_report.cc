@@ -26,7 +26,7 @@ std::string sides_words(std::span<const DirectoryScan> members,
   return names_of(members, all) + " have diverged from each other";
 }
 
-// Who was made a cluster of its own, by the trace in its log.
+// Finds the members whose log shows that they were forced into a new cluster.
 Which forced(std::span<const DirectoryScan> members, const AgreementGroups& agreement_groups) {
   Which out;
   for (const Which& side : agreement_groups.sides) {

@@ -30,7 +30,7 @@ std::string as_far_as(const DirectoryScan& one) {
   return text("{} has entries up to {}", one.path_or_name(), committed(one).value());
 }
 
-// What two copies of one member's directory are to each other.
+// Describes how two copies of one member's directory relate.
 IdentityMismatch copies(std::span<const DirectoryScan> members, std::size_t a, std::size_t b) {
   const DirectoryScan& one = members[a];
   const DirectoryScan& other = members[b];

@@ -21,13 +21,13 @@ constexpr std::uint64_t kWitnessEntries =
     50'000;  // the newest: older values have been overwritten, or are few
 constexpr std::int64_t kEver = INT64_MAX;
 
-// What a member says of a key today, its log's last entries included.
+// A member's current view of a key, including the entries at the end of its log.
 struct Cell {
   bool is_there = false;
   bool is_clear = true;  // false: a transaction in the log may have changed it
   Bytes value = {};
   std::int64_t revision = 0;  // 0 = its store has no row of it
-  Index entry = {};           // of the log that the store has not taken over; 0 = the store has it
+  Index entry = {};           // the entry, if the store has not applied it; otherwise 0
   bool is_agreed = true;      // as far as the log knows
   Bytes row = {};
 
@@ -98,7 +98,7 @@ std::vector<const DirectoryScan*> initial_members_of(std::span<const DirectorySc
 
 using Puts = std::map<Bytes, LogChange, std::less<>>;
 
-// Of each key what its last change in the log puts there; of what the store has taken over.
+// Returns each key's last put among the newest log entries that the store has applied.
 Puts last_puts(const DirectoryScan& one) {
   const std::uint64_t to = one.store.applied.value();
   const Index from(to - std::min(to, kWitnessEntries) + 1);

@@ -11,7 +11,7 @@ namespace {
 // Mermaid refuses diagrams of more than 50,000 characters; some are for its head.
 constexpr std::size_t kMermaidCharacters = 48'000;
 
-// What Mermaid would read as something else stands as the number of its character.
+// Escapes Mermaid's special characters as numeric entities.
 std::string mermaid_text(std::string_view words) {
   std::string out;
   for (const char c : valid_utf8(words)) {

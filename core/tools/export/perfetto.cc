@@ -8,7 +8,7 @@
 namespace orrery::narration {
 namespace {
 
-// Clients stand behind the members.
+// Clients are numbered after the members.
 std::uint32_t process_of(const server::Address& party) {
   return party.no + (party.kind == server::Address::Kind::Client ? 1000 : 0);
 }

@@ -50,7 +50,7 @@ class Tracer {
     add_flying(world);
     out_.end = world.now();
     out_.parties.assign(parties_.begin(), parties_.end());
-    // Who asks stands before who answers.
+    // Callers come before the members that answer them.
     std::ranges::stable_partition(
         out_.parties, [](const Address& one) { return one.kind == Address::Kind::Client; });
     return std::move(out_);

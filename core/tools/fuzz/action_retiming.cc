@@ -13,7 +13,7 @@ namespace {
 // Approximate delays after an operation.
 // units: steps
 constexpr std::array<std::uint64_t, 3> kPauses{10, 20, 40};
-// In vain, one after the other: whether it can be told so at all shows soon.
+// Give up after this many consecutive failures, since a scenario that can be retimed usually succeeds early.
 constexpr std::uint64_t kFirstAttempts = 40;
 constexpr std::uint64_t kAttempts = 120;
 

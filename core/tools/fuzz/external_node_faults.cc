@@ -26,7 +26,7 @@ bool leads(const sim::World& world, const server::Address& who) {
   return is_member && world.member(who.no).up() && world.member(who.no).running().raft.is_leader();
 }
 
-// It has just promised something, or is about to.
+// Reports whether the program saved or sent something in its last reply.
 bool has_just_promised(const Member& member) {
   const ProgramState* program = member.program();
   if (program == nullptr || !member.up() || program->answers.empty()) return false;

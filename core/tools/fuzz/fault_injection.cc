@@ -23,7 +23,7 @@ constexpr std::array kStalling{LaneKind::Raft,    LaneKind::Raft,     LaneKind::
 // units: steps
 constexpr std::array<std::uint64_t, 4> kTimeLimit{100, 800, 4'000, 12'000};
 
-// It is about to have another file.
+// Reports whether a snapshot is about to replace the member's backend.
 bool gets_snapshot(const Member& member) {
   return !member.running().snap_receive.queue.empty();
 }
@@ -314,7 +314,7 @@ void Fuzzer::heal_all() {
   }
 }
 
-// Whatever stands still goes on.
+// Releases everything that is held.
 void Fuzzer::let_go() {
   while (!found() && !world().held().empty()) {
     const sim::Subject subject = world().held().begin()->first;
@@ -383,7 +383,7 @@ void Fuzzer::catch_up() {
   }
 }
 
-// Also those whose request is still on its way.
+// Steps until no reply is awaited, including replies to requests that are still in flight.
 void Fuzzer::let_all_in() {
   for (std::uint64_t round = 0; round < kRounds && !found(); ++round) {
     if (is_reply_awaited()) {

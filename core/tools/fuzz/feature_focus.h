@@ -26,7 +26,7 @@ const FuzzFocus* aim_no(std::uint64_t which, std::string_view invariant);
 // Returns the features without which the invariant cannot be violated. For most invariants there are none.
 SwarmFeatures needed_by(std::string_view invariant);
 
-// One member alone cannot break it.
+// Reports whether violating the invariant takes more than one member.
 bool compares_members(std::string_view invariant);
 
 }  // namespace orrery::fuzz

@@ -44,7 +44,7 @@ std::uint64_t who(const sim::Subject& subject) {
                  static_cast<std::uint64_t>(subject.lane.kind));
 }
 
-// A run that is to be told needs few pauses.
+// A run that will be narrated should have few pauses.
 constexpr std::array kCalmTempos{
     FuzzRates{.acts = 160, .blows = 20}, FuzzRates{.acts = 160, .blows = 20},
     FuzzRates{.acts = 45, .blows = 10}, FuzzRates{.acts = 12, .blows = 4}};

@@ -38,7 +38,7 @@ struct FuzzOptions {
   std::string program = {};  // command line of the external nodes; empty for the built-in etcd
   bool calm = false;         // steps run in due order, and no monkey runs
   bool aims = true;          // every other world has one of its own: feature_focus.h
-  const FuzzFocus* aim = nullptr;  // this one whatever the seed says; not in the number of members
+  const FuzzFocus* aim = nullptr;  // overrides the seed's focus, except for the number of members
   std::string without = {};        // the omitted safety rules, as `cluster` takes them
 };
 

@@ -14,7 +14,7 @@
 namespace orrery::fuzz {
 namespace {
 
-// For coming to rest. units: steps
+// The limit for settling. units: steps
 constexpr std::uint64_t kRestBudget = 60'000;
 constexpr std::uint64_t kElections =
     1'500;  // between two looks ahead at whether anybody will ever lead

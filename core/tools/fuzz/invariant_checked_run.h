@@ -38,9 +38,9 @@ class CheckedRun {
     hear_programs();
   }
 
-  // False = that may not happen now, and nothing did.
+  // Returns false, and does nothing, if the action is not enabled.
   bool perform(const sim::Action& action);
-  // At the members' stores as they are now.
+  // Checks the members' stores in their current state.
   void look();
   // Runs the default schedule until there is a leader and the world has settled, then checks the whole-run
   // invariants. Failing to settle violates Progress.

@@ -11,7 +11,7 @@
 
 namespace orrery::fuzz {
 
-// How many steps may be tried in all, how many were before this, and who waits for it.
+// The total step limit, the steps already spent, and the progress callback.
 struct StepBudget {
   std::uint64_t budget = 0;
   std::uint64_t used = 0;

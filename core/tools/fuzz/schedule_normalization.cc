@@ -15,7 +15,7 @@ namespace {
 constexpr std::size_t kFinds = 4;  // enough to choose from
 constexpr std::uint64_t kShort = 500;
 constexpr std::uint64_t kLong = 8'000;
-// Of members that are programs: an election takes few steps, and each of them a question to a process.
+// With external programs, an election takes few steps, and each step costs a request to a process.
 constexpr std::uint64_t kShortOfPrograms = 50;
 constexpr std::uint64_t kLongOfPrograms = 400;
 constexpr std::uint64_t kOfPrograms = 15'000;
@@ -65,7 +65,7 @@ void keep_shorter(std::optional<FuzzScenario>& best, FuzzScenario found) {
   if (!best || found.items.size() < best->items.size()) best = std::move(found);
 }
 
-// Of the shortest that do, the one in which the least happens.
+// Among the shortest failing runs, returns the one with the fewest events.
 std::optional<FuzzScenario> shortest(const FuzzScenario& story, const sim::WorldConfig& config,
                                      bool calm, std::uint64_t budget,
                                      const ProgressCallback& progress_callback) {

@@ -23,7 +23,7 @@ struct Draft {
   Lines lines;
 };
 
-// What is said instead of a number of steps, the plainest first.
+// The commands that may replace a step count, simplest first.
 const std::array wait_candidates{Lines{},
                                  Lines{"settle"},
                                  Lines{"until leader != none within 5s"},
@@ -181,11 +181,11 @@ std::string broken(const FuzzScenario& story) {
   return text("show violations\nexpect violations(\"{}\") > 0\n", found.invariant);
 }
 
-// What there is to see once a draft was played to its end.
+// The state after playing a draft to its end.
 struct Played {
   std::uint64_t steps = 0;
   std::string found = {};  // the violation's message
-  std::string cast = {};   // who is what then: "n1 leads, n3 is down"
+  std::string cast = {};   // the members' roles: "n1 leads, n3 is down"
 };
 
 std::string scene_model_of(const sim::World& world) {
@@ -211,7 +211,7 @@ class ScriptWriter {
         draft_{std::move(cluster_line), lines_of(story, line_of)} {}
 
   WrittenScript written() && {
-    // Words that mean something else than the action did: then the actions themselves stand there.
+    // If the commands do not reproduce the run, write the raw actions instead.
     if (!tries(Draft(draft_), kAnyWeight)) {
       return said({draft_.cluster, lines_of(story_, performed)}, {.steps = length_of(story_)});
     }
@@ -299,7 +299,7 @@ class ScriptWriter {
     }
     if (is_wait(line)) return;
     for (const std::string& choice : normalize_schedule(line)) {
-      // Who waits for an answer need not wait for steps behind it.
+      // A command that waits for its response may not need the wait after it.
       if (i + 1 < draft_.lines.size() && is_wait(draft_.lines[i + 1]) && with({choice}, 2)) return;
       if (with({choice}, 1)) return;
     }

@@ -68,7 +68,7 @@ std::string Fuzzer::some_flags() {
   return text("--endpoints=n{}{}", some_member(), user);
 }
 
-// Of those that some member knows; empty = there is none.
+// Returns a lease that some member knows, or an empty string.
 std::string Fuzzer::some_lease() {
   const VolatileState* run = any_member();
   if (run == nullptr || run->lessor.leases().empty()) return {};
@@ -92,7 +92,7 @@ void Fuzzer::use_leases() {
   ask(text("c8 lease timetolive {} --keys {}", lease, flags));
 }
 
-// As programs do: again and again.
+// Renews the lease repeatedly, as a real client does.
 void Fuzzer::keep_alive(const std::string& lease) {
   const client::Client* keeper = sim::find_client(world(), kKeeper);
   const auto* program = keeper == nullptr ? nullptr : keeper->find_program("keeper");

@@ -59,9 +59,9 @@ class Shrinker {
     return true;
   }
 
-  // Of the items from `begin` on, so many places; only those of the kind go.
+  // Tries to remove the items of one kind among `places` items from `begin` on.
   bool leave_out_of(std::size_t begin, std::size_t places, ItemKind is_kind) {
-    // Of a long story even the copies take minutes.
+    // For a long scenario, even copying takes minutes.
     if (budget_ == 0) return false;
     Items rest;
     for (std::size_t i = 0; i < story_.items.size(); ++i) {
@@ -139,7 +139,7 @@ FuzzScenario story_of(const CheckedRun& trial, const ProgressCallback& progress_
   for (const Action& action : trial.actions()) {
     // Who waits for nothing gets it as it was.
     (void)progress_callback.lasts(world.steps(), trial.actions().size());
-    // What programs answer comes by itself.
+    // External programs' replies follow automatically, so they are not items.
     const bool is_item = !holds_alternative<sim::Reply>(action);
     if (is_item && is_next(world, action)) {
       add_steps(out.items, 1);

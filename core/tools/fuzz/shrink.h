@@ -35,7 +35,7 @@ struct FuzzScenario {
 
 // Reports whether the item is a client operation or an injected fault.
 bool is_operation(const StoryItem& item);
-// Is it what the default schedule would do? Then it belongs to a stretch.
+// Reports whether the default schedule would take this action, so that it can be folded into DefaultSteps.
 bool is_next(const sim::World& world, const sim::Action& action);
 // More of the default schedule behind the others.
 void add_steps(std::vector<StoryItem>& items, std::uint64_t steps);
@@ -50,7 +50,7 @@ FuzzScenario shrink(const FuzzScenario& story, std::uint64_t budget,
 
 // How many actions it has.
 std::uint64_t length_of(const FuzzScenario& story);
-// How much there is to read and to play.
+// Measures how much of the scenario there is to read and to play.
 std::uint64_t size_of(const FuzzScenario& story);
 
 }  // namespace orrery::fuzz

@@ -24,7 +24,7 @@ struct FoundMember {
 struct FoundCluster {
   std::vector<FoundMember> members = {};  // n1 first; only those that can be started, or tried
   datadir::Account account = {};
-  std::string table = {};    // a row a directory
+  std::string table = {};    // one row per directory
   std::string refusal = {};  // why they can't be started beside each other; empty = they can
   sim::WorldConfig config = {};
 };

@@ -15,7 +15,7 @@ constexpr const char* kZero = "0";
 // The budget for each search that explains a violation. The verdict itself gets the whole budget.
 constexpr std::uint64_t kTriesToExplain = 100'000;
 constexpr std::size_t kMostPossible = 5;
-// Of each key's first search; what isn't known by then gets so many times more.
+// The limit for each key's first search. Keys that are still undecided are retried with a multiple of it.
 constexpr std::uint64_t kFirstTries = 1'000'000;
 constexpr std::uint64_t kMoreTries = 16;
 
@@ -125,7 +125,7 @@ class KeyJudge {
     return std::ranges::any_of(operations_, [&](const Operation& one) {
       if (one.invoked > read.returned || one.kind == Operation::Kind::Read) return false;
       if (one.if_version && !one.swapped) return false;
-      // Of a text that grew it is enough that it ends so.
+      // For an append, it is enough that the text ends with the value.
       if (one.kind == Operation::Kind::Append)
         return read.value && read.value->ends_with(one.value.value_or(""));
       return one.value == read.value;

@@ -55,7 +55,8 @@ struct KeyVerdict {
 };
 
 struct HistoryVerdict {
-  Order order = Order::Exists;  // None as soon as one key has none: others may not be known then
+  // None as soon as one key is not linearizable; other keys may be undecided
+  Order order = Order::Exists;
   std::vector<KeyVerdict> keys = {};
 
   friend bool operator==(const HistoryVerdict&, const HistoryVerdict&) = default;

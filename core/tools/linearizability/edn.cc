@@ -39,7 +39,7 @@ std::optional<std::uint32_t> numbered_letter(std::string_view text) {
   return whole_number<std::uint32_t>(text.substr(1, 4), 16);
 }
 
-// What stands behind a backslash: the letter is appended, its name's length is the answer.
+// Appends the character of a backslash escape, and returns the escape's length.
 std::size_t append_escaped(std::string& out, std::string_view name) {
   constexpr std::string_view kNames = "ntrbf";
   constexpr std::string_view kMeant = "\n\t\r\b\f";

@@ -64,7 +64,7 @@ class EdnReader {
   std::size_t counted_ = 0;
 };
 
-// The same words for equal values: sets and maps in order.
+// Formats a value canonically, with sets and maps sorted.
 std::string to_text(const Edn& value);
 
 }  // namespace orrery::checks

@@ -76,7 +76,7 @@ Result<std::optional<ClientEvent>> event_of_map(const Edn& map) {
   // A history of one client may leave it unnamed.
   const Edn* const process = map.find("process");
   if (process != nullptr && process->kind != Edn::Kind::Nil) {
-    // What the nemesis does is no client's.
+    // The nemesis's events are not client operations.
     if (process->text.find("nemesis") != std::string::npos) return std::nullopt;
     const auto number = whole_number<std::int64_t>(process->text);
     if (!number) {

@@ -16,12 +16,12 @@ using Kind = Operation::Kind;
 
 constexpr const char* kHeld = "held";
 
-// So a list grows as a text does.
+// Encodes an item so that appending to a list works like appending to a text.
 std::string item_text(const Edn& item) {
   return to_text(item) + kItem;
 }
 
-// What begins as nothing of its kind.
+// Returns the empty initial value for this kind of history.
 std::optional<std::string> initial_of(const HistoryShape& shape) {
   if (shape.appends_to_lists) return std::string(1, kItem);
   return shape.begins_with_texts ? std::optional<std::string>("") : std::nullopt;
@@ -85,7 +85,7 @@ class Reader {
     return value.items.empty() && !is_list ? value.text : to_text(value);
   }
 
-  // What a function of one key asks for. False = it is none that can be judged.
+  // Fills in a single-key operation. Returns false if its function cannot be checked.
   bool fill(Operation& one, const std::string& what, const Edn& value) const {
     if (what == "read" || what == "get" || what == "r") {
       one.kind = Kind::Read;
@@ -121,7 +121,7 @@ class Reader {
       }
       one.key = to_text(step.items[1]);
       if (one.kind == Kind::Read) one.value = value_of(value);
-      // What was read is known from the answer alone.
+      // A read without a response constrains nothing.
       if (is_answered || one.kind != Kind::Read) out.push_back(std::move(one));
     }
     return out;
@@ -189,11 +189,11 @@ tl::unexpected<Error> fail_in(std::string_view file, std::size_t line, const Err
   return fail(error.code, text("{}:{}: {}", file, line, error.detail));
 }
 
-// What the first reading finds out.
+// The results of the first pass over the history.
 struct Overview {
   HistoryShape shape = {};
   std::size_t events = 0;
-  bool is_by_line = true;  // no two events stand on one line
+  bool is_by_line = true;  // every event has its own line
 };
 
 Result<Overview> look_through(std::string_view file, std::string_view bytes) {

@@ -31,9 +31,9 @@ class OrderSearch {
   Order find();
   // The most operations that were put in order.
   std::size_t ordered() const { return ordered_; }
-  // After Order::NotKnown.
+  // After Order::NotKnown, returns the limit that was reached.
   ExhaustedLimit shortage() const { return shortage_; }
-  // After Order::Exists: the value that the operation met in the order found; nothing = it is not in there.
+  // After Order::Exists, returns the value that the operation saw in that order, or nothing if it is not part of it.
   std::optional<HeldValue> met(std::size_t operation) const;
 
  private:

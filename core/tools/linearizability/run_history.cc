@@ -51,7 +51,7 @@ class Listener {
     return std::move(all_);
   }
 
-  // What was there before anybody asked.
+  // Records the store's content before the first request.
   void begin_with(const rpc::RangeResponse& store) {
     for (const rpc::KeyValue& one : store.kvs) {
       Operation there = writes(text_of(one.key), text_of(one.value));
@@ -116,7 +116,7 @@ class Listener {
     }
   }
 
-  // What must have been so, as far as it is about a value or its absence.
+  // Adds the read that a comparison implies, if it concerns a value or its absence.
   static void compare(const rpc::Compare& one, std::vector<Operation>& out) {
     if (one.result != rpc::CompareResult::Equal || !one.range_end.view().empty()) return;
     if (one.target == rpc::CompareTarget::Value) {
@@ -147,7 +147,7 @@ class Listener {
     }
   }
 
-  // Of a transaction either branch, or none.
+  // A transaction without a response may have taken either branch, or had no effect.
   template <class Asked>
   void may_do(const Asked& asked, const Call& call, std::vector<Operation>& out) {
     if (const auto* one = get_if<rpc::PutRequest>(&asked)) put(*one, call, out);
@@ -161,7 +161,7 @@ class Listener {
   void answer(const Call& call, std::size_t step, const rpc::Response& response) {
     std::vector<Operation> steps;
     has_done(call.request, response, call, steps);
-    // Of a range each key by itself: together they would be judged as one.
+    // A range's keys are added separately, because one operation would force them into a single search.
     if (steps.size() > 1 && !holds_alternative<rpc::RangeRequest>(call.request)) {
       return add({.kind = Kind::Transaction, .steps = std::move(steps)}, call, step);
     }
@@ -176,7 +176,7 @@ class Listener {
 
   History all_;
   std::map<client::Ticket, Call> open_;
-  std::set<std::string> keys_;  // that anybody has written
+  std::set<std::string> keys_;  // all keys that any client has written
 };
 
 // The store of the member that has applied most.

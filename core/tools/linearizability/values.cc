@@ -15,7 +15,7 @@ std::size_t HistoryValues::of(const HeldValue& value, std::int64_t version) {
 }
 
 std::size_t HistoryValues::with(std::size_t before, std::string_view piece, std::int64_t version) {
-  // Behind nothing, and behind an empty text, stands the piece alone.
+  // Appending to a missing or empty text gives the piece itself.
   const One& there = all_[before];
   const bool is_empty = there.before == kNothing && there.piece.empty();
   return number({.is_there = true,

@@ -47,7 +47,7 @@ Json sorted(const Json& value) {
   return out;
 }
 
-// Also in words: "n3 waits 170 ms" and "n3 waits 181 ms" say the same.
+// Also removes numbers inside strings, so that "n3 waits 170 ms" equals "n3 waits 181 ms".
 Json without_numbers(const Json& value) {
   if (value.is_number()) return 0;
   if (value.is_string()) {

@@ -93,7 +93,7 @@ struct NodeProcessPool::Players {
   struct Player {
     std::optional<Coprocess> process;
     std::string program;
-    Digest knows = 0;  // of what it was told and said since its last start
+    Digest knows = 0;  // the digest of its events and replies since its last start
   };
 
   Result<sim::Reply> answer(const sim::World& world, std::uint32_t member);

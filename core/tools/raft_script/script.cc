@@ -13,7 +13,7 @@ namespace {
 
 using script::Directive;
 
-// What lives from one directive to the next.
+// The state that persists between directives.
 struct Runner {
   script::Environment environment;
   script::Changer changer;

@@ -14,7 +14,7 @@ namespace orrery::raft {
 
 struct ScriptReport {
   int directives = 0;     // how many commands there are
-  int mismatches = 0;     // how many answered something else than the file says
+  int mismatches = 0;     // directives whose output differs from the file
   std::string diff;       // for a person: each mismatch with file, line, expected and actual text
   std::string rewritten;  // the whole file with our answers in place of the expected ones
 

@@ -90,7 +90,7 @@ int Flow::arrange(const QRect& area, bool moves) const {
       end_line();
       left = area.left();
     }
-    // What the division left over.
+    // The last item takes the rounding remainder.
     if (spare > 0 && item == items.back()) width = end - left;
     line.push_back({item, left, width});
     left += width + across_;

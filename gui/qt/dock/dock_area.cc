@@ -20,7 +20,7 @@ namespace {
 constexpr double kGap = 8;
 constexpr double kLeastWidth = 150;
 constexpr double kLeastHeight = 84;
-constexpr double kSidebarRatio = 0.36;  // of its width to that of the views beside it
+constexpr double kSidebarRatio = 0.36;  // its width relative to the views beside it
 constexpr double kEdge = 0.25;          // share of a card's size in which a drop splits it
 constexpr QSize kWindowSize(560, 420);
 

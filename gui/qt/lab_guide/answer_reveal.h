@@ -49,7 +49,7 @@ class AnswerReveal : public QObject {
   bool waits_for_operation() const { return waits_for_operation_; }
   // Whether the verdict can be shown.
   bool is_done() const;
-  // At once to the end.
+  // Skips to the end of the animation.
   void finish();
 
  Q_SIGNALS:

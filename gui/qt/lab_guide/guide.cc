@@ -20,8 +20,8 @@ namespace {
 
 constexpr int kGuideMargin = 24;
 constexpr double kWideGuide = 400;   // wider than it ever is beside the stage
-constexpr double kWideFoot = 212;    // the button's place, where it stands beside
-constexpr double kTwoColumns = 460;  // what is told, and what there is to do beside it
+constexpr double kWideFoot = 212;    // the width for the button when it is beside the text
+constexpr double kTwoColumns = 460;  // the width for text and actions side by side
 
 // Scrolls these widgets into view from their first line, showing as much as fits of what precedes them.
 void scroll_to(QScrollArea& area, const QWidget& first, const QWidget& last) {

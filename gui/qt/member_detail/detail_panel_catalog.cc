@@ -28,7 +28,7 @@ struct ListRow {
   Make make;
 };
 
-// Those that are no pictures.
+// The panels that are lists rather than pictures.
 constexpr std::array kLists{
     ListRow{{"next-steps", "Next steps"}, make<NextStepsPanel>},
     ListRow{{"inspector", "Inspector"}, make<InspectorPanel>},

@@ -25,7 +25,7 @@ class StoryLine : public QWidget {
   QString reason() const { return reason_->text(); }
   Button* why() { return why_; }
   Button* smaller() { return smaller_; }
-  // Where there is little room.
+  // Selects the compact layout, for a low window.
   void set_low(bool is_low);
 
  Q_SIGNALS:

@@ -11,7 +11,7 @@
 
 namespace orrery::gui {
 
-// On the grid of 16 by 16.
+// Returns the icon's path on a 16 by 16 grid.
 const QPainterPath& icon_path(Icon icon);
 
 // `width` of the strokes, in pixels.

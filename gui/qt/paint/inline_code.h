@@ -9,7 +9,7 @@ namespace orrery::gui {
 // Converts one code span, without its backticks, to HTML.
 using ShowCode = QString (*)(const QString& line);
 
-// In the type for code.
+// Marks up the line in the code font.
 QString as_code(const QString& line);
 // Converts text to HTML, formatting each code span with `show`. An unmatched backtick is literal.
 QString as_html(const QString& words, ShowCode show = as_code);

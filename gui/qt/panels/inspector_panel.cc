@@ -158,7 +158,7 @@ void InspectorPanel::refresh_thing() {
   if (!shown_bytes_.empty()) show_bytes();
 }
 
-// As many in a line as the panel is wide.
+// Shows as many bytes per line as fit the panel.
 void InspectorPanel::show_bytes() {
   const QFontMetricsF metrics(bytes_->font());
   const double room = width() - 2 * scaled(*theme_, 10) - 16;

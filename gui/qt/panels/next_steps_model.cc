@@ -12,7 +12,7 @@ namespace {
 using namespace Qt::Literals::StringLiterals;
 
 constexpr quintptr kTop =
-    0;  // internal id of what stands at the top; a folded row's is its group's number
+    0;  // the internal ID of top-level rows; a folded row's is its group's number
 constexpr qsizetype kShortLaneName = 5;    // "apply"
 constexpr std::size_t kShownBlocked = 40;  // of each member
 

@@ -89,7 +89,7 @@ void NextStepsPanel::refresh() {
     for (int i = model_->rowCount({}) - 1; i >= 0; --i) {
       const QModelIndex index = model_->index(i, 0, {});
       const NextGroup* group = model_->group_at(index);
-      if (group == nullptr) break;  // they stand last
+      if (group == nullptr) break;  // those rows come last
       view_->setFirstColumnSpanned(i, {}, true);
       view_->setExpanded(index, open.contains(group->title));
     }

@@ -231,7 +231,7 @@ void PicturePanel::end_motion() {
   viewport()->update();
 }
 
-// What is to be seen now.
+// Returns the picture for the current animation frame.
 const Picture& PicturePanel::moment() {
   if (way_.state() != QAbstractAnimation::Running) return picture_;
   moment_ = motion_ == Motion::Moves ? between(before_, picture_, way_.currentValue().toDouble())

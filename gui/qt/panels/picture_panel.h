@@ -23,7 +23,7 @@ using Draw = std::function<Picture(const Session& session, const Scene& scene)>;
 // Returns the part of the session that a draw function sees.
 Scene scene_of(const Session& session, const Theme& theme, QSizeF room, const QRectF& visible);
 
-// How a panel comes from one picture to the next, where its view names parts (animation.h).
+// How a panel animates between pictures, if its view names their parts (animation.h).
 enum class Motion : std::uint8_t {
   None,   // for pictures that are saved, and tests
   Moves,  // a brief animation, which any key or click ends

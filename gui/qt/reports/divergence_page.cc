@@ -15,7 +15,7 @@ namespace orrery::gui {
 namespace {
 
 constexpr int kAdviceWidth = 360;
-constexpr int kAdviceBesideFrom = 900;  // where the page is narrower it stands below
+constexpr int kAdviceBesideFrom = 900;  // on a narrower page, the advice goes below
 
 }  // namespace
 

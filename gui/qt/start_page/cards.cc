@@ -26,7 +26,7 @@ constexpr double kLabName = 34;  // from a lab's edge to its name
 constexpr double kLabSide = 4;
 constexpr double kLabFoot = 16;  // a lab's height without its name
 
-// So many lines as the words need.
+// Returns the size of the text when it is wrapped to this width.
 QSizeF wrapped(const Theme& theme, Face face, const QString& words, double width) {
   const QRectF room(0, 0, width, 10'000);
   return QFontMetricsF(theme.font(face)).boundingRect(room, Qt::TextWordWrap, words).size();

@@ -16,7 +16,7 @@ namespace {
 constexpr int kFrame = 100;           // during an election. units: milliseconds
 constexpr int kSlowFrame = 250;       // while there is a leader and little moves
 constexpr double kVotesBeside = 232;  // what the votes need beside the members
-constexpr double kNarrow = 660;       // less than this, and they stand below them
+constexpr double kNarrow = 660;       // below this width, the votes go under the members
 constexpr double kStageHeight = 272;
 constexpr double kMargin = 28;
 

@@ -14,7 +14,7 @@ namespace {
 using namespace Qt::Literals::StringLiterals;
 
 constexpr double kBeside = 900;   // below this width, the cards go above the demo
-constexpr double kHighest = 520;  // of the show
+constexpr double kHighest = 520;  // the demo's maximum height
 constexpr int kNextDigit = 700;   // milliseconds to wait for a second digit
 
 struct Way {
@@ -228,7 +228,7 @@ void StartPage::open_numbered() {
 // -- sizes
 
 void StartPage::fit() {
-  if (recent_ == nullptr) return;  // it is still being made
+  if (recent_ == nullptr) return;  // the page is still under construction
   ScrollPage::fit();
   row_->setDirection(has_room(kBeside) ? QBoxLayout::LeftToRight : QBoxLayout::BottomToTop);
   election_->parentWidget()->setMaximumHeight(whole(*theme_, kHighest));

@@ -25,7 +25,7 @@ class ForkView : public Surface {
   // Compares the cursor's branch with `other`.
   void show_branch(const QString& other);
   Button* back() { return back_; }
-  // To the end of the other branch.
+  // The button that jumps to the end of the other branch.
   Button* go() { return go_; }
   QString text() const;
 

@@ -25,7 +25,7 @@ struct LogEnd {
   bool is_known = true;             // false = down, with a log too long to read for a picture
 };
 
-// At most so many cells.
+// Returns at most `most` cells.
 LogEnd end_of_log(const server::Member& member, std::size_t most);
 
 // requires: the log has the entry

@@ -39,7 +39,7 @@ struct Chosen {
 // Returns nothing if the item no longer exists or has no actions.
 std::optional<Chosen> find_chosen(const sim::World& world, const Ref& ref);
 
-// -- does the row fit?
+// -- conditions under which an action is offered
 
 bool always(const Chosen& chosen);
 // A member.

@@ -13,7 +13,7 @@ inline constexpr int kRingMillis = 1'000;
 // `share` goes from 0 (`before`) to 1 (`now`). The items are always those of `now`.
 Picture between(const Picture& before, const Picture& now, double share);
 
-// Is there anything to move?
+// Reports whether there is anything to animate.
 bool differs(const Picture& before, const Picture& now);
 
 // For reduced motion: `now`, with a ring around each new or changed part.

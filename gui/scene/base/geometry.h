@@ -95,7 +95,7 @@ class Rect {
   constexpr void set_bottom(double y) { height_ = y - y_; }
   constexpr void set_width(double width) { width_ = width; }
   constexpr void set_height(double height) { height_ = height; }
-  // The whole goes there.
+  // Moves the rectangle without resizing it.
   constexpr void move_top(double y) { y_ = y; }
   constexpr void move_centre(Point to) { *this = translated(to - centre()); }
   constexpr void translate(Point by) { *this = translated(by); }

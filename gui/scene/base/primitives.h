@@ -26,8 +26,8 @@ class Primitives {
   enum class Look : std::uint8_t {
     Solid,  // safe
     Pale,   // in memory only
-    Ghost,  // would be gone
-    Place,  // where something will come
+    Ghost,  // would be lost
+    Place,  // a placeholder for something to come
   };
 
   Primitives(Picture& picture, const Metrics& metrics)
@@ -48,7 +48,7 @@ class Primitives {
     write(from, words, Face::Label, Color::Muted, right);
   }
   void write(const Paragraph& words);
-  // The first words are strong.
+  // Draws `strong` in bold, followed by the rest.
   Paragraph wrap(Point top_left, double width, const std::string& strong,
                  const std::string& rest) const;
 

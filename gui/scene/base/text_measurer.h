@@ -23,8 +23,8 @@ const TextMeasurer& rough_measurer();
 
 // Sizes that pictures are laid out with, in pixels; plain numbers, so that tests need no font.
 struct Metrics {
-  double line = 17;   // of normal words
-  double small = 14;  // of small words
+  double line = 17;   // the line height of normal text
+  double small = 14;  // the line height of small text
   double ch = 7;      // an average character
   double gap = 6;
   int percent = 100;                                 // the size of the text

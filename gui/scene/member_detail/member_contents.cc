@@ -17,7 +17,7 @@ namespace {
 
 using HandlerPhase = server::HandlerLane::Phase;
 
-constexpr std::size_t kFewChanges = 512;  // of a longer history no entry is looked for
+constexpr std::size_t kFewChanges = 512;  // entries are not looked up for a longer history
 
 // The entry that carries the call's request; 0 = this member's log has none.
 std::uint64_t entry_with(const server::VolatileState& run, std::uint64_t request) {

@@ -11,7 +11,7 @@ constexpr double kBetween = 32;
 constexpr double kFoot = 12;
 constexpr double kRow = 38;  // from one row of the store to the next
 constexpr double kCardStep = 68;
-constexpr double kStackedBelow = 800;  // below this width the requests stand above the rest
+constexpr double kStackedBelow = 800;  // below this width, the requests go above the rest
 
 // From left to right.
 void place_columns(StorageLayout& plan, double left, double width) {

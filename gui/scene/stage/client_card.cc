@@ -26,7 +26,7 @@ std::string asked_line(const std::string& line) {
   return std::string(until(until(line, " --"), " &"));
 }
 
-// As the story has it.
+// Uses the same wording as the narration.
 std::string refusal_words(const Error& error) {
   const bool is_own = error.detail == "context deadline exceeded";  // no member has said that
   return is_own ? "timed out" : narration::error_words(error);

@@ -59,7 +59,7 @@ class MemberArtist {
     draw_context_.picture.item(
         {.area = Rect::around(seat_.centre, seat_.ring()), .name = full_name(member_), .ref = ref});
     draw_context_.taken.push_back(Rect::around(seat_.centre, seat_.ring() * 0.94));
-    // Without logs a line of words stands beside the circle's middle.
+    // Without logs, a line of text goes beside the circle's center.
     const bool beside = !is_stacked() && !draw_context_.has_logs;
     const double down = beside ? seat_.centre.y() - seat_.words.centre().y() : 0;
     draw_context_.taken.push_back(seat_.words.translated(0, down));

@@ -281,7 +281,7 @@ class MessageArtist {
                                           : draw_context_.sizes.body + 16 * draw_context_.scale;
   }
 
-  // Of the cell inside; 0 = it brings no entry, or several.
+  // Returns the width of the entry's cell, or 0 unless the message carries exactly one entry.
   double cell_width(const StageMessage& message) const {
     if (message.carries.entry == 0) return 0;
     const double words = draw_context_.measurer.width(std::to_string(message.carries.entry),

@@ -37,7 +37,7 @@ struct StageMember {
 
 // Omits removed members.
 std::vector<StageMember> members_on_stage(const sim::World& world);
-// All of them, and what they are by Raft's names.
+// Returns all members, with Raft's names for their roles.
 std::vector<StageMember> members_in_detail(const sim::World& world);
 
 struct StageLink {

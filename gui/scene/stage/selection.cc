@@ -49,7 +49,7 @@ class HandArtist {
     return key.empty() ? 0 : std::max(22 * scale_, measurer_.width(key, Face::Label) + 12 * scale_);
   }
 
-  // What Enter does stands out.
+  // The default action, which Enter runs, is highlighted.
   void draw_row(const Choice& choice) {
     const std::size_t back = picture_.shapes.size();
     const bool is_next = choice.key == "Enter";

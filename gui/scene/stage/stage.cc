@@ -89,7 +89,7 @@ std::string names_of(const std::vector<std::uint32_t>& side) {
   return narration::list_words(names);
 }
 
-// By their names, or by their number where there is less room.
+// Lists the members by name, or counts them if there is too little room.
 std::string side_words(const DrawContext& draw_context, const std::vector<std::uint32_t>& side,
                        double room) {
   std::size_t voters = 0;
@@ -145,7 +145,7 @@ std::array<LegendRow, 3> legend_rows(const DrawContext& draw_context) {
   return out;
 }
 
-// As the newest entries are.
+// Returns the color of the newest entries.
 Color newest_color(const DrawContext& draw_context) {
   std::uint64_t term = 1;
   for (const StageMember& member : draw_context.members) {

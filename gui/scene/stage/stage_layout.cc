@@ -12,7 +12,7 @@ constexpr double kAbove = 12;      // between the room's upper edge and the firs
 constexpr double kBelow = 10;      // and below the last
 constexpr double kApart = 24;      // between the logs of two members
 constexpr double kLeastApart = 8;  // between things above each other
-constexpr double kStep = 8;        // of a search for a free place
+constexpr double kStep = 8;        // the step size of the search for a free position
 constexpr double kWordGap = 10;
 
 // One to three members: n1 on top, the others below it; or all in a row.

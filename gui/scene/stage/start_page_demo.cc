@@ -11,7 +11,7 @@ namespace orrery::scene {
 namespace {
 
 constexpr int kShowLasts = 40'000;  // units: milliseconds of the reader's
-constexpr int kLeads = 9'000;       // so long, until the leader crashes
+constexpr int kLeads = 9'000;       // the time until the leader crashes
 
 // Simulated time per real second, while idle and during an election.
 // units: nanoseconds

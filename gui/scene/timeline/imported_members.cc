@@ -8,7 +8,7 @@
 namespace orrery::scene {
 namespace {
 
-// "load n1 infra0.etcd" is what stands above a disk's step.
+// Extracts the folder from a disk step's command, such as "load n1 infra0.etcd".
 std::string folder_in(const std::string& line) {
   const std::size_t blank = line.find(' ', line.find(' ') + 1);
   return blank == line.npos ? "" : line.substr(blank + 1);

@@ -276,7 +276,7 @@ class LandmarkPainter {
   double factor_;
   double middle_;
   bool has_words_;
-  std::vector<std::pair<double, double>> below_;  // what is taken of the row
+  std::vector<std::pair<double, double>> below_;  // the occupied spans of the row
   std::vector<LandmarkLabel> labels_;
   // Where the last one of each sort was drawn.
   double last_workload_ = 0;

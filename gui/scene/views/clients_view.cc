@@ -19,7 +19,7 @@ using client::Call;
 using client::Client;
 using client::Watch;
 
-constexpr std::size_t kCalls = 24;  // of a client, the newest
+constexpr std::size_t kCalls = 24;  // the newest calls shown per client
 
 struct Shown {
   std::uint64_t number = 0;

@@ -13,8 +13,8 @@ namespace orrery::scene {
 namespace {
 
 constexpr std::uint32_t kShownPieces = 48;
-constexpr double kTarget = 24;  // what a hand can hit
-constexpr double kNarrow = 12;  // what a mouse can
+constexpr double kTarget = 24;  // the minimum size of a touch target
+constexpr double kNarrow = 12;  // the minimum size of a mouse target
 constexpr double kWide = 92;    // characters: with room for every column
 
 // Columns of a record's row, from the left edge, in pixels.

@@ -9,7 +9,7 @@
 namespace orrery::scene {
 namespace {
 
-constexpr std::size_t kExchanges = 12;  // of a member, the newest
+constexpr std::size_t kExchanges = 12;  // the newest exchanges shown per member
 
 std::string event_words(const std::string& event) {
   const external_node::EventSummary told = external_node::told_event(event);

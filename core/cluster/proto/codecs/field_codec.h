@@ -164,7 +164,7 @@ class FieldWriter {
     }
   }
 
-  // One of several: they are numbered from the field's own number on.
+  // A oneof, whose alternatives are numbered from the field's own number on.
   template <class... Ts>
   void put_held(unsigned number, const Choice<Kinds<std::monostate, Ts...>>& field) {
     const auto put_it = [&]<class T>(const T& held) {
@@ -233,7 +233,7 @@ class MessageReader {
   MessageReader(BytesView bytes, FirstFault& faults, int depth = kMaxDepth)
       : rest_(bytes), faults_(faults), depth_(depth) {}
 
-  // False = the bytes are no message.
+  // Returns false if the bytes are not a valid message.
   template <class M>
   bool read(M& message) {
     if constexpr (HasWireAdapter<M>) {

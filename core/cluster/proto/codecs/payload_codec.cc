@@ -41,7 +41,7 @@ void write_payload(Out& out, const rpc::InternalRequest& request) {
   visit(write_held, request.request);
 }
 
-// What an entry may hold that no lane can carry out.
+// Names a request that an entry may hold but Orrery cannot apply.
 std::string_view name_of_foreign(std::uint32_t field) {
   if (field == 2) return "v2";
   return field == 9900 ? "downgrade_version_test" : "";

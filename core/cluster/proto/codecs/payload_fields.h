@@ -25,7 +25,7 @@ struct PayloadField {
   std::string_view name;
 };
 
-// Is each of them, so that a message finds its own by its type.
+// Inherits from each of them, so that a message's entry can be found by its type.
 template <class... Ms>
 struct PayloadFields : PayloadField<Ms>... {};
 

@@ -73,7 +73,7 @@ struct AuthenticateRequest {
   friend bool operator==(const AuthenticateRequest&, const AuthenticateRequest&) = default;
 };
 
-// In the log only: the member that checked the password has drawn the token's first part.
+// Appears only in the log. The member that checked the password has chosen the token's random prefix.
 struct InternalAuthenticateRequest {
   std::string name;
   std::string password;  // empty in the log

@@ -14,7 +14,7 @@ namespace orrery::rpc {
 
 enum class Streaming : std::uint8_t {
   Unary,
-  Watch,      // requests and responses as they come
+  Watch,      // a bidirectional stream
   KeepAlive,  // a response for each request
   Snapshot,   // one request, chunks of the file
   Parts,      // one request, its answer in parts
@@ -25,7 +25,7 @@ struct Method {
   Streaming shape = Streaming::Unary;
   // Errors: Corrupt (no such message), InvalidSortOption. The three are null for Watch, which has requests of its own.
   Result<Request> (*decode)(BytesView bytes) = nullptr;
-  // Is the request one of this method's? Null for RangeStream, too: a Range is Range's.
+  // Reports whether a request belongs to this method. It is null for RangeStream too, whose requests belong to Range.
   bool (*matches)(const Request& request) = nullptr;
   // requires: matches(request)
   Bytes (*encode)(const Request& request) = nullptr;

@@ -27,7 +27,7 @@ Violations leader_completeness(Members members);
 // No two members commit different entries at one index.
 Violations state_machine_safety(Members members);
 
-// All four.
+// Checks all four properties.
 Violations cluster_violations(Members members);
 
 class ClusterRecord {

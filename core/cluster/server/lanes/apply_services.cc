@@ -30,7 +30,7 @@ Outcome apply(Context& context, const rpc::LeaseGrantRequest& request) {
 Outcome apply(Context& context, const rpc::LeaseCheckpointRequest& request) {
   VolatileState& run = context.run;
   const LeaseBehavior& leases = context.behavior().leases;
-  // What is left of a lease outlives restarts once all members are of 3.6.
+  // A lease's remaining TTL survives restarts once all members run 3.6.
   const bool keeps = leases.persists_checkpoints_by_cluster_version &&
                      !is_older(run.membership.version(), "3.6.0");
   for (const rpc::LeaseCheckpoint& one : request.checkpoints) {
@@ -41,7 +41,7 @@ Outcome apply(Context& context, const rpc::LeaseCheckpointRequest& request) {
   return rpc::Response(rpc::LeaseResponse(rpc::LeaseCheckpointResponse{}));
 }
 
-// What the lease's keys needed is done by now; see the apply lane's revocation.
+// The apply lane has already handled a revocation's keys.
 template <class Other>
 Outcome apply(Context& /*context*/, const Other& /*request*/) {
   return fail(Errc::WrongUse, "nothing to apply");

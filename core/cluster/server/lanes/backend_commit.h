@@ -38,7 +38,7 @@ Readiness readiness(const ConstContext& look, const CommitFrame& frame);
 bool run_frame(Context& context, CommitFrame& frame);
 // The same for a lane that has no more use for the lock: when it is done, the frame is gone and the lock is free.
 bool run_and_unlock(Context& context, std::optional<CommitFrame>& frame);
-// All phases, with nothing in between.
+// Runs all phases of a commit without interruption.
 void commit_at_once(Context& context);
 // The first phase without the hook: what is pending is planned, and the consistent index stays as it was (etcd #14685).
 void plan_commit(Context& context, CommitFrame& frame);

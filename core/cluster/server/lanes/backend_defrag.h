@@ -32,7 +32,7 @@ struct DefragFrame {
 std::string_view to_text(DefragFrame::Phase phase);
 
 Readiness readiness(const ConstContext& look, const DefragFrame& frame);
-// One phase. True = done, the lock is free again.
+// Runs one phase. Returns true when it is done and the lock is released.
 bool run_frame(Context& context, DefragFrame& frame);
 
 }  // namespace orrery::server

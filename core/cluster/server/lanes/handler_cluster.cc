@@ -41,7 +41,7 @@ bool is_connected(const Context& context, const rpc::Member& member) {
   const Nanos since = context.step.now() - seconds(5).value();
   if (active_before(run, member.id, since)) return true;
   if (is_told) return false;
-  // Who leads since a moment ago has not heard from all for so long, though their connections carry.
+  // A newly elected leader cannot have heard from every member for that long, even if all connections work.
   const bool is_new =
       run.leader_since > since &&
       std::ranges::any_of(run.active_since, [&](const auto& peer) { return peer.second < since; });
@@ -68,7 +68,7 @@ bool may_add(const Context& context) {
                                {{"connected", connected}, {"needed", needed}});
 }
 
-// Who was never connected may go: no quorum stands on it.
+// A member that was never connected may be removed, because no quorum depends on it.
 bool may_remove(const Context& context, NodeId id) {
   const Guards& guards = context.step.guards();
   const rpc::Member* member = context.run.membership.find(id);

@@ -26,7 +26,7 @@ bool is_serializable(const rpc::Request& request) {
   return txn != nullptr && mvcc::is_serializable(*txn);
 }
 
-// Of the KV service: about keys.
+// Reports whether the request belongs to the KV service.
 bool is_kv(const rpc::Request& request) {
   return holds_alternative<rpc::RangeRequest>(request) ||
          holds_alternative<rpc::PutRequest>(request) ||
@@ -198,7 +198,7 @@ void answer(Context& context, std::uint64_t no, const HandlerLane& handler) {
 
 // -- what a phase waits for
 
-// A token is known once the entry that told of it is applied.
+// A member knows a token only after applying the entry that issued it.
 bool token_can_be_known(const ConstContext& look, const HandlerLane& handler) {
   if (handler.token.empty() || !look.run.auth.enabled() || look.run.auth.rules().jwt) return true;
   const auto index = auth::token_index(handler.token);

@@ -217,7 +217,8 @@ void confirm_token(Context& context, HandlerLane& handler) {
   handler.phase = handler.error || same ? HandlerPhase::Answer : HandlerPhase::CheckPassword;
 }
 
-// etcd #13690: a client that was told of its lease by a follower is told by a leader that is behind that there is none.
+// A follower may acknowledge a grant before the leader has applied it. The leader must wait, or it would answer a
+// renewal with "lease not found" (etcd #13690).
 bool is_grant_under_way(const ConstContext& look, const HandlerLane& handler) {
   const VolatileState& run = look.run;
   const LeaseId id = renewed(handler);

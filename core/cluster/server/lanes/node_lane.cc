@@ -66,8 +66,8 @@ Readiness node_readiness(const ConstContext& look) {
 
 namespace {
 
-// A member that was added later has no name yet: it tells the others once it is one of them. One that has moved to
-// another address tells them too.
+// Publishes this member's name and client URLs. A joining member does so once it belongs to the cluster, and any member
+// does when its address has changed.
 void publish(Context& context) {
   VolatileState& run = context.run;
   const rpc::Member* self = run.membership.find(context.member.id());
@@ -146,8 +146,8 @@ void receive_removed(Context& context, const RemovedNotice& notice) {
 // from: etcd server/etcdserver/api/rafthttp http.go (addRemoteFromRequest, streamHandler.ServeHTTP)
 void receive_raft(Context& context, std::uint32_t sender, const raftpb::Message& message) {
   context.trace_call();
-  // Who takes another's place at its address still gets what was sent to that one. etcd #17078: and took it for its
-  // own.
+  // A member that reuses another's address still receives messages meant for that one. With the bug, it handles them as
+  // its own (etcd #17078).
   const bool is_meant = message.to == context.member.id() || context.has(Bug::AcceptMsgForOtherId);
   if (!context.step.guards()(is_meant, "the message is for this member")) return;
   if (!still_belongs(context, sender, message.from)) return;

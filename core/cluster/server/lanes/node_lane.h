@@ -39,7 +39,7 @@ void run_node(Context& context);
 raft::Io raft_io(Context& context);
 // To be called after every call into raft: notices changes of role and leader.
 void after_raft(Context& context);
-// The server takes over who leads, as a Ready says it.
+// Updates the server's view of the leader from a Ready.
 void see_leadership(Context& context, const raft::SoftState& soft);
 // `sender`: the member that sent it; not message.from where a follower forwards what others asked.
 void receive_raft(Context& context, std::uint32_t sender, const raftpb::Message& message);

@@ -66,7 +66,7 @@ Result<void> may_call(const Context& context, const HandlerLane& handler,
   return auth.may_administer(handler.who, guards);
 }
 
-// What a client may call of the services, checked by the member that answers.
+// Authorizes a call to a non-KV service on the member that receives it.
 Result<void> may_call(const Context& context, const HandlerLane& handler) {
   const auth::AuthStore& auth = context.run.auth;
   const Guards& guards = context.step.guards();
@@ -129,7 +129,8 @@ bool ends_expired_lease(const HandlerLane& handler) {
   return handler.is_own() && lease_request<rpc::LeaseRevokeRequest>(handler.request) != nullptr;
 }
 
-// Who asks: for a client by its token. What a member does of its own accord, or in a client's place, it may do.
+// Identifies the caller from its token. A member's own requests, including those on a client's behalf, are always
+// allowed.
 Result<void> identify(Context& context, HandlerLane& handler) {
   auth::AuthStore& auth = context.run.auth;
   if (!auth.enabled()) return {};
@@ -198,7 +199,7 @@ Error as_told(const Context& context, const rpc::Request& request, Error error) 
   const Behavior& behavior = context.behavior();
   const auto* maintenance = get_if<rpc::MaintenanceRequest>(&request);
   if (maintenance == nullptr || speaks_wire(behavior, *maintenance)) return error;
-  // What goes through the log is refused in the words of the wire since 3.5.
+  // From 3.5 on, a request that goes through the log is refused with the gRPC form of the error.
   const bool is_logged = holds_alternative<rpc::AlarmRequest>(*maintenance);
   if (is_logged && behavior.auth.translates_alarm_errors) return error;
   if (error.code == Errc::UserEmpty) return {Errc::Unmapped, "auth: user name is empty"};

@@ -42,7 +42,7 @@ struct InstallFrame {
 std::string_view to_text(InstallFrame::Phase phase);
 
 Readiness readiness(const ConstContext& look, const InstallFrame& frame);
-// One phase. True = done.
+// Runs one phase. Returns true when the installation is done.
 bool run_frame(Context& context, InstallFrame& frame);
 
 }  // namespace orrery::server

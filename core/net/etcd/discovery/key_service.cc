@@ -80,7 +80,7 @@ std::string request_for(std::string_view method, std::string_view target, const 
               method, target, net::without_scheme(place.server), type, body.size(), body);
 }
 
-// Of a server that can't answer now.
+// Describes an HTTP status that means the server is temporarily unavailable.
 std::string trouble_in(int status) {
   const bool has_no_leader = status == 500 || status == 503;
   return has_no_leader ? "has no leader"

@@ -35,7 +35,7 @@ class KeyService {
   // `url` is the folder's; an empty `proxy` is none. Errors: Unmapped: it is no URL, or nothing that can be reached.
   static Result<KeyService> at(const std::string& url, const std::string& proxy);
 
-  // All below return errors: Unavailable: it has not answered, or not now; Unmapped: it refuses, in its words.
+  // The methods below fail with Unavailable if the service does not answer or is busy, and with Unmapped if it refuses.
   Result<Key> get(const std::string& name);
   Result<std::vector<Key>> list();
   Result<void> create(const std::string& name, std::string_view value);

@@ -21,7 +21,7 @@ namespace {
 constexpr std::string_view kConfiguration = "_config";
 constexpr auto kLeastPause = std::chrono::milliseconds(250);  // where a service doesn't let wait
 
-// Who has come, the first first, and how many are to come.
+// The members registered so far, in order of arrival, and the expected cluster size.
 struct Roll {
   std::size_t size = 0;
   std::vector<KeyService::Key> members;

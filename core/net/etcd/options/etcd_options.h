@@ -106,7 +106,7 @@ struct EtcdOptions {
   std::string log_format = "json";          // or "console"
   bool debug = false;                       // 3.4's older word for a log level
   std::map<std::string, std::string> idle;  // the values of flags that have no effect
-  // -- not done, and refused where they ask for something
+  // -- unsupported, and refused unless they have their default value
   std::string proxy = "off";
   std::string discovery_srv;
   std::string discovery_fallback;

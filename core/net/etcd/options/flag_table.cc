@@ -348,8 +348,9 @@ constexpr std::string_view kWithoutQuotes =
 // A flag that was there before with "experimental-" in front of it.
 struct Renamed {
   std::string_view name;
-  std::string_view lines;            // that know it so
-  std::string_view deprecated = {};  // with a place for the new name; empty = nothing is said
+  std::string_view lines;  // the minor versions that use this name
+  // the warning, with a placeholder for the new name; empty = none
+  std::string_view deprecated = {};
 };
 
 constexpr std::string_view kExperimental = "experimental-";

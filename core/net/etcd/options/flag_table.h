@@ -24,8 +24,8 @@ std::string_view to_text(GoType type);
 
 enum class FlagEffect : std::uint8_t {
   Works,
-  Idle,     // accepted, with a warning if it asks for something
-  Refused,  // if it asks for something
+  Idle,     // accepted, with a warning unless it has its usual value
+  Refused,  // refused unless it has its usual value
   Ignored   // etcd ignores it too
 };
 
@@ -39,7 +39,7 @@ struct EtcdFlag {
   GoFlags::Read read = {};  // empty = it has no place among the options
   std::string_view help = {};
   FlagEffect effect = FlagEffect::Works;
-  std::string_view usual = {};  // the value that asks for nothing here
+  std::string_view usual = {};  // the value that needs no support from Orrery
   std::string_view would = {};  // "it would have ..."
 };
 

@@ -48,7 +48,7 @@ class GoFlags {
 
   struct Surroundings {
     std::vector<std::string> unknown;  // "ETCD_FOO=abc": has the prefix but matches no flag
-    std::string conflicting;           // says what a flag has said as well; empty = none
+    std::string conflicting;           // a variable that duplicates a given flag; empty = none
   };
   // "data-dir" is PREFIX_DATA_DIR; an empty one says nothing. Errors: WrongUse.
   Result<Surroundings> read_variables(std::string_view prefix, const Variables& variables);

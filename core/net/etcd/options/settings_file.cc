@@ -58,7 +58,7 @@ std::optional<bool> bool_of(std::string_view word) {
   return std::nullopt;
 }
 
-// As JSON writes it: "0x10" is 16. None = it is no number.
+// Converts a number to its JSON form, such as "0x10" to 16. Returns nothing if it is not a number.
 std::optional<std::string> number_of(std::string word) {
   std::erase(word, '_');
   const bool is_negative = word.starts_with('-');

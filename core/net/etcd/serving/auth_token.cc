@@ -88,7 +88,7 @@ Result<net::TokenKeyOptions> key_options(const std::string& flag, const Pairs& p
   return out;
 }
 
-// As etcd has it, such options are only spoken of.
+// As in etcd, unknown options only cause a warning.
 void warn_of_unknown(const Pairs& pairs) {
   std::string unknown;
   for (const auto& [name, value] : pairs) {

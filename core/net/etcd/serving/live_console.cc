@@ -110,7 +110,7 @@ void carry_out(net::LiveWorld& live, const lang::PlainCommand& typed) {
   if (!said) (void)platform::stopped(said.error());
 }
 
-// Of a terminal only the foreground may read.
+// Only the foreground process may read from a terminal.
 bool may_read() {
   return !platform::is_terminal(platform::StandardStream::In) ||
          ::tcgetpgrp(STDIN_FILENO) == ::getpgrp();

@@ -16,7 +16,7 @@ std::uint64_t fresh_seed(std::uint64_t seed);
 bool is_loopback(const std::string& host);
 // Treats SIGHUP like SIGTERM, unless `nohup` has disabled it. Call it before hold_back_signals().
 void stop_on_hangup();
-// Before any thread: SIGINT and SIGTERM are left to run_until_signal.
+// Blocks SIGINT and SIGTERM, so that run_until_signal receives them. Call this before starting any thread.
 void hold_back_signals();
 // Serves until a termination signal arrives, and returns that signal. Errors: as LiveServer::run.
 Result<int> run_until_signal(net::LiveServer& api_server);

@@ -95,7 +95,7 @@ Result<HeldParts> lanes_held(const sim::World& world, const Arguments& arguments
       text("{} has no lane (simulated goroutine) named {}; its lanes are {}", name, wanted, known));
 }
 
-// What the arguments name; without any, all that is held.
+// Returns what the arguments name, or everything that is held if there are none.
 Result<HeldParts> named_or_all(const sim::World& world, const Arguments& arguments) {
   if (arguments.has("LANE")) return lanes_held(world, arguments);
   if (arguments.has("LINK")) return channels_held(world, arguments);

@@ -24,7 +24,7 @@ class RunFollower {
   std::size_t position() const { return position_; }
   // Whether recording stopped at a disk that was too large.
   bool has_given_up() const { return has_given_up_; }
-  // All that was looked at.
+  // Returns the run as far as it has been processed.
   SavedRun run() const;
 
  private:

@@ -287,7 +287,7 @@ class Joiner {
   std::vector<Nanos> ahead_;
   MatchedMessages passages_;
   std::vector<NodeId> ids_;           // n1 first
-  std::vector<std::size_t> current_;  // likewise: the record that it is in
+  std::vector<std::size_t> current_;  // each member's current record
   sim::Timeline timeline_;
   std::vector<std::size_t> done_;  // of each record: steps performed
   std::size_t unsent_ = 0;

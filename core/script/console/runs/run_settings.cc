@@ -16,7 +16,7 @@ namespace orrery::lang {
 
 namespace {
 
-// The settings by their names in a saved run, in the order in which they stand there.
+// Visits the settings with their names, in the order of a saved run.
 template <class AnySettings, class F>
 void each_setting(AnySettings& of, F&& f) {
   f("quota-backend-bytes", of.store.quota_bytes);
@@ -117,7 +117,7 @@ bool take_number(server::Settings& settings, const Setting& setting) {
   return is_taken;
 }
 
-// What is as always is not said.
+// Settings with their default value are omitted.
 void add_unusual(const server::Settings& settings, std::vector<Setting>& out) {
   const server::Settings usual;
   std::vector<std::string> numbers;

@@ -29,7 +29,7 @@ class RunWriter {
  private:
   std::string text_;
   std::uint64_t actions_ = 0;
-  std::uint64_t steps_ = 0;  // not said yet
+  std::uint64_t steps_ = 0;  // steps not yet written
 };
 
 }  // namespace orrery::lang

@@ -266,7 +266,7 @@ std::string show_watch(const VolatileState& run) {
   return out.empty() ? "no watchers\n" : out;
 }
 
-// Who would hear of it if the keys of the newest revision were written once more, and why the others would not.
+// Shows which watchers would match if the newest revision's keys were written again, and why the others would not.
 std::string show_matches(const VolatileState& run) {
   const std::int64_t now = run.store.current_revision();
   const auto events = run.store.events_in(run.backend, now, now + 1);

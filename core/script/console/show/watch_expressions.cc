@@ -49,7 +49,7 @@ std::vector<Heard> heard_by(const client::Client& client, std::uint64_t program)
   return out;
 }
 
-// What a watch, a poll or a program of this name is.
+// The watch, poll or program that a name refers to.
 struct Follower {
   std::vector<Heard> heard;
   bool over = false;

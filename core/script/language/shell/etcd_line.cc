@@ -37,7 +37,8 @@ std::optional<std::pair<std::string, std::string>> cluster_flag(const std::strin
   return std::pair(std::string(*shared), std::move(value));
 }
 
-// Of "a=http://x:2380,a=http://y:2380,b=http://z:2380": 2. Returns 0 if `cluster` cannot start that many.
+// Counts the members: 2 for "a=http://x:2380,a=http://y:2380,b=http://z:2380". Returns 0 if `cluster` cannot start that
+// many.
 std::uint32_t size_of_initial_cluster(const std::string& list) {
   constexpr std::size_t kMostMembers = 9;
   std::set<std::string> names;

@@ -124,7 +124,7 @@ void compare(Context& context) {
   begin_round(context, newest->revision, CorruptionPhase::JudgeCompared);
 }
 
-// Who holds which hash, of those that were compacted alike.
+// Maps each hash to its members, among those with the same compaction revision.
 using Holders = std::map<std::uint32_t, std::vector<NodeId>>;
 
 Holders group(const CorruptionLane& lane, NodeId self, std::size_t* checked) {

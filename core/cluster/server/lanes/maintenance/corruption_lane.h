@@ -21,7 +21,7 @@ inline constexpr std::uint64_t kCorruptionCall = std::uint64_t{1} << 62U;
 
 // What a peer said about its data.
 struct PeerHash {
-  // None = it refused: the revision is compacted there, or not reached
+  // Unset if the peer refused, because it has compacted or not yet reached the revision.
   std::optional<rpc::HashKVResponse> answer;
 
   ORRERY_FIELDS(answer);

@@ -97,7 +97,7 @@ void compact(Context& context) {
   // snapshot beyond them.
   const Index to = std::min(compact_to(context, index), run.raft.log().applying());
   end_job(run.snapshot);
-  // What follows a snapshot that is under way must still be there when it arrives.
+  // The entries after a snapshot in flight must be kept, or its receiver would need another one.
   if (!none_under_way || to < run.raft.storage().first_index()) return;
   must(context, run.raft.storage().compact(to), "failed to compact");
   context.note("forgets its log up to {}", to.value());

@@ -62,7 +62,7 @@ std::string_view to_text(SnapshotLane::Phase phase);
 Readiness snapshot_readiness(const ConstContext& look);
 void run_snapshot(Context& context);
 
-// Is it time for one? On disk, or from 3.6 on in memory alone.
+// Reports whether a snapshot is due, on disk or, from 3.6 on, only in memory.
 bool wants_snapshot(const VolatileState& run, const Settings& settings, const Behavior& behavior);
 bool wants_snapshot_on_disk(const VolatileState& run, const Settings& settings,
                             const Behavior& behavior);

@@ -10,7 +10,7 @@ void answer_old(Context& context, std::uint32_t client, legacy::OldAnswer answer
   context.send(client_address(client), Channel::Calls, std::move(answer));
 }
 
-// Everything that has the key, or lies below it, read from the one store there is.
+// Reads the key and everything below it from the v3 store, since there is no separate v2 store.
 legacy::OldAnswer read_all(const Context& context, const legacy::OldRequest& request) {
   const VolatileState& run = context.run;
   rpc::RangeRequest range;

@@ -18,7 +18,8 @@ class ProgramGate {
 
   void approve(const std::string& program) { admitted_.insert(program); }
 
-  // Brackets one command. `program` is the one that the run has before it, and is empty if the command replaces the run.
+  // Brackets one command. `program` is the one that the run has before it, and is empty if the command replaces the
+  // run.
   void begin_command(const Capabilities& capabilities, std::string program);
   void end_command();
 

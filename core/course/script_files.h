@@ -1,8 +1,9 @@
 // ScriptFiles turns the file names in a session's commands into paths, within the session's capabilities.
 //
 // Without the capability to read, a script still reads what belongs to it: the scripts (*.crank) in and below its
-// directory, the disks that were saved with it (NAME.disks), and anything in its lab's directory. Without the capability
-// to write, its files go to a temporary directory, so that `eject n1 old` followed by `load n1 old` works everywhere.
+// directory, the disks that were saved with it (NAME.disks), and anything in its lab's directory. Without the
+// capability to write, its files go to a temporary directory, so that `eject n1 old` followed by `load n1 old` works
+// everywhere.
 #pragma once
 
 #include <map>

@@ -1,6 +1,6 @@
-// MergedCluster merges the recordings of members that ran in separate processes into one cluster view. Each member stays in
-// its own world, with its own clock, random values and member numbering, so its actions replay exactly. After each
-// step, the merged world shows the result under a common numbering.
+// MergedCluster merges the recordings of members that ran in separate processes into one cluster view. Each member
+// stays in its own world, with its own clock, random values and member numbering, so its actions replay exactly. After
+// each step, the merged world shows the result under a common numbering.
 // A message between members is in flight until an Arrive action delivers it, or the default schedule if no recording
 // says when. A restarted process is another world, and Join switches to it.
 //   invariant: a member's world depends only on its own actions.

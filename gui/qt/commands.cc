@@ -87,7 +87,8 @@ void MainWindow::make_commands() {
   add_help_commands();
 }
 
-// Shortcuts are only displayed here. keyboard_shortcuts.cc routes them, so that letters do not fire inside a text field.
+// Shortcuts are only displayed here. keyboard_shortcuts.cc routes them, so that letters do not fire inside a text
+// field.
 void MainWindow::fill_menu(QMenu* menu, Menu which) {
   std::map<QString, QMenu*> groups;
   for (const WindowCommand& command : commands_) {

@@ -1,5 +1,5 @@
-// A file is data: given a hostile script, run, record, lab or page, no command starts a program, changes a file or shows
-// a private one. The user's own commands, scripts and runs keep working.
+// A file is data: given a hostile script, run, record, lab or page, no command starts a program, changes a file or
+// shows a private one. The user's own commands, scripts and runs keep working.
 #include <array>
 #include <cstdlib>
 #include <filesystem>

@@ -59,7 +59,8 @@ struct RuleRow {
   Rule rule = {};
   // The first patch of 3.4, 3.5, 3.6 and 3.7 that has it.
   std::array<int, 4> since = {};
-  // In Orrery 0.1, worlds that named no patch had the rule from this minor version on, or never (see saved_run_compatibility.h).
+  // In Orrery 0.1, worlds that named no patch had the rule from this minor version on, or never (see
+  // saved_run_compatibility.h).
   std::optional<Version> legacy_since = {};
   std::string_view source;    // "#15814 #15815", or an advisory
   std::string_view sentence;  // describes the behavior since that release

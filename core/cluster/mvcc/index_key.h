@@ -1,5 +1,5 @@
-// IndexKey is a key in the MVCC tree index, stored with its cached prefix (packed_key_prefix.h); this header also has the
-// matching query type. A search among 100,000 keys makes about twenty comparisons, and the inline prefixes let it
+// IndexKey is a key in the MVCC tree index, stored with its cached prefix (packed_key_prefix.h); this header also has
+// the matching query type. A search among 100,000 keys makes about twenty comparisons, and the inline prefixes let it
 // read the bytes of at most one key.
 //   invariant: equality, order and digest are those of the bytes.
 #pragma once

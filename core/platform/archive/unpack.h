@@ -1,5 +1,6 @@
 // Extracts a zip or tar archive, or a file compressed with gzip, xz, zstd or bzip2, into a temporary directory, which
-// owns the files. Nothing is written outside that directory, whatever paths the archive contains, and links are skipped.
+// owns the files. Nothing is written outside that directory, whatever paths the archive contains, and links are
+// skipped.
 #pragma once
 
 #include <cstdint>

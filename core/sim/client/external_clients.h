@@ -1,8 +1,8 @@
 // ExternalClients represents, inside the world, the real clients that call the API server. Their requests,
 // flow-control credit and disconnects enter as actions, so they are recorded and can be replayed. Responses leave as
-// ExternalClientResponse, and a completed call leaves no state behind. An external client stays with one member, because
-// failover is the real program's job. In a saved run its commands look like this:
-// `guest 17 n1 ask /etcdserverpb.KV/Put BASE64 [TOKEN]` makes a unary call.
+// ExternalClientResponse, and a completed call leaves no state behind. An external client stays with one member,
+// because failover is the real program's job. In a saved run its commands look like this: `guest 17 n1 ask
+// /etcdserverpb.KV/Put BASE64 [TOKEN]` makes a unary call.
 // `guest 18 n1 watch BASE64 [TOKEN]` sends a request on a watch stream; the first one opens it.
 // `guest 18 read 16389` reports that the program has read that many bytes of the stream.
 // `guest 18 end` cancels the call or closes the stream.

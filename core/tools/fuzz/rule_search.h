@@ -16,8 +16,8 @@ struct FoundCounterexample {
   Violation violation;
 };
 
-// Tries `seeds` seeds from `first_seed` on, as `orrery fuzz --without RULE` does, and shrinks the first run that violates
-// an invariant. Errors: Budget if none does or the caller cancels.
+// Tries `seeds` seeds from `first_seed` on, as `orrery fuzz --without RULE` does, and shrinks the first run that
+// violates an invariant. Errors: Budget if none does or the caller cancels.
 Result<FoundCounterexample> search_without_rule(std::string_view rule, std::uint64_t first_seed,
                                                 std::uint64_t seeds,
                                                 const ProgressCallback& progress_callback);

@@ -34,8 +34,8 @@ Picture draw_counterexample(const RuleModel& model, const Scene& scene);
 bool hides_rules(const lang::Interpreter& run);
 // Whether the rule is off on the model's member, or on any member if it has none.
 bool is_rule_off(const RuleModel& model, SafetyRule rule);
-// The command that flips a rule's switch. In the rule's own counterexample it replays the story the other way and stays at
-// the same step, because a branch from here would lose the crashes that are still to come.
+// The command that flips a rule's switch. In the rule's own counterexample it replays the story the other way and stays
+// at the same step, because a branch from here would lose the crashes that are still to come.
 std::string switch_command(const RuleModel& model, const server::SafetyRuleRow& row);
 
 }  // namespace orrery::scene

@@ -1,5 +1,5 @@
-// PreviousRaftState saves the few numbers from before a step that the per-step Raft invariants compare against. Keeping a full
-// copy instead would force the member to copy everything that it modifies (copy-on-write).
+// PreviousRaftState saves the few numbers from before a step that the per-step Raft invariants compare against. Keeping
+// a full copy instead would force the member to copy everything that it modifies (copy-on-write).
 #pragma once
 
 #include <array>

@@ -1,8 +1,8 @@
 // MainWindow is the application's only top-level window: its pages, menus, keys and files.
 // Every command is listed once in commands(), from which the menus, the shortcuts and the key reference are built.
 // Pages do not know each other and are created when they are first shown.
-//   files: main_window.cc (pages), commands.cc and run_commands.cc (menus), keyboard_shortcuts.cc (key routing), key_help.cc,
-//          files.cc (open, save, drop), progress.cc (long operations), notices.cc, saved_settings.cc
+//   files: main_window.cc (pages), commands.cc and run_commands.cc (menus), keyboard_shortcuts.cc (key routing),
+//          key_help.cc, files.cc (open, save, drop), progress.cc (long operations), notices.cc, saved_settings.cc
 #pragma once
 
 #include <optional>

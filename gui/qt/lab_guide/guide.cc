@@ -65,10 +65,13 @@ Guide::Guide(Session* session, const Theme* theme, QWidget* parent)
   spoken_ = session_->lab().told;
   refresh();
   on_events(this, {QEvent::Resize}, [this] { fit(); });
-  // A lab can be opened before the window exists, as from the command line.
+  // A lab can be opened before the window exists, as from the command line. Only Story changes its view then.
   on_events(this, {QEvent::Show}, [this] {
-    if (focused_part_.isEmpty())
-      QMetaObject::invokeMethod(this, [this] { show_focus(); }, Qt::QueuedConnection);
+    if (is_in_panel_ || !focused_part_.isEmpty()) return;
+    const auto show = [this] {
+      if (session_->detail() != Detail::Storage) show_focus();
+    };
+    QMetaObject::invokeMethod(this, show, Qt::QueuedConnection);
   });
 }
 

@@ -19,9 +19,9 @@ struct Related {
 constexpr std::array kRelated{
     Related{"watchers", "interval-tree"},
     Related{"interval-tree", "watchers",
-            "A box is a key range. Below it: the largest range end in its subtree (\u2264), its "
-            "number of watchers, and its color (R, B). Green: contains the last changed key. "
-            "Yellow: visited, but no match. Blue: the search path."},
+            "A box is a key range, and max is the largest range end in its subtree. Blue: the "
+            "search path. "
+            "Green: contains the key. A red node has a hollow dot."},
     Related{"revisions", "key-index"},
     Related{"key-index", "revisions"},
     Related{"disk", "pages"},

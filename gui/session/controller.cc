@@ -169,7 +169,12 @@ void Controller::moved(const Place& before) {
         now.position > before.position && (now.branch == before.branch || grown) && !is_another_run;
     base_ = forwards ? before.world : world_before(timeline());
   }
-  follower_.follow(pinned_ ? before.world : base_, world(), usual_member());
+  // An action that ends with a fault, such as a compaction with a crash point, is about the member that it hit.
+  const scene::StepMark last = now.position == 0
+                                   ? scene::StepMark()
+                                   : scene::mark_of(timeline().action_before(now.position));
+  const bool is_hit = last.kind == scene::StepKind::Fault && last.owner != 0;
+  follower_.follow(pinned_ ? before.world : base_, world(), is_hit ? last.owner : usual_member());
   forget_derived();
   drop_stale_selection();
   if (grown) notify(Change::History);

@@ -242,7 +242,7 @@ TEST(Debugger, PanelsOfOneMemberShowTheChosenOneAndSayWhose) {
       const QString name = QString::fromLatin1(row.name);
       debugger.raise_panel(name);
       ProgramApi::settle();
-      EXPECT_EQ(debugger.dock_area()->faces().at(name).link.text, u"n"_s + q(no));
+      EXPECT_EQ(debugger.dock_area()->faces().at(name).link.text, u"n%1, pinned"_s.arg(no));
       auto* panel = qobject_cast<PicturePanel*>(debugger.panel(name));
       const QSizeF room = panel->viewport()->size();
       Scene scene =

@@ -198,7 +198,9 @@ QVariant NextStepsModel::data(const QModelIndex& index, int role) const {
 
 QVariant NextStepsModel::group_data(const NextGroup& group, int column, int role) const {
   if (role == Qt::DisplayRole && column == Key) {
-    return QString(group.title + u"  "_s + q(group.rows.size()));
+    // The list of blocked lanes is cut short, so its length means nothing.
+    const bool is_blocked = group.rows.front().command.isEmpty();
+    return is_blocked ? group.title : QString(group.title + u"  "_s + q(group.rows.size()));
   }
   if (role == Qt::FontRole) return theme_->font(Face::LabelStrong);
   if (role == Qt::ForegroundRole) return theme_->color(Color::Muted);
@@ -207,17 +209,18 @@ QVariant NextStepsModel::group_data(const NextGroup& group, int column, int role
 }
 
 Face NextStepsModel::face_of(int column) const {
-  if (is_narrow_) return column == Who ? Face::DenseStrong : Face::Dense;
+  if (width_ != Width::Wide) return column == Who ? Face::DenseStrong : Face::Dense;
   return column == Who ? Face::LabelStrong : Face::Label;
 }
 
 QVariant NextStepsModel::row_data(const NextRow& row, int column, int role) const {
+  const bool is_brief = width_ != Width::Wide;
   if (role == CommandRole) return row.command;
   if (role == Qt::ToolTipRole || role == Qt::AccessibleDescriptionRole) {
     const QString action =
         row.is_default ? phrase("Step does this: %1").arg(row.reason) : row.reason;
-    return is_narrow_ && !row.command.isEmpty() ? u"%1: %2\n%3"_s.arg(row.who, row.words, action)
-                                                : action;
+    return is_brief && !row.command.isEmpty() ? u"%1: %2\n%3"_s.arg(row.who, row.words, action)
+                                              : action;
   }
   if (role == Qt::FontRole) return theme_->font(face_of(column));
   if (role == Qt::ForegroundRole) {
@@ -228,20 +231,21 @@ QVariant NextStepsModel::row_data(const NextRow& row, int column, int role) cons
   if (role == Qt::TextAlignmentRole) {
     return static_cast<int>((column == Due ? Qt::AlignRight : Qt::AlignLeft) | Qt::AlignVCenter);
   }
-  return role == Qt::DisplayRole ? cell_text(row, column) : QVariant();
+  if (role != Qt::DisplayRole) return {};
+  return text_of(row, column);
 }
 
-QVariant NextStepsModel::cell_text(const NextRow& row, int column) const {
-  if (is_narrow_ && column == Key) return QString();
-  if (is_narrow_ && column == Who && !row.brief_who.isEmpty()) return row.brief_who;
-  if (is_narrow_ && column == What && !row.brief_words.isEmpty()) return row.brief_words;
+QString NextStepsModel::text_of(const NextRow& row, int column) const {
+  // A blocked row has no short forms.
+  const bool is_brief = width_ != Width::Wide && !row.brief_who.isEmpty();
   switch (column) {
     case Key: {
+      if (width_ == Width::Narrow) return {};
       const QString number = row.number == 0 ? QString() : q(row.number);
       return row.is_new ? QString(u"+"_s + number) : number;
     }
-    case Who: return row.who;
-    case What: return row.words;
+    case Who: return is_brief ? row.brief_who : row.who;
+    case What: return is_brief ? row.brief_words : row.words;
     case Due: return row.due;
     default: return {};
   }

@@ -22,7 +22,7 @@ struct NextRow {
   bool is_new = false;  // was not enabled in the world that is compared with
   int number = 0;       // the digit key that chooses it; 0 = none
   Ref ref = {};
-  // What a narrow list shows in place of `who` and `words`.
+  // The short forms of `who` and `words`.
   QString brief_who = {};
   QString brief_words = {};
 };
@@ -41,6 +41,7 @@ std::vector<NextGroup> next_groups(const sim::World& world, const sim::World& be
 class NextStepsModel : public QAbstractItemModel {
  public:
   enum Column : std::uint8_t { Key, Who, What, Due, ColumnEnd };
+  enum class Width : std::uint8_t { Narrow, Medium, Wide };
   // Roles beyond Qt's: the command that performs the row (QString, empty = it cannot be performed).
   enum Role : std::uint16_t { CommandRole = Qt::UserRole + 1 };
 
@@ -54,9 +55,10 @@ class NextStepsModel : public QAbstractItemModel {
   Qt::ItemFlags flags(const QModelIndex& index) const override;
 
   void rebuild();
-  // A narrow list has short texts and does not show the digit keys.
-  void set_narrow(bool is_narrow) { is_narrow_ = is_narrow; }
+  // A list that is not wide has short texts, and a narrow one does not show the digit keys either.
+  void set_width(Width width) { width_ = width; }
   Face face_of(int column) const;
+  QString text_of(const NextRow& row, int column) const;
   const std::vector<NextGroup>& groups() const { return groups_; }
   // Null: it is a group.
   const NextRow* row_at(const QModelIndex& index) const;
@@ -70,12 +72,11 @@ class NextStepsModel : public QAbstractItemModel {
   int open_rows() const { return static_cast<int>(groups_.front().rows.size()); }
   QVariant group_data(const NextGroup& group, int column, int role) const;
   QVariant row_data(const NextRow& row, int column, int role) const;
-  QVariant cell_text(const NextRow& row, int column) const;
 
   const Session* session_;
   const Theme* theme_;
   std::vector<NextGroup> groups_;
-  bool is_narrow_ = false;
+  Width width_ = Width::Wide;
 };
 
 }  // namespace orrery::gui

@@ -19,7 +19,8 @@ using namespace Qt::Literals::StringLiterals;
 namespace {
 
 constexpr double kRowHeight = 22;
-constexpr double kNarrowList = 300;    // a narrower list has short texts and no due times
+constexpr double kNarrowList = 300;    // a narrower list leaves out the due times
+constexpr double kWideList = 480;      // a narrower list has short texts
 constexpr double kFilterHeight = 180;  // a lower panel needs all its height for rows
 constexpr int kMeasured = 40;          // rows whose words decide how wide the columns are
 constexpr int kFilteredFrom = 12;      // a shorter list is seen whole
@@ -107,14 +108,17 @@ void NextStepsPanel::fit_columns() {
   const bool is_narrow = width() < scaled(*theme_, kNarrowList);
   view_->setColumnHidden(NextStepsModel::Due, is_narrow);
   view_->setIndentation(whole(*theme_, is_narrow ? 6 : 14));
-  model_->set_narrow(is_narrow);
+  using Width = NextStepsModel::Width;
+  model_->set_width(is_narrow                              ? Width::Narrow
+                    : width() < scaled(*theme_, kWideList) ? Width::Medium
+                                                           : Width::Wide);
   const QFontMetrics strong(theme_->font(model_->face_of(NextStepsModel::Who)));
   const QFontMetrics plain(theme_->font(Face::Label));
   int who = 0;
   int due = 0;
   const std::vector<NextRow>& rows = model_->groups().front().rows;
   for (std::size_t i = 0; i < rows.size() && i < kMeasured; ++i) {
-    who = std::max(who, strong.horizontalAdvance(is_narrow ? rows[i].brief_who : rows[i].who));
+    who = std::max(who, strong.horizontalAdvance(model_->text_of(rows[i], NextStepsModel::Who)));
     due = std::max(due, plain.horizontalAdvance(rows[i].due));
   }
   const int beside = whole(*theme_, is_narrow ? 8 : 12);

@@ -68,7 +68,7 @@ class LogPainter {
     row_count_ = static_cast<std::size_t>(std::clamp(high / px(kTightLogRow) + 1e-6, 1.0, members));
     pitch_ =
         std::min(px(canvas_.width() > px(900) ? 60 : 48), high / static_cast<double>(row_count_));
-    cell_height_ = pitch_ - px(pitch_ >= px(32) ? 13 : 6);
+    cell_height_ = pitch_ - px(pitch_ >= px(32) ? 13 : has_marker_room() ? 10 : 6);
     const auto most = static_cast<std::int64_t>(window_.rows().size() - row_count_);
     const std::int64_t followed = window_.followed() == nullptr ? 0 : window_.followed()->no;
     const auto page = static_cast<std::int64_t>(row_count_);
@@ -123,6 +123,7 @@ class LogPainter {
     for (const auto& [id, entry] : entries) contents_[id] = labels[i++];
   }
 
+  bool has_marker_room() const { return pitch_ >= px(25); }
   bool is_two_line_cell() const { return cell_height_ >= px(32); }
 
   bool is_related(std::uint64_t index) const {
@@ -249,7 +250,7 @@ class LogPainter {
         count > 0) {
       canvas_.picture().round(span(count, below, px(pitch_ >= px(32) ? 3 : 2)), Color::Good);
     }
-    draw_markers(row, below + px(pitch_ >= px(32) ? 5 : 1));
+    draw_markers(row, below + px(pitch_ >= px(32) ? 5 : has_marker_room() ? 4.5 : 1));
   }
 
   void draw_markers(const LogRow& row, double y) {
@@ -266,7 +267,7 @@ class LogPainter {
 
   void draw_applied_marker(Point at) {
     canvas_.picture().add({.kind = Shape::Kind::Icon,
-                           .at = Rect::around(at, px(pitch_ >= px(32) ? 4.5 : 3.4)),
+                           .at = Rect::around(at, px(has_marker_room() ? 4.5 : 3.4)),
                            .pen = Color::Text,
                            .icon = Icon::Arrow,
                            .angle = -90});
@@ -438,8 +439,10 @@ class LogPainter {
     canvas_.write(line, right, refusal.empty() ? Color::Muted : Color::Bad, Face::Dense,
                   Align::Right);
     line.set_width(line.width() - canvas_.text_width(right, Face::Dense) - px(12));
-    canvas_.write(line,
-                  elide_middle(summary, {*scene_.metrics.measurer, Face::Dense, line.width() - 2}));
+    const std::string verb = summary.substr(0, summary.find(' ') + 1);
+    const double room = line.width() - canvas_.text_width(verb, Face::Dense) - 2;
+    canvas_.write(line, verb + elide_middle(summary.substr(verb.size()),
+                                            {*scene_.metrics.measurer, Face::Dense, room}));
   }
 
   bool has_request(std::uint64_t index) const {

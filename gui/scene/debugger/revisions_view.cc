@@ -305,8 +305,8 @@ class RevisionPainter {
     if (record.tombstone || step_ < px(kColumnWithValue)) {
       return canvas_.fitting({plain, plain.substr(1)}, room, Face::SmallStrong);
     }
-    const double rest = room - canvas_.text_width(plain + " ", Face::SmallStrong) - px(4);
-    return plain + " " +
+    const double rest = room - canvas_.text_width(plain + ": ", Face::SmallStrong) - px(4);
+    return plain + ": " +
            elide_middle(value_text(record.value),
                         {*scene_.metrics.measurer, Face::SmallStrong, rest});
   }
@@ -396,7 +396,7 @@ class RevisionPainter {
     const std::int64_t at = is_selected ? links_.revision : row.index->modified().main;
     const auto found =
         window_.running()->store.find(*window_.backend(), backend::View::Batch, row.key, at);
-    if (!found || !*found) return {key, {text("does not exist at revision {}", at), "deleted"}};
+    if (!found || !*found) return {key, {text("deleted as of revision {}", at), "deleted"}};
     const mvccpb::KeyValue& kv = **found;
     return {key + " = " + value_text(kv.value),
             {text("create_revision {}   mod_revision {}   version {}", kv.create_revision,

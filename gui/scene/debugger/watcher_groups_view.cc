@@ -491,8 +491,7 @@ class WatcherPainter {
     const std::size_t count = list_.totals[0] + list_.totals[1] + list_.totals[2];
     const bool has_touched =
         std::ranges::any_of(shown_, [](const ShownWatcher& one) { return one.line.touched(); });
-    return counted(count, "watcher") +
-           (has_touched && count > 1 ? "; those this step touched come first" : "");
+    return counted(count, "watcher") + (has_touched && count > 1 ? "; touched ones first" : "");
   }
 
   const Scene& scene_;

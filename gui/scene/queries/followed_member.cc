@@ -27,7 +27,7 @@ bool are_watchers_touched(const server::VolatileState* before, const server::Vol
          before->store.current_revision() != now->store.current_revision();
 }
 
-// Returns `last` if no member was touched. A running member is preferred to one that has crashed.
+// Returns `last` if no member was touched. After `usual`, running members are preferred.
 std::uint32_t touched_member(const sim::World& before, const sim::World& now, TouchTest is_touched,
                              std::uint32_t usual, std::uint32_t last) {
   std::uint32_t out = last;
@@ -35,7 +35,7 @@ std::uint32_t touched_member(const sim::World& before, const sim::World& now, To
   for (std::uint32_t no = 1; no <= now.member_count(); ++no) {
     const server::VolatileState* run = sim::find_running(now, no);
     if (!is_touched(sim::find_running(before, no), run)) continue;
-    const int rank = run == nullptr ? 1 : no == usual ? 4 : no == last ? 3 : 2;
+    const int rank = no == usual ? 4 : run == nullptr ? 1 : no == last ? 3 : 2;
     if (rank <= best) continue;
     out = no;
     best = rank;

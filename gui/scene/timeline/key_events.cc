@@ -95,7 +95,8 @@ KeyEvents key_events_of(const narration::BranchSummary& branch_summary, const St
   const std::vector<Bar>& calls = branch_summary.calls();
   const std::vector<Landmark>& marks = branch_summary.landmarks();
   KeyEvents out{.faults = faults_and_pauses(branch_summary, steps)};
-  if (2 * calls.size() <= kTimelinePoints && marks.size() <= 2 * kTimelinePoints) {
+  if (2 * calls.size() <= kTimelinePoints && marks.size() <= 2 * kTimelinePoints &&
+      steps.watch_starts().size() <= kTimelinePoints) {
     out.calls = calls;
     std::ranges::copy_if(marks, std::back_inserter(out.marks),
                          [&](const Landmark& mark) { return !lies_in_a_call(calls, mark); });

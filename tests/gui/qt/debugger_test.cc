@@ -231,6 +231,14 @@ TEST_F(Workspace, TheMemberChooserSwitchesThePanelsOfOneMember) {
   EXPECT_TRUE(text_of(u"revisions"_s).contains(u"n2 is down"_s));
 }
 
+TEST_F(Workspace, ACompactionWithACrashPointShowsTheDiskOfTheCrashedMember) {
+  run({"until leader != none", "repeat 6 put a %", "watch a --via n1",
+       "compact 6 --batch-limit 2 --crash n2"});
+  EXPECT_TRUE(text_of(u"revisions"_s).contains(u"n2 is down: the compaction at 6"_s))
+      << text_of(u"revisions"_s).toStdString();
+  EXPECT_EQ(view(u"watchers"_s).member(), 1U);
+}
+
 TEST_F(Workspace, TheConsoleShowsTheLastCommandAndOpensForALongAnswer) {
   click(window().tools().step());
   EXPECT_TRUE(debugger().console()->summary().startsWith(u"step"_s));

@@ -50,7 +50,20 @@ std::string labs_folder() {
 }
 
 std::vector<Lab> all_labs() {
-  return labs_in(labs_folder());
+  const std::string installed = platform::share_folder() + "/labs";
+  const std::vector<Lab> nearest = labs_in(labs_folder());
+  std::vector<Lab> out = labs_in(installed);
+  for (const Lab& one : nearest) {
+    const auto same = std::ranges::find(out, one.name, &Lab::name);
+    if (same == out.end()) {
+      out.push_back(one);
+    } else {
+      *same = one;
+    }
+  }
+  // A number that is taken twice keeps meaning the built-in lab.
+  std::ranges::stable_sort(out, {}, &Lab::number);
+  return out;
 }
 
 std::vector<Lab> labs_in(const std::string& parent) {

@@ -1,5 +1,5 @@
 // Lists the labs and finds one by number, name or folder. A lab is a folder NN-name with scenario.crank and lab.md.
-// The `labs` folder is searched for from the working directory upward, with the installed labs as the fallback.
+// The nearest `labs` folder, from the working directory upward, adds to the built-in labs.
 #pragma once
 
 #include <string>
@@ -27,7 +27,7 @@ struct Lab {
 std::string labs_folder();
 // Returns the labs in a folder, ordered by number.
 std::vector<Lab> labs_in(const std::string& parent);
-// Returns the labs in the default folder.
+// The built-in labs and those of the nearest folder, which replace built-in labs of the same name.
 std::vector<Lab> all_labs();
 // By folder ("labs/01-first-watch"), number ("1", "01") or name ("first-watch"). Errors: WrongUse, listing the labs.
 Result<Lab> find_lab(std::string_view wanted);

@@ -80,15 +80,14 @@ Result<std::string> make_lab(const std::string& name) {
                                      "(such as lost-update), found {}",
                                      quoted(name)));
   }
-  std::vector<Lab> labs = all_labs();
-  // The installed labs are left untouched. The user's own labs start in the working directory.
-  if (!labs.empty() && labs.front().folder.starts_with('/')) labs.clear();
   int number = 1;
-  for (const Lab& one : labs) {
+  for (const Lab& one : all_labs()) {
     if (one.name == name) return fail(Errc::WrongUse, one.folder + " already exists");
     number = std::max(number, one.number + 1);
   }
-  const std::string parent = labs.empty() ? "labs/" : platform::folder_of(labs.front().folder);
+  // The installed labs are left untouched. The user's own labs start in the working directory.
+  const std::string nearest = labs_folder();
+  const std::string parent = nearest.starts_with('/') ? "labs/" : nearest + "/";
   const std::string folder = parent + text("{:0>2}-{}", number, name);
   std::string title = name;
   std::ranges::replace(title, '-', ' ');

@@ -53,6 +53,7 @@ struct StarterOptions {
   std::string to;    // a folder, or a *.zip
   std::string student;
   std::string language;  // language of the starter code; empty = the lab itself
+  std::string github;    // Orrery's repository, for a workflow that grades each push; empty = none
 };
 
 int hand_out(const StarterOptions& options);
@@ -73,6 +74,10 @@ struct GradeOptions {
   std::string html;
   std::string moodle;  // grade files in the import formats of Moodle and Canvas
   std::string canvas;
+  std::string gradescope;  // results.json
+  std::string junit;
+  std::string count;         // "record", "code" or "both"; empty = whatever was submitted
+  std::string code_scores;   // from the class server, which has graded the code already
   std::string feedback;      // pages for the students: a folder, or a *.zip
   bool whole = false;        // make each feedback page self-contained
   std::size_t see = 0;       // open the run that shows this lost point of a function

@@ -1,7 +1,7 @@
 orrery_library(course
   SOURCES
     crash_sweep.cc faq.cc file_session.cc grade.cc lab_catalog.cc lab_progress.cc lab_record.cc lab_record_format.cc
-    lab_review.cc program_gate.cc script_files.cc
+    lab_review.cc program_gate.cc record_integrity.cc script_files.cc
     script_output_format.cc script_player.cc shared_page.cc student_invariants.cc student_variant.cc task_limits.cc
     authoring/check_lab.cc authoring/mistake_checks.cc authoring/new_lab.cc authoring/starter_package.cc
     authoring/zip_writer.cc function_grader/catch_up_checks.cc function_grader/checker.cc
@@ -10,6 +10,7 @@ orrery_library(course
     function_grader/raft_fixture.cc function_grader/range_search_checks.cc function_grader/submission.cc
     function_grader/task.cc function_grader/unmodified_starter.cc function_grader/verdict.cc
     function_grader/vote_checks.cc gradebook/class_table.cc gradebook/feedback.cc gradebook/gradebook.cc
+    authoring/github_workflow.cc gradebook/folder_layout.cc gradebook/reference_solution.cc gradebook/test_reports.cc
     gradebook/lms_file_names.cc gradebook/plagiarism.cc gradebook/submissions.cc raft_grader/crash_sweeps.cc
     raft_grader/determinism_check.cc raft_grader/fuzz_runs.cc raft_grader/grade.cc raft_grader/postconditions.cc
     raft_grader/safety_monitor.cc raft_grader/scenarios.cc raft_grader/shrink.cc raft_grader/stages.cc

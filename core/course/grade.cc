@@ -5,8 +5,8 @@
 #include <optional>
 #include <utility>
 
-#include "base/orrery_version.h"
 #include "base/text.h"
+#include "course/record_integrity.h"
 #include "course/scoring/goal_text.h"
 #include "course/scoring/question_scores.h"
 #include "course/scoring/unmet_goals.h"
@@ -227,19 +227,9 @@ class Courses {
   std::deque<Course> legacy_;
 };
 
-// Only for these releases does a different end prove that the record was edited.
-bool replays_exactly(const std::string& recorded_by) {
-  return recorded_by == release() || recorded_by == "0.1.0";
-}
-
-// Lines that reach the goal are correct regardless of who typed them, and another release may end in another state.
-void refuse_changed(const Attempt& attempt, AttemptGrade& out) {
-  const std::string& end = out.task.end;
-  const bool is_elsewhere = !end.empty() && !attempt.end.empty() && !attempt.led_to(end);
-  out.task.is_changed =
-      is_elsewhere && !attempt.has_its_lines() && replays_exactly(attempt.release);
-  if (!out.task.is_changed) return;
-  out.lose_all("The record was edited: its commands do not lead to the recorded state.");
+void refuse_edited(std::string why, AttemptGrade& out) {
+  out.task.is_changed = true;
+  out.lose_all(std::move(why));
 }
 
 // Grades with the choices shuffled. If the record does not say in which order they were shown, also tries the order in
@@ -267,7 +257,9 @@ Result<AttemptGrade> grade_attempt(Courses& courses, std::size_t part, const Att
     if (!best || next->points() > best->points()) best = std::move(*next);
     if (best->is_perfect()) break;
   }
-  refuse_changed(attempt, *best);
+  if (integrity_of(part, attempt) == Integrity::Edited) {
+    refuse_edited("The record was edited: its commands do not match their checksum.", *best);
+  }
   return *best;
 }
 
@@ -297,8 +289,8 @@ PartGrade as_part(AttemptGrade grade, const std::string& name) {
   return out;
 }
 
-Result<PartGrade> grade_part(Courses& courses, std::size_t part,
-                             const std::vector<Attempt>& attempts) {
+Result<PartGrade> grade_part(Courses& courses, std::size_t part, const PartRecord& record) {
+  const std::vector<Attempt>& attempts = record.attempts;
   const std::string name = courses.usual().parts()[part].name;
   std::optional<AttemptGrade> best;
   for (std::size_t number = attempts.size(); number > 0; --number) {
@@ -308,6 +300,9 @@ Result<PartGrade> grade_part(Courses& courses, std::size_t part,
     if (best) add_earlier(std::move(*one), *best);
     if (!best) best = std::move(*one);
     if (best->is_perfect()) break;
+  }
+  if (best && lacks_show_me(record)) {
+    refuse_edited("The record was edited: a `show me` was removed from it.", *best);
   }
   if (best) return as_part(std::move(*best), name);
   auto nothing = grade_lines(courses.usual(), part, {}, false);
@@ -363,7 +358,7 @@ Result<Grade> grade(Course course, const LabRecord& record) {
   const std::size_t parts = course.parts().size();
   Courses courses(std::move(course));
   for (std::size_t part = 0; part < parts; ++part) {
-    auto one = grade_part(courses, part, record.part(part).attempts);
+    auto one = grade_part(courses, part, record.part(part));
     if (!one) return fail(one.error());
     out.parts.push_back(std::move(*one));
   }

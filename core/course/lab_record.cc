@@ -8,6 +8,7 @@
 #include "base/text.h"
 #include "course/lab_catalog.h"
 #include "course/lab_record_format.h"
+#include "course/record_integrity.h"
 #include "platform/destination.h"
 #include "platform/files.h"
 #include "platform/user_directories.h"
@@ -159,7 +160,9 @@ void LabRecord::add(const std::string& line) {
   }
   const lang::Arguments* show = lang::arguments_of(command->body, "show");
   if (show != nullptr && show->has("me")) ++record.hints;
-  record.attempts.back().commands.push_back(std::move(*command));
+  Attempt& now = record.attempts.back();
+  now.checksum = checksum_with(part_, now, *command);
+  now.commands.push_back(std::move(*command));
   is_changed_ = true;
 }
 

@@ -30,6 +30,7 @@ struct Attempt {
   bool is_reached = false;   // the task was done
   // The final state as given by end_of(), followed by a digest of the lines. Empty if it was not recorded.
   std::string end = {};
+  std::string checksum = {};  // see record_integrity.h; empty in records of release 0.1
 
   bool led_to(std::string_view there) const { return end.starts_with(there); }
   // Whether the lines match the digest in `end`.

@@ -22,6 +22,7 @@ constexpr std::string_view kStudent = "# Student:";
 constexpr std::string_view kWorlds = "# Worlds:";
 constexpr std::string_view kRelease = "# Release:";
 constexpr std::string_view kEnd = "# End:";
+constexpr std::string_view kChecksum = "# Checksum:";
 constexpr std::string_view kBefore = " before ";
 
 // The first format has no version number.
@@ -67,8 +68,8 @@ std::optional<RecordFact> record_fact(std::string_view name) {
   if (part == std::string_view::npos) return std::nullopt;
   out.what = name.substr(what + 1);
   const auto named = count_from_one(name.substr(part + 1, what - part - 1));
-  const bool is_known =
-      is_one_of(out.what, {"end", "lines", "tried", "hints", "reached", "worlds", "release"});
+  const bool is_known = is_one_of(
+      out.what, {"end", "lines", "tried", "hints", "reached", "worlds", "release", "checksum"});
   if (!named || !is_known) return std::nullopt;
   out.part = *named - 1;
   out.lab = name.substr(0, part);
@@ -112,6 +113,7 @@ Result<void> take_fact(const RecordFact& fact, const Json& object, const std::st
   if (fact.what == "worlds") out.worlds = plain_fact(json_words(object, name));
   if (fact.what == "release") out.release = plain_fact(json_words(object, name));
   if (fact.what == "end") out.end = end_in(json_words(object, name));
+  if (fact.what == "checksum") out.checksum = plain_fact(json_words(object, name));
   if (fact.what != "lines") return {};
   auto commands = commands_in(text("{}: {}", file, name), json_words(object, name));
   if (!commands) return fail(commands.error());
@@ -193,6 +195,7 @@ class ScriptReader {
     if (worlds && part_ > 0) parts_[part_ - 1].attempts.push_back({.worlds = worlds});
     if (const auto release = fact(kRelease)) attempt().release = *release;
     if (const auto end = fact(kEnd)) attempt().end = end_in(*end);
+    if (const auto checksum = fact(kChecksum)) attempt().checksum = *checksum;
   }
 
   Attempt& attempt() {
@@ -226,6 +229,7 @@ void add_attempt_members(const std::string& prefix, const std::vector<Attempt>& 
     if (one.worlds) all[key("worlds")] = json_string(*one.worlds);
     if (!one.release.empty()) all[key("release")] = json_string(one.release);
     if (!one.end.empty()) all[key("end")] = json_string(one.end);
+    if (!one.checksum.empty()) all[key("checksum")] = json_string(one.checksum);
   }
 }
 
@@ -248,6 +252,7 @@ std::string to_script(const std::string& lab, const std::string& student,
       if (one.worlds) out += text("{} {}\n", kWorlds, on_one_line(*one.worlds));
       if (!one.release.empty()) out += text("{} {}\n", kRelease, one.release);
       if (!one.end.empty()) out += text("{} {}\n", kEnd, one.end);
+      if (!one.checksum.empty()) out += text("{} {}\n", kChecksum, on_one_line(one.checksum));
       out += command_lines(one.commands);
     }
   }

@@ -1,6 +1,9 @@
 // Tests the teacher's commands for creating starter code and grading a class.
+#include <array>
 #include <filesystem>
+#include <regex>
 #include <string>
+#include <vector>
 
 #include <gtest/gtest.h>
 
@@ -125,10 +128,68 @@ TEST_F(Teacher, ARecordThatWasChangedByHandCountsForNothing) {
 
   EXPECT_NE(honest.out.find("2 of 9"), std::string::npos) << honest.out;
   EXPECT_NE(changed.out.find("0 of 9"), std::string::npos) << changed.out;
-  EXPECT_NE(changed.out.find("Part 4: replaying its commands does not lead to the recorded state. "
-                             "The record was edited, so the part earns no points."),
-            std::string::npos)
-      << changed.out;
+  EXPECT_NE(changed.out.find("Part 4: the record was edited"), std::string::npos) << changed.out;
+}
+
+// Neither edit changes the state that the commands lead to.
+TEST_F(Teacher, EditingAnAnswerOrRemovingShowMeEarnsNothing) {
+  const std::vector<std::array<std::string, 3>> edits{
+      {"answer 1\nput hello world1\nsettle\n", "answer 1) ", "answer 3\\u000aanswer 1) "},
+      {"answer 3\nshow me\nagain\nput hello world1\nsettle\n", "show me", "show members"}};
+  const std::string record = folder_ + "/anna.json";
+  for (const auto& [typed, from, to] : edits) {
+    fs::remove(record);
+    ASSERT_EQ(orrery("lab 1 --record " + record, typed).status, 0);
+    EXPECT_EQ(orrery("grade 1 " + record).err, "");
+    std::string kept = platform::read_file(record).value_or("");
+    ASSERT_TRUE(platform::write_file(record, kept.replace(kept.find(from), from.size(), to)));
+
+    const Ran ran = orrery("grade 1 " + record);
+
+    EXPECT_NE(ran.out.find("Part 1: 0 of 2"), std::string::npos) << ran.out;
+    EXPECT_NE(ran.err.find("part 1: the record was edited"), std::string::npos) << ran.err;
+  }
+}
+
+TEST_F(Teacher, EveryOutputHasTheTotalOfRecordAndProgram) {
+  const std::string anna = folder_ + "/all/Anna Smith_12_assignsubmission_file";
+  fs::create_directories(anna);
+  fs::copy(ORRERY_SOURCE_DIR "/labs/28-short-logs/key/node.py", anna);
+  ASSERT_TRUE(platform::write_file(anna + "/start", "python3 node.py\n"));
+  const std::string line = "grade 21 --class " + folder_ + "/all";
+  const Ran alone = orrery(line);
+  EXPECT_NE(alone.out.find(" 5 of 5 "), std::string::npos) << alone.out;
+  EXPECT_NE(alone.out.find("100% of the lines of the reference solution"), std::string::npos);
+  ASSERT_TRUE(platform::write_file(anna + "/course.json", R"({"it-answers 1 lines": "step\n"})"));
+
+  const Ran ran = orrery(text("{0} --csv {1}/a --moodle {1}/b --canvas {1}/c", line, folder_));
+
+  std::smatch total;
+  ASSERT_TRUE(std::regex_search(ran.out, total, std::regex("Smith +(\\d+) of (\\d+)"))) << ran.out;
+  EXPECT_GT(std::stoi(total[2]), 5);
+  const auto has = [&](const char* file, const std::string& words) {
+    return platform::read_file(folder_ + file).value_or("").find(words) != std::string::npos;
+  };
+  EXPECT_TRUE(has("/a", text(",{},{},", total.str(1), total.str(2))));
+  EXPECT_TRUE(has("/b", text(",{},{},", total.str(1), total.str(2))));
+  EXPECT_TRUE(has("/c", text(",{}\r\n", total.str(1))));
+  orrery(text("grade 21 '{}' --gradescope {}/d", anna, folder_));
+  EXPECT_TRUE(has("/d", text("\n  \"score\": {},", total.str(1))));
+}
+
+TEST_F(Teacher, AStarterRepositoryIsGradedByItsWorkflowsCommand) {
+  const std::string repository = folder_ + "/submission";
+  ASSERT_EQ(orrery("lab starter 1 " + repository + " --github uni/orrery@v1").status, 0);
+  const std::string workflow =
+      platform::read_file(repository + "/.github/workflows/grade.yml").value_or("");
+  EXPECT_NE(workflow.find("grade \"$LAB\" submission/course.json --junit"), std::string::npos);
+  orrery(text("lab {0} --record {0}/course.json", repository), "put hello world1\nsettle\n");
+
+  const Ran ran = orrery(text("grade first-watch {0}/course.json --junit {0}/x", repository));
+
+  EXPECT_EQ(ran.status, 1);
+  EXPECT_TRUE(ran.out.ends_with("\n1 of 9 points\n")) << ran.out;
+  EXPECT_EQ(orrery("lab starter 1 " + repository + " --github 'a/b; c'").status, 2);
 }
 
 // Moodle's folders, and what it takes back.

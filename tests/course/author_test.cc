@@ -62,7 +62,16 @@ TEST_F(Author, ANewLabIsGood) {
   EXPECT_EQ(report.parts, 2U);
   EXPECT_FALSE(make_lab("first-try"));
   EXPECT_FALSE(make_lab("Mine!"));
-  EXPECT_EQ(*make_lab("second"), "labs/02-second");
+  EXPECT_EQ(*make_lab("second"), "labs/30-second");
+}
+
+TEST_F(Author, AnOwnLabDoesNotHideTheBuiltInOnes) {
+  EXPECT_EQ(all_labs().size(), 29U);
+  EXPECT_EQ(find_lab("29")->name, "first-try");
+  // Release 0.1 numbered own labs from 1.
+  fs::rename("labs/29-first-try", "labs/01-first-try");
+  EXPECT_EQ(find_lab("1")->name, "first-watch");
+  EXPECT_EQ(find_lab("first-try")->folder, "labs/01-first-try");
 }
 
 TEST_F(Author, AMistakeHasItsLine) {
@@ -253,6 +262,7 @@ TEST(Cohort, WhatStudentsWroteStaysText) {
   EXPECT_EQ(csv_of({*back}), csv_of({row}));
   const std::string csv = csv_of({row});
   EXPECT_NE(csv.find("\"'=HYPERLINK(\"\"x\"\")\",\"'@anna\",1,2"), std::string::npos) << csv;
+  EXPECT_TRUE(csv.starts_with("\ufeffsubmission,")) << "Excel needs it to read UTF-8";
   EXPECT_NE(csv.find("\"'-1 is"), std::string::npos);
   EXPECT_NE(csv.find("\"'+put"), std::string::npos);
   EXPECT_EQ(html_of("<b>", {row}).find("<script>"), std::string::npos);

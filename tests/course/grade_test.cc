@@ -98,7 +98,7 @@ TEST(Grade, ALostPointIsASentenceWithNumbersAndAStepToLookAt) {
   const Grade wrong = graded(with("answer 3", "answer 1"));
   EXPECT_EQ(wrong.points() + 1, wrong.most()) << points_of(wrong);
   EXPECT_NE(wrong.parts[0].lost[0].why.find(
-                R"(It is "2, because an empty store is at revision 1", not "1, because)"),
+                R"(The answer is "2, because an empty store is at revision 1", not "1, because)"),
             std::string::npos)
       << wrong.parts[0].lost[0].why;
 

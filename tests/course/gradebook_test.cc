@@ -6,11 +6,13 @@
 
 #include <gtest/gtest.h>
 
+#include "base/json.h"
 #include "base/text.h"
 #include "course/authoring/zip_writer.h"
 #include "course/function_grader/unmodified_starter.h"
 #include "course/gradebook/plagiarism.h"
 #include "course/gradebook/submissions.h"
+#include "course/gradebook/test_reports.h"
 #include "platform/files.h"
 
 namespace orrery::lab {
@@ -20,6 +22,11 @@ namespace fs = std::filesystem;
 
 constexpr std::string_view kRecord = "{\"first-watch 1 lines\": \"put a 1\\n\"}";
 constexpr std::string_view kOldScript = "# Part 1\nput a 1\n";
+
+std::optional<Owner> owner_of(std::string_view path) {
+  const auto file = read_platform({std::string(path)}).files.front();
+  return file ? std::optional(file->owner) : std::nullopt;
+}
 
 TEST(Platform, SaysWhoseAFileIs) {
   const auto is = [](std::string_view path) {
@@ -48,8 +55,11 @@ TEST(Platform, SaysWhoseAFileIs) {
             "3|Smith Anna|345|multi_feedback/Smith_Anna_asmith_345/");
   EXPECT_EQ(is("anna/course.json"), "");
   EXPECT_EQ(is("my_lab_1.json"), "");
-  EXPECT_EQ(own_name("smithanna_12_345_my_vote.cc"), "my_vote.cc");
-  EXPECT_EQ(own_name("anna/vote.cc"), "vote.cc");
+  EXPECT_EQ(is("group_1_12_900_course.json"), "2|group_1|12|group_1_12_900_");
+  EXPECT_EQ(is("smith_12_900_2026_lab.json"), "2|smith|12|smith_12_900_");
+  EXPECT_EQ(is("o_brien_LATE_14_text.html"), "2|o_brien|14|o_brien_LATE_14_");
+  EXPECT_EQ(is("team_7_14_text.html"), "2|team_7|14|team_7_14_");
+  EXPECT_EQ(read_platform({"smithanna_12_345_my_vote.cc"}).files[0]->own_path, "my_vote.cc");
 }
 
 class HandIns : public testing::Test {
@@ -67,14 +77,27 @@ class HandIns : public testing::Test {
 
   // "anna: 1 record, 1 function; ..."
   std::string found(const std::string& place = "") const {
-    const auto all = hand_ins_of(home_ + place, "vote.cc");
+    const auto all = read_download(home_ + place, {.function = "vote.cc", .lab_names = {"voting"}});
     if (!all) return all.error().detail;
     std::string out;
-    for (const StudentSubmission& one : *all) {
+    for (const StudentSubmission& one : all->students) {
       out += text("{}: {} {}\n", one.owner.name, one.records.size(), one.functions.size());
       for (const std::string& why : one.unread) out += "  " + why + "\n";
     }
+    for (const std::string& why : all->unassigned) out += "nobody's: " + why + "\n";
     return out;
+  }
+
+  // Each file is a record. Returns "name#id" of each student.
+  std::string students_of(const std::vector<std::string>& paths) const {
+    fs::remove_all(home_);
+    for (const std::string& path : paths) write(path, kRecord);
+    const auto all = read_download(home_, {.lab_names = {"first-watch"}});
+    std::vector<std::string> out;
+    for (const StudentSubmission& one : all->students) {
+      out.push_back(one.owner.name + (one.owner.id.empty() ? "" : "#" + one.owner.id));
+    }
+    return joined(out, ", ");
   }
 
   std::string home_;
@@ -168,6 +191,89 @@ TEST_F(HandIns, AFolderAroundAllOfThemIsNobodys) {
   EXPECT_NE(found("nothing").find("expected a directory or archive"), std::string::npos);
 }
 
+TEST_F(HandIns, IliasNamesMayHaveAnyLetters) {
+  const std::string in = "VS_WS26_Blatt_12/Abgaben/";
+  EXPECT_EQ(students_of({in + "Y__lmaz_Ali_ayilmaz_346/course.json",
+                         in + "Petrovi___Ana_ap_348/my_first_lab_11/course.json",
+                         in + "___________wang_349/course.json", in + "Li_Wei_wli_350/course.json",
+                         in + "Li_Wei_wli2_351/course.json"}),
+            "Li Wei (350)#350, Li Wei (351)#351, Petrovi__ Ana#348, Y__lmaz Ali#346, wang#349");
+  EXPECT_EQ(students_of({"Lab/Submissions/Team 5/Smith_Anna_as_345/course.json",
+                         "Lab/Submissions/Team 5/Li_Ben_bl_346/course.json"}),
+            "Li Ben#346, Smith Anna#345");
+  write("Lab/Lab.xlsx", "cells");
+  EXPECT_TRUE(
+      found().ends_with("nobody's: Lab/Lab.xlsx: it is neither a lab record nor vote.cc\n"));
+}
+
+TEST_F(HandIns, ANameThatResemblesAPlatformsMergesNobody) {
+  EXPECT_EQ(students_of({"ds_2026_lab_11/anna.json", "ds_2026_lab_11/ben.json"}), "anna, ben");
+  EXPECT_EQ(students_of({"lab_1_2_anna.json", "lab_1_2_ben.json"}), "lab_1_2_anna, lab_1_2_ben");
+  EXPECT_EQ(students_of({"ds_26_1_anna.json", "ds_26_2_ben.json"}), "ds_26_1_anna, ds_26_2_ben");
+  EXPECT_EQ(students_of({"anna/my_first_lab_11/course.json", "ben/my_first_lab_11/course.json"}),
+            "anna, ben");
+  EXPECT_EQ(students_of({"anna/lab_1_2_x.json", "ben/lab_1_3_x.json"}), "anna, ben");
+  EXPECT_EQ(students_of({"anna_12_900_lab.zip/my_first_lab_11/course.json",
+                         "ben_13_901_lab.zip/my_first_lab_11/course.json"}),
+            "anna#12, ben#13");
+}
+
+TEST_F(HandIns, CanvasNumbersAreToldApartByTheOtherFiles) {
+  EXPECT_EQ(students_of({"owls_3_5120_88001_course.json", "li_5121_88002_1_course.json",
+                         "roe_5122_88003_course.json"}),
+            "li#5121, owls_3#5120, roe#5122");
+}
+
+TEST_F(HandIns, ACanvasTextEntryIsReadWithoutItsHeading) {
+  write("anna_14_text.html",
+        text("<html><head><title>Lab 1: Anna</title></head>\n<body>\n<h1>Lab 1: Anna</h1>\n"
+             "<div><p>{}</p></div></body></html>",
+             kRecord));
+  EXPECT_EQ(found(), "anna: 1 0\n");
+}
+
+TEST_F(HandIns, AFolderThatHoldsAGroupIsSplit) {
+  EXPECT_EQ(students_of({"monday/anna.json", "monday/ben/course.json", "friday/carla.json"}),
+            "friday/carla, monday/anna, monday/ben");
+  EXPECT_EQ(students_of({"anna-ben/anna.json", "anna-ben/ben.json", "dora/course.json"}),
+            "anna-ben/anna, anna-ben/ben, dora");
+  EXPECT_EQ(students_of({"a/4711.json", "a/4712.json", "b/course.json"}), "a/4711, a/4712, b");
+  EXPECT_EQ(students_of({"anna/anna.json", "anna/course.json", "ben/old/course.json",
+                         "ben/first-watch (2).json"}),
+            "anna, ben");
+  write("anna/carla.json", "{ damaged");
+  EXPECT_NE(found().find("anna/carla: 1 0\n"), std::string::npos) << found();
+}
+
+TEST_F(HandIns, RecordsOfTwoStudentsAreNeverMerged) {
+  const std::string in = "Owls_5_assignsubmission_file/";
+  write(in + "course.json", R"({"student": "anna", "voting 1 lines": "step\n"})");
+  write(in + "course (1).json", R"({"student": "ben", "voting 1 lines": "step\n"})");
+  write(in + "vote.cc", "int x;");
+  const auto all = read_download(home_, {.function = "vote.cc"});
+  ASSERT_EQ(all->students.size(), 2U);
+  for (const StudentSubmission& one : all->students) {
+    EXPECT_EQ(one.records.size() + one.functions.size(), 2U);
+    EXPECT_EQ(one.owner.id, "") << "the group's number is no participant's";
+  }
+  EXPECT_EQ(all->students[1].owner.name, "Owls (ben)");
+}
+
+TEST_F(HandIns, ProgramsAreFoundHoweverTheyWereUploaded) {
+  const NamedFiles program{{"mine/start", "python3 node.py\n"}, {"mine/node.py", "pass\n"}};
+  write("all.zip", zip_of({{"anna_12_900_mine.zip", zip_of(program)},
+                           {"ben_13_901_start-1.txt", "python3 node.py\n"},
+                           {"ben_13_902_node-2.py", "pass\n"}}));
+  const auto all = read_download(home_ + "all.zip", {.has_program = true});
+  ASSERT_EQ(all->students.size(), 2U);
+  for (const StudentSubmission& one : all->students) {
+    ASSERT_EQ(one.programs.size(), 1U) << one.owner.name;
+    EXPECT_EQ(platform::names_in(one.programs[0].folder),
+              (std::vector<std::string>{"node.py", "start"}));
+    EXPECT_TRUE(one.unread.empty());
+  }
+}
+
 CohortRow row(const std::string& name, const std::string& student, std::size_t points,
               const std::string& typed) {
   return {.name = name,
@@ -230,6 +336,48 @@ TEST(Gradebook, OfCanvasHasOnlyWhoHasPoints) {
             std::vector<std::string>{"carla: the submission contains nothing that can be graded"});
 }
 
+TEST(Gradebook, WarnsOfRowsThatAnImportCouldGiveToTheWrongStudent) {
+  const std::vector<CohortRow> rows{row("anna", "a@example.org", 2, ""),
+                                    row("ben", "a@example.org", 3, ""), row("carla", "", 3, "")};
+  const Gradebook canvas = canvas_gradebook("Lab", rows, std::vector<Owner>(3));
+  EXPECT_EQ(canvas.left_out.size(), 2U);
+  ASSERT_EQ(canvas.warnings.size(), 1U);
+  EXPECT_TRUE(canvas.warnings[0].starts_with("carla: the row has no Canvas ID"));
+  EXPECT_EQ(moodle_gradebook(rows, std::vector<Owner>(3)).left_out.size(), 3U);
+}
+
+TEST(TestReports, KeepAStudentsOutputAsText) {
+  CohortRow one = row("<anna>", "", 2, "");
+  one.parts.push_back({.function = "program",
+                       .points = 1,
+                       .most = 5,
+                       .checks = {{"Starts", 1, 1}, {"Elects", 0, 4, "it said \x1b]]>\xff"}}});
+  const CohortRow back = row_in(to_line(one)).value();
+  const Json results = parse_json(gradescope_results(back));
+  EXPECT_EQ(json_count(results, "score"), 3U);
+  ASSERT_EQ(results.at("tests").size(), 3U);
+  EXPECT_EQ(json_words(results.at("tests").at(2), "name"), "program: Elects");
+  EXPECT_EQ(json_count(results.at("tests").at(2), "max_score"), 4U);
+  const std::string xml = junit_report("Lab", {one});
+  EXPECT_NE(xml.find(R"x(name="Lab (&#60;anna&#62;)" tests="3" failures="2" errors="0")x"),
+            std::string::npos)
+      << xml;
+  EXPECT_NE(xml.find(">it said \ufffd]]&#62;\ufffd</failure>"), std::string::npos) << xml;
+}
+
+TEST(Copies, AreReportedOncePerGroup) {
+  std::string own;
+  for (int i = 0; i < 8; ++i) own += text("put my-{} 1\n", i);
+  std::vector<CohortRow> rows;
+  for (int i = 0; i < 100; ++i) rows.push_back(row(text("s{}", i), "anna", 3, i < 10 ? own : ""));
+  rows[20].code = rows[21].code = "same";
+  const std::vector<SimilarSubmissions> groups = alike_in(rows, "");
+  ASSERT_EQ(groups.size(), 3U);
+  EXPECT_EQ(groups[0].members.size(), 10U);
+  EXPECT_EQ(groups[1].members.size(), 100U);
+  EXPECT_EQ(groups[2].members, (std::vector<std::size_t>{20, 21}));
+}
+
 TEST(Copies, ArePairsThatShareWhatFewOthersHaveTyped) {
   const std::string lab = "put hello world1\nsettle\n";
   std::vector<CohortRow> rows;
@@ -247,8 +395,7 @@ TEST(Copies, ArePairsThatShareWhatFewOthersHaveTyped) {
   const std::vector<SimilarSubmissions> pairs = alike_in(rows, lab);
 
   ASSERT_EQ(pairs.size(), 1U);
-  EXPECT_EQ(pairs[0].one, 3U);
-  EXPECT_EQ(pairs[0].other, 7U);
+  EXPECT_EQ(pairs[0].members, (std::vector<std::size_t>{3, 7}));
   EXPECT_NE(words_of(pairs, rows).find("s3 and s7 have 8 lines in common"), std::string::npos)
       << words_of(pairs, rows);
   EXPECT_NE(html_of(pairs, rows).find("<mark>put my-1 1</mark>"), std::string::npos);
@@ -256,7 +403,8 @@ TEST(Copies, ArePairsThatShareWhatFewOthersHaveTyped) {
   for (CohortRow& one : rows) one.parts[0].typed = own;
   EXPECT_TRUE(alike_in(rows, lab).empty());
   rows.resize(2);
-  EXPECT_TRUE(alike_in(rows, lab).front().is_same) << "of two nobody can say what is rare";
+  EXPECT_EQ(alike_in(rows, lab).front().what, "identical commands throughout")
+      << "of two nobody can say what is rare";
 }
 
 TEST(Copies, ARecordThatWasHandedOnNamesItsStudent) {

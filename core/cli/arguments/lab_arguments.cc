@@ -46,8 +46,11 @@ void add_lab_commands(ProgramCommands& all) {
   give->add_option("TO", given.to, "Output directory or *.zip file")->required();
   give->add_option("--student", given.student, "Write the variant of the lab for this student ID");
   give->add_option("--for", given.language,
-                   "For lab 21: write a minimal Raft node and instructions in this language "
+                   "For labs 21 to 28: write a minimal Raft node and instructions in this language "
                    "(python, go, rust, java, javascript, cpp)");
+  give->add_option("--github", given.github,
+                   "Add a GitHub Actions workflow that grades each push, with Orrery from this "
+                   "public repository (OWNER/NAME or OWNER/NAME@TAG)");
   give->footer(
       "example: orrery lab starter 1 for-students.zip\n         orrery lab starter 21 mine --for "
       "python");

@@ -56,6 +56,39 @@ void add_play(ProgramCommands& all) {
   command->footer("example: orrery play labs/01-first-watch --save first.orrery");
 }
 
+void add_grade_outputs(CLI::App* command, GradeOptions& options) {
+  command->add_option("--csv", options.csv, "With --class: write the grades as CSV");
+  command->add_option("--html", options.html,
+                      "With --class: write the grades and their reasons as HTML");
+  command->add_option("--moodle", options.moodle,
+                      "With --class: write a grade file to import into Moodle");
+  command->add_option("--canvas", options.canvas,
+                      "With --class: write a grade file to import into Canvas");
+  command->add_option(
+      "--feedback", options.feedback,
+      "With --class: write a feedback page per student to this directory or *.zip file");
+  command->add_flag("--whole", options.whole,
+                    "With --feedback: embed the simulator in each feedback page, so that runs can "
+                    "be replayed in it (3 MB per page)");
+  command
+      ->add_option("--gradescope", options.gradescope,
+                   "Grade the files as one submission and write Gradescope's results to this file")
+      ->expected(0, 1)
+      ->default_str("results.json")
+      ->excludes("--json", "--class");
+  command
+      ->add_option("--junit", options.junit,
+                   "Write JUnit XML to this file, for one submission or with --class")
+      ->excludes("--json");
+  command
+      ->add_option("--count", options.count,
+                   "What the total includes in a lab with code (default: whatever was submitted)")
+      ->check(CLI::IsMember({"record", "code", "both"}))
+      ->excludes("--json");
+  // Only the class server passes this.
+  command->add_option("--code-scores", options.code_scores)->group("");
+}
+
 // `program`: what stood behind `--`
 void add_grade(ProgramCommands& all, const std::string& program) {
   const auto [command, options] =
@@ -72,19 +105,7 @@ void add_grade(ProgramCommands& all, const std::string& program) {
   command->add_option(
       "--class", options.folder,
       "Grade every submission in this directory or archive, as exported by a learning platform");
-  command->add_option("--csv", options.csv, "With --class: write the grades as CSV");
-  command->add_option("--html", options.html,
-                      "With --class: write the grades and their reasons as HTML");
-  command->add_option("--moodle", options.moodle,
-                      "With --class: write a grade file to import into Moodle");
-  command->add_option("--canvas", options.canvas,
-                      "With --class: write a grade file to import into Canvas");
-  command->add_option(
-      "--feedback", options.feedback,
-      "With --class: write a feedback page per student to this directory or *.zip file");
-  command->add_flag("--whole", options.whole,
-                    "With --feedback: embed the simulator in each feedback page, so that runs can "
-                    "be replayed in it (3 MB per page)");
+  add_grade_outputs(command, options);
   command->add_option("--see", options.see,
                       "Open the counterexample for the failed check with this number, in a cluster "
                       "that runs your function");

@@ -14,6 +14,7 @@
 #include "cli/print.h"
 #include "cli/script_terminal_io.h"
 #include "course/lab_catalog.h"
+#include "course/record_integrity.h"
 #include "platform/destination.h"
 #include "platform/files.h"
 #include "script/language/command.h"
@@ -78,6 +79,11 @@ int grade_one(const GradeOptions& options, const lab::Lab& lab, const std::strin
   if (const std::string instead = record->what_instead(); !instead.empty()) {
     err(text("{}: {}\n", file, instead));
   }
+  for (std::size_t i = 0; i < grade->parts.size(); ++i) {
+    for (const std::string& remark : lab::integrity_remarks(i, record->part(i))) {
+      err(text("orrery: part {}: {}\n", i + 1, remark));
+    }
+  }
   if (options.json) {
     out(json_of(*grade, lab.name, file));
   } else {
@@ -92,7 +98,12 @@ Result<void> check_grade_outputs(const GradeOptions& options) {
   std::vector<std::string> inputs = options.files;
   inputs.push_back(options.folder);
   const bool is_zip = options.feedback.ends_with(".zip");
-  const std::vector<std::string> files{options.csv, options.html, options.moodle, options.canvas,
+  const std::vector<std::string> files{options.csv,
+                                       options.html,
+                                       options.moodle,
+                                       options.canvas,
+                                       options.gradescope,
+                                       options.junit,
                                        is_zip ? options.feedback : std::string()};
   for (auto file = files.begin(); file != files.end(); ++file) {
     if (const auto writable = platform::check_destination(*file, inputs); !writable)
@@ -113,6 +124,9 @@ int grade(const GradeOptions& options) {
   if (!lab) return stopped(lab.error());
   if (const auto writable = check_grade_outputs(options); !writable)
     return stopped(writable.error());
+  const bool is_whole =
+      !options.gradescope.empty() || !options.junit.empty() || !options.count.empty();
+  if (is_whole && options.folder.empty()) return grade_whole_submission(options, *lab);
   const bool is_folder = options.files.size() == 1 && is_hand_in(options.files.front());
   if (!options.program.empty() || is_folder) return grade_program(options, *lab);
   if (options.files.size() == 1 && options.files.front().ends_with(".cc")) {

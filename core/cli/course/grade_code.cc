@@ -15,6 +15,7 @@
 #include "course/function_grader/compiler.h"
 #include "course/function_grader/failure_replay.h"
 #include "course/function_grader/submission.h"
+#include "course/gradebook/reference_solution.h"
 #include "course/lab_catalog.h"
 #include "course/raft_grader/grade.h"
 #include "platform/files.h"
@@ -124,6 +125,10 @@ std::string words_of(const GradeOptions& options, const CodeGrade& grade) {
   }
   if (!grade.printed.empty()) out += "It printed:\n" + harmless(grade.printed);
   return lab::fitted(out, terminal_style());
+}
+
+void tell_origin(const lab::CodeOrigin& origin) {
+  if (!origin.remark.empty()) err(text("orrery: {}\n", origin.remark));
 }
 
 // -- a function
@@ -242,6 +247,8 @@ int grade_code(const GradeOptions& options, const lab::Lab& lab) {
     return status ? *status : stopped(status.error());
   }
   const CodeGrade grade = program->grade();
+  tell_origin(lab::origin_of_function(lab, (*task)->file(),
+                                      {file, platform::read_file(file).value_or("")}));
   if (const auto saved = runs.save(grade); !saved) return stopped(saved.error());
   const bool has_runs =
       std::ranges::any_of(grade.lost, [](const LostRule& one) { return !one.run.empty(); });
@@ -270,6 +277,8 @@ int grade_program(const GradeOptions& options, const lab::Lab& lab) {
                          ? grade_hand_in(lab, *stage, options.files.front())
                          : lab::raft_grader::grade_program(lab, *stage, options.program);
   if (!grade) return stopped(grade.error());
+  if (options.program.empty())
+    tell_origin(lab::origin_of_program({"start", options.files.front()}));
   if (const auto saved = runs.save(*grade); !saved) return stopped(saved.error());
   out(options.json ? json_of_program(options, lab, *grade) : words_of(options, *grade));
   return grade->points == grade->most ? kHolds : kDoesNotHold;

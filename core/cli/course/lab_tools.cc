@@ -6,6 +6,7 @@
 #include "cli/commands.h"
 #include "cli/print.h"
 #include "course/authoring/check_lab.h"
+#include "course/authoring/github_workflow.h"
 #include "course/authoring/new_lab.h"
 #include "course/authoring/starter_package.h"
 #include "platform/destination.h"
@@ -90,9 +91,19 @@ int hand_out(const StarterOptions& options) {
   const auto lab = lab::find_lab(options.what);
   if (!lab) return stopped(lab.error());
   const bool is_program = !options.language.empty();
-  const auto files = is_program ? lab::starter_for(*lab, options.language)
-                                : lab::starter_of(*lab, options.student);
+  auto files = is_program ? lab::starter_for(*lab, options.language)
+                          : lab::starter_of(*lab, options.student);
   if (!files) return stopped(files.error());
+  if (!options.github.empty()) {
+    const auto more = lab::github_files(*lab, options.github, is_program);
+    if (!more) return stopped(more.error());
+    for (const auto& [name, bytes] : *more) {
+      // The record in an existing repository is a student's work.
+      const bool is_kept =
+          name == "course.json" && platform::file_exists(options.to + "/course.json");
+      if (!is_kept) files->emplace_back(name, bytes);
+    }
+  }
   if (const auto writable = check_starter_output(options, *lab, *files); !writable)
     return stopped(writable.error());
   if (const auto written = lab::write_files(options.to, *files); !written)

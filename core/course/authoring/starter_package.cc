@@ -8,6 +8,7 @@
 #include "base/text.h"
 #include "course/command_tokens.h"
 #include "course/lab_progress.h"
+#include "course/raft_grader/stages.h"
 #include "platform/files.h"
 #include "platform/user_directories.h"
 
@@ -141,7 +142,10 @@ Result<NamedFiles> starter_of(const Lab& lab, const std::string& student) {
 }
 
 Result<NamedFiles> starter_for(const Lab& lab, const std::string& language) {
-  const std::string folder = lab.folder + "/hand-out/";
+  // One program grows through all the Raft labs, and the first has its starter code.
+  const auto first = find_lab("it-answers");
+  const bool is_later = first && raft_grader::find_stage(lab.number) != nullptr;
+  const std::string folder = (is_later ? first->folder : lab.folder) + "/hand-out/";
   std::string known;
   for (const std::string& name : platform::names_in(folder)) {
     if (platform::folder_exists(folder + name)) known += (known.empty() ? "" : ", ") + name;

@@ -8,6 +8,7 @@
 #include "base/json_string.h"
 #include "base/strings/split.h"
 #include "base/text.h"
+#include "course/record_integrity.h"
 #include "script/console/runs/run_in_html.h"
 #include "sim/narration/key_and_entry_format.h"
 #include "tools/export/csv.h"
@@ -95,13 +96,56 @@ std::string name_of_part(const std::vector<CohortRow>& rows, std::size_t at) {
   return text("Part {}", at + 1);
 }
 
-void add_note_on_end(std::size_t at, const PartGrade& grade, const LabRecord& record,
-                     std::string& notes) {
-  const Attempt done = record.attempt(at, grade.attempt);
-  if (done.end.empty() || grade.end.empty() || done.led_to(grade.end)) return;
-  notes += text("Part {}: replaying its commands does not lead to the recorded state. {}\n", at + 1,
-                grade.is_changed ? "The record was edited, so the part earns no points."
-                                 : "The record was made with another release, or edited.");
+std::string record_notes(const Grade& grade, const LabRecord& record) {
+  std::string out;
+  std::vector<std::string> unchecked;
+  for (std::size_t at = 0; at < grade.parts.size(); ++at) {
+    const PartGrade& graded = grade.parts[at];
+    const PartRecord part = record.part(at);
+    for (const std::string& remark : integrity_remarks(at, part)) {
+      out += text("Part {}: {}\n", at + 1, remark);
+    }
+    const Attempt done = record.attempt(at, graded.attempt);
+    if (!graded.is_changed && !done.end.empty() && !graded.end.empty() &&
+        !done.led_to(graded.end)) {
+      out += text(
+          "Part {}: replaying its commands does not lead to the recorded state. The record was "
+          "made with another release, or edited.\n",
+          at + 1);
+    }
+    const auto is_unchecked = [&](const Attempt& one) {
+      return !shows_solution(one) && integrity_of(at, one) == Integrity::Unknown;
+    };
+    if (graded.points > 0 && std::ranges::any_of(part.attempts, is_unchecked)) {
+      unchecked.push_back(std::to_string(at + 1));
+    }
+  }
+  if (unchecked.empty()) return out;
+  return out + text(
+                   "{} {}: not verified, for lack of a checksum (another release, or written by "
+                   "hand).\n",
+                   unchecked.size() == 1 ? "Part" : "Parts", joined(unchecked, ", "));
+}
+
+// Excel spills a cell of more than 32,767 characters into the following rows.
+std::string spreadsheet_cell(std::string_view words) {
+  constexpr std::size_t kLongestCell = 30'000;
+  if (words.size() <= kLongestCell) return csv_cell(words);
+  const std::size_t line = words.rfind('\n', kLongestCell);
+  const std::string_view kept = words.substr(0, std::min(line, kLongestCell));
+  return csv_cell(valid_utf8(kept) + "\n(shortened)");
+}
+
+std::vector<CohortCheck> checks_in(const Json& object, std::size_t part) {
+  std::vector<CohortCheck> out;
+  for (std::uint64_t i = 0; i < json_count(object, text("{} checks", part)); ++i) {
+    const auto key = [&](std::string_view field) { return text("{}.{} {}", part, i, field); };
+    out.push_back({.name = json_words(object, key("name")),
+                   .points = static_cast<std::uint32_t>(json_count(object, key("points"))),
+                   .most = static_cast<std::uint32_t>(json_count(object, key("most"))),
+                   .why = json_words(object, key("why"))});
+  }
+  return out;
 }
 
 }  // namespace
@@ -133,8 +177,8 @@ CohortRow row_of(std::string name, const Grade& grade, const LabRecord& record) 
       part.lost += why + "\n";
     }
     out.parts.push_back(std::move(part));
-    add_note_on_end(i, grade.parts[i], record, out.notes);
   }
+  out.notes = record_notes(grade, record);
   return out;
 }
 
@@ -149,8 +193,14 @@ std::string to_line(const CohortRow& row) {
                 part.points, part.most, part.tried, part.hints);
     out += text(R"(,"{0} lost":{1},"{0} typed":{2},"{0} function":{3})", i, words(part.lost),
                 words(part.typed), words(part.function));
+    out += text(R"(,"{} checks":{})", i, part.checks.size());
+    for (std::size_t at = 0; at < part.checks.size(); ++at) {
+      const CohortCheck& one = part.checks[at];
+      out += text(R"(,"{0} name":{1},"{0} points":{2},"{0} most":{3},"{0} why":{4})",
+                  text("{}.{}", i, at), words(one.name), one.points, one.most, words(one.why));
+    }
   }
-  return out + "}\n";
+  return out + text(R"(,"code":{}}})", words(row.code)) + "\n";
 }
 
 std::optional<CohortRow> row_in(std::string_view line) {
@@ -163,7 +213,8 @@ std::optional<CohortRow> row_in(std::string_view line) {
   CohortRow out{.name = words("name"),
                 .student = words("student"),
                 .trouble = words("trouble"),
-                .notes = words("notes")};
+                .notes = words("notes"),
+                .code = words("code")};
   for (std::uint32_t i = 0; i < number("parts"); ++i) {
     out.parts.push_back({.function = words(text("{} function", i)),
                          .points = number(text("{} points", i)),
@@ -171,13 +222,14 @@ std::optional<CohortRow> row_in(std::string_view line) {
                          .tried = number(text("{} tried", i)),
                          .hints = number(text("{} hints", i)),
                          .lost = words(text("{} lost", i)),
-                         .typed = words(text("{} typed", i))});
+                         .typed = words(text("{} typed", i)),
+                         .checks = checks_in(object, i)});
   }
   return out;
 }
 
 std::string csv_of(const std::vector<CohortRow>& rows) {
-  std::string out = "submission,student,points,of,trouble";
+  std::string out = "\ufeffsubmission,student,points,of,trouble";
   const std::size_t parts = most_parts(rows);
   for (std::size_t i = 0; i < parts; ++i) {
     std::string name = name_of_part(rows, i);
@@ -187,11 +239,12 @@ std::string csv_of(const std::vector<CohortRow>& rows) {
   out += "\r\n";
   for (const CohortRow& row : rows) {
     out += text("{},{},{},{},{}", csv_cell(row.name), csv_cell(row.student), row.points(),
-                row.most(), csv_cell(all_trouble(row)));
+                row.most(), spreadsheet_cell(all_trouble(row)));
     for (const CohortPart& part : row.parts) {
       out += text(",{},{},{},{},{},{}", part.points, part.most, part.tried, part.hints,
-                  csv_cell(part.lost), csv_cell(part.typed));
+                  spreadsheet_cell(part.lost), spreadsheet_cell(part.typed));
     }
+    for (std::size_t i = row.parts.size(); i < parts; ++i) out += ",,,,,,";
     out += "\r\n";
   }
   return out;

@@ -14,22 +14,32 @@
 
 namespace orrery::lab {
 
+// One rule of a function or a Raft node.
+struct CohortCheck {
+  std::string name;
+  std::size_t points = 0;
+  std::size_t most = 0;
+  std::string why = {};  // it failed
+};
+
 struct CohortPart {
   std::string function = {};  // vote.cc; empty = it is a part of the lab
   std::size_t points = 0;
   std::size_t most = 0;
   std::uint32_t tried = 0;
   std::uint32_t hints = 0;
-  std::string lost = {};   // a sentence a line
-  std::string typed = {};  // a command a line
+  std::string lost = {};                 // a sentence a line
+  std::string typed = {};                // a command a line
+  std::vector<CohortCheck> checks = {};  // of code; empty if it never ran
 };
 
 struct CohortRow {
   std::string name;          // of the submission's file
   std::string student = {};  // the ID that selected the variant; empty = none
   std::string trouble = {};  // why it earned no points; empty = it was graded
-  std::string notes = {};    // other submitted files and why they were ignored, one per line
+  std::string notes = {};    // remarks for the teacher, such as ignored files, one per line
   std::vector<CohortPart> parts = {};
+  std::string code = {};  // a fingerprint of the student's own code; empty = none
 
   std::size_t points() const;
   std::size_t most() const;
@@ -41,6 +51,7 @@ CohortRow row_of(std::string name, const Grade& grade, const LabRecord& record);
 std::string to_line(const CohortRow& row);
 std::optional<CohortRow> row_in(std::string_view line);
 
+// Starts with a byte-order mark, without which Excel does not read UTF-8.
 std::string csv_of(const std::vector<CohortRow>& rows);
 // `more` is HTML to append.
 std::string html_of(const std::string& title, const std::vector<CohortRow>& rows,

@@ -51,13 +51,22 @@ std::string name_cell(const CohortRow& row) {
   return csv_cell(without_backslashes(row.name, "/"));
 }
 
+// An import would give one person the points of whichever of these rows comes last.
+bool is_shared_id(const std::vector<CohortRow>& rows, const std::string& student) {
+  return !student.empty() && std::ranges::count(rows, student, &CohortRow::student) > 1;
+}
+
+std::string shared_id_reason(const CohortRow& row) {
+  return text("{}: another submission also has the ID {}", row.name, row.student);
+}
+
 // For the assignment's grading worksheet, which identifies students by Moodle's own numbers.
 Gradebook moodle_worksheet(const std::vector<CohortRow>& rows, const std::vector<Owner>& owners) {
   Gradebook out{.csv = csv_line({"Identifier", "Full name", "Grade", "Maximum Grade",
                                  "Last modified (grade)", "Feedback comments"})};
   for (std::size_t i = 0; i < rows.size(); ++i) {
     const CohortRow& row = rows[i];
-    if (owners[i].platform != Platform::Moodle) {
+    if (owners[i].platform != Platform::Moodle || owners[i].id.empty()) {
       out.left_out.push_back(row.name + ": the file names contain no Moodle participant ID");
       continue;
     }
@@ -85,10 +94,12 @@ Gradebook moodle_by_student(const std::vector<CohortRow>& rows) {
     } else if (!is_known) {
       out.left_out.push_back(text("{}: the record has no {}", row.name,
                                   by_mail ? "e-mail address" : "student number"));
+    } else if (is_shared_id(rows, row.student)) {
+      out.left_out.push_back(shared_id_reason(row));
+    } else {
+      out.csv += csv_line({csv_cell(row.student), name_cell(row), std::to_string(row.points()),
+                           std::to_string(most_points(rows)), csv_cell(comment_of(row))});
     }
-    if (!is_known || !row.trouble.empty()) continue;
-    out.csv += csv_line({csv_cell(row.student), name_cell(row), std::to_string(row.points()),
-                         std::to_string(most_points(rows)), csv_cell(comment_of(row))});
   }
   return out;
 }
@@ -113,9 +124,19 @@ Gradebook canvas_gradebook(const std::string& title, const std::vector<CohortRow
       continue;
     }
     const std::string id = owners[i].platform == Platform::Canvas ? owners[i].id : "";
-    out.csv += csv_line(
-        {csv_cell(row.name), id, is_number(row.student) ? csv_cell(row.student) : "",
-         is_mail(row.student) ? csv_cell(row.student) : "", "", std::to_string(row.points())});
+    const bool is_shared = is_shared_id(rows, row.student);
+    if (id.empty() && is_shared) {
+      out.left_out.push_back(shared_id_reason(row));
+      continue;
+    }
+    const std::string student = is_shared ? "" : row.student;
+    if (id.empty() && !is_number(student) && !is_mail(student)) {
+      out.warnings.push_back(
+          row.name + ": the row has no Canvas ID, student number or e-mail address, only a name");
+    }
+    out.csv +=
+        csv_line({csv_cell(row.name), id, is_number(student) ? csv_cell(student) : "",
+                  is_mail(student) ? csv_cell(student) : "", "", std::to_string(row.points())});
   }
   return out;
 }

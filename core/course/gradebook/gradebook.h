@@ -20,6 +20,7 @@ namespace orrery::lab {
 struct Gradebook {
   std::string csv;
   std::vector<std::string> left_out = {};  // "ben: neither an e-mail address is known ..."
+  std::vector<std::string> warnings = {};  // about rows that are in the file
 };
 
 // requires: an owner for each row

@@ -1,13 +1,17 @@
-// Identifies the student from the file names that learning management systems give to downloaded submissions.
+// Identifies students from the names that learning management systems give to downloaded submissions. The platform is
+// detected once for the whole download, because one name alone proves nothing: an assignment called VS_WS26_Blatt_1
+// has the form of an ILIAS student's folder.
 //   from: Moodle mod/assign/classes/downloader.php (get_student_prefix), mod/assign/feedback/file/importziplib.php
-//            (is_valid_filename_for_import); Canvas lib/content_zipper.rb (get_filename), app/models/assignment.rb
-//            (infer_comment_context_from_filename); ILIAS SubmissionManager (getDirectoryNameFromUserData)
+//            (is_valid_filename_for_import); Canvas lib/content_zipper.rb (get_filename, add_text_or_url),
+//            app/models/assignment.rb (infer_comment_context_from_filename); ILIAS SubmissionManager
+//            (getDirectoryNameFromUserData, copySubmissionFilesToDir)
 #pragma once
 
 #include <cstdint>
 #include <optional>
 #include <string>
 #include <string_view>
+#include <vector>
 
 namespace orrery::lab {
 
@@ -23,10 +27,24 @@ struct Owner {
   friend bool operator==(const Owner&, const Owner&) = default;
 };
 
-// Parses a path in a platform's download. Returns nothing if it follows no platform's naming scheme.
-std::optional<Owner> owner_of(std::string_view path);
+struct Attribution {
+  Owner owner;
+  std::string own_path;  // the part of the path that the student chose
+};
 
-// The file name that the student chose, without the prefix that Moodle or Canvas added.
-std::string own_name(std::string_view path);
+struct PlatformReading {
+  Platform platform = Platform::None;
+  // If false, a teacher's own folders could have such names, so the caller must check the contents.
+  bool is_certain = false;
+  std::vector<std::optional<Attribution>> files = {};  // one for each path
+};
+
+// `paths` are all files of a download. An archive appears in them like a folder.
+PlatformReading read_platform(const std::vector<std::string>& paths);
+
+std::string_view platform_name(Platform platform);
+
+// Whether the name ends like that of an archive.
+bool is_archive_name(std::string_view name);
 
 }  // namespace orrery::lab

@@ -4,7 +4,6 @@
 #include <bit>
 #include <iterator>
 #include <map>
-#include <optional>
 #include <string_view>
 #include <utility>
 
@@ -60,43 +59,82 @@ std::size_t rarity_of(std::size_t who, std::size_t all) {
 
 using Counts = std::map<std::string, std::size_t>;
 
-std::optional<SimilarSubmissions> compare(const std::vector<std::set<std::string>>& lines,
-                                          const Counts& counts, std::size_t one,
-                                          std::size_t other) {
-  SimilarSubmissions out{.one = one, .other = other};
-  std::ranges::set_intersection(lines[one], lines[other], std::back_inserter(out.shared));
-  const bool is_small = lines.size() < kFewest;
-  out.is_same = is_small && lines[one] == lines[other] && lines[one].size() >= kShortest;
+using OwnLines = std::vector<std::set<std::string>>;
+
+// Returns the lines that make two records similar. Empty if they are not.
+std::vector<std::string> telling_lines(const OwnLines& lines, const Counts& counts, std::size_t one,
+                                       std::size_t other) {
+  std::vector<std::string> out;
+  std::ranges::set_intersection(lines[one], lines[other], std::back_inserter(out));
+  if (lines.size() < kFewest) {
+    if (lines[one] != lines[other] || out.size() < kShortest) out.clear();
+    return out;
+  }
   const auto rarity_in_class = [&](const std::string& line) {
     return rarity_of(counts.at(line), lines.size());
   };
-  if (!out.is_same) {
-    std::erase_if(out.shared, [&](const auto& line) { return rarity_in_class(line) == 0; });
-  }
+  std::erase_if(out, [&](const auto& line) { return rarity_in_class(line) == 0; });
   std::size_t rarity = 0;
-  for (const std::string& line : out.shared) rarity += rarity_in_class(line);
+  for (const std::string& line : out) rarity += rarity_in_class(line);
   // Corrects for the number of pairs, allowing a false positive one time in sixteen.
   const auto pairs = static_cast<std::size_t>(std::bit_width(lines.size() * lines.size() / 2));
-  const bool is_rare = !is_small && rarity >= pairs + 4;
-  if (!is_rare && !out.is_same) return std::nullopt;
-  std::ranges::stable_sort(out.shared, {},
-                           [&](const std::string& line) { return counts.at(line); });
+  if (rarity < pairs + 4) out.clear();
   return out;
 }
 
-std::string words_of(const SimilarSubmissions& pair) {
-  if (!pair.student.empty()) return "both submitted a record of " + pair.student;
-  return pair.is_same ? "identical commands throughout"
-                      : text("{} lines in common that few others have typed", pair.shared.size());
+// Joins similar pairs into connected components.
+std::vector<SimilarSubmissions> groups_by_lines(const OwnLines& lines, const Counts& counts) {
+  std::vector<SimilarSubmissions> out;
+  std::vector<bool> is_placed(lines.size());
+  for (std::size_t first = 0; first < lines.size(); ++first) {
+    if (is_placed[first]) continue;
+    is_placed[first] = true;
+    SimilarSubmissions group{.members = {first}, .what = {}};
+    for (std::size_t at = 0; at < group.members.size(); ++at) {
+      for (std::size_t other = first + 1; other < lines.size(); ++other) {
+        if (is_placed[other]) continue;
+        const auto shared = telling_lines(lines, counts, group.members[at], other);
+        if (shared.empty()) continue;
+        is_placed[other] = true;
+        group.members.push_back(other);
+        group.shared.insert(shared.begin(), shared.end());
+      }
+    }
+    if (group.members.size() == 1) continue;
+    std::ranges::sort(group.members);
+    group.what = lines.size() < kFewest
+                     ? "identical commands throughout"
+                     : text("{} lines in common that few others have typed", group.shared.size());
+    out.push_back(std::move(group));
+  }
+  return out;
 }
 
-std::string marked(const CohortRow& row, const std::vector<std::string>& shared) {
+// The rows that share a value of the field, for each value that several have.
+std::map<std::string, std::vector<std::size_t>> sharing(const std::vector<CohortRow>& rows,
+                                                        std::string CohortRow::* field) {
+  std::map<std::string, std::vector<std::size_t>> out;
+  for (std::size_t i = 0; i < rows.size(); ++i) out[rows[i].*field].push_back(i);
+  std::erase_if(out, [](const auto& one) { return one.first.empty() || one.second.size() == 1; });
+  return out;
+}
+
+std::string sentence_of(const SimilarSubmissions& group, const std::vector<CohortRow>& rows) {
+  std::vector<std::string> names;
+  names.reserve(group.members.size());
+  for (const std::size_t who : group.members) names.push_back(rows[who].name);
+  const std::string last = names.back();
+  names.pop_back();
+  return text("{} and {} have {}.", joined(names, ", "), last, group.what);
+}
+
+std::string marked(const CohortRow& row, const std::set<std::string>& shared) {
   std::string out;
   for (std::size_t i = 0; i < row.parts.size(); ++i) {
     if (row.parts[i].typed.empty()) continue;
     out += text("<b>Part {}</b>\n", i + 1);
     for (const std::string& line : plain_lines(row.parts[i].typed)) {
-      const bool is_shared = std::ranges::find(shared, line) != shared.end();
+      const bool is_shared = shared.contains(line);
       out += (is_shared ? "<mark>" + html_text(line) + "</mark>" : html_text(line)) + "\n";
     }
   }
@@ -113,51 +151,47 @@ std::vector<SimilarSubmissions> alike_in(const std::vector<CohortRow>& rows,
     lines.push_back(own_lines(row, lab));
     for (const std::string& line : lines.back()) ++counts[line];
   }
-  std::vector<SimilarSubmissions> out;
-  for (std::size_t one = 0; one < rows.size(); ++one) {
-    for (std::size_t other = one + 1; other < rows.size(); ++other) {
-      auto pair = compare(lines, counts, one, other);
-      const std::string& student = rows[one].student;
-      const bool is_one_record = !student.empty() && student == rows[other].student;
-      if (!pair && is_one_record) pair = SimilarSubmissions{.one = one, .other = other};
-      if (pair && is_one_record) pair->student = student;
-      if (pair) out.push_back(std::move(*pair));
-    }
+  std::vector<SimilarSubmissions> out = groups_by_lines(lines, counts);
+  for (const auto& [student, members] : sharing(rows, &CohortRow::student)) {
+    const std::string_view all = members.size() == 2 ? "both" : "all";
+    out.push_back({members, text("{} submitted a record of {}", all, student)});
+  }
+  for (const auto& [_, members] : sharing(rows, &CohortRow::code)) {
+    out.push_back({members, "the same lines of code"});
   }
   return out;
 }
 
-std::string words_of(const std::vector<SimilarSubmissions>& pairs,
+std::string words_of(const std::vector<SimilarSubmissions>& groups,
                      const std::vector<CohortRow>& rows) {
   std::string out;
-  for (const SimilarSubmissions& pair : pairs) {
-    out += text("{} and {} have {}.\n", rows[pair.one].name, rows[pair.other].name, words_of(pair));
-  }
+  for (const SimilarSubmissions& group : groups) out += sentence_of(group, rows) + "\n";
   return out.empty()
              ? ""
              : "\nSubmissions that are more similar than expected by chance, for your review:\n" +
                    out;
 }
 
-std::string html_of(const std::vector<SimilarSubmissions>& pairs,
+std::string html_of(const std::vector<SimilarSubmissions>& groups,
                     const std::vector<CohortRow>& rows) {
+  constexpr std::size_t kMostSideBySide = 4;
   std::string out;
-  for (const SimilarSubmissions& pair : pairs) {
-    out += "<table><tr>";
-    for (const std::size_t who : {pair.one, pair.other}) {
-      out += text("<th>{}</th>", html_text(rows[who].name));
+  for (const SimilarSubmissions& group : groups) {
+    out += text("<p>{}</p>\n", html_text(sentence_of(group, rows)));
+    if (group.shared.empty()) continue;
+    std::string names;
+    std::string typed;
+    for (std::size_t i = 0; i < std::min(group.members.size(), kMostSideBySide); ++i) {
+      const CohortRow& row = rows[group.members[i]];
+      names += text("<th>{}</th>", html_text(row.name));
+      typed += text("<td><pre>{}</pre></td>", marked(row, group.shared));
     }
-    out += "</tr><tr>";
-    for (const std::size_t who : {pair.one, pair.other}) {
-      out += text("<td><pre>{}</pre></td>", marked(rows[who], pair.shared));
-    }
-    out += "</tr></table>\n";
-    if (!pair.student.empty()) out += "<p>They have " + html_text(words_of(pair)) + ".</p>\n";
+    out += text("<table><tr>{}</tr><tr>{}</tr></table>\n", names, typed);
   }
   return out.empty() ? ""
                      : "<h2>More similar than expected by chance</h2>\n"
                        "<p>Highlighted lines appear in few other submissions. This is not proof of "
-                       "copying: ask both students.</p>\n" +
+                       "copying: ask the students.</p>\n" +
                            out;
 }
 

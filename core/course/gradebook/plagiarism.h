@@ -1,8 +1,8 @@
-// Finds pairs of students whose records are more similar than chance would explain, for a teacher to review.
+// Finds groups of students whose records are more similar than chance would explain, for a teacher to review.
 //
-// Each shared line is weighted by its rarity in the class, and the lab's own lines are ignored. A pair is reported if
+// Each shared line is weighted by its rarity in the class, and the lab's own lines are ignored. Two are similar if
 // such an overlap would occur by chance in only one class of many. A record also names its student, which reveals a
-// file that was passed on.
+// file that was passed on. Similar pairs are joined into groups, so that one much copied file is reported once.
 //   note: this is not proof. It misses a student who rewrites every line or works from memory, and it flags two who
 //            worked together.
 #pragma once
@@ -17,21 +17,19 @@
 namespace orrery::lab {
 
 struct SimilarSubmissions {
-  std::size_t one = 0;  // of the rows
-  std::size_t other = 0;
-  std::vector<std::string> shared = {};  // rare shared lines, the rarest first
-  bool is_same = false;                  // identical input, in a class too small for statistics
-  std::string student = {};              // the student that both records name; empty = none
+  std::vector<std::size_t> members;   // at least two rows, in ascending order
+  std::string what;                   // completes "Anna and Ben have ..."
+  std::set<std::string> shared = {};  // rare lines that two of them share
 };
 
 // `lab` is the lab's script and text, whose lines are ignored.
 std::vector<SimilarSubmissions> alike_in(const std::vector<CohortRow>& rows,
                                          const std::string& lab);
 
-// Formats the pairs for a terminal, and as an HTML fragment.
-std::string words_of(const std::vector<SimilarSubmissions>& pairs,
+// Formats the groups for a terminal, and as an HTML fragment.
+std::string words_of(const std::vector<SimilarSubmissions>& groups,
                      const std::vector<CohortRow>& rows);
-std::string html_of(const std::vector<SimilarSubmissions>& pairs,
+std::string html_of(const std::vector<SimilarSubmissions>& groups,
                     const std::vector<CohortRow>& rows);
 
 }  // namespace orrery::lab

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <array>
 #include <cstdint>
-#include <cstdlib>
+#include <filesystem>
 #include <map>
 #include <memory>
 #include <set>
@@ -12,11 +12,11 @@
 #include "base/strings/split.h"
 #include "base/text.h"
 #include "course/command_tokens.h"
+#include "course/gradebook/folder_layout.h"
 #include "course/lab_record_format.h"
 #include "platform/archive/unpack.h"
 #include "platform/files.h"
 #include "platform/real_path.h"
-#include "script/language/text/ascii.h"
 #include "script/language/text/encoding.h"
 
 namespace orrery::lab {
@@ -34,31 +34,65 @@ bool is_litter(std::string_view path) {
          path.starts_with("__MACOSX/") || path.find("/__MACOSX/") != std::string_view::npos;
 }
 
+// These are ZIP files, but their contents are no submissions.
+bool is_document(std::string_view name) {
+  return is_one_of(ending_of(name), {"docx", "xlsx", "pptx", "odt", "ods", "odp", "jar"});
+}
+
+// Uploads and archives lose the permission that a start line such as "./node.py" needs.
+void restore_executable(const std::string& file) {
+  const std::string bytes = platform::read_file(file, kLargest).value_or("");
+  if (!bytes.starts_with("#!") && !bytes.starts_with("\177ELF")) return;
+  std::error_code ignored;
+  std::filesystem::permissions(file, std::filesystem::perms::owner_exec,
+                               std::filesystem::perm_options::add, ignored);
+}
+
 struct Found {
   SubmittedFile file;
-  std::string trouble = {};  // empty = the bytes are there
+  std::string trouble = {};  // why it cannot be graded
+  WorkKind kind = WorkKind::None;
+  std::string source = {};    // the file on disk, or a program's folder
+  std::string own_path = {};  // without what the platform added
+  std::string student = {};   // the ID in a record
+  bool has_work = true;       // false for a valid record without any commands
 };
 
 // Goes through folders, and through archives as if they were folders.
 class Finder {
  public:
+  explicit Finder(bool finds_programs) : finds_programs_(finds_programs) {}
+
   void add_folder(const std::string& folder, const std::string& shown) {
     // A symbolic link may form a cycle.
     const std::string real = platform::real_path(folder);
     if (real.empty() || !around_.insert(real).second) return;
+    const std::size_t before = found_.size();
+    const bool is_program = finds_programs_ && !shown.empty() &&
+                            platform::file_exists(folder + "/start") &&
+                            !platform::folder_exists(folder + "/start");
+    if (is_program) add_program(real, shown);
     for (const std::string& name : platform::names_in(folder)) {
       const std::string path = text("{}/{}", folder, name);
       if (shown.empty()) entry_ = platform::real_path(path);
-      if (leads_out(path)) {
-        found_.push_back({.file = {.path = shown + name, .bytes = {}},
-                          .trouble = "it is a link to a file outside the submission"});
-      } else if (platform::folder_exists(path)) {
-        add_folder(path, shown + name + "/");
-      } else if (!is_litter(shown + name)) {
-        platform::is_packed(path) ? add_packed(path, shown + name) : add_file(path, shown + name);
-      }
+      if (is_program && depth_ > 0) restore_executable(path);
+      // A program's files are its own business, except for a lab record.
+      if (!is_program || is_one_of(ending_of(name), {"json", "record"}))
+        add_entry(path, shown + name);
+    }
+    // A student who has submitted an empty folder still gets a row.
+    if (found_.size() == before && std::ranges::count(shown, '/') == 1 && !is_litter(shown) &&
+        !shown.starts_with('.') && !has_unread(shown)) {
+      found_.push_back({.file = {.path = shown, .bytes = {}}, .trouble = "it is empty"});
     }
     around_.erase(real);
+  }
+
+  // Adds a file or folder from the command line, which may be a link.
+  void add_named(std::string path) {
+    while (path.size() > 1 && path.ends_with('/')) path.pop_back();
+    entry_ = platform::real_path(path);
+    add_entry(path, entry_.substr(entry_.rfind('/') + 1));
   }
 
   // Errors: nothing could be extracted.
@@ -83,8 +117,32 @@ class Finder {
   std::vector<Found> found() && { return std::move(found_); }
 
   const std::string& encoding() const { return encoding_; }
+  const ScratchFolders& extracted() const { return extracted_; }
 
  private:
+  void add_entry(const std::string& path, const std::string& shown) {
+    if (leads_out(path)) {
+      found_.push_back({.file = {.path = shown, .bytes = {}},
+                        .trouble = "it is a link to a file outside the submission"});
+    } else if (platform::folder_exists(path)) {
+      if (!shown.ends_with("/.git") && shown != ".git") add_folder(path, shown + "/");
+    } else if (!is_litter(shown)) {
+      platform::is_packed(path) && !is_document(shown) ? add_packed(path, shown)
+                                                       : add_file(path, shown);
+    }
+  }
+
+  void add_program(const std::string& folder, const std::string& shown) {
+    found_.push_back({.file = {.path = shown + "start", .bytes = {}},
+                      .kind = WorkKind::Program,
+                      .source = folder});
+  }
+
+  bool has_unread(const std::string& shown) const {
+    return std::ranges::any_of(found_,
+                               [&](const Found& one) { return one.file.path.starts_with(shown); });
+  }
+
   // The teacher may link submissions into the class's directory. A link within one, as Git preserves it, must not
   // reach the teacher's files or another student's. Archives are extracted without links.
   bool leads_out(const std::string& path) const {
@@ -99,6 +157,7 @@ class Finder {
       add_unread(shown, one);
     }
     if (encoding_.empty()) encoding_ = archive.encoding;
+    if (finds_programs_) extracted_.push_back(archive.files);
     add_folder(archive.files->folder(), shown);
     return {};
   }
@@ -111,7 +170,7 @@ class Finder {
 
   void add_file(const std::string& path, const std::string& shown) {
     const auto bytes = platform::read_file(path, kLargest);
-    Found one{.file = {.path = shown, .bytes = bytes.value_or("")}};
+    Found one{.file = {.path = shown, .bytes = bytes.value_or("")}, .source = path};
     if (!bytes) {
       one.trouble = bytes.error().code == Errc::Io ? "it can't be read" : "it is too large";
     }
@@ -125,6 +184,8 @@ class Finder {
     found_.push_back({.file = {.path = name, .bytes = {}}, .trouble = one.error.detail});
   }
 
+  bool finds_programs_;
+  ScratchFolders extracted_;  // kept because programs are graded from disk
   std::vector<Found> found_;
   std::string entry_;             // the real path of the class directory's entry that is being read
   std::string encoding_;          // assumed for names that are not UTF-8
@@ -132,49 +193,6 @@ class Finder {
   std::uint64_t* room_ = nullptr;  // remaining size budget of the current archive
   int depth_ = 0;                  // archives around it
 };
-
-std::string ending_of(std::string_view name) {
-  const std::size_t dot = name.rfind('.');
-  std::string out(dot == std::string_view::npos ? "" : name.substr(dot + 1));
-  for (char& c : out) c = lang::lower_case(c);
-  return out;
-}
-
-// "anna" of "anna.json" and of "anna.record.txt".
-std::string stem_of(std::string_view name) {
-  std::string out(name);
-  for (const char* ending :
-       {"txt", "json", "crank", "record", "cc", "cpp", "zip", "gz", "tar", "tgz"}) {
-    if (ending_of(out) == ending) out.resize(out.rfind('.'));
-  }
-  return out.empty() ? std::string(name) : out;
-}
-
-// For a file that no platform named, the owner is the enclosing folder or archive, or else the file's own name.
-Owner owner_by_place(std::string_view path) {
-  const std::size_t slash = path.find('/');
-  const std::string first(path.substr(0, slash));
-  const std::string name = stem_of(first);
-  return {.name = name, .place = name + "/"};
-}
-
-// The folder that contains all submissions, such as "hand-ins/". Empty if there are several, or if it is one
-// student's.
-std::string common_folder(const std::vector<Found>& found, const std::string& function) {
-  if (found.empty()) return {};
-  const std::string folder =
-      found.front().file.path.substr(0, found.front().file.path.find('/') + 1);
-  const auto is_elsewhere = [&](const Found& one) {
-    const std::string& path = one.file.path;
-    // Where a record lies in its owner's home, too.
-    const bool is_personal = path == folder + "course.json" || path == folder + function ||
-                             path.starts_with(folder + ".local/");
-    return !path.starts_with(folder) || is_personal || owner_of(path);
-  };
-  return std::ranges::any_of(found, is_elsewhere) ? "" : folder;
-}
-
-enum class Kind : std::uint8_t { Record, Function, Neither };
 
 // Whether the text defines the function, or the file is at least named as C++.
 bool is_function(const std::string& words, const std::string& name, const std::string& function) {
@@ -198,15 +216,28 @@ bool is_record(const SubmittedFile& file, const std::string& words) {
   return record && has_parts(*record);
 }
 
+// The text that a student typed into Canvas follows a heading that Canvas adds.
+std::string_view without_heading(std::string_view page) {
+  const std::size_t body = page.find("<body");
+  if (body == std::string_view::npos) return page;
+  page.remove_prefix(body);
+  const std::string_view inner = trimmed(page.substr(page.find('>') + 1));
+  const std::size_t end = inner.find("</h1>");
+  return inner.starts_with("<h1") && end != std::string_view::npos ? inner.substr(end) : page;
+}
+
 // Recovers lines that were pasted into a web page's rich-text editor.
 std::string text_of_html(std::string_view page) {
-  constexpr std::array<std::pair<std::string_view, std::string_view>, 7> kMarks{{{"&lt;", "<"},
+  constexpr std::array<std::pair<std::string_view, std::string_view>, 9> kMarks{{{"&lt;", "<"},
                                                                                  {"&gt;", ">"},
                                                                                  {"&quot;", "\""},
                                                                                  {"&#39;", "'"},
                                                                                  {"&#039;", "'"},
                                                                                  {"&nbsp;", " "},
+                                                                                 {"&#160;", " "},
+                                                                                 {"\u00a0", " "},
                                                                                  {"&amp;", "&"}}};
+  page = without_heading(page);
   std::string out;
   while (!page.empty()) {
     if (page.front() == '<') {
@@ -226,45 +257,204 @@ std::string text_of_html(std::string_view page) {
   return out.substr(begin);
 }
 
-Kind kind_of(SubmittedFile& file, const std::string& function) {
+// Sets the kind, the student's ID, and the reason why the file cannot be graded.
+void classify(Found& one, const std::string& function) {
+  if (!one.trouble.empty() || one.kind == WorkKind::Program) return;
+  SubmittedFile& file = one.file;
   std::string words = lang::utf8_text(file.bytes);
-  if (is_one_of(ending_of(file.path), {"html", "htm"})) words = text_of_html(words);
-  if (trimmed(words).empty()) file.bytes.clear();
-  if (file.bytes.empty()) return Kind::Neither;
-  if (is_function(words, own_name(file.path), function)) return Kind::Function;
-  if (!is_record(file, words)) return Kind::Neither;
-  file.bytes = std::move(words);
-  return Kind::Record;
-}
-
-std::string why_not(const SubmittedFile& file, const std::string& function) {
-  if (file.bytes.empty()) return "it is empty";
-  if (file.bytes.starts_with("orrery ")) {
-    return "it is a saved run; expected the lab record, ~/.local/share/orrery/course.json";
-  }
-  return function.empty() ? "it is not a lab record"
-                          : text("it is neither a lab record nor {}", function);
-}
-
-// Files `one` as a lab record, as a function, or as unread with the reason.
-void add_to_submission(Found& one, const std::string& function, StudentSubmission& submission) {
-  const Kind kind = one.trouble.empty() ? kind_of(one.file, function) : Kind::Neither;
-  if (kind == Kind::Record) {
-    submission.records.push_back(std::move(one.file));
-  } else if (kind == Kind::Function) {
-    submission.functions.push_back(std::move(one.file));
+  const bool is_html = is_one_of(ending_of(file.path), {"html", "htm"});
+  if (is_html) words = text_of_html(words);
+  if (trimmed(words).empty()) {
+    one.trouble = "it is empty";
+  } else if (is_function(words, file.path, function)) {
+    one.kind = WorkKind::Function;
+    if (is_html) file.bytes = std::move(words);
+  } else if (is_record(file, words)) {
+    one.kind = WorkKind::Record;
+    file.bytes = std::move(words);
+    const auto record = read_record(file.path, file.bytes);
+    one.has_work = !record || has_parts(*record);
+    if (record && one.has_work) one.student = record->student;
+  } else if (file.bytes.starts_with("orrery ")) {
+    one.trouble = "it is a saved run; expected the lab record, ~/.local/share/orrery/course.json";
   } else {
-    const std::string why = one.trouble.empty() ? why_not(one.file, function) : one.trouble;
-    submission.unread.push_back(text("{}: {}", one.file.path, why));
+    one.trouble = function.empty() ? "it is not a lab record"
+                                   : text("it is neither a lab record nor {}", function);
   }
+}
+
+// A header or an editor's settings.json is no sign of a second author.
+LayoutFile layout_file(const Found& one, std::string path) {
+  if (path.ends_with("/start.txt")) return {std::move(path), WorkKind::Program};
+  const bool is_evidence = one.has_work && ending_of(path) != "h";
+  return {std::move(path), is_evidence ? one.kind : WorkKind::None, one.student};
+}
+
+struct Owned {
+  Owner owner;
+  std::vector<Found> files = {};
+};
+
+using ByOwner = std::map<std::string, Owned>;
+
+void give(Found one, const Owner& owner, ByOwner& to) {
+  Owned& owned = to[text("{}\n{}\n{}", owner.name, owner.id, platform_name(owner.platform))];
+  if (owned.files.empty()) owned.owner = owner;
+  owned.files.push_back(std::move(one));
+}
+
+// Folders with a platform's kind of name are a teacher's own if they hold groups.
+bool names_groups(const PlatformReading& reading, const std::vector<Found>& found,
+                  const FolderLayout& layout) {
+  std::map<std::pair<std::string, std::string>, std::vector<LayoutFile>> all;
+  for (std::size_t i = 0; i < found.size(); ++i) {
+    const auto& file = reading.files[i];
+    if (file)
+      all[{file->owner.name, file->owner.id}].push_back(layout_file(found[i], file->own_path));
+  }
+  const auto groups = std::ranges::count_if(
+      all, [&](const auto& one) { return layout.holds_group(one.first.first, one.second); });
+  return groups > 0 && 2 * static_cast<std::size_t>(groups) >= all.size();
+}
+
+ByOwner by_owner(std::vector<Found> found, const FolderLayout& layout, Platform& platform) {
+  std::vector<std::string> paths;
+  paths.reserve(found.size());
+  for (const Found& one : found) paths.push_back(one.file.path);
+  const PlatformReading reading = read_platform(paths);
+  const bool is_trusted = reading.is_certain || !names_groups(reading, found, layout);
+  platform = is_trusted ? reading.platform : Platform::None;
+  ByOwner out;
+  std::vector<Found> rest;
+  std::vector<LayoutFile> places;
+  for (std::size_t i = 0; i < found.size(); ++i) {
+    const auto& file = reading.files[i];
+    if (is_trusted && file) {
+      found[i].own_path = file->own_path;
+      give(std::move(found[i]), file->owner, out);
+      continue;
+    }
+    places.push_back(layout_file(found[i], paths[i]));
+    rest.push_back(std::move(found[i]));
+  }
+  const std::vector<Owner> owners = layout.owners_of(places);
+  for (std::size_t i = 0; i < rest.size(); ++i) give(std::move(rest[i]), owners[i], out);
+  return out;
+}
+
+// Canvas appends "-1" to the name of a file that is uploaded again.
+std::string without_upload_number(const std::string& name) {
+  const std::size_t dot = std::min(name.rfind('.'), name.size());
+  const std::size_t dash = name.rfind('-', dot);
+  const bool has_number = dash != std::string::npos && dash > 0 &&
+                          whole_number(std::string_view(name).substr(dash + 1, dot - dash - 1));
+  return has_number ? name.substr(0, dash) + name.substr(dot) : name;
+}
+
+std::string own_name_of(const Found& one) {
+  return one.own_path.substr(one.own_path.rfind('/') + 1);
+}
+
+// Rebuilds a program whose files a platform has renamed, such as "smithanna_12_345_start-1.txt".
+void assemble_program(Owned& owned, Download& download) {
+  const auto start = std::ranges::find_if(owned.files, [](const Found& one) {
+    return !one.source.empty() &&
+           is_one_of(without_upload_number(own_name_of(one)), {"start", "start.txt"});
+  });
+  if (start == owned.files.end()) return;
+  const auto scratch = download.scratch.emplace_back(std::make_shared<platform::TempDirectory>());
+  const std::string folder = platform::folder_of(start->own_path);
+  Found program{.file = start->file, .kind = WorkKind::Program, .source = scratch->folder()};
+  for (Found& one : owned.files) {
+    if (one.source.empty() || platform::folder_of(one.own_path) != folder) continue;
+    std::string name = &one == &*start ? "start" : own_name_of(one);
+    const bool is_canvas = owned.owner.platform == Platform::Canvas;
+    if (is_canvas && program.file.bytes.find(name) == std::string::npos) {
+      name = without_upload_number(name);
+    }
+    const std::string copy = text("{}/{}", program.source, name);
+    std::error_code error;
+    if (!std::filesystem::copy_file(one.source, copy, error)) continue;
+    restore_executable(copy);
+    // It is part of the program, so it needs no remark.
+    if (one.kind != WorkKind::Record || !one.has_work) one.file.path.clear();
+  }
+  std::erase_if(owned.files, [](const Found& one) { return one.file.path.empty(); });
+  owned.files.push_back(std::move(program));
+}
+
+StudentSubmission submission_of(const Owned& owned) {
+  StudentSubmission out{.owner = owned.owner};
+  for (const Found& one : owned.files) {
+    if (one.kind == WorkKind::Record) out.records.push_back(one.file);
+    if (one.kind == WorkKind::Function) out.functions.push_back(one.file);
+    if (one.kind == WorkKind::Program) out.programs.push_back({one.file.path, one.source});
+    if (one.kind == WorkKind::None)
+      out.unread.push_back(text("{}: {}", one.file.path, one.trouble));
+  }
+  return out;
+}
+
+// Records of different students are never merged, because each would get the other's best attempts. They share the
+// code. The platform's ID belongs to at most one of them, so none keeps it.
+std::vector<StudentSubmission> split_by_student(const Owned& owned) {
+  std::set<std::string> students;
+  for (const Found& one : owned.files) {
+    if (!one.student.empty()) students.insert(one.student);
+  }
+  if (students.size() < 2) return {submission_of(owned)};
+  const auto is_anonymous = [](const Found& one) {
+    return one.kind == WorkKind::Record && one.student.empty();
+  };
+  if (std::ranges::any_of(owned.files, is_anonymous)) students.insert("");
+  std::vector<StudentSubmission> out;
+  for (const std::string& student : students) {
+    Owned own = owned;
+    std::erase_if(own.files, [&](const Found& one) {
+      return one.kind == WorkKind::Record && one.student != student;
+    });
+    own.owner.id.clear();
+    if (!student.empty()) own.owner.name += text(" ({})", student);
+    own.owner.place += text("{}-", out.size() + 1);
+    out.push_back(submission_of(own));
+    out.back().unread.emplace_back(
+        "The submission has records of several students, so each has a row of their own.");
+  }
+  return out;
+}
+
+// Two students of one name differ by their IDs.
+void distinguish_namesakes(std::vector<StudentSubmission>& all) {
+  std::map<std::string, std::size_t> counts;
+  for (const StudentSubmission& one : all) ++counts[one.owner.name];
+  for (StudentSubmission& one : all) {
+    Owner& owner = one.owner;
+    if (counts[owner.name] > 1 && !owner.id.empty()) owner.name += text(" ({})", owner.id);
+  }
+}
+
+void complete_program(Owned& owned, const ExpectedWork& expected, Download& download) {
+  const auto is_program = [](const Found& one) { return one.kind == WorkKind::Program; };
+  if (expected.has_program && std::ranges::none_of(owned.files, is_program)) {
+    assemble_program(owned, download);
+  }
+}
+
+std::vector<Found> classified(Finder finder, const ExpectedWork& expected, Download& download) {
+  download.encoding = finder.encoding();
+  download.scratch = finder.extracted();
+  std::vector<Found> out = std::move(finder).found();
+  for (Found& one : out) {
+    one.own_path = one.file.path;
+    classify(one, expected.function);
+  }
+  return out;
 }
 
 }  // namespace
 
-Result<std::vector<StudentSubmission>> hand_ins_of(const std::string& place,
-                                                   const std::string& function,
-                                                   std::string* encoding) {
-  Finder finder;
+Result<Download> read_download(const std::string& place, const ExpectedWork& expected) {
+  Finder finder(expected.has_program);
   if (platform::folder_exists(place)) {
     finder.add_folder(place, "");
   } else if (platform::is_packed(place)) {
@@ -273,22 +463,40 @@ Result<std::vector<StudentSubmission>> hand_ins_of(const std::string& place,
   } else {
     return fail(Errc::WrongUse, text("{}: expected a directory or archive of submissions", place));
   }
-  if (encoding != nullptr) *encoding = finder.encoding();
-  std::vector<Found> found = std::move(finder).found();
-  for (std::string common = common_folder(found, function); !common.empty();
-       common = common_folder(found, function)) {
-    for (Found& one : found) one.file.path.erase(0, common.size());
+  Download out;
+  std::vector<Found> found = classified(std::move(finder), expected, out);
+  std::vector<std::string> neutral = expected.lab_names;
+  neutral.push_back(expected.function.substr(0, expected.function.find('.')));
+  for (auto& [_, owned] : by_owner(std::move(found), FolderLayout(neutral), out.platform)) {
+    complete_program(owned, expected, out);
+    // ILIAS adds a spreadsheet of its own, for example.
+    const bool is_stray = out.platform != Platform::None && owned.owner.platform == Platform::None;
+    for (StudentSubmission& one : split_by_student(owned)) {
+      if (is_stray && one.is_empty()) {
+        out.unassigned.insert(out.unassigned.end(), one.unread.begin(), one.unread.end());
+      } else {
+        out.students.push_back(std::move(one));
+      }
+    }
   }
-  std::map<std::string, StudentSubmission> all;
-  for (Found& one : found) {
-    const Owner owner = owner_of(one.file.path).value_or(owner_by_place(one.file.path));
-    StudentSubmission& of = all[owner.name + "\n" + owner.id];
-    if (of.owner.name.empty()) of.owner = owner;
-    add_to_submission(one, function, of);
+  distinguish_namesakes(out.students);
+  return out;
+}
+
+Result<Download> read_submission(const std::vector<std::string>& places,
+                                 const ExpectedWork& expected) {
+  Finder finder(expected.has_program);
+  for (const std::string& place : places) {
+    if (!platform::file_exists(place) && !platform::folder_exists(place)) {
+      return fail(Errc::WrongUse, place + ": there is no such file or directory");
+    }
+    finder.add_named(place);
   }
-  std::vector<StudentSubmission> out;
-  out.reserve(all.size());
-  for (auto& [_, one] : all) out.push_back(std::move(one));
+  Download out;
+  Owned owned{.owner = {.name = "submission"}};
+  owned.files = classified(std::move(finder), expected, out);
+  complete_program(owned, expected, out);
+  out.students = split_by_student(owned);
   return out;
 }
 

@@ -1,15 +1,16 @@
 // Collects a class's submissions from a folder or an archive, including nested archives. Files are recognized by
 // content, because students rename and duplicate them and platforms append ".txt". The owner comes from the
-// platform's naming scheme, the enclosing folder or the file name. Nothing is dropped silently: a file that is
-// neither a lab record nor a function is listed with the reason.
+// platform's naming scheme, the enclosing folder or the file name. Nothing is dropped silently: a file that cannot be
+// graded is listed with the reason.
 #pragma once
 
-#include <cstddef>
+#include <memory>
 #include <string>
 #include <vector>
 
 #include "base/result.h"
 #include "course/gradebook/lms_file_names.h"
+#include "platform/temp_directory.h"
 
 namespace orrery::lab {
 
@@ -18,18 +19,45 @@ struct SubmittedFile {
   std::string bytes;
 };
 
+// A Raft node, for labs 21 to 28.
+struct SubmittedProgram {
+  std::string path;    // of its `start` file in what was handed in
+  std::string folder;  // on disk
+};
+
 struct StudentSubmission {
   Owner owner;  // at least its name is there
   std::vector<SubmittedFile> records = {};
   std::vector<SubmittedFile> functions = {};
-  std::vector<std::string> unread =
-      {};  // "report.pdf: it's neither a record nor vote.cc", a sentence each
+  std::vector<SubmittedProgram> programs = {};
+  std::vector<std::string> unread = {};  // "report.pdf: it is not a lab record", a sentence each
+
+  bool has_code() const { return !functions.empty() || !programs.empty(); }
+  bool is_empty() const { return records.empty() && !has_code(); }
 };
 
-// Returns the submissions sorted by name. `function` is the file that students write ("vote.cc"), or empty if there
-// is none. `encoding` receives the one assumed for file names that are not UTF-8. Errors: no such folder or file.
-Result<std::vector<StudentSubmission>> hand_ins_of(const std::string& place,
-                                                   const std::string& function,
-                                                   std::string* encoding = nullptr);
+// What a lab asks for besides the record.
+struct ExpectedWork {
+  std::string function = {};  // the file that students write ("vote.cc"); empty = none
+  bool has_program = false;
+  std::vector<std::string> lab_names = {};  // a file named after a lab is not named after a student
+};
+
+using ScratchFolders = std::vector<std::shared_ptr<const platform::TempDirectory>>;
+
+struct Download {
+  Platform platform = Platform::None;
+  std::vector<StudentSubmission> students = {};  // sorted by name
+  std::vector<std::string> unassigned = {};      // files of no student, each with the reason
+  std::string encoding = {};                     // assumed for file names that are not UTF-8
+  ScratchFolders scratch = {};                   // holds the extracted programs
+};
+
+// Reads a whole class. Errors: no such folder or archive.
+Result<Download> read_download(const std::string& place, const ExpectedWork& expected);
+
+// Reads files, folders and archives as one student's submission. Records of several students still give several.
+Result<Download> read_submission(const std::vector<std::string>& places,
+                                 const ExpectedWork& expected);
 
 }  // namespace orrery::lab

@@ -1,0 +1,283 @@
+#include "cli/course/submission_grader.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "base/json.h"
+#include "base/text.h"
+#include "cli/course/raft_submission.h"
+#include "course/function_grader/submission.h"
+#include "course/gradebook/reference_solution.h"
+#include "platform/files.h"
+#include "platform/sandbox/filesystem_jail.h"
+#include "platform/temp_directory.h"
+
+namespace orrery::cli {
+
+namespace {
+
+// The lab's function that students write; null = it has none.
+const lab::code::Task* function_of(const lab::Lab& lab) {
+  const auto tasks = lab::code::tasks_in(lab.folder);
+  return tasks.empty() ? nullptr : tasks.front();
+}
+
+// All of one student's submitted records, merged.
+struct Recorded {
+  lab::LabRecord record = {};
+  std::string trouble = {};  // empty = at least one was readable
+  std::string notes = {};
+};
+
+Recorded recorded_in(const lab::StudentSubmission& one, const lab::Lab& lab) {
+  Recorded out;
+  bool is_read = one.records.empty();
+  std::string instead;
+  for (const lab::SubmittedFile& file : one.records) {
+    auto record = lab::record_of(lab, file.path, file.bytes);
+    if (!record) {
+      out.notes += record.error().detail + "\n";
+      continue;
+    }
+    if (const std::string words = record->what_instead(); !words.empty()) {
+      instead += text("{}: {}\n", file.path, words);
+    }
+    if (is_read) {
+      out.record.join(*record);
+    } else {
+      out.record = std::move(*record);
+    }
+    is_read = true;
+  }
+  if (!is_read) out.trouble = std::exchange(out.notes, {});
+  if (is_read && out.record.is_empty()) out.trouble = instead;
+  if (out.trouble.ends_with('\n')) out.trouble.pop_back();
+  return out;
+}
+
+// `rules` are all rules with their full points, named as `key` finds them in a lost one.
+template <class Key>
+void take_code_grade(const lab::code::CodeGrade& grade, std::vector<lab::CohortCheck> rules,
+                     Key key, lab::CohortPart& out) {
+  out.points = grade.points;
+  std::size_t kept = out.most;
+  for (const lab::code::LostRule& lost : grade.lost) {
+    const std::string worth = lost.name.empty() ? "" : text(" ({})", lost.points);
+    out.lost += text("{}{}. {}\n", lost.title(), worth, lost.why);
+    const auto rule = std::ranges::find(rules, key(lost), &lab::CohortCheck::name);
+    if (rule == rules.end()) continue;
+    kept -= std::exchange(rule->points, 0);
+    rule->why = lost.why;
+  }
+  // Unchanged starter code, for example, loses everything without failing a rule.
+  if (kept == out.points) out.checks = std::move(rules);
+}
+
+lab::CohortPart graded_version(const lab::Lab& lab, const lab::code::Task& task,
+                               const lab::SubmittedFile& version) {
+  lab::CohortPart out{.function = task.file(), .most = task.points.size()};
+  const platform::TempDirectory scratch;
+  const std::string file = text("{}/{}", scratch.folder(), task.file());
+  const auto kept = platform::write_file(file, version.bytes);
+  const auto grade = kept ? lab::code::grade_submission(
+                                task, file, {.given = lab::code::given_file(lab.folder, task)})
+                          : fail(kept.error());
+  if (!grade) {
+    // The compiler saw the file under a different name than the student gave it.
+    const std::string& why = grade.error().detail;
+    out.lost = (why.starts_with(file) ? version.path + why.substr(file.size()) : why) + "\n";
+    return out;
+  }
+  std::vector<lab::CohortCheck> rules;
+  for (const lab::code::GradedPoint& one : task.points) {
+    rules.push_back({std::string(one.says.empty() ? one.rule : one.says), 1, 1});
+  }
+  take_code_grade(*grade, std::move(rules), [](const auto& lost) { return lost.title(); }, out);
+  return out;
+}
+
+// Grading a Raft node is slow, so of several only the one in the outermost folder counts.
+const lab::SubmittedProgram& outermost(const std::vector<lab::SubmittedProgram>& programs) {
+  return *std::ranges::min_element(programs, {}, [](const lab::SubmittedProgram& one) {
+    return std::ranges::count(one.path, '/');
+  });
+}
+
+}  // namespace
+
+lab::ExpectedWork expected_work(const lab::Lab& lab) {
+  const lab::code::Task* task = function_of(lab);
+  lab::ExpectedWork out{.function = task == nullptr ? "" : task->file(),
+                        .has_program = lab::raft_grader::find_stage(lab.number) != nullptr};
+  for (const lab::Lab& one : lab::all_labs()) out.lab_names.push_back(one.name);
+  return out;
+}
+
+SubmissionGrader::SubmissionGrader(const GradeOptions& options, const lab::Lab& lab)
+    : options_(&options),
+      lab_(&lab),
+      task_(function_of(lab)),
+      stage_(lab::raft_grader::find_stage(lab.number)) {}
+
+Result<SubmissionGrader> SubmissionGrader::make(const GradeOptions& options, const lab::Lab& lab,
+                                                const std::vector<lab::StudentSubmission>& all) {
+  SubmissionGrader out(options, lab);
+  if (const auto read = out.read_code_scores(); !read) return fail(read.error());
+  out.choose_what_counts(all);
+  if (!options.program.empty() && out.stage_ == nullptr) {
+    return fail(Errc::WrongUse,
+                text("lab {} does not grade a program; only labs 21 to 28 do", lab.name));
+  }
+  if (out.counts_code_ && out.code_name().empty()) {
+    return fail(Errc::WrongUse,
+                text("--count {}: lab {} has no code to write", options.count, lab.name));
+  }
+  const bool runs_code =
+      out.counts_code_ && std::ranges::any_of(all, &lab::StudentSubmission::has_code);
+  // A refusal must not show up as zero points for everyone.
+  const auto confined = runs_code ? platform::check_confinement() : Result<void>();
+  if (!confined) return fail(confined.error());
+  return out;
+}
+
+std::string SubmissionGrader::code_name() const {
+  if (stage_ != nullptr) return "program";
+  return task_ == nullptr ? "" : task_->file();
+}
+
+void SubmissionGrader::choose_what_counts(const std::vector<lab::StudentSubmission>& all) {
+  if (!options_->count.empty()) {
+    counts_record_ = options_->count != "code";
+    counts_code_ = options_->count != "record";
+    return;
+  }
+  counts_code_ = !options_->program.empty() || !code_scores_.empty() ||
+                 std::ranges::any_of(all, &lab::StudentSubmission::has_code);
+  // A class's function lab always includes the record. The Raft labs can be assigned as programs alone.
+  const bool is_required = !counts_code_ || (stage_ == nullptr && !options_->folder.empty());
+  counts_record_ = is_required || std::ranges::any_of(all, [&](const lab::StudentSubmission& one) {
+                     return !recorded_in(one, *lab_).record.is_empty();
+                   });
+}
+
+Result<void> SubmissionGrader::read_code_scores() {
+  if (options_->code_scores.empty()) return {};
+  const auto bytes = platform::read_file(options_->code_scores);
+  if (!bytes) return fail(bytes.error());
+  const Json scores = parse_json(*bytes);
+  if (!scores.is_object()) {
+    return fail(Errc::Syntax, options_->code_scores + ": expected a JSON object of scores by name");
+  }
+  for (const auto& [name, score] : scores.items()) {
+    code_scores_[name] = {.function = code_name(),
+                          .points = static_cast<std::uint32_t>(json_count(score, "points")),
+                          .most = static_cast<std::uint32_t>(json_count(score, "of")),
+                          .lost = json_words(score, "lost")};
+  }
+  return {};
+}
+
+std::string SubmissionGrader::total_in_words() const {
+  if (code_name().empty()) return {};
+  const std::string code = stage_ == nullptr ? code_name() : "the program";
+  if (counts_record_ && counts_code_) return text("The total counts the record and {}.\n", code);
+  return text("The total counts only {}.\n", counts_code_ ? code : "the record");
+}
+
+GradedSubmission SubmissionGrader::grade_record(const lab::StudentSubmission& one) const {
+  Recorded done = recorded_in(one, *lab_);
+  GradedSubmission out{.row = {.name = one.owner.name, .student = done.record.student()},
+                       .record = std::move(done.record)};
+  if (!counts_record_) return out;
+  // A record that cannot be graded does not cost the points for the code.
+  if (!done.trouble.empty() && counts_code_ && one.has_code()) {
+    done.notes += std::exchange(done.trouble, {}) + "\n";
+  }
+  // A student whose record is unreadable has no parts to show.
+  if (done.trouble.empty() || !out.record.file().empty()) {
+    const std::string worlds = options_->student.empty() ? out.record.worlds() : options_->student;
+    const auto course = lab::Course::open(options_->what, worlds);
+    auto graded = course ? lab::grade(*course, out.record) : fail(course.error());
+    if (graded) {
+      out.grade = std::move(*graded);
+      out.row = lab::row_of(one.owner.name, out.grade, out.record);
+    } else {
+      done.trouble = graded.error().detail;
+    }
+  }
+  out.row.trouble = done.trouble;
+  out.row.notes += done.notes;
+  return out;
+}
+
+// The best of several versions counts.
+lab::CohortPart SubmissionGrader::grade_function(const lab::StudentSubmission& one) const {
+  lab::CohortPart best{.function = code_name(),
+                       .most = task_->points.size(),
+                       .lost = "No submission was received.\n"};
+  for (const lab::SubmittedFile& version : one.functions) {
+    lab::CohortPart next = graded_version(*lab_, *task_, version);
+    if (&version == &one.functions.front() || next.points > best.points) best = std::move(next);
+  }
+  return best;
+}
+
+lab::CohortPart SubmissionGrader::grade_program(const lab::StudentSubmission& one) const {
+  lab::CohortPart out{.function = code_name()};
+  std::vector<lab::CohortCheck> rules;
+  for (const lab::raft_grader::StageRule& rule : stage_->rules) {
+    out.most += rule.points;
+    rules.push_back({std::string(rule.says), rule.points, rule.points});
+  }
+  if (one.programs.empty() && options_->program.empty()) {
+    out.lost = "No program was received: it needs a file named `start`.\n";
+    return out;
+  }
+  const auto graded = options_->program.empty()
+                          ? grade_hand_in(*lab_, *stage_, outermost(one.programs).folder)
+                          : lab::raft_grader::grade_program(*lab_, *stage_, options_->program);
+  if (!graded) {
+    out.lost = graded.error().detail + "\n";
+    return out;
+  }
+  take_code_grade(*graded, std::move(rules), [](const auto& lost) { return lost.rule; }, out);
+  return out;
+}
+
+void SubmissionGrader::add_code(const lab::StudentSubmission& one, lab::CohortRow& row) const {
+  const auto note_origin = [&](const lab::CodeOrigin& origin) {
+    if (!origin.remark.empty()) row.notes += origin.remark + "\n";
+    if (row.code.empty()) row.code = origin.fingerprint;
+  };
+  for (const lab::SubmittedFile& file : one.functions) {
+    note_origin(lab::origin_of_function(*lab_, code_name(), file));
+  }
+  for (const lab::SubmittedProgram& program : one.programs) {
+    if (&program == &outermost(one.programs)) {
+      note_origin(lab::origin_of_program(program));
+    } else {
+      row.notes += text("{}: only {} was graded\n", program.path, outermost(one.programs).path);
+    }
+  }
+  if (const auto known = code_scores_.find(one.owner.name); known != code_scores_.end()) {
+    row.parts.push_back(known->second);
+  } else {
+    row.parts.push_back(stage_ == nullptr ? grade_function(one) : grade_program(one));
+  }
+}
+
+GradedSubmission SubmissionGrader::grade(const lab::StudentSubmission& one) const {
+  GradedSubmission out{.row = {.name = one.owner.name}};
+  if (one.is_empty() && options_->program.empty()) {
+    out.row.trouble = "the submission contains nothing that can be graded";
+    if (stage_ != nullptr) out.row.notes = "A program needs a file named `start`.\n";
+  } else {
+    out = grade_record(one);
+    const bool has_parts = !counts_record_ || !out.row.parts.empty();
+    if (counts_code_ && has_parts) add_code(one, out.row);
+  }
+  for (const std::string& unread : one.unread) out.row.notes += unread + "\n";
+  return out;
+}
+
+}  // namespace orrery::cli

@@ -1,0 +1,116 @@
+#include "course/gradebook/test_reports.h"
+
+#include <algorithm>
+
+#include "base/json_string.h"
+#include "base/text.h"
+#include "base/utf8.h"
+
+namespace orrery::lab {
+
+namespace {
+
+std::vector<CohortCheck> tests_of(const CohortRow& row) {
+  std::vector<CohortCheck> out;
+  for (std::size_t i = 0; i < row.parts.size(); ++i) {
+    const CohortPart& part = row.parts[i];
+    for (CohortCheck check : part.checks) {
+      check.name = text("{}: {}", part.function, check.name);
+      out.push_back(std::move(check));
+    }
+    if (!part.checks.empty()) continue;
+    out.push_back({.name = part.function.empty() ? text("Part {}", i + 1) : part.function,
+                   .points = part.points,
+                   .most = part.most,
+                   .why = part.lost});
+  }
+  return out;
+}
+
+std::string summary_of(const CohortRow& row) {
+  const std::string first =
+      row.trouble.empty() ? text("{} of {} points", row.points(), row.most()) : row.trouble;
+  return text("{}\n{}", first, row.notes);
+}
+
+// XML 1.0 cannot represent most control characters, even as references, and a student's program may print any.
+std::string xml_text(std::string_view bytes) {
+  std::string out;
+  while (!bytes.empty()) {
+    const Rune rune = first_rune(bytes);
+    const std::size_t size = std::max<std::size_t>(rune.length, 1);
+    const bool is_space = rune.code == '\t' || rune.code == '\n' || rune.code == '\r';
+    const bool is_forbidden = rune.code < 0x20 || rune.code == 0xfffe || rune.code == 0xffff;
+    if (rune.length == 0 || (is_forbidden && !is_space)) {
+      out += "\ufffd";
+    } else if (std::string_view("<>&\"").find(bytes.front()) != std::string_view::npos) {
+      out += text("&#{};", static_cast<int>(bytes.front()));
+    } else {
+      out += bytes.substr(0, size);
+    }
+    bytes.remove_prefix(size);
+  }
+  return out;
+}
+
+std::string junit_suite(const std::string& title, const CohortRow& row) {
+  const std::string suite = xml_text(text("{} ({})", title, row.name));
+  const std::vector<CohortCheck> tests = tests_of(row);
+  std::string cases;
+  std::size_t failures = 0;
+  for (const CohortCheck& test : tests) {
+    cases += text(R"(    <testcase classname="{}" name="{}")", suite, xml_text(test.name));
+    if (test.points == test.most) {
+      cases += "/>\n";
+      continue;
+    }
+    ++failures;
+    cases += text(">\n      <failure message=\"{} of {} points\">{}</failure>\n    </testcase>\n",
+                  test.points, test.most, xml_text(test.why));
+  }
+  const std::size_t errors = row.trouble.empty() ? 0 : 1;
+  if (errors > 0) {
+    cases += text(
+        "    <testcase classname=\"{}\" name=\"Submission\">\n"
+        "      <error message=\"It could not be graded\">{}</error>\n    </testcase>\n",
+        suite, xml_text(row.trouble));
+  }
+  return text(
+      "  <testsuite name=\"{}\" tests=\"{}\" failures=\"{}\" errors=\"{}\">\n"
+      "    <properties>\n"
+      "      <property name=\"points\" value=\"{}\"/>\n"
+      "      <property name=\"of\" value=\"{}\"/>\n"
+      "    </properties>\n{}"
+      "    <system-out>{}</system-out>\n"
+      "  </testsuite>\n",
+      suite, tests.size() + errors, failures, errors, row.points(), row.most(), cases,
+      xml_text(summary_of(row)));
+}
+
+}  // namespace
+
+std::string gradescope_results(const CohortRow& row) {
+  const auto words = [](std::string_view bytes) { return json_string(valid_utf8(bytes)); };
+  std::string tests;
+  for (const CohortCheck& test : tests_of(row)) {
+    tests +=
+        text(R"({}    {{"name": {}, "score": {}, "max_score": {}, "status": "{}", "output": {}}})",
+             tests.empty() ? "\n" : ",\n", words(test.name), test.points, test.most,
+             test.points == test.most ? "passed" : "failed", words(test.why));
+  }
+  // The formats keep Gradescope from rendering a student's text as HTML.
+  return text(
+      "{{\n  \"score\": {},\n  \"output\": {},\n  \"output_format\": \"text\",\n"
+      "  \"test_output_format\": \"text\",\n  \"test_name_format\": \"text\",\n"
+      "  \"tests\": [{}\n  ]\n}}\n",
+      row.points(), words(summary_of(row)), tests);
+}
+
+std::string junit_report(const std::string& title, const std::vector<CohortRow>& rows) {
+  std::string out = text("<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<testsuites name=\"{}\">\n",
+                         xml_text(title));
+  for (const CohortRow& row : rows) out += junit_suite(title, row);
+  return out + "</testsuites>\n";
+}
+
+}  // namespace orrery::lab

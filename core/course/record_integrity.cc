@@ -1,0 +1,87 @@
+#include "course/record_integrity.h"
+
+#include <algorithm>
+
+#include "base/digest.h"
+#include "base/json_string.h"
+#include "base/orrery_version.h"
+#include "base/text.h"
+
+namespace orrery::lab {
+
+namespace {
+
+// Editors, mail programs and web forms change whitespace, which must not look like an edit.
+std::string without_spaces(std::string_view words) {
+  constexpr std::string_view kHardSpace = "\u00a0";
+  std::string out = valid_utf8(words);
+  for (auto at = out.find(kHardSpace); at != std::string::npos; at = out.find(kHardSpace, at)) {
+    out.erase(at, kHardSpace.size());
+  }
+  std::erase_if(out, [](char c) { return c == ' ' || c == '\t' || c == '\r' || c == '\n'; });
+  return out;
+}
+
+bool is_show_me(const lang::Command& command) {
+  const lang::Arguments* show = lang::arguments_of(command.body, "show");
+  return show != nullptr && show->has("me");
+}
+
+}  // namespace
+
+std::string checksum_with(std::size_t part, const Attempt& attempt, const lang::Command& command) {
+  const std::string input = text("{}|{}|{}|{}", attempt.checksum, part, attempt.worlds.value_or(""),
+                                 lang::to_text(command.body));
+  return text("{:016x}", digest_bytes(without_spaces(input)));
+}
+
+Integrity integrity_of(std::size_t part, const Attempt& attempt) {
+  if (attempt.commands.empty()) return Integrity::Intact;
+  // Release 0.1 keeps the unknown key when it adds an attempt, so a checksum beside its attempts is another's.
+  if (!attempt.checksum.empty() && attempt.release != "0.1.0") {
+    Attempt expected{.worlds = attempt.worlds};
+    for (const lang::Command& one : attempt.commands) {
+      expected.checksum = checksum_with(part, expected, one);
+    }
+    if (expected.checksum == attempt.checksum) return Integrity::Intact;
+    return attempt.release == release() ? Integrity::Edited : Integrity::Unknown;
+  }
+  if (attempt.end.empty()) return Integrity::Unknown;
+  if (attempt.has_its_lines()) return Integrity::Intact;
+  const bool is_spelled_alike = attempt.release == release() || attempt.release == "0.1.0";
+  return is_spelled_alike ? Integrity::Edited : Integrity::Unknown;
+}
+
+bool shows_solution(const Attempt& attempt) {
+  return std::ranges::any_of(attempt.commands, is_show_me);
+}
+
+bool lacks_show_me(const PartRecord& part) {
+  std::size_t shown = 0;
+  for (const Attempt& one : part.attempts) {
+    // The first record format kept only the latest attempt.
+    if (!one.worlds) return false;
+    shown += static_cast<std::size_t>(std::ranges::count_if(one.commands, is_show_me));
+  }
+  return part.tried <= part.attempts.size() && part.hints > shown;
+}
+
+std::vector<std::string> integrity_remarks(std::size_t part, const PartRecord& record) {
+  std::vector<std::string> out;
+  const auto is_edited = [&](const Attempt& one) {
+    return integrity_of(part, one) == Integrity::Edited;
+  };
+  if (lacks_show_me(record)) {
+    out.emplace_back("the record was edited to remove `show me`, so the part earns no points.");
+  } else if (std::ranges::any_of(record.attempts, is_edited)) {
+    out.emplace_back(
+        "the record was edited: an attempt does not match its checksum and earns no points.");
+  }
+  const auto first = std::ranges::find_if(record.attempts, shows_solution);
+  if (!std::all_of(first, record.attempts.end(), shows_solution)) {
+    out.emplace_back("the student saw the solution with `show me` and then started a new attempt.");
+  }
+  return out;
+}
+
+}  // namespace orrery::lab

@@ -1,0 +1,34 @@
+// Detects lab records that were edited outside Orrery. Each attempt carries a checksum of its lines, its part and its
+// variant. The checksum has no secret, since the source is public: it catches a text editor, not a forger.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "course/lab_record.h"
+
+namespace orrery::lab {
+
+enum class Integrity : std::uint8_t {
+  Intact,
+  Edited,
+  Unknown,  // it has no checksum, or one from a release that may spell commands differently
+};
+
+// The attempt's checksum once the command is appended to it. `part` counts from 0.
+std::string checksum_with(std::size_t part, const Attempt& attempt, const lang::Command& command);
+
+Integrity integrity_of(std::size_t part, const Attempt& attempt);
+
+bool shows_solution(const Attempt& attempt);
+
+// Whether the record counts more uses of `show me` than its lines contain, although no attempt was dropped.
+bool lacks_show_me(const PartRecord& part);
+
+// What a teacher should know about a part, one sentence each.
+std::vector<std::string> integrity_remarks(std::size_t part, const PartRecord& record);
+
+}  // namespace orrery::lab

@@ -22,6 +22,7 @@ from roster import Trouble
 MOST_CODE = 100_000  # letters
 WAITING = 50  # students; more would wait for minutes
 LONGEST = 600  # seconds for one of them
+LOST = "lost.json"  # why the best version lost points, by lab
 BEST = "best-"  # before the name of what had most points
 
 
@@ -146,6 +147,8 @@ class Checks:
             write_files(best_of(home, lab), written["files"])
         else:
             write_whole(best_of(home, lab), str(written["code"]))
+        lost = "".join(f"{one['rule']}. {one['why']}\n" for one in grade["lost"])
+        write_whole(home / LOST, json.dumps({**read_json(home / LOST), lab: lost}))
         done[lab] = {"points": grade["points"], "of": grade["of"]}
         write_whole(home / FUNCTIONS, json.dumps(done))
 

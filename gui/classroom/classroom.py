@@ -141,8 +141,8 @@ class Classroom:
         to = self.roster.folder / "back" / f"{lab}-{BACK[way]}"
         to.parent.mkdir(mode=0o700, exist_ok=True)
         to.unlink(missing_ok=True)
-        left_out = await self.results.hand_back(way, lab, self.homes(), to)
-        return web.json_response({"file": f"back/{to.name}", "left_out": left_out})
+        caveats = await self.results.hand_back(way, lab, self.homes(), to)
+        return web.json_response({"file": f"back/{to.name}", **caveats})
 
     async def see_back(self, request: web.Request) -> web.StreamResponse:
         self.check_teacher(request)

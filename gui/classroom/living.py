@@ -46,11 +46,18 @@ SCRIPTS = ("codemirror.js", "clike.js", "class.js", "function.js", "member.js")
 
 class Living(Classroom):
     def __init__(
-        self, roster: Roster, site: Path, results: Results, checks: Checks
+        self,
+        roster: Roster,
+        site: Path,
+        results: Results,
+        checks: Checks,
+        replaced: dict[str, bytes | None] | None = None,
     ) -> None:
+        """`replaced`: files to serve instead of the site's, or None for those to withhold."""
         super().__init__(roster, results)
         self.site = site
         self.checks = checks
+        self._replaced = replaced or {}
         self._files = {one.name: one for one in EDITOR if one.is_file()}
         for one in site.rglob("*"):
             if one.is_file():
@@ -60,7 +67,8 @@ class Living(Classroom):
 
     def notebook(self, student: Student) -> Notebook:
         if student.seat not in self._notebooks:
-            self._notebooks[student.seat] = Notebook(self.roster.home(student))
+            home = self.roster.home(student)
+            self._notebooks[student.seat] = Notebook(home, self.roster.is_graded)
         return self._notebooks[student.seat]
 
     def tile(self, student: Student, now: float) -> dict[str, Any]:
@@ -96,7 +104,7 @@ class Living(Classroom):
 
     async def see_file(self, request: web.Request) -> web.StreamResponse:
         name = request.match_info["name"]
-        if name not in self._files:
+        if name not in self._files or self._replaced.get(name, b"") is None:
             raise web.HTTPNotFound
         # What is packed stays so: the page unpacks it itself.
         kind = mimetypes.guess_type(name)[0] if not name.endswith(".gz") else None
@@ -105,6 +113,8 @@ class Living(Classroom):
             # The tour has clusters in its pages.
             "Content-Security-Policy": SAFE + "'self'",
         }
+        if name in self._replaced:
+            return web.Response(body=self._replaced[name], headers=headers)
         return web.FileResponse(self._files[name], headers=headers)
 
     # -- who works: a student, or the teacher in a window of her own

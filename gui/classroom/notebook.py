@@ -16,6 +16,7 @@ import time
 from pathlib import Path
 from typing import Any
 
+from journal import Journal
 from kept import RECORD, TOO_LONG, append, encoded, read_json, write_whole
 from roster import Trouble
 
@@ -47,8 +48,10 @@ SHOWN = {
 
 
 class Notebook:
-    def __init__(self, home: Path) -> None:
+    def __init__(self, home: Path, is_graded: bool = False) -> None:
         self.home = home
+        self._journal = Journal(home) if is_graded else None
+        self._record: dict[str, Any] | None = None  # for the journal
         self.chapter = ""
         self.count = 0  # of its lines
         self.shown: dict[str, Any] = {}
@@ -163,6 +166,13 @@ class Notebook:
             for name, value in facts.items()
             if FACT.fullmatch(name) and isinstance(value, (str, int))
         }
+        if self._journal:
+            if self._record is None:
+                self.settle()
+                self._record = read_json(self.home / RECORD)
+                self._journal.add(self._record)
+            self._record |= own
+            self._journal.add(self._record)
         if append(self.home / FACTS, as_lines([own]), MOST_RUN) > MOST_FACTS:
             self.settle()
 

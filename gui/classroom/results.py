@@ -1,10 +1,9 @@
 """Results: what each student has done in the labs, as a table, and as learning platforms take it back.
 
 used by: classroom.py
-ideas:   `orrery grade` says what it was worth; whose record hasn't changed since isn't asked about again. Functions were
-         tried when they were written: their best points stand beside the student's record. Names join the table here,
-         as text: a spreadsheet takes a cell that begins with an equals sign for a formula, so such a name gets a mark
-         before it.
+ideas:   the table and the exports hand the same files to `orrery grade`, so they show the same total. Work that has not
+         changed is not graded again, and code keeps the score of its best check. Names join the table here, as text: a
+         spreadsheet takes a cell that begins with an equals sign for a formula, so such a name gets a mark before it.
 """
 
 from __future__ import annotations
@@ -18,8 +17,10 @@ import re
 import shutil
 import tempfile
 from pathlib import Path
+from typing import Any
 
-from checks import best_of, written_in
+from checks import LOST, best_of, function_of, written_in
+from journal import JOURNAL, Journal
 from kept import FUNCTIONS, RECORD, read_json
 from places import LABS
 from roster import Student, Trouble
@@ -42,35 +43,89 @@ def as_text(cell: str) -> str:
     return "'" + cell if cell.startswith(LIKE_A_FORMULA) else cell
 
 
-def labs_in_order(names: set[str]) -> list[str]:
-    """Only those that there are: what stands in a record a student may have written."""
-    known = sorted(one.name for one in LABS.glob("[0-9]*-*") if one.is_dir())
-    return [one.partition("-")[2] for one in known if one.partition("-")[2] in names]
+def all_labs() -> list[str]:
+    folders = sorted(one.name for one in LABS.glob("[0-9]*-*") if one.is_dir())
+    return [one.partition("-")[2] for one in folders]
 
 
 class Work:
     """All that a student has done."""
 
-    def __init__(self, student: Student, home: Path, has_checks: bool) -> None:
+    def __init__(
+        self, student: Student, home: Path, has_checks: bool, functions: dict[str, str]
+    ) -> None:
+        """`functions`: the file that students write, by lab."""
         self.student = student
         self.home = home
         file = home / RECORD
         has_record = file.is_file()
         self.record = file.read_bytes() if has_record else b"{}"
-        self.functions: dict[str, dict[str, int]] = (
+        record = read_json(file)
+        if has_checks and (home / JOURNAL).is_file():
+            record = Journal(home).as_record(record)
+            self.record = json.dumps(record).encode()
+        if student.id and "format" in record:
+            # It may have been given after the work. In records of old it says whose worlds they are.
+            self.record = json.dumps({**record, "student": student.id}).encode()
+        self.recorded = set(OF_LAB.findall(self.record.decode("utf-8", "replace")))
+        self.scores: dict[str, dict[str, int]] = (
             read_json(home / FUNCTIONS) if has_checks else {}
         )
-        self.is_begun = has_record or bool(self.functions)
+        written = {lab for lab, name in functions.items() if (home / name).is_file()}
+        self.labs = self.recorded | written | set(self.scores)
+        self.is_begun = has_record or bool(self.labs)
 
-    def labs(self) -> set[str]:
-        return {
-            *OF_LAB.findall(self.record.decode("utf-8", "replace")),
-            *self.functions,
-        }
+    def code(self, lab: str) -> Path | None:
+        """The best version that was checked, or else the latest. A program counts only in labs that were begun."""
+        name = written_in(lab)
+        if not name or lab not in self.labs:
+            return None
+        found = (best_of(self.home, lab), self.home / name)
+        return next((one for one in found if one.exists()), None)
 
-    def function_cells(self, lab: str) -> list[str]:
-        best = self.functions.get(lab)
-        return [str(best["points"]), str(best["of"])] if best else ["", ""]
+    def score(self, lab: str) -> dict[str, Any] | None:
+        if lab not in self.scores:
+            return None
+        return {**self.scores[lab], "lost": read_json(self.home / LOST).get(lab, "")}
+
+    def digest(self, lab: str) -> bytes:
+        out = hashlib.sha256(self.record + json.dumps(self.score(lab)).encode())
+        if code := self.code(lab):
+            for file in sorted(code.iterdir()) if code.is_dir() else [code]:
+                out.update(file.read_bytes() if file.is_file() else b"")
+        return out.digest()
+
+    def hand_in(self, lab: str, folder: Path) -> None:
+        """Writes what the student would have submitted."""
+        folder.mkdir(parents=True)
+        (folder / RECORD.name).write_bytes(self.record)
+        if code := self.code(lab):
+            copy = shutil.copytree if code.is_dir() else shutil.copy
+            copy(code, folder / written_in(lab))
+
+
+def what_counts(lab: str, works: list[Work]) -> str:
+    """Decided for the whole class, because the grader may see only the students whose work has changed."""
+    if not any(one.code(lab) or one.score(lab) for one in works):
+        return "record"
+    has_record = function_of(lab) or any(lab in one.recorded for one in works)
+    return "both" if has_record else "code"
+
+
+def named_by_title(works: list[Work]) -> dict[str, Work]:
+    """By folder name. The grader would take a name with underscores for a platform's."""
+    out: dict[str, Work] = {}
+    for one in works:
+        name = re.sub(r"[/_]", " ", one.student.title()).lstrip(".")
+        is_odd = not name or re.search(r"\.\w{2,3}$", name)
+        if is_odd or name in out:
+            name = f"{name} ({one.student.seat})"
+        out[name] = one
+    return out
+
+
+def section(told: str, heading: str) -> str:
+    return told.partition(f"\n{heading}:\n")[2].partition("\n\n")[0].strip()
 
 
 class Results:
@@ -80,12 +135,13 @@ class Results:
         self._orrery = orrery
         self._has_checks = has_checks
         self._graded: dict[tuple[str, int], tuple[bytes, list[str]]] = {}
-        self._heads: dict[str, list[str]] = {}
+        self._heads: dict[tuple[str, str], list[str]] = {}
         self._one_at_a_time = asyncio.Lock()
 
     def _works(self, students: list[tuple[Student, Path]]) -> list[Work]:
         """Whoever has begun something."""
-        all_ = [Work(student, home, self._has_checks) for student, home in students]
+        functions = {lab: name for lab in all_labs() if (name := function_of(lab))}
+        all_ = [Work(*one, self._has_checks, functions) for one in students]
         return [one for one in all_ if one.is_begun]
 
     async def table(self, lab: str, students: list[tuple[Student, Path]]) -> Table:
@@ -97,50 +153,52 @@ class Results:
             return await (self._of_lab(lab, works) if lab else self._of_all(works))
 
     async def _of_lab(self, lab: str, works: list[Work]) -> Table:
-        rows = await self._rows(lab, works)
-        function = written_in(lab)
-        head = ["seat", "name", *self._heads[lab]]
-        out = [[*head, function, "of"] if function else head]
+        count = what_counts(lab, works)
+        rows = await self._rows(lab, count, works)
+        head = ["seat", "name", *self._heads[lab, count]]
+        out = [head]
         for one in works:
             seat = one.student.seat
             row = [str(seat), one.student.name, *rows.get(seat, [])]
-            row += [""] * (len(head) - len(row))
-            out.append(row + (one.function_cells(lab) if function else []))
+            out.append(row + [""] * (len(head) - len(row)))
         return out
 
     async def _of_all(self, works: list[Work]) -> Table:
         """Of each lab the points, and what there is to have of them."""
         out = [["seat", "name"]]
         out += [[str(one.student.seat), one.student.name] for one in works]
-        for lab in labs_in_order(set().union(*(one.labs() for one in works))):
-            rows = await self._rows(lab, [one for one in works if lab in one.labs()])
-            most = next((row[1] for row in rows.values() if row[1] != "0"), "0")
+        for lab in all_labs():
+            begun = [one for one in works if lab in one.labs]
+            if not begun:
+                continue
+            rows = await self._rows(lab, what_counts(lab, works), begun)
+            most = max((int(row[1]) for row in rows.values()), default=0)
             out[0].append(f"{lab} (of {most})")
             for row, one in zip(out[1:], works, strict=True):
                 row.append(rows.get(one.student.seat, [""])[0])
-            tried = [cells for one in works if (cells := one.function_cells(lab))[0]]
-            if tried:
-                out[0].append(f"{written_in(lab)}, of {tried[0][1]}")
-                for row, one in zip(out[1:], works, strict=True):
-                    row.append(one.function_cells(lab)[0])
         return out
 
-    async def _rows(self, lab: str, works: list[Work]) -> dict[int, list[str]]:
+    async def _rows(
+        self, lab: str, count: str, works: list[Work]
+    ) -> dict[int, list[str]]:
         """By seat: points, of, trouble, and all that the grader says of each part."""
-        digests = {
-            one.student.seat: hashlib.sha256(one.record).digest() for one in works
-        }
+        digests = {one.student.seat: count.encode() + one.digest(lab) for one in works}
         new = {
-            one.student.seat: one.record
+            f"{one.student.seat:03}": one
             for one in works
             if self._graded.get((lab, one.student.seat), (b"",))[0]
             != digests[one.student.seat]
         }
         if new:
-            rows = await self._grade(lab, new)
-            self._heads[lab] = rows[0][2:]
-            for row in rows[1:]:
-                seat = int(row[0]) if row[0].isdigit() else 0
+            with tempfile.TemporaryDirectory(prefix="orrery-results-") as made:
+                table = Path(made) / "table"
+                await self._ask(lab, count, new, "--csv", table)
+                head, *rows = csv.reader(io.StringIO(table.read_text("utf-8-sig")))
+            # A table of ungraded rows alone has no columns for the parts.
+            known = self._heads.get((lab, count), [])
+            self._heads[lab, count] = max(known, head[2:], key=len)
+            for row in rows:
+                seat = int(re.split(r"\D", row[0])[0])
                 self._graded[lab, seat] = (digests[seat], row[2:])
         return {
             seat: self._graded[lab, seat][1]
@@ -148,24 +206,24 @@ class Results:
             if (lab, seat) in self._graded
         }
 
-    async def _grade(self, lab: str, records: dict[int, bytes]) -> Table:
-        with tempfile.TemporaryDirectory(prefix="orrery-results-") as made:
-            for seat, record in records.items():
-                (Path(made) / f"{seat:03}.json").write_bytes(record)
-            table = Path(made) / "table"
-            await self._ask(made, "--csv", table, lab)
-            return list(csv.reader(io.StringIO(table.read_text("utf-8"))))
-
-    async def _ask(self, hand_ins: str, what: str, to: Path, lab: str) -> str:
-        """Gives what the grader tells."""
-        grading = await asyncio.create_subprocess_exec(
-            *[*self._orrery, "grade", "--class", hand_ins, what, str(to)],
-            "--",
-            lab,
-            stdout=asyncio.subprocess.PIPE,
-            stderr=asyncio.subprocess.PIPE,
-        )
-        told, complaint = await grading.communicate()
+    async def _ask(
+        self, lab: str, count: str, works: dict[str, Work], what: str, to: Path
+    ) -> str:
+        """Grades the works under these names. Gives what the grader tells."""
+        with tempfile.TemporaryDirectory(prefix="orrery-class-") as made:
+            hand_ins, scores = Path(made) / "class", Path(made) / "scores.json"
+            hand_ins.mkdir()
+            for name, one in works.items():
+                one.hand_in(lab, hand_ins / name)
+            known = {name: one.score(lab) for name, one in works.items()}
+            scores.write_text(json.dumps({k: v for k, v in known.items() if v}))
+            grading = await asyncio.create_subprocess_exec(
+                *[*self._orrery, "grade", "--class", str(hand_ins), what, str(to)],
+                *["--count", count, "--code-scores", str(scores), "--", lab],
+                stdout=asyncio.subprocess.PIPE,
+                stderr=asyncio.subprocess.PIPE,
+            )
+            told, complaint = await grading.communicate()
         if not to.is_file():
             raise Trouble(
                 complaint.decode("utf-8", "replace").strip()
@@ -174,46 +232,22 @@ class Results:
         return told.decode("utf-8", "replace")
 
     async def csv(self, lab: str, students: list[tuple[Student, Path]]) -> str:
+        """Starts with a byte-order mark, without which Excel does not read UTF-8."""
         out = io.StringIO()
         csv.writer(out).writerows(
             [as_text(cell) for cell in row] for row in await self.table(lab, students)
         )
-        return out.getvalue()
+        return "\ufeff" + out.getvalue()
 
     async def hand_back(
         self, way: str, lab: str, students: list[tuple[Student, Path]], to: Path
-    ) -> str:
-        """Writes a report, or a file for a platform, one of BACK. Gives who isn't in it, and why."""
-        with tempfile.TemporaryDirectory(prefix="orrery-back-") as made:
-            for one in self._works(students):
-                hand_in(one, lab, Path(made))
-            async with self._one_at_a_time:
-                told = await self._ask(made, f"--{way}", to, lab)
-        return told.partition(f"\nNot in {to}:\n")[2].strip()
-
-
-def hand_in(work: Work, lab: str, to: Path) -> None:
-    """What the student would have handed in, under the student's name."""
-    student = work.student
-    name = re.sub(r"[/_]", " ", student.title()).lstrip(".")
-    folder = to / (name or str(student.seat))
-    if folder.exists():
-        folder = to / f"{folder.name} ({student.seat})"
-    folder.mkdir()
-    record = read_json(work.home / RECORD)
-    if student.id and "format" in record:
-        # It may have been given after the work. In records of old it says whose worlds they are.
-        words = json.dumps({**record, "student": student.id}).encode()
-    else:
-        words = work.record
-    (folder / RECORD.name).write_bytes(words)
-    name = written_in(lab)
-    if not name:
-        return
-    last, best = work.home / name, best_of(work.home, lab)
-    if last.is_dir():
-        shutil.copytree(best if best.is_dir() else last, folder, dirs_exist_ok=True)
-        return
-    for one in (last, best):
-        if one.is_file():
-            shutil.copy(one, folder)
+    ) -> dict[str, str]:
+        """Writes a report, or a file for a platform, one of BACK. Gives who isn't in it and who may not be matched."""
+        works = self._works(students)
+        count = what_counts(lab, works)
+        async with self._one_at_a_time:
+            told = await self._ask(lab, count, named_by_title(works), f"--{way}", to)
+        return {
+            "left_out": section(told, f"Not in {to}"),
+            "warnings": section(told, f"Check before importing {to}"),
+        }

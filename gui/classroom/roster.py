@@ -76,6 +76,7 @@ class Roster:
         self.teacher = Student(0, new_key())
         self.door = new_key()  # where students come in
         self.students: list[Student] = []
+        self.is_graded = False
         self._by_key: dict[bytes, Student] = {}
         folder.mkdir(mode=0o700, parents=True, exist_ok=True)
         if self._file().exists():
@@ -90,6 +91,7 @@ class Roster:
             kept = json.loads(self._file().read_text("utf-8-sig"))
             self.teacher = student_in(kept["teacher"])
             self.door = str(kept["door"])
+            self.is_graded = bool(kept.get("graded"))
             self.students = [student_in(one) for one in kept["students"]]
         except (ValueError, KeyError, TypeError) as error:
             raise Trouble(
@@ -104,6 +106,7 @@ class Roster:
             "teacher": asdict(self.teacher),
             "door": self.door,
             "students": [asdict(one) for one in self.students],
+            **({"graded": True} if self.is_graded else {}),
         }
         with open(
             beside,

@@ -22,6 +22,7 @@ from aiohttp import web
 from checks import Checks
 from classroom import Classroom
 from desk import Programs
+from graded_site import without_solutions
 from limits import Limits
 from living import Living
 from places import PAGE_BUILD, usual_site
@@ -68,6 +69,11 @@ def arguments(words: list[str] | None = None) -> argparse.Namespace:
         "--alone",
         action="store_true",
         help="serve a single debugger window to your browser, with no teacher (implies --desktop)",
+    )
+    add(
+        "--graded",
+        action=argparse.BooleanOptionalAction,
+        help="serve no solutions, and grade from the server's append-only record; the class folder remembers this",
     )
     add(
         "--folder",
@@ -197,6 +203,10 @@ async def serve(given: argparse.Namespace, classroom: Classroom) -> None:
             print(
                 "Anyone on this network can read the traffic: --cert FILE enables HTTPS."
             )
+        if classroom.roster.is_graded:
+            print("This class is graded: the labs are served without solutions.")
+        elif not given.desktop:
+            print("Students can see the labs' solutions. For credit, use --graded.")
         if given.site is None and not given.alone:
             print(
                 "The students' windows run on this computer. To run them in the browser, run ./labs/page once."
@@ -239,8 +249,22 @@ def classroom_for(
     if not given.desktop:
         build = PAGE_BUILD if PAGE_BUILD.is_dir() else None
         checks = Checks([given.orrery], build)
-        return Living(roster, given.site, results, checks)
+        replaced = (
+            without_solutions(given.site, [given.orrery]) if roster.is_graded else None
+        )
+        return Living(roster, given.site, results, checks, replaced)
     return Windows(roster, Programs([given.window], limits), results)
+
+
+def choose_grading(given: argparse.Namespace, roster: Roster) -> None:
+    if given.graded is not None:
+        roster.is_graded = given.graded
+    if roster.is_graded and given.desktop:
+        raise Trouble(
+            "A graded class needs the web app (./labs/page) and cannot use --desktop, whose windows can read the "
+            "solutions. --no-graded serves the class with them"
+        )
+    roster.save()
 
 
 @contextlib.contextmanager
@@ -265,6 +289,7 @@ def main() -> int:
         check_numbers(given)
         with locked(given.folder):
             roster = Roster(given.folder.absolute(), given.students)
+            choose_grading(given, roster)
             if given.new_links:
                 roster.new_links()
             asyncio.run(serve(given, classroom_for(given, roster, limits)))

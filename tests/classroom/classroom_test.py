@@ -352,7 +352,9 @@ class Teaching(Case):
             table, [["seat", "name", "points", "of"], ["1", "=Anna", "3", "4"]]
         )
         sheet = await self.web.get(f"{self.teacher}/results.csv?lab=1")
-        self.assertEqual(await sheet.text(), "seat,name,points,of\r\n1,'=Anna,3,4\r\n")
+        self.assertEqual(
+            await sheet.text(), "\ufeffseat,name,points,of\r\n1,'=Anna,3,4\r\n"
+        )
         wrong = await self.web.get(f"{self.teacher}/results?lab=--help")
         self.assertIn("--help: no such lab", await wrong.text())
 

@@ -308,11 +308,10 @@ class Teaching(Case):
         (home / "functions.json").write_text('{"voting": {"points": 7, "of": 9}}')
         results = f"{self.teacher}/results"
         table = await (await self.web.get(results)).json()
-        head = ["seat", "name", "voting (of 4)", "vote.cc, of 9"]
-        self.assertEqual(table, [head, ["1", "Anna", "3", "7"]])
+        self.assertEqual(table, [["seat", "name", "voting (of 13)"], ["1", "Anna", "10"]])
         table = await (await self.web.get(f"{results}?lab=voting")).json()
-        head = ["seat", "name", "points", "of", "vote.cc", "of"]
-        self.assertEqual(table, [head, ["1", "Anna", "3", "4", "7", "9"]])
+        head = ["seat", "name", "points", "of"]
+        self.assertEqual(table, [head, ["1", "Anna", "10", "13"]])
 
     async def test_a_class_ends_at_once(self):
         await self.come("Anna")

@@ -6,11 +6,15 @@ import json
 import sys
 from pathlib import Path
 
-_, act, _, folder, what, file, _, lab = sys.argv
+_, act, _, folder, what, file, _, count, _, scores, _, lab = sys.argv
 if act != "grade" or lab not in ("1", "first-watch", "voting"):
     sys.exit(f"{lab}: no such lab")
 if what == "--csv":
-    rows = [f"{one.stem},,3,4" for one in sorted(Path(folder).glob("*.json"))]
+    known = json.loads(Path(scores).read_text()) if count == "both" else {}
+    rows = []
+    for one in sorted(Path(folder).iterdir()):
+        code = known.get(one.name, {"points": 0, "of": 0})
+        rows.append(f"{one.name},,{3 + code['points']},{4 + code['of']}")
     rows = ["submission,student,points,of", *rows, ""]
 else:
     rows = []

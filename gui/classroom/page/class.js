@@ -12,18 +12,17 @@ function countWords(students) {
   return `${all}: ${help} may need help, ${work} working, ${done} done`;
 }
 
-// The lab that most of them have open.
-function commonLab(students) {
-  const counts = new Map();
-  for (const one of students) if (one.number) counts.set(one.number, (counts.get(one.number) ?? 0) + 1);
-  const number = [...counts].sort((a, b) => b[1] - a[1])[0]?.[0];
-  return students.find((one) => one.number === number);
+// The lab that they have open, or the numbers of their labs if these differ.
+function labWords(students) {
+  const open = students.filter((one) => one.number && one.lab);
+  const numbers = [...new Set(open.map((one) => one.number))].sort((a, b) => a - b);
+  if (numbers.length > 1) return `Labs ${numbers.join(", ")}`;
+  return open.length ? `Lab ${numbers[0]} \u00b7 ${open[0].lab[0].toUpperCase()}${open[0].lab.slice(1)}` : "";
 }
 
 function show() {
   const { students } = news;
-  const common = commonLab(students);
-  if (common) byId("lab").textContent = `Lab ${common.number} \u00b7 ${common.lab[0].toUpperCase()}${common.lab.slice(1)}`;
+  byId("lab").textContent = labWords(students) || byId("lab").textContent;
   byId("count").textContent = students.length
     ? countWords(students) : "Nobody is here yet. Send the link for students to your class.";
   byId("finder").hidden = students.length < 2;
@@ -146,8 +145,9 @@ function forPlatform(way, words, lab) {
     link.href = answer.file;
     link.download = "";
     link.click();
-    if (way === "html") return "The report ends with the pairs of records that are suspiciously similar.";
-    return answer.left_out ? `Not included: ${answer.left_out.replaceAll("\n", "; ")}` : "All students are included.";
+    if (way === "html") return "The report ends with the groups of submissions that are suspiciously similar.";
+    const included = answer.left_out ? `Not included: ${answer.left_out.replaceAll("\n", "; ")}.` : "All students are included.";
+    return answer.warnings ? `${included} Check before importing: ${answer.warnings.replaceAll("\n", "; ")}.` : included;
   }));
   return out;
 }
@@ -165,7 +165,7 @@ function partCell(row, at) {
 
 // A lab's table has many columns: for a spreadsheet. Here each part is one.
 function labTable([head, ...rows]) {
-  const parts = head.flatMap((name, i) => (/^part \d+$|\.cc$/.test(name) ? [i] : []));
+  const parts = head.flatMap((name, i) => (/^part \d+$|\.cc$|^program$/.test(name) ? [i] : []));
   const table = made("table");
   const line = (...cells) => table.insertRow().append(...cells);
   line(...["seat", "name", "points", ...parts.map((at) => head[at]), "remarks"].map((name) => made("th", "", name)));

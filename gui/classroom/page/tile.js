@@ -55,7 +55,8 @@ export function tile(student, onMore) {
   const look = made("a");
   look.href = `${student.seat}/`;
   const name = student.name || `Seat ${student.seat}`;
-  look.append(made("b", "", name), stage(student.members), segments(student), made("small", "", student.help || student.words));
+  const lab = student.lab ? `Lab ${student.number} \u00b7 ${student.lab}` : "\u00a0";
+  look.append(made("b", "", name), made("span", "lab", lab), stage(student.members), segments(student), made("small", "", student.help || student.words));
   look.title = student.told ?? "";
   const more = made("button", "more", "\u22ef");
   more.setAttribute("aria-label", `${name}: link, seat`);

@@ -1,0 +1,51 @@
+"""Keeps the labs' solutions out of the files that a graded class serves.
+
+The web app's `texts.json.gz` holds each lab's script, which includes its solution. A graded class serves the student copies that
+`orrery lab starter` writes instead.
+"""
+
+from __future__ import annotations
+
+import gzip
+import json
+import re
+import subprocess
+import tempfile
+from pathlib import Path
+
+from places import LABS
+from roster import Trouble
+
+TEXTS = "texts.json.gz"
+SCRIPT = re.compile(r"labs/([^/]+)/scenario\.crank")
+FOLDED_ANSWER = re.compile(rb"<details.*?</details>", re.DOTALL)
+# The web app in one file and the search index have their own copies of the labs.
+WITHHELD = ("orrery.html", "search-index.js")
+
+
+def student_copy(orrery: list[str], folder: str) -> dict[str, str]:
+    """Returns the files of a lab that `orrery lab starter` changes, by their path in the web app."""
+    with tempfile.TemporaryDirectory(prefix="orrery-starter-") as made:
+        command = [*orrery, "lab", "starter", str(LABS / folder), made]
+        done = subprocess.run(command, capture_output=True, text=True, check=False)
+        if done.returncode != 0:
+            raise Trouble(
+                f"--graded: cannot remove the solutions from {folder}: {done.stderr.strip()}"
+            )
+        return {
+            f"labs/{folder}/{name}": (Path(made) / name).read_text("utf-8")
+            for name in ("scenario.crank", "lab.md")
+            if (Path(made) / name).is_file()
+        }
+
+
+def without_solutions(site: Path, orrery: list[str]) -> dict[str, bytes | None]:
+    """Returns the site's files that must be replaced, by name. None means that the file is not served."""
+    texts = json.loads(gzip.decompress((site / TEXTS).read_bytes()))
+    for folder in [match[1] for path in texts if (match := SCRIPT.fullmatch(path))]:
+        texts |= student_copy(orrery, folder)
+    out: dict[str, bytes | None] = dict.fromkeys(WITHHELD)
+    out[TEXTS] = gzip.compress(json.dumps(texts).encode())
+    for page in site.glob("labs/*.html"):
+        out[f"labs/{page.name}"] = FOLDED_ANSWER.sub(b"", page.read_bytes())
+    return out

@@ -1,0 +1,105 @@
+"""Tests a graded class with the real grader, which the environment variable ORRERY names."""
+
+from __future__ import annotations
+
+import csv
+import gzip
+import io
+import json
+import os
+import subprocess
+import unittest
+from pathlib import Path
+from typing import Any
+
+from living_test import Case
+
+# isort: split
+# living_test skips without aiohttp, and puts the server's modules on the path.
+from aiohttp.test_utils import TestClient, TestServer
+from checks import Checks
+from graded_site import without_solutions
+from kept import RECORD
+from living import Living
+from places import LABS
+from results import Results
+from roster import Roster
+
+ORRERY = os.environ["ORRERY"]
+SCRIPT = "labs/01-first-watch/scenario.crank"
+SOLUTION = "\nput hello world1\nsettle\n"
+
+
+class Graded(Case):
+    async def start(self) -> None:
+        site = self.folder / "site"
+        texts = {SCRIPT: (LABS.parent / SCRIPT).read_text("utf-8")}
+        (site / "texts.json.gz").write_bytes(gzip.compress(json.dumps(texts).encode()))
+        (site / "orrery.html").write_text("the labs again")
+        self.roster = Roster(self.folder / "class", 5)
+        self.roster.is_graded = True
+        replaced = without_solutions(site, [ORRERY])
+        living = Living(self.roster, site, Results([ORRERY]), Checks([ORRERY]), replaced)
+        self.web = TestClient(TestServer(living.app()))
+        await self.web.start_server()
+        self.addAsyncCleanup(self.web.close)
+        self.teacher = f"/class/{self.roster.teacher.key}"
+
+    def record_of(self, lab: str, typed: str) -> dict[str, Any]:
+        file = self.folder / "typed.json"
+        file.unlink(missing_ok=True)
+        command = [ORRERY, "lab", lab, "--record", str(file)]
+        subprocess.run(command, input=typed.encode(), capture_output=True, check=True)
+        record: dict[str, Any] = json.loads(file.read_text("utf-8"))
+        return record
+
+    async def results(self, lab: str) -> list[str]:
+        table = await (await self.web.get(f"{self.teacher}/results?lab={lab}")).json()
+        return list(table[1])
+
+    async def test_no_solution_is_served(self) -> None:
+        self.assertIn(SOLUTION, (LABS.parent / SCRIPT).read_text("utf-8"))
+        packed = await (await self.web.get("/living/texts.json.gz")).read()
+        script = json.loads(gzip.decompress(packed))[SCRIPT]
+        self.assertIn("\ntask Write the key hello", script)
+        self.assertNotIn(SOLUTION, script)
+        self.assertEqual((await self.web.get("/living/orrery.html")).status, 404)
+
+    async def test_what_was_received_cannot_be_taken_back(self) -> None:
+        seat = await self.come("Anna")
+        await self.say(seat, 0, [], record=self.record_of("1", "answer 1\n"))
+        honest = self.record_of("1", "answer 1" + SOLUTION)
+        await self.say(seat, 0, [], record=honest)
+        journal = self.folder / "class/seats/01/journal.jsonl"
+        before = journal.read_text("utf-8")
+        self.assertEqual([json.loads(one)["attempt"] for one in before.splitlines()], [1, 1])
+        self.assertEqual((await self.results("first-watch"))[2:5], ["1", "9", ""])
+
+        await self.say(seat, 0, [], record={"first-watch 1 lines": "answer 3" + SOLUTION})
+        await self.start()
+
+        row = await self.results("first-watch")
+        self.assertEqual(row[2], "1")
+        self.assertIn("the record was edited", row[4])
+        self.assertTrue(journal.read_text("utf-8").startswith(before))
+
+    async def test_results_and_exports_have_one_total(self) -> None:
+        await self.come("Zoë")
+        self.roster.set_id(self.roster.students[0], "zoe@example.org")
+        home: Path = self.roster.home(self.roster.students[0])
+        (home / RECORD).parent.mkdir(parents=True)
+        (home / RECORD).write_text(json.dumps(self.record_of("22", "step\n")))
+        (home / "functions.json").write_text('{"a-leader": {"points": 11, "of": 15}}')
+        points, most = (await self.results("a-leader"))[2:4]
+        self.assertGreaterEqual(int(points), 11)
+        self.assertGreater(int(most), 15)
+        self.assertEqual((await self.results(""))[2], points)
+        for way, column in (("moodle", 2), ("canvas", 5)):
+            made = await self.web.post(f"{self.teacher}/back/{way}?lab=a-leader")
+            file = await self.web.get(f"{self.teacher}/{(await made.json())['file']}")
+            rows = list(csv.reader(io.StringIO((await file.read()).decode())))
+            self.assertEqual(rows[-1][column], points, way)
+
+
+if __name__ == "__main__":
+    unittest.main()

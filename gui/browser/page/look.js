@@ -26,7 +26,7 @@ class Look {
     const letter = parseFloat(getComputedStyle(document.documentElement).fontSize);
     const width = clientWidth / letter;
     // The start page's scroll bar is not part of clientWidth, and it disappears without a resize event.
-    classList.toggle('roomy', innerWidth / letter >= kRoomy);
+    classList.toggle('roomy', width >= kWide && innerWidth / letter >= kRoomy);
     classList.toggle('wide', width >= kWide);
     classList.toggle('narrow', width < kNarrow);
     classList.toggle('tiny', width < kTiny);

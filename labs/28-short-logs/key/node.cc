@@ -227,7 +227,10 @@ class Member {
       next_[sender] = has_[sender] + 1;
       count_entries();
     } else {
-      next_[sender] = std::max(has_[sender], last_until(last_place)) + 1;
+      Count index = last_until(last_place);
+      // If the conflict reaches into the snapshot, only the snapshot can repair it.
+      if (index == base_.index && base_.term > last_place.term) --index;
+      next_[sender] = std::max(has_[sender], index) + 1;
     }
     if (next_[sender] <= last()) tell(sender);
   }

@@ -12,8 +12,11 @@ orrery_library(course
     function_grader/vote_checks.cc gradebook/class_table.cc gradebook/feedback.cc gradebook/gradebook.cc
     authoring/github_workflow.cc gradebook/folder_layout.cc gradebook/reference_solution.cc gradebook/test_reports.cc
     gradebook/lms_file_names.cc gradebook/plagiarism.cc gradebook/submissions.cc raft_grader/crash_sweeps.cc
-    raft_grader/determinism_check.cc raft_grader/fuzz_runs.cc raft_grader/grade.cc raft_grader/postconditions.cc
-    raft_grader/safety_monitor.cc raft_grader/scenarios.cc raft_grader/shrink.cc raft_grader/stages.cc
+    raft_grader/delayed_messages.cc raft_grader/election_scenarios.cc raft_grader/recovery_scenarios.cc
+    raft_grader/replication_scenarios.cc raft_grader/scenario_steps.cc raft_grader/snapshot_scenarios.cc
+    raft_grader/store_scenarios.cc raft_grader/timing.cc
+    raft_grader/determinism_check.cc raft_grader/fuzz_runs.cc raft_grader/grade.cc
+    raft_grader/safety_monitor.cc raft_grader/scenario.cc raft_grader/shrink.cc raft_grader/stages.cc
     raft_grader/test_cluster.cc raft_grader/traffic_budget.cc scoring/failure_text.cc scoring/goal_text.cc scoring/question_scores.cc
     scoring/unmet_goals.cc
   USES datadir server console sim invariants narration platform node_runner fuzz export importer anonymize bug_catalog)

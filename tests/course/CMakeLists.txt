@@ -1,6 +1,7 @@
 orrery_test(course SOURCES author_test.cc course_test.cc ../tools/anonymize/anonymize_test.cc every_feature_test.cc ../tools/importer/importer_test.cc grade_test.cc lab_test.cc
   gradebook_test.cc ../tools/bug_catalog/museum_test.cc scoring_test.cc questions_test.cc record_test.cc revealed_test.cc session_test.cc shared_page_test.cc sweep_test.cc
   ../tools/bug_catalog/symptoms_test.cc lab_text_test.cc old_records_test.cc teaching_test.cc traffic_budget_test.cc trials_test.cc goal_text_test.cc USES course)
+orrery_test(raft_grader SOURCES raft_grader_test.cc USES course)
 
 # The judge of lab 11 starts real clients: the mended agent misses nothing, and one with a gap loses a point for it.
 find_program(ORRERY_PYTHON3 python3)
@@ -15,6 +16,10 @@ if(ORRERY_PYTHON3)
   add_test(NAME lab_ladder COMMAND ${ORRERY_PYTHON3} ${programs}/ladder.py $<TARGET_FILE:orrery> key 22-single 23-vote 23-saved)
   add_test(NAME lab_idle_programs COMMAND ${ORRERY_PYTHON3} ${programs}/idle.py $<TARGET_FILE:orrery> 21 23)
   add_test(NAME lab_programs_not_yet COMMAND ${ORRERY_PYTHON3} ${programs}/not_yet.py $<TARGET_FILE:orrery> 22 25)
+  add_test(NAME lab_starter_points COMMAND ${ORRERY_PYTHON3} ${programs}/starter_points.py $<TARGET_FILE:orrery>)
+  add_test(NAME lab_independent_programs COMMAND ${ORRERY_PYTHON3} ${programs}/independent.py $<TARGET_FILE:orrery>)
+  set_tests_properties(lab_independent_programs PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT 3600)
+  set_tests_properties(lab_starter_points PROPERTIES TIMEOUT 600)
   set_tests_properties(lab_hand_outs lab_ladder lab_idle_programs lab_programs_not_yet PROPERTIES TIMEOUT 600)
   set_tests_properties(lab_agent_mended lab_agent_with_a_gap PROPERTIES TIMEOUT 200)
   set_tests_properties(lab_agent_with_a_gap PROPERTIES PASS_REGULAR_EXPRESSION "4 of 5 points")

@@ -37,7 +37,9 @@ std::string verdict_on(Echo echo, const TrafficLimits& limits) {
   config.program = "echo";
   TrafficBudget budget(echo.programs(), limits);
   TestCluster cluster(config, budget.programs());
-  cluster.run(millis(200));
+  while (cluster.world().next() && cluster.now() < 200 * kMillisecond) {
+    if (!cluster.perform(*cluster.world().next())) break;
+  }
   EXPECT_EQ(budget.stops(), cluster.found() ? 1U : 0U);
   return cluster.found() ? cluster.found()->why : "";
 }

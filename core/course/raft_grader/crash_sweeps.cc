@@ -1,95 +1,97 @@
-#include "course/raft_grader/crash_sweeps.h"
+// Implements the scenarios that try a power failure after each step of a run. Each failure is tried on a copy of the
+// cluster, which must then still have everything that was acknowledged.
+#include <algorithm>
 
-#include <string>
+#include "course/raft_grader/scenarios.h"
 
-#include "base/text.h"
-#include "course/raft_grader/shrink.h"
-#include "sim/world_lookups.h"
-
-namespace orrery::lab::raft_grader {
+namespace orrery::lab::raft_grader::scenarios {
 
 namespace {
 
-constexpr std::uint32_t kReader = 9;  // a client that asks for nothing else
-
-bool has_answer(const TestCluster& test_cluster, std::uint32_t no) {
-  const client::Client* client = sim::find_client(test_cluster.world(), no);
-  if (client == nullptr || client->calls().empty() || !client->open_calls().empty()) return false;
-  const client::Call* last = client->calls().find(client->next_call() - 1);
-  return last != nullptr && last->answer && !last->answer->error;
+// Crashes all members, and restarts a majority.
+void try_power_failure(Scenario& s, const Group& survivors) {
+  Scenario copy = s;
+  copy.begin_test();
+  for (const Node node : copy.all()) copy.crash(node);
+  for (const Node node : survivors) copy.restart(node);
+  copy.keep_only(survivors);
+  copy.converge(survivors);
+  copy.read(survivors);
+  s.merge(copy);
 }
 
-// Lists all endpoints, so that a client that gets no response tries the next.
-std::string everybody(const sim::World& world) {
-  std::string out = "n1";
-  for (std::uint32_t no = 2; no <= world.member_count(); ++no) out += text(",n{}", no);
+// Only these change what survives a power failure or what has been promised.
+std::uint64_t durable_steps(const Scenario& s) {
+  std::uint64_t out = 0;
+  for (const Node node : s.all()) out += s.history(node).disk_writes + s.applied(node);
   return out;
 }
 
-// Whether the client is still waiting for a response and no violation was found.
-bool waits(const TestCluster& test_cluster, std::uint32_t no) {
-  const client::Client* client = sim::find_client(test_cluster.world(), no);
-  return !test_cluster.found() && client != nullptr && !client->open_calls().empty();
+bool is_about_to_delete(const Scenario& s, Node node) {
+  const auto deletes = [](const server::ProgramOperation& operation) {
+    return std::ranges::any_of(operation.saves, [](const auto& one) { return one.value.empty(); });
+  };
+  return std::ranges::any_of(s.world().member(node).program()->waiting, deletes);
 }
 
-// Takes the default schedule's next step. Returns false if there is none or a violation was found.
-bool take_next(TestCluster& test_cluster) {
-  const auto next = test_cluster.world().next();
-  return next && test_cluster.perform(*next);
-}
-
-// Sends a request and reports a failure unless it is answered within ten seconds.
-void expect_answer(TestCluster& test_cluster) {
-  const Nanos begin = test_cluster.world().now();
-  const Nanos end = begin + 10'000 * kMillisecond;
-  while (!test_cluster.found() && test_cluster.world().now() < end) {
-    test_cluster.run(Nanos(300 * kMillisecond));
-    const Nanos before = test_cluster.world().now();
-    test_cluster.ask(text("c{} get a --endpoints={}", kReader, everybody(test_cluster.world())));
-    while (waits(test_cluster, kReader) && take_next(test_cluster)) {
+// Runs until `is_done`. Whenever a disk write of a member in `watched` is part of a compaction, that member must
+// recover together with `partner` alone.
+void sweep_compactions(Scenario& s, const Group& watched, Node partner, const Condition& is_done) {
+  const Duration deadline = s.now() + 4 * s.timing().election;
+  while (s.is_running() && !is_done() && s.now() < deadline) {
+    std::map<Node, MemberHistory> before;
+    for (const Node node : watched) before[node] = s.history(node);
+    const auto has_written = [&](Node node) {
+      return s.history(node).disk_writes != before[node].disk_writes;
+    };
+    s.wait([&] { return is_done() || std::ranges::any_of(watched, has_written); },
+           deadline - s.now());
+    for (const Node node : watched) {
+      const bool has_compacted = s.history(node).compactions != before[node].compactions;
+      if (has_written(node) && (has_compacted || is_about_to_delete(s, node))) {
+        try_power_failure(s, {node, partner});
+      }
     }
-    if (has_answer(test_cluster, kReader)) return;
-    // Nothing happens any more.
-    if (test_cluster.world().now() == before && !test_cluster.world().next()) break;
-  }
-  if (test_cluster.found()) return;
-  test_cluster.find({.what = SafetyEventKind::Silence,
-                     .why = text("Expected c{} to get a response for key a within 10 seconds, but "
-                                 "none came, although a majority is up and connected.",
-                                 kReader),
-                     .step = test_cluster.actions().size()});
-}
-
-// Every majority must retain what was committed, so each member in turn stays down, and sometimes all restart.
-void fail_everywhere(TestCluster& test_cluster) {
-  const std::uint32_t members = test_cluster.world().member_count();
-  const std::size_t gone = test_cluster.actions().size() % (members + 1);
-  for (std::uint32_t no = 1; no <= members; ++no) {
-    test_cluster.perform(sim::Crash{.member = no, .survivors = {}});
-  }
-  for (std::uint32_t no = 1; no <= members; ++no) {
-    if (no != gone) test_cluster.perform(sim::Restart{.member = no});
   }
 }
 
 }  // namespace
 
-std::optional<TestCluster> cut_power_everywhere(const std::string& program, sim::Programs programs,
-                                                std::uint64_t puts, std::int64_t room) {
-  TestCluster test_cluster(config_for(program, 3, 1, room), programs);
-  expect_answer(test_cluster);
-  for (std::uint64_t value = 1; value <= puts && !test_cluster.found(); ++value) {
-    test_cluster.ask(text("c1 put a {}", value));
-    while (waits(test_cluster, 1)) {
-      TestCluster other = test_cluster;
-      fail_everywhere(other);
-      expect_answer(other);
-      if (other.found()) return other;
-      if (!take_next(test_cluster)) break;
+void all_crash_at_each_step(Scenario& s) {
+  s.warm_up();
+  std::size_t tries = 0;
+  for (int i = 0; i < 4; ++i) {
+    const ClientCall call = s.put(s.expect_leader(s.all()), "a");
+    const Duration deadline = s.now() + 4 * s.timing().election;
+    while (s.is_running() && s.is_open(call) && s.now() < deadline) {
+      const std::uint64_t before = durable_steps(s);
+      s.wait([&] { return !s.is_open(call) || durable_steps(s) != before; }, deadline - s.now());
+      // Every majority must have what was committed, so each member in turn stays down, and sometimes none does.
+      try_power_failure(s, s.all_but({static_cast<Node>(tries++ % (s.all().size() + 1))}));
     }
+    s.need(s.succeeded(call), "a write to succeed");
   }
-  if (test_cluster.found()) return test_cluster;
-  return std::nullopt;
 }
 
-}  // namespace orrery::lab::raft_grader
+// One member misses all writes, so that it cannot make up for what a crash takes from another.
+void crash_during_compaction(Scenario& s) {
+  const Node behind = s.all_but({s.warm_up()}).back();
+  const Group holders = s.all_but({behind});
+  s.keep_only(holders);
+  s.write(holders, "a");
+  const auto has_compacted = [&](Node node) { return s.history(node).compactions >= 2; };
+  for (int i = 0; i < 1'000 && s.is_running() && !std::ranges::all_of(holders, has_compacted);
+       ++i) {
+    const ClientCall call = s.put(s.expect_leader(holders));
+    sweep_compactions(s, holders, behind, [&] { return !s.is_open(call); });
+  }
+  s.need(std::ranges::all_of(holders, has_compacted), "the members to compact their logs");
+  // Then it crashes itself while it installs the snapshot.
+  const Node leader = s.expect_leader(holders);
+  s.connect(s.all());
+  s.put(leader);
+  sweep_compactions(s, {behind}, s.all_but({behind, leader}).front(),
+                    [&] { return s.history(behind).snapshots_installed > 0; });
+}
+
+}  // namespace orrery::lab::raft_grader::scenarios

@@ -1,195 +1,248 @@
 #include "course/raft_grader/fuzz_runs.h"
 
 #include <algorithm>
+#include <array>
 #include <map>
 #include <utility>
-#include <vector>
 
 #include "base/seeded_random.h"
 #include "base/text.h"
 #include "course/raft_grader/shrink.h"
-#include "sim/world_lookups.h"
 
 namespace orrery::lab::raft_grader {
 
 namespace {
 
-constexpr std::uint64_t kPut = 4;  // of ten requests the first four are reads, the next four puts
-
-bool leads(const sim::World& world, std::uint32_t no) {
-  return world.member(no).up() && world.member(no).running().raft.is_leader();
-}
-
-bool has_answered(const sim::World& world) {
-  const auto is_done = [](const auto& one) {
-    return one.second.answer && !one.second.answer->error;
-  };
-  return std::ranges::any_of(world.clients(), [&](const auto& client) {
-    return std::ranges::any_of(client.second->calls(), is_done);
-  });
-}
+// Ends a run of a program that mostly ticks.
+constexpr std::uint64_t kMostEventsPerMessage = 4;
 
 class Schedule {
  public:
-  Schedule(const FuzzPlan& aim, TestCluster& test_cluster, std::uint64_t seed)
-      : aim_(aim), test_cluster_(test_cluster), seed_(seed) {}
+  Schedule(const FuzzPlan& plan, Scenario& scenario, std::uint64_t seed)
+      : plan_(plan), s_(scenario), seed_(seed) {
+    for (std::uint64_t* rate : {&plan_.lost_from_leader, &plan_.lost, &plan_.late, &plan_.reordered,
+                                &plan_.duplicated, &plan_.meeting_timers, &plan_.power_cuts}) {
+      *rate = *rate * std::min<std::uint64_t>(pick(4), 2) / 2;
+    }
+    think_time_ = timeout() / (pick(3) == 0 ? 16 : 2);
+    next_partition_ = timeout() + up_to(2 * timeout());
+  }
 
   void play() {
-    while (test_cluster_.answers() < aim_.answers && !test_cluster_.found()) {
-      start_again(false);
-      ask();
-      if (chance(aim_.cuts, 1000)) cut_or_heal();
-      const auto next = world().next();
-      if (!next && down_.empty()) return;
-      if (next) take(*next);
-      if (!next) start_again(true);
+    if (plan_.room > 0) fill_log();
+    const std::size_t end = s_.cluster().answers() + kMostEventsPerMessage * plan_.messages;
+    for (std::uint64_t idle = 0;
+         s_.is_running() && messages_ + idle < plan_.messages && s_.cluster().answers() < end;) {
+      restart_due_members();
+      if (s_.now() >= next_partition_) change_partition();
+      for (std::uint32_t client = 1; client <= plan_.clients; ++client) ask(client);
+      if (const auto next = s_.next()) {
+        take(*next);
+      } else {
+        s_.run(s_.timing().heartbeat);
+        ++idle;
+      }
     }
+    recover();
   }
 
  private:
-  const sim::World& world() const { return test_cluster_.world(); }
+  struct ClientState {
+    ClientCall call;
+    Duration next_request = 0;
+  };
 
+  Duration timeout() const { return s_.timing().election; }
   std::uint64_t pick(std::uint64_t bound) {
     return below(draw(seed_, Purpose::Schedule, 0, draws_++), bound);
   }
   bool chance(std::uint64_t of, std::uint64_t all = 100) { return of > 0 && pick(all) < of; }
+  Duration up_to(Duration most) {
+    return static_cast<Duration>(pick(static_cast<std::uint64_t>(most) + 1));
+  }
+  Node some_member() { return static_cast<Node>(pick(plan_.members) + 1); }
+
+  // Brings the faults close to a compaction, and often leaves a member in need of a snapshot.
+  void fill_log() {
+    const Group group = s_.all_but({chance(70) ? some_member() : 0});
+    s_.keep_only(group);
+    for (std::uint64_t writes = pick(40); writes > 0; --writes) s_.write(group);
+    s_.restore();
+  }
+
+  void recover() {
+    s_.restore();
+    if (plan_.clients == 0) {
+      s_.expect_leader(s_.all());
+      return;
+    }
+    s_.converge(s_.all());
+    if (plan_.reads) s_.read(s_.all());
+  }
 
   void take(const sim::Action& next) {
-    if (const auto* letter = get_if<sim::Deliver>(&next)) {
-      if (letter->message.from.kind == server::Address::Kind::Member &&
-          letter->message.to.kind == server::Address::Kind::Member && disturbs(letter->message)) {
-        return;
-      }
+    Node actor = 0;
+    if (const auto* deliver = get_if<sim::Deliver>(&next)) {
+      const sim::MessageId& message = deliver->message;
+      if (message.channel == server::Channel::General && disturbs(message)) return;
+      if (message.to.kind == server::Address::Kind::Member) actor = message.to.no;
+    } else if (const auto* lane = get_if<sim::RunLane>(&next)) {
+      actor = lane->member;
+      const bool is_timer = lane->lane.kind == server::LaneKind::Timer;
+      if (is_timer && !s_.leads(actor) && chance(plan_.meeting_timers)) fire_other_timers(actor);
     }
-    const auto* lane = get_if<sim::RunLane>(&next);
-    const bool is_timer = lane != nullptr && lane->lane.kind == server::LaneKind::Timer;
-    if (is_timer && !leads(world(), lane->member) && chance(aim_.meeting_timers)) {
-      wake_others(lane->member);
-    }
-    if (!test_cluster_.perform(next)) return;
-    if (lane != nullptr) return cut_power(lane->member);
-    const auto* letter = get_if<sim::Deliver>(&next);
-    if (letter != nullptr && letter->message.to.kind == server::Address::Kind::Member) {
-      cut_power(letter->message.to.no);
-    }
+    if (actor == 0) return s_.perform(next);
+    const bool has_led = s_.leads(actor);
+    const std::uint64_t applied = s_.applied(actor);
+    s_.perform(next);
+    const bool is_new_leader = !has_led && s_.leads(actor);
+    const bool has_committed = has_led && s_.applied(actor) > applied;
+    if ((is_new_leader && chance(15)) || (has_committed && chance(4))) isolate(actor);
+    if (chance(plan_.power_cuts, 1'000)) cut_power(actor);
   }
 
   // Considers each message once. Returns true if it is not delivered now.
   bool disturbs(const sim::MessageId& message) {
-    std::uint64_t& known = judged_[{message.from, message.to, message.channel}];
+    std::uint64_t& known = considered_[channel_of(message)];
     if (message.number <= known) return false;
     known = message.number;
-    if (leads(world(), message.from.no)) {
-      return chance(aim_.lost_from_leader) && test_cluster_.perform(sim::Drop{.message = message});
+    ++messages_;
+    const bool is_from_leader = s_.leads(message.from.no);
+    if (chance(is_from_leader ? plan_.lost_from_leader : plan_.lost)) {
+      s_.perform(sim::Drop{.message = message});
+      return true;
     }
-    if (chance(aim_.doubled)) test_cluster_.perform(sim::Duplicate{.message = message});
-    const std::int64_t wait = (pick(2) == 0 ? 30 : 200) * kMillisecond;
-    return chance(aim_.late) &&
-           test_cluster_.perform(sim::Delay{.message = message, .by = Nanos(wait)});
+    if (chance(plan_.duplicated)) s_.delay_copy(message, s_.now() + some_delay());
+    if (chance(plan_.reordered)) {
+      s_.delayed().delay(message, s_.now() + some_delay());
+      return true;
+    }
+    // A leader sends so often that its delays would add up.
+    if (!chance(plan_.late, is_from_leader ? 400 : 100)) return false;
+    s_.perform(sim::Delay{.message = message,
+                          .by = Nanos(chance(50) ? timeout() / 10 : timeout() * 2 / 3)});
+    return true;
   }
 
-  // Fires the other timers that are about to expire.
-  void wake_others(std::uint32_t first) {
-    for (const sim::EnabledAction& one : world().enabled()) {
+  // Overtaken by the next exchange, the next heartbeat, or a whole election.
+  Duration some_delay() {
+    const std::array longest{5 * kMillisecond, 2 * s_.timing().heartbeat, 4 * timeout()};
+    return up_to(longest[pick(longest.size())]);
+  }
+
+  void fire_other_timers(Node first) {
+    for (const sim::EnabledAction& one : s_.world().enabled()) {
       const auto* lane = get_if<sim::RunLane>(&one.action);
       const bool is_timer = lane != nullptr && lane->lane.kind == server::LaneKind::Timer;
-      if (!is_timer || lane->member == first || leads(world(), lane->member)) continue;
-      if (one.due > world().now() + 300 * kMillisecond || pick(4) == 0) continue;
-      if (!test_cluster_.perform(one.action)) return;
+      if (!is_timer || lane->member == first || s_.leads(lane->member)) continue;
+      if (one.due.value() <= s_.now() + timeout() && chance(75)) s_.perform(one.action);
     }
   }
 
-  // Cuts the power of a node that is about to save, or has just saved and told others.
-  void cut_power(std::uint32_t no) {
-    if (test_cluster_.found() || !world().member(no).up() || !chance(aim_.power_cuts)) return;
-    if (!test_cluster_.perform(sim::Crash{.member = no, .survivors = {}})) return;
-    down_[no] = pick(10) < 7 ? 0 : pick(60);
+  // Usually restarts at once, while the others still rely on what the node promised. A leader's lease relies on its
+  // followers' memory, so where reads are checked the node stays down until any lease has expired.
+  void cut_power(Node node) {
+    if (!plan_.has_durable_log && s_.cluster().monitor().has_seen_leader()) return;
+    const Duration least = plan_.reads ? timeout() : 0;
+    for (const Node one : plan_.has_durable_log&& chance(10) ? s_.all() : Group{node}) {
+      if (!s_.is_up(one)) continue;
+      s_.crash(one);
+      down_until_[one] = s_.now() + least + (chance(70) ? 0 : up_to(2 * timeout()));
+    }
   }
 
-  void start_again(bool at_once) {
-    for (auto at = down_.begin(); at != down_.end();) {
-      if (!at_once && at->second > 0) {
-        --at->second;
+  void restart_due_members() {
+    for (auto at = down_until_.begin(); at != down_until_.end();) {
+      if (at->second > s_.now()) {
         ++at;
         continue;
       }
-      test_cluster_.perform(sim::Restart{.member = at->first});
-      at = down_.erase(at);
+      s_.restart(at->first);
+      at = down_until_.erase(at);
     }
   }
 
-  void cut_or_heal() {
-    const bool is_cut = !world().network().cuts().empty();
-    const std::uint64_t alone = pick(world().member_count()) + 1;
-    const std::uint64_t with = pick(world().member_count()) + 1;
-    for (std::uint32_t a = 1; a <= world().member_count(); ++a) {
-      for (std::uint32_t b = 1; b <= world().member_count(); ++b) {
-        const auto from = server::member_address(a);
-        const auto to = server::member_address(b);
-        const bool is_apart = (a == alone || a == with) != (b == alone || b == with);
-        if (is_cut && world().network().is_cut(from, to))
-          test_cluster_.perform(sim::HealLink{from, to});
-        if (!is_cut && is_apart) test_cluster_.perform(sim::Cut{from, to});
-      }
+  template <class IsCut>
+  void set_links(const IsCut& is_cut) {
+    for (const Node from : s_.all()) {
+      for (const Node to : s_.all_but({from}))
+        is_cut(from, to) ? s_.cut(from, to) : s_.heal(from, to);
     }
+    next_partition_ = s_.now() + timeout() / 2 + up_to(2 * timeout());
   }
 
-  void ask() {
-    for (std::uint32_t no = 1; no <= aim_.clients; ++no) {
-      const client::Client* client = sim::find_client(world(), no);
-      const bool waits = client != nullptr && !client->open_calls().empty();
-      if (waits || !chance(10)) continue;
-      test_cluster_.ask(text("c{} {}", no, request()));
-      if (aim_.asks_twice && chance(50)) ask_again(no);
-    }
+  // The node keeps at most a minority.
+  void isolate(Node node) {
+    const Node with = plan_.members > 3 ? some_member() : node;
+    const auto is_inside = [&](Node one) { return one == node || one == with; };
+    set_links([&](Node from, Node to) { return is_inside(from) != is_inside(to); });
   }
 
-  std::string request() {
-    const std::string key = pick(2) == 0 ? "a" : "b";
+  void change_partition() {
     const std::uint64_t dice = pick(10);
-    const std::uint64_t kind = aim_.only_puts ? kPut : dice;
-    const std::uint64_t first = pick(world().member_count()) + 1;
-    std::string to = text("--endpoints=n{}", first);
-    for (std::uint64_t i = 1; i < world().member_count(); ++i) {
-      to += text(",n{}", (first + i - 1) % world().member_count() + 1);
-    }
-    if (kind < kPut) return text("get {} {}", key, to);
-    if (kind < kPut + 4) return text("put {} {} {}", key, ++values_, to);
-    if (kind < 9) return text("del {} {}", key, to);
-    return text(R"(txn {3} if value("{0}") = "{1}" then put {0} {2})", key, values_, values_ + 1,
-                to);
+    const Node leader = s_.leader(s_.all());
+    if (dice < 3) return set_links([](Node, Node) { return false; });
+    if (dice < 5) return set_links([&](Node, Node) { return chance(25); });
+    isolate(dice < 8 && leader != 0 ? leader : some_member());
   }
 
-  // Duplicates the request in the network, as if its client had timed out and retried.
-  void ask_again(std::uint32_t client) {
-    for (const auto& [channel, state] : world().network().channels()) {
-      if (channel.from != server::client_address(client) || state.queue.empty()) continue;
-      test_cluster_.perform(sim::Duplicate{
-          .message = {channel.from, channel.to, channel.channel, state.queue.back().number}});
-      return;
-    }
+  void ask(std::uint32_t client) {
+    ClientState& state = clients_[client];
+    if (s_.now() < state.next_request || s_.is_open(state.call)) return;
+    state.next_request = s_.now() + up_to(think_time_);
+    Group endpoints = s_.all();
+    std::ranges::rotate(endpoints, endpoints.begin() + some_member() - 1);
+    state.call = s_.submit(request(), endpoints, client);
+    if (plan_.asks_twice && chance(50)) s_.copy_request(state.call, s_.now() + some_delay());
   }
 
-  const FuzzPlan& aim_;
-  TestCluster& test_cluster_;
+  // The values differ from those of Scenario::put, and a swap expects the key's latest value so that it can succeed.
+  std::string request() {
+    const std::string key = chance(70) ? "a" : "b";
+    const std::uint64_t dice = plan_.reads ? pick(10) : 4;
+    if (dice < 4) return text("get {}", key);
+    if (dice == 9) return text("del {}", key);
+    const std::uint64_t before = std::exchange(latest_[key], ++values_);
+    if (dice < 7) return text("put {} v{}", key, values_);
+    return text(R"(txn if value("{0}") = "v{1}" then put {0} v{2})", key, before, values_);
+  }
+
+  FuzzPlan plan_;  // with this run's rates
+  Scenario& s_;
   std::uint64_t seed_;
   std::uint64_t draws_ = 0;
+  std::uint64_t messages_ = 0;
   std::uint64_t values_ = 0;
-  std::map<sim::ChannelId, std::uint64_t> judged_;
-  std::map<std::uint32_t, std::uint64_t> down_;  // and for how many steps more
+  Duration think_time_ = 0;
+  Duration next_partition_ = 0;
+  std::map<std::string, std::uint64_t> latest_;         // by key
+  std::map<sim::ChannelId, std::uint64_t> considered_;  // the last message's number
+  std::map<Node, Duration> down_until_;
+  std::map<std::uint32_t, ClientState> clients_;
 };
 
 }  // namespace
 
-FuzzResult fuzz_for(const FuzzPlan& aim, const std::string& program, sim::Programs programs) {
+FuzzResult fuzz_for(const FuzzPlan& plan, const std::string& program, sim::Programs programs,
+                    Timing timing) {
   FuzzResult out;
-  for (std::uint64_t seed = 1; seed <= aim.runs && !out.found; ++seed) {
-    TestCluster test_cluster(config_for(program, aim.members, seed, aim.room), programs);
-    Schedule(aim, test_cluster, seed).play();
-    out.says_something =
-        out.says_something ||
-        (aim.clients == 0 ? test_cluster.has_led() : has_answered(test_cluster.world()));
-    if (test_cluster.found()) out.found = std::move(test_cluster);
+  std::uint64_t storms = 0;
+  for (std::uint64_t seed = 1; seed <= plan.runs && !out.failed; ++seed) {
+    sim::WorldConfig config = config_for(program, plan.members, seed, plan.room);
+    // A client whose request was lost must get to send another within the run.
+    config.settings.calls.client_timeout = Nanos(2 * timing.election + 4 * timing.heartbeat);
+    Scenario run(config, programs, timing);
+    Schedule(plan, run, seed).play();
+    const auto has_installed = [&](Node node) { return run.history(node).snapshots_installed > 0; };
+    if (run.is_running() && (plan.room == 0 || std::ranges::any_of(run.all(), has_installed))) {
+      out.is_conclusive = true;
+    }
+    // A rare storm shows no violation: duplicates can multiply, and a repair can repeat until the next compaction.
+    if (run.is_storm() && ++storms <= plan.runs / 8) continue;
+    // No program can bound the entries that faults leave uncommitted or deliver at once.
+    if (run.failure() && run.failure()->what != SafetyEventKind::DiskFull) {
+      out.failed = std::move(run);
+    }
   }
   return out;
 }

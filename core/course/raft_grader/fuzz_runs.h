@@ -1,13 +1,16 @@
 // Fuzzes a student's program with short random runs aimed at a stage's topic. Long unbiased runs find little, so
-// these drop most heartbeats, fire timers together, and cut a node's power right after it has granted a vote or
-// acknowledged something.
-//   invariant: the same program, aim and seed give the same run.
+// these fire timers together, partition a leader right after it has committed, and crash a node right after it has
+// promised something. Each run turns some faults down or off, because one fault can mask another. It ends with all
+// faults healed, and the cluster must then make progress.
+//   invariant: the same program and plan give the same runs.
+//   from: Groce et al.: Swarm Testing
 #pragma once
 
 #include <cstdint>
 #include <optional>
+#include <string>
 
-#include "course/raft_grader/test_cluster.h"
+#include "course/raft_grader/scenario.h"
 
 namespace orrery::lab::raft_grader {
 
@@ -15,25 +18,29 @@ namespace orrery::lab::raft_grader {
 struct FuzzPlan {
   std::uint32_t members = 3;
   std::uint64_t runs = 0;
-  std::uint64_t answers = 0;  // program replies per run
+  std::uint64_t messages = 0;  // per run, delivered or not
   std::uint64_t lost_from_leader = 0;
-  std::uint64_t late = 0;  // others' messages
-  std::uint64_t doubled = 0;
+  std::uint64_t lost = 0;        // of other members' messages
+  std::uint64_t late = 0;        // together with the messages behind it
+  std::uint64_t reordered = 0;   // overtaken by the messages behind it
+  std::uint64_t duplicated = 0;  // the copy is reordered
   std::uint64_t meeting_timers = 0;
-  std::uint64_t power_cuts = 0;  // for a node that is saving or has just saved
-  std::uint64_t cuts = 0;        // network cuts per 1000 steps
-  std::uint32_t clients = 0;     // a count; each has one request at a time
-  bool only_puts = false;        // reads are not checked before lab 27
-  std::int64_t room = 0;         // units: bytes; 0 = enough
-  bool asks_twice = false;       // some requests come twice
+  std::uint64_t power_cuts = 0;  // per 1000 events of a node
+  bool has_durable_log =
+      false;  // otherwise the power fails only until there is a leader, and so a log
+  std::uint32_t clients = 0;  // a count; each has one request at a time
+  bool reads = false;         // reads are not checked before lab 27
+  bool asks_twice = false;    // some requests are duplicated
+  std::int64_t room = 0;      // units: bytes; 0 = no limit
 };
 
 struct FuzzResult {
-  std::optional<TestCluster> found;  // the first failing run
-  // Some run elected a leader and, if there were clients, answered one. Otherwise an idle program would pass.
-  bool says_something = false;
+  std::optional<Scenario> failed;  // the first failing run
+  // Some run got to its end, having installed a snapshot if the disks are small. Otherwise nothing was shown.
+  bool is_conclusive = false;
 };
 
-FuzzResult fuzz_for(const FuzzPlan& aim, const std::string& program, sim::Programs programs);
+FuzzResult fuzz_for(const FuzzPlan& plan, const std::string& program, sim::Programs programs,
+                    Timing timing);
 
 }  // namespace orrery::lab::raft_grader

@@ -6,14 +6,11 @@
 #include <set>
 #include <utility>
 
+#include "base/text.h"
 #include "course/function_grader/failure_replay.h"
-#include "course/raft_grader/crash_sweeps.h"
 #include "course/raft_grader/determinism_check.h"
-#include "course/raft_grader/postconditions.h"
-#include "course/raft_grader/scenarios.h"
 #include "course/raft_grader/shrink.h"
 #include "course/raft_grader/traffic_budget.h"
-#include "platform/files.h"
 #include "script/console/runs/run_file.h"
 #include "tools/node_runner/node_process_pool.h"
 
@@ -24,27 +21,29 @@ namespace {
 using code::CodeGrade;
 using code::LostRule;
 
+// Seeds on which a scenario is tried until it no longer misses.
+constexpr int kAttempts = 3;
+
 class Grader {
  public:
-  Grader(const Lab& lab, const Stage& stage, std::string program)
-      : lab_(lab), stage_(stage), program_(std::move(program)) {}
+  Grader(const Stage& stage, std::string program) : stage_(stage), program_(std::move(program)) {}
 
   Result<CodeGrade> grade() {
-    const std::string folder = lab_.folder + "/stories/";
-    for (const std::string& name : platform::names_in(folder)) {
-      if (!name.ends_with(".crank")) continue;
-      const auto done = tell(folder + name);
-      if (!done) return fail(done.error());
-      if (is_dumb_) return sum();
+    Scenario first(config_for(program_, 5, 1), budget_.programs(), Timing{});
+    if (first.failure()) {
+      // Without even a reply, the program could not be started.
+      if (first.cluster().actions().empty()) return fail(Errc::WrongUse, first.failure()->why);
+      lose(std::string(stage_.rules.front().name), *first.failure(), first.cluster().timeline(), 0);
+      return sum();
     }
-    if (!stage_.dark.rule.empty() && !is_lost(stage_.dark.rule)) {
-      take(stage_.dark.rule,
-           cut_power_everywhere(program_, budget_.programs(), stage_.dark.puts, stage_.dark.room));
+    timing_ = measure_timing(first);
+    // State that survives a start event must cost only its own rule, so that scenario needs new processes.
+    if (has("forgets")) restart_processes();
+    for (const ScenarioCheck& check : stage_.scenarios) {
+      if (is_wanted(check.rule, check.unless)) play(check);
     }
-    for (const Search& search : stage_.searches) {
-      if (is_lost(search.rule) || is_lost(search.unless)) continue;
-      const FuzzResult fuzzed = fuzz_for(search.aim, program_, budget_.programs());
-      if (fuzzed.says_something || fuzzed.found) take(search.rule, fuzzed.found);
+    for (const Search& one : stage_.searches) {
+      if (is_wanted(one.rule, one.unless)) search(one);
     }
     return sum();
   }
@@ -52,46 +51,82 @@ class Grader {
  private:
   bool is_lost(std::string_view rule) const { return lost_.contains(std::string(rule)); }
 
-  Result<void> tell(const std::string& file) {
-    auto told = tell_story(file, program_, budget_.programs());
-    if (!told) return fail(told.error());
-    // It can't even be started.
-    if (told->found && told->sections.empty()) return fail(Errc::WrongUse, told->found->why);
-    for (const Section& one : told->sections) tried_.insert(one.rule);
-    is_dumb_ = told->found && !says_anything(told->run);
-    if (told->found && !told->sections.empty()) {
-      const Section& last = told->sections.back();
-      const std::string broken =
-          told->is_seen ? meaning_of(told->found->what, last.rule) : last.rule;
-      // The counterexample starts at the rule's own lines, but a safety violation may have its cause anywhere.
-      lose(broken, *told->found, told->run, told->is_seen ? std::size_t{0} : last.begin);
-    }
-    // A silent program is trivially deterministic and earns nothing. The reply that ended the run is not requested
-    // again.
-    if (has("repeats") && messages_in(told->run.world()) > 0) {
-      compare(told->run,
-              told->found ? std::max<std::size_t>(told->found->step, 1) - 1 : told->run.position());
-    }
-    return {};
+  void restart_processes() {
+    node_pool_ = orrery::programs::NodeProcessPool();
+    budget_ = TrafficBudget(node_pool_.programs());
   }
 
-  static bool says_anything(const sim::Timeline& run) {
-    for (std::size_t at = 1; at <= run.position(); ++at) {
-      const sim::Action action = run.action_before(at);
-      const auto* reply = get_if<sim::Reply>(&action);
-      if (reply != nullptr && !reply->said.empty()) return true;
+  bool is_wanted(std::string_view rule, const Prerequisites& unless) const {
+    return !is_lost(rule) &&
+           std::ranges::none_of(unless, [&](std::string_view other) { return is_lost(other); });
+  }
+
+  void play(const ScenarioCheck& check) {
+    const std::string rule(check.rule);
+    for (int attempt = 0; attempt < kAttempts; ++attempt) {
+      sim::WorldConfig config =
+          config_for(program_, check.members, static_cast<std::uint64_t>(attempt) + 1, stage_.room);
+      // A request must be able to stay pending during an election, however slow.
+      config.settings.calls.client_timeout = Nanos(timing_.time_limit());
+      Scenario run(config, budget_.programs(), timing_, attempt);
+      check.play(run);
+      if (has("repeats")) check_determinism(run);
+      // The last step exercises everything, so it would report again a bug that another rule has paid for.
+      if (run.is_running() || (run.is_finishing() && !lost_.empty())) {
+        passed_.insert(rule);
+        return;
+      }
+      if (!run.failure()) {
+        missed_.try_emplace(rule, run.missed());
+      } else if (run.failure()->what != SafetyEventKind::DiskFull || check.judges_quota) {
+        const std::string broken = rule_failed_by(run, rule);
+        // The counterexample starts after the setup, but a safety violation may have its cause anywhere.
+        const bool is_own = run.failure()->what == SafetyEventKind::Unexpected;
+        if (!is_lost(broken)) {
+          lose(broken, *run.failure(), run.cluster().timeline(), is_own ? run.test_begin() : 0);
+        }
+        return;
+      }
     }
-    return false;
+  }
+
+  void search(const Search& search) {
+    const FuzzResult result = fuzz_for(search.plan, program_, budget_.programs(), timing_);
+    if (!result.failed) {
+      if (result.is_conclusive) passed_.emplace(search.rule);
+      return;
+    }
+    const std::string broken = rule_failed_by(*result.failed, search.rule);
+    if (is_lost(broken)) return;
+    // Shrinking repeats the run many times, and each repetition of a message storm would use up the budget. A lack of
+    // progress is judged by the search itself, so a repetition cannot show it.
+    const TestCluster& whole = result.failed->cluster();
+    const bool is_kept = budget_.stops() > 0 || whole.found()->what == SafetyEventKind::Silence;
+    const TestCluster brief = is_kept ? whole : shorter(whole, budget_.programs());
+    lose(broken, *brief.found(), brief.timeline(), 0);
+  }
+
+  // A lack of progress fails the scenario's own rule only if it follows the setup and is not already explained.
+  std::string rule_failed_by(const Scenario& run, std::string_view own) const {
+    const SafetyEventKind what = run.failure()->what;
+    const auto meaning = std::ranges::find(stage_.meanings, what, &Meaning::what);
+    if (meaning == stage_.meanings.end()) return std::string(own);
+    const bool is_own =
+        what == SafetyEventKind::Silence && run.is_testing() && !is_lost(meaning->rule);
+    return std::string(is_own ? own : meaning->rule);
   }
 
   bool has(std::string_view rule) const {
     return std::ranges::find(stage_.rules, rule, &StageRule::name) != stage_.rules.end();
   }
 
-  void compare(const sim::Timeline& run, std::size_t end) {
-    const Said said = say_again(run, end);
+  // A silent program is trivially deterministic and earns nothing. The reply that ended the run is not requested again.
+  void check_determinism(const Scenario& scenario) {
+    if (scenario.deliveries() == 0) return;
+    const sim::Timeline run = scenario.cluster().timeline();
+    const Said said = say_again(run, run.position() - (scenario.failure() ? 1 : 0));
     if (said.step == 0) return;  // it has hardly said anything
-    tried_.insert({"repeats", "forgets"});
+    passed_.insert({"repeats", "forgets"});
     const bool is_new = !said.in_new_process.empty();
     if (!is_new && said.behind_a_start.empty()) return;
     lose(is_new ? "repeats" : "forgets",
@@ -99,21 +134,6 @@ class Grader {
           .why = is_new ? said.in_new_process : said.behind_a_start,
           .step = said.step},
          run, 0);
-  }
-
-  std::string meaning_of(SafetyEventKind what, std::string_view otherwise) const {
-    const auto found = std::ranges::find(stage_.meanings, what, &Meaning::what);
-    return std::string(found == stage_.meanings.end() ? otherwise : found->rule);
-  }
-
-  void take(std::string_view rule, const std::optional<TestCluster>& shown) {
-    tried_.insert(std::string(rule));
-    if (!shown) return;
-    const std::string broken = meaning_of(shown->found()->what, rule);
-    if (is_lost(broken)) return;
-    // Shrinking repeats the run many times, and each repetition of a message storm would use up the budget.
-    const TestCluster brief = budget_.stops() > 0 ? *shown : shorter(*shown, budget_.programs());
-    lose(broken, *brief.found(), brief.timeline(), 0);
   }
 
   // Keeps the first finding, which is the shortest counterexample.
@@ -137,11 +157,16 @@ class Grader {
       const std::string name(rule.name);
       out.most += rule.points;
       auto found = lost_.find(name);
-      if (found == lost_.end() && tried_.contains(name)) {
+      if (found == lost_.end() && passed_.contains(name)) {
         out.points += rule.points;
         continue;
       }
       LostRule lost{.why = "Not checked: fix the other failures first."};
+      if (const auto missed = missed_.find(name); missed != missed_.end()) {
+        lost.why =
+            text("Not checked: the grader needed {}, but that did not happen in {} attempts.",
+                 missed->second, kAttempts);
+      }
       if (found != lost_.end()) lost = std::move(found->second);
       lost.rule = rule.says;
       lost.name = name;
@@ -151,20 +176,21 @@ class Grader {
     return out;
   }
 
-  const Lab& lab_;
   const Stage& stage_;
   std::string program_;
   orrery::programs::NodeProcessPool node_pool_;
   TrafficBudget budget_{node_pool_.programs()};
-  std::set<std::string> tried_;
+  Timing timing_;
+  std::set<std::string> passed_;
+  std::map<std::string, std::string> missed_;  // by rule: what its first scenario to miss needed
   std::map<std::string, LostRule> lost_;
-  bool is_dumb_ = false;  // the program never replied, so do not wait for it again
 };
 
 }  // namespace
 
-Result<CodeGrade> grade_program(const Lab& lab, const Stage& stage, const std::string& program) {
-  return Grader(lab, stage, program).grade();
+Result<CodeGrade> grade_program(const Lab& /*lab*/, const Stage& stage,
+                                const std::string& program) {
+  return Grader(stage, program).grade();
 }
 
 }  // namespace orrery::lab::raft_grader

@@ -11,8 +11,8 @@
 
 namespace orrery::lab::raft_grader {
 
-// `program` is the command that starts a node. Lost rules are worded as in the lab's text. Errors: the program does
-// not exist, or a scenario cannot be read.
+// `program` is the command that starts a node. Lost rules are worded as in the lab's text. Errors: the program
+// cannot be started.
 Result<code::CodeGrade> grade_program(const Lab& lab, const Stage& stage,
                                       const std::string& program);
 

@@ -1,13 +1,20 @@
 #include "course/raft_grader/safety_monitor.h"
 
 #include <algorithm>
+#include <utility>
 
-#include "base/strings/excerpt.h"
+#include "base/json_string.h"
 #include "base/text.h"
 
 namespace orrery::lab::raft_grader {
 
 namespace {
+
+// JSON text has its control characters escaped, so it needs no quoting.
+std::string json_excerpt(const std::string& value) {
+  constexpr std::size_t kLongest = 100;
+  return value.size() <= kLongest ? value : valid_utf8(value.substr(0, kLongest)) + "...";
+}
 
 bool is_saving(const server::ProgramState& program) {
   const auto is_save = [](const server::ProgramOperation& operation) {
@@ -40,8 +47,33 @@ SafetyEventKind SafetyMonitor::what_differs(const Entry& first, Term now) {
                                            : SafetyEventKind::OtherEntry;
 }
 
-std::optional<SafetyEvent> SafetyMonitor::look(const sim::World& world) {
+bool SafetyMonitor::has_applied_different_values() const {
+  const auto differ = [](const auto& a, const auto& b) { return a.second.value != b.second.value; };
+  return std::ranges::adjacent_find(entries_, differ) != entries_.end();
+}
+
+const MemberHistory& SafetyMonitor::history(std::uint32_t no) const {
+  static constexpr MemberHistory kNone;
+  const auto found = histories_.find(no);
+  return found == histories_.end() ? kNone : found->second;
+}
+
+void SafetyMonitor::note_disk_write(const server::Member& member) {
+  constexpr std::uint64_t kSmallestEntry = 20;  // bytes; clearing a vote frees less
+  std::uint64_t bytes = 0;
+  for (const auto& [key, value] : member.program()->disk) bytes += key.size() + value.size();
+  MemberHistory& history = histories_[member.no()];
+  ++history.disk_writes;
+  if (bytes + kSmallestEntry <= history.disk_bytes) ++history.compactions;
+  history.disk_bytes = bytes;
+}
+
+std::optional<SafetyEvent> SafetyMonitor::look(const sim::World& world, const sim::Action& action) {
   ++step_;
+  const auto* lane = get_if<sim::RunLane>(&action);
+  if (lane != nullptr && lane->lane.kind == server::LaneKind::Disk) {
+    note_disk_write(world.member(lane->member));
+  }
   for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
     if (auto found = look_at(world, no)) return found;
   }
@@ -52,8 +84,11 @@ std::optional<SafetyEvent> SafetyMonitor::look_at(const sim::World& world, std::
   const server::Member& member = world.member(no);
   Seen& seen = members_[no];
   if (member.status() == server::Status::Panicked) {
-    return SafetyEvent{
-        .what = SafetyEventKind::Stopped, .why = member.panic_text() + ".", .step = step_};
+    const std::int64_t room = world.config().settings.store.quota_bytes;
+    const bool is_full = room > 0 && std::cmp_greater(history(no).disk_bytes, room);
+    return SafetyEvent{.what = is_full ? SafetyEventKind::DiskFull : SafetyEventKind::Stopped,
+                       .why = member.panic_text() + ".",
+                       .step = step_};
   }
   if (!member.up()) return std::nullopt;
   if (seen.life != member.restarts()) seen = {.life = member.restarts()};
@@ -115,8 +150,8 @@ SafetyEvent SafetyMonitor::two_leaders(std::uint64_t term, std::uint32_t first,
     if (has_slept)
       out.what = before.is_kept ? SafetyEventKind::VoteForgotten : SafetyEventKind::VoteUnsaved;
     out.why +=
-        text(" n{} had voted for {} at step {}{}, and for {} at step {}.", whose.second,
-             before.whom, before.step, has_slept ? ", lost power" : "", after.whom, after.step);
+        text(" n{} voted for {} at step {}{}, and voted for {} at step {}.", whose.second,
+             before.whom, before.step, has_slept ? ", then crashed" : "", after.whom, after.step);
     return out;
   }
   return out;
@@ -129,6 +164,9 @@ std::optional<SafetyEvent> SafetyMonitor::apply(const sim::World& world, std::ui
   std::size_t& known = members_[no].applied;
   for (; known < applied.size(); ++known) {
     const server::ProgramApplied& entry = applied[known];
+    MemberHistory& history = histories_[no];
+    if (entry.index > history.last_applied + 1) ++history.snapshots_installed;
+    history.last_applied = std::max(history.last_applied, entry.index);
     const Term term = raft.log().term_or_zero(Index(entry.index));
     const auto [at, is_new] =
         entries_.try_emplace(entry.index, Entry{.value = entry.value,
@@ -141,11 +179,14 @@ std::optional<SafetyEvent> SafetyMonitor::apply(const sim::World& world, std::ui
     SafetyEventKind what = what_differs(first, term);
     if (what == SafetyEventKind::OtherEntry && keeps_its_own(world, no, Index(entry.index)))
       what = SafetyEventKind::KeptEntry;
+    // A leader overwrites nothing. It should not have been elected with this entry.
+    if (what == SafetyEventKind::KeptEntry && raft.is_leader()) what = SafetyEventKind::OtherEntry;
     return SafetyEvent{
         .what = what,
         .why =
-            text("n{} has applied {} as entry {}, and n{} had applied {} there at step {}.", no,
-                 excerpt(entry.value), entry.index, first.member, excerpt(first.value), first.step),
+            text("Expected n{} to apply {} at index {}, as n{} did at step {}, but it applied {}.",
+                 no, json_excerpt(first.value), entry.index, first.member, first.step,
+                 json_excerpt(entry.value)),
         .step = step_};
   }
   return std::nullopt;

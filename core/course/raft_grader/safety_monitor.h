@@ -25,7 +25,9 @@ enum class SafetyEventKind : std::uint8_t {
   KeptEntry,      // the same, and this entry should have been overwritten by a later term's
   OldTermEntry,   // the same, and the first was committed by a leader of a later term
   NoOrder,        // the client history is not linearizable
-  Silence,        // no fault is active, yet no node answers
+  Silence,        // a connected majority makes no progress
+  Unexpected,     // an expectation of a scenario is false
+  DiskFull,       // it saved more than its quota
 };
 
 struct SafetyEvent {
@@ -34,12 +36,26 @@ struct SafetyEvent {
   std::size_t step = 0;  // after which it shows
 };
 
+// What a member has done in all its lives. Scenarios use it to confirm that they reached their situation.
+struct MemberHistory {
+  std::uint64_t last_applied = 0;
+  std::uint64_t snapshots_installed =
+      0;  // it applied an entry without ever applying the one before
+  std::uint64_t disk_writes = 0;
+  std::uint64_t disk_bytes = 0;
+  std::uint64_t compactions = 0;  // disk writes that freed at least the space of an entry
+};
+
 class SafetyMonitor {
  public:
   // Checks the world after each action.
-  std::optional<SafetyEvent> look(const sim::World& world);
+  std::optional<SafetyEvent> look(const sim::World& world, const sim::Action& action);
 
   bool has_seen_leader() const { return !leaders_.empty(); }
+  // The highest index that any member has applied.
+  std::uint64_t last_applied() const { return entries_.empty() ? 0 : entries_.rbegin()->first; }
+  bool has_applied_different_values() const;
+  const MemberHistory& history(std::uint32_t no) const;
 
  private:
   struct Vote {
@@ -62,6 +78,7 @@ class SafetyMonitor {
   };
 
   std::optional<SafetyEvent> look_at(const sim::World& world, std::uint32_t no);
+  void note_disk_write(const server::Member& member);
   void note_vote(const sim::World& world, std::uint32_t no);
   void note_kept(const server::ProgramState& program, std::uint32_t no);
   std::optional<SafetyEvent> lead(const sim::World& world, std::uint32_t no);
@@ -71,6 +88,7 @@ class SafetyMonitor {
 
   std::size_t step_ = 0;
   std::map<std::uint32_t, Seen> members_;
+  std::map<std::uint32_t, MemberHistory> histories_;
   std::map<std::uint64_t, std::uint32_t> leaders_;  // by term
   std::map<std::pair<std::uint64_t, std::uint32_t>, std::vector<Vote>>
       votes_;                               // by term and member

@@ -3,18 +3,74 @@
 #include <algorithm>
 #include <array>
 
+#include "course/raft_grader/scenarios.h"
+
 namespace orrery::lab::raft_grader {
 
 namespace {
 
-constexpr std::array kAnswers{
+using Check = ScenarioCheck;
+
+// -- The searches. Each keeps the faults of the one before it.
+
+constexpr FuzzPlan kElections{.members = 3,
+                              .runs = 120,
+                              .messages = 100,
+                              .lost_from_leader = 90,
+                              .lost = 10,
+                              .late = 35,
+                              .meeting_timers = 70};
+
+constexpr FuzzPlan with_power_cuts(FuzzPlan plan) {
+  plan.power_cuts = 150;
+  plan.has_durable_log = true;  // without clients, a lost log goes unnoticed
+  return plan;
+}
+
+constexpr FuzzPlan with_writes(std::uint32_t members, std::uint64_t runs) {
+  FuzzPlan plan = kElections;
+  plan.members = members;
+  plan.runs = runs;
+  plan.messages = 100 * std::uint64_t{members};
+  plan.lost_from_leader = 30;
+  plan.late = 15;
+  plan.meeting_timers = 30;
+  plan.power_cuts = 20;
+  plan.clients = 3;
+  return plan;
+}
+
+constexpr FuzzPlan with_unreliable_network(FuzzPlan plan) {
+  plan.lost_from_leader = 15;
+  plan.reordered = 15;
+  plan.duplicated = 15;
+  plan.has_durable_log = true;
+  return plan;
+}
+
+constexpr FuzzPlan with_reads(std::uint64_t runs, bool asks_twice, std::int64_t room = 0) {
+  FuzzPlan plan = with_unreliable_network(with_writes(3, runs));
+  plan.meeting_timers = 0;  // that makes other timers late, which a lease need not survive
+  plan.power_cuts = 8;
+  plan.reads = true;
+  plan.asks_twice = asks_twice;
+  plan.room = room;
+  return plan;
+}
+
+// -- Lab 21
+
+constexpr std::array kProtocolRules{
     StageRule{"answers", 2,
               "The program responds to every event, and the members exchange messages"},
     StageRule{"forgets", 1, "A start event resets all volatile state"},
     StageRule{"repeats", 2, "A new process gives the same responses to the same events"},
 };
+constexpr std::array kProtocolChecks{Check{"answers", scenarios::exchange_messages}};
 
-constexpr std::array kLeader{
+// -- Lab 22
+
+constexpr std::array kElectionRules{
     StageRule{"found", 3, "A leader is elected"},
     StageRule{"stays", 2, "The leader is stable while there are no faults"},
     StageRule{"another", 4,
@@ -22,20 +78,31 @@ constexpr std::array kLeader{
     StageRule{"majority", 2, "No member becomes leader without a majority"},
     StageRule{"single", 4, "No term has two leaders"},
 };
-constexpr std::array kLeaderMeanings{
+constexpr std::array kElectionMeanings{
     Meaning{SafetyEventKind::TwoLeaders, "single"},
     Meaning{SafetyEventKind::VoteForgotten, "single"},
     Meaning{SafetyEventKind::VoteUnsaved, "single"},
+    Meaning{SafetyEventKind::Silence, "found"},
 };
-constexpr FuzzPlan kElections{.members = 3,
-                              .runs = 200,
-                              .answers = 200,
-                              .lost_from_leader = 90,
-                              .late = 35,
-                              .meeting_timers = 70};
-constexpr std::array kLeaderSearches{Search{"single", kElections}};
+constexpr std::array kElectionChecks{
+    Check{"found", scenarios::split_vote},
+    Check{"found", scenarios::split_vote, 5},
+    Check{"stays", scenarios::stable_leader},
+    Check{"stays", scenarios::losing_candidate},
+    Check{"another", scenarios::leader_crashes},
+    Check{"another", scenarios::leader_is_partitioned},
+    Check{"another", scenarios::old_leader_hears_follower, 3, {"stays"}},
+    Check{"another", scenarios::old_leader_keeps_sending, 5, {"stays"}},
+    Check{"majority", scenarios::half_is_no_majority, 4},
+    Check{"single", scenarios::second_candidate},
+    Check{"single", scenarios::second_candidate_after_heartbeat},
+    Check{"single", scenarios::late_votes},
+};
+constexpr std::array kElectionSearches{Search{"single", kElections}};
 
-constexpr std::array kVote{
+// -- Lab 23
+
+constexpr std::array kVoteRules{
     StageRule{
         "vote", 4,
         "A member that has voted and crashed does not vote for another candidate in that term"},
@@ -43,112 +110,160 @@ constexpr std::array kVote{
     StageRule{"single", 3, "No term has two leaders, regardless of crashes"},
 };
 constexpr std::array kVoteMeanings{
-    Meaning{SafetyEventKind::TwoLeaders, "single"},
     Meaning{SafetyEventKind::VoteForgotten, "vote"},
     Meaning{SafetyEventKind::VoteUnsaved, "saved"},
 };
-constexpr FuzzPlan kPowerCuts{.members = 3,
-                              .runs = 200,
-                              .answers = 200,
-                              .lost_from_leader = 90,
-                              .late = 35,
-                              .meeting_timers = 70,
-                              .power_cuts = 15};
-constexpr std::array kVoteSearches{Search{"single", kPowerCuts}};
+constexpr std::array kVoteChecks{
+    Check{"vote", scenarios::voter_restarts},
+    Check{"vote", scenarios::winner_restarts},
+    Check{"saved", scenarios::voter_has_slow_disk},
+    Check{"saved", scenarios::candidate_has_slow_disk},
+    Check{"single", scenarios::second_candidate},
+    Check{"single", scenarios::second_candidate_after_heartbeat},
+    Check{"single", scenarios::late_votes},
+};
+constexpr std::array kVoteSearches{
+    Search{"single", with_power_cuts(kElections), {"vote", "saved"}}};
 
-constexpr std::array kEntries{
+// -- Lab 24
+
+constexpr std::array kReplicationRules{
     StageRule{"order", 4, "Every member applies the clients' requests in the same order"},
     StageRule{"away", 3, "Requests succeed while one of three members is down"},
     StageRule{"majority", 3, "No entry is applied without a majority"},
     StageRule{"redirect", 2, "A follower redirects clients to the leader"},
-    StageRule{"few", 3, "Ten entries need few messages, and an idle cluster needs very few"},
+    StageRule{"few", 3, "Ten writes and an idle period take at most 500 messages"},
+};
+constexpr std::array kReplicationMeanings{Meaning{SafetyEventKind::Silence, "order"}};
+constexpr std::array kReplicationChecks{
+    Check{"order", scenarios::concurrent_writes},
+    Check{"away", scenarios::follower_is_down},
+    Check{"majority", scenarios::leader_without_majority},
+    Check{"majority", scenarios::leader_without_majority, 4},
+    Check{"majority", scenarios::late_heartbeat_replies},
+    Check{"redirect", scenarios::redirect},
+    Check{"few", scenarios::message_count},
 };
 
-constexpr std::array kLogs{
+// -- Lab 25
+
+constexpr std::array kRepairRules{
     StageRule{"catch-up", 3, "A lagging follower catches up"},
     StageRule{"give-way", 3, "Conflicting uncommitted entries are overwritten"},
-    StageRule{"quick", 3, "Fifty conflicting entries are repaired in a few messages"},
+    StageRule{"quick", 3,
+              "The start of fifty conflicting entries is found in at most 25 round trips"},
     StageRule{"old-term", 3, "An entry from an earlier term is not committed by counting replicas"},
     StageRule{"safety", 3, "An applied entry never changes"},
 };
-constexpr std::array kLogMeanings{
+constexpr std::array kRepairMeanings{
     Meaning{SafetyEventKind::OldTermEntry, "old-term"},
     Meaning{SafetyEventKind::KeptEntry, "give-way"},
     Meaning{SafetyEventKind::OtherEntry, "safety"},
+    Meaning{SafetyEventKind::Silence, "catch-up"},
 };
-constexpr FuzzPlan kHalfSent{.members = 5,
-                             .runs = 150,
-                             .answers = 400,
-                             .lost_from_leader = 40,
-                             .late = 20,
-                             .meeting_timers = 30,
-                             .cuts = 30,
-                             .clients = 2,
-                             .only_puts = true};
-constexpr std::array kLogSearches{Search{"safety", kHalfSent}};
+constexpr std::array kRepairChecks{
+    Check{"catch-up", scenarios::lagging_follower},
+    Check{"give-way", scenarios::conflicting_entries},
+    Check{"give-way", scenarios::conflicting_suffix},
+    Check{"quick", scenarios::fifty_conflicts, 5, {"give-way"}},
+    Check{"quick", scenarios::fifty_later_conflicts, 3, {"give-way"}},
+    Check{"old-term", scenarios::figure_8},
+    Check{"safety", scenarios::candidate_with_shorter_log},
+    Check{"safety", scenarios::candidate_with_longer_log, 3, {"give-way"}},
+    Check{"safety", scenarios::lagging_voters, 5},
+    Check{"safety", scenarios::heartbeat_over_conflict, 3, {"give-way"}},
+    Check{"safety", scenarios::leader_returns, 5, {"give-way"}},
+};
+constexpr std::array kRepairSearches{
+    Search{"safety", with_writes(3, 40), {"give-way", "old-term"}},
+    Search{"safety", with_writes(5, 25), {"give-way", "old-term"}}};
 
-constexpr std::array kPower{
+// -- Lab 26
+
+constexpr std::array kRecoveryRules{
     StageRule{"dark", 4, "Committed entries survive when all members crash at once"},
-    StageRule{"one-by-one", 3, "They survive when members crash one after another"},
-    StageRule{"network", 3, "They survive when messages are lost, delayed and duplicated"},
+    StageRule{"one-by-one", 3, "Committed entries survive when members crash one after another"},
+    StageRule{
+        "network", 3,
+        "Committed entries survive when messages are lost, delayed, duplicated and reordered"},
 };
-constexpr FuzzPlan kBadNetwork{.members = 3,
-                               .runs = 150,
-                               .answers = 400,
-                               .lost_from_leader = 15,
-                               .late = 25,
-                               .doubled = 25,
-                               .meeting_timers = 10,
-                               .clients = 2,
-                               .only_puts = true};
-constexpr std::array kPowerSearches{Search{"network", kBadNetwork}};
+constexpr std::array kRecoveryChecks{
+    Check{"dark", scenarios::only_leader_restarts},
+    Check{"dark", scenarios::only_follower_restarts},
+    Check{"dark", scenarios::followers_have_slow_disks},
+    Check{"dark", scenarios::all_crash_at_each_step},
+    Check{"one-by-one", scenarios::rolling_restarts},
+    Check{"one-by-one", scenarios::overwritten_entries_restart, 3, {"dark"}},
+    Check{"one-by-one", scenarios::follower_forgets_term, 5, {"dark"}},
+    Check{"network", scenarios::stale_append_entries},
+    Check{"network", scenarios::leader_returns, 5},
+    Check{"network", scenarios::duplicate_votes, 5},
+    Check{"network", scenarios::duplicate_acknowledgments, 5},
+};
+constexpr std::array kRecoverySearches{
+    Search{"network", with_unreliable_network(with_writes(3, 50)), {"dark", "one-by-one"}},
+    Search{"network", with_unreliable_network(with_writes(5, 15)), {"dark", "one-by-one"}}};
 
-constexpr std::array kStore{
+// -- Lab 27
+
+constexpr std::array kStoreRules{
     StageRule{"one-order", 5, "The client history is linearizable"},
     StageRule{"once", 4, "A duplicate request is applied only once"},
     StageRule{"nothing-old", 3, "A partitioned leader serves no stale reads"},
     StageRule{"answered", 3, "A client that can reach a majority gets a response"},
 };
-constexpr FuzzPlan kClients{.members = 3, .runs = 50, .answers = 500, .late = 10, .clients = 3};
-constexpr FuzzPlan kAskingTwice{
-    .members = 3, .runs = 50, .answers = 500, .late = 10, .clients = 3, .asks_twice = true};
-constexpr std::array kStoreSearches{Search{"one-order", kClients},
-                                    Search{"once", kAskingTwice, "one-order"}};
-
-constexpr std::int64_t kRoom =
-    6'000;  // bytes; thirty entries in the node protocol's encoding, plus the store
-constexpr std::array kShort{
-    StageRule{"room", 4, "A disk with space for 30 entries is enough for 1,000 writes"},
-    StageRule{"store-sent", 4, "A follower that is far behind receives a snapshot"},
-    StageRule{"power", 3, "A crash at any step of this is safe"},
-    StageRule{"same", 4, "All requirements of lab 27 hold on such disks"},
+constexpr std::array kStoreMeanings{Meaning{SafetyEventKind::Silence, "answered"}};
+constexpr std::array kStoreChecks{
+    Check{"answered", scenarios::clients_outlive_leader},
+    Check{"nothing-old", scenarios::read_at_old_leader},
+    Check{"one-order", scenarios::every_operation},
+    Check{"one-order", scenarios::pending_write_is_lost},
+    Check{"one-order", scenarios::pending_write_survives},
+    Check{"one-order", scenarios::read_at_new_leader, 3, {"nothing-old"}},
+    Check{"once", scenarios::late_duplicate},
+    Check{"once", scenarios::duplicate_before_commit},
+    Check{"once", scenarios::lost_response},
 };
-constexpr FuzzPlan kSmallDisks{.members = 3,
-                               .runs = 100,
-                               .answers = 500,
-                               .lost_from_leader = 10,
-                               .late = 15,
-                               .cuts = 5,
-                               .clients = 3,
-                               .room = kRoom,
-                               .asks_twice = true};
-constexpr std::array kShortSearches{Search{"same", kSmallDisks}};
+constexpr std::array kStoreSearches{
+    Search{"one-order", with_reads(40, false), {"nothing-old"}},
+    Search{"once", with_reads(30, true), {"nothing-old", "one-order"}}};
+
+// -- Lab 28
+
+// In bytes: thirty entries in the node protocol's encoding, plus the store.
+constexpr std::int64_t kRoom = 6'000;
+constexpr std::array kSnapshotRules{
+    StageRule{"room", 4, "A disk of 6,000 bytes is enough for 1,000 writes"},
+    StageRule{"store-sent", 4, "A follower that is far behind receives a snapshot"},
+    StageRule{"power", 3,
+              "No committed entry is lost in a crash while a snapshot is saved or installed"},
+    StageRule{"same", 4,
+              "The store stays linearizable and applies each request once with snapshots"},
+};
+constexpr std::array kSnapshotMeanings{Meaning{SafetyEventKind::DiskFull, "room"},
+                                       Meaning{SafetyEventKind::Silence, "store-sent"}};
+constexpr std::array kSnapshotChecks{
+    Check{"room", scenarios::thousand_writes, 3, {}, true},
+    Check{"store-sent", scenarios::far_behind, 3, {}, true},
+    Check{"store-sent", scenarios::snapshot_in_new_term},
+    Check{"power", scenarios::crash_during_compaction},
+    Check{"power", scenarios::restart_after_install},
+    Check{"same", scenarios::duplicate_after_snapshot},
+    Check{"same", scenarios::vote_after_compaction},
+    Check{"same", scenarios::stale_snapshot},
+    Check{"same", scenarios::snapshot_behind_log},
+};
+constexpr std::array kSnapshotSearches{Search{"same", with_reads(40, true, kRoom), {"power"}}};
 
 constexpr std::array kStages{
-    Stage{.lab = 21, .rules = kAnswers},
-    Stage{.lab = 22, .rules = kLeader, .meanings = kLeaderMeanings, .searches = kLeaderSearches},
-    Stage{.lab = 23, .rules = kVote, .meanings = kVoteMeanings, .searches = kVoteSearches},
-    Stage{.lab = 24, .rules = kEntries},
-    Stage{.lab = 25, .rules = kLogs, .meanings = kLogMeanings, .searches = kLogSearches},
-    Stage{.lab = 26,
-          .rules = kPower,
-          .searches = kPowerSearches,
-          .dark = {.rule = "dark", .puts = 5}},
-    Stage{.lab = 27, .rules = kStore, .searches = kStoreSearches},
-    Stage{.lab = 28,
-          .rules = kShort,
-          .searches = kShortSearches,
-          .dark = {.rule = "power", .puts = 14, .room = kRoom}},
+    Stage{21, kProtocolRules, {}, kProtocolChecks},
+    Stage{22, kElectionRules, kElectionMeanings, kElectionChecks, kElectionSearches},
+    Stage{23, kVoteRules, kVoteMeanings, kVoteChecks, kVoteSearches},
+    Stage{24, kReplicationRules, kReplicationMeanings, kReplicationChecks},
+    Stage{25, kRepairRules, kRepairMeanings, kRepairChecks, kRepairSearches},
+    Stage{26, kRecoveryRules, {}, kRecoveryChecks, kRecoverySearches},
+    Stage{27, kStoreRules, kStoreMeanings, kStoreChecks, kStoreSearches},
+    Stage{28, kSnapshotRules, kSnapshotMeanings, kSnapshotChecks, kSnapshotSearches, kRoom},
 };
 
 }  // namespace

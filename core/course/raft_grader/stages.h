@@ -1,8 +1,9 @@
 // Defines the graded rules and their points for the Raft labs (21 to 28), in which a student's program acts as a
-// member. A rule is tested by a scenario (stories/*.crank in the lab's folder) or by a targeted search. Each
-// deliberately wrong program in labs/28-short-logs/key fails one rule.
+// member. A rule is tested by scenarios (scenarios.h) and by targeted searches (fuzz_runs.h). It earns its points if
+// none of them fails it and at least one reached the situation that it tests.
 #pragma once
 
+#include <array>
 #include <cstddef>
 #include <cstdint>
 #include <span>
@@ -14,7 +15,7 @@
 namespace orrery::lab::raft_grader {
 
 struct StageRule {
-  std::string_view name;  // as stories mark it: "mark found"
+  std::string_view name;  // its identifier in JSON output
   std::size_t points = 0;
   std::string_view says;  // as lab.md has it
 };
@@ -25,26 +26,32 @@ struct Meaning {
   std::string_view rule;
 };
 
-// A search of many short runs. A violation with no Meaning of its own fails this rule.
-struct Search {
+// A check is skipped if one of these rules has failed, because it would only find the same bug again.
+using Prerequisites = std::array<std::string_view, 2>;
+
+// A failure with no Meaning of its own fails `rule`.
+struct ScenarioCheck {
   std::string_view rule;
-  FuzzPlan aim;
-  std::string_view unless = {};  // skip if this rule failed, since it would find the same
+  void (*play)(Scenario&) = nullptr;
+  std::uint32_t members = 3;
+  Prerequisites unless = {};
+  bool judges_quota = false;  // otherwise a full disk counts as a miss
 };
 
-// A cluster-wide power failure after each step of a run with this many puts.
-struct PowerFailureSweep {
-  std::string_view rule = {};  // empty = it doesn't
-  std::uint64_t puts = 0;
-  std::int64_t room = 0;  // each disk's size in bytes; 0 = no limit
+// The same for a search of many short runs.
+struct Search {
+  std::string_view rule;
+  FuzzPlan plan;
+  Prerequisites unless = {};
 };
 
 struct Stage {
   int lab = 0;
   std::span<const StageRule> rules;
   std::span<const Meaning> meanings = {};
+  std::span<const ScenarioCheck> scenarios = {};
   std::span<const Search> searches = {};
-  PowerFailureSweep dark = {};
+  std::int64_t room = 0;  // each disk's size in the scenarios, in bytes; 0 = no limit
 };
 
 // Null if the lab is not a Raft programming lab.

@@ -1,41 +1,81 @@
 #include "course/raft_grader/test_cluster.h"
 
+#include "base/assert.h"
+#include "base/text.h"
 #include "script/console/client_submission.h"
 #include "sim/invariants/external_node_invariants.h"
+#include "sim/world_lookups.h"
 #include "tools/fuzz/shrink.h"
 
 namespace orrery::lab::raft_grader {
+
+namespace {
+
+template <class Payload>
+const Payload* payload_of(const sim::World& world, const sim::MessageId& message) {
+  const sim::InFlight* found = world.network().find(message);
+  return found == nullptr ? nullptr : get_if<Payload>(&found->payload);
+}
+
+// Acknowledging a put constrains only later operations, so the costly check can wait for those.
+bool can_break_linearizability(const sim::World& world, const sim::Action& action) {
+  const auto* deliver = get_if<sim::Deliver>(&action);
+  const auto* answer =
+      deliver == nullptr ? nullptr : payload_of<server::CallAnswer>(world, deliver->message);
+  return answer != nullptr &&
+         (answer->error || !holds_alternative<rpc::PutResponse>(answer->response));
+}
+
+}  // namespace
 
 TestCluster::TestCluster(const sim::WorldConfig& config, sim::Programs programs)
     : world_(config), programs_(programs) {
   hear();
 }
 
+// A member that refuses one copy of a request cannot know whether another copy takes effect. A client would take the
+// refusal as final, so the network loses it and the outcome stays unknown.
+bool TestCluster::is_ambiguous_refusal(const sim::MessageId& message) const {
+  const auto* answer = payload_of<server::CallAnswer>(world_, message);
+  if (answer == nullptr || !answer->error) return false;
+  if (!duplicated_calls_.contains({message.to.no, answer->call})) return false;
+  constexpr std::uint32_t kMostRedirects = 50;  // a client gives up after some more
+  const client::Call* call = sim::find_client(world_, message.to.no)->calls().find(answer->call);
+  return answer->elsewhere == 0 || call->fixed_via || call->attempts > kMostRedirects;
+}
+
 bool TestCluster::perform(const sim::Action& action) {
-  if (!repeat(action)) return false;
+  if (const auto* copy = get_if<sim::Duplicate>(&action)) {
+    const auto* request = payload_of<server::CallRequest>(world_, copy->message);
+    if (request != nullptr) duplicated_calls_.emplace(copy->message.from.no, request->call);
+  }
+  const auto* deliver = get_if<sim::Deliver>(&action);
+  if (deliver != nullptr && is_ambiguous_refusal(deliver->message)) {
+    return take(sim::Drop{.message = deliver->message});
+  }
+  if (!take(action)) return false;
   hear();
   return !found_;
 }
 
-bool TestCluster::repeat(const sim::Action& action) {
+bool TestCluster::take(const sim::Action& action) {
+  const bool checks_history = can_break_linearizability(world_, action);
   if (found_ || !world_.perform(action)) return false;
   actions_.push_back(action);
   answers_ += holds_alternative<sim::Reply>(action) ? 1U : 0U;
-  found_ = witness_.look(world_);
-  const auto* letter = get_if<sim::Deliver>(&action);
-  if (!found_ && letter != nullptr && letter->message.to.kind == server::Address::Kind::Client) {
-    const Violations misfits = checks::order_of_answers(world_);
-    if (!misfits.empty()) {
-      find({.what = SafetyEventKind::NoOrder,
-            .why = misfits.front().sentence + ".",
-            .step = actions_.size()});
-    }
-  }
-  return !found_;
+  found_ = monitor_.look(world_, action);
+  if (found_ || !checks_history) return !found_;
+  const Violations violations = checks::order_of_answers(world_);
+  if (violations.empty()) return true;
+  find({.what = SafetyEventKind::NoOrder,
+        .why = text("Expected a linearizable history, but there is none for key {}.",
+                    violations.front().sentence),
+        .step = actions_.size()});
+  return false;
 }
 
 void TestCluster::hear() {
-  while (!found_ && programs_.answer != nullptr) {
+  while (!found_) {
     const std::uint32_t no = world_.awaited_program();
     if (no == 0) return;
     const auto reply = programs_.ask(world_, no);
@@ -44,22 +84,14 @@ void TestCluster::hear() {
                    .why = reply.error().detail + ".",
                    .step = actions_.size()});
     }
-    repeat(*reply);
-  }
-}
-
-void TestCluster::run(Nanos time) {
-  const Nanos end = world_.now() + time.value();
-  while (!found_) {
-    const auto due = world_.next_due();
-    if (!due || *due > end) return;
-    if (!perform(*world_.next())) return;
+    take(*reply);
   }
 }
 
 bool TestCluster::ask(std::string_view line) {
   const auto action = lang::parse_any_action(line, world_);
-  return action && perform(*action);
+  check(action.has_value(), "the grader's requests are well-formed");
+  return perform(*action);
 }
 
 sim::Timeline TestCluster::timeline() const {

@@ -4,7 +4,10 @@
 #pragma once
 
 #include <cstddef>
+#include <cstdint>
 #include <optional>
+#include <set>
+#include <utility>
 #include <vector>
 
 #include "course/raft_grader/safety_monitor.h"
@@ -13,26 +16,23 @@
 
 namespace orrery::lab::raft_grader {
 
-inline constexpr std::int64_t kMillisecond = 1'000'000;  // units: ns
+using Duration = std::int64_t;  // units: ns of simulated time
+inline constexpr Duration kMillisecond = 1'000'000;
 
 class TestCluster {
  public:
-  // `programs` may be empty if the cluster only repeats actions that include the replies.
   TestCluster(const sim::WorldConfig& config, sim::Programs programs);
 
   // Returns false if the action is not enabled or a violation was found.
   bool perform(const sim::Action& action);
-  // Runs the default schedule for this much simulated time, or until a violation.
-  void run(Nanos time);
-  // Repeats an action of a run that already contains the replies, without calling the programs.
-  bool repeat(const sim::Action& action);
-  // Submits a client command such as "c1 put k1 7". A command that is impossible now is skipped.
+  // Submits a client command such as "c1 put k1 7".
   bool ask(std::string_view line);
 
   const sim::World& world() const { return world_; }
   const std::vector<sim::Action>& actions() const { return actions_; }
   std::size_t answers() const { return answers_; }
-  bool has_led() const { return witness_.has_seen_leader(); }
+  Duration now() const { return world_.now().value(); }
+  const SafetyMonitor& monitor() const { return monitor_; }
   const std::optional<SafetyEvent>& found() const { return found_; }
   void find(SafetyEvent finding) { found_ = std::move(finding); }
 
@@ -40,11 +40,15 @@ class TestCluster {
   sim::Timeline timeline() const;
 
  private:
+  // Performs one action without calling the programs.
+  bool take(const sim::Action& action);
   void hear();
+  bool is_ambiguous_refusal(const sim::MessageId& message) const;
 
   sim::World world_;
   sim::Programs programs_;
-  SafetyMonitor witness_;
+  SafetyMonitor monitor_;
+  std::set<std::pair<std::uint32_t, std::uint64_t>> duplicated_calls_;  // client and call
   std::vector<sim::Action> actions_;
   std::size_t answers_ = 0;
   std::optional<SafetyEvent> found_;

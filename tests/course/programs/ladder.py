@@ -25,7 +25,10 @@ def lost(orrery: str, lab: str, program: list[str]) -> list[str]:
     grade = json.loads(done.stdout)
     for one in grade["lost"]:
         print(f"   {one['rule']}, {one['steps']} steps: {one['why']}")
-    return [one["rule"] for one in grade["lost"]]
+    # A mistake can keep another rule's scenarios from reaching their situation. That rule earns nothing, but it must
+    # not be reported as violated.
+    violated = [one["rule"] for one in grade["lost"] if not one["why"].startswith("Not checked")]
+    return violated or [f"unchecked {one['rule']}" for one in grade["lost"]]
 
 
 def main() -> int:

@@ -1,0 +1,122 @@
+// Tests the parts of the Raft grader that its verdicts rest on: reordering, the searches' faults, and the labs' texts.
+#include <algorithm>
+#include <string>
+#include <vector>
+
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include "base/text.h"
+#include "course/lab_catalog.h"
+#include "course/raft_grader/scenario.h"
+#include "course/raft_grader/shrink.h"
+#include "course/raft_grader/stages.h"
+#include "platform/files.h"
+#include "script/console/runs/run_file.h"
+#include "source_dir.h"
+#include "tools/node_runner/node_process_pool.h"
+
+namespace orrery::lab::raft_grader {
+namespace {
+
+using testing::ElementsAre;
+using testing::HasSubstr;
+
+// n1 sends the numbers 1 to 3 to n2 when it starts.
+sim::Programs counting_program() {
+  const auto answer = [](void*, const sim::World& world, std::uint32_t member) {
+    const bool sends = member == 1 && world.member(1).program()->answers.empty();
+    return Result<sim::Reply>(
+        {.member = member,
+         .said =
+             sends ? R"([{"send":1,"to":"n2"},{"send":2,"to":"n2"},{"send":3,"to":"n2"}])" : "[]"});
+  };
+  return {.answer = answer, .whose = nullptr};
+}
+
+std::vector<char> numbers_received(const sim::World& world) {
+  std::vector<char> out;
+  for (const std::string& event : world.member(2).program()->events) {
+    if (event.find("body") != std::string::npos) out.push_back(event[event.size() - 2]);
+  }
+  return out;
+}
+
+sim::MessageId numbered(std::uint64_t number) {
+  return {server::member_address(1), server::member_address(2), server::Channel::General, number};
+}
+
+TEST(RaftGrader, LaterMessagesOvertakeADelayedOneAndTheSavedRunReplays) {
+  Scenario s(config_for("counter", 2, 1), counting_program(), {});
+  s.delayed().delay(numbered(1), DelayedMessages::kUntilReleased);
+  s.delay_copy(numbered(2), DelayedMessages::kUntilReleased);
+  s.run(100 * kMillisecond);
+  EXPECT_THAT(numbers_received(s.world()), ElementsAre('2', '3'));
+
+  s.release(1, 2);
+  s.run(100 * kMillisecond);
+  EXPECT_THAT(numbers_received(s.world()), ElementsAre('2', '3', '2', '1'));
+
+  const auto saved = lang::read_run("run", lang::to_text(lang::record(s.cluster().timeline())));
+  ASSERT_TRUE(saved);
+  const auto replayed = lang::replay("run", *saved);
+  ASSERT_TRUE(replayed) << replayed.error().detail;
+  EXPECT_EQ(replayed->world().digest(), s.world().digest());
+}
+
+TEST(RaftGrader, EachSearchKeepsTheFaultsOfTheEarlierLabs) {
+  const auto faults_of = [](const FuzzPlan& plan) {
+    return std::vector<bool>{plan.lost > 0,       plan.late > 0,      plan.power_cuts > 0,
+                             plan.duplicated > 0, plan.reordered > 0, plan.reads,
+                             plan.asks_twice,     plan.room > 0};
+  };
+  std::vector<bool> earlier = faults_of({});
+  for (int lab = 21; lab <= 28; ++lab) {
+    for (const Search& search : find_stage(lab)->searches) {
+      const std::vector<bool> faults = faults_of(search.plan);
+      EXPECT_TRUE(std::ranges::equal(earlier, faults, std::less_equal())) << lab;
+      earlier = faults;
+    }
+  }
+  EXPECT_THAT(earlier, testing::Each(true));
+}
+
+TEST(RaftGrader, EachLabListsItsRulesAsTheGraderWordsThem) {
+  int labs = 0;
+  for (const Lab& lab : all_labs()) {
+    const Stage* stage = find_stage(lab.number);
+    if (stage == nullptr) continue;
+    ++labs;
+    const std::string page = platform::read_file(lab.text()).value_or("");
+    for (const StageRule& rule : stage->rules) {
+      EXPECT_THAT(page, HasSubstr(text("| {} | {} |", rule.points, rule.says)));
+    }
+  }
+  EXPECT_EQ(labs, 8);
+}
+
+// The leader cannot back up past its snapshot, so it must send the snapshot instead of the same request again.
+TEST(RaftGrader, TheReferenceRepairsAConflictAtTheLastIndexOfItsSnapshot) {
+  const orrery::programs::NodeProcessPool pool;
+  const std::string program = "python3 '" ORRERY_SOURCE_DIR "/labs/28-short-logs/key/node.py'";
+  Scenario s(config_for(program, 3, 1, 6'000), pool.programs(), {});
+  const Node old = s.warm_up();
+  const Group rest = s.all_but({old});
+  s.keep_only({old});
+  for (int i = 0; i < 12; ++i) s.put(old);
+  s.run_rounds(1);
+  s.keep_only(rest);
+  const Node leader = s.expect_leader(rest);
+  while (s.is_running() && s.history(leader).compactions == 0) s.converge(rest);
+  // The next leader starts probing from the end of its log.
+  s.crash(leader);
+  s.restart(leader);
+  s.expect_leader(rest);
+  s.restore();
+  s.run(s.timing().election);
+  ASSERT_TRUE(s.is_running()) << (s.failure() ? s.failure()->why : s.missed());
+  EXPECT_GT(s.history(old).snapshots_installed, 0U);
+}
+
+}  // namespace
+}  // namespace orrery::lab::raft_grader

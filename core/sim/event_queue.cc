@@ -93,8 +93,9 @@ Result<void> World::act(ActionContext& effects, const Wait& action) {
   }
   const EventQueueKey* row = first_row();
   if (row != nullptr && row->due < action.until) {
-    return fail(Errc::WrongUse, text("{}: {} is due first", to_text(Action(action)),
-                                     to_text(action_of(*this, row->subject))));
+    return fail(Errc::WrongUse,
+                text("{}: cannot advance the clock that far, because {} is due earlier",
+                     to_text(Action(action)), to_text(action_of(*this, row->subject))));
   }
   now_ = std::max(now_, action.until);
   return {};

@@ -45,7 +45,8 @@ Result<void> World::act(ActionContext& effects, const Join& action) {
   const std::uint32_t no = action.member;
   const bool again = no >= 1 && no <= members_.size();
   if (!again && no != members_.size() + 1) {
-    return fail(Errc::WrongUse, text("the next member to join is n{}", members_.size() + 1));
+    return fail(Errc::WrongUse, text("members must join in numerical order; the next one is n{}",
+                                     members_.size() + 1));
   }
   if (again && member(no).up()) return fail(Errc::WrongUse, text("n{} is already up", no));
   const server::Membership* members =

@@ -118,8 +118,9 @@ Result<void> MergedCluster::deliver(World& common, const Deliver& action, const 
   const std::uint32_t holder = holder_of(channel);
   const InFlight* shown = common.network_.front(channel);
   if (holder == 0 || shown == nullptr || shown->number != id.number) {
-    return fail(Errc::WrongUse,
-                text("{}: not the first message on its channel", to_text(Action(action))));
+    return fail(Errc::WrongUse, text("{}: this message is not the next one on its channel; "
+                                     "messages on a channel are delivered in order",
+                                     to_text(Action(action))));
   }
   if (world_of(holder).network().front(own_channel(holder, channel)) == nullptr) {
     if (common.network_.is_cut(id.from, id.to)) {
@@ -178,8 +179,9 @@ Result<void> MergedCluster::wait(World& common, const Wait& action, const Guards
   }
   const EventQueueKey* row = common.first_row();
   if (row != nullptr && row->due < action.until) {
-    return fail(Errc::WrongUse, text("{}: {} is due first", to_text(Action(action)),
-                                     to_text(action_of(common, row->subject))));
+    return fail(Errc::WrongUse,
+                text("{}: cannot advance the clock that far, because {} is due earlier",
+                     to_text(Action(action)), to_text(action_of(common, row->subject))));
   }
   common.now_ = std::max(common.now_, action.until);
   for (std::uint32_t no = 1; no <= current.size(); ++no) wake_up(common, no, guards);

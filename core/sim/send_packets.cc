@@ -64,7 +64,9 @@ Result<void> World::act(ActionContext& effects, const Arrive& action) {
   effects.guards.trace_call();
   const Address to = server::member_address(action.member);
   if (!config_.settings.members.others_outside || action.member == 0 || is_elsewhere(*this, to)) {
-    return fail(Errc::WrongUse, "nobody outside speaks with a member of this world");
+    return fail(Errc::WrongUse,
+                "cannot deliver a message from another process: the recipient must be a local "
+                "member whose peers run in other processes");
   }
   const std::uint32_t no = action.sender == NodeId(0)
                                ? server::kUnnamedMember

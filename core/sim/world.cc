@@ -162,8 +162,9 @@ Result<void> World::possible(const Deliver& action, const Guards& guards) const 
   const InFlight* head = network_.front({id.from, id.to, id.channel});
   if (!guards(head != nullptr && head->number == id.number,
               "the message is the first on its channel")) {
-    return fail(Errc::WrongUse,
-                text("{}: not the first message on its channel", to_text(Action(action))));
+    return fail(Errc::WrongUse, text("{}: this message is not the next one on its channel; "
+                                     "messages on a channel are delivered in order",
+                                     to_text(Action(action))));
   }
   if (!guards(!network_.is_cut(id.from, id.to), "the link carries")) {
     return fail(Errc::WrongUse, text("{}: the link is cut", to_text(Action(action))));
@@ -246,8 +247,10 @@ Result<void> World::act(ActionContext& effects, const RunLane& action) {
   }
   const server::Readiness ready = readiness(before, action.lane, effects.guards);
   if (!ready.enabled) {
-    return fail(Errc::WrongUse,
-                text("n{} {}: nothing to do now", action.member, server::to_text(action.lane)));
+    return fail(
+        Errc::WrongUse,
+        text("n{} {}: this lane (simulated goroutine) is idle or blocked, so it cannot take a step",
+             action.member, server::to_text(action.lane)));
   }
   Member& member = edit_member(action.member);
   const server::Slot* slot = member.find_slot(action.lane);

@@ -124,16 +124,17 @@ TEST_F(HandIns, WhateverIsNeitherIsNamedWithTheReason) {
   write("ben/run.orrery", "orrery 1\nrelease 0.1.0\n");
   write("carla.7z", "7z\xbc\xaf\x27\x1c....");
 
-  EXPECT_EQ(found(),
-            "anna: 0 0\n"
-            "  anna/course.json: it is empty\n"
-            "  anna/empty.txt: it is empty\n"
-            "  anna/report.pdf: it is neither a lab record nor vote.cc\n"
-            "ben: 0 0\n"
-            "  ben/run.orrery: it is a saved run; expected the lab record, "
-            "~/.local/share/orrery/course.json\n"
-            "carla.7z: 0 0\n"
-            "  carla.7z: unpack it first, with `7z x`\n");
+  EXPECT_EQ(
+      found(),
+      "anna: 0 0\n"
+      "  anna/course.json: it is empty\n"
+      "  anna/empty.txt: it is empty\n"
+      "  anna/report.pdf: it is neither a lab record nor vote.cc\n"
+      "ben: 0 0\n"
+      "  ben/run.orrery: it is a saved run; expected the lab record, "
+      "~/.local/share/orrery/course.json\n"
+      "carla.7z: 0 0\n"
+      "  carla.7z: this archive format cannot be read directly; unpack it first, with `7z x`\n");
 }
 
 TEST_F(HandIns, ArchivesInArchivesAreOpened) {

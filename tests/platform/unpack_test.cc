@@ -178,7 +178,7 @@ TEST_F(Unpack, WhatIsWholeIsThereBesideWhatIsDamaged) {
   const auto large = unpack_what_can_be(file("b.zip", zip_of(kFiles)), room);
   ASSERT_TRUE(large);
   EXPECT_EQ(large->unread.size(), 2U);
-  EXPECT_EQ(large->unread[0].error.detail, "it is too large");
+  EXPECT_EQ(large->unread[0].error.detail, "the unpacked data exceeds the size limit");
 }
 
 TEST_F(Unpack, NamesAreInUtf8AndShortEnough) {

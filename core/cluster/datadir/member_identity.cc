@@ -150,7 +150,8 @@ std::vector<raftpb::Entry> founding_entries(const std::vector<MemberInfo>& membe
 Result<MemberInfo> parse_member(BytesView bytes) {
   const auto value = parse_json(bytes);
   if (!value.is_object())
-    return fail(Errc::Corrupt, "a member's JSON is no object: " + quoted(bytes));
+    return fail(Errc::Corrupt,
+                "expected a JSON object that describes a member, found " + quoted(bytes));
   try {
     return MemberInfo{.id = NodeId(value.value("id", std::uint64_t{0})),
                       .name = value.value("name", std::string()),
@@ -158,7 +159,8 @@ Result<MemberInfo> parse_member(BytesView bytes) {
                       .client_urls = strings(value, "clientURLs"),
                       .is_learner = value.value("isLearner", false)};
   } catch (const Json::exception& error) {
-    return fail(Errc::Corrupt, text("a member's JSON: {}", error.what()));
+    return fail(Errc::Corrupt,
+                text("cannot read the JSON that describes a member: {}", error.what()));
   }
 }
 
@@ -171,12 +173,14 @@ Result<Identity> read_identity(const disk::Disk& disk) {
       has_metadata = has_metadata || at->record.type == walpb::RecordType::Metadata;
       const auto read = read_record(at->record, out, members);
       if (!read) {
-        return fail(read.error().code,
-                    text("{} at {}: {}", log.path(), at->offset, read.error().detail));
+        return fail(read.error().code, text("cannot read the WAL record in {} at offset {}: {}",
+                                            log.path(), at->offset, read.error().detail));
       }
     }
   }
-  if (!has_metadata) return fail(Errc::WrongUse, "no log in member/wal that says whose it is");
+  if (!has_metadata)
+    return fail(Errc::WrongUse,
+                "member/wal has no WAL metadata record, so the member and cluster IDs are unknown");
   for (auto& [id, member] : members) out.members.push_back(std::move(member));
   return out;
 }

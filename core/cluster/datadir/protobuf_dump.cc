@@ -162,7 +162,8 @@ Result<Tree> field_tree(const wire::Field& field, const FieldRows& rows, int dep
 }
 
 Result<Tree> decode_at(std::string name, BytesView whole, const FieldRows& rows, int depth) {
-  if (depth == 0) return fail(Errc::Corrupt, text("{}: nested too deeply", name));
+  if (depth == 0)
+    return fail(Errc::Corrupt, text("{}: the protobuf messages are nested too deeply", name));
   Tree out = object(std::move(name));
   for (BytesView rest = whole; !rest.empty();) {
     const std::size_t at = whole.size() - rest.size();

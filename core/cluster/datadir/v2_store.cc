@@ -42,7 +42,10 @@ std::string value_of(const Json& parent, const char* name) {
 
 Result<MemberInfo> read_member(const std::string& hex_id, const Json& parent) {
   const auto id = whole_number(hex_id, 16);
-  if (!id) return fail(Errc::Corrupt, text("v2 store: member id {}", orrery::quoted(hex_id)));
+  if (!id)
+    return fail(Errc::Corrupt,
+                text("the v2 store has the invalid member ID {}; expected a hexadecimal number",
+                     orrery::quoted(hex_id)));
   MemberInfo out{.id = NodeId(*id), .name = {}, .peer_urls = {}, .client_urls = {}};
   const auto raft = parse_json(value_of(parent, "raftAttributes"));
   if (raft.is_object()) {
@@ -97,7 +100,7 @@ Result<std::vector<MemberInfo>> read_v2_members(BytesView bytes) {
   const Json store = parse_json(bytes);
   try {
     std::vector<MemberInfo> out;
-    if (!store.is_object()) return fail(Errc::Corrupt, "v2 store: no JSON object");
+    if (!store.is_object()) return fail(Errc::Corrupt, "the v2 store is not a JSON object");
     const Json& members =
         store.at("Root").at("Children").at("0").at("Children").at("members").at("Children");
     if (members.is_null()) return out;
@@ -109,7 +112,7 @@ Result<std::vector<MemberInfo>> read_v2_members(BytesView bytes) {
     }
     return out;
   } catch (const Json::exception& error) {
-    return fail(Errc::Corrupt, text("v2 store: {}", error.what()));
+    return fail(Errc::Corrupt, text("cannot read the members from the v2 store: {}", error.what()));
   }
 }
 

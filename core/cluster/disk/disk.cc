@@ -244,8 +244,9 @@ Result<void> Disk::flip_bit(std::string_view path, std::uint64_t offset, unsigne
   File* file = edit_file(path);
   if (file == nullptr) return io_error("open", path, kNoFile);
   if (offset >= file->durable().size()) {
-    return fail(Errc::OutOfRange, text("{} has {} bytes on the medium, byte {} is not among them",
-                                       path, file->durable().size(), offset));
+    return fail(Errc::OutOfRange,
+                text("{} has only {} bytes on disk, so a bit at offset {} cannot be flipped", path,
+                     file->durable().size(), offset));
   }
   file->flip_bit(offset, bit);
   return {};

@@ -57,10 +57,14 @@ class Planner {
               return whole ? check_txn() : whole;
             },
             [](const rpc::CompactionRequest&) {
-              return Result<void>(fail(Errc::WrongUse, "a compaction is scheduled, not planned"));
+              return Result<void>(fail(
+                  Errc::WrongUse,
+                  "a compaction cannot run as a transaction; it must be scheduled separately"));
             },
             [](const auto& /*other_service*/) {
-              return Result<void>(fail(Errc::WrongUse, "no request of the KV service"));
+              return Result<void>(
+                  fail(Errc::WrongUse,
+                       "the MVCC store can execute only range, put, delete and txn requests"));
             },
         },
         request);

@@ -44,17 +44,18 @@ Bytes encode_snap(const raftpb::Snapshot& snapshot) {
 }
 
 Result<raftpb::Snapshot> decode_snap(BytesView file) {
-  if (file.empty()) return fail(Errc::Corrupt, "snap: empty snapshot: the file has no bytes");
+  if (file.empty()) return fail(Errc::Corrupt, "snap: empty snapshot: the file is empty");
   const auto envelope = snappb::decode<snappb::Snapshot>(file);
   if (!envelope) return fail(envelope.error());
   if (envelope->data.empty() || envelope->crc == 0) {
-    return fail(Errc::Corrupt, "snap: empty snapshot: no data or no checksum");
+    return fail(Errc::Corrupt, "snap: empty snapshot: the file lacks its data or its checksum");
   }
   const std::uint32_t crc = crc32c(0, envelope->data.view());
   if (crc != envelope->crc) {
     return fail(
         Errc::Corrupt,
-        text("snap: crc mismatch: the file says {:08x}, its data have {:08x}", envelope->crc, crc));
+        text("snap: crc mismatch: the stored checksum is {:08x}, but the computed one is {:08x}",
+             envelope->crc, crc));
   }
   return raftpb::decode<raftpb::Snapshot>(envelope->data.view());
 }

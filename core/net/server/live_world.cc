@@ -74,7 +74,8 @@ Result<void> LiveWorld::settle() {
   while (!is_settled()) {
     const auto due = world_.next_due();
     if (!due || *due > until) {
-      return fail(Errc::Budget, text("no leader within {} s", kSettleTime.value() / 1'000'000'000));
+      return fail(Errc::Budget,
+                  text("no leader was elected within {} s", kSettleTime.value() / 1'000'000'000));
     }
     while (!run_until(*due)) {
     }
@@ -191,7 +192,9 @@ Result<lang::SavedRun> LiveWorld::saved() const {
   }
   default_steps(defaults_);
   if (world.digest() != world_.digest()) {
-    return fail(Errc::Expectation, "replaying the session ends in a different state");
+    return fail(
+        Errc::Expectation,
+        "replaying the recorded session ends in a state that differs from the live server's");
   }
   return recorder.take();
 }

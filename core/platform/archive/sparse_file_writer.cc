@@ -76,7 +76,8 @@ Result<void> NewFile::write_block(std::string_view block) {
 
 Result<void> NewFile::add(std::string_view bytes) {
   if (!file_.is_open()) return failed("write", path_);
-  if (bytes.size() > folder_.room) return fail(Errc::WrongUse, "it is too large");
+  if (bytes.size() > folder_.room)
+    return fail(Errc::WrongUse, "the unpacked data exceeds the size limit");
   folder_.room -= bytes.size();
   while (!bytes.empty()) {
     const std::string_view block = bytes.substr(0, kHole - size_ % kHole);
@@ -89,7 +90,7 @@ Result<void> NewFile::add(std::string_view bytes) {
 
 Result<void> NewFile::skip_to(std::uint64_t offset) {
   const std::uint64_t hole = offset - std::min(offset, size_);
-  if (hole > folder_.room) return fail(Errc::WrongUse, "it is too large");
+  if (hole > folder_.room) return fail(Errc::WrongUse, "the unpacked data exceeds the size limit");
   folder_.room -= hole;
   size_ += hole;
   return {};

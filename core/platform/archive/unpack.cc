@@ -64,9 +64,11 @@ bool is_packed(const std::string& path) {
 Result<Unpacked> unpack_what_can_be(const std::string& path, std::uint64_t& room,
                                     const ProgressCallback& progress_callback) {
   const Mark* const mark = mark_of(path);
-  if (mark == nullptr) return fail(Errc::WrongUse, "it is not an archive");
+  if (mark == nullptr) return fail(Errc::WrongUse, "the file is not an archive");
   if (!can_extract(mark->packing)) {
-    return fail(Errc::WrongUse, text("unpack it first, with `{}`", mark->tool));
+    return fail(Errc::WrongUse,
+                text("this archive format cannot be read directly; unpack it first, with `{}`",
+                     mark->tool));
   }
   const auto scratch = std::make_shared<const TempDirectory>(place_for_copies());
   if (scratch->folder().empty()) return failed("create a directory in", place_for_copies());

@@ -288,8 +288,8 @@ Result<Interpreter::Stop> Interpreter::advance(const Goal& goal, std::optional<N
 }
 
 tl::unexpected<Error> Interpreter::stopped() const {
-  return fail(Errc::Budget, text("stopped at step {}, the clock shows {}", timeline_.position(),
-                                 clock_text(world().now())));
+  return fail(Errc::Budget, text("the command was stopped at step {}, at virtual time {}",
+                                 timeline_.position(), clock_text(world().now())));
 }
 
 tl::unexpected<Error> Interpreter::out_of_budget(std::string_view what) const {

@@ -27,7 +27,8 @@ Result<std::string> member_named_by(std::string_view reference, const sim::World
   const auto* name = get_if<std::string>(&value->held);
   if (name != nullptr && name->empty()) {
     return fail(Errc::WrongUse,
-                text("{} is none at this step; `settle election` waits for a leader", reference));
+                text("{} refers to no member at this step; `settle election` waits for a leader",
+                     reference));
   }
   if (name != nullptr && member_number(world, *name) != 0) return *name;
   return fail(Errc::WrongUse, text("expected a member, but {} is {}", reference, to_text(*value)));

@@ -86,7 +86,7 @@ std::string kind_of(const std::string& described) {
 }
 
 tl::unexpected<Error> not_awaited() {
-  return fail(Errc::Budget, "stopped before the answer was found");
+  return fail(Errc::Budget, "the search was stopped before it found the answer");
 }
 
 }  // namespace

@@ -52,7 +52,7 @@ class Explorer {
     frontier_.push_back(std::move(first));
     while (!frontier_.empty() && seen_.size() < reach_.states) {
       if (!progress_callback_.lasts(seen_.size(), reach_.states)) {
-        return fail(Errc::Budget, text("stopped after {} states", seen_.size()));
+        return fail(Errc::Budget, text("the search was stopped after {} states", seen_.size()));
       }
       const Frontier here = std::move(frontier_.front());
       frontier_.pop_front();

@@ -291,7 +291,9 @@ Result<void> check_request(const ModelState& state, const rpc::Request& request)
                      return check_revision(state, compaction.revision);
                    },
                    [](const auto& /*other_service*/) -> Result<void> {
-                     return fail(Errc::WrongUse, "no request of the KV service");
+                     return fail(Errc::WrongUse,
+                                 "the reference model supports only range, put, delete, txn and "
+                                 "compaction requests");
                    },
                },
                request);

@@ -22,7 +22,8 @@ Result<std::string> token_of(Pseudonyms& words, const std::string& token) {
   // A JWT has three parts and says who the user is.
   const std::size_t dot = token.find('.');
   if (dot != std::string::npos && token.find('.', dot + 1) != std::string::npos) {
-    return fail(Errc::WrongUse, "its auth tokens are JWTs, which contain user names");
+    return fail(Errc::WrongUse,
+                "the run's auth tokens are JWTs, whose user names cannot be anonymized");
   }
   const auto& known = words.all(Datum::Secret);
   const bool is_known = known.contains(token.substr(0, dot));

@@ -100,7 +100,8 @@ class LeakSearch {
     }
     if (!found && least < kLeastInProse) found = find(decoded_words(words), kLeastInData, excuse);
     if (!found) return {};
-    return fail(Errc::WrongUse, text("{} would remain in {}", excerpt(*found), place));
+    return fail(Errc::WrongUse,
+                text("the original text {} would remain in {}", excerpt(*found), place));
   }
 
  private:

@@ -57,7 +57,7 @@ Result<std::optional<ClientEvent>> event_of_line(std::string_view line) {
     ClientEvent out{.type = *type, .process = *process, .what = normalized_name(what->text)};
     if (rest.peek() == '\0') return out;
     auto value = rest.read();
-    if (!value) return fail(value.error().code, "its value can't be read");
+    if (!value) return fail(value.error().code, "cannot parse the operation's value as EDN");
     out.value = std::move(*value);
     out.saw_another = is_early_log(line) && *type == ClientEvent::Type::Fail &&
                       out.value.is_pair() && rest.peek() == '\0';

@@ -166,7 +166,11 @@ Result<std::vector<Directive>> parse(std::string_view file, std::string_view con
                    parse_argument);
     directive.input = read_input(lines);
     if (lines.done()) {
-      return fail(Errc::Syntax, text("{}:{}: no ---- follows", file, directive.line));
+      return fail(
+          Errc::Syntax,
+          text(
+              "{}:{}: the command is not followed by the line ---- that starts its expected output",
+              file, directive.line));
     }
     directive.answer_begin = lines.position();
     lines.next();
@@ -188,7 +192,7 @@ std::string answer_block(std::string_view answer) {
 
 Result<std::uint64_t> parse_number(std::string_view word) {
   if (const auto number = whole_number(word)) return *number;
-  return fail(Errc::Syntax, text("not a number: {}", word));
+  return fail(Errc::Syntax, text("expected a number, found {}", word));
 }
 
 }  // namespace orrery::raft::script

@@ -66,7 +66,7 @@ TEST(MemberReferences, FaultsTakeAnExpressionAndRecordTheName) {
 }
 
 TEST(MemberReferences, AnExpressionThatIsNoMemberIsAnError) {
-  EXPECT_TRUE(has(Stepping().error("crash leader"), "leader is none"));
+  EXPECT_TRUE(has(Stepping().error("crash leader"), "leader refers to no member"));
   EXPECT_TRUE(has(elected().error("crash {1+1}"), "expected a member, but {1+1} is 2"));
 }
 

@@ -110,7 +110,9 @@ TEST(Scripts, RefuseTextThatIsNoScript) {
   ASSERT_FALSE(unclosed.has_value());
   EXPECT_EQ(unclosed.error().detail, "a.txt:1: a parenthesis is not closed");
   ASSERT_FALSE(endless.has_value());
-  EXPECT_EQ(endless.error().detail, "b.txt:1: no ---- follows");
+  EXPECT_EQ(
+      endless.error().detail,
+      "b.txt:1: the command is not followed by the line ---- that starts its expected output");
 }
 
 struct BadDirective {
@@ -134,7 +136,7 @@ INSTANTIATE_TEST_SUITE_P(
     testing::Values(
         BadDirective{"unknown", "fly 1", "unknown command"},
         BadDirective{"node", "campaign 1", "no node 1"},
-        BadDirective{"word", "campaign x", "not a number: x"},
+        BadDirective{"word", "campaign x", "expected a number, found x"},
         BadDirective{"missing", "campaign", "campaign needs a node"},
         BadDirective{"index", "add-nodes 1 voters=(1) index=1",
                      "index must be specified as > 1 due to bootstrap"},

@@ -200,7 +200,11 @@ void apply_service(Context& context, const rpc::InternalRequest& request) {
           [&](const rpc::MaintenanceRequest& group) {
             return visit([&](const auto& held) { return apply(context, held); }, group);
           },
-          [](const auto&) { return Outcome(fail(Errc::WrongUse, "a request of the KV service")); },
+          [](const auto&) {
+            return Outcome(
+                fail(Errc::WrongUse,
+                     "internal error: a KV request reached the code that applies non-KV requests"));
+          },
       },
       request.request);
   ApplyLane& lane = context.run.apply;

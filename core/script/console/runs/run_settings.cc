@@ -158,8 +158,9 @@ Result<void> take_place(sim::WorldConfig& config, const std::string& value) {
   if (!read) return fail(read.error());
   const std::vector<Word>& words = *read;
   if (words.size() != 3)
-    return fail(Errc::Syntax,
-                text("cannot read the member name and URLs in the setting place {}", value));
+    return fail(
+        Errc::Syntax,
+        text("cannot read the member name and URLs in the run's setting `place {}`", value));
   config.places.push_back(
       {.name = words[0].text, .peer_url = words[1].text, .client_url = words[2].text});
   return {};
@@ -178,7 +179,8 @@ Result<void> take_bugs(sim::WorldConfig& config, const std::string& value) {
   if (!bugs) return fail(bugs.error());
   if (config.bugs.size() < config.members) config.bugs.resize(config.members);
   if (no > config.bugs.size()) {
-    return fail(Errc::Syntax, text("the bug list {} belongs to no member", value));
+    return fail(Errc::Syntax,
+                text("the run has more bug lists than members; the extra list is {}", value));
   }
   config.bugs[no - 1] = *bugs;
   return {};
@@ -230,7 +232,8 @@ Result<void> take_world(sim::WorldConfig& config, const std::string& value) {
   const auto known = static_cast<std::uint32_t>(config.worlds.size());
   const bool is_next = world.joins_as == known + 1 || known >= config.members;
   if (!is_read || !is_next || world.joins_as < 1 || world.joins_as > config.members) {
-    return fail(Errc::Syntax, text("cannot read the setting world {}", value));
+    return fail(Errc::Syntax,
+                text("the run's setting `world {}` is malformed or names the wrong member", value));
   }
   config.worlds.push_back(std::move(world));
   return {};

@@ -149,9 +149,10 @@ std::vector<raftpb::Entry> founding_entries(const std::vector<MemberInfo>& membe
 
 Result<MemberInfo> parse_member(BytesView bytes) {
   const auto value = parse_json(bytes);
-  if (!value.is_object())
+  if (!value.is_object()) {
     return fail(Errc::Corrupt,
                 "expected a JSON object that describes a member, found " + quoted(bytes));
+  }
   try {
     return MemberInfo{.id = NodeId(value.value("id", std::uint64_t{0})),
                       .name = value.value("name", std::string()),
@@ -178,9 +179,10 @@ Result<Identity> read_identity(const disk::Disk& disk) {
       }
     }
   }
-  if (!has_metadata)
+  if (!has_metadata) {
     return fail(Errc::WrongUse,
                 "member/wal has no WAL metadata record, so the member and cluster IDs are unknown");
+  }
   for (auto& [id, member] : members) out.members.push_back(std::move(member));
   return out;
 }

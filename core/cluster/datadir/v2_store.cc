@@ -42,10 +42,11 @@ std::string value_of(const Json& parent, const char* name) {
 
 Result<MemberInfo> read_member(const std::string& hex_id, const Json& parent) {
   const auto id = whole_number(hex_id, 16);
-  if (!id)
+  if (!id) {
     return fail(Errc::Corrupt,
                 text("the v2 store has the invalid member ID {}; expected a hexadecimal number",
                      orrery::quoted(hex_id)));
+  }
   MemberInfo out{.id = NodeId(*id), .name = {}, .peer_urls = {}, .client_urls = {}};
   const auto raft = parse_json(value_of(parent, "raftAttributes"));
   if (raft.is_object()) {

@@ -347,9 +347,10 @@ Result<Expression> Interpreter::as_begun(const Expression& expression) const {
     return holds_alternative<AtStart>(node.what);
   });
   if (!asks) return expression;
-  if (!task_)
+  if (!task_) {
     return fail(Errc::WrongUse,
                 "{...} refers to the state at the start of a lab's task, but no task has started");
+  }
   return lang::as_begun(expression, WorldTerms(*task_));
 }
 

@@ -172,9 +172,10 @@ void write_file(disk::Disk& out, const std::string& path, BytesView bytes, std::
 }  // namespace
 
 Result<disk::Disk> anonymized(Pseudonyms& words, const disk::Disk& disk) {
-  if (datadir::holds_v2_content(disk))
+  if (datadir::holds_v2_content(disk)) {
     return fail(Errc::WrongUse,
                 "the data directory contains etcd v2 keys, which cannot be anonymized");
+  }
   const std::vector<std::string> paths = disk.paths();
   const auto is_log = [](const std::string& path) { return path.ends_with(".wal"); };
   const auto last_log = std::ranges::find_if(paths | std::views::reverse, is_log);

@@ -145,9 +145,10 @@ Result<void> append_porcupine_events(std::vector<TimedEvent>& all, const Edn& op
   const auto from = integer_field(operation, "Call");
   const auto to = integer_field(operation, "Return");
   if (!from || !to) return fail(from ? to.error() : from.error());
-  if (!*from)
+  if (!*from) {
     return fail(Errc::Corrupt,
                 "the operation has no Call field; expected its invocation time there");
+  }
   call->operation = all.size() + 1;
   all.push_back({.time = **from, .event = *call});
   if (to->value_or(kNever) == kNever) return {};

@@ -115,10 +115,11 @@ sim::Programs NodeProcessPool::programs() const {
 Result<void> NodeProcessPool::Players::begin(Player& player, const std::string& program) {
   if (player.process && player.program == program) return {};
   std::vector<std::string> words = words_of(program);
-  if (words.empty())
+  if (words.empty()) {
     return fail(
         Errc::WrongUse,
         "the node program's command is empty; expected a command such as \"python3 node.py\"");
+  }
   std::string& found = found_behind[words.front()];
   if (found.empty()) found = platform::behind_shim(words.front());
   words.front() = found;

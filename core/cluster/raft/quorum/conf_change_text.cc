@@ -57,10 +57,11 @@ Result<raftpb::ConfChangeSingle> parse_change(std::string_view word) {
   const auto type = type_of(word[0]);
   if (!type) return fail(Errc::Syntax, text("unknown input: {}", word));
   const auto id = whole_number(word.substr(1));
-  if (!id)
+  if (!id) {
     return fail(Errc::Syntax, text("the configuration change {} has no valid member ID; expected a "
                                    "letter and a number, such as v1",
                                    word));
+  }
   return raftpb::ConfChangeSingle{*type, NodeId(*id)};
 }
 

@@ -157,10 +157,11 @@ Result<void> take_place(sim::WorldConfig& config, const std::string& value) {
   const auto read = all_words({.file = "place", .number = 1, .text = value});
   if (!read) return fail(read.error());
   const std::vector<Word>& words = *read;
-  if (words.size() != 3)
+  if (words.size() != 3) {
     return fail(
         Errc::Syntax,
         text("cannot read the member name and URLs in the run's setting `place {}`", value));
+  }
   config.places.push_back(
       {.name = words[0].text, .peer_url = words[1].text, .client_url = words[2].text});
   return {};
@@ -180,7 +181,7 @@ Result<void> take_bugs(sim::WorldConfig& config, const std::string& value) {
   if (config.bugs.size() < config.members) config.bugs.resize(config.members);
   if (no > config.bugs.size()) {
     return fail(Errc::Syntax,
-                text("the run has more bug lists than members; the extra list is {}", value));
+                text("the bug list {} names a member that is not in this run", value));
   }
   config.bugs[no - 1] = *bugs;
   return {};

@@ -120,7 +120,7 @@ class Lessor {
 
   // -- the primary
   bool is_primary() const { return primary_; }
-  // Resets every lease to its full TTL plus `extend`, and spreads out expiries that would pile up. In promotion.cc.
+  // Restarts every lease at its TTL, or its checkpointed remainder, plus `extend`, and spreads out the expiries.
   void promote(Nanos now, Nanos extend);
   void demote();
   // Checks that a renewal may proceed. Errors: NotLeader (not primary), LeaseNotFound.

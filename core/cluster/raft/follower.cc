@@ -87,7 +87,7 @@ bool forward(State& raft, const Message& m) {
   Message& forwarded = raft.messages.emplace_back(m);
   forwarded.to = leader;
   if (forwarded.from == kNobody) forwarded.from = raft.id();
-  // Proposals and reads are valid for any leader, in any term.
+  // Only a transfer request carries a term. Proposals and reads are valid for any leader, in any term.
   if (m.type == MessageType::TransferLeader) forwarded.term = raft.term;
   return true;
 }

@@ -42,8 +42,8 @@ void on_check_quorum(State& raft, const Io& io) {
 std::string objection(const State& raft, const Io& io, const raftpb::ConfChangeV2& change) {
   const Index pending = raft.leader().pending_conf_index;
   const Index applied = raft.log.applied();
-  // Majorities of two configurations overlap only if these differ by one member. After two changes at once, the old
-  // and the new configuration can each commit on their own (thesis 4.1).
+  // Majorities of two configurations are sure to overlap if they differ by one member. After two changes at once, the
+  // old and the new one can each commit on their own (thesis 4.1).
   if (!io.guards.rule(SafetyRule::OneChangeAtATime, pending <= applied,
                       "every earlier conf change is applied",
                       {{"pending", pending}, {"applied", applied}})) {
@@ -318,8 +318,8 @@ Result<void> step_leader(State& raft, const Io& io, const Message& m) {
     case MessageType::SnapStatus:
     case MessageType::Unreachable:
     case MessageType::TransferLeader:
-    // The five cases above concern one follower. The rest do not apply to a leader of this term, or are handled in
-    // step().
+    // The five cases above concern one follower. step_about_member() ignores the rest, which do not apply to a leader
+    // of this term or are handled in step().
     case MessageType::Hup:
     case MessageType::App:
     case MessageType::Vote:

@@ -58,8 +58,8 @@ struct Ready {
   // Apply these in order, once each. They may also be in this Ready's `entries`, so persist those first.
   std::vector<raftpb::Entry> committed_entries;
 
-  // To be sent after all of the above is on disk. When a MsgSnap is among them, its outcome must be reported
-  // (Raft::report_snapshot).
+  // Except on a leader, to be sent after all of the above is on disk. When a MsgSnap is among them, its outcome must be
+  // reported (Raft::report_snapshot).
   std::vector<Message> messages;
 
   // Whether the write needs an fsync before continuing. False if only the commit index has changed.

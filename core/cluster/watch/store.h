@@ -3,7 +3,7 @@
 // A watch promises every event on its keys from its start revision on, once and in order, or else an error. A client
 // cannot detect a gap, because revisions of other keys lie between its events anyway. Yet a write must never wait for a
 // slow client. The store meets both demands by remembering each watcher's min_revision, the first revision that it
-// still needs, and by keeping the watcher in one of three places:
+// still needs, and by keeping the watcher in one of three groups (Place adds two transitional states):
 // - Synced: it has been sent everything. The end of each write sends it the new events directly.
 // - Unsynced: it is behind. Writes skip it, and a lane reads its events from the MVCC history until it is synced.
 // - Victim: its channel was full. The batch that did not fit is kept, and another lane retries it. Writes skip a victim

@@ -1,4 +1,4 @@
-// Past captures, before a step, the state that the per-step invariants compare against. It holds only numbers and
+// Saves, before a step, the state that the per-step invariants compare against. It holds only numbers and
 // rarely changing maps, for the members that the step may change. A copy of the whole world would force each member
 // to copy everything that it modifies (copy-on-write).
 #pragma once

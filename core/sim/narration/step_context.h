@@ -1,5 +1,5 @@
-// Describes one step for the finders: the action, the worlds before and after it, and the member or client involved.
-// A StepScene holds references and lives only for one call of tell().
+// Holds what narration needs to describe one step: the action, the worlds before and after it, and the member or client
+// involved. It holds references, so it must not outlive the narration of that step.
 #pragma once
 
 #include <cstdint>

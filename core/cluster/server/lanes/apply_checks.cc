@@ -185,8 +185,8 @@ std::int64_t cost_of(const rpc::Request& request, bool counts_inner) {
   return txn == nullptr ? 0 : cost_of(*txn, counts_inner);
 }
 
-// etcd #11689: 3.2 ends a lease without looking at its keys; 3.3 looks, and nothing asks first which of the two the
-// other members are. An entry that the one carries out and the other refuses parts their stores.
+// etcd #11689: 3.2 revokes a lease without checking permissions on its keys, and 3.3 checks them. In a mixed cluster,
+// one member applies an entry that another rejects, and their stores diverge.
 bool ends_unasked(const BugSet& bugs, const rpc::Request& request) {
   return lease_request<rpc::LeaseRevokeRequest>(request) != nullptr &&
          bugs.has(Bug::LeaseRevokeWithoutRootToken) && !bugs.has(Bug::ApplyChecksLeasePerm);

@@ -158,7 +158,7 @@ bool fits_quota(const Context& context, const rpc::Request& request);
 Result<void> may_read_txn(const Context& context, const auth::AuthInfo& who,
                           const rpc::TxnRequest& txn);
 
-// -- apply_services.cc: applies an entry about leases, users, members or alarms, under the batch tx lock
+// -- apply_services.cc: applies an entry about leases, users, members or alarms; writes hold the batch tx lock
 void apply_service(Context& context, const rpc::InternalRequest& request);
 
 }  // namespace orrery::server

@@ -1,5 +1,5 @@
-// Applies the log entries of the Lease, Auth, Cluster and Maintenance services, each as one change under the batch tx
-// lock.
+// Applies the log entries of the Lease, Auth, Cluster and Maintenance services. An entry that writes is one change
+// under the batch tx lock.
 // from: etcd server/etcdserver/apply/apply.go (applierV3backend), server/auth/store.go
 #include "auth/bcrypt.h"
 #include "base/overloaded.h"

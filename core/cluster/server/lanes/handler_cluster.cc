@@ -30,9 +30,9 @@ void propose(HandlerLane& handler, ConfChangeType type, const rpc::Member& membe
   handler.phase = HandlerPhase::Propose;
 }
 
-// Has the connection carried for as long as etcd asks (HealthInterval)? Members of other processes say when one is
-// made. Else only the leader hears from everybody: in a world connections carry nothing between followers that could
-// break; what they know is who has never started.
+// Whether the connection to a peer has been up for etcd's HealthInterval. Peers in other processes report their
+// connections. In the simulator only the leader hears from every peer, so a follower counts as connected any member
+// that has started at least once.
 bool is_connected(const Context& context, const rpc::Member& member) {
   if (member.id == context.member.id()) return true;
   const VolatileState& run = context.run;

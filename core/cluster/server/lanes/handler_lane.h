@@ -125,7 +125,7 @@ void raise_no_space(Context& context, std::uint64_t wakes);
 // -- request_checks.cc
 // Authenticates, authorizes and validates the call, and fills in `who`.
 Result<void> check_call(Context& context, HandlerLane& handler);
-// Old releases have no words of the wire for what the maintenance calls refuse.
+// Returns the error that the client sees. Old releases do not translate a maintenance call's refusal to a gRPC error.
 Error as_told(const Context& context, const rpc::Request& request, Error error);
 
 // -- handler_services.cc: calls of the services beside KV

@@ -234,7 +234,7 @@ bool is_grant_under_way(const ConstContext& look, const HandlerLane& handler) {
 
 namespace {
 
-// It believes to lead, and raft has heard of another leader.
+// Whether the server still considers itself the leader although Raft already knows of another.
 // differs: Orrery checks the leadership locally. etcd confirms it with its peers, but only if the member has stalled.
 bool was_replaced(const Context& context) {
   const VolatileState& run = context.run;

@@ -196,7 +196,7 @@ void after_save(const Context& context) {
 }
 
 raftpb::HardState state_to_persist(const Context& context, raftpb::HardState state) {
-  // A member that restarted in an earlier term would follow a leader that it has helped to depose (Figure 2).
+  // A member that restarted in an earlier term would let a deposed leader commit over its successor (Figure 2).
   if (!context.keeps(SafetyRule::PersistTerm)) {
     state.term = context.run.raft.log().last_entry().term;
   }

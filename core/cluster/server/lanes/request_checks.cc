@@ -129,8 +129,8 @@ bool ends_expired_lease(const HandlerLane& handler) {
   return handler.is_own() && lease_request<rpc::LeaseRevokeRequest>(handler.request) != nullptr;
 }
 
-// Identifies the caller from its token. A member's own requests, including those on a client's behalf, are always
-// allowed.
+// Identifies the caller from its token. A member's own requests, including those on a client's behalf, run as
+// root, except that two bugs affect the revocation of an expired lease.
 Result<void> identify(Context& context, HandlerLane& handler) {
   auth::AuthStore& auth = context.run.auth;
   if (!auth.enabled()) return {};
@@ -138,7 +138,7 @@ Result<void> identify(Context& context, HandlerLane& handler) {
     // etcd #11689: before 3.2.31 the revocation carries no user, so members that check the lease's keys at apply time
     // reject it.
     if (context.has(Bug::LeaseRevokeWithoutRootToken)) return {};
-    // Later a token of root's does, which a provider that is off does not know (etcd #13172).
+    // Later releases attach a root token, which a disabled token provider rejects (etcd #13172).
     if (auth.provider_is_off()) return fail(Errc::InvalidAuthToken);
   }
   if (handler.client.kind == Address::Kind::Member) {
@@ -169,7 +169,7 @@ Result<void> check_learner(const Context& context, const HandlerLane& handler) {
   return fail(Errc::NotForLearner);
 }
 
-// Is it refused in the words of the wire? Up to 3.5 only what was not asked from the beginning.
+// Whether a refusal is translated to its gRPC error. Up to 3.5, that holds only for calls whose check came later.
 bool speaks_wire(const Behavior& behavior, const rpc::MaintenanceRequest& request) {
   if (behavior.auth.translates_maintenance_errors) return true;
   const bool is_new = holds_alternative<rpc::AlarmRequest>(request) ||

@@ -59,7 +59,8 @@ Action action_of(const World& world, const Subject& subject) {
 Result<void> World::act(ActionContext& effects, const Hold& action) {
   effects.guards.trace_call();
   if (!held_.put(subject_of(action.what), true)) {
-    return fail(Errc::WrongUse, text("{}: it is already held", to_text(Action(action))));
+    return fail(Errc::WrongUse, text("{}: these messages or lanes are already paused by `hold`",
+                                     to_text(Action(action))));
   }
   return {};
 }
@@ -67,7 +68,8 @@ Result<void> World::act(ActionContext& effects, const Hold& action) {
 Result<void> World::act(ActionContext& effects, const ReleaseHold& action) {
   effects.guards.trace_call();
   if (!held_.erase(subject_of(action.what))) {
-    return fail(Errc::WrongUse, text("{}: it is not held", to_text(Action(action))));
+    return fail(Errc::WrongUse, text("{}: these messages or lanes are not paused by `hold`",
+                                     to_text(Action(action))));
   }
   return {};
 }
@@ -87,9 +89,11 @@ Result<void> World::act(ActionContext& effects, const Delay& action) {
 Result<void> World::act(ActionContext& effects, const Wait& action) {
   effects.guards.trace_call();
   if (action.member != 0) {
-    return fail(Errc::WrongUse,
-                text("{}: a single member can wait only in a run joined from several recordings",
-                     to_text(Action(action))));
+    return fail(
+        Errc::WrongUse,
+        text(
+            "{}: one member's clock can advance alone only in a run joined from several recordings",
+            to_text(Action(action))));
   }
   const EventQueueKey* row = first_row();
   if (row != nullptr && row->due < action.until) {

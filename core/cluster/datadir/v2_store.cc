@@ -88,7 +88,7 @@ std::string encode_attributes(const rpc::MemberAttributes& attributes) {
 
 Result<rpc::MemberAttributes> decode_attributes(std::string_view json) {
   const auto in = parse_json(json);
-  if (!in.is_object()) return fail(Errc::Corrupt, "a member's attributes are no JSON object");
+  if (!in.is_object()) return fail(Errc::Corrupt, "a member's attributes are not a JSON object");
   try {
     return rpc::MemberAttributes{in.value("name", std::string()),
                                  in.value("clientURLs", std::vector<std::string>())};

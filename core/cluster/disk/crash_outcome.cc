@@ -105,10 +105,12 @@ Result<Survivors> parse_survivors(std::string_view words) {
   bool first = true;
   for (const std::string_view word : words_in(words, " ")) {
     if (!read_word(word, first, out)) {
-      return fail(Errc::Syntax,
-                  text("{} does not describe which writes survive a crash: expected none, all, "
-                       "torn:N or pieces:N+N, optionally followed by PATH=... or names=N",
-                       quoted(word)));
+      return fail(
+          Errc::Syntax,
+          text("{} does not describe which writes survive a crash: expected none, all, "
+               "torn:N (the first N unsynced pieces) or pieces:A+B (those numbered A and B). "
+               "Add PATH=... for one file, or names=N to keep N directory changes",
+               quoted(word)));
     }
     first = false;
   }

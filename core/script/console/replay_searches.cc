@@ -124,9 +124,9 @@ Result<std::size_t> deciding_step(sim::Timeline timeline, const Expression& bad,
     }
     return lost;
   }
-  return fail(
-      Errc::Expectation,
-      text("no single step caused it: {} was unavoidable from the start of the run", to_text(bad)));
+  return fail(Errc::Expectation,
+              text("no single step is to blame: {} was unavoidable from the start of the run",
+                   to_text(bad)));
 }
 
 Result<std::vector<CrashKind>> crash_kinds(sim::Timeline timeline, std::size_t from,

@@ -107,7 +107,8 @@ Result<std::string> anonymized_call(Pseudonyms& words, const std::string& line) 
   const auto command = lang::parse_command_text("", line);
   if (!command) return fail(command.error());
   if (lang::arguments_of(command->body, "transfer") != nullptr) {
-    return fail(Errc::WrongUse, "transfer does arithmetic on values, so they cannot be anonymized");
+    return fail(Errc::WrongUse,
+                "the `transfer` command does arithmetic on values, so they cannot be anonymized");
   }
   auto out = get<lang::PlainCommand>(command->body);
   Line(words).change(out);

@@ -53,8 +53,8 @@ TEST(Find, AMomentThatTheUsualOrderPassesBy) {
 
 TEST(Find, ACrashMayBePartOfTheWay) {
   Stepping stepping = elected();
-  EXPECT_TRUE(says(stepping.error("find n2.status == down among 300"),
-                   "is not true in any of the nearest"));
+  EXPECT_TRUE(
+      says(stepping.error("find n2.status == down among 300"), "states searched; raise the limit"));
   EXPECT_EQ(stepping.error("find n2.status == down crashes 1"), "");
 }
 

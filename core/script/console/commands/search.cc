@@ -67,7 +67,8 @@ Result<void> find(Interpreter& on, const Arguments& arguments) {
                            "that are due together and varies who times out first in the next "
                            "election; it tries no other timeouts, delays or lost messages",
                            to_text(wanted), found.states))
-               : fail(Errc::Budget, text("{} is not true in any of the nearest {} states",
+               : fail(Errc::Budget, text("{} is not true in any of the {} states searched; raise "
+                                         "the limit with `among COUNT`",
                                          to_text(wanted), found.states));
   }
   on.note(text("found after {} steps, among {} states", found.actions.size(), found.states));

@@ -217,8 +217,8 @@ class World {
 
 // The recorders of one action, from which each of its phases gets its Effects.
 struct World::ActionContext {
-  const Guards& guards;
-  std::vector<std::string>* notes;
+  const Guards& guards;             // not state: lives for one action
+  std::vector<std::string>* notes;  // not state
 
   server::Effects step(const World& world) const { return step_at(world, world.now_); }
 

@@ -13,7 +13,7 @@ orrery_library(console
     runs/message_matching.cc runs/run_file.cc runs/run_settings.cc runs/run_writer.cc runs/saved_run.cc
     runs/saved_run_reader.cc show/describe.cc show/quiescence_check.cc show/show.cc show/show_log.cc show/show_records.cc
     show/show_story.cc show/stored_log.cc show/watch_expressions.cc show/world_terms.cc
-    commands/source.cc source/counterexample_run.cc source/execution_counts.cc source/source_file.cc source/step_trace.cc
+    commands/source.cc debugger/counterexample_run.cc debugger/execution_counts.cc debugger/source_file.cc debugger/step_trace.cc
   USES base auth mvcc watch datadir sim invariants narration language etcdctl client rule_catalog)
 
 # The table of commands that lang reads lines by stands here, beside the functions that its rows name.
@@ -29,7 +29,7 @@ set(embedded ${CMAKE_CURRENT_BINARY_DIR}/embedded_sources)
 file(CONFIGURE OUTPUT ${embedded}.list CONTENT "${candidates}")
 add_custom_command(OUTPUT ${embedded}.cc
   COMMAND ${CMAKE_COMMAND} -DROOT=${PROJECT_SOURCE_DIR} -DLIST=${embedded}.list -DTO=${embedded}.cc
-          -P ${CMAKE_CURRENT_SOURCE_DIR}/source/embed_sources.cmake
-  DEPENDS ${read_files} ${embedded}.list source/embed_sources.cmake VERBATIM)
+          -P ${CMAKE_CURRENT_SOURCE_DIR}/debugger/embed_sources.cmake
+  DEPENDS ${read_files} ${embedded}.list debugger/embed_sources.cmake VERBATIM)
 target_sources(orrery_console PRIVATE ${embedded}.cc)
 set_source_files_properties(${embedded}.cc PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON SKIP_PRECOMPILE_HEADERS ON)

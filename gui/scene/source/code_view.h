@@ -6,9 +6,9 @@
 #include <string>
 
 #include "gui/scene/debugger/canvas.h"
+#include "script/console/debugger/execution_counts.h"
+#include "script/console/debugger/step_trace.h"
 #include "script/console/interpreter.h"
-#include "script/console/source/execution_counts.h"
-#include "script/console/source/step_trace.h"
 
 namespace orrery::scene {
 

@@ -9,7 +9,7 @@
 
 #include "compat/safety_rule_table.h"
 #include "gui/scene/debugger/canvas.h"
-#include "script/console/source/counterexample_run.h"
+#include "script/console/debugger/counterexample_run.h"
 
 namespace orrery::scene {
 

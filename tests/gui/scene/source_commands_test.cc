@@ -10,10 +10,10 @@
 #include "compat/safety_rule_table.h"
 #include "course/file_session.h"
 #include "platform/files.h"
-#include "script/console/source/counterexample_run.h"
-#include "script/console/source/embedded_sources.h"
-#include "script/console/source/execution_counts.h"
-#include "script/console/source/step_trace.h"
+#include "script/console/debugger/counterexample_run.h"
+#include "script/console/debugger/embedded_sources.h"
+#include "script/console/debugger/execution_counts.h"
+#include "script/console/debugger/step_trace.h"
 #include "source_dir.h"
 #include "tests/script/console/console_fixture.h"
 
@@ -145,7 +145,7 @@ TEST(LineBreakpoint, SaysWhatIsWrongWithALine) {
     EXPECT_TRUE(
         has(console.error(text("break commit.cc:{}", line)), "expected a number from 1 to"));
   }
-  EXPECT_TRUE(has(console.error("break commit.cc:1"), "the nearest traced line is commit.cc:"));
+  EXPECT_TRUE(has(console.error("break commit.cc"), "the nearest traced line is commit.cc:"));
   EXPECT_TRUE(has(console.error("break " + line_with("raft_lane.cc", "void wal_write(") + " false"),
                   "not a condition"));
   EXPECT_TRUE(has(console.error("break " + commit_rule_line() + " on n7"), "n7"));

@@ -7,11 +7,11 @@
 #include "compat/safety_rule_table.h"
 #include "script/console/commands/command_groups.h"
 #include "script/console/commands/name_lookup.h"
+#include "script/console/debugger/counterexample_run.h"
+#include "script/console/debugger/execution_counts.h"
+#include "script/console/debugger/line_trigger.h"
+#include "script/console/debugger/step_trace.h"
 #include "script/console/interpreter.h"
-#include "script/console/source/counterexample_run.h"
-#include "script/console/source/execution_counts.h"
-#include "script/console/source/line_trigger.h"
-#include "script/console/source/step_trace.h"
 #include "sim/replay.h"
 
 namespace orrery::lang {

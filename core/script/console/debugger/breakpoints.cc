@@ -4,8 +4,8 @@
 #include <utility>
 
 #include "base/text.h"
+#include "script/console/debugger/step_trace.h"
 #include "script/console/show/world_terms.h"
-#include "script/console/source/step_trace.h"
 #include "script/language/expression/evaluate.h"
 #include "script/language/text/scanner.h"
 

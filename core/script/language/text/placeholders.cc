@@ -92,8 +92,7 @@ std::string party(std::string_view word) {
 
 // A missing or malformed number is accepted here, so that the command can say which lines the file has.
 bool is_source_line(std::string_view word) {
-  return word.substr(0, word.find(':')).ends_with(".cc") &&
-         word.find(':') != std::string_view::npos;
+  return word.substr(0, word.find(':')).ends_with(".cc");
 }
 
 // -- how they are written

@@ -25,7 +25,7 @@ foreach(path IN LISTS paths)
   endforeach()
   string(APPEND rows "      {\"${path}\"sv, R\"embedded(${text})embedded\"sv, R\"embedded(${comment})embedded\"sv},\n")
 endforeach()
-file(WRITE "${TO}" "#include \"script/console/source/embedded_sources.h\"
+file(WRITE "${TO}" "#include \"script/console/debugger/embedded_sources.h\"
 
 namespace orrery::lang {
 

@@ -1,4 +1,4 @@
-#include "script/console/source/counterexample_run.h"
+#include "script/console/debugger/counterexample_run.h"
 
 #include <algorithm>
 #include <utility>

@@ -1,11 +1,11 @@
-#include "script/console/source/execution_counts.h"
+#include "script/console/debugger/execution_counts.h"
 
 #include <algorithm>
 #include <vector>
 
 #include "base/assert.h"
 #include "base/text.h"
-#include "script/console/source/step_trace.h"
+#include "script/console/debugger/step_trace.h"
 #include "sim/branches.h"
 #include "sim/replay.h"
 

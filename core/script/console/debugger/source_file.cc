@@ -1,4 +1,4 @@
-#include "script/console/source/source_file.h"
+#include "script/console/debugger/source_file.h"
 
 #include <algorithm>
 #include <array>
@@ -7,7 +7,7 @@
 #include "base/strings/excerpt.h"
 #include "base/strings/split.h"
 #include "base/text.h"
-#include "script/console/source/embedded_sources.h"
+#include "script/console/debugger/embedded_sources.h"
 #include "script/language/text/ascii.h"
 
 namespace orrery::lang {

@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "script/console/debugger/breakpoints.h"
-#include "script/console/source/source_file.h"
+#include "script/console/debugger/source_file.h"
 #include "sim/timeline.h"
 
 namespace orrery::lang {

@@ -1,4 +1,4 @@
-#include "script/console/source/step_trace.h"
+#include "script/console/debugger/step_trace.h"
 
 #include <algorithm>
 #include <span>

@@ -143,6 +143,10 @@ const server::VolatileState* Fuzzer::any_member() const {
   return nullptr;
 }
 
+void Fuzzer::begin_with(const sim::Timeline& run, std::size_t steps) {
+  for (std::size_t at = 1; at <= steps; ++at) trial_.perform(run.action_before(at));
+}
+
 void Fuzzer::play(std::uint64_t more) {
   if (steps() == 0 && !calm_ && world().config().program.empty()) {
     ask("c9 monkey --every=40ms --name=monkey");

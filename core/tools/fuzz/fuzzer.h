@@ -60,6 +60,8 @@ class Fuzzer {
   // Starts from a given configuration. Only the features, invariants and calm setting of the options apply.
   Fuzzer(const sim::WorldConfig& config, std::uint64_t seed, const FuzzOptions& options = {});
 
+  // Performs the first `steps` actions of a run that has this fuzzer's configuration.
+  void begin_with(const sim::Timeline& run, std::size_t steps);
   // Runs `more` steps, or until an invariant is violated.
   void play(std::uint64_t more);
   // Stops all faults, starts all members, settles the world and checks the whole-run invariants.

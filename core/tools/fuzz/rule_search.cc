@@ -1,8 +1,8 @@
 #include "tools/fuzz/rule_search.h"
 
-#include <algorithm>
-
 #include "base/text.h"
+#include "compat/safety_rule_table.h"
+#include "script/console/debugger/counterexample_run.h"
 #include "tools/fuzz/fuzzer.h"
 #include "tools/fuzz/shrink.h"
 
@@ -11,6 +11,7 @@ namespace {
 
 // units: steps
 constexpr std::uint64_t kStepsBetweenPolls = 1'000;
+constexpr std::uint64_t kStepsPerSeed = 10'000;
 constexpr std::uint64_t kRuleShrinkBudget = 250'000;
 
 CheckedRun played_scenario(const FuzzScenario& scenario) {
@@ -29,12 +30,13 @@ CheckedRun played_scenario(const FuzzScenario& scenario) {
   return run;
 }
 
-FoundCounterexample shrunk_counterexample(const CheckedRun& whole,
+FoundCounterexample shrunk_counterexample(const CheckedRun& whole, std::uint64_t seed,
+                                          std::size_t given_steps,
                                           const ProgressCallback& progress_callback) {
   const CheckedRun shorter = played_scenario(
       shrink(story_of(whole, progress_callback), kRuleShrinkBudget, progress_callback));
   const CheckedRun& best = shorter.found() ? shorter : whole;
-  return {best.config().seed, timeline_of(best), *best.found()};
+  return {seed, timeline_of(best), *best.found(), given_steps};
 }
 
 }  // namespace
@@ -42,19 +44,32 @@ FoundCounterexample shrunk_counterexample(const CheckedRun& whole,
 Result<FoundCounterexample> search_without_rule(std::string_view rule, std::uint64_t first_seed,
                                                 std::uint64_t seeds,
                                                 const ProgressCallback& progress_callback) {
+  const auto known = server::parse_safety_rule(rule).and_then(
+      [](SafetyRule parsed) { return lang::run_counterexample(parsed, rules::RuleState::Off); });
+  if (!known) return fail(known.error());
+  const std::uint64_t known_steps = known->violation ? known->violation->position : 0;
   FuzzOptions options;
   options.without = rule;
   for (std::uint64_t tried = 0; tried < seeds; ++tried) {
-    const auto config = config_of(options, first_seed + tried);
+    const std::uint64_t seed = first_seed + tried;
+    const auto given = static_cast<std::size_t>(
+        2 * tried <= seeds ? 0 : known_steps * (2 * tried - seeds) / seeds);
+    const auto config =
+        given == 0 ? config_of(options, seed) : Result<sim::WorldConfig>(known->timeline.config());
     if (!config) return fail(config.error());
-    Fuzzer fuzzer(*config, first_seed + tried, options);
-    while (!fuzzer.found() && fuzzer.steps() < options.budget) {
+    // A script may hold lanes or stop clocks, which would violate Progress with every rule on.
+    if (given > 0) options.invariants.alone = known->violation->what.invariant;
+    if (options.invariants.alone == "Progress") break;
+    Fuzzer fuzzer(*config, seed, options);
+    fuzzer.begin_with(known->timeline, given);
+    while (!fuzzer.found() && fuzzer.steps() < kStepsPerSeed) {
       if (!progress_callback.lasts(tried, seeds))
         return fail(Errc::Budget, "the search was canceled");
-      fuzzer.play(std::min<std::uint64_t>(kStepsBetweenPolls, options.budget - fuzzer.steps()));
+      fuzzer.play(kStepsBetweenPolls);
     }
     fuzzer.finish();
-    if (fuzzer.found()) return shrunk_counterexample(fuzzer.trial(), progress_callback);
+    if (fuzzer.found())
+      return shrunk_counterexample(fuzzer.trial(), seed, given, progress_callback);
   }
   return fail(Errc::Budget,
               text("the fuzzer found no violation without {} in seeds {} to {}; "

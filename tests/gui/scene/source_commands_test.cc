@@ -218,11 +218,10 @@ TEST(Counterexample, KeepsLineBreakpointsAndIsSafeWithTheRuleOn) {
 
 TEST(Counterexample, TheFuzzerFindsAnother) {
   lab::FileSession session;
-  const std::string line = "find-counterexample skip_applied_entries";
+  const std::string line = "find-counterexample commit_own_term";
   const Outcome outcome = session.execute(*parse_command_text("", line), line);
   ASSERT_FALSE(outcome.error) << outcome.error->detail;
-  EXPECT_TRUE(
-      session.interpreter().world().ever_omitted_rules().has(SafetyRule::SkipAppliedEntries));
+  EXPECT_TRUE(session.interpreter().world().ever_omitted_rules().has(SafetyRule::CommitOwnTerm));
   EXPECT_FALSE(session.interpreter().found_violations().empty()) << output_of(outcome);
 }
 

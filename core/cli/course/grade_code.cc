@@ -274,8 +274,8 @@ int grade_program(const GradeOptions& options, const lab::Lab& lab) {
   }
   lab::remember_own_program(options.program);
   const auto grade = options.program.empty()
-                         ? grade_hand_in(lab, *stage, options.files.front())
-                         : lab::raft_grader::grade_program(lab, *stage, options.program);
+                         ? grade_hand_in(*stage, options.files.front())
+                         : lab::raft_grader::grade_program(*stage, options.program);
   if (!grade) return stopped(grade.error());
   if (options.program.empty())
     tell_origin(lab::origin_of_program({"start", options.files.front()}));

@@ -92,11 +92,9 @@ std::string make_program(const std::string& line, const std::string& folder,
 }
 
 // These paths contain no personal files and no other student's work.
-platform::SandboxPaths rooms_of_member(const std::string& folder, const std::string& stories,
-                                       const Languages& languages) {
+platform::SandboxPaths rooms_of_member(const std::string& folder, const Languages& languages) {
   platform::SandboxPaths out{
       .own = {}, .readable = system_files(), .runnable = languages.runnable()};
-  out.readable.push_back(stories);
   out.runnable.push_back(folder);
   return out;
 }
@@ -110,7 +108,7 @@ void take_whole_limits() {
   ::setrlimit(RLIMIT_DATA, &kBytes);
 }
 
-Result<lab::code::CodeGrade> grade_here(const lab::Lab& lab, const lab::raft_grader::Stage& stage,
+Result<lab::code::CodeGrade> grade_here(const lab::raft_grader::Stage& stage,
                                         const std::string& folder) {
   // Compilers need a writable location, such as Go's build cache.
   ::setenv("GOCACHE", (folder + "/.cache").c_str(), 1);
@@ -130,9 +128,9 @@ Result<lab::code::CodeGrade> grade_here(const lab::Lab& lab, const lab::raft_gra
   }
   take_whole_limits();
   Result<lab::code::CodeGrade> out;
-  const auto confined =
-      platform::do_within(rooms_of_member(folder, lab.folder + "/stories", languages),
-                          [&] { out = lab::raft_grader::grade_program(lab, stage, program); });
+  const auto confined = platform::do_within(rooms_of_member(folder, languages), [&] {
+    out = lab::raft_grader::grade_program(stage, program);
+  });
   return confined ? out : fail(confined.error());
 }
 
@@ -149,14 +147,11 @@ bool is_hand_in(const std::string& folder) {
   return platform::file_exists(folder + "/start");
 }
 
-Result<lab::code::CodeGrade> grade_hand_in(const lab::Lab& found,
-                                           const lab::raft_grader::Stage& stage,
+Result<lab::code::CodeGrade> grade_hand_in(const lab::raft_grader::Stage& stage,
                                            const std::string& handed_in) {
   if (const auto confined = platform::check_confinement(); !confined) return fail(confined.error());
   std::error_code error;
   const fs::path before = fs::current_path(error);
-  lab::Lab lab = found;
-  lab.folder = fs::absolute(found.folder);
   const platform::TempDirectory scratch;
   const std::string folder = scratch.folder() + "/own";
   // Links stay links, so that the sandbox decides whether their targets may be read.
@@ -164,7 +159,7 @@ Result<lab::code::CodeGrade> grade_hand_in(const lab::Lab& found,
            fs::copy_options::recursive | fs::copy_options::copy_symlinks, error);
   if (!error) fs::current_path(folder, error);
   if (error) return fail(Errc::Io, text("Cannot copy the submission: {}", error.message()));
-  auto out = grade_here(lab, stage, folder);
+  auto out = grade_here(stage, folder);
   fs::current_path(before, error);
   return out;
 }

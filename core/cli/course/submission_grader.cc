@@ -234,8 +234,8 @@ lab::CohortPart SubmissionGrader::grade_program(const lab::StudentSubmission& on
     return out;
   }
   const auto graded = options_->program.empty()
-                          ? grade_hand_in(*lab_, *stage_, outermost(one.programs).folder)
-                          : lab::raft_grader::grade_program(*lab_, *stage_, options_->program);
+                          ? grade_hand_in(*stage_, outermost(one.programs).folder)
+                          : lab::raft_grader::grade_program(*stage_, options_->program);
   if (!graded) {
     out.lost = graded.error().detail + "\n";
     return out;

@@ -188,8 +188,7 @@ class Grader {
 
 }  // namespace
 
-Result<CodeGrade> grade_program(const Lab& /*lab*/, const Stage& stage,
-                                const std::string& program) {
+Result<CodeGrade> grade_program(const Stage& stage, const std::string& program) {
   return Grader(stage, program).grade();
 }
 

@@ -6,14 +6,12 @@
 
 #include "base/result.h"
 #include "course/function_grader/submission.h"
-#include "course/lab_catalog.h"
 #include "course/raft_grader/stages.h"
 
 namespace orrery::lab::raft_grader {
 
 // `program` is the command that starts a node. Lost rules are worded as in the lab's text. Errors: the program
 // cannot be started.
-Result<code::CodeGrade> grade_program(const Lab& lab, const Stage& stage,
-                                      const std::string& program);
+Result<code::CodeGrade> grade_program(const Stage& stage, const std::string& program);
 
 }  // namespace orrery::lab::raft_grader

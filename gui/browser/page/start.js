@@ -47,13 +47,13 @@ class Start {
     const path = `labs/${String(lab.number).padStart(2, '0')}-${lab.name}/lab.md`;
     const { text } = await this.run.core.ask('file', { path });
     const title = text.match(/^# Lab \d+: (.*)/)?.[1] ?? lab.name;
-    const minutes = text.match(/About (\d+) minutes/)?.[1];
+    const [, amount, unit] = text.match(/(?:About|The lab takes about) (\d+(?: to \d+)?) (min|h)/) ?? [];
     const parts = (text.match(/^## Part \d+/gm) ?? []).length;
     const done = Guide.partsDone(lab.name);
     const count = done.filter(Boolean).length;
     const marks = Array.from({ length: parts }, (_, i) => make('i', { className: done[i] ? 'done' : '' }));
     return make('button', { type: 'button', className: 'lab', onclick: () => this.ways.lab(lab) },
-      make('span', {}, make('b', {}, String(lab.number)), minutes ? make('small', {}, `${minutes} min`) : ''),
+      make('span', {}, make('b', {}, String(lab.number)), amount ? make('small', {}, `${amount} ${unit}`) : ''),
       make('span', { className: 'name' }, title.charAt(0).toUpperCase() + title.slice(1)),
       make('span', { className: 'parts', role: 'img', 'aria-label': `${count} of ${parts} parts done` }, ...marks));
   }

@@ -173,7 +173,7 @@ void LabCard::show_done(std::size_t parts) {
   words_.done = std::min(parts, words_.parts);
   const QString done = phrase("%1 of %2 parts done").arg(words_.done).arg(words_.parts);
   const QString about =
-      words_.minutes == 0 ? done : phrase("%1 minutes, %2").arg(q(words_.minutes), done);
+      words_.duration.isEmpty() ? done : phrase("%1, %2").arg(words_.duration, done);
   setAccessibleDescription(about);
   setToolTip(about);
   update();

@@ -77,7 +77,7 @@ class RecentCard : public Surface {
 struct LabCardWords {
   int number = 0;
   QString name;
-  int minutes = 0;  // 0 = lab.md doesn't say
+  QString duration = {};  // "30 minutes" or "4 to 6 hours"; empty if lab.md does not say
   std::size_t parts = 1;
   std::size_t done = 0;  // how many are done
 };

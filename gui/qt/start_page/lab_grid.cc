@@ -35,9 +35,10 @@ const LabGroup& group_of(int lab) {
   return next == kGroups.begin() ? *next : *(next - 1);
 }
 
-int minutes_of(const QString& text) {
-  static const QRegularExpression about(u"About (\\d+) minutes"_s);
-  return about.match(text).captured(1).toInt();
+QString duration_of(const QString& text) {
+  static const QRegularExpression about(
+      uR"((?:About|The lab takes about) (\d+(?: to \d+)? (?:minutes|hours?)))"_s);
+  return about.match(text).captured(1);
 }
 
 LabSummary read_shelf_lab(const lab::Lab& lab) {
@@ -47,7 +48,7 @@ LabSummary read_shelf_lab(const lab::Lab& lab) {
           .folder = folder,
           .name = with_capital(head.name),
           .number = lab.number,
-          .minutes = minutes_of(head.text),
+          .duration = duration_of(head.text),
           .parts = static_cast<std::size_t>(head.parts.size())};
 }
 
@@ -78,7 +79,7 @@ LabGrid::LabGrid(const Theme* theme, QWidget* parent) : QWidget(parent), theme_(
     }
     cards_.push_back(new LabCard(
         theme_,
-        {.number = one.number, .name = one.name, .minutes = one.minutes, .parts = one.parts},
+        {.number = one.number, .name = one.name, .duration = one.duration, .parts = one.parts},
         column->parentWidget()));
     // Insert before the final stretch, which keeps the boards equally tall.
     column->insertWidget(column->count() - 1, cards_.back());

@@ -15,7 +15,7 @@ struct LabSummary {
   QString folder;  // its name
   QString name;    // "The first watch"
   int number = 0;
-  int minutes = 0;  // 0 = lab.md doesn't say
+  QString duration = {};  // "30 minutes" or "4 to 6 hours"; empty if lab.md does not say
   std::size_t parts = 1;
 };
 

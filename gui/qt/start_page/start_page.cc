@@ -185,10 +185,10 @@ void StartPage::invite(const Bookmarks& record) {
   auto at = std::ranges::find(labs, record.lab, &LabSummary::folder);
   if (labs.empty() || at == labs.end()) {
     goal_ = {.lab = labs.empty() ? u"1"_s : labs.front().path};
-    const int minutes = labs.empty() ? 0 : labs.front().minutes;
+    const QString duration = labs.empty() ? QString() : labs.front().duration;
     invitations_[0]->set_words(
         phrase("Start the first lab"),
-        minutes == 0 ? phrase("No code") : phrase("%1 minutes, no code").arg(minutes));
+        duration.isEmpty() ? phrase("No code") : phrase("%1, no code").arg(duration));
     return;
   }
   std::size_t part = std::max(record.part, parts_done(record, at->folder));

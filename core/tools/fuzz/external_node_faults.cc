@@ -1,5 +1,5 @@
 // Implements fuzzing for external nodes, using short runs in which timers collide, power fails right after a write or
-// send, and messages are delayed, duplicated or lost.
+// send, and messages are delayed, duplicated, reordered or lost.
 #include <algorithm>
 #include <array>
 #include <optional>
@@ -44,6 +44,18 @@ std::optional<Action> next_timer(const sim::World& world, std::uint32_t but) {
   return std::nullopt;
 }
 
+// The message between members that the event delivers, if another one is behind it.
+std::optional<sim::MessageId> overtakable(const sim::World& world, const Action& event) {
+  const auto* deliver = get_if<sim::Deliver>(&event);
+  if (deliver == nullptr || deliver->message.channel != server::Channel::General) {
+    return std::nullopt;
+  }
+  const sim::MessageId& message = deliver->message;
+  const sim::ChannelId channel{message.from, message.to, message.channel};
+  if (world.network().channels().find(channel)->queue.size() < 2) return std::nullopt;
+  return message;
+}
+
 }  // namespace
 
 void Fuzzer::ask_programs() {
@@ -69,6 +81,11 @@ void Fuzzer::step_programs() {
   if (!next) return ask_programs();
   const Action chosen = choose_program_event(*next);
   if (const auto fault = choose_message_fault(chosen)) return perform(*fault);
+  // A channel is FIFO, so a message is overtaken by moving it to the back.
+  if (const auto message = overtakable(world(), chosen); message && pick(4) == 0) {
+    perform(sim::Duplicate{*message});
+    return perform(sim::Drop{*message});
+  }
   remember_acting_member(chosen);
   perform(chosen);
 }

@@ -14,6 +14,7 @@
 #include "platform/files.h"
 #include "script/console/runs/run_file.h"
 #include "source_dir.h"
+#include "tools/fuzz/fuzzer.h"
 #include "tools/node_runner/node_process_pool.h"
 
 namespace orrery::lab::raft_grader {
@@ -64,6 +65,22 @@ TEST(RaftGrader, LaterMessagesOvertakeADelayedOneAndTheSavedRunReplays) {
   EXPECT_EQ(replayed->world().digest(), s.world().digest());
 }
 
+TEST(RaftGrader, TheFuzzerReordersMessagesToo) {
+  fuzz::FuzzOptions options;
+  options.invariants.programs = counting_program();
+  int reordered = 0;
+  for (std::uint64_t seed = 1; seed <= 20; ++seed) {
+    fuzz::Fuzzer fuzzer(config_for("counter", 2, seed), seed, options);
+    fuzzer.play(12);
+    std::vector<char> numbers = numbers_received(fuzzer.world());
+    // A duplicate or a restart of n1 also brings a lower number after a higher one.
+    const bool is_reordered = !std::ranges::is_sorted(numbers);
+    std::ranges::sort(numbers);
+    reordered += is_reordered && numbers == std::vector{'1', '2', '3'} ? 1 : 0;
+  }
+  EXPECT_GE(reordered, 3);
+}
+
 TEST(RaftGrader, EachSearchKeepsTheFaultsOfTheEarlierLabs) {
   const auto faults_of = [](const FuzzPlan& plan) {
     return std::vector<bool>{plan.lost > 0,       plan.late > 0,      plan.power_cuts > 0,
@@ -88,6 +105,8 @@ TEST(RaftGrader, EachLabListsItsRulesAsTheGraderWordsThem) {
     if (stage == nullptr) continue;
     ++labs;
     const std::string page = platform::read_file(lab.text()).value_or("");
+    // The start pages show this on the lab's tile.
+    EXPECT_THAT(page, testing::ContainsRegex("The lab takes about [0-9]+( to [0-9]+)? hour"));
     for (const StageRule& rule : stage->rules) {
       EXPECT_THAT(page, HasSubstr(text("| {} | {} |", rule.points, rule.says)));
     }

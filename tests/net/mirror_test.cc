@@ -229,21 +229,39 @@ TEST_F(Mirrored, AClusterThatHoldsOtherDataDiffersWithTheLineAndBothSides) {
       << ran.words;
 }
 
-TEST_F(Mirrored, WhatIsNoClientsCommandIsNamedAndLeftOutOnBothSides) {
+TEST_F(Mirrored, AScriptWithAFaultIsRefusedBeforeAnythingIsSent) {
   const Serving serving("--members 3 --listen-client-port 0,0,0");
-  const Output ran = mirror(script("cluster 3\nsettle\nput a 1\ncrash n1\ncut n2->n3\nput a 2\n"
-                                   "get a\nprint n1.rev\ncluster 1\n"),
+  for (const std::string line :
+       {"crash n1", "cut n2->n3", "cluster 1", "repeat 2 quietly crash n1"}) {
+    const Output ran =
+        mirror(script("cluster 3\nsettle\nput a 1\n" + line + "\nget a\n"), serving.endpoints());
+
+    EXPECT_EQ(ran.status, 3) << ran.words;
+    EXPECT_NE(ran.words.find("script.crank:4: "), std::string::npos) << ran.words;
+    EXPECT_EQ(ran.words.find("same"), std::string::npos) << ran.words;
+  }
+  EXPECT_EQ(mirror(script("cluster 3\nget a\n"), serving.endpoints()).status, 0);
+}
+
+TEST_F(Mirrored, QuietCommandsAreSentAndInspectionsAreNamedAndLeftOut) {
+  const Serving serving("--listen-client-port 0");
+  const Output ran = mirror(script("cluster 1\nsettle\nquietly put a 1\nget a\nprint n1.rev\n"),
                             serving.endpoints(), "--quiet");
 
   EXPECT_EQ(ran.status, 0) << ran.words;
   for (const char* line :
-       {"   4 crash n1\n     left out: it is not a client command",
-        "   5 cut n2->n3\n     left out",
-        "   8 print n1.rev\n     left out: it only inspects the simulation",
-        "   9 cluster 1\n     left out: a live cluster cannot be reset",
-        "3 answer(s) and watch(es) compared, 0 differ(s), 6 command(s) left out"}) {
+       {"   5 print n1.rev\n     left out: it only inspects the simulation",
+        "2 answer(s) and watch(es) compared, 0 differ(s), 3 command(s) left out"}) {
     EXPECT_NE(ran.words.find(line), std::string::npos) << line << " in\n" << ran.words;
   }
+}
+
+TEST_F(Mirrored, AWaitThatIsTooLongStopsTheScript) {
+  const Serving serving("--listen-client-port 0");
+  const Output ran = mirror(script("cluster 1\nput a 1\nrun 2m\nget a\n"), serving.endpoints());
+
+  EXPECT_EQ(ran.status, 3) << ran.words;
+  EXPECT_NE(ran.words.find("and the limit is 60 s"), std::string::npos) << ran.words;
 }
 
 TEST_F(Mirrored, ProgramsAreComparedCallByCall) {

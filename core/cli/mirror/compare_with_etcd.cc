@@ -70,13 +70,15 @@ class Mirror {
   Mirror(const MirrorOptions& options, MirroredCluster cluster)
       : options_(options), cluster_(std::move(cluster)) {}
 
-  int play(const lang::Script& script) {
-    for (const lang::Command* command : lab::commands_of(script)) perform(*command);
-    finish();
+  int play(const std::vector<lang::Command>& commands) {
+    for (const lang::Command& command : commands) {
+      if (!has_stopped_) perform(command);
+    }
+    if (!has_stopped_) finish();
     err(text("orrery: {} answer(s) and watch(es) compared, {} differ(s), {} command(s) left out\n",
              compared_, differing_, left_out_));
-    if (compared_ == 0) return kInconclusive;
-    return differing_ == 0 ? kHolds : kDoesNotHold;
+    if (differing_ > 0) return kDoesNotHold;
+    return compared_ == 0 || has_stopped_ ? kInconclusive : kHolds;
   }
 
  private:
@@ -88,11 +90,10 @@ class Mirror {
       case Kind::Call: return call(command);
       case Kind::Watch: return watch(command);
       case Kind::Cancel: return cancel(command);
-      case Kind::Repeat: return repeat(command);
       case Kind::OfTheModel: return advance_steps(command);
       case Kind::Look: return leave_out(command, "it only inspects the simulation");
       case Kind::Program: return run_program(command);
-      case Kind::LeftOut: return leave_out(command, "it is not a client command");
+      case Kind::Unmapped: return stop("it is not a client command");
     }
   }
 
@@ -109,6 +110,12 @@ class Mirror {
              why));
   }
 
+  // After a line that only one side has played, equal responses would prove nothing.
+  void stop(std::string_view why) {
+    has_stopped_ = true;
+    err(text("orrery: could not check: {}:{}: {}\n", options_.file, line_, why));
+  }
+
   // Whether it is the real cluster's minor version. A preset names its own release and is not reported.
   bool is_as_new(const std::string& version) const {
     const auto wanted = etcd::version_of(version);
@@ -118,7 +125,6 @@ class Mirror {
 
   void advance_steps(lang::Command command) {
     if (auto* wanted = get_if<lang::Cluster>(&command.body)) {
-      if (began_) return leave_out(command, "a live cluster cannot be reset");
       if (wanted->version.empty() && wanted->preset.empty()) {
         wanted->version = "v" + cluster_.version();
       } else if (!is_as_new(wanted->version)) {
@@ -131,21 +137,6 @@ class Mirror {
     leave_out(command, outcome.error ? "it applies only to the simulator, which reports: " +
                                            outcome.error->detail
                                      : std::string("it applies only to the simulator"));
-  }
-
-  void repeat(const lang::Command& command) {
-    const lang::Arguments& wanted = *lang::arguments_of(command.body, "repeat");
-    const std::uint64_t count = wanted.count("COUNT", 1);
-    for (std::uint64_t turn = 1; turn <= count; ++turn) {
-      std::string line = wanted.text("TEXT");
-      for (std::size_t at = line.find('%'); at != std::string::npos; at = line.find('%', at + 1)) {
-        line.replace(at, 1, std::to_string(turn));
-      }
-      auto one = lang::parse_command_text(command.place.file, line);
-      if (!one) return leave_out(command, one.error().detail);
-      one->place = command.place;
-      perform(*one);
-    }
   }
 
   // -- before a client's command
@@ -182,12 +173,10 @@ class Mirror {
     const std::int64_t passed = moment.value() - model_base_.value();
     const auto there = std::chrono::duration_cast<std::chrono::nanoseconds>(Clock::now() - base_);
     const std::int64_t left = passed - there.count();
-    if (left <= 0) return;
+    if (left <= 0 || has_stopped_) return;
     if (left > kLongestWait.value()) {
-      ++left_out_;
-      out(text("     left out: {} s of waiting\n", left / 1'000'000'000));
-      model_base_ = Nanos(model_base_.value() + left);
-      return;
+      return stop(text("the script waits for {} s, and the limit is {} s", left / 1'000'000'000,
+                       kLongestWait.value() / 1'000'000'000));
     }
     std::this_thread::sleep_for(std::chrono::nanoseconds(left));
   }
@@ -198,7 +187,7 @@ class Mirror {
     begin();
     wait_for_model();
     const lang::Outcome outcome = model_.execute(command);
-    if (outcome.error) return leave_out(command, outcome.error->detail);
+    if (outcome.error) return stop(outcome.error->detail);
     follow_programs(world().now());
   }
 
@@ -208,32 +197,27 @@ class Mirror {
       const rpc::Method* method = rpc::method_of(call.request);
       if (method == nullptr) continue;
       wait_until(call.invoked);
+      if (has_stopped_) return;
       const bool is_good = !call.answer->error;
       const Lines there = cluster_.ask(call.via == 0 ? 1 : call.via, call.login, call.request,
                                        is_good ? &call.answer->response : nullptr);
       compare(line_, text("{}: {}", asked.program, method->path),
-              lines_of(call.request, call.answer), there);
+              model_lines(call.request, call.answer), there);
     }
   }
 
   // -- calls
 
-  static Lines lines_of(const rpc::Request& request,
-                        const std::optional<server::CallAnswer>& answer) {
-    if (!answer) return {"no answer"};
-    if (answer->error) return net::error_lines(*answer->error);
-    return net::answer_lines(rpc::method_of(request)->path, rpc::encode_response(answer->response));
-  }
-
   void call(const lang::Command& command) {
     begin();
     wait_for_model();
+    if (has_stopped_) return;
     const lang::Command foreground = in_foreground(command);
     const auto submit = lang::submission_of(foreground.body, world());
-    if (!submit) return leave_out(command, submit.error().detail);
+    if (!submit) return stop(submit.error().detail);
     const auto* asked = get_if<client::BeginCall>(&submit->command);
     if (asked == nullptr || rpc::method_of(asked->request) == nullptr) {
-      return leave_out(command, "no call");
+      return stop("this request cannot be sent to a real cluster");
     }
     const client::Client* known = sim::find_client(world(), submit->client);
     const std::uint64_t number = known == nullptr ? 1 : known->next_call();
@@ -241,8 +225,7 @@ class Mirror {
     const client::Client* client = sim::find_client(world(), submit->client);
     const client::Call* done = client == nullptr ? nullptr : client->calls().find(number);
     if (done == nullptr) {
-      return leave_out(command,
-                       outcome.error ? outcome.error->detail : "the simulator sent no request");
+      return stop(outcome.error ? outcome.error->detail : "the simulator sent no request");
     }
     follow_programs(*done->returned);
     compare_call(command, *asked, *done);
@@ -255,7 +238,7 @@ class Mirror {
       const bool is_good = answer && !answer->error;
       const Lines there =
           cluster_.ask(via, asked.login, asked.request, is_good ? &answer->response : nullptr);
-      compare(command.place.line, lang::to_text(command.body), lines_of(done.request, answer),
+      compare(command.place.line, lang::to_text(command.body), model_lines(done.request, answer),
               there);
     };
     if (!asked.each) return compare_one(asked.via != 0 ? asked.via : 1, done.answer);
@@ -277,12 +260,13 @@ class Mirror {
   void watch(const lang::Command& command) {
     begin();
     wait_for_model();
+    if (has_stopped_) return;
     const lang::Command foreground = in_foreground(command);
     const auto submit = lang::submission_of(foreground.body, world());
-    if (!submit) return leave_out(command, submit.error().detail);
+    if (!submit) return stop(submit.error().detail);
     const auto& asked = get<client::BeginWatch>(submit->command);
     const lang::Outcome outcome = model_.execute(foreground);
-    if (outcome.error) return leave_out(command, outcome.error->detail);
+    if (outcome.error) return stop(outcome.error->detail);
     auto opened = cluster_.watch(asked.via == 0 ? 1 : asked.via, asked.login, asked.request);
     Pair pair{.line = command.place.line,
               .words = lang::to_text(command.body),
@@ -316,6 +300,7 @@ class Mirror {
 
   // Waits for as many events as the simulated watch received, and briefly for any extra ones.
   void end_watches(const std::vector<std::string>& names) {
+    if (has_stopped_) return;
     for (const std::string& name : names) {
       listen(pairs_.at(name), model_heard(name).size(), kEventTimeout);
     }
@@ -333,7 +318,7 @@ class Mirror {
   void cancel(const lang::Command& command) {
     const std::string name = lang::arguments_of(command.body, "cancel")->text("WATCH");
     if (lang::find_program(world(), name).program != nullptr) return run_program(command);
-    if (!pairs_.contains(name)) return leave_out(command, "no watch of this name is compared");
+    if (!pairs_.contains(name)) return stop("no watch of this name is compared");
     tell_model("settle");
     wait_for_model();
     end_watches({name});
@@ -355,8 +340,9 @@ class Mirror {
   MirroredCluster cluster_;
   lang::Interpreter model_;
   bool is_made_ = false;  // the script has created its cluster
-  bool began_ = false;    // a client has asked something
-  Nanos model_base_;      // the simulated time at `base_`
+  bool has_stopped_ = false;
+  bool began_ = false;  // a client has asked something
+  Nanos model_base_;    // the simulated time at `base_`
   Clock::time_point base_;
   std::map<std::string, Pair> pairs_;  // by the watch's name
   ProgramCalls programs_;
@@ -377,9 +363,18 @@ client::Login login_of(const std::string& user) {
 int mirror_script(const MirrorOptions& options) {
   const auto script = lab::script_in(options.file);
   if (!script) return stopped(script.error());
+  const auto commands = unrolled_commands(*script);
+  if (!commands) return stopped(commands.error());
+  if (const lang::Command* command = first_unmapped(*commands)) {
+    err(
+        text("orrery: could not check: {}:{}: `{}` cannot be played on a live cluster, so nothing "
+             "was sent. To play faults on real etcd, use `orrery confirm`\n",
+             options.file, command->place.line, lang::to_text(command->body)));
+    return kInconclusive;
+  }
   auto cluster = MirroredCluster::reach(options.endpoints, login_of(options.user));
   if (!cluster) return stopped(cluster.error());
-  return Mirror(options, std::move(*cluster)).play(*script);
+  return Mirror(options, std::move(*cluster)).play(*commands);
 }
 
 }  // namespace orrery::cli

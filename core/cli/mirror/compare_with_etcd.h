@@ -2,10 +2,12 @@
 // against a real cluster, and compares the responses.
 //
 // Each command first completes in the simulator. The real cluster then gets the same requests and the same elapsed
-// time. Other commands either advance only the simulator (cluster, until, settle, step, run) or are skipped on both
-// sides and reported (crash, cut, tick, ...). Watch events are compared when a watch is canceled and at the end.
+// time. Some commands advance or inspect only the simulator (cluster, until, settle, step, run, show). A script with
+// any other command (crash, cut, tick, ...) is refused. Watch events are compared when a watch is canceled and at the
+// end.
 //
-// Exit status: 0 if everything matches, 1 on a difference, 2 if the script is missing or no endpoint answers.
+// Exit status: 0 if everything matches, 1 on a difference, 2 if the script is missing or no endpoint answers, and
+// 3 if a line cannot be played or nothing was compared.
 //   in: compare_with_etcd.cc, mirrorable_commands.cc
 #pragma once
 
@@ -24,7 +26,7 @@ struct MirrorOptions {
 };
 
 int mirror_script(const MirrorOptions& options);
-// Whether the script skips nothing and creates at most one cluster, so that every difference is a real one.
+// Whether a live cluster can follow every line of the script.
 bool is_of_clients_alone(const lang::Script& script);
 
 }  // namespace orrery::cli

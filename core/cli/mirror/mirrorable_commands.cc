@@ -2,11 +2,13 @@
 
 #include <string_view>
 
+#include "base/text.h"
 #include "cli/mirror/client_program_replay.h"
 #include "cli/mirror/compare_with_etcd.h"
 #include "course/command_tokens.h"
 #include "course/file_session.h"
 #include "script/language/command_table.h"
+#include "script/language/parser.h"
 
 namespace orrery::cli {
 
@@ -16,25 +18,61 @@ MirrorKind kind_of_client(const client::ClientCommand& begun) {
   if (const auto* call = get_if<client::BeginCall>(&begun)) {
     const auto* asked = get_if<rpc::MaintenanceRequest>(&call->request);
     const bool is_file = asked != nullptr && holds_alternative<rpc::SnapshotRequest>(*asked);
-    return is_file ? MirrorKind::LeftOut : MirrorKind::Call;
+    return is_file ? MirrorKind::Unmapped : MirrorKind::Call;
   }
   if (holds_alternative<client::BeginWatch>(begun)) return MirrorKind::Watch;
   if (holds_alternative<client::CancelWatch>(begun)) return MirrorKind::Cancel;
   const auto* program = get_if<client::BeginProgram>(&begun);
   const bool calls = program != nullptr && !is_beyond_calls(program->work);
-  return calls ? MirrorKind::Program : MirrorKind::LeftOut;
+  return calls ? MirrorKind::Program : MirrorKind::Unmapped;
 }
 
 MirrorKind kind_of_row(const lang::CommandRow& row) {
-  if (row.name == "repeat") return MirrorKind::Repeat;
   if (lab::is_one_of(row.name, {"until", "settle", "run", "step"})) return MirrorKind::OfTheModel;
   const bool looks = row.group == lang::Group::Look || row.group == lang::Group::Invariant ||
                      lab::is_one_of(row.name, {"next", "enabled", "mark", "branches", "save",
                                                "answer", "help", "version", "quit"});
-  return looks ? MirrorKind::Look : MirrorKind::LeftOut;
+  return looks ? MirrorKind::Look : MirrorKind::Unmapped;
+}
+
+Result<void> unroll(const lang::Command& command, std::vector<lang::Command>& to) {
+  constexpr std::size_t kMostCommands = 100'000;
+  const auto located = [&](const std::string& detail) {
+    return fail(Errc::WrongUse, text("{}:{}: {}", command.place.file, command.place.line, detail));
+  };
+  if (to.size() >= kMostCommands) {
+    return located(text("a real cluster gets at most {} commands", kMostCommands));
+  }
+  const lang::Arguments* repeat = lang::arguments_of(command.body, "repeat");
+  const lang::Arguments* outer = repeat ? repeat : lang::arguments_of(command.body, "quietly");
+  if (outer == nullptr) {
+    to.push_back(command);
+    return {};
+  }
+  for (std::uint64_t turn = 1; turn <= outer->count("COUNT", 1); ++turn) {
+    std::string line;
+    for (const char letter : outer->text("TEXT")) {
+      line += letter == '%' && repeat != nullptr ? std::to_string(turn) : std::string(1, letter);
+    }
+    auto inner = lang::parse_command_text(command.place.file, line);
+    if (!inner) return located(inner.error().detail);
+    inner->place = command.place;
+    auto done = unroll(*inner, to);
+    if (!done) return done;
+  }
+  return {};
 }
 
 }  // namespace
+
+Result<std::vector<lang::Command>> unrolled_commands(const lang::Script& script) {
+  std::vector<lang::Command> commands;
+  for (const lang::Command* command : lab::commands_of(script)) {
+    const auto done = unroll(*command, commands);
+    if (!done) return fail(done.error());
+  }
+  return commands;
+}
 
 MirrorKind kind_of(const lang::CommandBody& body) {
   if (holds_alternative<lang::Cluster>(body)) return MirrorKind::OfTheModel;
@@ -42,16 +80,23 @@ MirrorKind kind_of(const lang::CommandBody& body) {
   if (plain == nullptr) return MirrorKind::Look;  // say, ask
   if (plain->row->begin == nullptr) return kind_of_row(*plain->row);
   const auto begun = plain->row->begin(plain->arguments);
-  return begun ? kind_of_client(*begun) : MirrorKind::LeftOut;
+  return begun ? kind_of_client(*begun) : MirrorKind::Unmapped;
+}
+
+const lang::Command* first_unmapped(const std::vector<lang::Command>& commands) {
+  bool has_begun = false;
+  for (const lang::Command& command : commands) {
+    const MirrorKind kind = kind_of(command.body);
+    if (kind == MirrorKind::Unmapped) return &command;
+    if (has_begun && holds_alternative<lang::Cluster>(command.body)) return &command;
+    has_begun = has_begun || (kind != MirrorKind::Look && kind != MirrorKind::OfTheModel);
+  }
+  return nullptr;
 }
 
 bool is_of_clients_alone(const lang::Script& script) {
-  std::size_t clusters = 0;
-  for (const lang::Command* command : lab::commands_of(script)) {
-    if (kind_of(command->body) == MirrorKind::LeftOut) return false;
-    if (holds_alternative<lang::Cluster>(command->body)) ++clusters;
-  }
-  return clusters <= 1;
+  const auto commands = unrolled_commands(script);
+  return commands && first_unmapped(*commands) == nullptr;
 }
 
 }  // namespace orrery::cli

@@ -14,6 +14,7 @@ using net::Lines;
 using Reply = GrpcClient::Reply;
 
 constexpr Nanos kTimeLimit = seconds(10);
+constexpr Nanos kInspectLimit = seconds(2);
 constexpr Nanos kFirstResponse = seconds(5);
 constexpr std::string_view kNoAuth = "etcdserver: authentication is not enabled";
 
@@ -71,6 +72,34 @@ void MirroredCluster::pair_members(const std::vector<std::uint64_t>& model_ids) 
   }
 }
 
+void MirroredCluster::connect(std::uint32_t via, const std::string& endpoint) {
+  if (endpoints_.size() < via) {
+    endpoints_.resize(via, endpoint);
+    callers_.resize(via, GrpcClient(endpoint));
+  }
+  endpoints_[via - 1] = endpoint;
+  callers_[via - 1] = GrpcClient(endpoint);
+}
+
+Result<Bytes> MirroredCluster::inspect(std::uint32_t via, const client::Login& root,
+                                       const rpc::Request& request) {
+  const std::size_t endpoint = endpoint_of(via);
+  const rpc::Method* method = rpc::method_of(request);
+  const auto attempt = [&] {
+    return callers_[endpoint].ask(method->path, method->encode(request), kInspectLimit,
+                                  root_token_);
+  };
+  Reply reply = attempt();
+  const bool needs_login =
+      reply.words.find("auth") != std::string::npos || reply.words.ends_with("user name is empty");
+  if (needs_login && !root.name.empty()) {
+    root_token_ = log_in(endpoint, root).token;
+    reply = attempt();
+  }
+  if (reply.code != 0) return fail(Errc::Unavailable, text("n{}: {}", via, reply.words));
+  return reply.bytes;
+}
+
 std::uint64_t MirroredCluster::there(std::uint64_t model_id) const {
   const auto found = members_.find(model_id);
   return found == members_.end() ? model_id : found->second;
@@ -124,9 +153,10 @@ Reply MirroredCluster::disarm(std::size_t endpoint, const rpc::Request& request,
 }
 
 // etcdctl finds the leader's endpoint before it transfers leadership.
-std::size_t MirroredCluster::leaders_endpoint() {
-  for (std::size_t i = 0; i < callers_.size(); ++i) {
-    const auto status = status_at(callers_[i]);
+std::size_t MirroredCluster::leaders_endpoint(const client::Login& login) {
+  for (std::uint32_t i = 0; i < callers_.size(); ++i) {
+    const auto bytes = inspect(i + 1, login, rpc::MaintenanceRequest(rpc::StatusRequest{}));
+    const auto status = bytes ? rpc::decode<rpc::StatusResponse>(*bytes) : fail(bytes.error());
     if (status && status->leader.value() == status->header.member_id) return i;
   }
   return 0;
@@ -155,7 +185,7 @@ void MirroredCluster::learn(const rpc::Response* model, const Reply& reply) {
 
 Lines MirroredCluster::ask(std::uint32_t via, const client::Login& login, rpc::Request request,
                            const rpc::Response* model) {
-  const std::size_t endpoint = is_move(request) ? leaders_endpoint() : endpoint_of(via);
+  const std::size_t endpoint = is_move(request) ? leaders_endpoint(login) : endpoint_of(via);
   translate(request, model);
   const Ticket ticket = log_in(endpoint, login);
   if (!ticket.refusal.empty()) return ticket.refusal;
@@ -168,14 +198,20 @@ Lines MirroredCluster::ask(std::uint32_t via, const client::Login& login, rpc::R
   return net::answer_lines(rpc::method_of(request)->path, reply.bytes);
 }
 
-MirroredCluster::Stream MirroredCluster::watch(std::uint32_t via, const client::Login& login,
-                                               const rpc::WatchCreateRequest& request) {
+MirroredCluster::Stream MirroredCluster::watch_stream(std::uint32_t via,
+                                                      const client::Login& login) {
   const std::size_t endpoint = endpoint_of(via);
   const Ticket ticket = log_in(endpoint, login);
   if (!ticket.refusal.empty()) return {.stream = nullptr, .refusal = ticket.refusal};
-  Stream out{.stream = std::make_unique<net::GrpcClientStream>(
-                 endpoints_[endpoint], "/etcdserverpb.Watch/Watch", ticket.token),
-             .refusal = {}};
+  return {.stream = std::make_unique<net::GrpcClientStream>(
+              endpoints_[endpoint], "/etcdserverpb.Watch/Watch", ticket.token),
+          .refusal = {}};
+}
+
+MirroredCluster::Stream MirroredCluster::watch(std::uint32_t via, const client::Login& login,
+                                               const rpc::WatchCreateRequest& request) {
+  Stream out = watch_stream(via, login);
+  if (out.stream == nullptr) return out;
   (void)out.stream->write(rpc::encode(rpc::WatchRequest(request)));
   const auto first = out.stream->read(kFirstResponse);
   if (!first) {
@@ -186,6 +222,12 @@ MirroredCluster::Stream MirroredCluster::watch(std::uint32_t via, const client::
   }
   out.refusal = net::watch_lines(*first);
   return out;
+}
+
+Lines model_lines(const rpc::Request& request, const std::optional<server::CallAnswer>& answer) {
+  if (!answer) return {"no answer"};
+  if (answer->error) return net::error_lines(*answer->error);
+  return net::answer_lines(rpc::method_of(request)->path, rpc::encode_response(answer->response));
 }
 
 }  // namespace orrery::cli

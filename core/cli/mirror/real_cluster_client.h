@@ -8,6 +8,7 @@
 #include <cstdint>
 #include <map>
 #include <memory>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -16,12 +17,15 @@
 #include "net/client/grpc_client_stream.h"
 #include "net/client/response_normalization.h"
 #include "proto/rpc/rpc.h"
+#include "server/packet.h"
 #include "sim/client/login.h"
 
 namespace orrery::cli {
 
 class MirroredCluster {
  public:
+  // A cluster without endpoints, for a caller that starts the members and then calls connect() and pair_member().
+  MirroredCluster() = default;
   // Asks each endpoint for its identity. `login` is used for calls that the script makes without a user. Errors:
   // Unavailable.
   static Result<MirroredCluster> reach(const std::vector<std::string>& endpoints,
@@ -32,10 +36,15 @@ class MirroredCluster {
 
   // Pairs the simulated members' IDs with the real cluster's.
   void pair_members(const std::vector<std::uint64_t>& model_ids);
+  void pair_member(std::uint64_t model_id, std::uint64_t real_id) { members_[model_id] = real_id; }
+  // Opens a new connection for the member `via`.
+  void connect(std::uint32_t via, const std::string& endpoint);
 
   // Sends a simulated client's request to the real member `via` and returns its response.
   net::Lines ask(std::uint32_t via, const client::Login& login, rpc::Request request,
                  const rpc::Response* model);
+  // Sends a request that is not the script's. It logs in as `root` only if it must, because a login is a log entry.
+  Result<Bytes> inspect(std::uint32_t via, const client::Login& root, const rpc::Request& request);
   // A watch stream after its first response. Null if it was refused, with the reason in `refusal`.
   struct Stream {
     std::unique_ptr<net::GrpcClientStream> stream;
@@ -43,10 +52,10 @@ class MirroredCluster {
   };
   Stream watch(std::uint32_t via, const client::Login& login,
                const rpc::WatchCreateRequest& request);
+  // A stream on which nothing has been sent.
+  Stream watch_stream(std::uint32_t via, const client::Login& login);
 
  private:
-  MirroredCluster() = default;
-
   std::size_t endpoint_of(std::uint32_t via) const { return (via - 1) % endpoints_.size(); }
   struct Ticket {
     std::string token;
@@ -59,7 +68,7 @@ class MirroredCluster {
                                      const std::string& token);
   net::GrpcClient::Reply disarm(std::size_t endpoint, const rpc::Request& request,
                                 const std::string& token);
-  std::size_t leaders_endpoint();
+  std::size_t leaders_endpoint(const client::Login& login);
   std::uint64_t there(std::uint64_t model_id) const;
   void translate(rpc::Request& request, const rpc::Response* model) const;
   void learn(const rpc::Response* model, const net::GrpcClient::Reply& reply);
@@ -68,8 +77,13 @@ class MirroredCluster {
   std::vector<net::GrpcClient> callers_;  // by endpoint
   std::vector<std::uint64_t> ids_;        // the member ID at each endpoint
   client::Login login_;
+  std::string root_token_;  // for inspect()
   std::string version_;
   std::map<std::uint64_t, std::uint64_t> members_;  // simulated ID -> real ID
 };
+
+// A simulated client's answer, in the form that MirroredCluster::ask() returns.
+net::Lines model_lines(const rpc::Request& request,
+                       const std::optional<server::CallAnswer>& answer);
 
 }  // namespace orrery::cli

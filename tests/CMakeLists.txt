@@ -8,7 +8,7 @@ set(folders
   cluster/lease cluster/auth cluster/v2watch cluster/server
   sim/client sim/model sim sim/invariants sim/narration
   script/etcdctl script/language script/console
-  platform tools/fuzz tools/node_runner course course/function_grader net net/etcd cli
+  platform tools/fuzz tools/node_runner course course/function_grader net net/etcd cli cli/confirm
   golden stock fuzz tidy bench gui/scene gui classroom)
 foreach(folder IN LISTS folders)
   add_subdirectory(${folder})

@@ -9,10 +9,17 @@ orrery_library(cli
     mirror/mirrorable_commands.cc mirror/client_program_replay.cc mirror/compare_with_etcd.cc
   USES base raft_script sim datadir console platform node_runner fuzz course net net_server net_client etcd)
 
+orrery_library(cli_confirm
+  SOURCES
+    confirm/confirm.cc confirm/etcd_binary.cc confirm/failpoints.cc confirm/peer_proxy.cc confirm/plan.cc
+    confirm/processes.cc confirm/real_member.cc confirm/real_run.cc confirm/real_terms.cc confirm/real_watches.cc
+    confirm/summary.cc
+  USES base proto server client sim console platform course net net_json net_server net_client cli)
+
 add_executable(orrery
   arguments/main.cc arguments/help_format.cc
   arguments/lab_arguments.cc arguments/storage_arguments.cc arguments/serve_arguments.cc)
 orrery_unity(orrery)
-target_link_libraries(orrery PRIVATE orrery_warnings orrery_cli CLI11::CLI11)
+target_link_libraries(orrery PRIVATE orrery_warnings orrery_cli orrery_cli_confirm CLI11::CLI11)
 orrery_hot_first(orrery)
 orrery_precompiled(orrery)

@@ -20,7 +20,7 @@ const std::vector<HelpRow> kHelp{
     {"",
      "--version play ask console lab grade classroom replay share export join raft-script sweep "
      "fuzz bugs check-history mirror-script symptoms open dump-logs dump-db diff-db check-db "
-     "snapshot monitor serve etcd"},
+     "snapshot monitor serve etcd confirm"},
     {"play", "WHAT --part --save --json --quiet --strict --rewrite --trust"},
     {"lab", "WHAT --part --save --record --step --attempt --student check new starter"},
     {"lab check", "LAB --all"},
@@ -63,6 +63,7 @@ const std::vector<HelpRow> kHelp{
     {"monitor",
      "--endpoints --user --cacert --cert --key --once --every --tolerance --rounds "
      "--metrics-port"},
+    {"confirm", "SCRIPT --etcd --fixed --runs --jobs --report"},
     {"mirror-script", "FILE --endpoints --user --quiet"}};
 
 // What has an explanation, behind it or below it in the same column.

@@ -91,8 +91,8 @@ void group_subcommands(CLI::App& app) {
   group("Simulator commands", {"play", "console", "ask"});
   group("Course commands", {"lab", "grade", "classroom"});
   group("Saved run commands", {"replay", "share", "export", "join"});
-  group("Testing commands",
-        {"raft-script", "sweep", "fuzz", "bugs", "rules", "check-history", "mirror-script"});
+  group("Testing commands", {"raft-script", "sweep", "fuzz", "bugs", "rules", "check-history",
+                             "mirror-script", "confirm"});
   group("Diagnosis and storage commands",
         {"symptoms", "open", "dump-logs", "dump-db", "diff-db", "check-db", "snapshot", "monitor"});
   group("Server commands", {"serve", "etcd"});

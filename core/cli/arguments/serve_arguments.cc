@@ -1,6 +1,7 @@
-// Defines the command-line options of `serve`, `monitor` and `mirror-script`.
+// Defines the command-line options of `serve`, `monitor`, `mirror-script` and `confirm`.
 #include "cli/arguments/program_commands.h"
 #include "cli/cluster_monitor.h"
+#include "cli/confirm/confirm.h"
 #include "cli/mirror/compare_with_etcd.h"
 #include "cli/serve.h"
 #include "net/etcd/serving/auth_token.h"
@@ -106,8 +107,9 @@ void add_mirror(ProgramCommands& all) {
       "mirror-script", mirror_script,
       "Compare a live cluster's responses with the simulator's\nRuns a script's client commands "
       "against a fresh Orrery or etcd cluster and compares every response\nand watch event with "
-      "the simulation. Exits with 1 if any differ. Simulator commands (crash, cut,\ntick, ...) are "
-      "reported and skipped.\nNot compared: cluster and member IDs, Raft terms and indexes, the "
+      "the simulation. Exits with 1 if any differ. A script with faults (crash, cut,\n...) is "
+      "refused with status 3; see `orrery confirm`.\nNot compared: cluster and member IDs, Raft "
+      "terms and indexes, the "
       "leader, file sizes, versions,\ntokens, member names and addresses, watch IDs, and hashes of "
       "whole files. Leases are granted with\nthe simulation's IDs, and their remaining TTL may "
       "differ by two seconds.");
@@ -124,12 +126,38 @@ void add_mirror(ProgramCommands& all) {
       "example: orrery mirror-script tests/golden/first-watch.crank --endpoints 127.0.0.1:2379");
 }
 
+void add_confirm(ProgramCommands& all) {
+  const auto [command, options] = all.add(
+      "confirm", confirm,
+      "Play a script, faults included, on real etcd processes\nStarts the members on 127.0.0.1 and "
+      "counts the runs in which clients see what the script's last\n`expect` says. Exits with 0 if "
+      "that happens on --etcd and never on --fixed, with 1 if not, and\nwith 3 if a line cannot be "
+      "played on real etcd or runs have no verdict.");
+  command->add_option("SCRIPT", options.file, "A *.crank script")->required();
+  command
+      ->add_option(
+          "--etcd", options.etcd,
+          "An etcd binary, or a release such as v3.5.16 to build with failpoints (needs Go)")
+      ->required();
+  command->add_option("--fixed", options.fixed, "A binary or release that should not have the bug");
+  command->add_option("--runs", options.runs, "Number of runs on each binary (default: 10)")
+      ->check(CLI::Range(1, 10'000));
+  command->add_option("--jobs", options.jobs, "Number of runs at a time (default: 1)")
+      ->check(CLI::Range(1, 32));
+  command->add_option("--report", options.report,
+                      "Keep logs, data directories and a Markdown summary in this new folder");
+  command->footer(
+      "example: orrery confirm tests/golden/museum/A1-lost-delete.crank --etcd v3.5.16 --fixed "
+      "v3.5.37");
+}
+
 }  // namespace
 
 void add_serve_commands(ProgramCommands& all) {
   add_serve(all);
   add_monitor(all);
   add_mirror(all);
+  add_confirm(all);
 }
 
 }  // namespace orrery::cli

@@ -1,0 +1,24 @@
+// Implements `orrery confirm`, which plays a script with its faults on real etcd processes and counts the runs that
+// end as the script does in the model. Read plan.h next, then real_run.h.
+//
+// Exit status: 0 if a run on `etcd` reproduces it and no run on `fixed` does, 1 if none does or one on `fixed` does,
+// 2 for unusable input, and 3 if it could not be checked.
+#pragma once
+
+#include <cstdint>
+#include <string>
+
+namespace orrery::cli {
+
+struct ConfirmOptions {
+  std::string file;
+  std::string etcd;   // a binary, or a release to build
+  std::string fixed;  // likewise; empty = no control
+  std::uint32_t runs = 10;
+  std::uint32_t jobs = 1;  // runs at a time
+  std::string report;      // a new folder; empty = keep nothing
+};
+
+int confirm(const ConfirmOptions& options);
+
+}  // namespace orrery::cli

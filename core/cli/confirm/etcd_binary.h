@@ -1,0 +1,22 @@
+// Finds the etcd binary that the user named, or builds a release from its Go modules with failpoints enabled.
+// Builds are cached in $XDG_CACHE_HOME/orrery/etcd.
+#pragma once
+
+#include <string>
+
+#include "base/result.h"
+
+namespace orrery::cli {
+
+struct EtcdBinary {
+  std::string path;
+  std::string version;  // "3.5.16", as the binary reports it
+};
+
+// `name` is a path, a program in PATH, or a release such as "v3.5.16". `scratch` is a folder for temporary files.
+Result<EtcdBinary> find_etcd(const std::string& name, const std::string& scratch);
+// Returns the spelling of "--NAME=VALUE" that this binary accepts, which may begin with "--experimental-".
+Result<std::string> accepted_flag(const EtcdBinary& etcd, const std::string& flag,
+                                  const std::string& scratch);
+
+}  // namespace orrery::cli

@@ -1,0 +1,121 @@
+#include "cli/confirm/failpoints.h"
+
+#include <array>
+#include <cstdint>
+#include <filesystem>
+
+#include "base/strings/split.h"
+#include "base/text.h"
+#include "platform/files.h"
+
+namespace orrery::cli {
+namespace {
+
+using server::LaneKind;
+
+constexpr std::array kGates{
+    Gate{LaneKind::Raft, "wal-write", "holdRaftSave"},
+    Gate{LaneKind::Apply, "begin", "holdApply"},
+    Gate{LaneKind::Apply, "take-tx", "holdApplyTransaction"},
+    Gate{LaneKind::Commit, "idle", kCommitGate},
+    Gate{LaneKind::Compact, "batch", "holdCompactionBatch"},
+    Gate{LaneKind::SyncWatchers, "choose", "holdSyncWatchers"},
+    Gate{LaneKind::StreamSend, "", "holdWatchSend"},
+};
+
+struct SourceEdit {
+  std::string_view name;  // of the failpoint or flag
+  std::string_view file;  // as in 3.5
+  std::string_view line;  // how the line begins
+  std::string_view before;
+  std::string_view after = {};
+  bool is_failpoint = true;
+};
+
+constexpr std::array kSourceEdits{
+    SourceEdit{"holdRaftSave", "etcdserver/raft.go", "if err := r.storage.Save(",
+               "holdRaftSave(); "},
+    SourceEdit{"holdApply", "etcdserver/server.go", "e := es[i]", "holdApply(); "},
+    SourceEdit{"holdApply", "etcdserver/server.go", "applySnapshotInProgress.Inc()",
+               "holdApply(); "},
+    SourceEdit{"holdApplyTransaction", "etcdserver/server.go", "var raftReq pb.InternalRaftRequest",
+               "holdApplyTransaction(); "},
+    SourceEdit{"holdPeriodicCommit", "mvcc/backend/backend.go", "if b.batchTx.safePending() != 0 {",
+               "holdPeriodicCommit(); "},
+    SourceEdit{"holdCompactionBatch", "mvcc/kvstore_compaction.go", "start := time.Now()",
+               "holdCompactionBatch(); "},
+    SourceEdit{"holdSyncWatchers", "mvcc/watchable_store.go", "unsyncedWatchers := 0",
+               "holdSyncWatchers(); "},
+    // An idle send loop waits inside its select. Held anywhere else, it would first take one more response.
+    SourceEdit{"holdWatchSend", "etcdserver/api/v3rpc/watch.go", "case <-progressTicker.C:",
+               "case <-time.After(20 * time.Millisecond): holdWatchSend(); "},
+    SourceEdit{"compactBeforeSetFinishedCompact", "mvcc/kvstore_compaction.go", "if len(keys) < ",
+               "", " compactBeforeSetFinishedCompact();"},
+    SourceEdit{"snapshot-catchup-entries", "etcdmain/config.go",
+               "fs.Uint64Var(&cfg.ec.SnapshotCount,",
+               R"(fs.Uint64Var(&cfg.ec.SnapshotCatchUpEntries, "snapshot-catchup-entries", )"
+               R"(cfg.ec.SnapshotCatchUpEntries, ""); )",
+               "", false},
+};
+
+std::string gate_source(const std::string& package, std::string_view name) {
+  const std::string id(name);
+  return "package " + package +
+         "\n\nimport (\n\t\"time\"\n\n\t\"go.etcd.io/gofail/runtime\"\n)\n\n" + "var " + id +
+         "Failpoint = runtime.NewFailpoint(\"" + id + "\")\n\nfunc " + id +
+         "() {\n\tfor {\n\t\tif _, err := " + id +
+         "Failpoint.Acquire(); err != nil {\n\t\t\treturn\n\t\t}\n"
+         "\t\ttime.Sleep(5 * time.Millisecond)\n\t}\n}\n";
+}
+
+Result<void> apply_source_edit(const std::string& module_folder, const SourceEdit& edit) {
+  std::filesystem::path file = text("{}/{}", module_folder, edit.file);
+  // 3.6 moved mvcc to storage/mvcc and mvcc/backend to storage/backend.
+  if (!platform::file_exists(file) && edit.file.starts_with("mvcc/")) {
+    const std::string_view moved =
+        edit.file.starts_with("mvcc/backend/") ? edit.file.substr(5) : edit.file;
+    file = text("{}/storage/{}", module_folder, moved);
+  }
+  const std::string source = platform::read_file(file).value_or("");
+  const std::string own =
+      edit.is_failpoint ? text("gofail: var {} ", edit.name) : text("{}\"", edit.name);
+  if (source.find(own) != std::string::npos) return {};
+  std::string edited;
+  bool is_changed = false;
+  for (const std::string_view line : lines_in(source)) {
+    const bool matches = trimmed(line).starts_with(edit.line);
+    edited += matches ? text("{}{}{}\n", edit.before, line, edit.after) : text("{}\n", line);
+    is_changed = is_changed || matches;
+  }
+  if (!is_changed) return {};
+  const platform::Writing unsynced{.is_private = false, .is_synced = false};
+  auto written = platform::write_file(file, edited, unsynced);
+  if (!written || !edit.is_failpoint) return written;
+  const std::filesystem::path package = file.parent_path();
+  return platform::write_file(package / text("{}.go", edit.name),
+                              gate_source(package.filename(), edit.name), unsynced);
+}
+
+}  // namespace
+
+std::span<const Gate> gates() {
+  return kGates;
+}
+
+Result<void> add_failpoints(const std::string& module_folder) {
+  for (const SourceEdit& edit : kSourceEdits) {
+    auto done = apply_source_edit(module_folder, edit);
+    if (!done) return done;
+  }
+  return {};
+}
+
+std::string failpoints_checksum() {
+  std::string all = gate_source("", "");
+  for (const SourceEdit& edit : kSourceEdits) {
+    all += text("{}{}{}{}", edit.file, edit.line, edit.before, edit.after);
+  }
+  return std::to_string(static_cast<std::uint32_t>(std::hash<std::string>()(all)));
+}
+
+}  // namespace orrery::cli

@@ -1,0 +1,92 @@
+// PeerProxy listens on a real member's advertised peer URL and forwards to the member, unless a link is cut or held.
+//
+// It reads the head of each rafthttp request. X-PeerURLs names the member that dialed, and the path says which way
+// Raft messages travel: a stream carries them to the dialer, and a POST carries them from it. So a link can be cut in
+// one direction. A cut closes the connection, and a hold stops reading from it.
+// limits: requests that name no sender (forwarded lease calls, hash checks) are refused only if every link to the
+// member is cut.
+//   from: etcd server/etcdserver/api/rafthttp (stream.go, pipeline.go, util.go)
+#pragma once
+
+#include <atomic>
+#include <cstdint>
+#include <map>
+#include <memory>
+#include <mutex>
+#include <set>
+#include <string>
+#include <string_view>
+#include <thread>
+#include <tuple>
+#include <utility>
+#include <vector>
+
+#include "base/result.h"
+#include "net/transport/acceptor.h"
+#include "platform/file_descriptor.h"
+#include "server/packet.h"
+
+namespace orrery::cli {
+
+// Members are given by number, the sender first.
+struct LinkFaults {
+  std::set<std::pair<std::uint32_t, std::uint32_t>> cut;
+  std::set<std::tuple<std::uint32_t, std::uint32_t, server::Channel>> held;
+  // Members whose member list may be outdated. A joining member that asked them would get a wrong ID.
+  std::set<std::uint32_t> stale;
+};
+
+// The state of all links, which the proxies' threads share.
+class PeerLinks {
+ public:
+  enum class Passage : std::uint8_t { Open, Held, Cut };
+
+  void add_member(std::uint32_t no, const std::string& peer_url);
+  void set(LinkFaults faults);
+  // For the traffic that belongs to a request with this head, sent to member `to`.
+  Passage passage(std::uint32_t to, std::string_view head) const;
+
+ private:
+  mutable std::mutex mutex_;
+  std::map<std::string, std::uint32_t, std::less<>> members_;  // by peer URL
+  LinkFaults faults_;
+};
+
+class PeerProxy {
+ public:
+  // Listens on a free port of 127.0.0.1, and adds the member to `links`. requires: `links` outlives the proxy
+  static Result<std::unique_ptr<PeerProxy>> start(PeerLinks& links, std::uint32_t member,
+                                                  std::uint16_t member_port);
+  PeerProxy(const PeerProxy&) = delete;
+  PeerProxy& operator=(const PeerProxy&) = delete;
+  ~PeerProxy();
+
+  std::uint16_t port() const { return acceptor_->port(); }
+  std::string url() const;
+
+ private:
+  PeerProxy(PeerLinks& links, std::uint32_t member, std::uint16_t member_port)
+      : links_(links), member_(member), member_port_(member_port) {}
+
+  void accept(int descriptor);
+  void forward(const platform::Descriptor& dialer);
+  // Waits while the link is held. Returns false if the connection must end.
+  bool pass(int to, std::string_view bytes, std::string_view head) const;
+
+  struct Connection {
+    std::atomic<bool> is_over = false;
+    std::jthread thread;
+  };
+
+  PeerLinks& links_;
+  std::uint32_t member_;
+  std::uint16_t member_port_;
+  std::atomic<bool> is_stopping_ = false;
+  std::vector<std::unique_ptr<Connection>> connections_;  // used by the acceptor's thread
+  std::unique_ptr<net::Acceptor> acceptor_;
+};
+
+// A blocking connection to this port of 127.0.0.1. It is not open if nothing listens there.
+platform::Descriptor connect_to_loopback(std::uint16_t port);
+
+}  // namespace orrery::cli

@@ -1,0 +1,113 @@
+// Translates a script into a Plan: the steps to take on real etcd processes, and the evidence that decides a run.
+//
+// The script is first played in the model, which resolves endpoints, lease IDs, links and lane phases. A line without
+// a real counterpart is an error here, before any process starts.
+//
+// The evidence is the part of the last `expect` that a client can evaluate. If the script switches bugs on, it is
+// played once more without them. When the visible part of the `expect` holds there too, it proves nothing, so the
+// evidence also includes the symptoms: the responses, watch events and final states that differ between the two.
+#pragma once
+
+#include <array>
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "base/containers/tagged_union.h"
+#include "base/result.h"
+#include "cli/confirm/peer_proxy.h"
+#include "net/client/response_normalization.h"
+#include "script/language/script.h"
+#include "sim/client/client.h"
+
+namespace orrery::cli {
+
+namespace real {
+
+struct StartCluster {
+  std::vector<std::uint64_t> model_ids;  // of n1, n2, ...
+};
+struct Call {
+  std::string label;  // its key in Observations
+  client::BeginCall asked;
+  std::vector<std::uint32_t> members = {};  // that receive the request
+  bool is_background = false;
+  std::optional<rpc::Response> model_response = {};
+};
+struct WatchCommand {
+  client::ClientCommand command;
+  bool is_background = false;
+};
+// Waits for the time or the condition, and then until the cluster has come as far as the model.
+struct Wait {
+  Nanos time;
+  lang::Expression until = {};
+  std::vector<std::uint32_t> caught_up = {};  // members that have applied every entry in the model
+  std::uint32_t leader = 0;
+};
+struct SetLinks {
+  LinkFaults faults;
+};
+struct UseGate {
+  enum class Action : std::uint8_t { Close, Open, Pass };
+  std::uint32_t member = 0;
+  std::string failpoint;
+  Action action = Action::Close;
+  bool is_optional = false;  // it only helps the timing, so the binary need not have it
+};
+struct ArmCrash {
+  std::uint32_t member = 0;
+  std::string failpoint;
+};
+struct Crash {
+  std::uint32_t member = 0;
+  std::string failpoint = {};  // empty = SIGKILL at once
+};
+struct StartMember {
+  std::uint32_t member = 0;
+  bool joins = false;
+  bool can_serve = false;  // nothing keeps it from reaching a quorum
+};
+struct Expect {
+  std::vector<lang::Expression> conditions;
+  bool is_last = false;
+};
+
+struct Step {
+  std::uint32_t line = 0;
+  std::string text;
+  Nanos model_time;  // when the command began in the model, or when a wait ended
+  OneOf<StartCluster, Call, WatchCommand, Wait, SetLinks, UseGate, ArmCrash, Crash, StartMember,
+        Expect>
+      what;
+};
+
+}  // namespace real
+
+// What clients saw, by label: "line 7, get a", "watch w1", "n2.rev at the end".
+using Observations = std::map<std::string, net::Lines>;
+
+struct Plan {
+  std::vector<real::Step> steps;
+  std::vector<std::string> flags;                   // for every member
+  std::map<std::string, std::uint32_t> failpoints;  // each with the first line that needs it
+  client::Login root;                               // if the script creates that user
+  Observations model;
+  Observations symptoms;  // the labels that count as evidence, with the values without the bugs
+  std::vector<std::string> checked;  // the conditions that count as evidence
+  std::vector<std::string>
+      unchecked;  // the conditions of the last `expect` that only the model can evaluate
+};
+
+// Errors: Unavailable if a line cannot be mapped or there is no evidence; any other if the script fails in the model.
+Result<Plan> plan_of(const lang::Script& script);
+
+// The terms of each member that are observed at the end of a run, and their label.
+inline constexpr std::array<std::string_view, 3> kFinalTerms{"status", "rev", "keys"};
+std::string final_label(std::uint32_t member, std::string_view term);
+// Adds a response's events, progress notification or cancellation to a watch's observation.
+void add_watch_response(net::Lines& to, const rpc::WatchResponse& response);
+
+}  // namespace orrery::cli

@@ -1,0 +1,30 @@
+// Starts the programs that `orrery confirm` needs (etcd and the Go tools), and waits in a way that Ctrl-C ends.
+#pragma once
+
+#include <functional>
+#include <string>
+#include <vector>
+
+#include "base/result.h"
+#include "base/strong_types.h"
+#include "platform/sandbox/child_process.h"
+
+namespace orrery::cli {
+
+struct Launch {
+  std::vector<std::string> words;
+  std::string log;                          // standard output and error are appended to this file
+  std::string folder = {};                  // the working directory; empty = the caller's
+  std::vector<std::string> variables = {};  // NAME=VALUE, added to the environment
+};
+
+// The process gets its own process group, and is killed if the calling thread ends, even by SIGKILL. It does not
+// inherit ETCD_* or GOFAIL_* variables, which could make it listen on other addresses or change the experiment.
+Result<platform::Child> launch(const Launch& what);
+// Returns whether the program exited with 0.
+Result<bool> run_to_end(const Launch& what);
+
+// Polls until the condition holds. Returns false if the time limit passes or the user interrupts.
+bool poll_until(Nanos limit, const std::function<bool()>& condition);
+
+}  // namespace orrery::cli

@@ -1,0 +1,170 @@
+#include "cli/confirm/real_member.h"
+
+#include <cstdlib>
+#include <filesystem>
+#include <netinet/in.h>
+#include <sys/socket.h>
+#include <sys/wait.h>
+
+#include "base/strings/split.h"
+#include "base/text.h"
+#include "cli/confirm/processes.h"
+#include "net/transport/http_text.h"
+
+namespace orrery::cli {
+
+Result<RealMember::Port> RealMember::reserve_port() {
+  Port port{.socket = platform::Descriptor(::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0))};
+  sockaddr_in address{};
+  address.sin_family = AF_INET;
+  address.sin_addr.s_addr = htonl(INADDR_LOOPBACK);
+  socklen_t size = sizeof address;
+  auto* const name = reinterpret_cast<sockaddr*>(&address);
+  const int on = 1;
+  const int socket = port.socket.number();
+  // Go sets SO_REUSEADDR too, which lets the member listen on a port that is only bound here.
+  if (::setsockopt(socket, SOL_SOCKET, SO_REUSEADDR, &on, sizeof on) != 0 ||
+      ::bind(socket, name, size) != 0 || ::getsockname(socket, name, &size) != 0) {
+    return platform::failed("reserve a port", "127.0.0.1");
+  }
+  port.number = ntohs(address.sin_port);
+  return port;
+}
+
+Result<std::unique_ptr<RealMember>> RealMember::create(std::uint32_t no, const std::string& folder,
+                                                       PeerLinks& links) {
+  std::unique_ptr<RealMember> member(new RealMember());
+  member->name_ = text("n{}", no);
+  member->folder_ = folder;
+  for (Port* port : {&member->client_, &member->peer_, &member->gofail_}) {
+    auto reserved = reserve_port();
+    if (!reserved) return fail(reserved.error());
+    *port = std::move(*reserved);
+  }
+  auto proxy = PeerProxy::start(links, no, member->peer_.number);
+  if (!proxy) return fail(proxy.error());
+  member->proxy_ = std::move(*proxy);
+  return member;
+}
+
+Result<void> RealMember::start(std::vector<std::string> words) {
+  kill();
+  words.insert(words.end(), {"--name=" + name_, text("--data-dir={}/{}.etcd", folder_, name_),
+                             "--listen-client-urls=http://" + endpoint(),
+                             "--advertise-client-urls=http://" + endpoint(),
+                             text("--listen-peer-urls=http://127.0.0.1:{}", peer_.number),
+                             "--initial-advertise-peer-urls=" + peer_url()});
+  std::vector<std::string> terms;
+  terms.reserve(closed_gates_.size());
+  for (const std::string& gate : closed_gates_) terms.push_back(gate + "=return");
+  auto child = launch({.words = std::move(words),
+                       .log = text("{}/{}.log", folder_, name_),
+                       .folder = folder_,
+                       .variables = {text("GOFAIL_HTTP=127.0.0.1:{}", gofail_.number),
+                                     "GOFAIL_FAILPOINTS=" + joined(terms, ";")}});
+  if (!child) return fail(child.error());
+  process_ = std::move(*child);
+  return {};
+}
+
+void RealMember::kill() {
+  process_.reset();
+  has_panicked_ = false;
+}
+
+void RealMember::erase_data() const {
+  std::error_code ignored;
+  std::filesystem::remove_all(text("{}/{}.etcd", folder_, name_), ignored);
+}
+
+std::string RealMember::status() {
+  if (const auto ended = process_ ? process_->status() : std::nullopt) {
+    constexpr int kGoPanic = 2;  // the exit status of a Go program that panics
+    process_.reset();
+    has_panicked_ = WIFEXITED(*ended) && WEXITSTATUS(*ended) == kGoPanic;
+  }
+  if (process_) return "up";
+  return has_panicked_ ? "panicked" : "down";
+}
+
+bool RealMember::is_listening() const {
+  return connect_to_loopback(client_.number).is_open();
+}
+
+std::string RealMember::endpoint() const {
+  return text("127.0.0.1:{}", client_.number);
+}
+
+Result<std::string> RealMember::ask_http(const Port& port, std::string_view method,
+                                         const std::string& path, const std::string& body) const {
+  const platform::Descriptor socket = connect_to_loopback(port.number);
+  const timeval limit{.tv_sec = 5, .tv_usec = 0};
+  (void)::setsockopt(socket.number(), SOL_SOCKET, SO_RCVTIMEO, &limit, sizeof limit);
+  // With HTTP/1.0 the response is not chunked, and ends with the connection.
+  const std::string request =
+      text("{} /{} HTTP/1.0\r\nContent-Length: {}\r\n\r\n{}", method, path, body.size(), body);
+  (void)::send(socket.number(), request.data(), request.size(), MSG_NOSIGNAL);
+  std::string response;
+  std::string buffer(4096, '\0');
+  for (ssize_t size = 0; (size = ::recv(socket.number(), buffer.data(), buffer.size(), 0)) > 0;) {
+    response.append(buffer, 0, static_cast<std::size_t>(size));
+  }
+  const auto head = net::take_head(response);
+  if (head && head->starts_with("HTTP/1.0 2")) return response;
+  return fail(Errc::Unavailable, text("{} did not accept the request {} /{}: {}", name_, method,
+                                      path, head ? trimmed(response) : "no response"));
+}
+
+Result<std::uint64_t> RealMember::metric(std::string_view name) const {
+  const auto page = ask_http(client_, "GET", "metrics");
+  if (!page) return fail(page.error());
+  const std::string start = text("\n{} ", name);
+  const std::size_t at = page->find(start);
+  if (at == std::string::npos)
+    return fail(Errc::Unavailable, text("{} has no metric {}", name_, name));
+  return static_cast<std::uint64_t>(std::strtod(page->c_str() + at + start.size(), nullptr));
+}
+
+std::set<std::string> RealMember::failpoints() const {
+  const std::string list = ask_http(gofail_, "GET", "").value_or("");
+  std::set<std::string> names;
+  for (const std::string_view line : lines_in(list)) names.emplace(line.substr(0, line.find('=')));
+  return names;
+}
+
+Result<void> RealMember::set_failpoint(const std::string& name, const std::string& term) {
+  const auto response = ask_http(gofail_, term.empty() ? "DELETE" : "PUT", name, term);
+  if (!response) return fail(response.error());
+  return {};
+}
+
+Result<void> RealMember::panic_at(const std::string& failpoint) {
+  return set_failpoint(failpoint, "panic");
+}
+
+Result<void> RealMember::set_gate(const std::string& gate, bool is_closed) {
+  const bool changes =
+      is_closed ? closed_gates_.insert(gate).second : closed_gates_.erase(gate) > 0;
+  if (!changes || !is_up()) return {};
+  auto done = set_failpoint(gate, is_closed ? "return" : "");
+  // Opening a gate may lead straight to a crash point.
+  if (!done && !is_closed && poll_until(seconds(2), [&] { return !is_up(); })) return {};
+  return done;
+}
+
+Result<void> RealMember::pass_gate(const std::string& gate) {
+  auto done = set_failpoint(gate, "1*sleep(0)->return");
+  if (!done) return done;
+  const auto has_arrived = [&](std::uint64_t times) {
+    return !is_up() ||
+           leading_number(ask_http(gofail_, "GET", gate + "/count").value_or("")) >= times;
+  };
+  if (!poll_until(seconds(5), [&] { return has_arrived(1); })) {
+    return fail(Errc::Unavailable, text("{} did not reach the failpoint {}", name_, gate));
+  }
+  // The work behind the gate is done when the goroutine returns to it, which it does only if there is more work.
+  (void)poll_until(millis(500), [&] { return has_arrived(2); });
+  return {};
+}
+
+}  // namespace orrery::cli

@@ -1,0 +1,442 @@
+#include "cli/confirm/real_run.h"
+
+#include <algorithm>
+#include <chrono>
+#include <future>
+#include <set>
+
+#include "base/text.h"
+#include "cli/confirm/processes.h"
+#include "cli/confirm/real_terms.h"
+#include "platform/interrupt.h"
+#include "script/language/expression/evaluate.h"
+#include "server/membership.h"
+
+namespace orrery::cli {
+namespace {
+
+using Verdict = RunResult::Verdict;
+
+// Longer than etcd's periodic work (backend commits, syncing watchers), which runs every 100 ms.
+constexpr Nanos kShortestWait = millis(250);
+// Before evidence is read, so that an event that is merely late does not count as lost.
+constexpr Nanos kQuietTime = millis(500);
+constexpr Nanos kCatchUpLimit = seconds(10);
+constexpr Nanos kStartLimit = seconds(30);
+
+class RealRun {
+ public:
+  RealRun(const Plan& plan, std::vector<std::string> command, std::string folder)
+      : plan_(plan), command_(std::move(command)), folder_(std::move(folder)) {}
+  RealRun(const RealRun&) = delete;
+  RealRun& operator=(const RealRun&) = delete;
+
+  // Ending the members first also ends the calls that are still waiting for them.
+  ~RealRun() {
+    for (const auto& [no, member] : members_) member->kill();
+  }
+
+  RunResult run() {
+    for (const real::Step& step : plan_.steps) {
+      step_ = &step;
+      auto done = visit([&](const auto& what) { return perform(what); }, step.what);
+      if (done) done = check_lease_timing();
+      if (platform::Interrupt::came()) return {.verdict = Verdict::None, .reason = "interrupted"};
+      if (result_.verdict == Verdict::Unmapped) return result_;
+      if (!done) {
+        return without_verdict(
+            text("line {}, `{}`: {}", step.line, step.text, done.error().detail));
+      }
+      watches_.receive();
+    }
+    wait_for(kQuietTime);
+    const auto compared = compare_observations();
+    if (!compared) return without_verdict(compared.error().detail);
+    result_.verdict = result_.reason.empty() ? Verdict::Reproduced : Verdict::NotReproduced;
+    return result_;
+  }
+
+ private:
+  // The last grant or renewal of a lease.
+  struct Renewal {
+    std::int64_t ttl = 0;  // units: seconds
+    Nanos model_time;
+    std::chrono::steady_clock::time_point time;
+  };
+
+  RunResult without_verdict(const std::string& reason) {
+    result_.reason = reason;
+    return result_;
+  }
+
+  bool wait_until(Nanos limit, const std::function<bool()>& condition) {
+    return poll_until(limit, [&] {
+      watches_.receive();
+      return condition();
+    });
+  }
+
+  void wait_for(Nanos time) {
+    (void)wait_until(time, [] { return false; });
+  }
+
+  // -- members
+
+  Result<RealMember*> member(std::uint32_t no) {
+    if (!members_.contains(no)) {
+      auto created = RealMember::create(no, folder_, links_);
+      if (!created) return fail(created.error());
+      client_.connect(no, (*created)->endpoint());
+      members_[no] = std::move(*created);
+    }
+    return members_.at(no).get();
+  }
+
+  Result<void> start(std::uint32_t no, const std::vector<std::string>& peers, bool joins) {
+    std::vector<std::string> words = command_;
+    words.push_back("--initial-cluster=" + joined(peers, ","));
+    if (joins) words.emplace_back("--initial-cluster-state=existing");
+    client_.connect(no, members_.at(no)->endpoint());
+    return members_.at(no)->start(std::move(words));
+  }
+
+  // gRPC would back off for a second after a refused connection, so the port is tried first.
+  Result<void> wait_until_listening(std::uint32_t no) {
+    RealMember& started = *members_.at(no);
+    if (poll_until(kStartLimit, [&] { return !started.is_up() || started.is_listening(); }))
+      return {};
+    return fail(Errc::Unavailable, text("n{} did not start to listen", no));
+  }
+
+  void check_failpoints() {
+    failpoints_ = members_.at(1)->failpoints();
+    for (const auto& [name, line] : plan_.failpoints) {
+      if (failpoints_.contains(name)) continue;
+      result_ = {.verdict = Verdict::Unmapped,
+                 .reason = text("line {} needs the failpoint {}, which this binary does not have",
+                                line, name)};
+    }
+  }
+
+  Result<void> perform(const real::StartCluster& step) {
+    const auto count = static_cast<std::uint32_t>(step.model_ids.size());
+    for (std::uint32_t no = 1; no <= count; ++no) {
+      const auto created = member(no);
+      if (!created) return fail(created.error());
+      first_peers_.push_back(text("n{}={}", no, (*created)->peer_url()));
+    }
+    Result<void> done;
+    for (std::uint32_t no = 1; done && no <= count; ++no) done = start(no, first_peers_, false);
+    for (std::uint32_t no = 1; done && no <= count; ++no) done = wait_until_listening(no);
+    for (std::uint32_t no = 1; done && no <= count; ++no) {
+      Result<rpc::StatusResponse> status = fail(Errc::Unavailable, "interrupted");
+      (void)poll_until(kStartLimit, [&] {
+        status = terms_.status_of(no);
+        return status.has_value() || !members_.at(no)->is_up();
+      });
+      if (!status) return fail(status.error());
+      client_.pair_member(step.model_ids[no - 1], status->header.member_id);
+    }
+    if (done) check_failpoints();
+    return done;
+  }
+
+  // The --initial-cluster of a joining member, from the first member whose list is current.
+  Result<std::vector<std::string>> current_peers() {
+    for (const auto& [asked, unused] : members_) {
+      if (stale_.contains(asked)) continue;
+      const auto list =
+          terms_.ask<rpc::MemberListResponse>(asked, rpc::ClusterRequest(rpc::MemberListRequest{}));
+      if (!list) continue;
+      std::vector<std::string> peers;
+      for (const auto& [no, one] : members_) {
+        const std::vector<std::string> urls{one->peer_url()};
+        if (std::ranges::count(list->members, urls, &rpc::Member::peer_urls) == 0) continue;
+        peers.push_back(text("n{}={}", no, one->peer_url()));
+      }
+      return peers;
+    }
+    return fail(Errc::Unavailable, "no member returned its member list");
+  }
+
+  Result<void> perform(const real::StartMember& step) {
+    const auto started = member(step.member);
+    if (!started) return fail(started.error());
+    (*started)->kill();
+    if (step.joins) (*started)->erase_data();
+    // A member that has a WAL ignores the list.
+    const auto peers = step.joins ? current_peers() : first_peers_;
+    if (!peers) return fail(peers.error());
+    auto done = start(step.member, *peers, step.joins);
+    if (done) done = wait_until_listening(step.member);
+    if (!done) return done;
+    (void)poll_until(step.can_serve ? kStartLimit : seconds(5), [&] {
+      return !(*started)->is_up() || terms_.status_of(step.member).has_value();
+    });
+    return {};
+  }
+
+  // -- faults
+
+  Result<void> perform(const real::SetLinks& step) {
+    links_.set(step.faults);
+    stale_ = step.faults.stale;
+    return {};
+  }
+
+  Result<void> perform(const real::UseGate& step) {
+    if (step.is_optional && !failpoints_.contains(step.failpoint)) return {};
+    const auto held = member(step.member);
+    if (!held) return fail(held.error());
+    if (step.action == real::UseGate::Action::Pass) return (*held)->pass_gate(step.failpoint);
+    const bool closes = step.action == real::UseGate::Action::Close;
+    auto done = (*held)->set_gate(step.failpoint, closes);
+    if (closes) wait_for(millis(100));  // for the goroutine to finish what it had begun
+    return done;
+  }
+
+  Result<void> perform(const real::ArmCrash& step) {
+    return members_.at(step.member)->panic_at(step.failpoint);
+  }
+
+  Result<void> perform(const real::Crash& step) {
+    RealMember& crashing = *members_.at(step.member);
+    if (!step.failpoint.empty() && !wait_until(kStartLimit, [&] { return !crashing.is_up(); })) {
+      return fail(Errc::Unavailable, "the member did not reach the failpoint");
+    }
+    crashing.kill();
+    return {};
+  }
+
+  // -- clients
+
+  // Replaces the model's peer URLs with those of the proxies.
+  Result<void> translate_urls(rpc::Request& request) {
+    auto* cluster = get_if<rpc::ClusterRequest>(&request);
+    if (cluster == nullptr) return {};
+    std::vector<std::string>* urls = nullptr;
+    if (auto* add = get_if<rpc::MemberAddRequest>(cluster)) urls = &add->peer_urls;
+    if (auto* update = get_if<rpc::MemberUpdateRequest>(cluster)) urls = &update->peer_urls;
+    if (urls == nullptr) return {};
+    for (std::string& url : *urls) {
+      const auto named = member(server::number_of_url(url));
+      if (!named) return fail(named.error());
+      url = (*named)->peer_url();
+    }
+    return {};
+  }
+
+  // On a slow machine a lease may expire although the script renews it in time, which would look like a bug.
+  Result<void> check_lease_timing() const {
+    for (const auto& [id, lease] : leases_) {
+      const std::chrono::seconds ttl(lease.ttl);
+      const std::chrono::nanoseconds in_model(step_->model_time.value() - lease.model_time.value());
+      if (std::chrono::floor<std::chrono::seconds>(in_model) >= ttl ||
+          std::chrono::floor<std::chrono::seconds>(std::chrono::steady_clock::now() - lease.time) <
+              ttl) {
+        continue;
+      }
+      return fail(Errc::Unavailable,
+                  text("the run was too slow for a lease of {} s; try fewer --jobs", lease.ttl));
+    }
+    return {};
+  }
+
+  void note_lease(const real::Call& step) {
+    const auto* response =
+        step.model_response ? get_if<rpc::LeaseResponse>(&*step.model_response) : nullptr;
+    if (response == nullptr) return;
+    const auto note = [&](const auto* renewed) {
+      if (renewed == nullptr) return;
+      leases_[renewed->id.value()] = {renewed->ttl, step_->model_time,
+                                      std::chrono::steady_clock::now()};
+    };
+    note(get_if<rpc::LeaseGrantResponse>(response));
+    note(get_if<rpc::LeaseKeepAliveResponse>(response));
+  }
+
+  Result<void> perform(const real::Call& step) {
+    note_lease(step);
+    rpc::Request request = step.asked.request;
+    auto done = translate_urls(request);
+    if (!done) return done;
+    // Each call has a thread and a copy of the client, so that it can outlast its line and be interrupted.
+    const auto own = std::make_shared<MirroredCluster>(client_);
+    auto& call = calls_[step.label] = std::async(std::launch::async, [own, request, &step] {
+      net::Lines lines;
+      const rpc::Response* model = step.model_response ? &*step.model_response : nullptr;
+      for (const std::uint32_t no : step.members) {
+        std::ranges::move(own->ask(no, step.asked.login, request, model),
+                          std::back_inserter(lines));
+      }
+      return lines;
+    });
+    const bool has_returned = poll_until(step.is_background ? kShortestWait : seconds(3600), [&] {
+      return call.wait_for(std::chrono::milliseconds(25)) == std::future_status::ready;
+    });
+    if (!has_returned) return {};
+    client_ = *own;  // it may have learned the ID of a new member
+    seen_[step.label] = call.get();
+    calls_.erase(step.label);
+    return {};
+  }
+
+  std::unique_ptr<net::GrpcClientStream> connect_watch(const client::BeginWatch& asked) {
+    for (const auto& [no, one] : members_) {
+      if ((asked.via != 0 && asked.via != no) || !one->is_up()) continue;
+      return client_.watch_stream(no, asked.login).stream;
+    }
+    return nullptr;
+  }
+
+  Result<void> perform(const real::WatchCommand& step) {
+    if (const auto* asked = get_if<client::BeginWatch>(&step.command)) {
+      watches_.open(*asked);
+      (void)wait_until(step.is_background ? kShortestWait : kCatchUpLimit,
+                       [&] { return watches_.all().at(asked->name).is_created; });
+    } else if (const auto* cancel = get_if<client::CancelWatch>(&step.command)) {
+      watches_.cancel(cancel->name);
+    } else if (const auto* progress = get_if<client::AskProgress>(&step.command)) {
+      watches_.ask_progress(progress->name);
+    } else if (const auto* pause = get_if<client::PauseWatch>(&step.command)) {
+      watches_.pause(pause->name, pause->paused);
+    }
+    return {};
+  }
+
+  // -- time
+
+  // A member that has ended is not waited for, since its end may be what the script is about.
+  bool have_caught_up(const std::vector<std::uint32_t>& wanted) const {
+    std::set<std::uint64_t> indexes;
+    for (const std::uint32_t no : wanted) {
+      if (!members_.at(no)->is_up()) continue;
+      const auto status = terms_.status_of(no);
+      if (!status || status->leader.value() == 0) return false;
+      indexes.insert({status->raft_applied_index, status->raft_index});
+    }
+    return indexes.size() <= 1;
+  }
+
+  // Real elections are random, but the script's later lines rely on the member that leads in the model.
+  Result<void> follow_leader(const real::Wait& step) {
+    const auto is_free = [&](std::uint32_t no) {
+      return std::ranges::count(step.caught_up, no) > 0 && members_.at(no)->is_up();
+    };
+    if (!is_free(step.leader)) return {};
+    const bool leads = wait_until(kCatchUpLimit, [&] {
+      const std::uint32_t now = terms_.leader();
+      if (now == step.leader || !is_free(step.leader)) return true;
+      const auto target = terms_.status_of(step.leader);
+      if (!is_free(now) || !target) return false;
+      const rpc::MoveLeaderRequest move{NodeId(target->header.member_id)};
+      (void)client_.inspect(now, plan_.root, rpc::MaintenanceRequest(move));
+      return false;
+    });
+    if (leads) return {};
+    return fail(Errc::Unavailable, text("n{} did not become the leader", step.leader));
+  }
+
+  Result<void> perform(const real::Wait& step) {
+    if (step.until.empty()) wait_for(std::max(step.time, kShortestWait));
+    // A condition such as `leader == n2` holds only after the transfer.
+    auto done = follow_leader(step);
+    if (!done) return done;
+    const auto holds = [&] { return lang::holds(step.until, terms_).value_or(false); };
+    if (!step.until.empty() && !wait_until(step.time + kStartLimit.value(), holds)) {
+      return fail(Errc::Unavailable, "the condition did not become true");
+    }
+    if (!wait_until(kCatchUpLimit, [&] { return have_caught_up(step.caught_up); })) {
+      result_.differences.push_back(
+          text("line {}, `{}`: the members did not catch up", step_->line, step_->text));
+    }
+    return {};
+  }
+
+  // -- evidence
+
+  Result<void> perform(const real::Expect& step) {
+    if (!step.conditions.empty()) wait_for(kQuietTime);
+    for (const lang::Expression& condition : step.conditions) {
+      const auto holds = lang::holds(condition, terms_);
+      if (!holds && step.is_last) return fail(holds.error());
+      if (holds.value_or(false)) continue;
+      const std::string words =
+          text("line {}, `{}` is false", step_->line, lang::to_text(condition));
+      if (!step.is_last) result_.differences.push_back(words);
+      if (step.is_last && result_.reason.empty()) result_.reason = words;
+    }
+    return {};
+  }
+
+  void observe_the_end() {
+    for (auto& [label, call] : calls_) {
+      const bool has_returned = call.wait_for(std::chrono::seconds(0)) == std::future_status::ready;
+      seen_[label] = has_returned ? call.get() : net::Lines{"no answer"};
+    }
+    for (const auto& [name, watch] : watches_.all()) {
+      if (!watch.is_created) continue;
+      net::Lines& lines = seen_["watch " + name];
+      for (const rpc::WatchResponse& response : watch.responses)
+        add_watch_response(lines, response);
+    }
+    for (const auto& [no, one] : members_) {
+      for (const std::string_view term : kFinalTerms) {
+        const auto value = terms_(term, {text("n{}", no)});
+        if (value) seen_[final_label(no, term)] = {lang::to_text(*value)};
+        if (!value && !one->is_up()) seen_[final_label(no, term)] = {"unknown"};
+      }
+    }
+  }
+
+  Result<void> compare_observations() {
+    observe_the_end();
+    for (const auto& [label, model] : plan_.model) {
+      const auto seen = seen_.find(label);
+      const bool is_evidence = plan_.symptoms.contains(label);
+      if (seen == seen_.end() && is_evidence) {
+        return fail(Errc::Unavailable, label + " could not be observed");
+      }
+      if (seen == seen_.end() || net::are_same(model, seen->second)) continue;
+      const std::string words = text("{}: {} (the model: {})", label,
+                                     observation_text(seen->second), observation_text(model));
+      if (!is_evidence) result_.differences.push_back(words);
+      if (is_evidence && result_.reason.empty()) result_.reason = words;
+    }
+    return {};
+  }
+
+  const Plan& plan_;
+  std::vector<std::string> command_;
+  std::string folder_;
+  const real::Step* step_ = nullptr;
+  PeerLinks links_;
+  std::set<std::uint32_t> stale_;
+  std::set<std::string> failpoints_;  // that the binary has
+  RealMembers members_;
+  std::vector<std::string> first_peers_;
+  MirroredCluster client_;
+  RealWatches watches_{[this](const client::BeginWatch& asked) { return connect_watch(asked); }};
+  RealTerms terms_{members_, client_, watches_, plan_.root};
+  std::map<std::string, std::future<net::Lines>> calls_;  // that have not returned, by label
+  std::map<std::int64_t, Renewal> leases_;
+  Observations seen_;
+  RunResult result_;
+};
+
+}  // namespace
+
+RunResult run_on_real_etcd(const Plan& plan, const std::vector<std::string>& command,
+                           const std::string& folder) {
+  return RealRun(plan, command, folder).run();
+}
+
+std::string observation_text(const net::Lines& lines) {
+  constexpr std::size_t kMostShown = 6;
+  if (lines.empty()) return "nothing";
+  if (lines.size() <= kMostShown) return joined(lines, "; ");
+  const net::Lines first(lines.begin(), lines.begin() + kMostShown);
+  return text("{}; and {} more", joined(first, "; "), lines.size() - kMostShown);
+}
+
+}  // namespace orrery::cli

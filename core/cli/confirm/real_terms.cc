@@ -1,0 +1,144 @@
+#include "cli/confirm/real_terms.h"
+
+#include <algorithm>
+
+#include "base/strings/split.h"
+#include "course/command_tokens.h"
+#include "script/console/show/world_terms.h"
+#include "script/language/expression/evaluate.h"
+#include "script/language/expression/expression_terms.h"
+
+namespace orrery::cli {
+namespace {
+
+using lang::Value;
+
+bool is_watch_term(std::string_view name) {
+  return lab::is_one_of(name, {"events", "revisions", "values", "canceled"});
+}
+
+bool is_range_term(std::string_view name) {
+  return lab::is_one_of(
+      name, {"rev", "keys", "exists", "value", "version", "create_revision", "mod_revision"});
+}
+
+Value signed_value(std::uint64_t number) {
+  return {static_cast<std::int64_t>(number)};
+}
+
+}  // namespace
+
+std::string hidden_term(const lang::Expression& expression) {
+  for (const lang::ExpressionNode& node : expression.nodes) {
+    const auto* term = get_if<lang::StateTerm>(&node.what);
+    if (term == nullptr) continue;
+    const bool is_visible =
+        lang::is_list_function(term->name) || is_watch_term(term->name) ||
+        is_range_term(term->name) ||
+        lab::is_one_of(term->name, {"leader", "members", "status", "term", "commit", "applied",
+                                    "hashkv", "compacted", "auth_revision"});
+    if (!is_visible) return term->name;
+  }
+  return "";
+}
+
+Result<rpc::StatusResponse> RealTerms::status_of(std::uint32_t member) const {
+  auto status = ask<rpc::StatusResponse>(member, rpc::MaintenanceRequest(rpc::StatusRequest{}));
+  if (!status || status->raft_applied_index >= status->raft_index) return status;
+  // Installing a snapshot advances this metric, but not the applied index that Status reports.
+  const auto applied = members_.at(member)->metric("etcd_server_proposals_applied_total");
+  status->raft_applied_index = std::max(status->raft_applied_index, applied.value_or(0));
+  return status;
+}
+
+std::uint32_t RealTerms::leader() const {
+  std::uint32_t found = 0;
+  std::uint64_t term = 0;
+  for (const auto& [no, member] : members_) {
+    const auto status = status_of(no);
+    if (!status || status->leader.value() != status->header.member_id) continue;
+    if (status->raft_term < term) continue;
+    found = no;
+    term = status->raft_term;
+  }
+  return found;
+}
+
+Result<Value> RealTerms::operator()(std::string_view name,
+                                    const std::vector<Value>& arguments) const {
+  if (name == "leader") return Value(lang::member_text(leader()));
+  if (name == "members") {
+    std::vector<Value> names;
+    for (const auto& [no, member] : members_) names.emplace_back(lang::member_text(no));
+    return Value(std::move(names));
+  }
+  const auto& subject = get<std::string>(arguments.front().held);
+  if (is_watch_term(name)) return watch_term(name, subject);
+  if (subject.empty()) return fail(Errc::WrongUse, "there is no leader now");
+  const auto member = leading_number<std::uint32_t>(std::string_view(subject).substr(1));
+  if (!members_.contains(member)) return fail(Errc::WrongUse, "there is no member " + subject);
+  if (name == "status") return Value(members_.at(member)->status());
+  if (is_range_term(name)) return key_term(name, member, arguments);
+  return member_term(name, member, arguments);
+}
+
+Result<Value> RealTerms::watch_term(std::string_view name, const std::string& watch_name) const {
+  const auto found = watches_.all().find(watch_name);
+  // A watch that never started has received no events either, which must not pass for a lost event.
+  if (found == watches_.all().end() || !found->second.is_created) {
+    return fail(Errc::WrongUse, text("the watch {} is not established", watch_name));
+  }
+  if (name == "canceled") return Value(found->second.is_canceled);
+  std::vector<Value> items;
+  for (const rpc::WatchResponse& response : found->second.responses) {
+    for (const rpc::Event& event : response.events) {
+      items.push_back(name == "values" ? Value(std::string(event.kv.value.view()))
+                                       : Value(event.kv.mod_revision));
+    }
+  }
+  return name == "events" ? signed_value(items.size()) : Value(std::move(items));
+}
+
+// A serializable read shows the member's own store.
+Result<Value> RealTerms::key_term(std::string_view name, std::uint32_t member,
+                                  const std::vector<Value>& arguments) const {
+  rpc::RangeRequest request;
+  request.serializable = true;
+  request.count_only = arguments.size() == 1;
+  const std::string everything(1, '\0');
+  request.key = Blob(request.count_only ? everything : get<std::string>(arguments[1].held));
+  if (request.count_only) request.range_end = Blob(everything);
+  if (arguments.size() > 2) request.revision = get<std::int64_t>(arguments[2].held);
+  const auto response = ask<rpc::RangeResponse>(member, request);
+  if (!response) return fail(response.error());
+  if (name == "rev") return Value(response->header.revision);
+  if (name == "keys") return Value(response->count);
+  if (name == "exists") return Value(!response->kvs.empty());
+  const rpc::KeyValue pair = response->kvs.empty() ? rpc::KeyValue{} : response->kvs.front();
+  if (name == "value") return Value(std::string(pair.value.view()));
+  if (name == "version") return Value(pair.version);
+  return Value(name == "create_revision" ? pair.create_revision : pair.mod_revision);
+}
+
+Result<Value> RealTerms::member_term(std::string_view name, std::uint32_t member,
+                                     const std::vector<Value>& arguments) const {
+  if (name == "auth_revision") {
+    const auto auth =
+        ask<rpc::AuthStatusResponse>(member, rpc::AuthRequest(rpc::AuthStatusRequest{}));
+    if (!auth) return fail(auth.error());
+    return signed_value(auth->auth_revision);
+  }
+  if (name == "hashkv" || name == "compacted") {
+    const std::int64_t revision = arguments.size() > 1 ? get<std::int64_t>(arguments[1].held) : 0;
+    const auto hash =
+        ask<rpc::HashKVResponse>(member, rpc::MaintenanceRequest(rpc::HashKVRequest{revision}));
+    if (!hash) return fail(hash.error());
+    return name == "hashkv" ? signed_value(hash->hash) : Value(hash->compact_revision);
+  }
+  const auto status = status_of(member);
+  if (!status) return fail(status.error());
+  if (name == "term") return signed_value(status->raft_term);
+  return signed_value(name == "commit" ? status->raft_index : status->raft_applied_index);
+}
+
+}  // namespace orrery::cli

@@ -1,0 +1,69 @@
+// Evaluates the terms of the expression language on real etcd, through the client API and the processes' exit
+// statuses. It is the counterpart of lang::WorldTerms, for the terms that can be observed from outside.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <memory>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "base/text.h"
+#include "cli/confirm/real_member.h"
+#include "cli/confirm/real_watches.h"
+#include "cli/mirror/real_cluster_client.h"
+#include "proto/codec.h"
+#include "script/language/expression/expression.h"
+
+namespace orrery::cli {
+
+// The first term in the expression that only the model can evaluate, or "" if there is none.
+std::string hidden_term(const lang::Expression& expression);
+
+using RealMembers = std::map<std::uint32_t, std::unique_ptr<RealMember>>;
+
+class RealTerms {
+ public:
+  // `root` is used once authentication is enabled. requires: the first three outlive this object
+  RealTerms(const RealMembers& members, MirroredCluster& client, const RealWatches& watches,
+            client::Login root)
+      : members_(members), client_(client), watches_(watches), root_(std::move(root)) {}
+
+  // requires: a term that is not hidden, with type-checked arguments
+  Result<lang::Value> operator()(std::string_view name,
+                                 const std::vector<lang::Value>& arguments) const;
+
+  Result<rpc::StatusResponse> status_of(std::uint32_t member) const;
+  // Of those that claim to lead, the member with the highest term; 0 = none.
+  std::uint32_t leader() const;
+
+  template <class Response>
+  Result<Response> ask(std::uint32_t member, const rpc::Request& request) const;
+
+ private:
+  Result<lang::Value> watch_term(std::string_view name, const std::string& watch_name) const;
+  Result<lang::Value> key_term(std::string_view name, std::uint32_t member,
+                               const std::vector<lang::Value>& arguments) const;
+  Result<lang::Value> member_term(std::string_view name, std::uint32_t member,
+                                  const std::vector<lang::Value>& arguments) const;
+
+  const RealMembers& members_;
+  MirroredCluster& client_;
+  const RealWatches& watches_;
+  client::Login root_;
+};
+
+template <class Response>
+Result<Response> RealTerms::ask(std::uint32_t member, const rpc::Request& request) const {
+  const auto found = members_.find(member);
+  if (found == members_.end() || !found->second->is_up()) {
+    return fail(Errc::WrongUse, text("n{} is not up", member));
+  }
+  const auto bytes = client_.inspect(member, root_, request);
+  if (!bytes) return fail(bytes.error());
+  return rpc::decode<Response>(*bytes);
+}
+
+}  // namespace orrery::cli

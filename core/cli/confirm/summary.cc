@@ -1,0 +1,108 @@
+#include "cli/confirm/summary.h"
+
+#include <algorithm>
+#include <map>
+
+#include "base/text.h"
+#include "cli/print.h"
+
+namespace orrery::cli {
+namespace {
+
+std::size_t runs_with(const Series& series, RunResult::Verdict verdict) {
+  return static_cast<std::size_t>(std::ranges::count(series.runs, verdict, &RunResult::verdict));
+}
+
+std::size_t reproduced_runs(const Series& series) {
+  return runs_with(series, RunResult::Verdict::Reproduced);
+}
+
+std::size_t undecided_runs(const Series& series) {
+  return series.runs.size() - reproduced_runs(series) -
+         runs_with(series, RunResult::Verdict::NotReproduced);
+}
+
+// "3.5.16: 10 of 10; 3.5.18: 0 of 10"
+std::string counts_text(const std::vector<Series>& all) {
+  std::vector<std::string> parts;
+  for (const Series& series : all) {
+    parts.push_back(
+        text("{}: {} of {}", series.version, reproduced_runs(series), series.runs.size()));
+    if (undecided_runs(series) > 0) {
+      parts.back() += text(" ({} without a verdict)", undecided_runs(series));
+    }
+  }
+  return joined(parts, "; ");
+}
+
+std::string list_section(std::string_view title, const std::vector<std::string>& items) {
+  if (items.empty()) return "";
+  return text("{}:\n- {}\n\n", title, joined(items, "\n- "));
+}
+
+}  // namespace
+
+Conclusion conclusion_of(const std::vector<Series>& all) {
+  const Series& affected = all.front();
+  const Series* fixed = all.size() > 1 ? &all.back() : nullptr;
+  if (fixed != nullptr && reproduced_runs(*fixed) > 0) {
+    return {kDoesNotHold, "Not confirmed, because the fixed binary shows it too"};
+  }
+  if (reproduced_runs(affected) == 0 && undecided_runs(affected) == 0) {
+    return {kDoesNotHold, "Not confirmed"};
+  }
+  if (reproduced_runs(affected) == 0 || (fixed != nullptr && undecided_runs(*fixed) > 0)) {
+    return {kInconclusive, "Could not check"};
+  }
+  return {kHolds, "Confirmed"};
+}
+
+std::string result_text(const RunResult& result) {
+  if (result.verdict == RunResult::Verdict::Reproduced) return "reproduced";
+  const bool is_decided = result.verdict == RunResult::Verdict::NotReproduced;
+  return text("{}: {}", is_decided ? "not reproduced" : "no verdict", result.reason);
+}
+
+std::string summary_text(const Plan& plan, const std::vector<Series>& all) {
+  std::vector<std::string> checked = plan.checked;
+  for (const auto& [label, without] : plan.symptoms) {
+    checked.push_back(text("{}: {} (without the bug: {})", label,
+                           observation_text(plan.model.at(label)), observation_text(without)));
+  }
+  std::map<std::string, std::size_t> times;
+  for (const RunResult& run : all.front().runs) {
+    for (const std::string& difference : run.differences) ++times[difference];
+  }
+  std::vector<std::string> differences;
+  differences.reserve(times.size());
+  for (const auto& [words, count] : times) {
+    differences.push_back(text("in {} of the runs, {}", count, words));
+  }
+  return list_section("Checked on real etcd", checked) +
+         list_section("Not checked, because only the model can evaluate it", plan.unchecked) +
+         list_section(text("Other differences between {} and the model", all.front().version),
+                      differences) +
+         text("{}. {}\n", conclusion_of(all).words, counts_text(all));
+}
+
+std::string summary_markdown(const lang::Script& script, const Plan& plan,
+                             const std::vector<Series>& all) {
+  std::string page = text("## Reproduction on etcd {}\n\n{}\n### Runs\n\n", all.front().version,
+                          summary_text(plan, all));
+  std::vector<std::string> failpoints;
+  failpoints.reserve(plan.failpoints.size());
+  for (const auto& [name, line] : plan.failpoints) failpoints.push_back(text("`{}`", name));
+  page += list_section("Failpoints", failpoints);
+  for (const Series& series : all) {
+    std::vector<std::string> runs;
+    runs.reserve(series.runs.size());
+    for (const RunResult& run : series.runs) {
+      runs.push_back(text("`{}/run-{}`: {}", series.role, runs.size() + 1, result_text(run)));
+    }
+    const std::vector<std::string> flags(series.command.begin() + 1, series.command.end());
+    page += list_section(text("etcd {} with `{}`", series.version, joined(flags, " ")), runs);
+  }
+  return page + text("### Script\n\n````\n{}````\n", lang::to_text(script));
+}
+
+}  // namespace orrery::cli

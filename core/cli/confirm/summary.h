@@ -1,0 +1,31 @@
+// Draws the conclusion of `orrery confirm` from its runs, and words it for the terminal and for an issue report.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "cli/confirm/real_run.h"
+
+namespace orrery::cli {
+
+// The runs on one binary.
+struct Series {
+  std::string role;  // "etcd" or "fixed"
+  std::string version;
+  std::vector<std::string> command = {};
+  std::vector<RunResult> runs = {};
+};
+
+struct Conclusion {
+  int status = 0;  // the exit status
+  std::string words;
+};
+
+// `all` holds the series of --etcd, and then that of --fixed if there is one.
+Conclusion conclusion_of(const std::vector<Series>& all);
+std::string result_text(const RunResult& result);
+std::string summary_text(const Plan& plan, const std::vector<Series>& all);
+std::string summary_markdown(const lang::Script& script, const Plan& plan,
+                             const std::vector<Series>& all);
+
+}  // namespace orrery::cli

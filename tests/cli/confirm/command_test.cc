@@ -1,0 +1,108 @@
+// Tests the conclusions, source edits and process handling of `orrery confirm`. Shell scripts stand in for etcd.
+#include <csignal>
+#include <filesystem>
+
+#include <gmock/gmock.h>
+
+#include "base/strings/split.h"
+#include "base/text.h"
+#include "cli/confirm/failpoints.h"
+#include "cli/confirm/summary.h"
+#include "platform/files.h"
+#include "platform/temp_directory.h"
+#include "platform/user_directories.h"
+#include "tests/net/programs.h"
+
+namespace orrery::cli {
+namespace {
+
+// One letter per run: reproduced, not reproduced, or ? for no verdict.
+Series series_from(std::string_view runs) {
+  Series series{.role = "etcd", .version = "3.5.0"};
+  for (const char letter : runs) {
+    RunResult& run = series.runs.emplace_back();
+    if (letter == 'r') run.verdict = RunResult::Verdict::Reproduced;
+    if (letter == 'n') run.verdict = RunResult::Verdict::NotReproduced;
+  }
+  return series;
+}
+
+TEST(Conclusion, RunsWithoutAVerdictCountForNeitherSide) {
+  const auto status = [](std::string_view affected, std::string_view fixed) {
+    return conclusion_of({series_from(affected), series_from(fixed)}).status;
+  };
+
+  EXPECT_EQ(status("rn?", "nn"), 0);
+  EXPECT_EQ(status("nn", "nn"), 1);
+  EXPECT_EQ(status("rr", "nr"), 1);
+  EXPECT_EQ(status("n?", "nn"), 3);
+  EXPECT_EQ(status("rr", "n?"), 3);
+}
+
+class ConfirmCommand : public ::testing::Test {
+ protected:
+  std::string write(const std::string& name, std::string_view content) const {
+    const std::string path = scratch_.folder() + "/" + name;
+    EXPECT_TRUE(platform::make_folder(platform::folder_of(path)));
+    EXPECT_TRUE(platform::write_file(path, content));
+    return path;
+  }
+
+  std::string read(const std::string& name) const {
+    return platform::read_file(scratch_.folder() + "/" + name).value_or("");
+  }
+
+  // `member` is what the stand-in does when it is started as a member.
+  net::testing::Output run(const std::string& member, const std::string& more = "") const {
+    const std::string etcd =
+        write("etcd", "#!/bin/sh\n[ \"$1\" = --version ] && echo 'etcd Version: 3.5.99' && exit\n" +
+                          member);
+    std::filesystem::permissions(etcd, std::filesystem::perms::owner_all);
+    write("s.crank", "cluster 1\nput a 1\nexpect n1.rev == 2\n");
+    return net::testing::shell(
+        text("cd '{}' && ETCD_NAME=x '{}' confirm s.crank --etcd ./etcd --runs 2 {}",
+             scratch_.folder(), ORRERY_PROGRAM, more));
+  }
+
+  platform::TempDirectory scratch_;
+};
+
+TEST_F(ConfirmCommand, AMemberThatDoesNotStartGivesNoVerdict) {
+  const auto ran = run("echo \"name=$ETCD_NAME $*\"; exit 1\n", "--report out");
+
+  EXPECT_EQ(ran.status, 3) << ran.words;
+  EXPECT_THAT(read("out/summary.md"),
+              ::testing::HasSubstr("Could not check. 3.5.99: 0 of 2 (2 without a verdict)"));
+  const std::string log = read("out/etcd/run-2/n1.log");
+  EXPECT_THAT(log, ::testing::StartsWith("name= "));
+  EXPECT_THAT(log, ::testing::HasSubstr("--listen-client-urls=http://127.0.0.1:"));
+  EXPECT_THAT(log, ::testing::HasSubstr("--listen-peer-urls=http://127.0.0.1:"));
+  EXPECT_EQ(run("", "--report out").status, 2);
+}
+
+TEST_F(ConfirmCommand, AnInterruptEndsTheMembers) {
+  const auto ran =
+      run(text("echo $$ > '{}/pid'; kill -INT $PPID; exec sleep 600\n", scratch_.folder()));
+
+  EXPECT_EQ(ran.status, 3) << ran.words;
+  EXPECT_THAT(ran.words, ::testing::HasSubstr("could not check: interrupted"));
+  const auto process = leading_number<pid_t>(read("pid"));
+  ASSERT_GT(process, 0);
+  EXPECT_NE(::kill(process, 0), 0);
+}
+
+TEST_F(ConfirmCommand, FailpointsAreAddedOnTheSameLineUnlessTheReleaseHasThem) {
+  const std::string own =
+      "if len(keys) < n {\n// gofail: var compactBeforeSetFinishedCompact struct{}\n";
+  write("storage/mvcc/kvstore_compaction.go",
+        "totalStart := time.Now()\nstart := time.Now()\n" + own);
+
+  ASSERT_TRUE(add_failpoints(scratch_.folder()));
+
+  EXPECT_EQ(read("storage/mvcc/kvstore_compaction.go"),
+            "totalStart := time.Now()\nholdCompactionBatch(); start := time.Now()\n" + own);
+  EXPECT_THAT(read("storage/mvcc/holdCompactionBatch.go"), ::testing::StartsWith("package mvcc\n"));
+}
+
+}  // namespace
+}  // namespace orrery::cli

@@ -1,0 +1,140 @@
+// Tests how `orrery confirm` maps a script to steps on real processes, which lines it refuses, and what it takes as
+// evidence.
+#include "cli/confirm/plan.h"
+
+#include <gmock/gmock.h>
+
+#include "base/text.h"
+
+namespace orrery::cli {
+namespace {
+
+using ::testing::ElementsAre;
+using ::testing::HasSubstr;
+
+Result<Plan> planned(const std::string& lines) {
+  const auto script = lang::read_script("s.crank", lines);
+  return script ? plan_of(*script) : fail(script.error());
+}
+
+// The steps that inject faults or send requests.
+std::vector<std::string> outline(const Plan& plan) {
+  std::vector<std::string> out;
+  for (const real::Step& step : plan.steps) {
+    if (const auto* call = get_if<real::Call>(&step.what)) out.push_back(call->asked.line);
+    if (const auto* arm = get_if<real::ArmCrash>(&step.what))
+      out.push_back("arm " + arm->failpoint);
+    if (holds_alternative<real::Crash>(step.what)) out.emplace_back("crash");
+    if (holds_alternative<real::StartMember>(step.what)) out.emplace_back("start");
+    if (const auto* gate = get_if<real::UseGate>(&step.what)) {
+      constexpr std::array kActions{"close ", "open ", "pass "};
+      out.push_back(kActions.at(static_cast<std::size_t>(gate->action)) + gate->failpoint);
+    }
+  }
+  return out;
+}
+
+TEST(Plan, ACrashPointIsArmedBeforeTheRequestThatLeadsToIt) {
+  const auto plan = planned(
+      "cluster 1\nput a 1\nrun 1s\ndefrag &\ncrash n1 at defragBeforeCopy\nexpect n1.status == "
+      "down\n");
+
+  ASSERT_TRUE(plan) << plan.error().detail;
+  EXPECT_THAT(outline(*plan), ElementsAre("put a 1", "arm defragBeforeCopy", "defrag", "crash"));
+  EXPECT_EQ(plan->failpoints.at("defragBeforeCopy"), 5U);
+}
+
+TEST(Plan, WritesThatTheCrashLosesInTheModelAreNotCommittedBeforeIt) {
+  const auto plan =
+      planned("cluster 1\nput a 1\nrun 1s\nput b 1\ncrash n1\nexpect n1.status == down\n");
+
+  ASSERT_TRUE(plan) << plan.error().detail;
+  EXPECT_THAT(outline(*plan), ElementsAre("put a 1", "close holdPeriodicCommit", "put b 1", "crash",
+                                          "open holdPeriodicCommit"));
+  EXPECT_TRUE(plan->failpoints.empty());
+}
+
+TEST(Plan, AHoldAfterARestartIsInEffectFromTheStart) {
+  const auto plan =
+      planned("cluster 1\nrun 3s\ncrash n1\nrestart n1\nhold n1 compact\nexpect n1.status == up\n");
+
+  ASSERT_TRUE(plan) << plan.error().detail;
+  EXPECT_THAT(outline(*plan), ElementsAre("crash", "close holdCompactionBatch", "start"));
+}
+
+TEST(Plan, SteppingAHeldLanePassesItsGateOncePerBatch) {
+  const auto plan = planned(
+      "cluster 1\nrepeat 2 quietly put a %\nhold n1 compact\ncompact 3\nrepeat 2 fire n1 compact\n"
+      "release\nexpect n1.rev == 3\n");
+
+  ASSERT_TRUE(plan) << plan.error().detail;
+  EXPECT_THAT(outline(*plan),
+              ElementsAre("put a 1", "put a 2", "close holdCompactionBatch", "compaction 3",
+                          "pass holdCompactionBatch", "open holdCompactionBatch"));
+}
+
+TEST(Plan, APartitionCutsBothDirectionsAndFlagsBecomeEtcds) {
+  const auto plan = planned("cluster 3 --snapshot-count 4\npartition n3\nexpect n1.rev == 1\n");
+
+  ASSERT_TRUE(plan) << plan.error().detail;
+  // The `expect` and a final wait follow.
+  const auto& last = get<real::SetLinks>(plan->steps[plan->steps.size() - 3].what);
+  EXPECT_EQ(last.faults.cut, (decltype(last.faults.cut){{1, 3}, {2, 3}, {3, 1}, {3, 2}}));
+  EXPECT_THAT(plan->flags, ElementsAre("--snapshot-count=4"));
+}
+
+TEST(Plan, ALineWithoutACounterpartIsRefusedWithItsPlace) {
+  for (const char* line :
+       {"clock n1 50", "campaign n2", "crash n1 keep torn 1", "restart n3 --as v3.4.23",
+        "cluster 1", "hold n1 lease", "cut c1->n1", "fire n1 tick", "lock m",
+        "until n1.durable > 0", "step", "quietly clock n1 50", "snapshot save file",
+        "include other.crank", "member add n4 --peer-urls=http://example.invalid:42380"}) {
+    const auto plan = planned(text("cluster 3\ncrash n3\n{}\nexpect n1.rev == 1\n", line));
+
+    ASSERT_FALSE(plan) << line;
+    EXPECT_EQ(plan.error().code, Errc::Unavailable) << plan.error().detail;
+    EXPECT_THAT(plan.error().detail, ::testing::StartsWith("s.crank:3: "));
+  }
+}
+
+TEST(Plan, AScriptCannotNameAProgramToRun) {
+  const auto plan = planned("cluster 1 --program true\nexpect n1.status == up\n");
+
+  ASSERT_FALSE(plan);
+  EXPECT_THAT(plan.error().detail, HasSubstr("only the binaries on the command line"));
+}
+
+TEST(Plan, AScriptThatFailsInTheModelIsUnusable) {
+  const auto plan = planned("cluster 1\nput a 1\nexpect n1.rev == 7\n");
+
+  ASSERT_FALSE(plan);
+  EXPECT_EQ(plan.error().code, Errc::Expectation);
+}
+
+constexpr std::string_view kDroppedTombstone =
+    "cluster 1 --bug compact_drops_tombstone_at_rev\nput k 1\ndel k\nput j 1\ncompact 3\nsettle\n";
+
+TEST(Plan, TheEvidenceIsThePartOfTheLastExpectThatClientsSee) {
+  const auto plan =
+      planned(text("{}watch k --rev=3 --name w\nrun 1s\nexpect events(w) == 0 and violations > 0\n",
+                   kDroppedTombstone));
+
+  ASSERT_TRUE(plan) << plan.error().detail;
+  EXPECT_THAT(plan->checked, ElementsAre("w.events == 0"));
+  EXPECT_THAT(plan->unchecked, ElementsAre("violations > 0"));
+  EXPECT_TRUE(plan->symptoms.empty());
+}
+
+TEST(Plan, AnExpectThatHoldsWithoutTheBugNeedsSymptoms) {
+  const std::string expect = "run 1s\nexpect n1.rev == 4 and violations > 0\n";
+  const auto watched = planned(text("{}watch k --rev=3 --name w\n{}", kDroppedTombstone, expect));
+  const auto unwatched = planned(text("{}{}", kDroppedTombstone, expect));
+
+  ASSERT_TRUE(watched) << watched.error().detail;
+  EXPECT_EQ(watched->symptoms, (Observations{{"watch w", {"DELETE \"k\" at revision 3"}}}));
+  ASSERT_FALSE(unwatched);
+  EXPECT_THAT(unwatched.error().detail, HasSubstr("the same with and without the bug"));
+}
+
+}  // namespace
+}  // namespace orrery::cli

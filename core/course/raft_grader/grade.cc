@@ -43,7 +43,8 @@ class Grader {
       if (is_wanted(check.rule, check.unless)) play(check);
     }
     for (const Search& one : stage_.searches) {
-      if (is_wanted(one.rule, one.unless)) search(one);
+      // A storm that a scenario has found would recur in run after run, and each one is costly.
+      if (!has_stormed_ && is_wanted(one.rule, one.unless)) search(one);
     }
     return sum();
   }
@@ -70,6 +71,7 @@ class Grader {
       config.settings.calls.client_timeout = Nanos(timing_.time_limit());
       Scenario run(config, budget_.programs(), timing_, attempt);
       check.play(run);
+      has_stormed_ = has_stormed_ || run.is_storm();
       if (has("repeats")) check_determinism(run);
       // The last step exercises everything, so it would report again a bug that another rule has paid for.
       if (run.is_running() || (run.is_finishing() && !lost_.empty())) {
@@ -181,6 +183,7 @@ class Grader {
   orrery::programs::NodeProcessPool node_pool_;
   TrafficBudget budget_{node_pool_.programs()};
   Timing timing_;
+  bool has_stormed_ = false;
   std::set<std::string> passed_;
   std::map<std::string, std::string> missed_;  // by rule: what its first scenario to miss needed
   std::map<std::string, LostRule> lost_;

@@ -132,7 +132,8 @@ void Scenario::note_delivery(const sim::MessageId& message) {
   const Node from = message.from.no;
   const Node to = message.to.no;
   const bool is_from_leader = leads(from) && term(from) >= term(to);
-  if (paused_.contains(to) && (is_from_leader || (attempt_ > 0 && is_candidate(from)))) wake(to);
+  const bool is_campaigning = is_candidate(from) || !paused_.contains(from);  // or in a pre-vote
+  if (paused_.contains(to) && (is_from_leader || (attempt_ > 0 && is_campaigning))) wake(to);
 }
 
 void Scenario::wake(Node node) {

@@ -3,6 +3,7 @@
 
 #include "base/strings/split.h"
 #include "gui/session/controller.h"
+#include "script/console/hidden_rule.h"
 
 namespace orrery::gui {
 
@@ -95,7 +96,9 @@ bool Controller::show_scene(const lab::LabScene& scene) {
   if (lang::arguments_of(scene.command.body, "task") != nullptr) {
     lab_.given = trimmed(task_given(scene.outcome));
   }
-  say(LineKind::Command, scene.line);
+  // In a student's variant, `vary` begins with the chosen word, which may be the answer.
+  if (lang::arguments_of(scene.command.body, "vary") != nullptr) return true;
+  say(LineKind::Command, lang::with_rules_hidden(scene.line));
   show(scene.outcome);
   return true;
 }

@@ -8,6 +8,7 @@
 #include "base/text.h"
 #include "datadir/disk_archive.h"
 #include "script/console/client_submission.h"
+#include "script/console/hidden_rule.h"
 #include "script/console/member_references.h"
 #include "script/console/password_hashing.h"
 #include "script/console/show/describe.h"
@@ -333,6 +334,11 @@ Result<void> Interpreter::act(const PlainCommand& command) {
     return act(**named);
   }
   const CommandRow& row = *command.row;
+  // Its notice that a rule is already off would name the hidden one.
+  if (row.name == "rule" && hides_rules(*this)) {
+    return fail(Errc::WrongUse,
+                "this lab hides which rule is off, so rules cannot be switched in its cluster");
+  }
   if (row.act != nullptr) {
     const auto begun = as_begun(command.arguments);
     return begun ? row.act(*this, *begun) : fail(begun.error());

@@ -5,6 +5,7 @@
 #include "base/json_string.h"
 #include "gui/qt/paint/qt_strings.h"
 #include "gui/scene/queries/labels_and_tooltips.h"
+#include "script/console/hidden_rule.h"
 #include "sim/replay.h"
 
 namespace orrery::gui {
@@ -87,7 +88,7 @@ const Why& Session::why() const {
   why_->exact = q(exact_words(before, action));
   // Explaining performs the step again and would record a guard for each of a million records.
   if (sim::reads_large_store(before, action)) return *why_;
-  sim::Explanation found = before.explain(action);
+  sim::Explanation found = lang::as_shown(interpreter(), before.explain(action));
   why_->deciding = deciding_of(found.guards);
   why_->guards = std::move(found.guards);
   why_->notes = std::move(found.notes);

@@ -10,6 +10,7 @@
 #include "gui/scene/debugger/member_status.h"
 #include "gui/scene/source/code_view.h"
 #include "gui/scene/source/rule_views.h"
+#include "script/console/hidden_rule.h"
 
 namespace orrery::scene {
 namespace {
@@ -294,7 +295,7 @@ double draw_story_buttons(Canvas& canvas, const RuleModel& model) {
 Picture draw_counterexample(const RuleModel& model, const Scene& scene) {
   Canvas canvas(scene);
   const Rect whole(0, 0, canvas.width(), canvas.height());
-  if (hides_rules(model.run)) {
+  if (lang::hides_rules(model.run)) {
     canvas.empty_state(whole, std::string(model.chosen.title),
                        std::string(model.chosen.consequence));
   } else if (!model.counterexample) {

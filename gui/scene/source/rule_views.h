@@ -30,8 +30,6 @@ Picture draw_rule_list(const RuleModel& model, const Scene& scene);
 // Its view actions are `play`, `play on`, `pause` and `search`.
 Picture draw_counterexample(const RuleModel& model, const Scene& scene);
 
-// Whether a lab has switched off a rule that the student is to name.
-bool hides_rules(const lang::Interpreter& run);
 // Whether the rule is off on the model's member, or on any member if it has none.
 bool is_rule_off(const RuleModel& model, SafetyRule rule);
 // The command that flips a rule's switch. In the rule's own counterexample it replays the story the other way and stays

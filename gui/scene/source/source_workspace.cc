@@ -12,6 +12,7 @@
 #include "gui/scene/queries/labels_and_tooltips.h"
 #include "gui/scene/source/code_view.h"
 #include "gui/scene/source/rule_views.h"
+#include "script/console/hidden_rule.h"
 
 namespace orrery::scene {
 namespace {
@@ -108,7 +109,7 @@ void SourceWorkspace::State::follow(const lang::Interpreter& run, std::uint64_t 
   trace_ = {};
   if (position > 0) {
     before_step_ = sim::Timeline(timeline).world_at(position - 1);
-    trace_ = lang::trace_step(before_step_, timeline.action_before(position));
+    trace_ = lang::as_shown(run, lang::trace_step(before_step_, timeline.action_before(position)));
   }
   const lang::TracedLine* stopped = stopped_line(run, trace_);
   const lang::TracedLine* line = stopped != nullptr ? stopped : lang::work_line(trace_);
@@ -123,7 +124,7 @@ void SourceWorkspace::State::follow(const lang::Interpreter& run, std::uint64_t 
 void SourceWorkspace::State::begin_run(const lang::Interpreter& run) {
   counts_ = {};
   const SafetyRuleSet omitted = run.world().ever_omitted_rules();
-  if (hides_rules(run) || omitted.has(rule_)) return;
+  if (lang::hides_rules(run) || omitted.has(rule_)) return;
   for (const server::SafetyRuleRow& row : server::safety_rule_table()) {
     if (omitted.has(row.rule)) return choose(row.rule);
   }
@@ -268,7 +269,7 @@ bool SourceWorkspace::is_counting() const {
 }
 
 SourceLink source_link(const lang::Interpreter& run) {
-  const lang::StepTrace trace = lang::trace_last_step(run.timeline());
+  const lang::StepTrace trace = lang::as_shown(run, lang::trace_last_step(run.timeline()));
   const lang::TracedLine* stopped = stopped_line(run, trace);
   const lang::TracedLine* line = stopped != nullptr ? stopped : lang::work_line(trace);
   const lang::SourcePlace place =

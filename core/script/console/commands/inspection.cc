@@ -8,6 +8,7 @@
 #include "script/console/commands/command_groups.h"
 #include "script/console/commands/name_lookup.h"
 #include "script/console/debugger/server_log.h"
+#include "script/console/hidden_rule.h"
 #include "script/console/interpreter.h"
 #include "script/console/show/describe.h"
 #include "script/console/show/show.h"
@@ -64,7 +65,7 @@ Result<void> why_step(Interpreter& on, std::size_t step) {
   const sim::Action& action = on.timeline().action_before(step);
   std::string what = text("step {}: {}", step, describe(before, action));
   what += answer_lines(narration::why(on.timeline(), step));
-  on.say_prose(Piece::Wording::Explanation, explained(what, before.explain(action)));
+  on.say_prose(Piece::Wording::Explanation, explained(what, as_shown(on, before.explain(action))));
   return {};
 }
 
@@ -84,7 +85,7 @@ Result<void> why_action(Interpreter& on, const std::string& wanted) {
                                      "or a member's lane (n1 apply), found {}",
                                      excerpt(wanted)));
   }
-  const sim::Explanation explanation = on.world().explain(*action);
+  const sim::Explanation explanation = as_shown(on, on.world().explain(*action));
   const bool is_free = explanation.guards.empty() && explanation.outcome;
   on.say_prose(Piece::Wording::Explanation,
                explained(sim::to_text(*action), explanation) +
@@ -135,6 +136,10 @@ Result<void> show(Interpreter& on, const Arguments& arguments) {
   }
   auto words = shown(on.world(), wanted);
   if (!words) return fail(words.error());
+  const std::size_t rules = words->find(text("\n{} without: ", wanted.party));
+  if (hides_rules(on) && rules != std::string::npos) {
+    words->erase(rules, words->find('\n', rules + 1) - rules);
+  }
   on.say(Piece::Kind::Output, std::move(*words));
   return {};
 }
@@ -167,8 +172,13 @@ Result<void> diff(Interpreter& on, const Arguments& arguments) {
   if (count > end) {
     return fail(Errc::WrongUse, text("there are only {} steps before the current one", end));
   }
-  const auto before = state_lines(on.world_at(end - count));
-  const auto after = state_lines(on.world());
+  auto before = state_lines(on.world_at(end - count));
+  auto after = state_lines(on.world());
+  if (hides_rules(on)) {
+    const auto names_rules = [](const StateLine& line) { return line.first.ends_with(" without"); };
+    std::erase_if(before, names_rules);
+    std::erase_if(after, names_rules);
+  }
   auto old = before.begin();
   for (const auto& [name, value] : after) {
     for (; old != before.end() && old->first < name; ++old) {

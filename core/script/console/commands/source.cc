@@ -11,6 +11,7 @@
 #include "script/console/debugger/execution_counts.h"
 #include "script/console/debugger/line_trigger.h"
 #include "script/console/debugger/step_trace.h"
+#include "script/console/hidden_rule.h"
 #include "script/console/interpreter.h"
 #include "sim/replay.h"
 
@@ -72,7 +73,7 @@ Result<SourcePlace> place_of_work(const StepTrace& trace) {
 }
 
 Result<void> list_source(Interpreter& on, const Arguments& arguments) {
-  const StepTrace trace = trace_last_step(on.timeline());
+  const StepTrace trace = as_shown(on, trace_last_step(on.timeline()));
   const auto place =
       arguments.has("PLACE") ? find_place(arguments.text("PLACE")) : place_of_work(trace);
   if (!place) return fail(place.error());

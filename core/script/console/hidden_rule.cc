@@ -1,0 +1,59 @@
+#include "script/console/hidden_rule.h"
+
+#include <algorithm>
+#include <cstddef>
+#include <span>
+#include <vector>
+
+#include "base/text.h"
+#include "script/console/debugger/step_trace.h"
+#include "script/console/interpreter.h"
+
+namespace orrery::lang {
+
+namespace {
+
+// Removes the items that satisfy `is_ignored` from an index into `all`.
+template <class Item, class Predicate>
+void skip_ignored(std::size_t& index, const std::vector<Item>& all, Predicate is_ignored) {
+  index -= static_cast<std::size_t>(std::ranges::count_if(std::span(all).first(index), is_ignored));
+}
+
+}  // namespace
+
+bool hides_rules(const Interpreter& run) {
+  return run.in_lab() && !run.timeline().config().omitted_rules.empty();
+}
+
+sim::Explanation as_shown(const Interpreter& run, sim::Explanation explanation) {
+  if (!hides_rules(run)) return explanation;
+  const auto is_ignored = [](const GuardRecord& guard) { return guard.ignored; };
+  for (CallRecord& call : explanation.calls) {
+    skip_ignored(call.guards_before, explanation.guards, is_ignored);
+  }
+  std::erase_if(explanation.guards, is_ignored);
+  return explanation;
+}
+
+StepTrace as_shown(const Interpreter& run, StepTrace trace) {
+  if (!hides_rules(run)) return trace;
+  const auto is_ignored = [](const TracedLine& line) {
+    return line.condition && line.condition->ignored;
+  };
+  skip_ignored(trace.first_work, trace.lines, is_ignored);
+  std::erase_if(trace.lines, is_ignored);
+  return trace;
+}
+
+std::string with_rules_hidden(std::string_view line) {
+  constexpr std::string_view kFlag = " --without";
+  const std::size_t flag = line.find(kFlag);
+  if (!line.starts_with("quietly cluster") || flag == std::string_view::npos) {
+    return std::string(line);
+  }
+  const std::size_t value = line.find_first_not_of(" =", flag + kFlag.size());
+  const std::size_t end = std::min(line.find(' ', value), line.size());
+  return text("{}{} (hidden){}", line.substr(0, flag), kFlag, line.substr(end));
+}
+
+}  // namespace orrery::lang

@@ -116,7 +116,7 @@ TEST_P(LabText, EndsWithKeyTermsAndTwoExamQuestions) {
   EXPECT_TRUE(review.back().starts_with("2. ")) << review.back();
 }
 
-INSTANTIATE_TEST_SUITE_P(Labs, LabText, testing::Range(1, 29), testing::PrintToStringParamName());
+INSTANTIATE_TEST_SUITE_P(Labs, LabText, testing::Range(1, 30), testing::PrintToStringParamName());
 
 TEST(LabReview, JoinsWrappedLinesAndDropsMarkup) {
   EXPECT_EQ(review_in("# Lab\n\n## Key terms\n\n- **WAL**: the write-ahead\n  log.\n- b\n\n## "

@@ -17,17 +17,20 @@ namespace {
 
 using namespace Qt::Literals::StringLiterals;
 
-constexpr int kFirstOwn = 21;  // from this lab on, students write their own program
+constexpr int kFirstOwn = 21;  // in this lab's group, students write their own program
 
 struct LabGroup {
   int first;  // number of a lab
   const char* words;
 };
 
-constexpr std::array kGroups{
-    LabGroup{1, "First steps"},           LabGroup{3, "Raft consensus"},
-    LabGroup{8, "MVCC and watches"},      LabGroup{12, "Client guarantees"},
-    LabGroup{17, "Historical etcd bugs"}, LabGroup{kFirstOwn, "Your own Raft"}};
+constexpr std::array kGroups{LabGroup{1, "First steps"},
+                             LabGroup{3, "Raft consensus"},
+                             LabGroup{8, "MVCC and watches"},
+                             LabGroup{12, "Client guarantees"},
+                             LabGroup{17, "Historical etcd bugs"},
+                             LabGroup{kFirstOwn, "Your own Raft"},
+                             LabGroup{29, "More labs"}};
 
 const LabGroup& group_of(int lab) {
   const auto next =
@@ -74,8 +77,9 @@ LabGrid::LabGrid(const Theme* theme, QWidget* parent) : QWidget(parent), theme_(
     if (group != &group_of(one.number)) {
       group = &group_of(one.number);
       column = begin_group(phrase(group->words));
-      own_ = column->parentWidget()->parentWidget();
-      groups->addWidget(own_);
+      QWidget* place = column->parentWidget()->parentWidget();
+      groups->addWidget(place);
+      if (group == &group_of(kFirstOwn)) own_ = place;
     }
     cards_.push_back(new LabCard(
         theme_,
@@ -86,7 +90,7 @@ LabGrid::LabGrid(const Theme* theme, QWidget* parent) : QWidget(parent), theme_(
     connect(cards_.back(), &QAbstractButton::clicked, this,
             [this, path = one.path] { Q_EMIT chosen(path); });
   }
-  if (group == &group_of(kFirstOwn)) own_->hide();
+  if (own_ != nullptr) own_->hide();
 }
 
 // A title, and below it a board for what is added.
@@ -109,7 +113,7 @@ void LabGrid::show_done(const std::vector<std::pair<QString, std::size_t>>& done
       if (folder == shelf_labs()[i].folder) parts = count;
     }
     cards_[i]->show_done(parts);
-    if (parts > 0 && shelf_labs()[i].number >= kFirstOwn) unfold();
+    if (parts > 0 && &group_of(shelf_labs()[i].number) == &group_of(kFirstOwn)) unfold();
   }
 }
 

@@ -33,7 +33,9 @@ class LabGrid : public QWidget {
   const std::vector<LabCard*>& cards() const { return cards_; }
   // The group of labs in which students write their own program is collapsed until it is opened or one of them is
   // begun.
-  void unfold() { own_->show(); }
+  void unfold() {
+    if (own_ != nullptr) own_->show();
+  }
   // The card with this lab number, or null.
   LabCard* card(int number) const;
 

@@ -68,11 +68,13 @@ TEST(StartPage, AtItsUsualSizeEverythingIsSeenAtOnce) {
 TEST(StartPage, LabsForAProgramOfOnesOwnAreThereForWhoeverWantsThem) {
   ProgramApi hands;
   StartPage& page = hands.window().start();
-  EXPECT_FALSE(page.labs().back()->isVisible());
+  const LabCard* last_raft_lab = page.labs().at(27);
+  EXPECT_FALSE(last_raft_lab->isVisible());
+  EXPECT_TRUE(page.labs().back()->isVisible());
 
   page.ways().back()->click();
 
-  EXPECT_TRUE(page.labs().back()->isVisible());
+  EXPECT_TRUE(last_raft_lab->isVisible());
 }
 
 TEST(StartPage, SomebodyAsksForVotesAtOnceAndTheResultStaysUntilTheNextElection) {

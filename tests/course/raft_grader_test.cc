@@ -48,7 +48,9 @@ sim::MessageId numbered(std::uint64_t number) {
 }
 
 TEST(RaftGrader, LaterMessagesOvertakeADelayedOneAndTheSavedRunReplays) {
-  Scenario s(config_for("counter", 2, 1), counting_program(), {});
+  sim::WorldConfig config = config_for("counter", 2, 1);
+  config.settings.calls.client_timeout = seconds(10);  // the grader scales it
+  Scenario s(config, counting_program(), {});
   s.delayed().delay(numbered(1), DelayedMessages::kUntilReleased);
   s.delay_copy(numbered(2), DelayedMessages::kUntilReleased);
   s.run(100 * kMillisecond);

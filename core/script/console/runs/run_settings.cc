@@ -53,6 +53,7 @@ void each_setting(AnySettings& of, F&& f) {
   f("lease-checkpoints", of.leases.checkpoints);
   f("initial-corrupt-check", of.checks.at_start);
   f("max-append-entries", of.raft.max_append_entries);
+  f("client-timeout", of.calls.client_timeout);
 }
 
 // The switches that only runs of Orrery 0.1 have.

@@ -1,5 +1,6 @@
 #include "tools/bug_catalog/museum_page.h"
 
+#include <map>
 #include <string_view>
 #include <vector>
 
@@ -53,10 +54,39 @@ std::string linked(std::string_view words) {
   return text("[{}](https://github.com/etcd-io/etcd/issues/{})", words, words.substr(mark + 1));
 }
 
-std::string known_bug_row(const BugRow& row) {
-  return text("| {} | `{}` | {} | {} | {} | {} | {} | {} |\n", row.card, row.name,
+// The text of the column "On real etcd", by bug name.
+using Confirmations = std::map<std::string, std::string, std::less<>>;
+
+Result<Confirmations> confirmations_in(const std::string& file) {
+  Confirmations out;
+  if (!platform::file_exists(file)) return out;
+  const auto bytes = platform::read_file(file);
+  if (!bytes) return fail(bytes.error());
+  std::size_t number = 0;
+  for (const std::string_view line : lines_in(*bytes)) {
+    ++number;
+    if (line.empty() || line.starts_with('#')) continue;
+    const auto cells = words_in(line, "\t");
+    if ((cells.size() != 2 && cells.size() != 7) || !server::parse_bugs(cells[0])) {
+      return fail(Errc::Syntax,
+                  text("{}:{}: expected a bug's name and then a reason or six columns "
+                       "of results, separated by tabs",
+                       file, number));
+    }
+    out[std::string(cells[0])] = cells.size() == 2
+                                     ? text("Not confirmed: {}", cells[1])
+                                     : text("{}: {} of {}; {}: {} of {}", cells[2], cells[5],
+                                            cells[4], cells[3], cells[6], cells[4]);
+  }
+  return out;
+}
+
+std::string known_bug_row(const BugRow& row, const Confirmations& confirmations) {
+  const auto found = confirmations.find(row.name);
+  return text("| {} | `{}` | {} | {} | {} | {} | {} | {} | {} |\n", row.card, row.name,
               linked(row.issue), linked(row.fix), server::to_text(row.severity), row.affected,
-              row.invariant.empty() ? "-" : text("`{}`", row.invariant), row.sentence);
+              row.invariant.empty() ? "-" : text("`{}`", row.invariant), row.sentence,
+              found == confirmations.end() ? "Not tried" : found->second);
 }
 
 std::string preset_row(std::string_view name) {
@@ -88,8 +118,11 @@ Generated from the scripts and `core/cluster/compat/bug_table.cc` by
 
 ## Bugs
 
-| Card | Bug | Issue | Fix | Severity | Releases | Violated invariant | Effect |
-| --- | --- | --- | --- | --- | --- | --- | --- |
+"On real etcd" counts the runs in which [`orrery confirm`](reproduce-a-bug.md#confirm-it-on-real-etcd) reproduced the bug, on
+an affected release and then on one without it. `tests/golden/museum/confirmations.tsv` has the scripts and the method.
+
+| Card | Bug | Issue | Fix | Severity | Releases | Violated invariant | Effect | On real etcd |
+| --- | --- | --- | --- | --- | --- | --- | --- | --- |
 )";
 
 constexpr std::string_view kScripts = R"(
@@ -137,8 +170,10 @@ Result<std::string> museum_page(const std::string& folder) {
   if (!scripts) return fail(scripts.error());
   const auto reports = exhibits(folder + "/reports");
   if (!reports) return fail(reports.error());
+  const auto confirmations = confirmations_in(folder + "/confirmations.tsv");
+  if (!confirmations) return fail(confirmations.error());
   std::string out(kHead);
-  for (const BugRow* row : server::bugs_by_card()) out += known_bug_row(*row);
+  for (const BugRow* row : server::bugs_by_card()) out += known_bug_row(*row, *confirmations);
   out += kScripts;
   out += exhibit_rows(*scripts);
   out += kReports;

@@ -1,6 +1,7 @@
 // Generates the museum page, which lists etcd's historical bugs and the scripts that reproduce them. The facts come
 // from the bug table, and each script's first lines give a title and a "Look at: ..." hint. NAME-fixed.crank is the
-// same scenario without the bug. Reported issues without a bug switch come from `reports`.
+// same scenario without the bug. Reported issues without a bug switch come from `reports`, and the
+// results on real etcd from confirmations.tsv.
 #pragma once
 
 #include <string>

@@ -31,6 +31,22 @@ TEST_F(Museum, ShowsAScriptOnceAndTheKnownBugsOfEachRelease) {
   EXPECT_NE(page->find("\n| `fixed` | v3.6 | none |\n"), std::string::npos);
 }
 
+TEST_F(Museum, ShowsTheResultsOnRealEtcdOrWhyThereAreNone) {
+  write("confirmations.tsv",
+        "# method\ncompact_drops_tombstone_at_rev\tB1-gone\t3.5.5\t3.5.16\t10\t9\t0\n"
+        "lease_revoke_unsorted\ttoo old\n");
+
+  const auto page = museum_page(scratch_.folder());
+
+  ASSERT_TRUE(page) << page.error().detail;
+  for (const char* cell : {"| 3.5.5: 9 of 10; 3.5.16: 0 of 10 |\n", "| Not confirmed: too old |\n",
+                           "| Not tried |\n"}) {
+    EXPECT_NE(page->find(cell), std::string::npos) << cell;
+  }
+  write("confirmations.tsv", "no_such_bug\ttoo old\n");
+  EXPECT_FALSE(museum_page(scratch_.folder()));
+}
+
 TEST_F(Museum, AScriptThatDoesNotSayWhatToLookAtIsAMistake) {
   write("B1-gone.crank", "# A deletion is lost.\ncluster 1\n");
 

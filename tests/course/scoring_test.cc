@@ -100,7 +100,7 @@ TEST(Judge, SaysWhichInvariantBrokeWhereAndCallsMembersByTheirNames) {
   ASSERT_TRUE(shown) << shown.error().detail;
   EXPECT_EQ(lost.why,
             text("\"A leader of a later term has every entry that is committed\" was violated at "
-                 "step {}: n3: n3 was elected in term 3 without the committed entry 2/9.",
+                 "step {}: n3 was elected in term 3 without the committed entry 2/9.",
                  shown->position()));
   EXPECT_EQ(lost.presses, presses_of(*shown));
 }

@@ -12,6 +12,7 @@
 #include "script/console/interpreter.h"
 #include "script/console/runs/run_file.h"
 #include "script/language/script.h"
+#include "sim/invariants/member_names.h"
 #include "sim/world_lookups.h"
 #include "tools/fuzz/fuzzer.h"
 #include "tools/fuzz/shrink.h"
@@ -24,23 +25,6 @@ constexpr std::string_view kStory = "story";
 // A scenario with values this large is too slow to shrink.
 constexpr std::size_t kHeavy = 100'000;           // units: bytes
 constexpr std::uint64_t kShrinkBudget = 100'000;  // units: steps
-
-// Invariants report member IDs, but students know members by name.
-std::string with_names(std::string sentence, const sim::World& world) {
-  for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
-    const server::VolatileState* run = sim::find_running(world, no);
-    if (run == nullptr) continue;
-    const std::string id = text("{:x}", run->raft.id().value());
-    for (std::size_t at = sentence.find(id); at != std::string::npos; at = sentence.find(id, at)) {
-      sentence.replace(at, id.size(), text("n{}", no));
-    }
-  }
-  // Two checks of the same member may both have added its name.
-  const std::size_t colon = sentence.find(": ");
-  if (colon == std::string::npos) return sentence;
-  const std::string_view rest = std::string_view(sentence).substr(colon + 2);
-  return rest.starts_with(sentence.substr(0, colon + 2)) ? std::string(rest) : sentence;
-}
 
 Verdict lost(std::string why, const sim::Timeline& run) {
   return {
@@ -74,7 +58,7 @@ sim::Timeline timeline_of(const fuzz::FuzzScenario& story) {
 
 std::string broken_at(const Violation& found, std::size_t step, const sim::World& world) {
   return text("\"{}\" was violated at step {}: {}.", words_of_invariant(found.invariant), step,
-              with_names(found.sentence, world));
+              checks::with_member_names(found.sentence, world));
 }
 
 // Shrinks the run to the shortest one that violates the same invariant.

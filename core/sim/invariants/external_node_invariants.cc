@@ -6,6 +6,7 @@
 
 #include "base/text.h"
 #include "raft/invariants/raft_invariants.h"
+#include "sim/invariants/member_names.h"
 #include "sim/invariants/world_checks.h"
 #include "tools/linearizability/checker.h"
 
@@ -72,13 +73,7 @@ void number_moments(std::vector<Operation>& operations,
 
 // A program's author knows the members by name, such as "n1", not by ID.
 void name_members(Violations& all, const sim::World& world) {
-  for (Violation& one : all) {
-    for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
-      const std::string identity = text("{:x}", world.member(no).id().value());
-      for (std::size_t at = 0; (at = one.sentence.find(identity, at)) != std::string::npos;)
-        one.sentence.replace(at, identity.size(), text("n{}", no));
-    }
-  }
+  for (Violation& one : all) one.sentence = with_member_names(std::move(one.sentence), world);
 }
 
 // Reports only the first violation in the verdict.

@@ -14,6 +14,7 @@
 #include "gui/scene/queries/inspect.h"
 #include "gui/scene/queries/search_by_name.h"
 #include "script/language/completion.h"
+#include "sim/invariants/member_names.h"
 
 namespace orrery::browser {
 namespace {
@@ -110,8 +111,9 @@ Json invariants(PageSession& session, const Json&) {
              {"sentence", one.sentence}};
     if (one.since) row["since"] = *one.since;
     if (one.state == scene::CheckLight::State::Broken && !one.invariant.empty()) {
-      row["promise"] = sentence_json(
-          narration::violated_invariant({.invariant = one.invariant, .sentence = one.sentence}));
+      row["promise"] = sentence_json(narration::violated_invariant(
+          {.invariant = one.invariant,
+           .sentence = checks::with_member_names(one.sentence, session.world())}));
     }
     out.push_back(std::move(row));
   }

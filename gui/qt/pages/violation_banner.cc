@@ -9,6 +9,7 @@
 #include "gui/qt/paint/icons.h"
 #include "gui/qt/paint/qt_strings.h"
 #include "platform/files.h"
+#include "sim/invariants/member_names.h"
 
 namespace orrery::gui {
 namespace {
@@ -88,7 +89,7 @@ void ViolationBanner::show_light(const CheckLight& light) {
   const bool is_new = !isVisible() || promise_->text() != q(said.text);
   since_ = light.since.value_or(session_->position());
   promise_->setText(q(said.text));
-  witness_->setText(q(said.why));
+  witness_->setText(q(checks::with_member_names(said.why, session_->world())));
   to_moment_->setVisible(since_ != session_->position());
   show();
   if (is_new) announce(promise_);

@@ -6,6 +6,7 @@
 #include "base/text.h"
 #include "compat/safety_rule_table.h"
 #include "script/language/script.h"
+#include "sim/invariants/member_names.h"
 
 namespace orrery::lang {
 namespace {
@@ -58,8 +59,9 @@ Result<CounterexampleRun> run_counterexample(SafetyRule rule, rules::RuleState s
       if (line <= steps[i].last_line) story[i].position = played.timeline().position();
     }
   }
-  return CounterexampleRun{played.timeline(), std::move(story),
-                           violation_in(played, server::row_of(rule).invariant)};
+  std::optional<Finding> found = violation_in(played, server::row_of(rule).invariant);
+  if (found) found->what.sentence = checks::with_member_names(found->what.sentence, played.world());
+  return CounterexampleRun{played.timeline(), std::move(story), std::move(found)};
 }
 
 void adopt_keeping_line_breakpoints(Interpreter& on, sim::Timeline timeline) {

@@ -1,0 +1,14 @@
+// Makes a violation's sentence readable. Raft's invariants know members only by their hexadecimal IDs, whereas every
+// view and command calls them n1, n2 and so on.
+#pragma once
+
+#include <string>
+
+#include "sim/world.h"
+
+namespace orrery::checks {
+
+// Replaces each member's ID by its name, and drops a leading "n1: " if the sentence then starts with n1 anyway.
+std::string with_member_names(std::string sentence, const sim::World& world);
+
+}  // namespace orrery::checks

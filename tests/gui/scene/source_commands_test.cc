@@ -210,8 +210,9 @@ TEST(Counterexample, KeepsLineBreakpointsAndIsSafeWithTheRuleOn) {
   ASSERT_EQ(console.interpreter.breakpoints().size(), 1U);
   console.run("continue");
   EXPECT_TRUE(console.interpreter.break_met());
-  EXPECT_TRUE(
-      has(console.run("counterexample commit_own_term"), "Leader Completeness is violated"));
+  const std::string story = console.run("counterexample commit_own_term");
+  EXPECT_TRUE(has(story, "Leader Completeness is violated"));
+  EXPECT_TRUE(has(story, ": n5 was elected in term 5 without")) << story;
   EXPECT_TRUE(console.interpreter.timeline().at_tip());
   EXPECT_TRUE(has(console.error("counterexample commit_own"), "commit_own"));
 }

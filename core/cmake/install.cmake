@@ -4,7 +4,8 @@ include(GNUInstallDirs)
 set(share ${CMAKE_INSTALL_DATADIR}/orrery)
 
 install(TARGETS orrery)
-install(DIRECTORY labs docs DESTINATION ${share} PATTERN start EXCLUDE PATTERN man EXCLUDE)
+# labs/start builds a checkout. The other files of that name belong to the starter projects.
+install(DIRECTORY labs docs DESTINATION ${share} USE_SOURCE_PERMISSIONS REGEX "/labs/start$" EXCLUDE PATTERN man EXCLUDE)
 install(DIRECTORY core DESTINATION ${share} FILES_MATCHING PATTERN *.h PATTERN *.cc)
 get_property(folders DIRECTORY core PROPERTY SUBDIRECTORIES)
 foreach(folder IN LISTS folders)

@@ -10,3 +10,7 @@ set_tests_properties(cli_version PROPERTIES PASS_REGULAR_EXPRESSION "^orrery ${P
 # Debian's rules ask every package for its terms.
 add_test(NAME cli_papers COMMAND sh -c "'${CMAKE_COMMAND}' --install . --component papers --prefix papers && grep Apache-2.0 papers/share/doc/orrery/copyright"
   WORKING_DIRECTORY ${PROJECT_BINARY_DIR})
+add_test(NAME cli_installed_starter_has_start
+  COMMAND sh -c "rm -rf installed && '${CMAKE_COMMAND}' --install . --prefix installed > /dev/null && \
+installed/bin/orrery lab starter 21 installed/mine --for python && test -f installed/mine/start && rm -rf installed"
+  WORKING_DIRECTORY ${PROJECT_BINARY_DIR})

@@ -49,6 +49,21 @@ TEST(ShellSyntax, RedirectionsAndOperatorsAreHonored) {
   });
 }
 
+TEST(ShellSyntax, AContinuationOrAnOperatorWithoutSpacesIsNoRangeEnd) {
+  expect_outputs({
+      {"del /a \\\n  --prefix\nprint leader.keys", "1\n1\n"},
+      {"del \\\n  /a \\\n  --prefix\nprint leader.keys", "1\n1\n"},
+      {"del /a|grep 1\nprint leader.keys", "1\n1\n"},
+      {"get \"/a\"|tail -1", "1\n"},
+      {"del /a&&get /b", "1\n/b\n2\n"},
+      {"get /a;get /b", "/a\n1\n/b\n2\n"},
+      {"del /a /b;\nprint leader.keys", "1\n1\n"},
+      {"put k $'a\\tb'\nget k", "OK\nk\na\tb\n"},
+      {"put k head|tail\nget k", "OK\nk\nhead|tail\n"},
+      {"put k a;\nget k", "OK\nk\na;\n"},
+  });
+}
+
 TEST(ShellSyntax, ValuesThatOnlyResembleItStayValues) {
   expect_outputs({
       {"put k <html>\nget k", "OK\nk\n<html>\n"},

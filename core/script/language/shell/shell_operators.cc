@@ -93,9 +93,21 @@ std::optional<ShellOperator> operator_at(std::string_view text, std::size_t at) 
   return std::nullopt;
 }
 
+// Whether the word ends in a separator and a command's name, as "/a|grep" and "/a&&get" do.
+bool ends_in_command(std::string_view word) {
+  constexpr std::string_view kCommands =
+      "etcdctl put get del echo cat grep cut head tail awk sed jq wc sort tee xargs less";
+  const std::size_t sign = word.find_last_of("|;&");
+  if (sign == std::string_view::npos) return false;
+  if (word[sign] == '&' && !word.substr(0, sign).ends_with('&')) return false;
+  const std::vector<std::string_view> names = words_in(kCommands);
+  return std::ranges::find(names, word.substr(sign + 1)) != names.end();
+}
+
 // `word` is the raw text of an argument, including any quotes.
 bool is_meant_for_shell(std::string_view word, bool may_separate) {
-  if (may_separate && word.ends_with(';')) return true;
+  if (may_separate && (word.ends_with(';') || ends_in_command(word))) return true;
+  if (word == "\\" || word.starts_with("$'")) return true;
   word = word.substr(0, word.find_first_of("\"'"));
   if (word.starts_with("$(") || word.starts_with('`')) return true;
   if (word.find(">/dev/") != std::string_view::npos) return true;
@@ -111,9 +123,11 @@ bool is_meant_for_shell(std::string_view word, bool may_separate) {
 // The offsets at which the arguments that were meant for a shell begin and end.
 std::vector<std::pair<std::size_t, std::size_t>> shell_words_in(const SourceLine& line) {
   std::vector<std::pair<std::size_t, std::size_t>> out;
-  if (line.text.find_first_of("<>|&;`$") == std::string::npos) return out;
+  if (line.text.find_first_of("<>|&;`$\\") == std::string::npos) return out;
   const CommandRow* row = innermost_row(line);
   if (row == nullptr || has_own_syntax(*row)) return out;
+  // A last argument may be a value such as "a;", unless it is a key or the end of a range.
+  const bool ends_in_key = row->name == "get" || row->name == "del" || row->name == "watch";
   InlineTxn txn;
   for (Scanner scanner(line); !scanner.at_end();) {
     const std::size_t begin = scanner.offset();
@@ -125,7 +139,8 @@ std::vector<std::pair<std::size_t, std::size_t>> shell_words_in(const SourceLine
     }
     const auto raw = std::string_view(line.text).substr(word->offset, word->end - word->offset);
     txn.see(raw);
-    const bool may_separate = !txn.owns_semicolons() && (!scanner.at_end() || raw == ";");
+    const bool may_separate =
+        !txn.owns_semicolons() && (!scanner.at_end() || ends_in_key || raw == ";");
     const bool is_inner_background = raw == "&" && !scanner.at_end();
     if (!txn.compares() && (is_inner_background || is_meant_for_shell(raw, may_separate))) {
       out.emplace_back(word->offset, word->end);
@@ -200,7 +215,7 @@ std::string with_shell_syntax_quoted(std::string line) {
 }
 
 std::string argument_word(std::string_view raw) {
-  return is_meant_for_shell(raw, false) ? quoted(raw) : word_text(raw);
+  return is_meant_for_shell(raw, true) ? quoted(raw) : word_text(raw);
 }
 
 std::optional<std::string> instead_of_shell_command(std::string_view name) {

@@ -231,6 +231,20 @@ TEST_F(Unpack, ReadsWhatTarWrites) {
   }
 }
 
+TEST_F(Unpack, EachNameOfAHardLinkedFileGetsItsContents) {
+  const std::string bytes(100'000, 'x');
+  const std::string folder = folder_of(file("anna", bytes));
+  // tar stores the second "anna" as a link to itself.
+  const std::string line = text("cd {} && ln anna bo && tar -cf a ./anna bo anna", folder);
+  ASSERT_EQ(std::system(line.c_str()), 0);  // NOLINT: the test's own command line
+
+  const auto unpacked = unpack(folder + "a");
+
+  ASSERT_TRUE(unpacked) << unpacked.error().detail;
+  EXPECT_TRUE(read_file((*unpacked)->folder() + "/anna") == bytes);
+  EXPECT_TRUE(read_file((*unpacked)->folder() + "/bo") == bytes);
+}
+
 TEST_F(Unpack, AWrongChecksumOrAMissingEndIsDamage) {
   const std::string damaged = "the archive is damaged or truncated";
   const std::string tar = tar_of({{"a", "abc"}, {"b", "abc"}});

@@ -3,6 +3,7 @@
 #include <archive.h>
 #include <archive_entry.h>
 #include <filesystem>
+#include <fstream>
 #include <memory>
 #include <optional>
 #include <string_view>
@@ -10,6 +11,7 @@
 #include <vector>
 #include <zlib.h>
 
+#include "base/strings/split.h"
 #include "platform/archive/name_encoding.h"
 #include "platform/archive/utf8_locale.h"
 
@@ -65,8 +67,13 @@ class ArchiveReader {
   bool is_single_file() const { return ::archive_format(archive_.get()) == ARCHIVE_FORMAT_RAW; }
 
   bool is_regular_file() const {
-    return ::archive_entry_filetype(entry_) == AE_IFREG &&
-           ::archive_entry_hardlink(entry_) == nullptr;
+    return ::archive_entry_filetype(entry_) == AE_IFREG && hard_link_target().empty();
+  }
+
+  // The name of the earlier entry that has this one's contents. Empty if this is no hard link.
+  std::string hard_link_target() const {
+    const char* const name = ::archive_entry_hardlink(entry_);
+    return name == nullptr ? "" : name;
   }
 
   std::string name() const {
@@ -192,6 +199,33 @@ std::string uncompressed_name(const std::string& path) {
   return is_added ? name.stem() : name;
 }
 
+// Where an entry of a tar archive is extracted to, relative to the folder.
+std::string extracted_name(const std::string& entry) {
+  const std::string name = NameEncoding({entry}).to_utf8(entry);
+  std::string out;
+  for (const std::string_view part : words_in(name, "/\\")) {
+    if (part != "." && part != "..") out.append("/").append(part);
+  }
+  return out;
+}
+
+// tar stores a file with several names once. Each further name gets a copy of the extracted file.
+Result<void> copy_hard_link(const ArchiveReader& reader, NewFolder& folder) {
+  const std::string name = extracted_name(reader.name());
+  const std::string target = extracted_name(reader.hard_link_target());
+  std::error_code error;
+  if (name == target || !std::filesystem::is_regular_file(folder.path + target, error)) return {};
+  std::ifstream source(folder.path + target, std::ios::binary);
+  NewFile file(folder, name);
+  std::vector<char> block(65'536);
+  while (source) {
+    source.read(block.data(), static_cast<std::streamsize>(block.size()));
+    const auto count = static_cast<std::size_t>(source.gcount());
+    if (auto added = file.add({block.data(), count}); !added) return added;
+  }
+  return source.eof() ? file.end() : failed("read", folder.path + target);
+}
+
 // Ends at the first error, since nothing behind it can be found.
 Result<void> extract_entries(ArchiveReader& reader, const std::string& path, NewFolder& folder,
                              const ProgressCallback& progress_callback) {
@@ -199,6 +233,9 @@ Result<void> extract_entries(ArchiveReader& reader, const std::string& path, New
     const auto has_next = reader.next();
     if (!has_next) return fail(has_next.error());
     if (!*has_next) return {};
+    if (!reader.hard_link_target().empty()) {
+      if (auto linked = copy_hard_link(reader, folder); !linked) return linked;
+    }
     if (!reader.is_regular_file()) continue;
     const std::string name = reader.is_single_file() ? uncompressed_name(path) : reader.name();
     const NameEncoding encoding({name});

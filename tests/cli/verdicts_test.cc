@@ -180,6 +180,18 @@ TEST_F(Verdicts, AnOutputNeverReplacesItsInput) {
   EXPECT_EQ(bytes_of("a.crank"), "cluster 1\nput a 1\n");
 }
 
+TEST_F(Verdicts, AClassReportNeverReplacesASubmission) {
+  const std::string record = "# Lab: first-watch\n# Part 1\nanswer 3\n";
+  const std::string grade = "grade first-watch --class " + in("") + " --csv ";
+
+  const Ran ran = orrery(grade + file("anna.record", record));
+
+  EXPECT_EQ(ran.status, 2);
+  EXPECT_THAT(ran.err, HasSubstr("would replace the input"));
+  EXPECT_EQ(bytes_of("anna.record"), record);
+  EXPECT_EQ(orrery(grade + file("grades.csv", "old")).status, 0);
+}
+
 TEST_F(Verdicts, SavingWritesThroughLinksAndIntoStreams) {
   const std::string script = file("a.crank", "cluster 1\nput a 1\n");
   std::filesystem::create_symlink("real.orrery", in("link.orrery"));

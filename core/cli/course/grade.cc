@@ -3,6 +3,7 @@
 #include "course/grade.h"
 
 #include <algorithm>
+#include <filesystem>
 #include <utility>
 
 #include "base/json_string.h"
@@ -93,6 +94,18 @@ int grade_one(const GradeOptions& options, const lab::Lab& lab, const std::strin
   return grade->points() == grade->most() ? kHolds : kDoesNotHold;
 }
 
+// Whether the path leads to a student's record in the class's directory, where reports may be kept too.
+bool is_record_in(const std::string& folder, const std::string& path) {
+  std::error_code error;
+  std::filesystem::path at = std::filesystem::canonical(path, error);
+  if (at.extension() != ".record" && at.extension() != ".json") return false;
+  while (at.has_relative_path()) {
+    at = at.parent_path();
+    if (platform::is_same_file(at.string(), folder)) return true;
+  }
+  return false;
+}
+
 // Grading a class can take many minutes.
 Result<void> check_grade_outputs(const GradeOptions& options) {
   std::vector<std::string> inputs = options.files;
@@ -106,6 +119,7 @@ Result<void> check_grade_outputs(const GradeOptions& options) {
                                        options.junit,
                                        is_zip ? options.feedback : std::string()};
   for (auto file = files.begin(); file != files.end(); ++file) {
+    if (is_record_in(options.folder, *file)) inputs.push_back(*file);
     if (const auto writable = platform::check_destination(*file, inputs); !writable)
       return writable;
     const auto is_same = [&](const std::string& one) { return platform::is_same_file(one, *file); };

@@ -153,7 +153,9 @@ Controller::Place Controller::place() const {
 
 void Controller::moved(const Place& before) {
   check_task_later();
-  const bool is_another_run = is_another_run_;
+  // A world from a replaced timeline is no base for comparison: its entries would appear to be lost.
+  const bool is_another_run =
+      is_another_run_ || (before.position > 0 && timelines_ != interpreter().timelines());
   const Place now = place();
   const bool is_same_line = now.branch == before.branch && now.length == before.length;
   const bool grown = forget_old_timeline() || !is_same_line;

@@ -182,7 +182,8 @@ void Controller::leave_behind() {
 
 // Views highlight everything that the script did as if it were one action.
 void Controller::arrive(const Place& before) {
-  const bool is_same_run = !is_another_run_;
+  const bool is_same_run =
+      !is_another_run_ && (before.position == 0 || timelines_ == interpreter().timelines());
   moved(before);
   check_task_later();
   has_strayed_ = false;

@@ -116,6 +116,14 @@ TEST_P(LabText, EndsWithKeyTermsAndTwoExamQuestions) {
   EXPECT_TRUE(review.back().starts_with("2. ")) << review.back();
 }
 
+// The choices of a question are shuffled, so none may refer to its neighbors.
+TEST_P(LabText, NoChoiceRefersToAnotherChoice) {
+  const std::string scenario = *platform::read_file(lab_.scenario());
+  for (const char* start : {"\n* those ", "\n* these ", "\n* the above"}) {
+    EXPECT_EQ(scenario.find(start), std::string::npos) << lab_.name << ":" << start;
+  }
+}
+
 INSTANTIATE_TEST_SUITE_P(Labs, LabText, testing::Range(1, 30), testing::PrintToStringParamName());
 
 TEST(LabReview, JoinsWrappedLinesAndDropsMarkup) {

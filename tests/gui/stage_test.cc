@@ -226,7 +226,7 @@ TEST(Stage, AWatchSaysWhatItHasHeard) {
   }));
   const Picture picture = draw_stage(scene_at(world, world));
   EXPECT_TRUE(
-      names(picture, u"c2, client of n1, watches hello, received 3, 2; awaits new events"_s))
+      names(picture, u"c2, client of n1, watches hello, received 2, 3; awaits new events"_s))
       << picture.text_twin();
 }
 

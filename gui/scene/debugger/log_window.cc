@@ -176,6 +176,10 @@ std::string entry_kind(const raftpb::Entry& entry) {
   if (holds_alternative<rpc::TxnRequest>(request)) return "txn";
   if (holds_alternative<rpc::CompactionRequest>(request)) return "cmp";
   if (holds_alternative<rpc::LeaseRequest>(request)) return "lease";
+  if (const auto* cluster = get_if<rpc::ClusterRequest>(&request)) {
+    if (holds_alternative<rpc::ClusterMemberAttrSetRequest>(*cluster)) return "attr";
+    if (holds_alternative<rpc::ClusterVersionSetRequest>(*cluster)) return "ver";
+  }
   return holds_alternative<rpc::AuthRequest>(request) ? "auth" : "";
 }
 

@@ -396,7 +396,11 @@ class RevisionPainter {
     const std::int64_t at = is_selected ? links_.revision : row.index->modified().main;
     const auto found =
         window_.running()->store.find(*window_.backend(), backend::View::Batch, row.key, at);
-    if (!found || !*found) return {key, {text("deleted as of revision {}", at), "deleted"}};
+    if (!found) return {key, {text("its record for revision {} is unreadable", at), "unreadable"}};
+    // Below the compaction revision, the index cannot tell a deleted key from a discarded version.
+    if (!*found && at < window_.compacted())
+      return {key, {text("revision {} is compacted", at), "compacted"}};
+    if (!*found) return {key, {text("deleted as of revision {}", at), "deleted"}};
     const mvccpb::KeyValue& kv = **found;
     return {key + " = " + value_text(kv.value),
             {text("create_revision {}   mod_revision {}   version {}", kv.create_revision,

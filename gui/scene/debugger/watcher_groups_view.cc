@@ -32,7 +32,7 @@ struct SectionLook {
 };
 
 constexpr std::array<SectionLook, kWatcherSections> kSectionLooks{{
-    {"synced", "notified when a write commits", Color::Good},
+    {"synced", "notified when a write is applied", Color::Good},
     {"unsynced", "syncWatchersLoop replays history", Color::Accent},
     {"victims", "channel was full; syncVictimsLoop retries", Color::Bad},
     {"canceled", "in no group; gets no more events", Color::Muted},
@@ -316,8 +316,8 @@ class WatcherPainter {
       case WatcherRelevance::Moved: {
         const char* from =
             kSectionLooks[static_cast<std::size_t>(section_of(one.line.old->place))].name;
-        return {text("moved from {}", from), text("from {}", from), text("\u2192 {}", group),
-                "moved"};
+        // One action can span several moves, so the earlier group need not be the one just left.
+        return {text("was in {}", from), text("was {}", from), text("\u2192 {}", group), "moved"};
       }
       case WatcherRelevance::Created: return {"created"};
       case WatcherRelevance::Paused: return {"reader paused", "paused"};

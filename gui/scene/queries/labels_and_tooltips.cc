@@ -122,7 +122,7 @@ std::string bytes_words(BytesView bytes, int limit) {
 
 std::string entry_words(const raftpb::Entry& entry) {
   if (entry.type != raftpb::EntryType::Normal) return "conf change";
-  if (entry.data.view().empty()) return text("term {} begins", entry.term.value());
+  if (entry.data.view().empty()) return "no-op";
   const auto request = datadir::decode_payload(entry.data);
   return request ? narration::request_words(request->request) : "not a KV request";
 }

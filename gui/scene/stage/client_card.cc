@@ -203,6 +203,7 @@ std::string words_of_heard(const client::Watch& watch, std::vector<std::string> 
                            const std::string& awaited) {
   const bool is_all = static_cast<std::uint64_t>(heard.size()) >= watch.events;
   if (!heard.empty() && !is_all) heard.emplace_back("\u2026");
+  std::ranges::reverse(heard);  // into the order in which the client received them
   return heard.empty() ? awaited : text("received {}; {}", joined(heard, ", "), awaited);
 }
 

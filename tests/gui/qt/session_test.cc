@@ -101,11 +101,24 @@ TEST_F(SessionTest, APartOfALabIsOneActForTheBase) {
     if (session_.lab().waits_for_answer()) session_.answer_lab(1);
     const auto before = session_.world();
     const std::size_t from = session_.position();
+    const std::size_t at = session_.lab().at;
     ASSERT_TRUE(session_.continue_lab());
-    if (session_.position() <= from) continue;
+    if (session_.position() <= from || session_.lab().at != at) continue;
     EXPECT_EQ(session_.base(), before);
   }
   EXPECT_GT(session_.position(), 0U);
+}
+
+// Part 1 ends with a longer log on n3, whose extra entry must not be drawn as lost in part 2.
+TEST_F(SessionTest, ANewPartOfALabIsNotComparedWithThePreviousCluster) {
+  ASSERT_TRUE(session_.open_lab(testing::lab_path("05-commit-rule")));
+  for (int page = 0; page < 10 && session_.lab().at == 0; ++page) {
+    if (session_.lab().waits_for_answer()) session_.answer_lab(1);
+    ASSERT_TRUE(session_.continue_lab());
+  }
+  ASSERT_EQ(session_.lab().at, 1U);
+  EXPECT_EQ(session_.base().member(3).running().raft.log().last_index(),
+            session_.world().member(3).running().raft.log().last_index());
 }
 
 TEST_F(SessionTest, APinnedBaseStays) {

@@ -1,16 +1,19 @@
 // Tests what the debugger derives from the steps of a run: the timeline's marks, the step at which a
 // fault began, and the member that each view follows.
 #include <algorithm>
+#include <fstream>
 #include <limits>
 
 #include <gtest/gtest.h>
 
 #include "gui/scene/actions/run_until_targets.h"
 #include "gui/scene/debugger/canvas.h"
+#include "gui/scene/debugger/log_window.h"
 #include "gui/scene/queries/followed_member.h"
 #include "gui/scene/queries/inspect.h"
 #include "gui/scene/timeline/key_events_line.h"
 #include "gui/scene/views/views.h"
+#include "source_dir.h"
 #include "tests/script/console/console_fixture.h"
 
 namespace orrery::scene {
@@ -117,6 +120,42 @@ TEST_F(DebuggerHistory, RunToTheNextCompactionWorksOnAFreshCluster) {
   run("put a 1\ncompact 2 &");
   run(line);
   run("expect any m: m.compacted == 2");
+}
+
+TEST_F(DebuggerHistory, ACompactedVersionIsNotCalledDeleted) {
+  run("put cat 1\nput cat 2\nput cat 3\ndel cat\ncompact 4\nsettle");
+  Scene shown = scene();
+  shown.selected = {Ref::Kind::Revision, 1, 2, "cat"};
+  EXPECT_TRUE(lang::has(draw_revisions(shown).text_twin(), "cat: revision 2 is compacted"));
+  shown.selected.number = 5;
+  EXPECT_TRUE(lang::has(draw_revisions(shown).text_twin(), "cat: deleted as of revision 5"));
+}
+
+TEST_F(DebuggerHistory, AWatcherThatCaughtUpNamesItsEarlierGroupAndItsEventsInOrder) {
+  run("watch k --via n1 --name slow --window=1000\npause slow\nrepeat 200 put k %\nrun 10ms");
+  const sim::World before = world();
+  run("resume slow\nuntil slow.pool == unsynced within 5s\nuntil slow.events == 200 within 5s");
+  const Picture picture = draw_watchers({.now = world(), .before = before, .room = {900, 400}});
+  std::string written;
+  for (const Shape& shape : picture.shapes) written += shape.words + "|";
+  for (const char* words : {"was in victims|", "received \u2026, 197, 198, 199, 200, 201;",
+                            "notified when a write is applied|"}) {
+    EXPECT_TRUE(lang::has(written, words)) << words << " is not in " << written;
+  }
+}
+
+TEST_F(DebuggerHistory, TheEntryThatCommitsFigure8IsNamedInTheLogAndOnTheTimeline) {
+  std::ifstream script(ORRERY_SOURCE_DIR "/labs/05-commit-rule/figure-8.crank");
+  for (std::string line; std::getline(script, line);) {
+    if (!line.starts_with('#')) stepping_.run(line);
+  }
+  run("release n1->n3 MsgApp\nuntil leader.commit > 6 within 1s");
+  const server::VolatileState& leader = world().member(1).running();
+  const raftpb::Entry& last = leader.raft.log().at(leader.raft.log().committed());
+  EXPECT_EQ(entry_kind(last), "attr");
+  EXPECT_EQ(entry_summary(world(), leader.raft.log().at(Index(16))), "no-op");
+  EXPECT_TRUE(std::ranges::any_of(timeline_picture().shapes,
+                                  [](const Shape& one) { return one.words == "committed 18"; }));
 }
 
 TEST_F(DebuggerHistory, TheFirstStartIsNotARestart) {

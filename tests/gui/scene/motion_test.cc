@@ -228,7 +228,7 @@ TEST(Motion, AWatcherWalksToAnotherGroup) {
   const Shape* is = shape_of(to, card->name);
   ASSERT_TRUE(was != nullptr && is != nullptr);
   EXPECT_GT(was->at.top(), is->at.top()) << "from the second group to the first";
-  EXPECT_NE(to.text_twin().find("moved from unsynced"), std::string::npos);
+  EXPECT_NE(to.text_twin().find("was in unsynced"), std::string::npos);
 }
 
 }  // namespace

@@ -61,7 +61,6 @@ bool committed_indirectly(const StepScene& s, Values& v) {
   const Index own = raft.log().committed();
   if (raft.log().at(last).term == raft.term() || raft.log().at(own).term != raft.term())
     return false;
-  v.set("last", last);
   v.set("own", own);
   v.set("disks", disks_with(s.after, *s.is, {raft.term(), own}));
   tell_majority(raft, v);
@@ -219,7 +218,7 @@ constexpr auto kLogOutcomeRows = std::to_array<Row>({
      "A leader counts replicas only for entries of its own term. Entry {own} has reached a quorum, "
      "and committing it also commits every entry before it.",
      "An entry of an earlier term commits only through a later entry of the current term.",
-     "committed {last}"},
+     "committed {own}"},
     otherwise({"committed", kMark, kSafe, committed,
                "Committed: {e} {is} on {disks} of {voters} disks, a quorum.",
                "A quorum has acknowledged {e}, so the leader advances its commitIndex. Every "

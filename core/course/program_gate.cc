@@ -19,7 +19,7 @@ std::string own_programs_file() {
   return home.empty() ? "" : home + "/orrery/own-programs";
 }
 
-// `python3 node.py` is another program in a directory that came with a received run. `python3 /home/me/node.py` is not.
+// `python3 node.py` is another program in a directory that came with a received run. `python3 /srv/node.py` is not.
 bool depends_on_directory(const std::string& program) {
   bool is_first = true;
   for (const std::string_view word : words_in(program, " \t'\"")) {

@@ -19,26 +19,28 @@ struct HelpRow {
 const std::vector<HelpRow> kHelp{
     {"",
      "--version play ask console lab grade classroom replay share export join raft-script sweep "
-     "fuzz bugs check-history mirror-script symptoms open dump-logs dump-db diff-db check-db "
-     "snapshot monitor serve etcd confirm"},
+     "fuzz bugs rules check-history mirror-script confirm symptoms open dump-logs dump-db diff-db "
+     "check-db "
+     "snapshot monitor serve etcd"},
     {"play", "WHAT --part --save --json --quiet --strict --rewrite --trust"},
     {"lab", "WHAT --part --save --record --step --attempt --student check new starter"},
     {"lab check", "LAB --all"},
     {"lab new", "NAME"},
-    {"lab starter", "LAB TO --student --for"},
+    {"lab starter", "LAB TO --student --for --github"},
     {"grade",
-     "LAB FILE --json --student --class --csv --html --moodle --canvas --feedback --whole --see "
-     "--save "
-     "--build --page --allow-unconfined"},
+     "LAB FILE --json --student --class --csv --html --moodle --canvas --feedback --whole "
+     "--gradescope --junit --count --see --save --build --page --allow-unconfined"},
     {"ask", "QUESTION"},
     {"console", "WHAT --trust"},
     {"replay", "FILE --json --checks"},
     {"raft-script", "FILE --rewrite"},
     {"sweep", "WHAT --from --every --json --trust"},
     {"fuzz",
-     "--bug --preset --as --members --program --only --invariant --violates --seeds --workers "
+     "--bug --without --preset --as --members --program --only --invariant --violates --seeds "
+     "--workers "
      "--budget --save --shrink --time-limit --all --json --shard --client --merge"},
     {"bugs", "NAME --page --json"},
+    {"rules", "NAME --script --page --json"},
     {"share", "RUN --page --title --at --text --anonymize --trust"},
     {"symptoms", "--seen --release --members --restarted --auth --compacted --json"},
     {"open", "PATH"},
@@ -66,9 +68,11 @@ const std::vector<HelpRow> kHelp{
     {"confirm", "SCRIPT --etcd --fixed --runs --jobs --report"},
     {"mirror-script", "FILE --endpoints --user --quiet"}};
 
-// What has an explanation, behind it or below it in the same column.
+// What has an explanation, behind it or below it in the same column. A range that fills the first column leaves
+// only one space before the explanation.
 std::string explained_in(const std::string& page) {
-  static const std::regex entry(R"(\n  (?:-\w,)?([\w-]+)[^\n]*?(?:  +|\n {30})\S)");
+  static const std::regex entry(
+      R"(\n  (?:-\w,)?([\w-]+)[^\n]*?(?:  +|\n {30}|\] (?=[A-Z][a-z]))\S)");
   std::string out;
   for (std::sregex_iterator it(page.begin(), page.end(), entry), end; it != end; ++it) {
     const std::string name = (*it)[1];

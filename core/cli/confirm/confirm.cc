@@ -26,7 +26,7 @@ int could_not_check(const std::string& reason) {
   return kInconclusive;
 }
 
-Result<std::vector<std::string>> etcd_command(const EtcdBinary& etcd, const Plan& plan,
+Result<std::vector<std::string>> etcd_command(const EtcdBinary& etcd, const ConfirmPlan& plan,
                                               const std::string& scratch) {
   // The lowest cost keeps a login as fast as the script assumes.
   std::vector<std::string> words{etcd.path, "--bcrypt-cost=4"};
@@ -46,7 +46,7 @@ void remove_data_directories(const std::string& folder) {
 }
 
 // etcd preallocates 128 MB of WAL per member, so only the first run with each verdict keeps its data directories.
-void run_series(Series& series, const Plan& plan, const ConfirmOptions& options,
+void run_series(RunSeries& series, const ConfirmPlan& plan, const ConfirmOptions& options,
                 const std::string& folder) {
   series.runs.assign(options.runs, {.verdict = RunResult::Verdict::None, .reason = "not started"});
   std::atomic<std::uint32_t> next = 0;
@@ -79,9 +79,9 @@ Result<std::string> report_folder(const std::string& wanted) {
   return std::filesystem::absolute(wanted).string();
 }
 
-Result<std::vector<Series>> series_of(const ConfirmOptions& options, const Plan& plan,
-                                      const std::string& scratch) {
-  std::vector<Series> all;
+Result<std::vector<RunSeries>> series_of(const ConfirmOptions& options, const ConfirmPlan& plan,
+                                         const std::string& scratch) {
+  std::vector<RunSeries> all;
   for (const auto& [role, name] : {std::pair("etcd", options.etcd), {"fixed", options.fixed}}) {
     if (name.empty() && !all.empty()) continue;
     const auto etcd = find_etcd(name, scratch);
@@ -116,7 +116,7 @@ int confirm(const ConfirmOptions& options) {
   if (!all) return status_of_error(all.error());
   // gRPC shuts down with its last channel and logs errors if it is restarted at once. This one never connects.
   const net::GrpcClient keeps_grpc_running("127.0.0.1:0");
-  for (Series& series : *all) {
+  for (RunSeries& series : *all) {
     run_series(series, *plan, options, *folder);
     const auto refused =
         std::ranges::find(series.runs, RunResult::Verdict::Unmapped, &RunResult::verdict);

@@ -87,7 +87,7 @@ class Planner {
   }
 
   // Lets the model settle, as the real cluster will have by the time it is observed.
-  Plan finish() {
+  ConfirmPlan finish() {
     const auto settle = lang::parse_command_text("", "settle");
     if (settle && has_cluster_) (void)add(*settle);
     for (std::uint32_t no = 1; no <= world().member_count(); ++no) {
@@ -246,10 +246,11 @@ class Planner {
     plan_.model[label] = {"no answer"};
     const client::Client* known = sim::find_client(world(), client_no);
     pending_.push_back({plan_.steps.size(), client_no, known == nullptr ? 1 : known->next_call()});
-    emit(real::Call{.label = label,
-                    .asked = asked,
-                    .members = asked.each ? asked.among : std::vector{std::max(asked.via, 1U)},
-                    .is_background = is_background});
+    emit(real::SendRequest{
+        .label = label,
+        .asked = asked,
+        .members = asked.each ? asked.among : std::vector{std::max(asked.via, 1U)},
+        .is_background = is_background});
     return play();
   }
 
@@ -258,7 +259,7 @@ class Planner {
       const client::Client* client = sim::find_client(world(), pending.client);
       const client::Call* done = client == nullptr ? nullptr : client->calls().find(pending.number);
       if (done == nullptr || !done->answer) return false;
-      auto& step = get<real::Call>(plan_.steps[pending.step].what);
+      auto& step = get<real::SendRequest>(plan_.steps[pending.step].what);
       net::Lines lines;
       for (const client::CallPart& part : done->parts) {
         std::ranges::move(model_lines(done->request, part.answer), std::back_inserter(lines));
@@ -282,7 +283,7 @@ class Planner {
   }
 
   Result<void> wait(std::string_view name, const lang::Arguments& arguments) {
-    real::Wait step;
+    real::WaitUntil step;
     if (name == "until") step.until = arguments.expression("CONDITION");
     if (const std::string term = hidden_term(step.until); !term.empty()) {
       return unmapped(text("a client cannot observe `{}`", term));
@@ -313,7 +314,7 @@ class Planner {
     std::size_t at = plan_.steps.size();
     for (; at > 0; --at) {
       const auto& before = plan_.steps[at - 1].what;
-      const auto* call = get_if<real::Call>(&before);
+      const auto* call = get_if<real::SendRequest>(&before);
       const auto* gate = get_if<real::UseGate>(&before);
       if (call != nullptr) return at - 1;
       const bool leads_on = holds_alternative<real::SetLinks>(before) ||
@@ -346,7 +347,7 @@ class Planner {
       emit(real::ArmCrash{member, point});
       move_last_step_to(at);
     }
-    emit(real::Crash{member, point});
+    emit(real::CrashMember{member, point});
     if (loses_writes) emit(real::UseGate{member, std::string(kCommitGate), GateAction::Open, true});
     return play();
   }
@@ -380,7 +381,7 @@ class Planner {
     if (const auto* join = get_if<sim::Join>(&action)) return start_member(join->member, true);
     if (const auto* crashed = get_if<sim::Crash>(&action)) {
       if (!holds_alternative<disk::KeepTorn>(crashed->survivors.writes)) {
-        emit(real::Crash{crashed->member});
+        emit(real::CrashMember{crashed->member});
         return {};
       }
     }
@@ -464,7 +465,7 @@ class Planner {
 
   lang::Interpreter model_;
   const lang::Command* command_ = nullptr;
-  Plan plan_;
+  ConfirmPlan plan_;
   bool has_cluster_ = false;
   bool has_bugs_ = false;
   bool evidence_held_ = true;
@@ -478,7 +479,7 @@ class Planner {
 };
 
 // Plays the commands without the bugs, and adds what clients see differently to the evidence if it is needed.
-void add_symptoms(Plan& plan, std::vector<lang::Command> commands) {
+void add_symptoms(ConfirmPlan& plan, std::vector<lang::Command> commands) {
   Planner twin;
   for (lang::Command& command : commands) {
     if (auto* cluster = get_if<lang::Cluster>(&command.body)) {
@@ -501,7 +502,7 @@ void add_symptoms(Plan& plan, std::vector<lang::Command> commands) {
 
 }  // namespace
 
-Result<Plan> plan_of(const lang::Script& script) {
+Result<ConfirmPlan> plan_of(const lang::Script& script) {
   const auto commands = unrolled_commands(script);
   if (!commands) return fail(commands.error());
   Planner planner;
@@ -515,7 +516,7 @@ Result<Plan> plan_of(const lang::Script& script) {
              is_unmapped ? "cannot be played on real etcd" : "fails in the model",
              done.error().detail));
   }
-  Plan plan = planner.finish();
+  ConfirmPlan plan = planner.finish();
   if (planner.has_bugs()) add_symptoms(plan, *commands);
   if (!plan.checked.empty() || !plan.symptoms.empty()) return plan;
   return unmapped(

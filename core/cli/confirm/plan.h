@@ -1,4 +1,4 @@
-// Translates a script into a Plan: the steps to take on real etcd processes, and the evidence that decides a run.
+// Translates a script into a ConfirmPlan: the steps on real etcd processes, and the evidence that decides a run.
 //
 // The script is first played in the model, which resolves endpoints, lease IDs, links and lane phases. A line without
 // a real counterpart is an error here, before any process starts.
@@ -29,7 +29,7 @@ namespace real {
 struct StartCluster {
   std::vector<std::uint64_t> model_ids;  // of n1, n2, ...
 };
-struct Call {
+struct SendRequest {
   std::string label;  // its key in Observations
   client::BeginCall asked;
   std::vector<std::uint32_t> members = {};  // that receive the request
@@ -41,7 +41,7 @@ struct WatchCommand {
   bool is_background = false;
 };
 // Waits for the time or the condition, and then until the cluster has come as far as the model.
-struct Wait {
+struct WaitUntil {
   Nanos time;
   lang::Expression until = {};
   std::vector<std::uint32_t> caught_up = {};  // members that have applied every entry in the model
@@ -61,7 +61,7 @@ struct ArmCrash {
   std::uint32_t member = 0;
   std::string failpoint;
 };
-struct Crash {
+struct CrashMember {
   std::uint32_t member = 0;
   std::string failpoint = {};  // empty = SIGKILL at once
 };
@@ -79,8 +79,8 @@ struct Step {
   std::uint32_t line = 0;
   std::string text;
   Nanos model_time;  // when the command began in the model, or when a wait ended
-  OneOf<StartCluster, Call, WatchCommand, Wait, SetLinks, UseGate, ArmCrash, Crash, StartMember,
-        Expect>
+  OneOf<StartCluster, SendRequest, WatchCommand, WaitUntil, SetLinks, UseGate, ArmCrash,
+        CrashMember, StartMember, Expect>
       what;
 };
 
@@ -89,7 +89,7 @@ struct Step {
 // What clients saw, by label: "line 7, get a", "watch w1", "n2.rev at the end".
 using Observations = std::map<std::string, net::Lines>;
 
-struct Plan {
+struct ConfirmPlan {
   std::vector<real::Step> steps;
   std::vector<std::string> flags;                   // for every member
   std::map<std::string, std::uint32_t> failpoints;  // each with the first line that needs it
@@ -102,7 +102,7 @@ struct Plan {
 };
 
 // Errors: Unavailable if a line cannot be mapped or there is no evidence; any other if the script fails in the model.
-Result<Plan> plan_of(const lang::Script& script);
+Result<ConfirmPlan> plan_of(const lang::Script& script);
 
 // The terms of each member that are observed at the end of a run, and their label.
 inline constexpr std::array<std::string_view, 3> kFinalTerms{"status", "rev", "keys"};

@@ -26,7 +26,7 @@ constexpr Nanos kStartLimit = seconds(30);
 
 class RealRun {
  public:
-  RealRun(const Plan& plan, std::vector<std::string> command, std::string folder)
+  RealRun(const ConfirmPlan& plan, std::vector<std::string> command, std::string folder)
       : plan_(plan), command_(std::move(command)), folder_(std::move(folder)) {}
   RealRun(const RealRun&) = delete;
   RealRun& operator=(const RealRun&) = delete;
@@ -199,7 +199,7 @@ class RealRun {
     return members_.at(step.member)->panic_at(step.failpoint);
   }
 
-  Result<void> perform(const real::Crash& step) {
+  Result<void> perform(const real::CrashMember& step) {
     RealMember& crashing = *members_.at(step.member);
     if (!step.failpoint.empty() && !wait_until(kStartLimit, [&] { return !crashing.is_up(); })) {
       return fail(Errc::Unavailable, "the member did not reach the failpoint");
@@ -242,7 +242,7 @@ class RealRun {
     return {};
   }
 
-  void note_lease(const real::Call& step) {
+  void note_lease(const real::SendRequest& step) {
     const auto* response =
         step.model_response ? get_if<rpc::LeaseResponse>(&*step.model_response) : nullptr;
     if (response == nullptr) return;
@@ -255,7 +255,7 @@ class RealRun {
     note(get_if<rpc::LeaseKeepAliveResponse>(response));
   }
 
-  Result<void> perform(const real::Call& step) {
+  Result<void> perform(const real::SendRequest& step) {
     note_lease(step);
     rpc::Request request = step.asked.request;
     auto done = translate_urls(request);
@@ -319,7 +319,7 @@ class RealRun {
   }
 
   // Real elections are random, but the script's later lines rely on the member that leads in the model.
-  Result<void> follow_leader(const real::Wait& step) {
+  Result<void> follow_leader(const real::WaitUntil& step) {
     const auto is_free = [&](std::uint32_t no) {
       return std::ranges::count(step.caught_up, no) > 0 && members_.at(no)->is_up();
     };
@@ -337,7 +337,7 @@ class RealRun {
     return fail(Errc::Unavailable, text("n{} did not become the leader", step.leader));
   }
 
-  Result<void> perform(const real::Wait& step) {
+  Result<void> perform(const real::WaitUntil& step) {
     if (step.until.empty()) wait_for(std::max(step.time, kShortestWait));
     // A condition such as `leader == n2` holds only after the transfer.
     auto done = follow_leader(step);
@@ -406,7 +406,7 @@ class RealRun {
     return {};
   }
 
-  const Plan& plan_;
+  const ConfirmPlan& plan_;
   std::vector<std::string> command_;
   std::string folder_;
   const real::Step* step_ = nullptr;
@@ -426,7 +426,7 @@ class RealRun {
 
 }  // namespace
 
-RunResult run_on_real_etcd(const Plan& plan, const std::vector<std::string>& command,
+RunResult run_on_real_etcd(const ConfirmPlan& plan, const std::vector<std::string>& command,
                            const std::string& folder) {
   return RealRun(plan, command, folder).run();
 }

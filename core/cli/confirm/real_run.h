@@ -1,4 +1,4 @@
-// Performs a Plan once on fresh etcd processes, and decides from the evidence whether the run reproduced the script.
+// Performs a plan once on fresh etcd processes, and decides from the evidence whether the run reproduced the script.
 #pragma once
 
 #include <cstdint>
@@ -23,7 +23,7 @@ struct RunResult {
 
 // `command` is the binary with the plan's flags. Logs and data directories are written to `folder`. No process
 // outlives the call.
-RunResult run_on_real_etcd(const Plan& plan, const std::vector<std::string>& command,
+RunResult run_on_real_etcd(const ConfirmPlan& plan, const std::vector<std::string>& command,
                            const std::string& folder);
 
 // An observation on one line.

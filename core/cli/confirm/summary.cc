@@ -9,23 +9,23 @@
 namespace orrery::cli {
 namespace {
 
-std::size_t runs_with(const Series& series, RunResult::Verdict verdict) {
+std::size_t runs_with(const RunSeries& series, RunResult::Verdict verdict) {
   return static_cast<std::size_t>(std::ranges::count(series.runs, verdict, &RunResult::verdict));
 }
 
-std::size_t reproduced_runs(const Series& series) {
+std::size_t reproduced_runs(const RunSeries& series) {
   return runs_with(series, RunResult::Verdict::Reproduced);
 }
 
-std::size_t undecided_runs(const Series& series) {
+std::size_t undecided_runs(const RunSeries& series) {
   return series.runs.size() - reproduced_runs(series) -
          runs_with(series, RunResult::Verdict::NotReproduced);
 }
 
 // "3.5.16: 10 of 10; 3.5.18: 0 of 10"
-std::string counts_text(const std::vector<Series>& all) {
+std::string counts_text(const std::vector<RunSeries>& all) {
   std::vector<std::string> parts;
-  for (const Series& series : all) {
+  for (const RunSeries& series : all) {
     parts.push_back(
         text("{}: {} of {}", series.version, reproduced_runs(series), series.runs.size()));
     if (undecided_runs(series) > 0) {
@@ -42,9 +42,9 @@ std::string list_section(std::string_view title, const std::vector<std::string>&
 
 }  // namespace
 
-Conclusion conclusion_of(const std::vector<Series>& all) {
-  const Series& affected = all.front();
-  const Series* fixed = all.size() > 1 ? &all.back() : nullptr;
+Conclusion conclusion_of(const std::vector<RunSeries>& all) {
+  const RunSeries& affected = all.front();
+  const RunSeries* fixed = all.size() > 1 ? &all.back() : nullptr;
   if (fixed != nullptr && reproduced_runs(*fixed) > 0) {
     return {kDoesNotHold, "Not confirmed, because the fixed binary shows it too"};
   }
@@ -63,7 +63,7 @@ std::string result_text(const RunResult& result) {
   return text("{}: {}", is_decided ? "not reproduced" : "no verdict", result.reason);
 }
 
-std::string summary_text(const Plan& plan, const std::vector<Series>& all) {
+std::string summary_text(const ConfirmPlan& plan, const std::vector<RunSeries>& all) {
   std::vector<std::string> checked = plan.checked;
   for (const auto& [label, without] : plan.symptoms) {
     checked.push_back(text("{}: {} (without the bug: {})", label,
@@ -85,15 +85,15 @@ std::string summary_text(const Plan& plan, const std::vector<Series>& all) {
          text("{}. {}\n", conclusion_of(all).words, counts_text(all));
 }
 
-std::string summary_markdown(const lang::Script& script, const Plan& plan,
-                             const std::vector<Series>& all) {
+std::string summary_markdown(const lang::Script& script, const ConfirmPlan& plan,
+                             const std::vector<RunSeries>& all) {
   std::string page = text("## Reproduction on etcd {}\n\n{}\n### Runs\n\n", all.front().version,
                           summary_text(plan, all));
   std::vector<std::string> failpoints;
   failpoints.reserve(plan.failpoints.size());
   for (const auto& [name, line] : plan.failpoints) failpoints.push_back(text("`{}`", name));
   page += list_section("Failpoints", failpoints);
-  for (const Series& series : all) {
+  for (const RunSeries& series : all) {
     std::vector<std::string> runs;
     runs.reserve(series.runs.size());
     for (const RunResult& run : series.runs) {

@@ -9,7 +9,7 @@
 namespace orrery::cli {
 
 // The runs on one binary.
-struct Series {
+struct RunSeries {
   std::string role;  // "etcd" or "fixed"
   std::string version;
   std::vector<std::string> command = {};
@@ -22,10 +22,10 @@ struct Conclusion {
 };
 
 // `all` holds the series of --etcd, and then that of --fixed if there is one.
-Conclusion conclusion_of(const std::vector<Series>& all);
+Conclusion conclusion_of(const std::vector<RunSeries>& all);
 std::string result_text(const RunResult& result);
-std::string summary_text(const Plan& plan, const std::vector<Series>& all);
-std::string summary_markdown(const lang::Script& script, const Plan& plan,
-                             const std::vector<Series>& all);
+std::string summary_text(const ConfirmPlan& plan, const std::vector<RunSeries>& all);
+std::string summary_markdown(const lang::Script& script, const ConfirmPlan& plan,
+                             const std::vector<RunSeries>& all);
 
 }  // namespace orrery::cli

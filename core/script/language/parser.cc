@@ -7,9 +7,9 @@
 #include "base/strings/split.h"
 #include "base/text.h"
 #include "script/language/matcher.h"
-#include "script/language/shell/shell_operators.h"
 #include "script/language/text/placeholders.h"
 #include "script/language/text/scanner.h"
+#include "script/language/text/shell_commands.h"
 #include "script/language/txn_text.h"
 
 namespace orrery::lang {

@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "base/digest.h"
 #include "base/strings/excerpt.h"
 #include "base/strings/split.h"
 #include "base/text.h"
@@ -109,7 +110,7 @@ class LeakSearch {
   static constexpr std::size_t kSlots = std::size_t{1} << 22U;
 
   static std::size_t slot_of(std::string_view words) {
-    return std::hash<std::string_view>()(words.substr(0, kLeastInCommands)) % kSlots;
+    return digest_bytes(words.substr(0, kLeastInCommands)) % kSlots;
   }
 
   // Small numbers and binary counters are also in the run's own structure.

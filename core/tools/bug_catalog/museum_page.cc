@@ -118,8 +118,9 @@ Generated from the scripts and `core/cluster/compat/bug_table.cc` by
 
 ## Bugs
 
-"On real etcd" counts the runs in which [`orrery confirm`](reproduce-a-bug.md#confirm-it-on-real-etcd) reproduced the bug, on
-an affected release and then on one without it. `tests/golden/museum/confirmations.tsv` has the scripts and the method.
+"On real etcd" counts the runs in which [`orrery confirm`](reproduce-a-bug.md#confirm-it-on-real-etcd) reproduced the
+bug, on an affected release and then on one without it. `tests/golden/museum/confirmations.tsv` has the scripts and the
+method.
 
 | Card | Bug | Issue | Fix | Severity | Releases | Violated invariant | Effect | On real etcd |
 | --- | --- | --- | --- | --- | --- | --- | --- | --- |

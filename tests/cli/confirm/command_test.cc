@@ -17,8 +17,8 @@ namespace orrery::cli {
 namespace {
 
 // One letter per run: reproduced, not reproduced, or ? for no verdict.
-Series series_from(std::string_view runs) {
-  Series series{.role = "etcd", .version = "3.5.0"};
+RunSeries series_from(std::string_view runs) {
+  RunSeries series{.role = "etcd", .version = "3.5.0"};
   for (const char letter : runs) {
     RunResult& run = series.runs.emplace_back();
     if (letter == 'r') run.verdict = RunResult::Verdict::Reproduced;

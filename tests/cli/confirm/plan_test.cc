@@ -12,19 +12,19 @@ namespace {
 using ::testing::ElementsAre;
 using ::testing::HasSubstr;
 
-Result<Plan> planned(const std::string& lines) {
+Result<ConfirmPlan> planned(const std::string& lines) {
   const auto script = lang::read_script("s.crank", lines);
   return script ? plan_of(*script) : fail(script.error());
 }
 
 // The steps that inject faults or send requests.
-std::vector<std::string> outline(const Plan& plan) {
+std::vector<std::string> outline(const ConfirmPlan& plan) {
   std::vector<std::string> out;
   for (const real::Step& step : plan.steps) {
-    if (const auto* call = get_if<real::Call>(&step.what)) out.push_back(call->asked.line);
+    if (const auto* call = get_if<real::SendRequest>(&step.what)) out.push_back(call->asked.line);
     if (const auto* arm = get_if<real::ArmCrash>(&step.what))
       out.push_back("arm " + arm->failpoint);
-    if (holds_alternative<real::Crash>(step.what)) out.emplace_back("crash");
+    if (holds_alternative<real::CrashMember>(step.what)) out.emplace_back("crash");
     if (holds_alternative<real::StartMember>(step.what)) out.emplace_back("start");
     if (const auto* gate = get_if<real::UseGate>(&step.what)) {
       constexpr std::array kActions{"close ", "open ", "pass "};

@@ -160,11 +160,12 @@ TEST(Anonymizer, WhatATypedLineSaysBesideItsCall) {
 }
 
 TEST(Anonymizer, EscapedStringsAndThoseThatWereNeverStored) {
-  expect_anonymized(played(
-      {"cluster 3", "settle", R"(put /private/wages/anna '{"pay":"fortythousand"}' &)",
-       R"(until leader.value("/private/wages/anna") == '{"pay":"fortythousand"}' within 5s)",
-       R"(put /private/wages/bert "pay\nthirtythousand\xff" &)",
-       R"(until leader.value("/private/wages/bert") == "pay\nthirtythousand\xff" or leader.value("payroll") == "janitor" within 5s)"}));
+  expect_anonymized(
+      played({"cluster 3", "settle", R"(put /private/wages/anna '{"pay":"fortythousand"}' &)",
+              R"(until leader.value("/private/wages/anna") == '{"pay":"fortythousand"}' within 5s)",
+              R"(put /private/wages/bert "pay\nthirtythousand\xff" &)",
+              R"(until leader.value("/private/wages/bert") == "pay\nthirtythousand\xff" )"
+              R"(or leader.value("payroll") == "janitor" within 5s)"}));
 }
 
 TEST(Anonymizer, RefusesTheDataOfAnExternalNode) {

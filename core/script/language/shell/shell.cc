@@ -14,6 +14,7 @@
 #include "script/language/text/ascii.h"
 #include "script/language/text/placeholders.h"
 #include "script/language/text/scanner.h"
+#include "script/language/text/shell_commands.h"
 #include "script/language/unicode_lookalikes.h"
 
 namespace orrery::lang {

@@ -218,21 +218,4 @@ std::string argument_word(std::string_view raw) {
   return is_meant_for_shell(raw, true) ? quoted(raw) : word_text(raw);
 }
 
-std::optional<std::string> instead_of_shell_command(std::string_view name) {
-  constexpr std::array<std::pair<std::string_view, std::string_view>, 5> kInstead{{
-      {"for while do done seq",
-       "`repeat 10 put key% value%` runs a command 10 times, with % as the counter"},
-      {"sleep", "`run 2s` advances virtual time"},
-      {"if then else fi case", "`expect` checks a condition, and `when` injects a fault on one"},
-      {"kill killall pkill", "`crash n1` stops a member, and `restart n1` starts it again"},
-      {"iptables", "`partition n1` isolates a member, and `heal` reconnects it"},
-  }};
-  for (const auto& [names, instead] : kInstead) {
-    const std::vector<std::string_view> all = words_in(names);
-    if (std::ranges::find(all, name) == all.end()) continue;
-    return text("the shell's `{}` is not supported; {}", name, instead);
-  }
-  return std::nullopt;
-}
-
 }  // namespace orrery::lang

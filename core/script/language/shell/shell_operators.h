@@ -40,7 +40,4 @@ std::string with_shell_syntax_quoted(std::string line);
 // Like word_text(), and also quotes a word that would be taken for shell syntax.
 std::string argument_word(std::string_view raw);
 
-// For a shell keyword or utility such as `for` or `sleep`, says which command to use instead.
-std::optional<std::string> instead_of_shell_command(std::string_view name);
-
 }  // namespace orrery::lang

@@ -23,11 +23,13 @@ HAND_OUT = LABS / "21-it-answers" / "hand-out"
 MOST_FILES = 30
 MOST_BYTES = 500_000
 NAME = re.compile(r"\w[\w.-]{0,59}")
+GRADES_PROGRAM = re.compile(r"orrery grade \S+ -- ")
 
 
 def is_for_members(lab: str) -> bool:
-    """Labs whose text asks for a program have stories that it's played in."""
-    return any((one / "stories").is_dir() for one in LABS.glob(f"[0-9]*-{lab}"))
+    """Whether the lab's text asks for a program: it shows the command that grades one."""
+    texts = LABS.glob(f"[0-9]*-{lab}/lab.md")
+    return any(GRADES_PROGRAM.search(one.read_text("utf-8")) for one in texts)
 
 
 def files_in(folder: Path) -> dict[str, str]:

@@ -24,6 +24,7 @@ except ImportError:
 
 sys.path.insert(0, str(Path(__file__).parents[2] / "gui/classroom"))
 
+from classroom import LARGEST_REQUEST
 from desk import Programs
 from limits import Account, Limits
 from parts_test import CLICK, GREETED, KEY
@@ -171,7 +172,7 @@ class Guards(Case):
             404: await self.web.get("/nowhere"),
             405: await self.web.delete(seat),
             413: await self.web.post(
-                f"/join/{self.roster.door}", data={"name": "x" * 2_000_000}
+                f"/join/{self.roster.door}", data={"name": "x" * LARGEST_REQUEST}
             ),
             403: await self.web.get("/page/"),
         }

@@ -5,6 +5,7 @@ import unittest
 from pathlib import Path
 
 from living_test import Case, Checks
+from members import LABS, is_for_members
 
 # Stands in for `orrery grade --json --save RUNS -- LAB FOLDER`: the program loses a rule, which a run shows.
 GRADER = """#!/usr/bin/python3
@@ -35,6 +36,11 @@ class Members(Case):
     async def kept_files(self):
         answer = await self.web.get(f"{self.seat}function?lab=entries")
         return await answer.json()
+
+    async def test_are_written_in_the_raft_labs_only(self):
+        labs = (one.name.split("-", 1) for one in sorted(LABS.glob("[0-9]*-*")))
+        numbers = [int(number) for number, name in labs if is_for_members(name)]
+        self.assertEqual(numbers, list(range(21, 29)))
 
     async def test_begin_with_the_smallest_one(self):
         kept = await self.kept_files()

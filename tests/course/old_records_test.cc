@@ -55,10 +55,12 @@ TEST_P(OldRecords, KeepTheirPoints) {
 }
 
 // Scripts and first-format records answer with a bare number, which depends on the order of the choices.
+// They have no digest of their lines either; with the digest left in, the record would count as edited.
 TEST_P(OldRecords, NumberedAnswersMeanTheSameChoices) {
   const std::regex worded(R"((answer \d)\) .*?\\u000a)");
+  const std::regex digest(R"(  "[^"]* end": "[^"]*",\n)");
   for (const std::string name : {"full", "partial"}) {
-    const std::string bytes = old_file(name + ".json");
+    const std::string bytes = std::regex_replace(old_file(name + ".json"), digest, "");
     const std::string numbered = std::regex_replace(bytes, worded, "$1\\u000a");
     ASSERT_LT(numbered.size(), bytes.size());
     EXPECT_EQ(points_today(lab_, name, numbered), points_then(lab_, name));

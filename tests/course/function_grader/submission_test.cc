@@ -137,7 +137,7 @@ TEST(BadSubmission, ThatIncludesTheKeyIsRefused) {
                                 "#define maybe_commit another\n");
 
   ASSERT_FALSE(grade);
-  EXPECT_NE(grade.error().detail.find("key/commit.cc; only the standard library"),
+  EXPECT_NE(grade.error().detail.find("key/commit.cc, but only the standard library"),
             std::string::npos)
       << grade.error().detail;
 }

@@ -78,7 +78,10 @@ LabGrid::LabGrid(const Theme* theme, QWidget* parent) : QWidget(parent), theme_(
       group = &group_of(one.number);
       column = begin_group(phrase(group->words));
       QWidget* place = column->parentWidget()->parentWidget();
-      groups->addWidget(place);
+      // A sixth column would wrap and push the links off the page. The first column has room.
+      const bool goes_below_first = group == &kGroups.back() && groups->count() > 0;
+      QLayout* layout = goes_below_first ? groups->itemAt(0)->widget()->layout() : groups;
+      layout->addWidget(place);
       if (group == &group_of(kFirstOwn)) own_ = place;
     }
     cards_.push_back(new LabCard(

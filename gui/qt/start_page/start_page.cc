@@ -23,6 +23,7 @@ struct Way {
 };
 
 constexpr const char* kOwnRaft = "own-raft";
+constexpr int kLastOwnRaftLab = 28;
 
 constexpr std::array kWays{Way{"script", "Reproduce a bug from a script"},
                            Way{"defect", "Replay a historical bug"},
@@ -164,7 +165,7 @@ QWidget* StartPage::make_ways() {
 void StartPage::show_own_labs() {
   shelf_->unfold();
   page_->adjustSize();
-  ensureWidgetVisible(labs().back());
+  if (LabCard* last = shelf_->card(kLastOwnRaftLab)) ensureWidgetVisible(last);
 }
 
 void StartPage::show_record(const Bookmarks& record) {

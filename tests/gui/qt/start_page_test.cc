@@ -75,6 +75,8 @@ TEST(StartPage, LabsForAProgramOfOnesOwnAreThereForWhoeverWantsThem) {
   page.ways().back()->click();
 
   EXPECT_TRUE(last_raft_lab->isVisible());
+  ProgramApi::settle();
+  EXPECT_FALSE(last_raft_lab->visibleRegion().isEmpty()) << "the page scrolls to it";
 }
 
 TEST(StartPage, SomebodyAsksForVotesAtOnceAndTheResultStaysUntilTheNextElection) {

@@ -243,7 +243,7 @@ TEST(StoragePicture, OfAMemberThatIsDownItsDiskIsShown) {
   const AfterCrash after = ask_after_crash(world, leader, kMostShown);
   const Picture picture = draw_storage(storage_scene(world, leader), &after);
   EXPECT_TRUE(says(picture, u"n%1 is down: its memory is gone"_s.arg(leader)));
-  EXPECT_TRUE(names(picture, u"hello = world1, in n%1's file"_s.arg(leader)));
+  EXPECT_TRUE(names(picture, u"hello = world1, in n%1's backend file"_s.arg(leader)));
   EXPECT_FALSE(names(picture, u"memory only"_s));
 }
 

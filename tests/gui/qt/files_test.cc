@@ -264,7 +264,7 @@ TEST(Files, WhatDoesNotFitIntoTheMemoryIsRefusedUnread) {
   const auto refused = lab::find_members({member}, nobody, bytes - 1);
   before.isNull() ? qunsetenv("TMPDIR") : qputenv("TMPDIR", before);
   ASSERT_FALSE(refused);
-  EXPECT_TRUE(refused.error().detail.starts_with(member + ": to open it takes "))
+  EXPECT_TRUE(refused.error().detail.starts_with(member + ": opening it needs "))
       << refused.error().detail;
 }
 

@@ -135,7 +135,8 @@ std::optional<std::size_t> OrderSearch::effect(const Operation& step, std::size_
       const bool fits = step.kind == Kind::Swap
                             ? values_.is(value, step.expected)
                             : !step.if_version || *step.if_version == values_.version_of(value);
-      if (is_known && fits != step.swapped) return std::nullopt;
+      const bool is_conditional = step.kind == Kind::Swap || step.if_version;
+      if (is_conditional && is_known && fits != step.swapped) return std::nullopt;
       if (fits) out = values_.of(step.value, next);
       break;
     }

@@ -63,8 +63,19 @@ TEST(Find, EitherFollowerCanSucceedACrashedLeader) {
     Stepping stepping;
     stepping.run("cluster 3 --seed 1\nput a 1\nsettle\nexpect n3.role == leader\ncrash n3");
     EXPECT_EQ(stepping.error(std::string("find ") + follower + ".role == leader"), "");
-    EXPECT_TRUE(says(stepping.error("find n3.role == leader"), "no other timeouts"));
   }
+}
+
+// Each follower's election adds about 40,000 states.
+TEST(Find, SaysWhatItDidNotTryWhetherOrNotItReachesTheLimit) {
+  Stepping stepping;
+  stepping.run("cluster 3 --seed 1\nput a 1\nsettle\nexpect n3.role == leader\ncrash n3");
+  const std::string limited = stepping.error("find n3.role == leader among 300");
+  EXPECT_TRUE(says(limited, "raise the limit")) << limited;
+  EXPECT_TRUE(says(limited, "no other timeouts")) << limited;
+  const std::string complete = stepping.error("find n3.role == leader among 100000");
+  EXPECT_TRUE(says(complete, "holds in none")) << complete;
+  EXPECT_TRUE(says(complete, "no other timeouts")) << complete;
 }
 
 TEST(Find, ABrokenInvariantIsAMomentToo) {

@@ -68,7 +68,8 @@ Result<void> find(Interpreter& on, const Arguments& arguments) {
                            "election; it tries no other timeouts, delays or lost messages",
                            to_text(wanted), found.states))
                : fail(Errc::Budget, text("{} is not true in any of the {} states searched; raise "
-                                         "the limit with `among COUNT`",
+                                         "the limit with `among COUNT`. At any limit, the search "
+                                         "tries no other timeouts, delays or lost messages",
                                          to_text(wanted), found.states));
   }
   on.note(text("found after {} steps, among {} states", found.actions.size(), found.states));

@@ -98,7 +98,8 @@ TEST_F(OddFiles, WhatIsTooLongIsRefusedBeforeItIsRead) {
   const auto page = platform::read_file(std::string(ORRERY_SOURCE_DIR) + "/docs/diagnose.md");
   EXPECT_THAT(page.value_or(""),
               HasSubstr(text("histories | {} MB |", platform::kMostRead / 1'000'000)));
-  EXPECT_THAT(orrery("check-history /dev/zero").err, HasSubstr("/dev/zero: longer than 200 MB"));
+  EXPECT_THAT(orrery("check-history /dev/zero").err,
+              HasSubstr("/dev/zero: the file is larger than the limit of 200 MB"));
 }
 
 }  // namespace

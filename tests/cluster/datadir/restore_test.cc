@@ -123,7 +123,7 @@ TEST(Restore, BadOptionsAreNamed) {
   RestoreOptions options = options_of(StorageVersion::V3_6);
   options.name = "c";
   EXPECT_THAT(restore_snapshot(db_of_another_cluster(), options).error().detail,
-              HasSubstr("no member c"));
+              HasSubstr("does not list the member c"));
   EXPECT_FALSE(restore_snapshot("short", options_of(StorageVersion::V3_6)));
 }
 

@@ -4,6 +4,7 @@
 #include <array>
 #include <cerrno>
 #include <fcntl.h>
+#include <optional>
 #include <poll.h>
 #include <sys/wait.h>
 #include <unistd.h>
@@ -17,10 +18,11 @@ namespace {
 
 // How much of its standard error is kept.
 constexpr std::size_t kBeside = std::size_t{64} * 1024;
+constexpr int kPollMs = 20;
 
 // False = there will be nothing more.
 bool read_more(const Descriptor& from, std::string& out) {
-  std::array<char, 16 * 1024> bytes{};
+  std::array<char, std::size_t{16} * 1024> bytes{};
   for (;;) {
     const ssize_t count = ::read(from.number(), bytes.data(), bytes.size());
     if (count == 0) return false;
@@ -28,6 +30,57 @@ bool read_more(const Descriptor& from, std::string& out) {
     out.append(bytes.data(), static_cast<std::size_t>(count));
     if (static_cast<std::size_t>(count) < bytes.size()) return true;
   }
+}
+
+// Removes what was written from `lines`.
+void write_what_fits(const Descriptor& to, std::string_view& lines) {
+  if (lines.empty()) return;
+  const ssize_t written = ::write(to.number(), lines.data(), lines.size());
+  if (written > 0) lines.remove_prefix(static_cast<std::size_t>(written));
+}
+
+void read_standard_error(Descriptor& from, std::string& out) {
+  if (!read_more(from, out)) from.close();
+  if (out.size() > 2 * kBeside) out.erase(0, out.size() - kBeside);
+}
+
+// Measures the time since a program's last answer against its limits. units: ms
+class AnswerClock {
+ public:
+  AnswerClock(const Coprocess::Limits& limits, std::uint64_t factor)
+      : most_computed_(limits.cpu_ms * factor), most_idle_(limits.idle_ms * factor) {}
+
+  bool is_due(std::uint64_t now, std::size_t answers) const {
+    return answers != answers_ || now - looked_ >= kPollMs;
+  }
+
+  // Counts only CPU time (`spent`), because on a busy machine the process may have waited to be scheduled.
+  std::optional<ProcessEnd> exceeded(std::uint64_t now, std::size_t answers, std::uint64_t spent) {
+    if (!has_looked_ || answers != answers_) spent_at_answer_ = spent;
+    if (spent != spent_ || answers != answers_) alive_ = now;
+    has_looked_ = true;
+    looked_ = now;
+    spent_ = spent;
+    answers_ = answers;
+    if (spent - spent_at_answer_ > most_computed_) return ProcessEnd::OutOfTime;
+    if (now - alive_ > most_idle_) return ProcessEnd::Waited;
+    return std::nullopt;
+  }
+
+ private:
+  std::uint64_t most_computed_;
+  std::uint64_t most_idle_;
+  std::uint64_t alive_ = milliseconds_of(CLOCK_MONOTONIC);
+  std::uint64_t looked_ = alive_;
+  std::uint64_t spent_at_answer_ = 0;
+  std::uint64_t spent_ = 0;
+  std::size_t answers_ = 0;
+  bool has_looked_ = false;
+};
+
+// Waits for the program's output, for its standard error, or for room to write `lines`. False = none came.
+bool poll_coprocess(std::array<pollfd, 3>& streams, std::string_view lines, bool has_output) {
+  return ::poll(streams.data(), lines.empty() ? 2 : 3, has_output ? kPollMs : 1) > 0;
 }
 
 }  // namespace
@@ -90,30 +143,16 @@ Coprocess::Answers Coprocess::ended(Answers out, ProcessEnd how, int status) {
 
 // Reads while writing, because the program may fill its output pipe before it has read all requests.
 Coprocess::Answers Coprocess::ask(std::string_view lines, std::size_t count) {
-  constexpr int kTimeLimit = 20;  // units: ms
   Answers out;
-  std::uint64_t alive = milliseconds_of(CLOCK_MONOTONIC);
-  std::uint64_t looked = alive;  // at its limits
-  std::uint64_t before = 0;      // its CPU time at the last answer
-  std::uint64_t known = 0;
-  bool has_waited = false;
-  std::size_t had = 0;
-  const std::uint64_t more = has_answered_ ? 1 : 5;
+  AnswerClock answer_clock(limits_, has_answered_ ? 1U : 5U);
   while (!take_lines(out, count)) {
     if (unread_.size() > limits_.line) return ended(std::move(out), ProcessEnd::Talked);
-    if (!lines.empty()) {
-      const ssize_t written = ::write(to_.number(), lines.data(), lines.size());
-      if (written > 0) lines.remove_prefix(static_cast<std::size_t>(written));
-    }
+    write_what_fits(to_, lines);
     std::array<pollfd, 3> streams{pollfd{from_.number(), POLLIN, 0},
                                   pollfd{beside_.number(), POLLIN, 0},
                                   pollfd{to_.number(), POLLOUT, 0}};
-    const int ready =
-        ::poll(streams.data(), lines.empty() ? 2 : 3, from_.is_open() ? kTimeLimit : 1);
-    if (streams[1].revents != 0) {
-      if (!read_more(beside_, out.beside)) beside_.close();
-      if (out.beside.size() > 2 * kBeside) out.beside.erase(0, out.beside.size() - kBeside);
-    }
+    const bool is_ready = poll_coprocess(streams, lines, from_.is_open());
+    if (streams[1].revents != 0) read_standard_error(beside_, out.beside);
     if (streams[0].revents != 0 && !read_more(from_, unread_)) from_.close();
     // A process may keep running after it closes its output.
     if (const auto status = from_.is_open() ? std::nullopt : process_.status()) {
@@ -121,15 +160,10 @@ Coprocess::Answers Coprocess::ask(std::string_view lines, std::size_t count) {
       return ended(std::move(out), ProcessEnd::Exited, *status);
     }
     const std::uint64_t now = milliseconds_of(CLOCK_MONOTONIC);
-    if (ready > 0 && out.lines.size() == had && now - looked < kTimeLimit) continue;
-    looked = now;
-    // Count only CPU time, because on a busy machine the process may have waited to be scheduled.
-    const std::uint64_t spent = process_.computed();
-    if (!has_waited || out.lines.size() != had) before = spent;
-    if (spent != known || out.lines.size() != had) alive = now;
-    has_waited = true, known = spent, had = out.lines.size();
-    if (spent - before > limits_.cpu_ms * more) return ended(std::move(out), ProcessEnd::OutOfTime);
-    if (now - alive > limits_.idle_ms * more) return ended(std::move(out), ProcessEnd::Waited);
+    if (is_ready && !answer_clock.is_due(now, out.lines.size())) continue;
+    if (const auto how = answer_clock.exceeded(now, out.lines.size(), process_.computed())) {
+      return ended(std::move(out), *how);
+    }
   }
   // poll() has reported any standard error output together with the answer.
   has_answered_ = true;

@@ -272,7 +272,7 @@ bool SyscallFilter::install() {
     bits = std::bit_cast<std::uint64_t>(instruction);
   }
   const sock_fprog program{static_cast<std::uint16_t>(program_.size()),
-                           static_cast<sock_filter*>(static_cast<void*>(program_.data()))};
+                           reinterpret_cast<sock_filter*>(program_.data())};
   return ::prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0) == 0 &&
          ::prctl(PR_SET_SECCOMP, SECCOMP_MODE_FILTER, &program) == 0;
 }

@@ -270,9 +270,10 @@ Result<sim::Submit> parse_submission(std::string_view text_form, const sim::Worl
   const auto command = parse_command_text("", text_form.substr(blank + 1));
   if (!command) return fail(Errc::Syntax, command.error().detail);
   auto begun = begun_by(command->body);
-  if (!begun)
+  if (!begun) {
     return fail(Errc::Syntax,
                 text("{}: expected a client command, such as put or get", excerpt(text_form)));
+  }
   auto submit = completed(std::move(*begun), get<PlainCommand>(command->body), world);
   if (submit) submit->client = client;
   return submit;

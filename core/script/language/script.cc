@@ -95,7 +95,7 @@ class ScriptReader {
       own.take(take());
     }
     auto command = parse_command(line, own.all());
-    return command ? command : as_pasted(line, own.all(), std::move(command));
+    return command ? command : as_pasted(line, own.all(), command);
   }
 
   // Parses a line pasted from a web page or PDF, with Unicode lookalikes for spaces and quotes.

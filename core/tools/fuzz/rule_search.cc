@@ -39,6 +39,17 @@ FoundCounterexample shrunk_counterexample(const CheckedRun& whole, std::uint64_t
   return {seed, timeline_of(best), *best.found(), given_steps};
 }
 
+// False = the search was canceled.
+bool play_seed_out(Fuzzer& fuzzer, const ProgressCallback& progress_callback, std::uint64_t tried,
+                   std::uint64_t seeds) {
+  while (!fuzzer.found() && fuzzer.steps() < kStepsPerSeed) {
+    if (!progress_callback.lasts(tried, seeds)) return false;
+    fuzzer.play(kStepsBetweenPolls);
+  }
+  fuzzer.finish();
+  return true;
+}
+
 }  // namespace
 
 Result<FoundCounterexample> search_without_rule(std::string_view rule, std::uint64_t first_seed,
@@ -62,12 +73,9 @@ Result<FoundCounterexample> search_without_rule(std::string_view rule, std::uint
     if (options.invariants.alone == "Progress") break;
     Fuzzer fuzzer(*config, seed, options);
     fuzzer.begin_with(known->timeline, given);
-    while (!fuzzer.found() && fuzzer.steps() < kStepsPerSeed) {
-      if (!progress_callback.lasts(tried, seeds))
-        return fail(Errc::Budget, "the search was canceled");
-      fuzzer.play(kStepsBetweenPolls);
+    if (!play_seed_out(fuzzer, progress_callback, tried, seeds)) {
+      return fail(Errc::Budget, "the search was canceled");
     }
-    fuzzer.finish();
     if (fuzzer.found())
       return shrunk_counterexample(fuzzer.trial(), seed, given, progress_callback);
   }

@@ -208,10 +208,11 @@ Result<void> stall(Interpreter& on, const Arguments& arguments) {
   }
   for (std::uint64_t puts = 0; puts < kMostPuts && !on.break_met(); ++puts) {
     const std::string pool = pool_of(on.world(), name);
-    if (pool.empty())
+    if (pool.empty()) {
       return fail(
           Errc::WrongUse,
           text("the watch {} ended before its channel filled up and made it a victim", name));
+    }
     if (pool == watch::to_text(watch::Place::Victim) ||
         pool == watch::to_text(watch::Place::Moving)) {
       on.note(text("{} is a victim after {} puts; `resume {}` lets it catch up", name, puts, name));

@@ -49,6 +49,7 @@ Result<CounterexampleRun> run_counterexample(SafetyRule rule, rules::RuleState s
   }
   const std::vector<rules::StoryStep> steps = rules::story_of(rule);
   std::vector<StoryMoment> story;
+  story.reserve(steps.size());
   for (const rules::StoryStep& step : steps) story.push_back({step.sentence});
   Interpreter played;
   for (std::size_t at = 0; at < commands->size(); ++at) {

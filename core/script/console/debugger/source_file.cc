@@ -16,11 +16,11 @@ namespace {
 using TokenKind = SourceToken::Kind;
 
 bool is_cpp_keyword(std::string_view word) {
-  static const std::vector<std::string_view> kKeywords = words_in(
+  static const std::vector<std::string_view> keywords = words_in(
       "auto bool break case catch char class const constexpr continue default do double else enum "
       "false for if inline int namespace nullptr return static static_cast struct switch template "
       "this throw true try unsigned using void while");
-  return std::ranges::find(kKeywords, word) != kKeywords.end();
+  return std::ranges::find(keywords, word) != keywords.end();
 }
 
 bool is_identifier_char(char c) {
@@ -144,6 +144,7 @@ Result<const SourceFile*> find_source_file(std::string_view name) {
                      excerpt(name), short_file_name(nearest->path)));
   }
   std::vector<std::string> names;
+  names.reserve(paths.size());
   for (const std::string_view path : paths) names.push_back(short_file_name(path));
   return fail(Errc::WrongUse,
               text("several files are named {}; write {}", name, joined(names, " or ")));
@@ -265,15 +266,15 @@ std::string SourceFile::counterpart(unsigned line) const {
 }
 
 const SourceFile* source_file(std::string_view path) {
-  static const std::vector<SourceFile> kFiles = [] {
+  static const std::vector<SourceFile> all_files = [] {
     std::vector<SourceFile> files;
     for (const EmbeddedSource& one : embedded_sources()) {
       files.emplace_back(one.path, one.text, one.header_comment);
     }
     return files;
   }();
-  const auto found = std::ranges::find(kFiles, path, &SourceFile::path);
-  return found == kFiles.end() ? nullptr : &*found;
+  const auto found = std::ranges::find(all_files, path, &SourceFile::path);
+  return found == all_files.end() ? nullptr : &*found;
 }
 
 std::string short_file_name(std::string_view path) {

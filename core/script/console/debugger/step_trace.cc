@@ -107,6 +107,7 @@ std::vector<FunctionVisit> functions_of(const StepTrace& trace) {
 
 std::string outcome_text(const GuardRecord& condition) {
   std::vector<std::string> operands;
+  operands.reserve(condition.facts.size());
   for (const auto& [name, value] : condition.facts) operands.push_back(text("{} {}", name, value));
   return text("{}{}: {}", condition.held, condition.ignored ? ", but the rule is off" : "",
               operands.empty() ? condition.description : joined(operands, ", "));

@@ -52,9 +52,7 @@ std::string cluster_command(std::uint32_t members, const Variables& flags) {
   return out;
 }
 
-}  // namespace
-
-Variables etcd_flags_of(const SourceLine& line, const Variables& environment) {
+Variables etcd_flags_in_environment(const Variables& environment) {
   constexpr std::string_view kPrefix = "ETCD_";
   Variables out;
   for (const auto& [variable, value] : environment) {
@@ -64,6 +62,13 @@ Variables etcd_flags_of(const SourceLine& line, const Variables& environment) {
     for (char& c : name) c = c == '_' ? '-' : lower_case(c);
     out[name] = value;
   }
+  return out;
+}
+
+}  // namespace
+
+Variables etcd_flags_of(const SourceLine& line, const Variables& environment) {
+  Variables out = etcd_flags_in_environment(environment);
   std::string* awaits_value = nullptr;
   for (const Word& word : all_words(line).value_or(std::vector<Word>())) {
     const std::size_t begin = word.text.find_first_not_of('-');

@@ -126,6 +126,26 @@ Result<SourceLine> without_assignments(const SourceLine& line, Variables& variab
   return line.part(exports ? line.text.size() : scanner.offset());
 }
 
+Result<void> take_filter_stage(const PipelineStage& stage, const SourceLine& line,
+                               ShellCommand& command) {
+  if (stage.refused) return fail(*stage.refused);
+  // Trying the filter finds its errors before the command has had any effect.
+  auto passed = filtered(command.line ? "" : *command.input, line);
+  if (!passed) return fail(passed.error());
+  if (command.line) command.filters.push_back(line);
+  if (!command.line) command.input = std::move(*passed);
+  return {};
+}
+
+Result<void> take_text_stage(const PipelineStage& stage, const SourceLine& line,
+                             ShellCommand& command) {
+  if (stage.refused) return fail(*stage.refused);
+  auto printed = text_printed_by(line, command.input.value_or(""));
+  if (!printed) return fail(printed.error());
+  command.input = std::move(*printed);
+  return {};
+}
+
 }  // namespace
 
 bool Shell::is_for_shell(const SourceLine& line) {
@@ -219,22 +239,10 @@ Result<void> Shell::take_stage(const PipelineStage& stage, ShellCommand& command
   if (!line) return fail(line.error());
   if (command.output == Destination::Next) command.output = stage.output;
   if (command.line || (command.input && filtered("", *line))) {
-    if (stage.refused) return fail(*stage.refused);
-    // Trying the filter finds its errors before the command has had any effect.
-    auto passed = filtered(command.line ? "" : *command.input, *line);
-    if (!passed) return fail(passed.error());
-    if (command.line) command.filters.push_back(*line);
-    if (!command.line) command.input = std::move(*passed);
-    return {};
+    return take_filter_stage(stage, *line, command);
   }
   if (auto taken = take_input(stage, command); !taken) return taken;
-  if (is_text_source(first.peek())) {
-    if (stage.refused) return fail(*stage.refused);
-    auto printed = text_printed_by(*line, command.input.value_or(""));
-    if (!printed) return fail(printed.error());
-    command.input = std::move(*printed);
-    return {};
-  }
+  if (is_text_source(first.peek())) return take_text_stage(stage, *line, command);
   const std::uint64_t clusters = etcd_lines_.clusters();
   auto translated = translate(*line);
   if (!translated) return fail(translated.error());

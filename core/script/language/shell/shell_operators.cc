@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 #include <cstdint>
+#include <ranges>
 #include <utility>
 
 #include "base/strings/excerpt.h"
@@ -77,7 +78,7 @@ std::optional<ShellOperator> operator_at(std::string_view text, std::size_t at) 
   const std::string_view rest = text.substr(at);
   const bool is_first = is_word_start(text, at);
   // "#2" selects a message in the command language.
-  if (is_first && rest[0] == '#' && !(rest.size() > 1 && is_digit(rest[1]))) {
+  if (is_first && rest[0] == '#' && (rest.size() <= 1 || !is_digit(rest[1]))) {
     return ShellOperator{.begin = at, .end = text.size(), .sign = "#"};
   }
   const bool is_numbered =
@@ -205,11 +206,11 @@ Result<void> refuse_shell_syntax(const Script& script) {
 
 std::string with_shell_syntax_quoted(std::string line) {
   const auto words = shell_words_in({.file = "", .number = 1, .text = line});
-  for (auto word = words.rbegin(); word != words.rend(); ++word) {
-    std::size_t length = word->second - word->first;
+  for (const auto& [begin, end] : words | std::views::reverse) {
+    std::size_t length = end - begin;
     // A generated word that contains ";" is already quoted, so this one separates a txn's requests.
-    if (line[word->second - 1] == ';') --length;
-    line.replace(word->first, length, quoted(line.substr(word->first, length)));
+    if (line[end - 1] == ';') --length;
+    line.replace(begin, length, quoted(line.substr(begin, length)));
   }
   return line;
 }

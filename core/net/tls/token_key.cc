@@ -103,9 +103,10 @@ Result<Pkey> read_key(const SigningMethod& method, const std::string& pem, bool 
   const std::string_view which = is_private ? "priv-key" : "pub-key";
   ::ERR_clear_error();
   Pkey key = is_private ? read_private(pem) : read_public(pem);
-  if (key == nullptr)
+  if (key == nullptr) {
     return fail(Errc::WrongUse,
                 text("{}: expected a key in PEM format: {}", which, openssl_reason()));
+  }
   if (const auto fitting = fits(method, key.get(), which); !fitting) return fail(fitting.error());
   return key;
 }

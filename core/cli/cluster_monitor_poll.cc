@@ -123,9 +123,10 @@ int status_of_round(const Round& round) {
 std::string verdict_of(const Round& round) {
   const std::size_t all = round.samples.size();
   if (round.diverged) return "They differ.\n";
-  if (is_whole(round))
+  if (is_whole(round)) {
     return all == 1 ? "Only one endpoint was given, so there is nothing to compare.\n"
                     : "They agree.\n";
+  }
   if (round.compared < 2) return text("None of the {} members could be compared.\n", all);
   return text(
       "{} of {} members could be compared, and they agree; the others could not be checked.\n",

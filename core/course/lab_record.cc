@@ -1,5 +1,7 @@
 #include "course/lab_record.h"
 
+#include <algorithm>
+#include <ranges>
 #include <utility>
 
 #include "base/assert.h"
@@ -57,10 +59,11 @@ void merge_part(const PartRecord& before, const PartRecord& now, PartRecord& in_
     }
     // The attempt has grown or was dropped. Commands read from the file have other places, so compare their text.
     const std::string lines = lines_digest(old.commands);
-    const auto stale = std::find_if(all.rbegin(), all.rend(), [&](const Attempt& one) {
+    const auto newest_first = all | std::views::reverse;
+    const auto stale = std::ranges::find_if(newest_first, [&](const Attempt& one) {
       return one.worlds == old.worlds && lines_digest(one.commands) == lines;
     });
-    if (stale != all.rend()) all.erase(std::next(stale).base());
+    if (stale != newest_first.end()) all.erase(std::next(stale).base());
   }
   all.insert(all.end(), added.begin(), added.end());
   while (all.size() > kMostAttempts) forget_one(all);

@@ -267,9 +267,10 @@ Result<std::string> living_page(std::string_view shell, const std::string& title
   const bool is_shell =
       replace_once(page, "<title>A cluster</title>", text("<title>{}</title>", html_text(title))) &&
       replace_once(page, "<!-- shared -->", shared + lang::embed_run(lang::to_text(run)));
-  if (!is_shell)
+  if (!is_shell) {
     return fail(Errc::WrongUse,
                 "this HTML file is not a template for shared runs; build one with labs/page");
+  }
   return page;
 }
 

@@ -66,6 +66,7 @@ void run_series(RunSeries& series, const ConfirmPlan& plan, const ConfirmOptions
     }
   };
   std::vector<std::jthread> workers;
+  workers.reserve(std::min(options.jobs, options.runs));
   for (std::uint32_t i = 0; i < std::min(options.jobs, options.runs); ++i)
     workers.emplace_back(work);
 }

@@ -100,6 +100,22 @@ Result<checks::History> history_in(const std::string& file, const std::string& b
                                    file));
 }
 
+Order judge_and_print(const std::string& file, const checks::History& history,
+                      const CheckHistoryOptions& options) {
+  if (!checks::has_response(history)) {
+    out(options.json ? json_of(file, {.order = Order::NotKnown})
+                     : text("{}: nothing was checked: no client operation completed\n", file));
+    return Order::NotKnown;
+  }
+  Clock::time_point deadline =
+      Clock::now() + std::chrono::seconds(std::min<std::uint64_t>(options.seconds, 1'000'000'000));
+  const std::uint64_t megabytes = std::min<std::uint64_t>(options.megabytes, 1'000'000);
+  const HistoryVerdict verdict = checks::judge(
+      history, {.bytes = megabytes * 1'000'000, .go_on = is_before, .whose = &deadline});
+  out(options.json ? json_of(file, verdict) : text("{}: {}", file, words_of(verdict, options)));
+  return verdict.order;
+}
+
 }  // namespace
 
 int check_history(const CheckHistoryOptions& options) {
@@ -113,20 +129,9 @@ int check_history(const CheckHistoryOptions& options) {
       err(text("{}: the verdict does not take these fields into account: {}\n", file,
                quoted(joined(history->ignored_fields, ", "))));
     }
-    if (!checks::has_response(*history)) {
-      out(options.json ? json_of(file, {.order = Order::NotKnown})
-                       : text("{}: nothing was checked: no client operation completed\n", file));
-      if (status == kHolds) status = kInconclusive;
-      continue;
-    }
-    Clock::time_point deadline = Clock::now() + std::chrono::seconds(std::min<std::uint64_t>(
-                                                    options.seconds, 1'000'000'000));
-    const std::uint64_t megabytes = std::min<std::uint64_t>(options.megabytes, 1'000'000);
-    const HistoryVerdict verdict = checks::judge(
-        *history, {.bytes = megabytes * 1'000'000, .go_on = is_before, .whose = &deadline});
-    out(options.json ? json_of(file, verdict) : text("{}: {}", file, words_of(verdict, options)));
-    if (verdict.order == Order::None) status = kDoesNotHold;
-    if (verdict.order == Order::NotKnown && status == kHolds) status = kInconclusive;
+    const Order order = judge_and_print(file, *history, options);
+    if (order == Order::None) status = kDoesNotHold;
+    if (order == Order::NotKnown && status == kHolds) status = kInconclusive;
   }
   return status;
 }

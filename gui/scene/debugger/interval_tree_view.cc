@@ -120,7 +120,7 @@ class TreePainter {
   Highlight highlight_of(std::size_t node) const {
     const Interval& range = range_of(node);
     const auto is_among = [&](const std::vector<Interval>& all) {
-      return std::binary_search(all.begin(), all.end(), range);
+      return std::ranges::binary_search(all, range, std::less<>());
     };
     const bool was_hit =
         matches(node) && lookup_.source == TreeLookup::Source::Write && lookup_.is_of_last_step;
@@ -254,6 +254,7 @@ class TreePainter {
     }
     prefix_ = shared_prefix(ranges);
     std::vector<std::string> texts;
+    texts.reserve(layout_.boxes.size());
     for (const TreeBox& box : layout_.boxes)
       texts.push_back(box.is_fold ? "" : range_label(range_of(box.node), prefix_));
     return distinct_labels(texts,

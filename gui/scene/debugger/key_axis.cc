@@ -68,8 +68,7 @@ std::vector<std::size_t> assign_lanes(std::vector<AxisRange>& ranges, std::size_
       if (before_end(other.begin, one.range.end) && before_end(one.range.begin, other.end))
         taken[lanes[i]] = true;
     }
-    const auto lane =
-        static_cast<std::size_t>(std::find(taken.begin(), taken.end(), false) - taken.begin());
+    const auto lane = static_cast<std::size_t>(std::ranges::find(taken, false) - taken.begin());
     if (lane == lane_count || kept.size() == most) continue;
     lanes.push_back(lane);
     kept.push_back(std::move(one));
@@ -148,6 +147,7 @@ void draw_key_axis(Canvas& canvas, const Scene& scene, const Rect& area,
   if (ranges.empty()) return;
   const AxisScale scale(ranges, area);
   std::vector<std::string> texts;
+  texts.reserve(ranges.size());
   for (const AxisRange& one : ranges) texts.push_back(range_label(one.range, prefix));
   std::vector<Rect> bars;
   for (std::size_t i = 0; i < ranges.size(); ++i) {
@@ -186,6 +186,7 @@ void draw_single_key_map(Canvas& canvas, const Scene& scene, const Rect& area,
   canvas.picture().item(
       {.area = line, .name = title + ". Watchers of one key are in a hash map, not in the tree."});
   std::vector<BytesView> keys;
+  keys.reserve(singles.size());
   for (const SingleKey& one : singles) keys.push_back(one.watcher->key.view());
   // The footer names the tree's prefix, so no other may be left out without a sign.
   const bool is_under = std::ranges::all_of(keys, [&](BytesView key) {
@@ -193,6 +194,7 @@ void draw_single_key_map(Canvas& canvas, const Scene& scene, const Rect& area,
   });
   const BytesView prefix = is_under ? tree_prefix : BytesView();
   std::vector<std::string> texts;
+  texts.reserve(keys.size());
   for (const BytesView key : keys) texts.push_back(key_text(key.substr(prefix.size())));
   const double names = canvas.px(total > 999 ? 42 : 34);
   texts = distinct_labels(

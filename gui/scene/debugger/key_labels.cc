@@ -166,6 +166,13 @@ BytesView without_prefix(BytesView key, BytesView prefix) {
   return key.starts_with(prefix) ? key.substr(prefix.size()) : key;
 }
 
+// The number of hexadecimal digits that follow the letter of an escape.
+std::size_t escape_digits(char letter) {
+  if (letter == 'x') return 2;
+  if (letter == 'u') return 4;
+  return letter == 'U' ? 8 : 0;
+}
+
 }  // namespace
 
 std::string key_text(BytesView key) {
@@ -189,7 +196,7 @@ Bytes parse_key_text(std::string_view text) {
   Bytes out;
   for (std::size_t at = 0; at < text.size(); ++at) {
     const char kind = text[at] == '\\' && at + 1 < text.size() ? text[at + 1] : '\0';
-    const std::size_t digits = kind == 'x' ? 2 : kind == 'u' ? 4 : kind == 'U' ? 8 : 0;
+    const std::size_t digits = escape_digits(kind);
     const std::string_view number = text.substr(std::min(at + 2, text.size()), digits);
     std::uint32_t code = 0;
     const char* const end = number.data() + number.size();

@@ -64,6 +64,24 @@ LogTouch touch_of(const Scene& scene, const LogRow& row, std::uint32_t leader) {
   return has_matched ? LogTouch{row.progress->match.value(), "acknowledged"} : LogTouch();
 }
 
+// The last index to show. The scroll position decides first, then the filter, then the entry that was touched.
+std::uint64_t column_window_end(const Scene& scene, std::uint64_t touched, std::size_t count,
+                                std::uint64_t last) {
+  std::uint64_t end = touched + count > last ? last : touched + count / 2;
+  if (!scene.view.filter.empty()) {
+    const auto typed_index = whole_number<std::uint64_t>(scene.view.filter);
+    end = typed_index ? std::min(*typed_index, last) + count / 2 : last;
+  }
+  if (scene.view.column) end = static_cast<std::uint64_t>(*scene.view.column);
+  return std::min(std::max<std::uint64_t>(end, count), last);
+}
+
+void fill_row_effects(std::vector<LogRow>& rows, std::uint64_t first) {
+  for (LogRow& row : rows) {
+    if (row.log.running() != nullptr) row.effects = recent_effects(*row.log.running(), first);
+  }
+}
+
 }  // namespace
 
 LogWindow::LogWindow(const Scene& scene) : scene_(scene), leader_(lang::leader_number(scene.now)) {
@@ -88,11 +106,7 @@ LogWindow::LogWindow(const Scene& scene) : scene_(scene), leader_(lang::leader_n
 void LogWindow::choose_columns(std::size_t count, std::uint64_t selected) {
   const std::uint64_t touched = followed_ == nullptr ? last_ : followed_->touched;
   const auto typed_index = whole_number<std::uint64_t>(scene_.view.filter);
-  std::uint64_t end = touched + count > last_ ? last_ : touched + count / 2;
-  if (!scene_.view.filter.empty())
-    end = typed_index ? std::min(*typed_index, last_) + count / 2 : last_;
-  if (scene_.view.column) end = static_cast<std::uint64_t>(*scene_.view.column);
-  window_end_ = std::min(std::max<std::uint64_t>(end, count), last_);
+  window_end_ = column_window_end(scene_, touched, count, last_);
   if (scene_.view.filter.empty() || typed_index) {
     const std::uint64_t first = window_end_ < count ? 1 : window_end_ - count + 1;
     for (std::uint64_t index = first; index <= window_end_; ++index) columns_.push_back(index);
@@ -110,9 +124,7 @@ void LogWindow::choose_columns(std::size_t count, std::uint64_t selected) {
   if (columns_.empty()) return;
   const std::uint64_t first =
       std::max(columns_.front(), window_end_ - std::min<std::uint64_t>(window_end_, count));
-  for (LogRow& row : rows_) {
-    if (row.log.running() != nullptr) row.effects = recent_effects(*row.log.running(), first);
-  }
+  fill_row_effects(rows_, first);
 }
 
 // Keys and values are stored verbatim in an entry, so it need not be decoded to be searched.

@@ -115,6 +115,7 @@ class LogPainter {
     }
     const Bytes prefix = shared_prefix(ranges);
     std::vector<std::string> texts;
+    texts.reserve(entries.size());
     for (const auto& [id, entry] : entries)
       texts.push_back(entry_summary(scene_.now, *entry, prefix));
     const double room = step_ - px(is_two_line_cell() ? 14 : 40);

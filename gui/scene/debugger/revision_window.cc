@@ -92,6 +92,14 @@ void keep_newest(RecentKeys& keys, std::size_t count) {
   keys.erase(end, keys.end());
 }
 
+void add_missing_records(KeyLine& row, const std::map<std::int64_t, KeyRecord>& missing,
+                         std::int64_t first, std::int64_t last) {
+  for (const auto& [revision, record] : missing) {
+    if (revision < first) row.earlier = record;
+    if (revision >= first && revision <= last) row.records.try_emplace(revision, record);
+  }
+}
+
 }  // namespace
 
 RevisionWindow::RevisionWindow(const Scene& scene, const SelectionLinks& links)
@@ -284,10 +292,7 @@ KeyLine RevisionWindow::make_row(const Blob& key) const {
   KeyLine row{.key = key, .index = run_ == nullptr ? nullptr : run_->store.index().find_key(key)};
   if (const auto found = scanned_.find(key); found != scanned_.end()) row.records = found->second;
   if (const auto found = missing_.find(key); found != missing_.end()) {
-    for (const auto& [revision, record] : found->second) {
-      if (revision < first_) row.earlier = record;
-      if (revision >= first_ && revision <= last_) row.records.try_emplace(revision, record);
-    }
+    add_missing_records(row, found->second, first_, last_);
   }
   row.touched = std::ranges::any_of(
       row.records, [](const auto& one) { return one.second.state == RecordState::Gone; });

@@ -166,6 +166,7 @@ class RevisionPainter {
     for (const KeyLine& row : window_.rows()) keys.push_back(row.key.view());
     prefix_ = shared_prefix(keys);
     std::vector<std::string> texts;
+    texts.reserve(keys.size());
     for (const BytesView key : keys) texts.push_back(key_text(key.substr(prefix_.size())));
     const auto labels =
         distinct_labels(texts, {*scene_.metrics.measurer, Face::MonoStrong, left_ - px(20)});
@@ -220,9 +221,10 @@ class RevisionPainter {
     for (std::int64_t revision = window_.first(); revision <= window_.last(); ++revision) {
       const bool is_new = revision > window_.newest_before() && revision <= window_.newest();
       const bool is_related = revision == links_.revision;
-      if (is_related)
+      if (is_related) {
         canvas_.outline(cell(revision).adjusted(px(2), 0, -px(2), 0), kRelatedTint, Color::None, 1,
                         false);
+      }
       canvas_.write(cell(revision), std::to_string(revision), is_new ? Color::Accent : Color::Muted,
                     is_new || is_related ? Face::DenseStrong : Face::Dense, Align::Centre);
     }

@@ -134,6 +134,13 @@ class WatcherPainter {
         std::max(1.0, (free - (is_compact_ ? px(kSectionHeader) : headers)) / pitch_));
   }
 
+  // How much a section's next line deserves a row; 0 is the most urgent.
+  int urgency_of(const WatcherLine& next, std::size_t section, bool is_first) const {
+    if (is_first && next.touched()) return 0;
+    if (is_open(section)) return 1;
+    return next.news != WatcherRelevance::None || (is_first && section != 3) ? 2 : 3;
+  }
+
   // Hands out the rows one at a time: first to the most interesting line, then to each group in turn.
   std::array<std::size_t, kWatcherSections> share_rows() const {
     std::array<std::size_t, kWatcherSections> rows{};
@@ -142,10 +149,7 @@ class WatcherPainter {
       for (std::size_t section = 0; section < kWatcherSections; ++section) {
         if (rows[section] == list_.sections[section].size()) continue;
         const WatcherLine& next = list_.sections[section][rows[section]];
-        const bool is_first = rows[section] == 0;
-        int urgency = next.news != WatcherRelevance::None || (is_first && section != 3) ? 2 : 3;
-        if (is_first && next.touched()) urgency = 0;
-        if (is_open(section)) urgency = std::min(urgency, 1);
+        const int urgency = urgency_of(next, section, rows[section] == 0);
         const std::tuple bid(urgency, urgency == 0 ? 0 : rows[section], next.news, section);
         if (!best || bid < *best) best = bid;
       }
@@ -213,6 +217,7 @@ class WatcherPainter {
     }
     prefix_ = shared_prefix(ranges);
     std::vector<std::string> texts;
+    texts.reserve(ranges.size());
     for (const Interval& range : ranges) texts.push_back(range_label(range, prefix_));
     const TextMeasurer& measurer = *scene_.metrics.measurer;
     texts = distinct_labels(texts,
@@ -391,9 +396,10 @@ class WatcherPainter {
                   one.section == 3 ? Color::Muted : Color::Text, Face::DenseStrong);
     canvas_.write(cell(columns_.range, columns_.range_end), one.range,
                   one.section == 3 ? Color::Muted : Color::Text, Face::MonoDense);
-    if (columns_.revision != 0)
+    if (columns_.revision != 0) {
       canvas_.write(cell(columns_.revision, columns_.revision + px(50)),
                     std::to_string(watcher.min_revision));
+    }
     const watch::WatchStream* stream = run_->watches.streams().find(one.line.who.stream);
     if (stream != nullptr && columns_.channel != 0) draw_channel(stream->events, line);
     const std::uint64_t waiting = bytes_waiting(*run_, one.line.who.stream);

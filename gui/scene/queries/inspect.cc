@@ -60,9 +60,10 @@ InspectorNode inspect_member(const sim::World& world, const Ref& ref) {
   // The counter includes the first start, and is part of the digest.
   const std::uint64_t restarts = member.restarts() == 0 ? 0 : member.restarts() - 1;
   out.children.push_back({"restarts", std::to_string(restarts)});
-  if (!member.panic_text().empty())
+  if (!member.panic_text().empty()) {
     out.children.push_back(
         {checks::was_removed(member) ? "stopped" : "panic", std::string(member.panic_text())});
+  }
   const server::VolatileState* run = sim::find_running(world, ref.member);
   if (run == nullptr) return out;
   const raft::Raft& raft = run->raft;

@@ -88,19 +88,20 @@ void StepIndex::note_command(const sim::Submit& submit, std::size_t position) {
 }
 
 std::optional<std::size_t> StepIndex::crashed_at(std::uint32_t member, std::size_t position) const {
-  const auto last = std::find_if(turns_.rbegin(), turns_.rend(), [&](const Turn& turn) {
-    return turn.member == member && turn.at < position;
-  });
-  if (last == turns_.rend() || !last->is_crash) return std::nullopt;
+  const auto newest_first = turns_ | std::views::reverse;
+  const auto last = std::ranges::find_if(
+      newest_first, [&](const Turn& turn) { return turn.member == member && turn.at < position; });
+  if (last == newest_first.end() || !last->is_crash) return std::nullopt;
   return last->at + 1;
 }
 
 std::optional<std::size_t> StepIndex::paused_at(std::string_view watch,
                                                 std::size_t position) const {
-  const auto last = std::find_if(pauses_.rbegin(), pauses_.rend(), [&](const ReaderPause& one) {
+  const auto newest_first = pauses_ | std::views::reverse;
+  const auto last = std::ranges::find_if(newest_first, [&](const ReaderPause& one) {
     return one.watch == watch && one.position <= position;
   });
-  if (last == pauses_.rend() || !last->paused) return std::nullopt;
+  if (last == newest_first.end() || !last->paused) return std::nullopt;
   return last->position;
 }
 

@@ -370,6 +370,7 @@ TEST(Copies, AreReportedOncePerGroup) {
   std::string own;
   for (int i = 0; i < 8; ++i) own += text("put my-{} 1\n", i);
   std::vector<CohortRow> rows;
+  rows.reserve(100);
   for (int i = 0; i < 100; ++i) rows.push_back(row(text("s{}", i), "anna", 3, i < 10 ? own : ""));
   rows[20].code = rows[21].code = "same";
   const std::vector<SimilarSubmissions> groups = alike_in(rows, "");

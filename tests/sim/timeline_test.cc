@@ -168,7 +168,7 @@ TEST(CheckpointSpacing, AVeryLongRunKeepsFewerCheckpointsThanAShorterOne) {
     return count;
   };
 
-  EXPECT_EQ(kept(512 * 1024), 512U);
+  EXPECT_EQ(kept(std::size_t{512} * 1024), 512U);
   EXPECT_LT(kept(6'400'000), 70U);
   EXPECT_EQ(checkpoint_interval(5'000, 6'400'000, 1024), 1024U);
 }

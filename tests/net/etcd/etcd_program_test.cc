@@ -118,7 +118,8 @@ TEST(ProgramEtcd, StartsAfreshInWhatAFailedStartLeftBehind) {
     const std::string data = folder.path() + (has_empty_db ? "/a" : "/b");
     std::filesystem::create_directories(data + "/member/snap");
     ASSERT_TRUE(!has_empty_db || platform::write_file(data + "/member/snap/db", ""));
-    Etcd etcd(folder.path(), kAnyPort + "--as v3.6.4 --log-level INFO --data-dir " + data);
+    const std::string flags = kAnyPort + "--as v3.6.4 --log-level INFO --data-dir ";
+    Etcd etcd(folder.path(), flags + data);
     EXPECT_TRUE(etcd.says(kReady)) << etcd.words();
   }
 }

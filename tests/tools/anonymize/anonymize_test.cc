@@ -164,8 +164,8 @@ TEST(Anonymizer, EscapedStringsAndThoseThatWereNeverStored) {
       played({"cluster 3", "settle", R"(put /private/wages/anna '{"pay":"fortythousand"}' &)",
               R"(until leader.value("/private/wages/anna") == '{"pay":"fortythousand"}' within 5s)",
               R"(put /private/wages/bert "pay\nthirtythousand\xff" &)",
-              R"(until leader.value("/private/wages/bert") == "pay\nthirtythousand\xff" )"
-              R"(or leader.value("payroll") == "janitor" within 5s)"}));
+              (R"(until leader.value("/private/wages/bert") == "pay\nthirtythousand\xff" )"
+               R"(or leader.value("payroll") == "janitor" within 5s)")}));
 }
 
 TEST(Anonymizer, RefusesTheDataOfAnExternalNode) {

@@ -61,10 +61,10 @@ const std::vector<std::string> kForms{
 {"process": 1.0, "type": "ok", "f": "read", "value": 1})",
     // history.txt, and logs of several years
     "0\t:invoke\t:write\t1\n0\t:ok\t:write\t1\n1\t:invoke\t:read\tnil\n1\t:ok\t:read\t1\n",
-    "INFO [2017-03-30 15:28:18,315] jepsen worker 0 - jepsen.util 0  :invoke :write 1\n"
-    "INFO [2017-03-30 15:28:18,316] jepsen worker 0 - jepsen.util 0  :ok :write 1\n"
-    "INFO [2017-03-30 15:28:18,317] jepsen worker 1 - jepsen.util 1  :invoke :read nil\n"
-    "INFO [2017-03-30 15:28:18,318] jepsen worker 1 - jepsen.util 1  :ok :read 1\n",
+    ("INFO [2017-03-30 15:28:18,315] jepsen worker 0 - jepsen.util 0  :invoke :write 1\n"
+     "INFO [2017-03-30 15:28:18,316] jepsen worker 0 - jepsen.util 0  :ok :write 1\n"
+     "INFO [2017-03-30 15:28:18,317] jepsen worker 1 - jepsen.util 1  :invoke :read nil\n"
+     "INFO [2017-03-30 15:28:18,318] jepsen worker 1 - jepsen.util 1  :ok :read 1\n"),
     "2026-01-01 10:00:00,001{GMT}\tINFO\t[jepsen worker 0] jepsen.util: 0\t:invoke\t:write\t1\n"
     "2026-01-01 10:00:00,002{GMT}\tWARN\t[jepsen node n1] jepsen.control: Retrying\n"
     "2026-01-01 10:00:00,003{GMT}\tINFO\t[jepsen worker 0] jepsen.util: 0\t:ok\t:write\t1\n"

@@ -162,8 +162,9 @@ Result<void> FileSession::write(const std::string& name, lang::Outcome& outcome,
   if (const Result<void> done = writer(*path); !done) return done;
   files_.note_written(name, *path);
   if (*path == name) return {};
-  outcome.add(lang::Piece::Kind::Note,
-              text("{} is only temporary, because an opened script may not write files\n", name));
+  outcome.add(lang::Piece::Kind::Note, text("{} was written to a temporary directory, because an "
+                                            "untrusted script may not write files elsewhere\n",
+                                            name));
   return {};
 }
 

@@ -94,7 +94,7 @@ Result<Lab> find_lab(std::string_view wanted, const std::vector<Lab>& labs) {
   }
   return fail(Errc::WrongUse,
               text("{}: no such script and no such lab; {}", path,
-                   known.empty() ? "the directory labs was not found" : "the labs are " + known));
+                   known.empty() ? "the `labs` directory was not found" : "the labs are " + known));
 }
 
 Result<std::string> find_script(std::string_view wanted) {

@@ -156,7 +156,7 @@ std::string question_text(const lang::Ask& ask, const Style& style) {
 
 std::string answer_text(const lang::Ask& ask, const std::optional<std::string>& answer,
                         const Style& style) {
-  if (!ask.is_revealed()) return "  The teacher's copy of the lab knows the answer.\n";
+  if (!ask.is_revealed()) return "  The answer is only in the teacher's copy of the lab.\n";
   const std::string right =
       ask.sought.empty() ? text("{}) {}", ask.right, ask.choices[ask.right - 1]) : ask.found;
   const bool good = !answer || lang::is_right(ask, *answer);

@@ -53,10 +53,11 @@ LabScene Play::next() {
   scene.outcome = session_.execute(scene.command, scene.line);
   if (begins_again(scene.command.body)) scene.from = timeline.position();
   if (holds_alternative<lang::Listen>(scene.outcome.demand)) {
-    scene.outcome.error = lang::fail_at(scene.command.place,
-                                        "a script accepts no external clients: `orrery console` "
-                                        "and the debugger have an API server")
-                              .value();
+    scene.outcome.error =
+        lang::fail_at(scene.command.place,
+                      "a script cannot start the API server for external clients; use `listen` in "
+                      "`orrery console` or in the debugger")
+            .value();
   }
   std::ranges::copy(scene.outcome.pieces, std::back_inserter(output_.pieces));
   if (!scene.outcome.error && ++command_ == block.commands.size()) {

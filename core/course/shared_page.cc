@@ -29,8 +29,8 @@ constexpr std::size_t kMostInvariants = 50;
 
 // Of a page that goes wherever its reader takes it.
 constexpr std::string_view kGoOn =
-    "<h2>To go on from here</h2>\n<p>The run is in this page. Save the page, and open it in "
-    "Orrery: <code>orrery console PAGE.html</code></p>\n";
+    "<h2>Continue this run</h2>\n<p>The run is embedded in this page. Save the page, and open it "
+    "in Orrery: <code>orrery console PAGE.html</code></p>\n";
 
 constexpr std::string_view kPageStyle =
     "body{font:16px/1.5 sans-serif;max-width:60em;margin:2em auto;padding:0 1em;color:#222;"
@@ -89,8 +89,7 @@ std::string picture_of(const sim::Timeline& timeline, const std::vector<std::siz
   const auto place = [&](std::size_t at) { return 30 + at * (kWidth - 40) / steps; };
   const std::size_t rows = timeline.world().member_count();
   std::string out = text(
-      "<svg viewBox=\"0 0 {} {}\" role=\"img\" aria-label=\"What each member was, step by "
-      "step\">\n",
+      "<svg viewBox=\"0 0 {} {}\" role=\"img\" aria-label=\"Each member's state at each step\">\n",
       kWidth, rows * kRow + 30);
   for (const Span& one : spans) {
     const std::size_t top = (one.member - 1) * kRow + 4;
@@ -299,9 +298,10 @@ std::string data_within(const sim::Timeline& timeline) {
   }
   if (!has_disk && !has_external_clients) return {};
   const std::string_view whence = !has_external_clients ? "an opened data directory"
-                                  : !has_disk           ? "programs that talked to the cluster"
-                                              : "an opened data directory and from programs";
-  return text("This run holds {} from {}: anyone who gets the page can read them.",
+                                  : !has_disk
+                                      ? "external clients"
+                                      : "an opened data directory and from external clients";
+  return text("This run contains data from {1}: {0}. Anyone who gets the page can read this data.",
               in_store(timeline.world()), whence);
 }
 

@@ -159,7 +159,9 @@ class Checker {
       const Variation one = variation_for(lab_.scenario(), student, &why);
       if (one == Variation()) {
         report_.mistakes.push_back(
-            "this lab passes only with its own keys and seed. In a student's variant: " + why);
+            "the reference solution passes only with the script's original key names and seed. It "
+            "fails in a student's variant, where they differ: " +
+            why);
         return;
       }
       seen.push_back(one);

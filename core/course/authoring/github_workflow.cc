@@ -113,7 +113,7 @@ Result<NamedFiles> github_files(const Lab& lab, const std::string& source, bool 
   std::string page(kGradingPage);
   page += has_program
               ? "To move on to another lab, change `LAB` in the workflow.\n"
-              : "Work with `orrery lab . --record course.json`, and commit `course.json`.\n";
+              : "Do the lab with `orrery lab . --record course.json`, and commit `course.json`.\n";
   for (const code::Task* task : code::tasks_in(lab.folder)) {
     files += " submission/hand-out/" + task->file();
     page += text("Write your function in `hand-out/{}`.\n", task->file());

@@ -14,12 +14,12 @@ namespace {
 
 constexpr std::string_view kText = R"(# Lab {0}: {1}
 
-Say here in two sentences what happens, and what a student can do afterwards. Minutes and links go here too.
+Describe in two sentences what happens in this lab and what a student will learn. Add the estimated time and any links.
 
-## Part 1: the leader stops
+## Part 1: the leader crashes
 
-A *cluster* is several computers, its *members*, that keep the same data. One of them leads. Explain each word where
-it first stands, and use no more than 120 words for a part.
+A *cluster* is a group of servers, its *members*, that store the same data. One member is the *leader*. Define each term
+where it first appears, and use at most 120 words per part.
 
 ## Part 2: a second part
 
@@ -33,17 +33,17 @@ cluster 3 --seed 1 --as v3.6.0
 quietly run 200ms
 quietly campaign n1
 quietly settle
-say {leader} leads, and the others do what it says.
-ask {leader} stops. What do the other two do?
-* they wait until it is back | leader == none
-* they choose another leader | leader != none and leader != n1
-* both lead, each for itself | count(m.role == leader) == 2
-= Two of three are more than half, and that is enough to choose.
+say {leader} is the leader, and the other two members are followers.
+ask {leader} crashes. What do the two followers do?
+* they wait until it restarts | leader == none
+* they elect a new leader | leader != none and leader != n1
+* both become leaders | count(m.role == leader) == 2
+= Two of three members are a majority, which is enough to elect a leader.
 
 quietly crash n1
 quietly run 10s
 reveal
-task Write hello = world1 through one of the two that are left, and bring n1 back, so that all three have it.
+task Write hello = world1 through a running member, then restart n1, so that all three members have the key.
 limit operations 3
 put hello world1 --via=n2
 restart n1
@@ -56,8 +56,8 @@ cluster 3 --seed 1 --as v3.6.0
 quietly run 200ms
 quietly campaign n1
 quietly settle
-say Each part begins a world of its own. {leader} leads again.
-task Write hello = world1 so that n3 lacks it even when all is quiet. `hold n1->n3 MsgApp` keeps back what n1 sends.
+say Each part starts with a cluster of its own. {leader} is the leader again.
+task Write hello = world1 so that n3 still lacks the key once the cluster is idle. `hold n1->n3 MsgApp` blocks n1's AppendEntries to n3.
 limit crash 0
 hold n1->n3 MsgApp
 put hello world1

@@ -133,7 +133,7 @@ std::string feedback_page(const Course& course, const CohortRow& row, const Grad
   const std::string trouble = row.trouble.empty() ? "" : "<p>" + html_text(row.trouble) + "</p>\n";
   const std::string end =
       moments.has_some()
-          ? "<p>Orrery opens this page, too, at the first of these moments: <code>orrery console "
+          ? "<p>To debug the first run on this page, open the page in Orrery: <code>orrery console "
             "feedback.html</code></p>\n" +
                 living_in(living)
           : "";

@@ -102,9 +102,9 @@ std::vector<SimilarSubmissions> groups_by_lines(const OwnLines& lines, const Cou
     }
     if (group.members.size() == 1) continue;
     std::ranges::sort(group.members);
-    group.what = lines.size() < kFewest
-                     ? "identical commands throughout"
-                     : text("{} lines in common that few others have typed", group.shared.size());
+    group.what = lines.size() < kFewest ? "identical commands throughout"
+                                        : text("{} lines in common that few other students typed",
+                                               group.shared.size());
     out.push_back(std::move(group));
   }
   return out;

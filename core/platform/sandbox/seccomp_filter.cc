@@ -239,7 +239,7 @@ const char* operation_of(long number) {
       return "abort, as a program does when it runs out of memory or an assertion fails";
     case __NR_clock_nanosleep:
     case __NR_nanosleep: return "sleep";
-    default: return "make a system call other than allocating memory";
+    default: return "make a system call that the sandbox forbids";
   }
 }
 
@@ -305,7 +305,7 @@ bool stand_alone() {
 namespace orrery::platform {
 
 std::string why_not_sandboxed() {
-  return "this system has no seccomp; Linux on x86-64 and ARM has it";
+  return "the sandbox needs seccomp, which requires Linux on x86-64 or ARM";
 }
 
 Result<SyscallFilter> SyscallFilter::of(Policy /*policy*/) {

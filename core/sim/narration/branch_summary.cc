@@ -71,7 +71,7 @@ constexpr auto kInvariantSummaries = std::to_array<ViolationRow>({
     {"AuthRevEq", "members agree on the auth revision"},
     {"NothingWithoutPermission", "no request succeeds without permission"},
     {"LinearizableReads", "a linearizable read sees every earlier write"},
-    {"ReadsTellTheTruth", "a read returns the data of its revision"},
+    {"ReadsTellTheTruth", "a read returns the store's contents at the revision that it reports"},
     {"LeaseNeverEarly", "a lease never expires before its TTL"},
     {"LeaseKeysGone", "revoking a lease deletes its keys"},
     {"OneHolder", "a lock has at most one holder"},
@@ -81,13 +81,14 @@ constexpr auto kInvariantSummaries = std::to_array<ViolationRow>({
     {"WatchReliable", "a watch leaves no gaps between events"},
     {"WatchResumable", "a resumed watch misses no events"},
     {"WatchComplete", "a watch eventually delivers every event"},
-    {"WatchBookmarkable", "a progress notification follows all events up to its revision"},
+    {"WatchBookmarkable",
+     "a progress notification arrives only after all events up to its revision"},
     {"WatchFilter", "a watch delivers only events that match its request"},
     {"WatchPrevKv", "an event's prev_kv is the key's previous value"},
     {"WatchTrue", "a watch delivers only events that happened"},
     {"WatchFramed", "a watch's events come between its creation and cancellation"},
     {"NobodyPanics", "no member panics"},
-    {"Progress", "the cluster eventually settles"},
+    {"Progress", "once faults stop, the cluster elects a leader and serves requests"},
 });
 
 }  // namespace

@@ -231,7 +231,8 @@ TEST(Why, ASlowClockEndsALeadership) {
       text("The leader n{} sends heartbeats too rarely: its clock is slow. ", leader)))
       << answer.text;
   ASSERT_GE(answer.causes.size(), 2U);
-  EXPECT_EQ(answer.causes.front().text, text("n{}'s clock runs at 5 percent.", leader));
+  EXPECT_EQ(answer.causes.front().text,
+            text("n{}'s clock runs at 5 percent of normal speed.", leader));
   ASSERT_EQ(answer.what_if.size(), 1U);
   EXPECT_EQ(answer.what_if.front().words, text("What if n{}'s clock had run normally?", leader));
 }
@@ -259,8 +260,9 @@ TEST(Why, ALostWriteLeadsBackToTheCrash) {
 
   const Answer answer = why(run, run.position());
 
-  EXPECT_NE(answer.text.find(text("is lost: only n{} had it, and it crashed before", leader)),
-            std::string::npos)
+  EXPECT_NE(
+      answer.text.find(text("is lost: only n{} had it, and n{} crashed before", leader, leader)),
+      std::string::npos)
       << answer.text;
   ASSERT_GE(answer.causes.size(), 3U);
   EXPECT_NE(answer.causes.front().text.find("put hello world2"), std::string::npos);

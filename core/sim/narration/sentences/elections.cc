@@ -275,8 +275,8 @@ constexpr auto kElectionOutcomeRows = std::to_array<Row>({
     {"asks-first", kStory, kNeutral, asks_first,
      "{n}'s election timeout fires. It becomes a pre-candidate and sends PreVote.",
      "The member received no heartbeat from a leader within its election timeout.",
-     "PreVote is a trial election. The term stays {term}, so a member that cannot win deposes no "
-     "leader."},
+     "PreVote is a trial election. The term stays {term}, so a member that cannot win does not "
+     "disrupt the leader."},
     {"would-not-win", kStory, kNeutral, would_not_win,
      "{n} loses the PreVote and becomes a follower again in term {term}.",
      "Too many members rejected the PreVote: they still have a leader, or their logs are more up "
@@ -296,7 +296,7 @@ constexpr auto kElectionOutcomeRows = std::to_array<Row>({
                "A request with a stale term is always rejected."}),
     otherwise({"refuses-older-log", kStory, kLost, refuses_older_log,
                "{n} rejects {m}'s vote request: its own log is more up to date.",
-               "{m} may lack a committed entry, and a leader must have all of them.",
+               "{m} may lack a committed entry, and a leader must have every committed entry.",
                "Election restriction: a leader must have every committed entry."}),
     otherwise({"refuses", kStory, kLost, refuses,
                "{n} rejects {m}'s vote request: it already has a leader.",

@@ -154,7 +154,8 @@ bool with_disk(const StepScene& s, Values& v) {
 }
 
 constexpr std::string_view kSaysSo =
-    "The node program on {n} reported this state after it handled its last event.";
+    "{n} runs a node program (an external Raft implementation), which reported this state after "
+    "its last event.";
 
 }  // namespace
 
@@ -180,8 +181,9 @@ constexpr auto kProgramRows = std::to_array<Row>({
      "The node program was restarted. Its `start` event contains only the state that it had saved "
      "to disk.",
      "{disk}", "{n} restarts"},
-    {"program-stops", kMark, kLost, program_stops, "{n} stops: its node program failed.",
-     "{trouble}", "{trouble}", "{n} stops"},
+    {"program-stops", kMark, kLost, program_stops,
+     "{n} stops: the external program that implements it failed.", "{trouble}", "{trouble}",
+     "{n} stops"},
     {"program-leads-too", kMark, kLost, program_leads_too,
      "Term {term} has two leaders: {m} and {n}.",
      "Both leaders believe that they have a quorum. A member voted twice, or a candidate "
@@ -201,7 +203,8 @@ constexpr auto kProgramRows = std::to_array<Row>({
      "{note}"},
     {"program-follows", kStory, kNeutral, program_follows, "{n} follows {m} in term {term}.",
      kSaysSo, "{note}"},
-    {"program-repeats", kQuiet, kNeutral, program_repeats, "{n} repeats an earlier response.",
+    {"program-repeats", kQuiet, kNeutral, program_repeats,
+     "{n} responds to a recurring event as it did before.",
      "The node program handled the same event before, with the same result."},
     {"program-carries-out", kStory, kSafe, program_carries_out, "{n} applies entry {last}: {what}.",
      "The node program considers the entry committed."},
@@ -215,7 +218,8 @@ constexpr auto kProgramRows = std::to_array<Row>({
     {"program-does", kDetail, kNeutral, is_act<sim::Reply>, "{n} finishes handling an event.",
      "The node program on {n} has responded to the event."},
     {"program-saved", kStorage, kSafe, program_saved, "{n} fsyncs {what}.",
-     "The node program asked to save this state. Its later messages wait for the fsync.",
+     "The node program asked to save this state. Messages that it sends afterward wait for the "
+     "fsync.",
      "Messages that depend on this state can now be sent."},
     {"program-timer", kDetail, kNeutral, program_timer, "{n}'s timer fires: {what}.",
      "The node program set this timer."},

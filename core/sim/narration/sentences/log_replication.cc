@@ -222,13 +222,13 @@ constexpr auto kLogOutcomeRows = std::to_array<Row>({
     otherwise({"committed", kMark, kSafe, committed,
                "Committed: {e} {is} on {disks} of {voters} disks, a quorum.",
                "A quorum has acknowledged {e}, so the leader advances its commitIndex. Every "
-               "future leader needs a vote from that quorum.",
+               "future leader needs a vote from a member of that quorum.",
                "An entry of the current term commits once a quorum (a majority) has it.",
                "committed {last}"}),
-    otherwise(
-        {"committed-own", kStory, kSafe, committed_own, "Committed: {e}, \"{what}\".",
-         "A quorum has acknowledged {e}, so the leader advances its commitIndex.",
-         "A leader counts replicas only for entries of its own term, so it starts with a no-op."}),
+    otherwise({"committed-own", kStory, kSafe, committed_own, "Committed: {e}, \"{what}\".",
+               "A quorum has acknowledged {e}, so the leader advances its commitIndex.",
+               "A leader commits older entries only through an entry of its own term, so it starts "
+               "its term with a no-op."}),
     {"vanishes", kMark, kLost, vanishes,
      "Lost: the last copy of {e}. No client had received an OK.",
      "{n} had the last copy. A new leader was elected without {it}, and followers must match the "
@@ -253,8 +253,8 @@ constexpr auto kLogOutcomeRows = std::to_array<Row>({
      "A follower deletes entries that conflict with the leader's. They were never committed."},
     {"follower-takes", kStory, kNeutral, follower_takes,
      "{n} accepts AppendEntries and appends {e} in memory.",
-     "The leader sent {e}, and the consistency check passed: {n}'s log matches the leader's up to "
-     "there.",
+     "The leader sent {e}, and the consistency check passed: {n}'s log matches the leader's at the "
+     "preceding entry.",
      "AppendEntries is the message with which the leader replicates its log."},
     {"lacks-entry", kStory, kLost, lacks_entry,
      "{n} rejects {m}'s AppendEntries: it lacks entry {before}.",
@@ -262,16 +262,18 @@ constexpr auto kLogOutcomeRows = std::to_array<Row>({
      "Consistency check: the follower must already have the entry at prevLogIndex."},
     otherwise({"has-other-entry", kStory, kLost, cannot_follow,
                "{n} rejects {m}'s AppendEntries: its entry {before} has a different term.",
-               "Two leaders wrote different entries at index {before}. {n} must replace its own "
-               "with {m}'s first.",
+               "Two leaders wrote different entries at index {before}. {n} must replace its entry "
+               "with {m}'s before it can append more.",
                "Consistency check: the entry at prevLogIndex must have the term prevLogTerm."}),
     {"entries-on-disk", kStory, kSafe, entries_on_disk, "{n} fsyncs {e} to its WAL.",
      "{n} wrote {e} to its write-ahead log (WAL), and the fsync has completed.",
-     "The write-ahead log (WAL) survives a crash. A commit needs this fsync on a quorum."},
+     "The write-ahead log (WAL) survives a crash. An entry commits only after a quorum has fsynced "
+     "it."},
     {"vote-on-disk", kStory, kSafe, vote_on_disk, "{n} fsyncs its vote for {voted} in term {term}.",
      "{n} wrote currentTerm and votedFor to its write-ahead log (WAL), and the fsync has "
      "completed.",
-     "fsync forces data to disk. Otherwise a member could restart and vote twice."},
+     "fsync forces the vote to disk. Without it, a member could restart and vote twice in one "
+     "term."},
     alone({"term-on-disk", kStorage, kSafe, term_on_disk, "{n} fsyncs term {term} to its WAL.",
            "{n} wrote currentTerm to its write-ahead log (WAL), and the fsync has completed.",
            "currentTerm is persistent state: it must survive a crash."}),
@@ -293,15 +295,15 @@ constexpr auto kLogArrivalRows = std::to_array<Row>({
      "The leader resends entries that are not acknowledged. A duplicate changes nothing."},
     {"tells-how-far", kDetail, kNeutral, tells_how_far,
      "{n} replies to {m} that its log matches up to entry {last}.",
-     "The AppendEntries from {m} starts before {n}'s commitIndex, so {m} should continue from "
-     "there."},
+     "{m}'s AppendEntries starts below {n}'s commitIndex, so {n} tells {m} to continue after that "
+     "index."},
     {"hears-nothing-new", kDetail, kNeutral, peer_says<MessageType::App>,
      "{n} receives an AppendEntries from {m} with no new entries.",
-     "{m} sent its log position and commitIndex, and {n} already knew both."},
+     "The message carries only {m}'s prevLogIndex and commitIndex, and neither is new to {n}."},
     {"knows-of-entries", kStory, kNeutral, knows_of_entries,
-     "{n} receives {m}'s acknowledgment and raises its matchIndex to {last}.",
+     "{n} receives an acknowledgment and raises {m}'s matchIndex to {last}.",
      "{m} replies to AppendEntries once the entries are on its disk.",
-     "matchIndex is the highest entry that the leader knows a follower has."},
+     "matchIndex is the highest entry known to be replicated on a follower."},
     {"goes-back", kStory, kNeutral, goes_back, "{n} lowers {m}'s nextIndex to {next} and retries.",
      "{m} rejected AppendEntries: its log does not match at the preceding entry.",
      "nextIndex is the next entry to send. The leader lowers it until the logs match."},

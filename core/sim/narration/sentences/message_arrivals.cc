@@ -138,7 +138,7 @@ constexpr auto kMemberArrivalRows = std::to_array<Row>({
     {"gets-store", kStory, kNeutral, gets_store,
      "{n} receives InstallSnapshot from {m}, up to entry {last}.",
      "{n} needs entries that {m} has already compacted from its log.",
-     "A snapshot is a copy of the whole store. It replaces the log up to that entry."},
+     "A snapshot is a copy of the whole store. It replaces the log entries that it covers."},
     {"store-arrived", kStory, kSafe, store_arrived,
      "{n} learns that {m} has received the snapshot.",
      "{m} has written the snapshot from {n} to its disk."},
@@ -153,7 +153,7 @@ constexpr auto kMemberArrivalRows = std::to_array<Row>({
      "{n} receives {m}'s request to cancel a watch.", "{m} no longer needs the watch."},
     {"asked-for-progress", kDetail, kNeutral, comes_on_stream<rpc::WatchProgressRequest>,
      "{n} receives {m}'s watch progress request.",
-     "{m} wants to know up to which revision it has received all events."},
+     "{m} asks for the revision up to which all events have been sent to it."},
     {"hears-end", kDetail, kNeutral, hears_end, "{n} learns that {m} has canceled its request.",
      "{m} has timed out or no longer needs the response."},
     {"asked-old-way", kStory, kNeutral, asked_old_way, "{n} receives {m}'s v2 request for {key}.",
@@ -163,7 +163,7 @@ constexpr auto kMemberArrivalRows = std::to_array<Row>({
      "{m} has read earlier data, so {n} may send more."},
     {"hears-of-removal", kStory, kLost, comes<server::RemovedNotice>,
      "{n} learns that it was removed from the cluster.",
-     "The other members have applied its removal, and they reject its messages."},
+     "The other members have applied {n}'s removal, and they reject its messages."},
 });
 constexpr RowTable kMemberArrivals = kMemberArrivalRows;
 

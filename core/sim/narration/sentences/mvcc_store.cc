@@ -269,7 +269,7 @@ constexpr auto kStoreOutcomeRows = std::to_array<Row>({
                "The revocation is a log entry, and {n} has just applied it."}),
     {"lease-begins", kStory, kNeutral, lease_begins,
      "Lease {lease} is granted with a TTL of {ttl} s.",
-     "A client requested the lease. The grant is a log entry, so every member knows the lease.",
+     "A client requested the lease. The grant is a log entry, so every member stores the lease.",
      "A lease expires unless a keep-alive renews it within its time to live (TTL)."},
     {"lease-renewed", kStory, kNeutral, lease_renewed, "Lease {lease} is renewed for {ttl} s.",
      "A keep-alive arrived before the lease expired.",
@@ -319,7 +319,8 @@ constexpr auto kStoreOutcomeRows = std::to_array<Row>({
      "The leader collected the members' versions and proposed the result as a log entry.",
      "The cluster version is the lowest minor version that any member runs."},
     {"skips-entry", kStory, kLost, skips_entry, "{n} fails to apply {e}: {reason}.",
-     "{E} is committed, but its request is invalid. Each member reaches that result independently.",
+     "{E} is committed, but its request is invalid. The entry fails in the same way on every "
+     "member.",
      "Applying is deterministic, so the entry fails in the same way on every member."},
     {"holds-value", kStory, kNeutral, holds_value, "{n} applies {key} = {value} at revision {rev}.",
      "The entry is committed, and {n} has reached it in log order.",
@@ -335,7 +336,8 @@ constexpr auto kStoreOutcomeRows = std::to_array<Row>({
     alone({"file-holds", kStorage, kSafe, file_holds,
            "{n}'s backend is durable up to entry {last}.",
            "{n} committed its backend transaction, and the fsync has completed.",
-           "The backend is the store's bbolt file. A restart replays the WAL from this entry on."}),
+           "The backend is the store's bbolt file. After a restart, only later entries are applied "
+           "again."}),
     // snapshots
     {"snapshot-sent", kStory, kNeutral, snapshot_sent, "{n} sends InstallSnapshot to {m}.",
      "{m} needs entries that {n} has already compacted from its log, so AppendEntries cannot bring "

@@ -191,10 +191,10 @@ constexpr auto kWatchOutcomeRows = std::to_array<Row>({
      "Compaction discarded that history before the watcher had caught up.",
      "A watcher cannot catch up across a compaction, so it is canceled."},
     {"events-ready-first", kStory, kNeutral, events_ready_first,
-     "Revision {rev} matches {c}'s synced watcher: {n} queues the event.",
+     "{n} queues the event of revision {rev} for {c}'s synced watcher.",
      "{c} watches a key that revision {rev} changes. Synced watchers are notified inside the write "
      "transaction, before readers see the revision.",
-     "Synced watchers are notified during the write, before readers can see it."},
+     "Synced watchers are notified during the write, before readers can see the new revision."},
     otherwise(
         {"events-ready", kStory, kNeutral, events_ready,
          "{n} queues events up to revision {rev} for {c}'s watcher.",
@@ -214,8 +214,8 @@ constexpr auto kWatchOutcomeRows = std::to_array<Row>({
      "A linearizable read sees every write that completed before the read began."},
     {"releases-readers-early", kStory, kLost, releases_readers_early,
      "{n} serves {who} before it has applied the read index, entry {last}.",
-     "The rule that makes a read wait is switched off, so the store of {n} may lack committed "
-     "writes.",
+     "The safety rule read_waits_for_apply is switched off, so {n} does not wait, and its store "
+     "may lack committed writes.",
      "A linearizable read sees every write that completed before the read began."},
     {"refuses-readers", kStory, kLost, refuses_readers, "{n} cannot serve {who}: {reason}.",
      "ReadIndex failed, so {n} cannot be sure that its store is up to date.",

@@ -72,10 +72,11 @@ constexpr auto kMeanings = std::to_array<Meaning>({
     {Errc::TooManyLearners, "The cluster already has the maximum number of learners."},
     {Errc::NotEnoughStarted, "After this change, the started members would not form a quorum."},
     {Errc::LearnerNotReady,
-     "The learner has less than 90 percent of the leader's log, so it cannot be promoted yet."},
+     "The learner has replicated less than 90 percent of the leader's log, so it cannot be "
+     "promoted yet."},
     {Errc::UnhealthyCluster,
-     "Some members have not been connected for long enough, so a membership change could lose the "
-     "quorum."},
+     "Some members are disconnected or connected only recently, so a membership change could leave "
+     "the cluster without a quorum."},
     {Errc::NotForLearner, "A learner serves neither writes nor linearizable reads."},
     // leadership
     {Errc::NotLeader, "Only the leader can serve this request, and this member is not the leader."},
@@ -84,7 +85,7 @@ constexpr auto kMeanings = std::to_array<Meaning>({
      "The target of the leadership transfer did not win an election in time."},
     {Errc::NoLeader, "The member knows of no leader, and nothing can be committed without one."},
     {Errc::LeaderChanged,
-     "The leader changed while the request was waiting, so it must be retried."},
+     "The leader changed while the request was waiting, so the client must retry."},
     {Errc::ProposalDropped,
      "The proposal was dropped: the member knew of no leader, or a leadership transfer was in "
      "progress."},
@@ -107,8 +108,8 @@ struct Panic {
 
 constexpr auto kPanics = std::to_array<Panic>({
     {"tocommit(",
-     "The leader's commitIndex is beyond the end of this member's log, so its disk has lost "
-     "entries that it had acknowledged."},
+     "The leader's commitIndex is beyond the end of this member's log: the member has lost entries "
+     "that it had acknowledged."},
     {"nil pointer dereference",
      "A failed defragmentation left the backend without an open transaction."},
     {"invalid downgrade",

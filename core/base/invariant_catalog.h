@@ -22,7 +22,7 @@ struct Invariant {
 
 struct InvariantGroup {
   std::string_view title;
-  std::string_view when;  // completes the sentence "Checked ..."
+  std::string_view when;  // completes the sentence "Orrery checks these ..."
   std::span<const Invariant> invariants;
 };
 
@@ -37,7 +37,8 @@ inline constexpr std::array kRaftGroup{
               "If two logs contain an entry with the same index and term, they are identical up to "
               "that index.",
               "Raft paper 5.3, Figure 3"},
-    Invariant{"Leader Completeness", "A leader of a later term has every entry that is committed.",
+    Invariant{"Leader Completeness",
+              "A leader has every entry that was committed in an earlier term.",
               "Raft paper 5.4, Figure 3", "tests/cluster/raft/parts_test.cc"},
     Invariant{"State Machine Safety", "No two members commit different entries at the same index.",
               "Raft paper 5.4.3, Figure 3"},
@@ -61,8 +62,8 @@ inline constexpr std::string_view kRaftConfig =
 
 inline constexpr std::array kRaftMember{
     Invariant{"applied <= applying <= committed <= last index",
-              "Every entry is first appended, then committed, then passed to the state machine and "
-              "then applied.",
+              "Every entry is appended, committed, passed to the state machine and applied, in "
+              "that order.",
               kRaftLog},
     Invariant{"offset <= in progress <= end of the unstable log",
               "The entries that are being written to disk are a prefix of the unstable (not yet "
@@ -102,7 +103,7 @@ inline constexpr std::array kRaftMember{
     Invariant{"learners are no voters", "No member is both a voter and a learner.", kRaftConfig},
     Invariant{"next learners are outgoing voters",
               "A voter that is being demoted stays in the outgoing half of the joint configuration "
-              "until the cluster leaves it.",
+              "until the joint phase ends.",
               kRaftConfig},
     Invariant{"only a joint configuration is left automatically",
               "AutoLeave is set only in a joint configuration.", kRaftConfig},
@@ -161,13 +162,14 @@ inline constexpr std::array kAtRest{
               "No key is attached to a revoked lease, and the lessor and the store agree on the "
               "attached keys.",
               "etcd server/lease/lessor.go (Lessor)"},
-    Invariant{
-        "MemberEq",
-        "A member's membership list has the same voters and learners as its Raft configuration.",
-        "etcd server/etcdserver/api/membership/cluster.go",
-        "tests/golden/museum/B26-learner-again.crank"},
+    Invariant{"MemberEq",
+              "On each member, the member list and the Raft configuration have the same voters and "
+              "learners.",
+              "etcd server/etcdserver/api/membership/cluster.go",
+              "tests/golden/museum/B26-learner-again.crank"},
     Invariant{"ForcedClusterIsAlone",
-              "A member started with --force-new-cluster is the only member, until one is added.",
+              "A member started with --force-new-cluster is the cluster's only member until "
+              "another is added.",
               "etcd server/storage/util.go (CreateConfigChangeEnts)",
               "tests/golden/museum/B37-learner-left-behind.crank"},
 };
@@ -187,11 +189,12 @@ inline constexpr std::array kWatches{
               kEtcdWatch, kWatchTest},
     Invariant{"WatchResumable",
               "A watch that starts at an uncompacted revision receives every later event, so "
-              "compaction must keep the records that it needs.",
+              "compaction must keep those events' records.",
               kEtcdWatch, "tests/golden/museum/A1-lost-delete.crank", "A watch misses nothing"},
-    Invariant{"WatchBookmarkable",
-              "A progress notification for a revision follows every event up to that revision.",
-              kEtcdWatch, kWatchTest},
+    Invariant{
+        "WatchBookmarkable",
+        "A progress notification for a revision arrives after all events up to that revision.",
+        kEtcdWatch, kWatchTest},
     Invariant{"WatchFilter",
               "A watch delivers only events that match its key range, start revision and filters.",
               kEtcdWatch, kWatchTest},
@@ -202,18 +205,20 @@ inline constexpr std::array kWatches{
     Invariant{"WatchTrue",
               "Every delivered event matches a real change, including its value and version.",
               kEtcdWatch, kWatchTest},
-    Invariant{"WatchFramed",
-              "The created response comes first, and no response follows the cancellation.",
-              "etcd server/etcdserver/api/v3rpc/watch.go", kWatchTest},
     Invariant{
-        "WatchComplete",
-        "Once the cluster has settled, every event has been delivered. Only tests check this.",
-        kEtcdWatch, kWatchTest},
+        "WatchFramed",
+        "A watch's first response confirms its creation, and no response follows its cancellation.",
+        "etcd server/etcdserver/api/v3rpc/watch.go", kWatchTest},
+    Invariant{"WatchComplete",
+              "Once the cluster is idle, every watch has delivered all its events. Only Orrery's "
+              "tests check this.",
+              kEtcdWatch, kWatchTest},
 };
 
 inline constexpr std::array kServices{
     Invariant{"LeaseNeverEarly",
-              "A lease does not expire before the TTL of its last acknowledged grant or renewal.",
+              "A lease does not expire before the TTL of its last acknowledged grant or renewal "
+              "has elapsed.",
               "etcd server/lease/lessor.go (Lessor)",
               "tests/sim/invariants/service_invariants_test.cc", "No lease expires early"},
     Invariant{"LeaseEnds",
@@ -236,7 +241,8 @@ inline constexpr std::array kServices{
     Invariant{"AlarmIsTrue", "No CORRUPT alarm is raised while all members have the same data.",
               "etcd issue #15919", "tests/golden/museum/B27-false-alarm.crank"},
     Invariant{"OneHolder",
-              "Among the clients that believe they hold a lock, at most one still has its key.",
+              "Among the clients that believe they hold a lock, at most one has a lock key that "
+              "still exists.",
               "etcd client/v3/concurrency/mutex.go (Mutex)"},
 };
 
@@ -248,11 +254,13 @@ inline constexpr std::string_view kAuthStore = "core/cluster/auth/auth_store.h";
 
 inline constexpr std::array kStructures{
     Invariant{"GenerationsEndWithTombstone",
-              "In the key index, only the last generation of a key may be empty.", kKeyIndex},
+              "In the key index, only a key's last generation (its revisions since the last "
+              "deletion) may be empty.",
+              kKeyIndex},
     Invariant{"RevisionsAscend", "The revisions of a key are in ascending order.", kKeyIndex},
     Invariant{"VersionCountsChanges",
-              "In the key index, a generation's version is at least the number of its uncompacted "
-              "revisions.",
+              "In the key index, a generation's version counter is at least its number of "
+              "uncompacted revisions.",
               kKeyIndex},
     Invariant{"ModifiedIsNewest",
               "In the key index, no revision of a key is newer than the key's modified revision.",
@@ -263,28 +271,35 @@ inline constexpr std::array kStructures{
               "The compaction revision does not exceed the current revision.", kStore},
     Invariant{"IndexedRowExists",
               "Every revision in the index has a key-value record in the backend.", kStore},
-    Invariant{"a watcher is in exactly one place",
-              "A watcher is exactly one of synced, unsynced and victim.", kWatchStore},
-    Invariant{"an unsynced watcher has a past to read",
-              "An unsynced watcher is behind the store; otherwise it would be synced.",
-              kWatchStore},
+    Invariant{
+        "a watcher is in exactly one place",
+        "A watcher has exactly one state: synced, unsynced or victim (blocked by a full channel).",
+        kWatchStore},
+    Invariant{
+        "an unsynced watcher has a past to read",
+        "An unsynced watcher is behind the store's revision, unless a snapshot was just restored.",
+        kWatchStore},
     Invariant{"minRev is never below the start revision",
               "A watcher never waits for a revision before its start revision.", kWatchStore},
-    Invariant{"only an unsynced watcher is marked as restored",
-              "The restore flag is cleared once the watcher has caught up with the restored store.",
-              kWatchStore},
+    Invariant{
+        "only an unsynced watcher is marked as restored",
+        "A watcher's restore flag, which a snapshot sets, is cleared once the watcher catches up.",
+        kWatchStore},
     Invariant{"a watcher's stream is open", "Every watcher belongs to an open watch stream.",
               kWatchStore},
     Invariant{"an unsynced watcher, and nobody else, has a turn",
-              "The catch-up queue holds exactly the unsynced watchers.", kWatchStore},
-    Invariant{"a group holds the watchers of its place",
-              "The synced and unsynced groups hold exactly the watchers in those states.",
+              "The queue of watchers waiting to catch up contains exactly the unsynced ones.",
               kWatchStore},
+    Invariant{
+        "a group holds the watchers of its place",
+        "The synced and unsynced watcher groups contain exactly the watchers in those states.",
+        kWatchStore},
     Invariant{"the interval tree is a valid one",
               "The interval tree's ordering, red-black colors and subtree maximums are correct.",
               "core/base/containers/interval_tree.h"},
     Invariant{"a victim batch holds known watchers",
-              "No victim batch refers to a canceled watcher.", kWatchStore},
+              "The victim list (watchers blocked by full channels) contains no canceled watcher.",
+              kWatchStore},
     Invariant{"an event channel holds at most its slots",
               "A watch channel never exceeds its capacity; a watcher whose events do not fit "
               "becomes a victim.",
@@ -320,8 +335,7 @@ inline constexpr std::array kRuns{
     Invariant{"NobodyPanics", "No member has panicked on a failed internal check.",
               "core/cluster/server/member.h", "tests/tools/fuzz/fuzzer_test.cc", "No panic"},
     Invariant{"Progress",
-              "Liveness: once faults stop, the cluster elects a leader and serves requests. Only "
-              "the fuzzer checks this.",
+              "Liveness: once faults stop, the cluster elects a leader and serves requests.",
               "Raft paper 5.6", "tests/golden/museum/B24-silent-pre-vote.crank"},
 };
 
@@ -329,26 +343,25 @@ inline constexpr std::array kRuns{
 
 inline constexpr std::array kInvariantGroups{
     InvariantGroup{"Raft safety properties",
-                   "after every step, and on whole logs when the cluster has settled",
+                   "after every step, and compares whole logs when the cluster is idle",
                    invariants::kRaftGroup},
     InvariantGroup{"Raft state transitions", "after every step", invariants::kRaftSteps},
-    InvariantGroup{"Raft log, progress and configuration", "when the cluster has settled",
+    InvariantGroup{"Raft log, progress and configuration", "when the cluster is idle",
                    invariants::kRaftMember},
     InvariantGroup{"Members and their backends", "after every step", invariants::kMembers},
-    InvariantGroup{"Stores and client histories", "when the cluster has settled",
-                   invariants::kAtRest},
+    InvariantGroup{"Stores and client histories", "when the cluster is idle", invariants::kAtRest},
     InvariantGroup{"Watches",
-                   "when the cluster has settled; `WatchResumable` also while a compaction runs",
+                   "when the cluster is idle. It also checks `WatchResumable` during a compaction",
                    invariants::kWatches},
     InvariantGroup{"Leases, auth and locks", "after every step", invariants::kServices},
-    InvariantGroup{"Key index and watcher groups", "when the cluster has settled",
+    InvariantGroup{"Key index and watcher groups", "when the cluster is idle",
                    invariants::kStructures},
     InvariantGroup{"Lessor and auth store",
-                   "by the tests of `core/cluster/lease` and `core/cluster/auth`",
+                   "only in the tests of `core/cluster/lease` and `core/cluster/auth`",
                    invariants::kByTests},
     InvariantGroup{"Simulator and liveness",
-                   "when the cluster has settled; the last two also by `orrery fuzz` after every "
-                   "step, and at the cursor",
+                   "while fuzzing and when you run `show violations`. The first two are checked "
+                   "only if the cluster is idle",
                    invariants::kRuns},
 };
 

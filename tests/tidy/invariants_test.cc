@@ -37,12 +37,15 @@ std::string invariants_page() {
       "`show violations` lists the violated ones, `break violation` stops at the step that "
       "violates one, and\n"
       "`orrery fuzz` searches for such steps. The [museum](museum.md) has historical etcd bugs "
-      "that violate them.\n\n"
+      "that violate them.\n"
+      "A cluster is idle when all requests are answered and only heartbeats are in flight, as "
+      "after `settle`.\n\n"
       "Generated from `core/base/invariant_catalog.h` by\n"
       "`ORRERY_REWRITE=1 build/bin/tidy_test --gtest_filter='Invariants.Page*'`.\n";
   for (const InvariantGroup& group : kInvariantGroups) {
-    out += "\n## " + std::string(group.title) + "\n\nChecked " + std::string(group.when) +
-           ".\n\n| Invariant | Meaning | Source | Violated in |\n| --- | --- | --- | --- |\n";
+    out += "\n## " + std::string(group.title) + "\n\nOrrery checks these " +
+           std::string(group.when) +
+           ".\n\n| Invariant | Meaning | Source | Violating test |\n| --- | --- | --- | --- |\n";
     for (const Invariant& invariant : group.invariants) {
       out += "| `" + std::string(invariant.name) + "` | " + std::string(invariant.says) + " | " +
              pointer(invariant.from) + " | " + pointer(invariant.broken_in) + " |\n";

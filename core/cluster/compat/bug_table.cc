@@ -98,19 +98,20 @@ constexpr std::array kStore{
            kSkipCiSave,
            {},
            {}},
-    BugRow{Bug::LeaseRevokeWithoutRootToken,
-           "lease_revoke_without_root_token",
-           "A3",
-           "#11689",
-           "#11691",
-           Critical,
-           "3.2.0 to 3.2.30",
-           "StateEq",
-           "A 3.2 member proposes the revocation of an expired lease without a user, and applies "
-           "revocations without a permission check.",
-           kOfOlderLines,
-           {},
-           {}},
+    BugRow{
+        Bug::LeaseRevokeWithoutRootToken,
+        "lease_revoke_without_root_token",
+        "A3",
+        "#11689",
+        "#11691",
+        Critical,
+        "3.2.0 to 3.2.30",
+        "StateEq",
+        "A 3.2 member proposes the revocation of an expired lease without credentials, and applies "
+        "revocations without a permission check.",
+        kOfOlderLines,
+        {},
+        {}},
     BugRow{Bug::ApplyChecksLeasePerm,
            "apply_checks_lease_perm",
            "A3",
@@ -158,8 +159,8 @@ constexpr std::array kStore{
            Critical,
            "3.4.34 and later, 3.5.16 and later, 3.6",
            "WatchResumable",
-           "A compaction stops at the key generation that ends at the compaction revision, and so "
-           "deletes the record of a key that was re-created in that same revision.",
+           "If a key is deleted and re-created at the compaction revision, the compaction stops at "
+           "the key's old generation and deletes the new record.",
            kStopsAtGeneration,
            {},
            {Bug::CompactDropsTombstoneAtRev}},
@@ -182,7 +183,7 @@ constexpr std::array kStore{
            "#20221",
            "#20281",
            High,
-           "3.4.37, 3.5.21, 3.6.1 and before",
+           "up to 3.4.37, 3.5.21 and 3.6.1",
            "WatchFilter",
            "After the member installs a snapshot, a watch with a future start revision receives "
            "events from before that revision.",
@@ -195,7 +196,7 @@ constexpr std::array kStore{
            "#20221",
            "#20229",
            High,
-           "3.4.37, 3.5.21, 3.6.1 and before",
+           "up to 3.4.37, 3.5.21 and 3.6.1",
            "WatchBookmarkable",
            "A watch with a future start revision receives a progress notification for an earlier "
            "revision.",
@@ -246,10 +247,10 @@ constexpr std::array kStore{
            "#20693",
            "#20707",
            High,
-           "3.4.37, 3.5.23, 3.6.5 and before",
+           "up to 3.4.37, 3.5.23 and 3.6.5",
            "WatchResumable",
-           "One watch from revision -1 makes the history scan return no events for every unsynced "
-           "watcher in its batch.",
+           "One watch from revision -1 makes all unsynced watchers that catch up with it miss "
+           "their events.",
            kMinusOne,
            {},
            {}},
@@ -278,8 +279,8 @@ constexpr std::array kEntries{
            Critical,
            "3.5.0 to 3.5.2",
            "StateEq",
-           "A backend commit just before an entry takes the transaction lock saves the entry's "
-           "index without its changes. After a crash at that point, the restart skips the entry.",
+           "If the backend commits just before an entry is applied, it saves the entry's index "
+           "without its changes. After a crash, the member skips that entry.",
            kCiHookUsesApplyingEntry,
            {},
            {}},
@@ -331,8 +332,8 @@ constexpr std::array kEntries{
            Critical,
            "3.1 to 3.6",
            "StateEq",
-           "Members on which no client waits for a transaction's response drop its reads before "
-           "validating it, so one member rejects a transaction that the others apply.",
+           "Only the member that received a transaction validates its reads; the others skip them. "
+           "That member can therefore reject a transaction that the others apply.",
            kTxnStripRangesOnNonproposer,
            {},
            {}},
@@ -420,7 +421,7 @@ constexpr std::array kEntries{
            "#18055",
            "PR #20657",
            Medium,
-           "open; since 3.4.8",
+           "since 3.4.8, not fixed",
            "NobodyPanics",
            "A second snapshot arrives while the first is waiting to be installed, and the cleanup "
            "deletes the first snapshot's file as outdated.",
@@ -463,8 +464,8 @@ constexpr std::array kEntries{
            Critical,
            "3.5.5 to 3.5.16",
            "HashesAgree",
-           "A transaction that fails halfway is ended before the member panics. Its partial "
-           "changes reach the backend file, and the restart treats it as fully applied.",
+           "When a transaction fails halfway, the member commits its partial changes and then "
+           "panics. After a restart, the transaction counts as fully applied.",
            kTxnEndBeforePanic,
            {},
            {}},
@@ -505,8 +506,8 @@ constexpr std::array kCluster{
            Critical,
            "3.4.20 to 3.4.41, 3.5.27 and before, 3.6.8 and before",
            "LinearizableReads",
-           "A ReadIndex retry reuses its request ID. A delayed copy lets an old heartbeat reply "
-           "confirm a newer read at a deposed leader, which returns stale data.",
+           "A ReadIndex retry reuses its request ID. If the retry is delayed, an old heartbeat "
+           "reply can confirm a newer read, and a deposed leader returns stale data.",
            kReadindexReusesRequestId,
            {},
            {}},
@@ -519,9 +520,9 @@ constexpr std::array kCluster{
            Critical,
            "3.4.20 to 3.4.41, 3.5.27 and before, 3.6.8 and before",
            "LinearizableReads",
-           "When a read index and the news of another leader are ready together, select may take "
-           "the index. A member that knows it was deposed then serves a stale read that a reused "
-           "request ID confirmed.",
+           "If a read index and a leader change arrive together, Go's `select` may take the read "
+           "index. A deposed leader then serves a stale read, wrongly confirmed through a reused "
+           "request ID.",
            kReadindexReusesRequestId,
            {Bug::ReadindexReusesRequestId},
            {}},
@@ -585,8 +586,8 @@ constexpr std::array kCluster{
            High,
            "3.4.37 and before, 3.5.22 and before, 3.6.4 and before",
            "LeaseNeverEarly",
-           "A renewal that finds the lease and is then delayed until the lease is revoked still "
-           "reports success with the full TTL.",
+           "If a lease is revoked after a renewal has looked it up, the renewal still returns the "
+           "full TTL.",
            kLeaseRenewNoRecheck,
            {},
            {}},
@@ -624,7 +625,7 @@ constexpr std::array kCluster{
            Critical,
            "before 3.2.0",
            "State Machine Safety",
-           "A member campaigns with a configuration that entries in its log have replaced, so two "
+           "A member campaigns before applying the membership changes in its log, so two "
            "disjoint majorities commit different entries.",
            kOfOlderLines,
            {},
@@ -650,7 +651,7 @@ constexpr std::array kCluster{
            Medium,
            "before 3.4.0",
            "Progress",
-           "A learner never votes, even if it was promoted and has not learned that yet. If the "
+           "A learner never votes, even if it has been promoted without knowing it. If the "
            "quorum needs its vote, no leader is elected.",
            kOfOlderLines,
            {},
@@ -689,9 +690,9 @@ constexpr std::array kCluster{
            Medium,
            "3.6.1 to 3.6.3; 3.6.0 already panics at the promotion",
            "NobodyPanics",
-           "A restart replays a promotion only if the backend still lists the member. One that "
-           "was removed later stays a learner in the v2 store, so the next learner is refused, "
-           "its attributes form half a record, and the member panics.",
+           "A restart replays a promotion only if the backend still lists the member. A member "
+           "that was later removed thus stays a learner in the v2 store, which then refuses the "
+           "next learner. That learner's incomplete record causes a panic.",
            kPromoteReplayChecksBackend,
            {},
            {}},
@@ -717,20 +718,20 @@ constexpr std::array kForceKeepsLearners{Releases{V3_4, 0, kOpen}, Releases{V3_5
 
 // Bugs in disaster recovery.
 constexpr std::array kRecovery{
-    BugRow{
-        Bug::ZombieMembersInBackend,
-        "zombie_members_in_backend",
-        "B36",
-        "#20967",
-        "#20995",
-        High,
-        "3.5.1 to 3.5.25",
-        "MemberEq",
-        "Member records that a recovery left in the backend are never removed. 3.5 does not read "
-        "them, but after an upgrade to 3.6 the old members are back.",
-        kZombieMembers,
-        {},
-        {}},
+    BugRow{Bug::ZombieMembersInBackend,
+           "zombie_members_in_backend",
+           "B36",
+           "#20967",
+           "#20995",
+           High,
+           "3.5.1 to 3.5.25",
+           "MemberEq",
+           "Member records that disaster recovery left in the backend are never removed. 3.5 does "
+           "not read "
+           "them, but after an upgrade to 3.6 the old members are back.",
+           kZombieMembers,
+           {},
+           {}},
     BugRow{Bug::ForceNewClusterIgnoresApplied,
            "force_new_cluster_ignores_applied",
            "B36",
@@ -740,7 +741,7 @@ constexpr std::array kRecovery{
            "all of 3.4, 3.5.21 and before, 3.6.0",
            "MemberEq",
            "--force-new-cluster trusts the WAL's commit index, which can be behind the backend. A "
-           "removal then reuses the index of an applied entry, and the backend skips it.",
+           "member removal then reuses the index of an applied entry and is skipped.",
            kForceIgnoresApplied,
            {},
            {}},

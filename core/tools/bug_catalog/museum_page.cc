@@ -111,7 +111,7 @@ std::string preset_row(std::string_view name) {
 
 constexpr std::string_view kHead = R"(# Museum of etcd bugs
 
-Orrery reproduces these historical etcd bugs. Each is a switch on one member: `cluster 3 --bug NAME` or
+Orrery reproduces these historical etcd bugs. Each can be switched on per member: `cluster 3 --bug NAME` or
 `restart n2 --bug NAME`. See also the [invariants](invariants.md) that they violate and
 [how fast the fuzzer finds them](benchmarks.md#time-to-find-each-bug).
 
@@ -124,7 +124,7 @@ Generated from the scripts and `core/cluster/compat/bug_table.cc` by
 bug, on an affected release and then on one without it. `tests/golden/museum/confirmations.tsv` has the scripts and the
 method.
 
-| Card | Bug | Issue | Fix | Severity | Releases | Violated invariant | Effect | On real etcd |
+| ID | Bug | Issue | Fix | Severity | Releases | Violated invariant | Effect | On real etcd |
 | --- | --- | --- | --- | --- | --- | --- | --- | --- |
 )";
 
@@ -141,7 +141,7 @@ Run one with `orrery play FILE`; `show violations` lists the violated invariants
 constexpr std::string_view kReports = R"(
 ## Reports
 
-These surprising behaviors and bugs have no switch. etcd's users reported them or the fuzzer found them.
+etcd's users or Orrery's fuzzer found these bugs and surprising behaviors. They have no `--bug` switch.
 Each script in `tests/golden/museum/reports` reproduces one, usually by following etcd's regression test.
 
 | Script | Scenario | Look at |
@@ -151,8 +151,8 @@ Each script in `tests/golden/museum/reports` reproduces one, usually by followin
 constexpr std::string_view kReleases = R"(
 ## Releases
 
-`cluster 3 --preset NAME` starts a release with the bugs on this page that it had. It models only these; the real
-release may have others. Besides these presets, it accepts any release up to 3.4.45, 3.5.37, 3.6.18 and 3.7.5.
+`cluster 3 --preset NAME` simulates an etcd release with its bugs from this page; the real release may have others.
+NAME is a preset below, or any release up to 3.4.45, 3.5.37, 3.6.18 or 3.7.5.
 
 | Preset | Minor version | Bugs |
 | --- | --- | --- |

@@ -7,7 +7,7 @@ namespace {
 
 constexpr std::string_view kIntroduction = R"(# Safety rules
 
-A safety rule is a line of the reference implementation that you can switch off to see what it prevents. Each has a
+A safety rule is a line of Orrery's etcd implementation that you can switch off to see what it prevents. Each has a
 counterexample: a script of at most 25 lines that violates an [invariant](invariants.md) without the rule, and is
 safe with it.
 
@@ -22,14 +22,14 @@ orrery fuzz --without one_vote_per_term          # search for another counterexa
 | Command | Effect |
 | --- | --- |
 | `cluster 3 --without persist_vote` | starts a cluster in which no member follows the rule |
-| `cluster 3 --without persist_vote@n2,persist_term@n2` | the same for n2 only, with two rules |
-| `rule persist_vote off`, `rule persist_vote on n2` | switches a rule in a running cluster, for all members or one |
+| `cluster 3 --without persist_vote@n2,persist_term@n2` | starts a cluster in which only n2 ignores these two rules |
+| `rule persist_vote off`, `rule persist_vote on n2` | switches a rule off or on in a running cluster, for all members or one |
 
-An omission lasts across restarts and is saved with the run. A member that joins omits the rules that all others omit.
-If an omission makes an internal assertion fail, that member panics, as etcd would. The rules listed with `Progress`
-protect liveness, not safety. For bugs that etcd really had, see the [museum](museum.md).
+A rule stays off across restarts and in saved runs. A new member ignores a rule if all other members do. If a missing
+rule makes an internal assertion fail, the member panics, as etcd would. The rules listed with `Progress` protect
+liveness, not safety. For real etcd bugs, see the [museum](museum.md).
 
-`orrery rules --page` generates this page. A name links to the counterexample, and a title to the source file.
+`orrery rules --page` generates this page. Name links to the counterexample, and Rule to the source file.
 )";
 
 // Line numbers are left out, so that editing a source file does not outdate the page.

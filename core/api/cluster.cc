@@ -59,8 +59,8 @@ std::string compare_text(const Cluster::Compare& compare) {
   constexpr std::array kOperators{"=", "!=", "<", ">"};
   const auto* number = std::get_if<std::int64_t>(&compare.operand);
   if ((number == nullptr) != (compare.field == Cluster::Field::Value)) {
-    throw Cluster::Error(text("the comparison of {} needs {}", quoted(compare.key),
-                              number == nullptr ? "a number" : "a string"));
+    throw Cluster::Error(text("the comparison on key {} needs {} as its operand",
+                              quoted(compare.key), number == nullptr ? "a number" : "a string"));
   }
   std::string operand;
   if (number == nullptr) {
@@ -274,7 +274,7 @@ std::string Cluster::watch_prefix(std::string_view prefix, std::int64_t revision
 
 Cluster::Received Cluster::received(std::string_view watch) const {
   const client::Watch* found = lang::find_watch(impl_->interpreter.world(), watch).watch;
-  if (found == nullptr) throw Error(text("there is no watch {}", quoted(watch)));
+  if (found == nullptr) throw Error(text("there is no watch named {}", quoted(watch)));
   Received out{.events = {}, .canceled = found->state == client::Watch::State::Canceled};
   for (const rpc::WatchResponse& response : found->responses) {
     if (response.compact_revision != 0) out.compact_revision = response.compact_revision;

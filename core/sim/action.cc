@@ -102,7 +102,7 @@ struct ActionLine {
   std::string_view operator[](std::size_t i) const { return i < size() ? words[i] : ""; }
 
   Result<Action> bad() const {
-    return fail(Errc::Syntax, text("cannot read the action {}: expected {}", excerpt(all), form));
+    return fail(Errc::Syntax, text("cannot parse the action {}: expected {}", excerpt(all), form));
   }
 };
 
@@ -395,8 +395,8 @@ Result<Action> parse_action(std::string_view line) {
   ActionLine read{.all = line,
                   .words = words_in(line, " "),
                   .form =
-                      "deliver, drop, duplicate, delay, hold, release, run, timeout, wake, crash, "
-                      "restart, install, cut, mend, clock, rule or wait"};
+                      "an action name such as deliver, drop, duplicate, delay, hold, release, run, "
+                      "timeout, wake, crash, restart, install, cut, mend, clock, rule or wait"};
   if (read[0] == "arrive") return parse_arrival(line);
   if (read[0] == "reply") return parse_reply(line);
   for (const Verb& verb : kVerbs) {

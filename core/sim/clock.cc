@@ -44,8 +44,9 @@ std::optional<Nanos> Clock::when(Nanos own) const {
 }
 
 void Clock::set_pace(Nanos moment, std::uint32_t pace) {
-  check(pace <= kFastestPace, "the pace is one that a clock can have");
-  check(stretches_.empty() || stretches_.back().from <= moment, "clocks are set in order");
+  check(pace <= kFastestPace, "the clock rate does not exceed the maximum");
+  check(stretches_.empty() || stretches_.back().from <= moment,
+        "clock rate changes are in chronological order");
   stretches_.push_back({.from = moment, .own = at(moment), .pace = pace});
 }
 
@@ -63,7 +64,8 @@ server::Readiness World::readiness(const server::Member& member, const server::L
   const Clock* clock = clocks_.find(member.no());
   if (clock == nullptr) return ready;
   const auto when = clock->when(ready.due);
-  if (!guards(when.has_value(), "the member's clock goes on to the time that the lane waits for",
+  if (!guards(when.has_value(),
+              "the member's clock will reach the time that this goroutine is waiting for",
               {{"shows", clock->at(now_)}, {"waits for", ready.due}})) {
     return server::kBlocked;
   }

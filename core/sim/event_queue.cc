@@ -43,7 +43,7 @@ Action action_of(const World& world, const Subject& subject) {
   switch (subject.kind) {
     case Subject::Kind::Message: {
       const InFlight* head = world.network().front(subject.channel);
-      check(head != nullptr, "a channel in the agenda has a message");
+      check(head != nullptr, "a channel in the event queue has a message");
       return Deliver{
           {subject.channel.from, subject.channel.to, subject.channel.channel, head->number}};
     }
@@ -92,8 +92,9 @@ Result<void> World::act(ActionContext& effects, const Wait& action) {
   effects.guards.trace_call();
   if (action.member != 0) {
     return fail(Errc::WrongUse,
-                text("{}: all members share one simulated clock, except in a run merged from "
-                     "member recordings, so one member's clock cannot advance alone",
+                text("{}: cannot advance time for one member only, because all members share the "
+                     "simulated time. Members have separate times only in a run merged from their "
+                     "recordings (`orrery join`)",
                      to_text(Action(action))));
   }
   const EventQueueKey* row = first_row();
@@ -293,7 +294,9 @@ void check_messages(const World& world, OrderedMap<Subject, Nanos>& listed,
     const bool deliverable =
         !channel.queue.empty() && !network.is_cut(id.from, id.to) && !world.is_paused(id.to);
     if (deliverable == listed.erase(message_subject(id))) continue;
-    out.push_back(to_text(id) + ": the message and the event queue disagree");
+    out.push_back(
+        to_text(id) +
+        ": the channel and the event queue disagree on whether a message can be delivered");
   }
 }
 
@@ -314,11 +317,12 @@ std::vector<std::string> event_queue_violations(const World& world) {
   for (const auto& [no, client] : world.clients_) {
     for (const auto& [call, open] : client->open_calls()) {
       if (listed.erase(deadline_subject(no, call))) continue;
-      out.push_back(text("c{} call {}: no deadline", no, call));
+      out.push_back(text("c{} call {}: its deadline is not in the event queue", no, call));
     }
     for (const auto& [timer, due] : client->timers()) {
       if (listed.erase(wake_subject(no, timer))) continue;
-      out.push_back(text("c{} {}#{}: no time to wake", no, client::to_text(timer.kind), timer.no));
+      out.push_back(text("c{} {}#{}: this timer is not in the event queue", no,
+                         client::to_text(timer.kind), timer.no));
     }
   }
   for (const auto& [subject, due] : listed) {

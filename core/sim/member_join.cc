@@ -57,8 +57,9 @@ Result<void> World::act(ActionContext& effects, const Join& action) {
     return {};
   }
   if (informed == nullptr) {
-    return fail(Errc::WrongUse, text("no {}member with the peer URL {} was added to the cluster",
-                                     again ? "other " : "", server::peer_url_of(no)));
+    return fail(Errc::WrongUse, text("cannot join: no running member knows of a {}member with the "
+                                     "peer URL {}; run `member add` first",
+                                     again ? "new " : "", server::peer_url_of(no)));
   }
   // After a recovery, the members that are down may belong to the old cluster.
   const server::Member& other = recovery_ ? *informed : member(no == 1 ? 2 : 1);

@@ -59,9 +59,10 @@ Result<client::ClientCommand> own_command(client::ClientCommand command, std::ui
                    [](auto&) {}},
         command);
   if (!is_possible) {
-    return fail(Errc::WrongUse, text("in a run merged from member recordings, the client c{} can "
-                                     "connect only to n{}, which recorded it",
-                                     client, member));
+    return fail(Errc::WrongUse,
+                text("in a run merged from member recordings, the client c{} can connect only to "
+                     "n{}, the member in whose recording it appears",
+                     client, member));
   }
   return command;
 }
@@ -171,7 +172,7 @@ void MergedCluster::wake_up(World& common, std::uint32_t member, const Guards& g
   const auto due = world.next_due();
   if (world.now() >= now || (due && *due < now)) return;
   const auto done = perform_in(common, member, Wait{.until = now}, guards, nullptr);
-  check(done.has_value(), "time passes where nothing is due");
+  check(done.has_value(), "time can advance when no event is due");
 }
 
 Result<void> MergedCluster::wait(World& common, const Wait& action, const Guards& guards) {
@@ -196,9 +197,10 @@ Result<void> MergedCluster::go_on(World& common, std::uint32_t member) {
       member >= 1 && member <= current.size() ? current[member - 1] + 1 : worlds.size();
   while (next < worlds.size() && configs[next].joins_as != member) ++next;
   if (next >= worlds.size()) {
-    return fail(Errc::WrongUse, text("n{} cannot restart, because none of the merged recordings "
-                                     "contains a later start of it",
-                                     member));
+    return fail(Errc::WrongUse,
+                text("n{} cannot restart: this run was merged from member recordings, and none of "
+                     "them records a later restart of that member",
+                     member));
   }
   const World& old = world_of(member);
   std::vector<ChannelId> changed;

@@ -87,7 +87,7 @@ void MergedCluster::begin(World& common) {
     if (config.joins_as != joined.current.size() + 1) continue;
     joined.current.push_back(joined.worlds.size() - 1);
   }
-  check(!joined.current.empty(), "a joined world has members");
+  check(!joined.current.empty(), "a run merged from recordings has members");
   for (std::uint32_t no = 1; no <= joined.current.size(); ++no) {
     common.members_.emplace_back(Member(no, {}));
   }

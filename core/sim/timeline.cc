@@ -64,7 +64,8 @@ Action Timeline::action_at(BranchNo branch, std::size_t index) const {
 }
 
 Action Timeline::action_before(std::size_t position) const {
-  check(position >= 1 && position <= branches_[branch_].length(), "the position has an action");
+  check(position >= 1 && position <= branches_[branch_].length(),
+        "an action is recorded at this step");
   return action_at(branch_, position - 1);
 }
 
@@ -83,7 +84,7 @@ Result<void> Timeline::perform(const Action& action, std::vector<std::string>* n
   if (past) {
     std::swap(world_, *past);
     const auto forked = start_branch("");
-    check(forked.has_value(), "a name that nobody has is found");
+    check(forked.has_value(), "an unused branch name can be generated");
     std::swap(world_, *past);
   }
   branches_[branch_].actions.push_back(action);
@@ -100,7 +101,7 @@ void Timeline::begin_command(std::string line) {
 }
 
 void Timeline::mark_last(std::string line) {
-  check(at_tip() && position_ > 0, "an action was performed last");
+  check(at_tip() && position_ > 0, "the current step is the last of a non-empty branch");
   branches_[branch_].commands.push_back({.at = position_ - 1, .line = std::move(line)});
 }
 

@@ -79,7 +79,7 @@ World::World(WorldConfig config) : config_(std::move(config)) {
     boot_member(step, edit_member(no));
     refresh_member(no);
   }
-  check(step.outbox().empty(), "nobody speaks before the first action");
+  check(step.outbox().empty(), "no member sends a message before the first action");
 }
 
 const Member& World::member(std::uint32_t no) const {
@@ -324,7 +324,8 @@ Result<void> World::act(ActionContext& effects, const ClientWake& action) {
   const auto* client = clients_.find(action.client);
   const Nanos* due = client == nullptr ? nullptr : (*client)->timers().find(action.timer);
   if (due == nullptr)
-    return fail(Errc::WrongUse, "the client timer that this action should fire is not set");
+    return fail(Errc::WrongUse,
+                "cannot fire the client timer named in this `wake` action: no such timer is set");
   now_ = std::max(now_, *due);
   Effects step = effects.step(*this);
   edit_client(action.client).wake(step, action.timer);

@@ -85,7 +85,7 @@ TEST_F(Api, ATransactionComparesEachField) {
   EXPECT_FALSE(holds({"k", Field::ModRevision, Is::NotEqual, 3}));
   EXPECT_TRUE(holds({"k", Field::Lease, Is::Equal, lease}));
   EXPECT_EQ(error_of([&] { holds({"k", Field::Value, Is::Equal, 1}); }),
-            "the comparison of \"k\" needs a string");
+            "the comparison on key \"k\" needs a string as its operand");
 }
 
 TEST_F(Api, ATransactionRunsOneOfItsBranches) {
@@ -229,7 +229,7 @@ TEST_F(Api, BadArgumentsAreErrors) {
   EXPECT_EQ(error_of([&] { etcd.connect(4); }), "there is no member 4; expected 1 to 3");
   EXPECT_EQ(error_of([&] { etcd.put("", "v"); }), "etcdserver: key is not provided");
   EXPECT_EQ(error_of([&] { etcd.revoke(7); }), "etcdserver: requested lease not found");
-  EXPECT_EQ(error_of([&] { (void)etcd.received("w9"); }), "there is no watch \"w9\"");
+  EXPECT_EQ(error_of([&] { (void)etcd.received("w9"); }), "there is no watch named \"w9\"");
   EXPECT_THAT(error_of([&] { etcd.advance(-1s); }), HasSubstr("not negative"));
   EXPECT_THAT(error_of([&] { etcd.advance(Cluster::Duration::max()); }), HasSubstr("250 years"));
   EXPECT_THAT(error_of([&] { etcd.partition({}); }), HasSubstr("at least one member"));

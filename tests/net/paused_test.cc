@@ -122,7 +122,7 @@ TEST_F(Paused, TheApiMovesAndWhoeverWaitedIsSentAway) {
   console.type("branch other");
   console.type("door here");
 
-  ASSERT_TRUE(console.shows("pending requests have failed")) << console.shown();
+  ASSERT_TRUE(console.shows("requests that were in progress have failed")) << console.shown();
   const Output sent = put.end();
   EXPECT_NE(sent.status, 0);
   EXPECT_NE(sent.words.find("the API server was moved"), std::string::npos) << sent.words;

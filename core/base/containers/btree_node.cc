@@ -260,8 +260,8 @@ Digest BTreeNode::digest_afresh() {
 
 // The height of the subtree.
 int BTreeNode::examine(std::size_t fewest, std::vector<std::string>& out) {
-  if (count < fewest) out.emplace_back("a node holds at least half of what it can");
-  if (count > capacity) out.emplace_back("a node holds no more than it can");
+  if (count < fewest) out.emplace_back("a node is at least half full");
+  if (count > capacity) out.emplace_back("a node does not exceed its capacity");
   std::size_t entries = count;
   int height = 0;
   for (std::size_t i = 0; !leaf && i <= count; ++i) {
@@ -270,14 +270,15 @@ int BTreeNode::examine(std::size_t fewest, std::vector<std::string>& out) {
     height = its_height;
     entries += child(i)->total;
   }
-  if (total != entries) out.emplace_back("a node knows how many entries it has below");
+  if (total != entries)
+    out.emplace_back("a node's total equals the number of entries in its subtree");
   return height;
 }
 
 std::vector<std::string> BTreeNode::violations() {
   std::vector<std::string> out;
   examine(1, out);
-  if (digest() != digest_afresh()) out.emplace_back("the remembered digest is that of the entries");
+  if (digest() != digest_afresh()) out.emplace_back("the cached hash matches the entries");
   return out;
 }
 

@@ -29,13 +29,15 @@ constexpr std::array kCounts{
     CountRow{"etcd_network_peer_sent_failures_total",
              "Messages that could not be sent to the peer.", "To",
              [](const PeerCounters& one) { return one.failed_sends; }},
-    CountRow{"etcd_network_snapshot_send_success", "Snapshots that have arrived.", "To",
+    CountRow{"etcd_network_snapshot_send_success", "Snapshots sent to the peer successfully.", "To",
              [](const PeerCounters& one) { return one.sent.successes; }},
-    CountRow{"etcd_network_snapshot_send_failures", "Snapshots that failed to arrive.", "To",
-             [](const PeerCounters& one) { return one.sent.failures; }},
-    CountRow{"etcd_network_snapshot_receive_success", "Snapshots that were accepted.", "From",
+    CountRow{"etcd_network_snapshot_send_failures", "Snapshots that could not be sent to the peer.",
+             "To", [](const PeerCounters& one) { return one.sent.failures; }},
+    CountRow{"etcd_network_snapshot_receive_success",
+             "Snapshots received from the peer and accepted.", "From",
              [](const PeerCounters& one) { return one.received.successes; }},
-    CountRow{"etcd_network_snapshot_receive_failures", "Snapshots that were not accepted.", "From",
+    CountRow{"etcd_network_snapshot_receive_failures",
+             "Snapshots from the peer that were not accepted.", "From",
              [](const PeerCounters& one) { return one.received.failures; }}};
 
 struct TimeRow {
@@ -48,14 +50,15 @@ struct TimeRow {
 constexpr std::array kTimes{
     TimeRow{"etcd_network_peer_round_trip_time_seconds", "Round-trip time to the peer.", "To",
             [](const PeerCounters& one) -> const Histogram& { return one.round_trips; }},
-    TimeRow{"etcd_network_snapshot_send_total_duration_seconds", "How long snapshots take.", "To",
-            [](const PeerCounters& one) -> const Histogram& { return one.sent.times; }},
-    TimeRow{"etcd_network_snapshot_receive_total_duration_seconds", "How long snapshots take.",
-            "From",
+    TimeRow{"etcd_network_snapshot_send_total_duration_seconds", "Time taken to send a snapshot.",
+            "To", [](const PeerCounters& one) -> const Histogram& { return one.sent.times; }},
+    TimeRow{"etcd_network_snapshot_receive_total_duration_seconds",
+            "Time taken to receive a snapshot.", "From",
             [](const PeerCounters& one) -> const Histogram& { return one.received.times; }}};
 
 void add_links(MetricsText& out, const std::string& self, const FiguresByPeer& others) {
-  constexpr Metric kActive{"etcd_network_active_peers", kGauge, "Members that are connected."};
+  constexpr Metric kActive{"etcd_network_active_peers", kGauge,
+                           "Whether the connection to the peer is active."};
   constexpr Metric kBreaks{"etcd_network_disconnected_peers_total", kCounter,
                            "Peer connections that were lost."};
   const auto labels = [&](NodeId id) { return text(R"(Local="{}",Remote="{}")", self, hex(id)); };

@@ -123,11 +123,13 @@ void add_unmeasured_names(MetricsText& out, const server::Member& member) {
     const bool is_known = row.lines.find(line) != std::string_view::npos;
     if (is_known && !out.has(row.name)) out.add_unmeasured(row.name, row.kind);
   }
-  out.gauge("promhttp_metric_handler_requests_in_flight", "This page.", 1);
+  out.gauge("promhttp_metric_handler_requests_in_flight",
+            "Requests for /metrics in progress (always 1).", 1);
   out.add_unmeasured("promhttp_metric_handler_requests_total", kCounter, R"(code="200")");
   out.add_unmeasured("go_gc_duration_seconds", "summary");
-  out.label("go_info", "No Go: C++20.", "version", "none");
-  out.label("etcd_server_go_version", "No Go: C++20.", "server_go_version", "none");
+  out.label("go_info", "Orrery is written in C++20, so it has no Go version.", "version", "none");
+  out.label("etcd_server_go_version", "Orrery is written in C++20, so it has no Go version.",
+            "server_go_version", "none");
   for (const std::string_view name : kProxyLevels) {
     out.gauge(name, "Applies only to etcd's gRPC proxy.", 0);
   }

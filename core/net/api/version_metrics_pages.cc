@@ -31,13 +31,13 @@ void add_server(MetricsText& out, const Member& member, std::int64_t quota) {
             run.seen_role == raft::RoleName::Leader ? 1 : 0);
   out.gauge("etcd_server_is_learner", "Whether this member is a learner.",
             run.membership.is_learner(member.id()) ? 1 : 0);
-  out.gauge("etcd_server_proposals_committed_total", "The newest committed entry.",
+  out.gauge("etcd_server_proposals_committed_total", "The index of the last committed entry.",
             run.raft.log().committed().value());
-  out.gauge("etcd_server_proposals_applied_total", "The newest applied entry.",
+  out.gauge("etcd_server_proposals_applied_total", "The index of the last applied entry.",
             run.applied.value());
   out.gauge("etcd_server_proposals_pending", "Pending proposals.", run.waiters.size());
-  out.gauge("etcd_server_quota_backend_bytes", "The quota of the backend.", quota);
-  out.label("etcd_server_version", "The release of this member.", "server_version",
+  out.gauge("etcd_server_quota_backend_bytes", "The backend's size quota in bytes.", quota);
+  out.label("etcd_server_version", "The etcd version of this member.", "server_version",
             server::release_of(member.plan().release()));
   out.label("etcd_server_id", "The id of this member.", "server_id",
             text("{:x}", member.id().value()));
@@ -76,7 +76,8 @@ constexpr std::array kFeatures{
     FeatureRow{"TxnModeWriteWithSharedBuffer", "BETA", is_always_on}};
 
 void add_features(MetricsText& out, const server::Settings& settings, server::Version version) {
-  constexpr Metric kEnabled{"etcd_server_feature_enabled", kGauge, "1 = the feature is on."};
+  constexpr Metric kEnabled{"etcd_server_feature_enabled", kGauge,
+                            "Whether the feature gate is enabled (1) or not (0)."};
   if (version < server::Version::V3_6) return;
   for (const FeatureRow& row : kFeatures) {
     if (row.since > version) continue;
@@ -93,7 +94,7 @@ void add_store(MetricsText& out, const VolatileState& run, server::Version versi
   out.gauge("etcd_mvcc_db_total_size_in_bytes", "The size of the backend's file.",
             run.backend.size());
   out.gauge("etcd_mvcc_db_total_size_in_use_in_bytes",
-            "The size of the backend's file that is in use.", run.backend.size_in_use());
+            "Bytes of the backend's file that are in use.", run.backend.size_in_use());
   const auto all = mvcc::KeyInterval::of(BytesView(), BytesView("\0", 1));
   out.gauge("etcd_debugging_mvcc_keys_total", "Keys that exist.",
             run.store.index().count(all, run.store.current_revision()));
@@ -101,7 +102,7 @@ void add_store(MetricsText& out, const VolatileState& run, server::Version versi
             run.store.current_revision());
   out.gauge("etcd_debugging_mvcc_compact_revision", "The revision of the last compaction.",
             run.store.compact_revision());
-  out.gauge("etcd_debugging_auth_revision", "The revision of users and roles.",
+  out.gauge("etcd_debugging_auth_revision", "The current revision of the auth store.",
             run.auth.revision());
 }
 
@@ -133,26 +134,27 @@ void add_operations(MetricsText& out, const ServerMetrics& metrics, server::Vers
     if (name != "etcd_mvcc" && version != server::Version::V3_4) continue;
     out.counter(text("{}_put_total", name), "Puts applied.", operations.puts);
     out.counter(text("{}_delete_total", name), "Deletes applied.", operations.deletes);
-    out.counter(text("{}_txn_total", name), "Transactions of several operations applied.",
+    out.counter(text("{}_txn_total", name), "Applied transactions with more than one operation.",
                 operations.txns);
-    out.counter(text("{}_range_total", name), "Ranges answered, and those in transactions.",
-                ranges);
+    out.counter(text("{}_range_total", name),
+                "Range requests served, including ranges inside write transactions.", ranges);
   }
   if (version == server::Version::V3_5) {
-    out.counter("etcd_debugging_mvcc_range_total", "Ranges answered.", ranges);
+    out.counter("etcd_debugging_mvcc_range_total", "Range requests served.", ranges);
   }
   out.counter("etcd_server_proposals_failed_total", "Failed proposals.", failed_proposals(metrics));
-  out.gauge("etcd_debugging_mvcc_total_put_size_in_bytes", "Keys and values put.",
-            operations.put_bytes);
+  out.gauge("etcd_debugging_mvcc_total_put_size_in_bytes",
+            "Total bytes of the keys and values written by puts.", operations.put_bytes);
   out.counter("etcd_debugging_lease_granted_total", "Leases granted.", operations.leases_granted);
-  out.counter("etcd_debugging_lease_revoked_total", "Leases that were revoked or ended.",
+  out.counter("etcd_debugging_lease_revoked_total", "Leases that were revoked or expired.",
               operations.leases_revoked);
 }
 
 void add_watches(MetricsText& out, const VolatileState& run) {
   out.gauge("etcd_debugging_mvcc_watch_stream_total", "Watch streams.", run.streams.size());
   out.gauge("etcd_debugging_mvcc_watcher_total", "Watchers.", run.watches.watchers().size());
-  out.gauge("etcd_debugging_mvcc_slow_watcher_total", "Watchers that are behind.",
+  out.gauge("etcd_debugging_mvcc_slow_watcher_total",
+            "Unsynced watchers, which are behind the current revision.",
             run.watches.unsynced().size());
 }
 
@@ -161,7 +163,7 @@ void add_checks(MetricsText& out, const ServerMetrics& metrics) {
   constexpr Metric kLast{"etcd_server_healthcheck", kGauge,
                          "The last result of each /livez and /readyz check."};
   constexpr Metric kAll{"etcd_server_healthchecks_total", kCounter,
-                        "The number of results of each /livez and /readyz check."};
+                        "How often each /livez and /readyz check succeeded or failed."};
   for (const auto& [which, checked] : metrics.checks) {
     out.line(kLast, text(R"(name="{}",type="{}")", which.second, which.first),
              checked.is_good ? 1 : 0);
@@ -235,24 +237,25 @@ void add_traffic(MetricsText& out, const ServerMetrics& metrics) {
     received += traffic.received_bytes;
     sent += traffic.sent_bytes;
   }
-  out.counter("etcd_network_client_grpc_received_bytes_total", "Bytes of clients' messages.",
+  out.counter("etcd_network_client_grpc_received_bytes_total", "Bytes received from gRPC clients.",
               received);
-  out.counter("etcd_network_client_grpc_sent_bytes_total", "Bytes of messages to clients.", sent);
+  out.counter("etcd_network_client_grpc_sent_bytes_total", "Bytes sent to gRPC clients.", sent);
   for (const auto& [name, field] : {std::pair("grpc_server_msg_received_total", &Traffic::received),
                                     std::pair("grpc_server_msg_sent_total", &Traffic::sent)}) {
     for (const auto& [path, traffic] : metrics.traffic) {
-      out.line({name, kCounter, "Messages of the calls."}, labels_of(path), traffic.*field);
+      out.line({name, kCounter, "The number of gRPC messages, by method."}, labels_of(path),
+               traffic.*field);
     }
   }
   constexpr Metric kRequests{"etcd_server_client_requests_total", kCounter,
-                             "Calls by the client's API version."};
+                             "Client requests, by the client's API version."};
   for (const auto& [who, calls] : metrics.requests) {
     out.line(kRequests, text(R"(client_api_version={},type="{}")", quoted(who.first), who.second),
              calls);
   }
   for (const auto& [path, traffic] : metrics.traffic) {
     if (!traffic.times) continue;
-    out.times("grpc_server_handling_seconds", "How long calls take.", labels_of(path),
+    out.times("grpc_server_handling_seconds", "The latency of gRPC calls.", labels_of(path),
               *traffic.times);
   }
 }
@@ -277,11 +280,12 @@ void add_process(MetricsText& out, const ProcessFacts& process) {
   out.gauge("process_virtual_memory_max_bytes", "The limit on virtual memory.",
             static_cast<double>(process.most_virtual_bytes));
   out.gauge("process_open_fds", "Open files.", process.open_files);
-  out.gauge("process_max_fds", "The most files that may be open.", process.most_files);
+  out.gauge("process_max_fds", "The limit on open file descriptors.", process.most_files);
   out.gauge("os_fd_used", "Open files.", process.open_files);
-  out.gauge("os_fd_limit", "The most files that may be open.", process.most_files);
+  out.gauge("os_fd_limit", "The limit on open file descriptors.", process.most_files);
   out.counter("process_cpu_seconds_total", "CPU time of the whole process.", process.cpu_seconds);
-  out.gauge("process_start_time_seconds", "When the process began, in Unix time.", process.began);
+  out.gauge("process_start_time_seconds", "The start time of the process, in Unix time.",
+            process.began);
 }
 
 }  // namespace
@@ -314,8 +318,9 @@ HttpResponse metrics_page(const sim::World& world, std::uint32_t no, const Serve
   }
   add_process(out, metrics.process);
   if (member.up()) add_unmeasured_names(out, member);
-  out.counter("orrery_world_steps_total", "Steps of the world so far.", world.steps());
-  out.gauge("orrery_messages_in_flight", "Messages in flight, of all links.",
+  out.counter("orrery_world_steps_total", "Steps that Orrery's simulator has executed.",
+              world.steps());
+  out.gauge("orrery_messages_in_flight", "Messages in flight on all simulated network links.",
             world.network().in_flight());
   return {.type = "text/plain; version=0.0.4; charset=utf-8", .body = out.words()};
 }

@@ -98,7 +98,7 @@ int end_unwritten(const EtcdLog& log, const std::string& why) {
   return platform::kDoesNotHold;
 }
 
-// differs: for a fatal startup error, etcd also logs the same message one line earlier, as "bootstrap failed".
+// differs: etcd logs a fatal startup error twice, first as "bootstrap failed"; Orrery logs it once.
 int end_fatally(const EtcdLog& log, const Error& error) {
   constexpr std::string_view kPanic = "panic: ";
   if (error.detail.starts_with(kPanic)) say_panic(log, error.detail.substr(kPanic.size()));
@@ -174,7 +174,7 @@ Result<int> serve_etcd(const EtcdLog& log, const net::LiveServerOptions& options
             text(R"(,"bootstrap-defrag-threshold-bytes":{})", options.defrag_bytes));
   }
   if (const std::string record = (*api_server)->record(); !record.empty()) {
-    log.say(ZapLevel::Info, "embed", "the run is recorded in " + record, "the run is recorded",
+    log.say(ZapLevel::Info, "embed", "recording the run to " + record, "recording the run",
             log_field("path", record));
   }
   say_ready(log, **api_server);
@@ -278,8 +278,8 @@ int run_etcd(const EtcdFlags& flags, const EtcdLog& log, server::Version version
   wanted->on_snapshot = [&log, version](Index newest) { say_snapshot(log, version, newest); };
   wanted->record = options.record;
   wanted->on_record_lost = [&log](const Error& error) {
-    log.say(ZapLevel::Warn, "embed", "the record ends here: " + error.detail,
-            "the record ends here", log_field("error", error.detail));
+    log.say(ZapLevel::Warn, "embed", "stopped recording the run (ORRERY_RECORD): " + error.detail,
+            "stopped recording the run (ORRERY_RECORD)", log_field("error", error.detail));
   };
   hold_back_signals();
   wanted->keep_waiting = wait_for_folder(log, data_dir_of(options));

@@ -108,7 +108,7 @@ EtcdFlags::EtcdFlags(std::optional<server::Version> version, Known known, std::o
               "allow listening on addresses that other machines can reach (ORRERY_LISTEN_ANY)",
               true});
   flags_.add({"console", into(options_.console),
-              "read console commands (show, hold, ...) from standard input; `help` lists them",
+              "read Orrery's debugger commands from standard input; type `help` to list them",
               true});
   for (const EtcdFlag& row : flag_rows_into(options_)) {
     const auto add = [&](const std::string& name) {

@@ -166,8 +166,11 @@ void say_start(const EtcdLog& log, const EtcdFlags& flags, Version version) {
   const std::string number = number_of(flags.options());
   for (const std::string& flag : flags.strangers()) {
     log.say(ZapLevel::Warn, "orrery",
-            text("{} is not a flag of etcd {}; with --as it would be rejected", flag, number),
-            "this flag belongs to another etcd release; with --as it would be rejected",
+            text("{} is not a flag of etcd {}; Orrery accepts it only because no etcd release was "
+                 "selected with --as",
+                 flag, number),
+            "this flag belongs to another etcd release; Orrery accepts it only because no release "
+            "was selected with --as",
             text(R"(,"flag":"{}","etcd-version":"{}")", flag, number));
   }
   for (const std::string& words : flags.deprecations()) {
@@ -175,8 +178,8 @@ void say_start(const EtcdLog& log, const EtcdFlags& flags, Version version) {
   }
   for (const EtcdFlags::Idle& idle : flags.without_effect()) {
     log.say(ZapLevel::Warn, "orrery",
-            text("{} has no effect here; it would have {}", idle.name, idle.would),
-            "this flag has no effect here",
+            text("{} has no effect in Orrery; in etcd it would have {}", idle.name, idle.would),
+            "this flag has no effect in Orrery",
             text(R"(,"flag":"{}","it-would-have":{})", idle.name, quoted(idle.would)));
   }
   const EtcdOptions& options = flags.options();

@@ -61,13 +61,17 @@ void let_in(lang::Interpreter& interpreter, const sim::Action& action,
 }
 
 std::string answer_in_words(const client::ExternalClientResponse& told) {
-  if (told.error) return text("guest {} receives: {}", told.ticket, told.error->detail);
+  if (told.error)
+    return text("guest {} (external client) receives an error: {}", told.ticket,
+                told.error->detail);
   if (const auto* response = get_if<rpc::WatchResponse>(&told.what)) {
-    return text("guest {} receives {} events", told.ticket, response->events.size());
+    return text("guest {} (external client) receives {} events", told.ticket,
+                response->events.size());
   }
   const rpc::ResponseHeader* header = rpc::header_of(get<rpc::Response>(told.what));
   const std::int64_t revision = header == nullptr ? 0 : header->revision;
-  return text("guest {} receives its response, revision {}", told.ticket, revision);
+  return text("guest {} (external client) receives its response, revision {}", told.ticket,
+              revision);
 }
 
 }  // namespace
@@ -152,7 +156,8 @@ Dispatcher SteppedServer::new_dispatcher() {
 }
 
 void SteppedServer::drop_callers() {
-  const Error moved{.code = Errc::Unavailable, .detail = "the API server was moved"};
+  const Error moved{.code = Errc::Unavailable,
+                    .detail = "the API server was moved to another step of the simulation"};
   endpoints_.fail_calls(moved);
   (void)endpoints_.mailbox().take(Nanos(0));
   dispatcher_ = new_dispatcher();
@@ -199,7 +204,8 @@ Result<std::string> run_listen_command(const lang::Listen& command,
   }
   const auto moved = api_server->move_here(interpreter);
   if (!moved) return fail(moved.error());
-  return "the API server now serves from this step; pending requests have failed";
+  return "the API server now serves the cluster from the current step; requests that were in "
+         "progress have failed";
 }
 
 std::vector<std::string> poll(std::unique_ptr<SteppedServer>& api_server,
@@ -208,7 +214,7 @@ std::vector<std::string> poll(std::unique_ptr<SteppedServer>& api_server,
   if (interpreter.live_line()) return api_server->poll(interpreter);
   api_server->end(interpreter);
   api_server.reset();
-  return {"the API server has stopped: its cluster was replaced"};
+  return {"the API server has stopped, because the simulated cluster that it served was replaced"};
 }
 
 Result<void> SteppedServer::move_here(lang::Interpreter& interpreter) {

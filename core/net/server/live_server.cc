@@ -162,7 +162,7 @@ void LiveServer::defragment(std::uint32_t member) {
                 live_->world().now());
   while (live_->take_told().empty()) {
     const auto due = live_->world().next_due();
-    check(due.has_value(), "a defragmentation ends");
+    check(due.has_value(), "the defragmentation finishes");
     (void)live_->run_until(*due);
   }
 }

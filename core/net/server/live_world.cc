@@ -105,7 +105,7 @@ Result<void> LiveWorld::let_in(const sim::Action& action) {
 }
 
 void LiveWorld::perform(const sim::Action& action) {
-  check(let_in(action).has_value(), "what comes from outside can be performed");
+  check(let_in(action).has_value(), "an action from an external client or peer can be performed");
 }
 
 Result<void> LiveWorld::act(const sim::Action& action) {
@@ -113,7 +113,7 @@ Result<void> LiveWorld::act(const sim::Action& action) {
 }
 
 void LiveWorld::say_as_it_goes() {
-  check(world_.steps() == 0, "a run is said from its beginning");
+  check(world_.steps() == 0, "recording starts before the first step");
   said_.emplace(world_.config(), kCommand);
 }
 
@@ -141,7 +141,7 @@ void LiveWorld::submit(const std::vector<RpcEvent>& events, Nanos now) {
 
 void LiveWorld::take_default_step(const sim::Action& next) {
   const auto done = world_.perform(next);
-  check(done.has_value(), "what is due can be performed");
+  check(done.has_value(), "the next scheduled action can be performed");
   ++defaults_;
   if (said_) said_->step(world_);
   if (watcher_ || !world_.told().empty() || !world_.elsewhere().outgoing.empty())
@@ -192,13 +192,13 @@ Result<lang::SavedRun> LiveWorld::saved() const {
   const auto default_steps = [&](std::uint64_t count) {
     for (std::uint64_t i = 0; i < count; ++i) {
       const auto next = world.next();
-      check(next && world.perform(*next), "what happened by itself happens again");
+      check(next && world.perform(*next), "a scheduled action can be replayed");
       recorder.action(sim::to_text(*next), true, world.digest());
     }
   };
   for (const Entry& entry : entries_) {
     default_steps(entry.defaults);
-    check(world.perform(entry.action).has_value(), "what was let in is let in again");
+    check(world.perform(entry.action).has_value(), "a recorded external action can be replayed");
     recorder.action(sim::to_text(entry.action), false, world.digest());
   }
   default_steps(defaults_);

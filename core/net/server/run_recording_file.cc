@@ -36,8 +36,9 @@ Result<std::unique_ptr<RecordFile>> RecordFile::open(const std::string& path) {
     }
     if (errno != EEXIST) return platform::failed("create the recording", name);
   }
-  return fail(Errc::Io, text("{}: too many recordings with this name exist already ({})", path,
-                             kMostRecords));
+  return fail(Errc::Io, text("cannot create the recording {}: that name and its numbered variants "
+                             "up to {} are all in use",
+                             path, kMostRecords));
 }
 
 Result<void> RecordFile::write(std::string_view bytes) {

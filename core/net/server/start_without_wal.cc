@@ -60,7 +60,7 @@ Result<LostLog> replace_lost_log(const platform::DiskMirror& mirror, const serve
   // The member has applied nothing, not even the bootstrap entries.
   if (found.applied == Index(0)) return LostLog{.is_new = true, .told = {}};
   if (!is_alone)
-    return refused(store, "restarting without it is unsafe in a cluster with other members");
+    return refused(store, "restarting without the WAL is unsafe in a cluster with other members");
   const server::ClusterPlan::Peer& self = member.plan().peers.front();
   datadir::RestoreOptions options{.name = self.name,
                                   .cluster = {{.name = self.name, .url = self.peer_url}},

@@ -152,7 +152,7 @@ Result<void> read_bytes_in(Json& value, const pb::Descriptor& type, Version vers
 
 const pb::MethodDescriptor& described(std::string_view method) {
   const pb::MethodDescriptor* found = Schema::of_api_server().method(method);
-  check(found != nullptr, "the methods of the gateway are described");
+  check(found != nullptr, "every gateway method has a protobuf descriptor");
   return *found;
 }
 
@@ -217,7 +217,7 @@ std::string answer_as_json(const JsonMethod& method, BytesView bytes) {
   std::string out;
   const auto written = pb::util::BinaryToJsonString(
       types.get(), text("{}/{}", kTypes, type.full_name()), std::string(bytes), &out, options);
-  check(written.ok(), "an answer is of its method's type");
+  check(written.ok(), "a response has its method's response type");
   return out;
 }
 

@@ -67,7 +67,7 @@ Bytes error_response(GrpcCode code, const std::string& words) {
 
 Reflection::Reflection(BytesView descriptor_set) {
   for (const BytesView file : all_in(descriptor_set, 1)) read_file(file);
-  check(!services_.empty(), "a set of descriptors can be read");
+  check(!services_.empty(), "the protobuf descriptor set can be parsed");
   std::ranges::sort(services_);
 }
 

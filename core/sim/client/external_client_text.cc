@@ -33,11 +33,12 @@ std::optional<std::uint32_t> member_of(std::string_view word) {
 }
 
 Result<ExternalClientCommand> unreadable(std::string_view line) {
-  return fail(Errc::Syntax,
-              text("cannot parse the recorded action {} of an external client (`guest`): expected "
-                   "`guest ID MEMBER ask PATH BASE64`, `guest ID MEMBER watch BASE64`, `guest ID "
-                   "read BYTES`, `guest ID end` or `guest left`",
-                   excerpt(line)));
+  return fail(
+      Errc::Syntax,
+      text("cannot parse the recorded action {}. An action that starts with `guest` records what "
+           "an external client, such as etcdctl, did. Expected `guest ID MEMBER ask PATH BASE64`, "
+           "`guest ID MEMBER watch BASE64`, `guest ID read BYTES`, `guest ID end` or `guest left`",
+           excerpt(line)));
 }
 
 Result<ExternalClientCommand> read_ask(std::string_view line, Ticket ticket, std::uint32_t via,

@@ -73,7 +73,7 @@ void tried(ProgramApi& hands, LockHold& work, const rpc::TxnResponse& txn) {
   work.revision =
       txn.succeeded ? txn.header.revision : range_in(txn.responses.at(0)).kvs.at(0).create_revision;
   const bool first = owners.empty() || owners.front().create_revision == work.revision;
-  if (hands.step().guards()(first, "no older key stands below the name",
+  if (hands.step().guards()(first, "no older key exists under the lock's prefix",
                             {{"own revision", work.revision}})) {
     return held(hands, work);
   }
@@ -107,7 +107,7 @@ void renewed(ProgramApi& hands, LockHold& work, const server::CallAnswer& answer
   }
   const auto& lease = get<rpc::LeaseResponse>(answer.response);
   const auto& alive = get<rpc::LeaseKeepAliveResponse>(lease);
-  if (!hands.step().guards()(alive.ttl > 0, "the lease is still there", {{"lease", work.lease}})) {
+  if (!hands.step().guards()(alive.ttl > 0, "the lease still exists", {{"lease", work.lease}})) {
     return lose_session(hands, work);
   }
   work.renew_at = hands.now() + seconds(alive.ttl).value() / 3;

@@ -89,7 +89,7 @@ bool Client::tries_again(server::Effects& step, std::uint64_t number,
   if (!answer.error || call.each || grpc_code(answer.error->code) != kGrpcUnavailable) return false;
   const bool again = !call.logging_in && call.asides.empty() && is_repeatable(call.request) &&
                      call.attempts < kMostAttempts;
-  if (!step.guards()(again, "the question may be asked again: it changes nothing")) return false;
+  if (!step.guards()(again, "the request is safe to retry and has attempts left")) return false;
   const std::size_t quorum = endpoint_count(call.among) / 2 + 1;
   if (call.fixed_via || call.attempts % quorum == 0) {
     Call& open = *calls_.edit(number);

@@ -74,12 +74,12 @@ class EventIndex {
 
 Violations gauge_violations(const Gauges& now) {
   if (now.applied <= now.commit) return {};
-  return {{"AppliedIsCommitted",
-           text("{}: applied {} is above commit {}", now.member, now.applied, now.commit)}};
+  return {{"AppliedIsCommitted", text("{}: applied index {} is greater than commit index {}",
+                                      now.member, now.applied, now.commit)}};
 }
 
 Violations gauge_step_violations(const Gauges& before, const Gauges& after) {
-  check(before.member == after.member, "gauges of one member are compared");
+  check(before.member == after.member, "both sets of gauges belong to the same member");
   Violations out;
   expect_not_fallen("TermNeverFalls", after, "term", before.term, after.term, out);
   if (before.starts != after.starts) {
@@ -107,7 +107,8 @@ void RevisionChain::begin_at(std::int64_t revision, Digest link) {
 void RevisionChain::append(std::span<const mvccpb::Event> events) {
   Digest link = links_.back();
   for (const mvccpb::Event& event : events) {
-    check(event.kv.mod_revision == last_revision() + 1, "the chain goes on with the next revision");
+    check(event.kv.mod_revision == last_revision() + 1,
+          "the appended events have the next revision");
     link = combine(link, combine(digest_of(event.type), digest_of(event.kv)));
   }
   links_.push_back(link);

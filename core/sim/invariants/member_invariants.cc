@@ -133,7 +133,7 @@ void MemberRecord::follow_changes(const PreviousMemberState& then, const Member&
                                  : text("keys (revision {})", after.store.current_revision());
     found(now,
           {.counted = change->entry,
-           .what = {"CiCoupled", text("n{}: its backend has the changes of entry {} to {}, but its "
+           .what = {"CiCoupled", text("n{}: its backend contains entry {}'s changes to {}, but its "
                                       "consistent index is {}: a restart will apply entry {} again",
                                       now.no(), change->entry.value(), what,
                                       after.consistent_on_disk.value(), change->entry.value())}},

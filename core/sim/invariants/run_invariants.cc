@@ -72,7 +72,8 @@ bool has_omitted_a_liveness_rule(const World& world) {
 std::string work_left_by(const World& world, const Member& leader, Index committed) {
   const raft::Raft& own = leader.running().raft;
   if (own.log().term_or_zero(own.log().committed()) != own.term()) {
-    return text("n{} leads term {} but commits nothing in it", leader.no(), own.term().value());
+    return text("n{} is the leader of term {} but commits no entry of that term", leader.no(),
+                own.term().value());
   }
   for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
     const Member& member = world.member(no);

@@ -266,8 +266,9 @@ Violations attachment_violations(const std::string& member, std::span<const Atta
     } else if (one.lease_in_store != one.lease) {
       out.push_back(
           {"LeaseKeysGone",
-           text("{}: the lessor has key {} under lease {:x}, the store under {:x}", member,
-                quoted(one.key.view()), one.lease.value(), one.lease_in_store.value())});
+           text(
+               "{}: key {} is attached to lease {:x} in the lessor, but to lease {:x} in the store",
+               member, quoted(one.key.view()), one.lease.value(), one.lease_in_store.value())});
     }
   }
   return out;
@@ -294,11 +295,10 @@ Violations holder_violations(std::int64_t revision, std::span<const LockHolder> 
   Violations out;
   for (const auto& [lock, both] : by_lock) {
     if (both.size() < 2) continue;
-    out.push_back(
-        {"OneHolder",
-         text("{} (key of revision {}) and {} (key of revision {}) both hold "
-              "the lock {} at revision {}",
-              both[0]->program, both[0]->token, both[1]->program, both[1]->token, lock, revision)});
+    out.push_back({"OneHolder", text("{} (key created at revision {}) and {} (key created at "
+                                     "revision {}) both hold the lock {} at revision {}",
+                                     both[0]->program, both[0]->token, both[1]->program,
+                                     both[1]->token, lock, revision)});
   }
   return out;
 }
@@ -332,9 +332,11 @@ void ServiceRecord::observe_auth(const PreviousMemberState& then, const Member& 
   if (known == nullptr) {
     auth_revisions_.put(index, run.auth.revision());
   } else if (*known != run.auth.revision()) {
-    out.push_back({"AuthRevEq", text("n{} has applied the entries up to {} and has auth revision "
-                                     "{}, but {} was seen before: an auth change was applied twice",
-                                     now.no(), index, run.auth.revision(), *known)});
+    out.push_back(
+        {"AuthRevEq",
+         text("n{} has applied the entries up to {} and has auth revision {}, but the same entries "
+              "earlier produced auth revision {}: an auth change was applied twice",
+              now.no(), index, run.auth.revision(), *known)});
   }
 }
 
@@ -376,10 +378,10 @@ Violations ServiceRecord::standing(const World& world) const {
     if (no > world.member_count() || !world.member(no).up()) continue;
     const std::uint64_t* known = auth_revisions_.find(rest.applied);
     if (known == nullptr || *known == rest.revision) continue;
-    out.push_back(
-        {"AuthRevEq", text("n{} has auth revision {}, but {} was seen first with the same entries "
-                           "applied, up to {}: it applied an auth change twice",
-                           no, rest.revision, *known, rest.applied)});
+    out.push_back({"AuthRevEq",
+                   text("n{} has auth revision {}, but the auth revision was {} when the entries "
+                        "up to {} were first applied: the member applied an auth change twice",
+                        no, rest.revision, *known, rest.applied)});
   }
   return out;
 }

@@ -122,8 +122,9 @@ Violations watch_atomic(const WatchRecord& watch, const WatchHistory&) {
       const std::int64_t revision = event.kv.mod_revision;
       if (message_of.try_emplace(revision, message).first->second == message) continue;
       out.push_back(
-          {"WatchAtomic", text("{} received revision {} in two responses, the second with {}",
-                               watch.name, revision, to_text(event))});
+          {"WatchAtomic",
+           text("{} received events of revision {} in two responses; the second contains {}",
+                watch.name, revision, to_text(event))});
     }
     if (!response.fragment) ++message;
   }
@@ -161,9 +162,9 @@ Violations watch_resumable(const WatchRecord& watch, const WatchHistory& history
       has_until = std::max(has_until, event.kv.mod_revision);
     }
     if (response.compact_revision == 0 || response.compact_revision > has_until + 1) continue;
-    out.push_back({"WatchResumable",
-                   text("{} had received all events up to {} but was told that {} is compacted",
-                        watch.name, has_until, response.compact_revision)});
+    out.push_back({"WatchResumable", text("{} had received all events up to revision {} but was "
+                                          "canceled because of a compaction at revision {}",
+                                          watch.name, has_until, response.compact_revision)});
   }
   return out;
 }

@@ -199,10 +199,9 @@ void judge_read(const World& world, const std::vector<mvccpb::Event>& events,
   const std::int64_t revision = is_current ? response.header.revision : range->revision;
   const std::int64_t told = told_before(world, call.invoked);
   if (is_current && !range->serializable && revision < told) {
-    out.push_back(
-        {"LinearizableReads",
-         text("`{}` returned revision {}, but revision {} was known before the request began",
-              call.line, revision, told)});
+    out.push_back({"LinearizableReads", text("`{}` returned revision {}, but a client had seen "
+                                             "revision {} before the request began",
+                                             call.line, revision, told)});
   }
   if (range->count_only || range->keys_only) return;
   const mvccpb::KeyValue* expected = state_at(events, range->key.view(), revision);

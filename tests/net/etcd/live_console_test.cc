@@ -53,7 +53,7 @@ TEST(LiveConsole, WhatCostsAMemberItsLeadershipIsSaidFirst) {
 
   console.type("hold " + leader + " raft");
 
-  EXPECT_TRUE(console.shows(leader + " is the leader: unless it is released within"))
+  EXPECT_TRUE(console.shows(leader + " is the leader, and `hold` has paused its Raft loop"))
       << console.shown();
   EXPECT_TRUE(console.shows("hold " + leader + " raft\r\n")) << console.shown();
   const std::string other = leader == "n1" ? "n2" : "n1";

@@ -90,7 +90,8 @@ TEST(Gauges, NothingIsAppliedBeforeItIsCommitted) {
   Gauges now = gauges();
   EXPECT_TRUE(gauge_violations(now).empty());
   now.applied = 10;
-  EXPECT_EQ(gauge_violations(now)[0].sentence, "n1: applied 10 is above commit 9");
+  EXPECT_EQ(gauge_violations(now)[0].sentence,
+            "n1: applied index 10 is greater than commit index 9");
 }
 
 RevisionChain chain_of(const std::vector<std::string>& values) {

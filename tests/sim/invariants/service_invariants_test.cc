@@ -155,7 +155,8 @@ TEST(OneHolder, TwoWhoseKeysAreBothThereAreNamed) {
 
   ASSERT_EQ(found.size(), 1U);
   EXPECT_EQ(found[0].sentence,
-            "a of c1 (key of revision 4) and b of c2 (key of revision 6) both hold the lock m at "
+            "a of c1 (key created at revision 4) and b of c2 (key created at revision 6) both hold "
+            "the lock m at "
             "revision 9");
 }
 

@@ -94,7 +94,7 @@ TEST(WorldChecks, TwoWhoHoldOneLockAreNamed) {
   run.perform(*run.world.next());
 
   EXPECT_THAT(run.found, names("OneHolder",
-                               "a of c1 (key of revision 2) and b of c2 (key of "
+                               "a of c1 (key created at revision 2) and b of c2 (key created at "
                                "revision 3) both hold the lock a at revision 3"));
 }
 

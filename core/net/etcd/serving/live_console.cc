@@ -69,7 +69,8 @@ std::string cost_of(const sim::World& world, const std::vector<sim::Action>& act
     if (run.seen_role != raft::RoleName::Leader || run.membership.members().size() == 1) continue;
     const Nanos time_limit = world.config().settings.raft.election_timeout();
     return text(
-        "n{} is the leader: unless it is released within {} ms, the others elect another leader\n",
+        "n{} is the leader, and `hold` has paused its Raft loop; unless you `release` it within {} "
+        "ms, the other members will elect a new leader\n",
         lane->member, time_limit.value() / 1'000'000);
   }
   return {};

@@ -36,8 +36,8 @@ Result<void> play_block(Interpreter& on, std::string_view name, const ScriptBloc
     if (one.error) return fail(*one.error);
     if (!holds_alternative<std::monostate>(one.demand)) {
       return fail_at(command.place,
-                     "this command needs files, sockets or a user, which only the console and the "
-                     "debugger provide",
+                     "this command needs files, sockets or user input, so it works only in `orrery "
+                     "console` and the debugger",
                      Errc::WrongUse);
     }
     if (one.exit_status != 0 && is_submission(command.body) && !is_examined(block, at)) {

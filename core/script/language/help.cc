@@ -51,7 +51,7 @@ std::string help_text() {
     }
     out += text("  {:<12} {}\n", row.name, row.help);
   }
-  return out + "\nhelp COMMAND explains one of them; a line that begins with # is a comment.\n";
+  return out + "\n`help COMMAND` explains one command. A line that begins with # is a comment.\n";
 }
 
 std::string help_text(const CommandRow& row) {

@@ -247,7 +247,7 @@ Result<void> Matcher::flag(const Word& word) {
   if (row == flags_.end() && std::ranges::count(flags_, "pre-vote", &FlagRow::name) > 0) {
     return fail_at(scanner_.line().place(word.offset),
                    text("unknown flag {}: the simulator has no such setting; `help {}` lists the "
-                        "flags that it can honor",
+                        "supported flags",
                         word.text.substr(0, name_end), row_.name));
   }
   if (row == flags_.end()) {

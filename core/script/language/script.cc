@@ -123,7 +123,7 @@ class ScriptReader {
       }
       block.expected.push_back(take().text);
     }
-    return fail_at(start, "expected two lines of ---- at the end of this output");
+    return fail_at(start, "expected two ---- lines to close this block of expected output");
   }
 
   Script script_;

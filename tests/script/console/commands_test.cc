@@ -49,11 +49,12 @@ TEST(Commands, WhatIsSoAlreadyIsSaidAndIsNoError) {
 
   EXPECT_EQ(stepping.notes("heal"), "none of these links is cut\n");
   EXPECT_EQ(stepping.notes("clock n1 100%"), "n1's clock already runs at 100 percent\n");
-  EXPECT_EQ(stepping.notes("release"), "none of those messages or lanes is held\n");
+  EXPECT_EQ(stepping.notes("release"), "none of those links or goroutines (lanes) is held\n");
   EXPECT_EQ(stepping.interpreter.world().steps(), steps);
 
   stepping.run("hold n1 apply\npartition n1");
-  EXPECT_EQ(stepping.notes("hold n1 apply"), "those messages or lanes are already held\n");
+  EXPECT_EQ(stepping.notes("hold n1 apply"),
+            "those links or goroutines (lanes) are already held\n");
   EXPECT_EQ(stepping.notes("partition n1"), "these links are already cut\n");
   EXPECT_EQ(stepping.notes("campaign n3"), "n3 leads\n");
 }
@@ -144,7 +145,7 @@ TEST(Commands, AnElectionTimeoutIsTheClusters) {
 TEST(Commands, AFlagThatTheSimulatorCannotHonorIsNamed) {
   for (const auto& [flags, words] : std::vector<std::pair<std::string, std::string>>{
            {"--unsafe-no-fsync", "unknown flag --unsafe-no-fsync"},
-           {"--feature-gates=StopGRPCServiceOnDefrag=true", "cannot honor the feature gate"},
+           {"--feature-gates=StopGRPCServiceOnDefrag=true", "does not support the feature gate"},
            {"--heartbeat-interval=0", "a positive --heartbeat-interval"},
            {"--heartbeat-interval=1500us", "whole milliseconds"},
            {"--heartbeat-interval=300", "--election-timeout from 1500ms"},

@@ -11,12 +11,12 @@ namespace {
 TEST(Conditions, AFaultComesWithTheStepThatMakesItsConditionTrue) {
   Stepping stepping = elected();
   stepping.run("when value(\"/lock\") == \"A\" hold n1->n3\nput /lock B\nsettle");
-  EXPECT_EQ(stepping.notes("release"), "none of those messages or lanes is held\n");
+  EXPECT_EQ(stepping.notes("release"), "none of those links or goroutines (lanes) is held\n");
 
   const std::string notes = stepping.notes("put /lock A");
 
   EXPECT_TRUE(has(notes, "now: hold n1->n3\n")) << notes;
-  EXPECT_EQ(stepping.notes("hold n1->n3"), "those messages or lanes are already held\n");
+  EXPECT_EQ(stepping.notes("hold n1->n3"), "those links or goroutines (lanes) are already held\n");
 }
 
 TEST(Conditions, AFaultWithAnEndIsUndoneByTheWorldsClock) {
@@ -30,7 +30,7 @@ TEST(Conditions, EachComesOnce) {
   Stepping stepping = elected();
   stepping.run("when value(\"a\") == \"1\" hold n1->n3 for 100ms\nput a 1\nrun 1s");
 
-  EXPECT_EQ(stepping.notes("release"), "none of those messages or lanes is held\n");
+  EXPECT_EQ(stepping.notes("release"), "none of those links or goroutines (lanes) is held\n");
   EXPECT_FALSE(has(stepping.notes("put a 1"), "now: "));
 }
 

@@ -108,7 +108,8 @@ TEST(SavedRun, WhatIsWrongHasItsLine) {
        "10:1: expected a command (\"> \"), an action (two blanks) or \"end\", found "
        "\"fsync\""},
       {10, "| more",
-       "10:1: expected an action, because a command cannot be continued after its actions, found "
+       "10:1: expected an action; a command's continuation lines must come before its actions, "
+       "found "
        "\"| more\""},
       {16, "  next x257  000000ff",
        "16:9: expected a number of steps from 1 to 256, found \"257  "

@@ -58,7 +58,7 @@ TEST(ParserErrors, NameThePlaceAndWhatWasExpected) {
        "(#1, #2, ...), found \"App\""},
       {"crash n2 keep some", "t.crank:1:15: expected all, none or torn, found \"some\""},
       {"crash n2 at",
-       "t.crank:1:12: expected a crash point (raftBeforeSave, ...), found the end of the "
+       "t.crank:1:12: expected a failpoint (raftBeforeSave, ...), found the end of the "
        "line"},
       {"crash n2 at walBeforeSync torn 1", "t.crank:1:27: expected keep, found \"torn\""},
       {"crash n2 keep all keep none", "t.crank:1:19: expected at, found \"keep\""},
@@ -66,7 +66,8 @@ TEST(ParserErrors, NameThePlaceAndWhatWasExpected) {
       {"partition n1 |",
        "t.crank:1:15: expected groups of members (n1 | n2 n3), found the end of the "
        "line"},
-      {"partition n1 | n2 n1", "t.crank:1:11: expected n1 in one group only"},
+      {"partition n1 | n2 n1",
+       "t.crank:1:11: expected n1 to appear in only one group of the partition"},
       {"until n1.applied == 3 4", "t.crank:1:23: expected within, found \"4\""},
       {"always safe leader == n1",
        "t.crank:1:8: expected a name and a colon (safe:), found \"safe\""},
@@ -80,9 +81,9 @@ TEST(ParserErrors, NameThePlaceAndWhatWasExpected) {
       {"ask Which?\n- one\n+ two\n+ three",
        "t.crank:4:1: a question may have only one correct choice (+)"},
       {"ask Which?\n- one",
-       "t.crank:1:1: a question needs, on the lines below it, either two or more choices (each "
-       "with a condition, *, or one correct, +, and the others wrong, -) or an expression to "
-       "predict (?)"},
+       "t.crank:1:1: expected the question's choices or an expression to predict (`? EXPR`) on the "
+       "next lines. Give two or more choices: either all as `* TEXT | CONDITION`, or one correct "
+       "`+ TEXT` and the others as `- TEXT`"},
       {"txn if mod(\"k\") > \"0\"",
        "t.crank:1:22: expected \"then\" and requests (put, get, del), found "
        "the end of the line"},
@@ -114,7 +115,7 @@ TEST(ParserErrors, WhatStandsInOneAnotherHasABottom) {
   EXPECT_EQ(error_of(repeated("repeat 1 ", kDeep) + "step"),
             "t.crank:1:10: commands may be nested at most 20 levels deep");
   EXPECT_EQ(error_of("print n1" + repeated(".a", kDeep)),
-            "t.crank:1:209: expected fewer terms in a row, found \".\"");
+            "t.crank:1:209: expected a shorter chain of .NAME lookups, found \".\"");
   EXPECT_EQ(error_of("print " + repeated("(", kDeep)),
             "t.crank:1:57: expected an expression that is nested less deeply, found \"(\"");
 }

@@ -85,7 +85,7 @@ TEST(Script, TheFirstErrorHasItsPlace) {
             "positive number, found \"fast\"");
   EXPECT_EQ(error_of("\n----\nx\n"), "s.crank:2:1: expected a command before this ---- line");
   EXPECT_EQ(error_of("step\n----\n----\nx\n"),
-            "s.crank:3:1: expected two lines of ---- at the end of this output");
+            "s.crank:3:1: expected two ---- lines to close this block of expected output");
 }
 
 TEST(Script, CarriageReturnsAreNoPartOfALine) {

@@ -158,53 +158,48 @@ constexpr std::array kSnapshotFlags{
 constexpr std::array kLockFlags{
     FlagRow{"ttl", '\0', "TTL", "",
             "TTL of the session lease in seconds; the lock is freed when it expires", "60"},
-    FlagRow{"name", '\0', "NAME", "",
-            "name by which other commands refer to this lock client (default: lock1, lock2, ...)"},
+    FlagRow{"name", '\0', "NAME", "", "name of this lock client (default: lock1, lock2, ...)"},
 };
 
 constexpr std::array kElectFlags{
     FlagRow{"listen", 'l', "", "", "observe the election instead of campaigning", "", "", -1},
     FlagRow{"name", '\0', "NAME", "",
-            "name by which other commands refer to this election client (default: elect1, elect2, "
+            "name of this election client (default: elect1, elect2, "
             "...)"},
 };
 
 constexpr std::array kAgentFlags{
     FlagRow{"faulty", '\0', "", "",
-            "run a deliberately faulty agent; same as --no-revision --no-retry"},
+            "run an agent that can miss tasks; same as --no-revision --no-retry"},
     FlagRow{"no-revision", '\0', "", "",
             "start the watch at the current revision, which misses any events since the keys were "
             "listed"},
     FlagRow{"no-resume", '\0', "", "",
             "after a disconnect, watch from the current revision instead of resuming"},
     FlagRow{"no-relist", '\0', "", "",
-            "after a compaction, watch from the current revision without listing again"},
+            "after a compaction, watch from the current revision without listing the keys again"},
     FlagRow{"no-retry", '\0', "", "", "make the agent exit on its first error instead of retrying"},
     FlagRow{"no-deadline", '\0', "", "", "send requests without a deadline"},
-    FlagRow{"name", '\0', "NAME", "",
-            "name by which other commands refer to this agent (default: agent1, agent2, ...)"},
+    FlagRow{"name", '\0', "NAME", "", "name of this agent (default: agent1, agent2, ...)"},
 };
 
 constexpr std::array kInformerFlags{
-    FlagRow{"name", '\0', "NAME", "",
-            "name by which other commands refer to this informer (default: informer1, ...)"},
+    FlagRow{"name", '\0', "NAME", "", "name of this informer (default: informer1, ...)"},
 };
 
 constexpr std::array kTransferFlags{
     FlagRow{"isolation", '\0', "",
             "serializable-snapshot serializable repeatable-reads read-committed",
             "the isolation level of the transaction"},
-    FlagRow{"name", '\0', "NAME", "",
-            "name by which other commands refer to this transfer (default: transfer1, ...)"},
+    FlagRow{"name", '\0', "NAME", "", "name of this transfer (default: transfer1, ...)"},
 };
 
 constexpr std::array kMonkeyFlags{
     FlagRow{"operations", '\0', "COUNT", "",
             "number of random operations to run (default: until canceled)", "0", "", 0, "deeds"},
     FlagRow{"every", '\0', "DURATION", "", "pause between operations (default: 100ms)"},
-    FlagRow{"restarts", '\0', "", "", "restart random members as well as sending requests"},
-    FlagRow{"name", '\0', "NAME", "",
-            "name by which other commands refer to this random client (default: monkey1, ...)"},
+    FlagRow{"restarts", '\0', "", "", "also restart random members"},
+    FlagRow{"name", '\0', "NAME", "", "name of this random client (default: monkey1, ...)"},
 };
 
 constexpr std::array kProgramCommands{
@@ -217,15 +212,14 @@ constexpr std::array kProgramCommands{
                .act = snapshot,
                .begin = begin_snapshot,
                .is_call = true},
-    CommandRow{
-        .name = "lock",
-        .usage = "KEY [TEXT]",
-        .flags = kLockFlags,
-        .help = "acquires a distributed lock, like etcdctl lock, and holds it until `cancel`. If "
-                "an `echo` command follows the key, the lock is released when that command ends",
-        .example = "lock mutex --name a",
-        .begin = begin_lock,
-        .is_call = true},
+    CommandRow{.name = "lock",
+               .usage = "KEY [TEXT]",
+               .flags = kLockFlags,
+               .help = "acquires a distributed lock, like etcdctl lock, and holds it until "
+                       "`cancel`. If TEXT is an `echo` command, runs it and then releases the lock",
+               .example = "lock mutex --name a",
+               .begin = begin_lock,
+               .is_call = true},
     CommandRow{.name = "elect",
                .usage = "KEY [VALUE]",
                .flags = kElectFlags,

@@ -116,7 +116,8 @@ Result<client::ClientCommand> begin_member(const Arguments& arguments) {
   if (arguments.has("remove")) return asks(ClusterRequest(rpc::MemberRemoveRequest{id}));
   if (arguments.has("promote")) return asks(ClusterRequest(rpc::MemberPromoteRequest{id}));
   const std::vector<std::string> urls = comma_parts(arguments.text("--peer-urls"));
-  if (urls.empty()) return fail_at(arguments.place(), "expected --peer-urls");
+  if (urls.empty())
+    return fail_at(arguments.place(), "expected --peer-urls with the member's peer URLs");
   if (arguments.has("update")) return asks(ClusterRequest(rpc::MemberUpdateRequest{id, urls}));
   return asks(ClusterRequest(rpc::MemberAddRequest{urls, arguments.is_on("--learner")}));
 }
@@ -162,10 +163,10 @@ Result<client::ClientCommand> begin_downgrade(const Arguments& arguments) {
 
 constexpr std::array kLeaseFlags{
     FlagRow{"keys", '\0', "", "", "timetolive: list the attached keys", "", "timetolive"},
-    FlagRow{"once", '\0', "", "", "keep-alive: an expired lease is an error", "", "keep-alive"},
-    FlagRow{"name", '\0', "NAME", "",
-            "keep-alive: name by which other commands refer to the client that renews the lease",
-            "", "keep-alive"},
+    FlagRow{"once", '\0', "", "", "keep-alive: renew once; fail if the lease has expired", "",
+            "keep-alive"},
+    FlagRow{"name", '\0', "NAME", "", "keep-alive: name of the client that renews the lease", "",
+            "keep-alive"},
 };
 
 constexpr std::array kUserFlags{

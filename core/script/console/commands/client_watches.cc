@@ -78,12 +78,14 @@ constexpr std::array kWatchFlags{
     FlagRow{"prev-kv", '\0', "", "", "include the previous key-value pair in each event"},
     FlagRow{"progress-notify", '\0', "", "", "request periodic progress notifications while idle"},
     FlagRow{"require-leader", '\0', "", "",
-            "cancel the watch if its member loses the leader; implied by `etcdctl watch`, and at "
-            "the prompt of `orrery console`"},
+            "cancel the watch if its member has no leader; the default for `etcdctl watch` and at "
+            "the `orrery console` prompt"},
     FlagRow{"name", '\0', "NAME", "", "name of the watch (default: w1, w2, ...)", "", "", 1},
     FlagRow{"window", '\0', "COUNT", "",
-            "flow-control window of the new connection's streams, in bytes", "0"},
-    FlagRow{"frame", '\0', "COUNT", "", "maximum frame size of the new connection, in bytes", "0"},
+            "HTTP/2 flow-control window of the streams on the watch's new connection, in bytes",
+            "0"},
+    FlagRow{"frame", '\0', "COUNT", "",
+            "maximum HTTP/2 frame size of the watch's new connection, in bytes", "0"},
     FlagRow{"slow", '\0', "", "",
             "stop reading from the watch as soon as it is created, to simulate a slow client"},
     FlagRow{"with", '\0', "WATCH", "",
@@ -94,8 +96,7 @@ constexpr std::array kPollFlags{
     FlagRow{"recursive", '\0', "", "", "include all keys under KEY"},
     FlagRow{"after", '\0', "COUNT", "",
             "return the first change after this etcd v2 index (default: the next change)", "0"},
-    FlagRow{"name", '\0', "NAME", "",
-            "name by which other commands refer to this long poll (default: p1, p2, ...)"},
+    FlagRow{"name", '\0', "NAME", "", "name of this long poll (default: p1, p2, ...)"},
 };
 
 constexpr std::array kWatchCommands{

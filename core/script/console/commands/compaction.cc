@@ -85,7 +85,7 @@ Result<void> check_compaction(const Arguments& arguments) {
   }
   const Capture* point = arguments.find("--at");
   if (point == nullptr) return {};
-  if (!arguments.has("--crash")) return fail_at(point->place, "expected --crash MEMBER with --at");
+  if (!arguments.has("--crash")) return fail_at(point->place, "--at requires --crash MEMBER");
   const auto known = server::find_crash_point(point->text);
   if (!known) return fail_at(point->place, known.error().detail);
   return {};
@@ -95,11 +95,10 @@ constexpr std::array kCompactionFlags{
     FlagRow{"physical", '\0', "", "",
             "respond only after the compacted revisions are deleted from the backend"},
     FlagRow{"batch-limit", '\0', "N", "",
-            "revisions deleted per compaction batch; it can be changed until the run's first "
-            "compaction"},
+            "revisions deleted per batch; cannot change after the run's first compaction"},
     FlagRow{"crash", '\0', "MEMBER", "", "crash this member in the middle of the compaction"},
     FlagRow{"at", '\0', "POINT", "",
-            "the crash point at which that member crashes (default: before the last batch)"},
+            "the failpoint at which the --crash member crashes (default: before the last batch)"},
 };
 
 constexpr std::array kCompactionCommands{

@@ -178,7 +178,7 @@ Result<void> list_pins(Interpreter& on, const Arguments& /*none*/) {
 
 Result<void> has_search_text(const Arguments& arguments) {
   if (!trimmed(arguments.text("TEXT")).empty()) return {};
-  return fail_at(arguments.place(), "expected a text to search for, as in `search MsgVote`");
+  return fail_at(arguments.place(), "expected the text to search for, as in `search MsgVote`");
 }
 
 Result<void> search_text(Interpreter& on, const Arguments& arguments) {
@@ -200,9 +200,10 @@ constexpr std::array kDebuggerCommands{
     CommandRow{.name = "break",
                .usage = "[hit N] (key KEY [on MEMBER] | change EXPR | message TYPE [LINK] | "
                         "violation | FILE:LINE [true | false] [on MEMBER] | CONDITION)",
-               .help = "sets a breakpoint. It can stop when a key is written, a value changes, a "
-                       "message is delivered, an invariant is violated, a source line runs, or a "
-                       "condition holds. `hit 3` skips the first two hits",
+               .help =
+                   "sets a breakpoint. It can stop when a key is written, an expression changes, a "
+                   "message is delivered, an invariant is violated, a source line runs, or a "
+                   "condition holds. `hit 3` skips the first two hits",
                .example = "break n2.role == leader",
                .act = set_breakpoint},
     CommandRow{.name = "breakpoints",
@@ -228,7 +229,7 @@ constexpr std::array kDebuggerCommands{
                .act = continue_backward},
     CommandRow{.name = "last-change",
                .usage = "(key KEY [on MEMBER] | EXPR)",
-               .help = "goes back to the last step that changed a key or a value",
+               .help = "goes back to the last step that changed a key or an expression's value",
                .example = "last-change n1.term",
                .act = last_change},
     CommandRow{.name = "pin",

@@ -203,7 +203,8 @@ Result<void> has_each_once(const Arguments& arguments) {
   for (const auto& group : groups_of(arguments.text("GROUPS"))) {
     for (const std::string& party : group) {
       if (seen.insert(party).second) continue;
-      return fail_at(arguments.find("GROUPS")->place, "expected " + party + " in one group only");
+      return fail_at(arguments.find("GROUPS")->place,
+                     "expected " + party + " to appear in only one group of the partition");
     }
   }
   return {};
@@ -309,14 +310,13 @@ constexpr std::array kRestartFlags = with_member_flags(std::array{
 
 constexpr std::array kPartitionFlags{
     FlagRow{"one-way", '\0', "", "",
-            "make the partition one-way: drop only the messages that the first group sends", "", "",
-            -1},
+            "drop only the messages that the first group sends to the others", "", "", -1},
 };
 
 constexpr std::array kCampaignFlags{
     FlagRow{"alone", '\0', "", "",
-            "tick only this member, so the others keep their leader lease even if the leader is "
-            "down (always so in labs)"},
+            "advance only this member's election timer, so followers of a crashed leader may still "
+            "refuse to vote (always on in labs)"},
 };
 
 constexpr std::array kFaultCommands{
@@ -332,14 +332,15 @@ constexpr std::array kFaultCommands{
                .example = "campaign n2",
                .act = campaign_now,
                .actions = campaign},
-    CommandRow{.name = "crash",
-               .usage = "MEMBER [keep (all | none | torn N)] [at POINT]",
-               .help = "crashes a member. `keep` chooses which writes survive if they have not "
-                       "been fsynced yet",
-               .example = "crash n2 keep torn 1 at raftBeforeSave",
-               .usual = "keep none",
-               .act = crash_at,
-               .actions = crash},
+    CommandRow{
+        .name = "crash",
+        .usage = "MEMBER [keep (all | none | torn N)] [at POINT]",
+        .help = "crashes a member. `keep` chooses which unsynced writes survive (`torn N`: each "
+                "file's first N unsynced sectors). `at POINT` first runs to that failpoint",
+        .example = "crash n2 keep torn 1 at raftBeforeSave",
+        .usual = "keep none",
+        .act = crash_at,
+        .actions = crash},
     CommandRow{.name = "restart",
                .usage = "MEMBER",
                .flags = kRestartFlags,
@@ -368,9 +369,8 @@ constexpr std::array kFaultCommands{
     CommandRow{
         .name = "select",
         .usage = "MEMBER (read (leader-changed | answer | timeout) | proposal (result | timeout))",
-        .help = "chooses which case wins when several cases of a Go `select` are ready. It applies "
-                "to the `select` in which a member waits for a read or a proposal. By default, the "
-                "first case listed wins",
+        .help = "etcd waits for a read or a proposal in a Go `select`. This command chooses which "
+                "case wins when several are ready (default: the first one listed)",
         .example = "select n1 read answer",
         .actions = select_case},
     CommandRow{.name = "partition",

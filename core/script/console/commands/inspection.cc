@@ -90,7 +90,7 @@ Result<void> why_action(Interpreter& on, const std::string& wanted) {
   const bool is_free = explanation.guards.empty() && explanation.outcome;
   on.say_prose(Piece::Wording::Explanation,
                explained(sim::to_text(*action), explanation) +
-                   (is_free ? "  this action depends on no condition\n" : ""));
+                   (is_free ? "  this action has no preconditions\n" : ""));
   return {};
 }
 
@@ -222,7 +222,7 @@ Result<void> counters(Interpreter& on, const Arguments& /*none*/) {
 constexpr std::array kLookCommands{
     CommandRow{.name = "why",
                .usage = "[N | ACTION]",
-               .help = "explains a step by listing the conditions that the code checked. For an "
+               .help = "explains step N by listing the conditions that the code checked. For an "
                        "action that cannot run yet, explains what it is waiting for",
                .example = "why 42",
                .act = why},

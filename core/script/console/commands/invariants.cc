@@ -96,8 +96,8 @@ constexpr std::array kInvariantCommands{
     CommandRow{.name = "expect",
                .usage = "(output [WATCH] | ASSERTION)",
                .block = Block::Output,
-               .help = "asserts that a condition is true. `expect output` asserts that the printed "
-                       "output matches the next lines of the script",
+               .help = "asserts that a condition is true. `expect output` asserts that the last "
+                       "client command (or WATCH) printed the lines that follow",
                .example = "expect all m: m.applied == n1.applied",
                .act = expect},
     CommandRow{.name = "always",
@@ -111,7 +111,7 @@ constexpr std::array kInvariantCommands{
                .example = "forget together",
                .act = forget},
     CommandRow{.name = "invariants",
-               .help = "lists the invariants stated with `always`, and whether they hold",
+               .help = "lists the invariants added with `always`, and whether they hold",
                .example = "invariants",
                .act = invariants},
 };
@@ -121,9 +121,7 @@ constexpr std::array kInvariantCommands{
 CommandRow claims_command() {
   return {.name = "claims",
           .group = Group::Invariant,
-          .help =
-              "lists the invariants added with `always`, and the breakpoints (an old form of "
-              "`invariants`)",
+          .help = "an old form of `invariants` that also lists the breakpoints",
           .example = "claims",
           .act = invariants_and_breakpoints};
 }

@@ -99,10 +99,10 @@ Result<CommandBody> ask(const Arguments& arguments) {
   const bool is_told =
       ask.choices.size() > 1 && ask.conditions.empty() && (ask.right != 0 || is_kept_back);
   if (is_typed || (ask.sought.empty() && (is_judged || is_told))) return ask;
-  return fail_at(
-      arguments.place(),
-      "a question needs, on the lines below it, either two or more choices (each with a condition, "
-      "*, or one correct, +, and the others wrong, -) or an expression to predict (?)");
+  return fail_at(arguments.place(),
+                 "expected the question's choices or an expression to predict (`? EXPR`) on the "
+                 "next lines. Give two or more choices: either all as `* TEXT | CONDITION`, or one "
+                 "correct `+ TEXT` and the others as `- TEXT`");
 }
 
 // Without text, repeats the current task with the values that it had when it began.
@@ -200,7 +200,8 @@ constexpr std::array kFocusFlags{
     FlagRow{"watcher", '\0', "KEY", "",
             "select this watcher, by the name that `show MEMBER watch` prints"},
     FlagRow{"hide-commit", '\0', "", "",
-            "in raft-logs, hide what is committed or applied until the question is answered"},
+            "in the raft-logs view, hide which entries are committed or applied until the student "
+            "answers"},
 };
 
 Result<void> check_focus(const Arguments& arguments) {
@@ -273,13 +274,13 @@ constexpr std::array kLabCommands{
                .act = task},
     CommandRow{.name = "goal",
                .usage = "CONDITION",
-               .help = "sets the goal of a lab task: the task is solved when the condition is true",
+               .help = "sets the condition that the student must make true to solve a lab task",
                .example = "goal leader == n2",
                .act = goal},
     CommandRow{.name = "aim",
                .usage = "CONDITION",
-               .help = "sets the goal of a lab task that has no reference solution. The students' "
-                       "copy of a lab uses `aim` in place of `goal`",
+               .help = "sets the goal of a lab task that has no reference solution. It replaces "
+                       "`goal` in the students' copy of a lab",
                .example = "aim leader == n2",
                .act = state},
     CommandRow{.name = "limit",
@@ -294,7 +295,7 @@ constexpr std::array kLabCommands{
         .usage = "(stage | raft-logs | revisions | watchers | interval-tree | key-index | frames | "
                  "old-watch | members | leases | auth | clients | disk | pages) [MEMBER]",
         .flags = kFocusFlags,
-        .help = "sets which debugger view opens for this part of a lab. Options select a log "
+        .help = "sets which debugger view opens at this point in a lab. Options select a log "
                 "entry, revision or watcher in that view",
         .example = "focus raft-logs n1 --entry=7",
         .act = state,

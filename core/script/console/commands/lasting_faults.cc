@@ -208,8 +208,8 @@ constexpr std::array kLastingFaultCommands{
                .actions = on_member<wall_clock_jump>},
     CommandRow{.name = "failpoint",
                .usage = "MEMBER POINT TERM",
-               .help = "sets a gofail failpoint, where the member then sleeps, returns early or "
-                       "panics. For example, `3*sleep(500)` sleeps for 500 ms on the next three "
+               .help = "makes a member sleep, return early or panic at a gofail failpoint. For "
+                       "example, `3*sleep(500)` sleeps for 500 ms on the next three "
                        "hits. `off` disables the failpoint",
                .example = "failpoint n1 raftBeforeSave panic",
                .actions = on_member<failpoint_setting>,

@@ -125,8 +125,8 @@ Result<Actions> on_parts(const sim::World& world, const Arguments& arguments) {
   if (!wanted) return fail(wanted.error());
   const HeldParts held = all_held(world);
   Actions out{.all = {},
-              .already = kHolds ? "those messages or lanes are already held"
-                                : "none of those messages or lanes is held"};
+              .already = kHolds ? "those links or goroutines (lanes) are already held"
+                                : "none of those links or goroutines (lanes) is held"};
   for (const auto& what : *wanted) {
     const bool is_held = std::ranges::count(held, what) > 0;
     if (is_held != kHolds) out.all.emplace_back(Action{what});
@@ -136,9 +136,10 @@ Result<Actions> on_parts(const sim::World& world, const Arguments& arguments) {
 
 Result<Actions> hold_now(const sim::World& world, const Arguments& arguments) {
   if (!arguments.has("POINT")) return on_parts<sim::Hold>(world, arguments);
-  return fail(Errc::WrongUse,
-              text("at {}: cannot wait for a crash point while the cluster runs in real time",
-                   arguments.text("POINT")));
+  return fail(
+      Errc::WrongUse,
+      text("cannot wait for the crash point (failpoint) {} while the cluster runs in real time",
+           arguments.text("POINT")));
 }
 
 Result<void> hold_at(Interpreter& on, const Arguments& arguments) {
@@ -157,7 +158,7 @@ constexpr std::array kMessageCommands{
                .check = is_one_message},
     CommandRow{.name = "drop",
                .usage = "LINK [TYPE] [#K]",
-               .help = "drops a message",
+               .help = "drops a message that is in flight",
                .example = "drop n1->n2 MsgHeartbeat",
                .usual = "#1",
                .actions = on_message<sim::Drop>,
@@ -172,14 +173,14 @@ constexpr std::array kMessageCommands{
                .check = is_one_message},
     CommandRow{.name = "delay",
                .usage = "LINK [TYPE] [#K] DURATION",
-               .help = "delays a message",
+               .help = "delays a message that is in flight",
                .example = "delay n1->n2 MsgApp 50ms",
                .usual = "#1",
                .actions = delay,
                .check = is_one_message},
     CommandRow{.name = "hold",
                .usage = "(LINK [TYPE] | MEMBER LANE [at POINT])",
-               .help = "holds back a link's messages until `release`. It can also pause one of a "
+               .help = "delays a link's messages until `release`. It can also pause one of a "
                        "member's goroutines (lanes), as in `hold n2 apply`. With `at POINT`, the "
                        "simulation first runs until the member reaches that failpoint",
                .example = "hold n2 apply",

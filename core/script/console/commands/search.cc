@@ -44,7 +44,7 @@ Result<Explored> explore_timeouts(Interpreter& on, const Expression& wanted, con
     all->states += one->states;
     all->is_whole = all->is_whole && one->is_whole;
     if (!one->is_found) continue;
-    on.note("this needs other election timeouts than the ones that the seed chose");
+    on.note("the search had to change which member's election timeout fires first");
     path.insert(path.end(), one->actions.begin(), one->actions.end());
     return Explored{.is_found = true, .is_whole = false, .states = all->states, .actions = path};
   }
@@ -72,7 +72,8 @@ Result<void> find(Interpreter& on, const Arguments& arguments) {
                                          "tries no other timeouts, delays or lost messages",
                                          to_text(wanted), found.states));
   }
-  on.note(text("found after {} steps, among {} states", found.actions.size(), found.states));
+  on.note(text("the condition becomes true after {} steps; {} states were searched",
+               found.actions.size(), found.states));
   const auto begun = found.actions.empty() ? Result<void>() : on.start_branch({});
   if (!begun) return begun;
   return on.perform_aloud(Actions{.all = found.actions});
@@ -97,11 +98,12 @@ Result<void> futures(Interpreter& on, const Arguments& arguments) {
     };
     if (fall(i) > 0 && (steepest == 0 || fall(i) > fall(steepest))) steepest = i;
   }
-  on.print(text("{:>8}  of {} futures so many end with {}", "step", count, to_text(bad)));
+  on.print(text("{:>8}  how many of {} random simulations from this step end with {}", "step",
+                count, to_text(bad)));
   for (std::size_t i = 0; i < fates.size(); ++i) {
     const std::string bar(fates[i].ends_so * 40 / count, '#');
     on.print(text("{:>8} {:>3} {}{}", fates[i].step, fates[i].ends_so, bar,
-                  i == steepest && i != 0 ? "  <- most was decided here" : ""));
+                  i == steepest && i != 0 ? "  <- largest increase" : ""));
   }
   return {};
 }
@@ -119,9 +121,10 @@ Result<void> without(Interpreter& on, const Arguments& arguments) {
   const sim::World before = on.world_at(step - 1);
   const sim::Action left_out = on.timeline().action_before(step);
   if (!narration::is_fault(left_out)) {
-    return fail(Errc::WrongUse, text("step {} is not an injected fault, and `without` can replay "
-                                     "the run only without a fault. The step is: {}",
-                                     step, describe(before, left_out)));
+    return fail(
+        Errc::WrongUse,
+        text("`without` can skip only an injected fault, such as a crash, but step {} is: {}", step,
+             describe(before, left_out)));
   }
   // If the cursor is before the fault, use the moment of the fault.
   if (step > position) {
@@ -166,17 +169,15 @@ constexpr std::array kSearchCommands{
                .usage = "CONDITION [of N]",
                .help = "finds the step that caused a bad outcome, which CONDITION describes. It "
                        "rewinds to several earlier steps, heals all faults, and runs N random "
-                       "simulations from each. It prints how many of them end in the bad outcome",
+                       "simulations from each. It prints how many end in that outcome",
                .example = "futures leader.version(\"hello\") == 0",
                .act = futures},
-    CommandRow{
-        .name = "without",
-        .usage = "[N]",
-        .help =
-            "shows what would have happened without a fault, such as a crash. It replays the run "
-            "on a new timeline branch and skips the fault at step N (default: the last step)",
-        .example = "without 133",
-        .act = without},
+    CommandRow{.name = "without",
+               .usage = "[N]",
+               .help = "replays the run on a new timeline branch without the fault, such as a "
+                       "crash, that was injected at step N (default: the last step)",
+               .example = "without 133",
+               .act = without},
 };
 
 }  // namespace

@@ -26,7 +26,7 @@ Result<server::ServerFlags> server_flags_in(const Arguments& arguments) {
   });
   if (gates.empty()) return out;
   return fail_at(arguments.find("--feature-gates")->place,
-                 text("the simulator cannot honor the feature gate {}; expected NAME=true or "
+                 text("the simulator does not support the feature gate {}; expected NAME=true or "
                       "NAME=false for {}",
                       excerpt(gates.front()), joined(known, ", ")));
 }

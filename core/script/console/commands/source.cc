@@ -174,20 +174,18 @@ Result<void> find_counterexample(Interpreter& on, const Arguments& arguments) {
 }
 
 constexpr std::array kSourceCommands{
-    CommandRow{
-        .name = "source",
-        .usage = "[PLACE]",
-        .help = "prints the source code of a function, and marks each condition in it as true or "
-                "false. By default, it prints the function that ran in the last step",
-        .example = "source maybe_commit",
-        .act = list_source},
-    CommandRow{
-        .name = "executions",
-        .usage = "FILE:LINE [on MEMBER]",
-        .help = "counts how often the condition at FILE:LINE was checked in the current run, and "
-                "how often it was false. `source` shows which lines have such conditions",
-        .example = "executions commit.cc:27",
-        .act = print_executions},
+    CommandRow{.name = "source",
+               .usage = "[PLACE]",
+               .help = "prints a function of Orrery's source code (default: the one that ran in "
+                       "the last step), and marks each condition as true or false",
+               .example = "source maybe_commit",
+               .act = list_source},
+    CommandRow{.name = "executions",
+               .usage = "FILE:LINE [on MEMBER]",
+               .help = "counts how often this run checked the condition at FILE:LINE in Orrery's "
+                       "source code, and how often it was false. `source` shows these conditions",
+               .example = "executions commit.cc:27",
+               .act = print_executions},
     CommandRow{.name = "previous-execution",
                .usage = "FILE:LINE [true | false] [on MEMBER]",
                .help = "goes back to the most recent step that checked the condition at FILE:LINE "
@@ -204,8 +202,8 @@ constexpr std::array kSourceCommands{
         .name = "counterexample",
         .usage = "RULE [on | off] [at COUNT]",
         .help = "loads an example run in which a safety rule is switched off and an invariant is "
-                "violated. With `on`, the same script runs with the rule switched on, and every "
-                "invariant holds. `at COUNT` goes to that step number (default: the last step)",
+                "violated. `on` runs the same example with the rule on, and every invariant holds. "
+                "`at COUNT` goes to step COUNT (default: the last)",
         .example = "counterexample commit_own_term at 0",
         .act = load_counterexample},
     CommandRow{

@@ -68,7 +68,7 @@ Result<void> branches(Interpreter& on, const Arguments& /*none*/) {
 constexpr std::array kTimeCommands{
     CommandRow{.name = "back",
                .usage = "[N]",
-               .help = "steps backward N steps",
+               .help = "undoes the last N steps",
                .example = "back 3",
                .usual = "1",
                .act = back},

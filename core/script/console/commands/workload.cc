@@ -239,7 +239,7 @@ constexpr std::array kWorkloadFlags{
     FlagRow{"watchers", '\0', "COUNT", "", "how many watchers to start (default 50)"},
     FlagRow{"updates", '\0', "COUNT", "",
             "how many updates to make after creating the keys (default: a fifth of the keys)"},
-    FlagRow{"deletes", '\0', "COUNT", "", "how many keys are deleted (default: one in 50)"},
+    FlagRow{"deletes", '\0', "COUNT", "", "how many keys to delete (default: one in 50)"},
     FlagRow{"seed", '\0', "COUNT", "",
             "random seed that selects the keys that are watched, updated and deleted"},
     FlagRow{"via", '\0', "MEMBER", "", "the member that receives the requests"},

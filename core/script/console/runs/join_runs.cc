@@ -278,7 +278,7 @@ class Joiner {
     }
     if (const std::size_t count = passages_.from_nobody + unsent_; count > 0) {
       out.push_back(
-          text("{} message(s) were received whose sending appears in no recording", count));
+          text("{} message(s) were received, but no recording shows them being sent", count));
     }
     return out;
   }

@@ -165,7 +165,7 @@ class RunReader {
   Result<void> read_continuation() {
     RecordedCommand& command = run_.commands.back();
     if (!command.actions.empty())
-      return expected("an action, because a command cannot be continued after its actions");
+      return expected("an action; a command's continuation lines must come before its actions");
     command.text += "\n" + std::string(here().size() > 2 ? here().substr(2) : "");
     return {};
   }

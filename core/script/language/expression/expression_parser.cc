@@ -188,7 +188,7 @@ class ExpressionParser {
     const bool is_negated = take("-");
     auto node = primary();
     for (int depth = 0; node && is("."); ++depth) {
-      if (depth == kDepthMax) return expected("fewer terms in a row");
+      if (depth == kDepthMax) return expected("a shorter chain of .NAME lookups");
       node = member_of(*node);
     }
     if (node && is("@")) node = at_revision(*node);
@@ -199,7 +199,7 @@ class ExpressionParser {
   Result<NodeIndex> member_of(NodeIndex subject) {
     advance();
     const std::size_t at = token_.offset;
-    if (token_.kind != TokenKind::Name) return expected("a term after the dot (n1.applied)");
+    if (token_.kind != TokenKind::Name) return expected("a name after the dot, as in n1.applied");
     StateTerm node{.name = token_.text, .arguments = {subject}};
     advance();
     const auto more = arguments();
@@ -210,7 +210,7 @@ class ExpressionParser {
 
   Result<NodeIndex> at_revision(NodeIndex node) {
     if (!holds_alternative<StateTerm>(out_.nodes[node].what)) {
-      return expected("@ only after a term (hashkv(n1)@7)");
+      return expected("a state value before @REVISION, as in hashkv(n1)@7");
     }
     advance();
     // The term is the last node, and must move after its new argument.

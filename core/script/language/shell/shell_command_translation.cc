@@ -224,7 +224,7 @@ bool take_proxy(const std::vector<Written>& words, ExampleHosts& machines, Trans
     const std::string at = is_joined ? words[i].text.substr(kListen.size() + 1)
                                      : words[std::min(i + 1, words.size() - 1)].text;
     machines.add_proxy(at);
-    out.notes.push_back(text("{} is treated as n1's address, as if through a proxy", at));
+    out.notes.push_back(text("no proxy is started; requests to {} go directly to n1", at));
     return true;
   }
   return false;

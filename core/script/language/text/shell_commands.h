@@ -20,7 +20,8 @@ inline std::optional<std::string> instead_of_shell_command(std::string_view name
       {"for while do done seq",
        "`repeat 10 put key% value%` runs a command 10 times, with % as the counter"},
       {"sleep", "`run 2s` advances virtual time"},
-      {"if then else fi case", "`expect` checks a condition, and `when` injects a fault on one"},
+      {"if then else fi case",
+       "`expect` checks a condition, and `when` injects a fault once a condition is true"},
       {"kill killall pkill", "`crash n1` stops a member, and `restart n1` starts it again"},
       {"iptables", "`partition n1` isolates a member, and `heal` reconnects it"},
   }};

@@ -54,15 +54,17 @@ void judge(Round& round, const MonitorOptions& options) {
     const auto behind = static_cast<std::int64_t>(newest - one.applied);
     one.late_rounds = behind > options.tolerance ? one.late_rounds + 1 : 0;
     if (one.late_rounds >= options.rounds) {
-      round.alerts.push_back(text("{} is {} entries behind, for {} checks in a row", one.endpoint,
-                                  behind, one.late_rounds));
+      round.alerts.push_back(
+          text("{} is {} Raft log entries behind, and has lagged in {} checks in a row",
+               one.endpoint, behind, one.late_rounds));
     }
     for (std::size_t j = 0; j < i; ++j) {
       const MemberSample& other = round.samples[j];
       if (!differ(one, other)) continue;
       round.diverged = true;
-      round.alerts.push_back(text("{} and {} DIFFER at revision {}: {:x} and {:x}", other.endpoint,
-                                  one.endpoint, one.hash_revision, other.hash, one.hash));
+      round.alerts.push_back(text("{} and {} DIFFER at revision {}: their hashes are {:x} and {:x}",
+                                  other.endpoint, one.endpoint, one.hash_revision, other.hash,
+                                  one.hash));
     }
   }
 }
@@ -107,7 +109,7 @@ std::string metrics_of(const Round& round) {
     out += text("orrery_monitor_auth_revision{{endpoint=\"{}\"}} {}\n", one.endpoint,
                 *one.auth_revision);
   }
-  add_gauge(out, "orrery_monitor_diverged", "Whether two endpoints differ.");
+  add_gauge(out, "orrery_monitor_diverged", "Whether any two endpoints hold different data.");
   out += text("orrery_monitor_diverged {}\n", round.diverged ? 1 : 0);
   return out;
 }

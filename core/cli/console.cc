@@ -49,9 +49,10 @@ std::string greeting_of(const sim::World& world) {
       (members < kNumbers.size() ? std::string(kNumbers[members]) : std::to_string(members)) +
       (is_one ? " member waits" : " members wait");
   const std::uint32_t leader = lang::leader_number(world);
-  const std::string next = leader != 0
-                               ? text("n{} leads, ", leader)
-                               : text("`settle` lets {} elect a leader, ", is_one ? "it" : "them");
+  const std::string next =
+      leader != 0 ? text("n{} is the leader, ", leader)
+                  : text("`settle` runs the simulation so that {} can elect a leader, ",
+                         is_one ? "it" : "they");
   return text(
       "{} for your commands. `help` lists the commands, Tab completes them,\n{}`quit` ends.\n", who,
       next);

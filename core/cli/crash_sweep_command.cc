@@ -50,8 +50,8 @@ int sweep(const SweepCommand& options) {
                                         report->steps, report->crashes, report->findings.size());
   out(totals);
   if (report->crashes == 0) {
-    return stopped({Errc::Budget, text("{}: nothing was checked, because the run has no step to "
-                                       "crash at",
+    return stopped({Errc::Budget, text("{}: nothing was checked, because the run has no step at "
+                                       "which to test a power failure",
                                        options.what)});
   }
   return report->findings.empty() ? kHolds : kDoesNotHold;

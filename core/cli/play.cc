@@ -54,7 +54,8 @@ void tell_broken(const std::vector<lab::ViolatedInvariant>& broken, const std::s
   for (const lab::ViolatedInvariant& one : broken) {
     err(text("An invariant was violated: {}, at step {}: {}\n", one.what.invariant, one.step,
              one.what.sentence));
-    err(one.ended_by == 0 ? text("  To see it: orrery console {}, then `jump {}` and `why`. "
+    err(one.ended_by == 0 ? text("  To see it: orrery console {}, then type `jump {}` to go to "
+                                 "that step and `why` to explain it. "
                                  "docs/invariants.md explains {}.\n",
                                  shell_word(file), one.step, one.what.invariant)
                           : text("  To see more, write `show violations` above line {} of {}. "
@@ -74,8 +75,9 @@ int finish(Play& play, const std::optional<Error>& error, const PlayOptions& opt
   const sim::World& world = play.session().interpreter().world();
   for (const lang::TextPlace& place : play.session().prose_differences()) {
     err(
-        text("{}: note: the output differs only in prose, so this block passes. --rewrite updates "
-             "it; --strict makes it fail.\n",
+        text("{}: note: the output differs from the expected output only in the wording of "
+             "messages, so the check passes. --rewrite updates the expected output; --strict "
+             "treats the difference as a failure.\n",
              lang::to_text(place)));
   }
   const int status = error ? stopped(*error) : kHolds;
@@ -92,7 +94,7 @@ int finish(Play& play, const std::optional<Error>& error, const PlayOptions& opt
     return status;
   }
   if (status == kHolds) {
-    err(text("It holds: {}, {} steps, {} ms of virtual time.\n",
+    err(text("Passed: {}, {} steps, {} ms of virtual time.\n",
              narration::count_words(play.held(), "expectation"), world.steps(),
              world.now().value() / 1'000'000));
   }

@@ -109,8 +109,9 @@ Result<lang::Command> with_input(lang::SourceLine source, const std::string& inp
   } else if (!as_typed && row != nullptr && row->name == "put") {
     source.text += " " + quoted(input);
   } else if (as_typed) {
-    return lang::fail_at(as_typed->place,
-                         "this command does not read standard input; `txn` and `put KEY` do");
+    return lang::fail_at(
+        as_typed->place,
+        "this command does not read standard input; only `txn` and `put KEY` (without a value) do");
   }
   return lang::parse_command(source);
 }

@@ -35,8 +35,8 @@ int replay_one(const std::string& file, bool json, bool checks) {
   }
   if (!timeline) return stopped(timeline.error());
   if (!json) {
-    out(text("{}: {} steps, each digest as recorded; the last is {:016x}\n", file,
-             timeline->position(), timeline->world().digest()));
+    out(text("{}: {} steps, all matching the recording; the final state hash (digest) is {:016x}\n",
+             file, timeline->position(), timeline->world().digest()));
   }
   if (!json && !broken.empty()) out(broken + "\n");
   return broken.empty() ? kHolds : kDoesNotHold;

@@ -23,8 +23,9 @@ bool is_answer(const lang::Ask& ask, const std::string& line) {
 // Returns no answer at the end of input or on an empty line.
 Heard hear(platform::Console& reader, const lang::Ask& ask) {
   const std::string prompt =
-      ask.sought.empty() ? text("  your choice (1-{}, Enter to see it): ", ask.choices.size())
-                         : "  your answer (Enter to see it): ";
+      ask.sought.empty()
+          ? text("  your choice (1-{}, or Enter to see the answer): ", ask.choices.size())
+          : "  your answer (or Enter to see the correct answer): ";
   while (const auto line = reader.read_line(prompt)) {
     const std::size_t begin = line->find_first_not_of(' ');
     if (begin == std::string::npos) return {};

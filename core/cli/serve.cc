@@ -98,11 +98,12 @@ int serve_paused(const ServeOptions& options, const net::LiveServerOptions& want
         Error{.code = Errc::WrongUse, .detail = "--cert-file cannot be combined with --paused"});
   }
   if (!options.data_dir.empty()) {
-    return stopped(
-        Error{.code = Errc::WrongUse,
-              .detail = "--data-dir cannot be combined with --paused, because files cannot follow "
-                        "when the simulation steps back; use the console's `eject` and `load` to "
-                        "write and read data directories"});
+    return stopped(Error{
+        .code = Errc::WrongUse,
+        .detail =
+            "--data-dir cannot be combined with --paused, because files on disk cannot be rolled "
+            "back when you rewind the simulation; use the console's `eject` and `load` to "
+            "write and read data directories"});
   }
   sim::WorldConfig config = wanted.config;
   config.settings = server::Settings();
@@ -128,8 +129,8 @@ int serve_paused(const ServeOptions& options, const net::LiveServerOptions& want
   out(net::environment_of(endpoints) + "\n");
   const platform::DeferredHangup hangup;
   const int status = conversation.converse(
-      "The simulation is paused: client requests wait until you run `step` or `settle`. `help` "
-      "lists\nthe commands, `quit` ends.\n");
+      "The simulation is paused: client requests wait until you advance it with `step` (one "
+      "step)\nor `settle` (until the cluster is idle). `help` lists the commands, `quit` ends.\n");
   if (options.record.empty()) return status;
   const auto saved = session.save(options.record, true);
   return saved ? status : stopped(saved.error());
@@ -157,7 +158,7 @@ Result<int> serve_for_user(net::LiveServer& api_server, const ServeOptions& opti
                            server::Version version) {
   const std::string endpoints = joined(api_server.endpoints(), ",");
   out(text("export ETCDCTL_API=3 ETCDCTL_ENDPOINTS={}\n", endpoints));
-  if (!options.tls.empty()) err("orrery: TLS: put https:// before each endpoint\n");
+  if (!options.tls.empty()) err("orrery: TLS is enabled, so put https:// before each endpoint\n");
   err(text("orrery: {} member(s), {}, ready to serve client requests; Ctrl-C ends\n",
            options.members, server::to_text(version)));
   for (const std::string& metrics : api_server.metrics_endpoints()) {

@@ -110,7 +110,9 @@ int snapshot_status(const SnapshotOptions& options) {
   const auto status = datadir::snapshot_status(*bytes);
   if (!status) return status_of(options.file, status.error());
   if (!status->has_checksum) {
-    err(text("{}: the file has no SHA-256, so its pages were checked but not its values\n",
+    err(
+        text("{}: the file has no SHA-256 checksum, so its page structure was checked, but "
+             "corrupted values cannot be detected\n",
              options.file));
   }
   const std::uint64_t keys = status->live_keys.value_or(status->total_keys);

@@ -16,9 +16,10 @@ bool approves_on_terminal(void* /*whose*/, const std::string& program) {
   if (!platform::is_terminal(StandardStream::In) || !platform::is_terminal(StandardStream::Out)) {
     return false;
   }
-  const auto answer = platform::read_shown(
-      text("This file wants to start the program {}, which can read your files.\nStart it? [y/N] ",
-           json_string(program)));
+  const auto answer =
+      platform::read_shown(text("Opening this file would start the program {}, which can read your "
+                                "files.\nStart the program? [y/N] ",
+                                json_string(program)));
   return answer == "y" || answer == "Y" || answer == "yes";
 }
 
@@ -36,8 +37,8 @@ lab::Capabilities input_capabilities(bool trusts_files) {
 void report_diverted_files(const lab::FileSession& session) {
   for (const std::string& name : session.diverted_files()) {
     err(
-        text("orrery: {} was not written: without --trust, this command lets a script change no "
-             "files\n",
+        text("orrery: {} was not written: this command lets a script write files only if you pass "
+             "--trust\n",
              json_string(name)));
   }
 }

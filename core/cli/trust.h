@@ -10,7 +10,8 @@ class FileSession;  // course/file_session.h
 namespace orrery::cli {
 
 inline constexpr const char* kTrustHelp =
-    "Let opened files start programs, read and write files, and listen, without asking";
+    "Allow the script or saved run to start programs, read and write files, and listen on network "
+    "ports, without asking for permission";
 
 // For typed commands and played scripts. A terminal is asked before a loaded run starts its program.
 lab::Capabilities user_capabilities(bool trusts_files = false);

@@ -27,7 +27,7 @@ TEST(Program, PlaysTheFirstLabInEveryShape) {
   EXPECT_EQ(told.status, 0) << told.err;
   EXPECT_NE(told.out.find("Predict:"), std::string::npos);
   EXPECT_EQ(told.out.find('\x1b'), std::string::npos);
-  EXPECT_EQ(told.err.find("It holds: "), 0U);
+  EXPECT_EQ(told.err.find("Passed: "), 0U);
 
   const Ran quiet = orrery("play 1 --quiet");
   EXPECT_EQ(quiet.status, 0);
@@ -252,7 +252,7 @@ TEST(Program, ARunIsSharedAsAPageThatOpensAgain) {
   ASSERT_EQ(shared.status, 0) << shared.err;
   const Ran again = orrery("replay " + page);
   EXPECT_EQ(again.status, 0) << again.err;
-  EXPECT_NE(again.out.find("each digest as recorded"), std::string::npos) << again.out;
+  EXPECT_NE(again.out.find("all matching the recording"), std::string::npos) << again.out;
   EXPECT_EQ(orrery("share nothing.orrery").status, 2);
 }
 

@@ -38,14 +38,16 @@ TEST(LabProgram, HandsOverTheCrankInAnyPart) {
         << ran.out;
     EXPECT_NE(ran.out.find("\n3\n"), std::string::npos);
     EXPECT_NE(ran.out.find("That was one solution."), std::string::npos);
-    EXPECT_NE(ran.out.find("Done: this is what the task asks for. `continue` goes on."),
-              std::string::npos);
+    EXPECT_NE(
+        ran.out.find("Done: this is what the task asks for. `continue` goes to the next part."),
+        std::string::npos);
     EXPECT_NE(ran.out.find("Part 4 of 4: the same watch, live"), std::string::npos);
     EXPECT_TRUE(ran.out.ends_with("\n2\n")) << ran.out;
   }
   const Ran none = orrery("lab 1 --part 9");
   EXPECT_EQ(none.status, 2);
-  EXPECT_EQ(none.err, "orrery: Lab 1: the first watch has the parts 1 to 4\n");
+  EXPECT_EQ(none.err,
+            "orrery: --part: expected a part of \"Lab 1: the first watch\", from 1 to 4\n");
 }
 
 TEST(LabProgram, TellsWithATaskWhatFollowsFromItAndWithTheLastWhatCountsThePoints) {
@@ -60,11 +62,11 @@ TEST(LabProgram, TellsWithATaskWhatFollowsFromItAndWithTheLastWhatCountsThePoint
   const Ran last =
       orrery("lab 1 --part 4 --record " + record, "put hello world3 &\nuntil rev(n1) == 4\n");
   const std::size_t done =
-      last.out.find("Done: this is what the task asks for, and it was the last part.\n");
+      last.out.find("Done: this is what the task asks for. This was the last part.\n");
   ASSERT_NE(done, std::string::npos) << last.out;
   EXPECT_NE(last.out.find("Key terms:", done), std::string::npos) << last.out;
   EXPECT_TRUE(
-      last.out.ends_with("\n`orrery grade 1 " + record + "` counts the points of the whole lab.\n"))
+      last.out.ends_with("\n`orrery grade 1 " + record + "` shows your score for the whole lab.\n"))
       << last.out;
   ::unlink(record.c_str());
 }
@@ -76,7 +78,7 @@ TEST(LabProgram, EachTaskOfALabIsCalledDoneWhenItIs) {
 
   const std::size_t third = ran.out.find("Done: this is what the task asks for. `continue`");
   ASSERT_NE(third, std::string::npos) << ran.out;
-  EXPECT_NE(ran.out.find("Done: this is what the task asks for, and it was the last part.", third),
+  EXPECT_NE(ran.out.find("Done: this is what the task asks for. This was the last part.", third),
             std::string::npos)
       << ran.out;
 }

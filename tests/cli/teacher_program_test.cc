@@ -43,7 +43,7 @@ TEST_F(Teacher, ALabIsCheckedBeforeItIsHandedOut) {
   const Ran good = orrery("lab check 1");
   EXPECT_EQ(good.status, 0) << good.err;
   EXPECT_TRUE(good.out.starts_with("  1  first-watch        4 parts, 9 points, ")) << good.out;
-  EXPECT_TRUE(good.out.ends_with(": all are good\n")) << good.out;
+  EXPECT_TRUE(good.out.ends_with(": all passed\n")) << good.out;
   const Ran none = orrery("lab check nothing-here");
   EXPECT_EQ(none.status, 2);
   EXPECT_NE(none.err.find("nothing-here: no such script and no such lab"), std::string::npos);

@@ -79,8 +79,9 @@ class HelpFormatter : public CLI::Formatter {
 
 void set_up_help(CLI::App& app) {
   app.formatter(std::make_shared<HelpFormatter>());
-  app.set_help_all_flag("--help-all",
-                        "Print this help and the old command and option names that still work");
+  app.set_help_all_flag(
+      "--help-all",
+      "Print this help, then list the old names of commands and options that still work");
 }
 
 // completion.bash finds the subcommands under the headings that end in "commands".

@@ -13,18 +13,20 @@ void add_lab_commands(ProgramCommands& all) {
       ->add_option("--part", options.part,
                    "Number of the lab part to start at (default: the first)")
       ->check(CLI::PositiveNumber);
-  command->add_option("--save", options.save, "Save the run to this file on exit");
+  command->add_option("--save", options.save,
+                      "On exit, save the simulation run to this file (*.orrery)");
   command->add_option("--record", options.record,
                       "Save your commands to this file for `orrery grade`. In a terminal, Orrery "
                       "also saves them automatically");
   command->add_option("--step", options.step,
-                      "Replay your earlier attempt at this lab part, and stop at this step number");
+                      "Replay your earlier attempt at the lab part that --part selects, and stop "
+                      "at this simulation step number");
   command->add_option(
       "--attempt", options.attempt,
       "With --step: number of the attempt to replay (default: your latest attempt)");
   command->add_option("--student", options.student,
-                      "Your student ID. Each ID gets its own variant of the lab, with different "
-                      "key names for example");
+                      "Your student ID. Each ID gets its own variant of the lab, in which details "
+                      "such as key names differ");
   command->footer("example: orrery lab first-watch --part 3");
 
   const auto [check, checked] = all.add("check", check_labs,
@@ -46,9 +48,9 @@ void add_lab_commands(ProgramCommands& all) {
   give->alias("hand-out");
   give->add_option("LAB", given.what, "A lab's number, name or directory")->required();
   give->add_option("TO", given.to, "Output directory or *.zip file")->required();
-  give->add_option(
-      "--student", given.student,
-      "Write this student ID's variant of the lab, which has its own key names for example");
+  give->add_option("--student", given.student,
+                   "Student ID for which to write the lab. Each ID gets its own variant, in which "
+                   "details such as key names differ");
   give->add_option("--for", given.language,
                    "For labs 21 to 28: write instructions and starter code for a Raft node in this "
                    "programming language (python, go, rust, java, javascript, cpp)");

@@ -33,16 +33,22 @@ void add_play(ProgramCommands& all) {
   const auto [command, options] =
       all.add("play", play, "Run a script or a lab and check its `expect` assertions");
   command
-      ->add_option("WHAT", options.what, "A *.crank script, or a lab's number, name or directory")
+      ->add_option("WHAT", options.what,
+                   "An Orrery script (*.crank), or a lab's number, name or directory")
       ->required();
-  CLI::Option* part =
-      command
-          ->add_option("--part", options.part,
-                       "Start this part of the lab interactively, as `orrery lab` does")
-          ->check(CLI::PositiveNumber);
-  command->add_option("--save", options.save, "Save the run to this file");
+  CLI::Option* part = command
+                          ->add_option("--part", options.part,
+                                       "Number of a lab part. Start that part interactively, as "
+                                       "`orrery lab` does, instead of running the whole lab")
+                          ->check(CLI::PositiveNumber);
+  command->add_option(
+      "--save", options.save,
+      "Save the simulation run to this file (*.orrery), so that it can be replayed");
   command->add_flag("--json", options.json, "Print one JSON object per line")->excludes(part);
-  command->add_flag("--quiet", options.quiet, "Print only client output")->excludes(part);
+  command
+      ->add_flag("--quiet", options.quiet,
+                 "Print only the output and errors of the script's commands, without narration")
+      ->excludes(part);
   command
       ->add_flag("--strict", options.strict,
                  "Require the output to match the script's expected output exactly. By default, "
@@ -50,7 +56,7 @@ void add_play(ProgramCommands& all) {
       ->excludes(part);
   command
       ->add_flag("--rewrite", options.rewrite,
-                 "Replace the script's expected output with the actual output")
+                 "Update the script file: replace its expected output with the actual output")
       ->excludes(part);
   command->add_flag("--trust", options.trust, kTrustHelp);
   command->footer("example: orrery play labs/01-first-watch --save first.orrery");
@@ -102,18 +108,18 @@ void add_grade(ProgramCommands& all, const std::string& program) {
                       "Files to grade: commands saved by `orrery lab --record`, or source code "
                       "such as vote.cc (default: your automatically saved lab session)");
   command->add_flag("--json", options.json, "Print one JSON object per graded file");
-  command->add_option(
-      "--student", options.student,
-      "Grade against this student ID's variant of the lab (default: the ID in the submitted file)");
+  command->add_option("--student", options.student,
+                      "Student ID. Each ID has its own variant of the lab; grade against that "
+                      "variant (default: the ID in the submitted file)");
   command->add_option("--class", options.folder,
                       "Grade every submission in this directory or archive, such as a download "
                       "from Moodle or Canvas");
   add_grade_outputs(command, options);
   command->add_option("--see", options.see,
-                      "Number of a failed check in the grade report. Shows that failure in a "
-                      "simulated cluster that runs your code");
+                      "Number of a failed check in the grade report. Opens the console on the "
+                      "simulation run in which your code failed that check");
   command->add_option("--save", options.save,
-                      "For each failed check, save a run that shows the failure to this directory");
+                      "Directory in which to save one simulation run for each failed check");
   command->add_option("--build", options.build,
                       "Compile the submitted code against this Orrery build directory (default: "
                       "the directory where this program was built)");
@@ -139,7 +145,8 @@ void add_ask(ProgramCommands& all) {
 }
 
 void add_console(ProgramCommands& all) {
-  const auto [command, options] = all.add("console", console, "Start the interactive console");
+  const auto [command, options] =
+      all.add("console", console, "Start an interactive console that controls a simulated cluster");
   command->add_option("WHAT", options.what, "A script, lab or saved run (*.orrery) to start from");
   command->add_flag("--trust", options.trust, kTrustHelp);
   command->footer(
@@ -162,7 +169,7 @@ void add_raft_script(ProgramCommands& all) {
       "raft-script", raft_script, "Run etcd-io/raft interaction tests and compare the output");
   command->add_option("FILE", options.files, "Test scripts (*.txt)")->required();
   command->add_flag("--rewrite", options.rewrite,
-                    "Replace the expected output with Orrery's output");
+                    "Update each test file: replace its expected output with Orrery's output");
   command->footer("example: orrery raft-script campaign.txt");
 }
 
@@ -172,10 +179,12 @@ void add_sweep(ProgramCommands& all) {
               "Test crash recovery at every step of a script\nAfter each step, cut power to all "
               "members and check that they recover every acknowledged write.");
   command
-      ->add_option("WHAT", options.what, "A *.crank script, or a lab's number, name or directory")
+      ->add_option("WHAT", options.what,
+                   "An Orrery script (*.crank), or a lab's number, name or directory")
       ->required();
   command->add_option("--from", options.from, "Start testing power failures at this step number");
-  command->add_option("--every", options.every, "Test a power failure every N simulation steps");
+  command->add_option("--every", options.every,
+                      "Number of simulation steps between the power failures to test");
   command->add_flag("--json", options.json, "Print one JSON object per problem found");
   command->add_flag("--trust", options.trust, kTrustHelp);
   command->footer("example: orrery sweep tests/golden/storage/sweep.crank --every 10");
@@ -203,8 +212,9 @@ void add_rules(ProgramCommands& all) {
               "rule is documented, and the invariant that it protects.");
   command->add_option("NAME", options.name,
                       "Show only this safety rule, and describe a run that goes wrong without it");
-  command->add_flag("--script", options.script,
-                    "Print a script that violates an invariant when this safety rule is off");
+  command->add_flag(
+      "--script", options.script,
+      "Print a script that switches off the safety rule NAME and then violates an invariant");
   command->add_flag("--page", options.page,
                     "Generate the documentation page that lists the safety rules");
   command->add_flag("--json", options.json, "Print one JSON object per line");
@@ -216,11 +226,12 @@ void add_symptoms(ProgramCommands& all) {
       all.add("symptoms", symptoms,
               "Match a cluster's symptoms to known etcd bugs\nAsks what you observe, lists the "
               "bugs that match, and reproduces them.");
-  command->add_option("--seen", options.seen,
-                      "The symptom that you see, as a keyword (such as differ) or as its number in "
-                      "this command's menu");
+  command->add_option(
+      "--seen", options.seen,
+      "The symptom that you see: a keyword, such as `differ` when members hold different data, or "
+      "the symptom's number in the menu that `orrery symptoms` prints");
   command->add_option("--release", options.release, "The cluster's etcd version, such as v3.5.9");
-  command->add_option("--members", options.members, "Number of members");
+  command->add_option("--members", options.members, "Number of members in the cluster");
   command->add_option("--restarted", options.restarted,
                       "Whether a member restarted before the problem began (yes or no)");
   command->add_option("--auth", options.auth, "Whether authentication is enabled (yes or no)");
@@ -233,7 +244,7 @@ void add_symptoms(ProgramCommands& all) {
 
 void add_share(ProgramCommands& all) {
   const auto [command, options] =
-      all.add("share", share, "Write a run as a self-contained interactive HTML page");
+      all.add("share", share, "Write a simulation run as a self-contained interactive HTML page");
   command->add_option("RUN", options.what, "A saved run (*.orrery), script or lab")->required();
   command->add_option("--page", options.page, "Output file (default: the run's name with .html)");
   command->add_option("--title", options.title, "Page title (default: the run's name)");
@@ -272,13 +283,17 @@ void add_fuzz(ProgramCommands& all) {
                       "such as \"python3 node.py\". Each seed runs for 600 steps");
   command->add_option(
       "--only", options.only,
-      "Faults and operations to enable besides reads and writes: crashes, partitions, pauses, "
-      "delays, clocks, priorities, compactions, watches, roles, passwords, leases, members, "
-      "leaders, defrags, disks, recoveries; or all, or none (default: all)");
-  command->add_option("--invariant,--claim", options.invariants,
-                      "An additional invariant: a condition to check after every step");
-  command->add_option("--violates,--breaks", world.invariants.alone,
-                      "Stop only for a violation of this invariant");
+      "Use only these faults and operations, besides reads and writes: all (the default), none, or "
+      "a comma-separated list. Faults: crashes, partitions, pauses (of a goroutine), delays (of "
+      "messages), clocks, priorities (a goroutine is preempted), disks (full, failing or slow). "
+      "Operations: compactions, watches, roles, passwords, leases, members (membership changes), "
+      "leaders (leadership transfers), defrags, recoveries (an operator forces a new cluster)");
+  command->add_option(
+      "--invariant,--claim", options.invariants,
+      "An additional condition to check after every step, such as \"rev(n1) < 10\"");
+  command->add_option(
+      "--violates,--breaks", world.invariants.alone,
+      "Name of an invariant, such as StateEq. Stop only when that invariant is violated");
   command->add_option("--seeds", options.seeds, "Range of random seeds to try, such as 1..100");
   command->add_option(
       "--workers", options.workers,
@@ -286,18 +301,21 @@ void add_fuzz(ProgramCommands& all) {
   command->add_flag("--coverage", options.coverage,
                     "Report branch coverage of Orrery's own source code: list the conditions that "
                     "were never evaluated, never true or never false");
-  command->add_option("--budget", world.budget, "Number of simulation steps to run for each seed");
+  command->add_option("--budget", world.budget,
+                      "Approximate number of simulation steps to run for each seed");
   command->add_option("--save", options.save,
-                      "Save the run that violates an invariant to this directory");
+                      "Directory in which to save each run that violates an invariant");
   command->add_flag("--shrink", options.shrink,
                     "Minimize the failing run and write it as a script");
   command->add_option("--time-limit,--patience", options.time_limit,
-                      "Seconds that --shrink may spend on one failing run (default: 26). Time is "
-                      "measured in simulation steps, 100,000 per second");
+                      "Approximate number of seconds that --shrink may spend on one failing run "
+                      "(default: 26). So that the result is the same on every machine, each second "
+                      "is counted as 100,000 simulation steps (10,000 with --program)");
   command->add_flag("--all", options.all, "Continue with the next seed after a violation");
   command->add_flag("--json", options.json, "Print one JSON object per line");
   command->add_option("--shard", options.shard,
-                      "Run one share of the seeds, given as K/N. For example, 2/4 runs the 2nd, "
+                      "Split the seeds into N shards and run only shard K, given as K/N. For "
+                      "example, 2/4 runs the 2nd, "
                       "6th, 10th, ... seed");
   command->add_option("--client", options.client,
                       "Run your own client program repeatedly, with different faults, to find a "
@@ -374,7 +392,8 @@ int run(int argc, char** argv) {
   add_storage_commands(all);
   add_serve_commands(all);
   app.add_subcommand("classroom", "Serve the labs to a class, with a dashboard for the teacher");
-  app.add_subcommand("etcd", "Run one member in place of etcd, with the same flags and logs");
+  app.add_subcommand(
+      "etcd", "Run one member as a replacement for the etcd binary, with etcd's flags and logs");
   group_subcommands(app);
   try {
     std::ranges::reverse(words);

@@ -41,17 +41,18 @@ void add_serve(ProgramCommands& all) {
   command->add_option("--as", options.as, "etcd release to simulate, such as v3.4.23");
   command->add_option("--members", options.members,
                       "Number of members, each with its own endpoint");
-  command->add_option("--seed", options.seed, "Seed of the random number generator");
+  command->add_option("--seed", options.seed,
+                      "Seed of the simulator's random number generator (default: a random seed)");
   command
       ->add_option("--listen-client-port", options.ports,
                    "Client port of each member; 0 picks a free port (default: 2379, 22379, ...)")
       ->delimiter(',');
   command->add_option("--listen-host", options.host, "Address to listen on (default: 127.0.0.1)");
   command->add_flag("--listen-any", options.listen_any,
-                    "Allow listening on an address that other machines can reach");
+                    "Allow --listen-host to be an address that other machines can reach");
   command
       ->add_option("--metrics-port", options.metrics_ports,
-                   "Extra port for each member; it serves only /metrics and /health")
+                   "Comma-separated ports, one per member, that serve only /metrics and /health")
       ->delimiter(',');
   add_serve_tls_options(command, options.tls);
   command->add_option("--auth-token", options.auth_token, etcd::kAuthTokenHelp)
@@ -71,10 +72,11 @@ void add_serve(ProgramCommands& all) {
                     "Read commands such as `crash n2` from standard input, even from a pipe or "
                     "file. Other commands include restart, partition, heal, show and quit");
   command
-      ->add_option("--control", options.control,
-                   "Accept commands such as `crash n2` over HTTP at this loopback address "
-                   "(127.0.0.1:0 picks a free port). The server prints its endpoints and an access "
-                   "token as JSON. It exits when its parent process exits")
+      ->add_option(
+          "--control", options.control,
+          "Accept commands such as `crash n2` over HTTP at this loopback address "
+          "(127.0.0.1:0 picks a free port). The server prints its endpoints and an access token as "
+          "JSON. With this option, the server exits when its parent process exits")
       ->excludes("--paused");
   command->add_option("--data-dir", options.data_dir,
                       "Keep the members' data in this directory, updated at every fsync. The next "
@@ -91,10 +93,12 @@ void add_monitor(ProgramCommands& all) {
   command->add_option("--endpoints", options.endpoints, "HOST:PORT of each member, comma-separated")
       ->delimiter(',')
       ->required();
-  command->add_option("--user", options.user, "NAME:PASSWORD, if authentication is enabled");
+  command->add_option("--user", options.user,
+                      "NAME:PASSWORD to log in with, if authentication is enabled");
   command->add_option("--cacert", options.cacert, "CA certificate that verifies the servers (PEM)");
   auto* cert = command->add_option("--cert", options.cert, "Client certificate for TLS");
-  command->add_option("--key", options.key, "Private key file of the TLS certificate")->needs(cert);
+  command->add_option("--key", options.key, "Private key file of the client certificate")
+      ->needs(cert);
   command->add_flag("--once", options.once,
                     "Check once and exit. Exit status: 1 if the members' data differs, 2 if no "
                     "member responds, 3 if some members could not be compared");
@@ -121,7 +125,7 @@ void add_mirror(ProgramCommands& all) {
       "watch IDs, and hashes of whole files.\nEach lease gets the same ID in the live cluster as "
       "in the simulator. The live and the simulated\nremaining TTL count as equal if they are "
       "within two seconds of each other.");
-  command->add_option("FILE", options.file, "A *.crank script")->required();
+  command->add_option("FILE", options.file, "An Orrery script (*.crank)")->required();
   command
       ->add_option("--endpoints", options.endpoints,
                    "HOST:PORT of each live member, in the order n1, n2, ... The list repeats if it "
@@ -145,7 +149,7 @@ void add_confirm(ProgramCommands& all) {
               "script's last `expect` assertion holds. Exits with 0 if the --etcd binary shows the "
               "bug and\nthe --fixed binary never does. Exits with 3 if real etcd cannot run a "
               "script line, or if the\nruns are inconclusive. Otherwise exits with 1.");
-  command->add_option("SCRIPT", options.file, "A *.crank script")->required();
+  command->add_option("SCRIPT", options.file, "An Orrery script (*.crank)")->required();
   command
       ->add_option("--etcd", options.etcd,
                    "Path of the etcd binary to test, or a release such as v3.5.16. Orrery builds a "

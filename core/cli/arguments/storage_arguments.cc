@@ -51,7 +51,7 @@ void add_snapshot(ProgramCommands& all) {
   const auto [save, of_save] =
       all.add("save", snapshot_save, "Write a snapshot of a stopped member's database", snapshot);
   save->add_option("DATADIR", of_save.file, "A data directory or db file")->required();
-  save->add_option("FILE", of_save.to, "The snapshot file")->required();
+  save->add_option("FILE", of_save.to, "The snapshot file to write")->required();
   save->footer("example: orrery snapshot save default.etcd backup.db");
 
   const auto [status, of_status] = all.add(
@@ -64,14 +64,16 @@ void add_snapshot(ProgramCommands& all) {
       "restore", snapshot_restore, "Create a member's data directory from a snapshot", snapshot);
   restore->add_option("FILE", of_restore.file, "The snapshot file")->required();
   restore->add_option("--data-dir", of_restore.to, "The data directory to create")->required();
-  restore->add_option("--name", of_restore.name, "Name of the member");
-  restore->add_option("--initial-cluster", of_restore.cluster, "All members, as NAME=URL,...");
-  restore->add_option("--initial-advertise-peer-urls", of_restore.url, "Peer URL of this member");
+  restore->add_option("--name", of_restore.name, "Name of the member to restore");
+  restore->add_option("--initial-cluster", of_restore.cluster,
+                      "All members of the restored cluster, as NAME=PEER_URL,...");
+  restore->add_option("--initial-advertise-peer-urls", of_restore.url,
+                      "Peer URL of the member to restore");
   restore->add_option("--initial-cluster-token", of_restore.token,
                       "Token from which the cluster and member IDs are derived");
-  restore->add_option(
-      "--as", of_restore.version,
-      "Write the data directory in the format of this etcd release: v3.4.23, v3.5.16, v3.6.0");
+  restore->add_option("--as", of_restore.version,
+                      "Write the data directory in the format of this etcd release, such as "
+                      "v3.4.23, v3.5.16 or v3.6.0");
   restore->add_flag("--skip-hash-check", of_restore.skip_hash_check,
                     "Skip the integrity check (needed for a db file copied from a data directory)");
   restore->footer("example: orrery snapshot restore backup.db --data-dir new.etcd");
@@ -114,7 +116,7 @@ void add_storage_commands(ProgramCommands& all) {
   check->add_option("FILE", of_check.file, "A db file, snapshot or data directory")->required();
   CLI::Option* hash_kv = check->add_option(
       "--hashkv", of_check.revision,
-      "Revision at which to compute the HashKV checksum (default: the latest revision)");
+      "Also compute the HashKV checksum, at this revision (default: the latest revision)");
   hash_kv->expected(0, 1);
   check->callback([hash_kv, &wanted = of_check.hash_kv] { wanted = hash_kv->count() != 0; });
   check->add_flag("--json", of_check.json, kJson);

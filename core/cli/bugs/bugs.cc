@@ -42,9 +42,9 @@ std::string words_of_row(const BugRow& row) {
   std::string out =
       text("{:<4} {}\n     issue {}, fix {}, {}; {}\n     {}\n", row.card, row.name, row.issue,
            row.fix, server::to_text(row.severity), row.affected, row.sentence);
-  out += row.invariant.empty() ? "     no invariant detects it yet\n"
+  out += row.invariant.empty() ? "     no invariant detects this bug yet\n"
                                : text("     violates {}\n", row.invariant);
-  out += text("     can be switched on in {}\n", lines_of(row, ""));
+  out += text("     can be switched on when simulating etcd {}\n", lines_of(row, ""));
   if (!row.needs.empty()) out += text("     requires {}\n", server::to_text(row.needs));
   if (!row.bars.empty()) out += text("     excludes {}\n", server::to_text(row.bars));
   return out;
@@ -53,9 +53,9 @@ std::string words_of_row(const BugRow& row) {
 std::string all_words() {
   std::string out;
   for (const BugRow* row : server::bugs_by_card()) out += words_of_row(*row) + "\n";
-  out += "presets:";
+  out += "presets (a simulated etcd release with its known bugs):";
   for (const std::string_view name : server::preset_names()) out += text(" {}", name);
-  return out + ", and any other release of 3.4 to 3.7\n";
+  return out + ", and any other release from 3.4 to 3.7\n";
 }
 
 int one_preset(const std::string& name, bool json) {

@@ -41,7 +41,7 @@ RealFaults real_failpoint(std::uint32_t no, sim::SetFailpoint failpoint) {
     if (failpoint.name == "raftDropHeartbeat") term.message.clear();
   }
   if (term.message.find_first_of(";=") != std::string::npos) {
-    return no_counterpart("gofail cannot read a term that contains ; or =");
+    return no_counterpart("gofail cannot parse a failpoint message that contains `;` or `=`");
   }
   return one_real_fault({no, RealFaultKind::Failpoint, failpoint.name, to_text(term)});
 }
@@ -49,9 +49,13 @@ RealFaults real_failpoint(std::uint32_t no, sim::SetFailpoint failpoint) {
 RealFaults real_flip(const server::Member& before, const std::string& key) {
   if (key.empty()) {
     return no_counterpart(
-        "etcd's files have other bytes at that offset; use `flip MEMBER key KEY`");
+        "a byte offset in a simulated file does not identify the same data in real etcd's file; "
+        "use `flip MEMBER key KEY`");
   }
-  if (before.up()) return no_counterpart("etcd maps its backend into memory, so crash it first");
+  if (before.up())
+    return no_counterpart(
+        "a running etcd member has its backend file mapped into memory; `crash` the member before "
+        "flipping a bit");
   auto value = lang::stored_value_of(before, key);
   if (!value) return fail(value.error());
   return one_real_fault(
@@ -83,22 +87,24 @@ RealFaults real_faults_of(const sim::MemberFault& fault, const server::Member& b
   const bool needs_gofail = holds_alternative<sim::SlowDisk>(fault.what) ||
                             holds_alternative<sim::SetFailpoint>(fault.what);
   if (needs_gofail && before.faults().paused) {
-    return no_counterpart("a paused process cannot be told to set a failpoint");
+    return no_counterpart(
+        "this fault needs a failpoint, which cannot be set while the member's process is paused; "
+        "`thaw` the member first");
   }
   return visit(
       Overloaded{
           [](const sim::LimitDisk&) {
             return no_counterpart(
-                "a full disk needs a file system of its own, which only root can mount; a "
-                "failpoint such as defragdbFail can return the error");
+                "a full disk needs a file system of its own, which only root can mount; inject the "
+                "error with a failpoint such as defragdbFail instead");
           },
           [](const sim::FailDisk&) {
             return no_counterpart(
-                "I/O errors need a faulty block device, which only root can set up; a failpoint "
-                "such as defragdbFail can return the error");
+                "I/O errors need a faulty block device, which only root can set up; inject the "
+                "error with a failpoint such as defragdbFail instead");
           },
           [](const sim::SetWallClock&) {
-            return no_counterpart("the wall clock of one Go process cannot be changed");
+            return no_counterpart("the wall clock cannot be changed for a single etcd process");
           },
           [&](const sim::SlowDisk& a) { return slow_fsyncs(no, a.fsync); },
           [&](const sim::FlipBit&) { return real_flip(before, key); },

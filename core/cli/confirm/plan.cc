@@ -139,7 +139,9 @@ class Planner {
     if (lab::is_one_of(name, {"run", "settle", "until"})) return wait(name, plain->arguments);
     if (name == "crash") return crash(plain->arguments);
     if (name == "hold" && plain->arguments.has("POINT")) {
-      return unmapped("a real goroutine cannot be held at a point; use `failpoint` with a sleep");
+      return unmapped(
+          "`hold ... at POINT` works only in the simulator; to pause a real goroutine at a "
+          "failpoint, use the `failpoint` command with a sleep");
     }
     if (lab::is_one_of(name, {"restart", "join", "partition", "cut", "heal", "hold", "release",
                               "fire", "perform"}) ||
@@ -147,16 +149,24 @@ class Planner {
             name, {"link", "freeze", "thaw", "disk", "flip", "wipe", "wallclock", "failpoint"})) {
       return map_actions();
     }
-    return unmapped(text("`{}` has no counterpart on a real process", name));
+    return unmapped(text("the command `{}` works only in the simulator", name));
   }
 
   Result<void> start(const lang::Cluster& cluster) {
-    if (has_cluster_) return unmapped("a script can have only one `cluster`");
-    if (!cluster.program.empty()) return unmapped("only the binaries on the command line are run");
-    if (!cluster.without.empty()) return unmapped("etcd cannot omit a safety rule");
+    if (has_cluster_) return unmapped("the script can have only one `cluster` command");
+    if (!cluster.program.empty())
+      return unmapped(
+          "`cluster --program` is not supported; only the binaries on the command line (--etcd and "
+          "--fixed) are run");
+    if (!cluster.without.empty())
+      return unmapped(
+          "real etcd cannot switch off a safety rule, so `cluster --without` is not supported");
     const auto flags = server::etcd_arguments(cluster.flags);
     if (!flags) return fail(flags.error());
-    if (cluster.preset.starts_with("mixed")) return unmapped("all members run the same binary");
+    if (cluster.preset.starts_with("mixed"))
+      return unmapped(
+          "a mixed-version preset is not supported, because all members start with the same etcd "
+          "binary");
     auto done = play();
     if (!done) return done;
     has_cluster_ = true;
@@ -175,7 +185,10 @@ class Planner {
   Result<void> expect(const lang::Arguments& arguments) {
     if (!arguments.has("ASSERTION")) return {};  // `expect output`: responses are compared anyway
     const lang::Expression whole = arguments.expression("ASSERTION");
-    if (lang::eventually_within(whole)) return unmapped("write `until` and then a plain `expect`");
+    if (lang::eventually_within(whole))
+      return unmapped(
+          "`eventually within` is not supported; wait for the condition with `until`, then check "
+          "it with `expect`");
     std::vector<lang::Expression> parts;
     add_conjuncts(whole, whole.root(), parts);
     plan_.checked.clear();
@@ -214,7 +227,9 @@ class Planner {
       }
       watches_.insert(watch->name);
     } else if (!watches_.contains(watch_name_in(command))) {
-      return unmapped("only requests and watches are supported, not client programs or v2 polls");
+      return unmapped(
+          "only single requests and watches are supported; simulated client programs, such as "
+          "locks and informers, and v2 API long polls are not");
     }
     emit(real::WatchCommand{.command = command, .is_background = is_background});
     return play();
@@ -232,8 +247,9 @@ class Planner {
       return unmapped("this request is not supported");
     }
     if (!has_only_member_urls(asked.request)) {
-      return unmapped(
-          text("a peer URL must be a member's own, such as {} for n4", server::peer_url_of(4)));
+      return unmapped(text(
+          "each peer URL must be the URL that the simulator assigns to a member, such as {} for n4",
+          server::peer_url_of(4)));
     }
     if (is_background && holds_alternative<rpc::ClusterRequest>(asked.request)) {
       return unmapped("a membership request cannot run in the background");
@@ -333,7 +349,8 @@ class Planner {
   }
 
   Result<void> crash(const lang::Arguments& arguments) {
-    if (arguments.has("torn")) return unmapped("a signal cannot tear a write");
+    if (arguments.has("torn"))
+      return unmapped("real members are crashed with a signal, which cannot cause a torn write");
     const std::uint32_t member = lang::member_number(world(), arguments.text("MEMBER"));
     const std::string point = arguments.text("POINT");
     const bool loses_writes = member != 0 && has_uncommitted_writes(member) &&
@@ -390,7 +407,7 @@ class Planner {
     if (const auto* link = get_if<sim::SetLink>(&action)) return degrade_link(*link);
     if (const auto* fault = get_if<sim::MemberFault>(&action)) return inject(*fault, before);
     const auto* restart = get_if<sim::Restart>(&action);
-    if (restart == nullptr) return unmapped("this action has no counterpart on a real process");
+    if (restart == nullptr) return unmapped("this action works only in the simulator");
     // A member that was added later has --initial-cluster-state=existing, which matters only on an empty disk.
     const server::Member& stopped = before.member(restart->member);
     if (sim::is_wiped(stopped) && stopped.no() > stopped.plan().initial_members) {
@@ -412,7 +429,9 @@ class Planner {
 
   Result<void> degrade_link(const sim::SetLink& link) {
     if (link.from.kind != link.to.kind) {
-      return unmapped("only the links between members go through the proxy");
+      return unmapped(
+          "network faults can be injected only between members, because client connections bypass "
+          "the fault-injecting proxy");
     }
     const std::pair ends(link.from.no, link.to.no);
     links_.degraded[ends] = link.quality;
@@ -447,7 +466,7 @@ class Planner {
       own.is_exact = restart.patch.has_value();
       const bool is_built = own.is_exact || own.release.line != plan_.starts.front().release.line;
       if (is_built && own.release.line == server::Version::V3_4) {
-        return unmapped("releases before v3.5.0 cannot be built");
+        return unmapped("Orrery cannot build etcd releases before v3.5.0");
       }
     }
     has_bugs_ = has_bugs_ || (!own.is_exact && restart.bugs && !restart.bugs->empty());
@@ -461,7 +480,8 @@ class Planner {
     const lang::Outcome outcome = model_.execute(*command_);
     if (outcome.error) return fail(Errc::Expectation, outcome.error->detail);
     const auto* written = get_if<lang::WriteFile>(&outcome.demand);
-    if (written == nullptr) return unmapped("the snapshot must arrive before the next line");
+    if (written == nullptr)
+      return unmapped("`snapshot save` must finish before the script's next line runs");
     snapshots_[arguments.text("FILE")] = {command_->place.line, written->bytes};
     const client::Call& saved = *model_.last_call();
     const auto submission = lang::submission_of(command_->body, world());
@@ -476,7 +496,9 @@ class Planner {
     if (outcome.error) return fail(Errc::Expectation, outcome.error->detail);
     const lang::RestoreSnapshot wish = get<lang::RestoreSnapshot>(outcome.demand);
     const auto saved = snapshots_.find(wish.file);
-    if (saved == snapshots_.end()) return unmapped("the script must save this snapshot itself");
+    if (saved == snapshots_.end())
+      return unmapped(
+          "the snapshot file must come from an earlier `snapshot save` in the same script");
     outcome = model_.restore(wish, saved->second.second.view());
     if (outcome.error) return fail(Errc::Expectation, outcome.error->detail);
     std::vector<std::string> flags;
@@ -518,7 +540,9 @@ class Planner {
                         std::optional<server::Channel> channel, bool is_on) {
     constexpr auto kMember = server::Address::Kind::Member;
     if (from.kind != kMember || to.kind != kMember) {
-      return unmapped("only the links between members go through the proxy");
+      return unmapped(
+          "network faults can be injected only between members, because client connections bypass "
+          "the fault-injecting proxy");
     }
     const auto set = [&](auto& faults, const auto& fault) {
       if (is_on) faults.insert(fault);
@@ -537,7 +561,8 @@ class Planner {
     const auto& [member, lane] = get<sim::RunLane>(what);
     if (std::ranges::count(gates(), lane.kind, &Gate::lane) == 0) {
       return unmapped(
-          "no failpoint holds this lane; those that can be held are raft, apply, "
+          "real etcd has no failpoint that pauses this goroutine; `hold` can pause only raft, "
+          "apply, "
           "commit, compact, sync-watchers and stream-send");
     }
     if (is_on) held_.insert({member, lane.kind});
@@ -563,7 +588,8 @@ class Planner {
     if (!held_.contains({run.member, run.lane.kind}) ||
         run.lane.kind == server::LaneKind::StreamSend) {
       return unmapped(
-          "only a held raft, apply, commit, compact or sync-watchers lane can be stepped");
+          "only the raft, apply, commit, compact and sync-watchers goroutines can be run step by "
+          "step, and only after `hold` has paused them");
     }
     const std::string phase = server::position_of(before.member(run.member), run.lane);
     for (const Gate& gate : gates()) {
@@ -647,8 +673,9 @@ Result<ConfirmPlan> plan_of(const lang::Script& script) {
       text("{}: nothing to check: {}. End the script with an `expect` about keys, revisions, "
            "watches or a member's status",
            script.file,
-           planner.has_bugs() ? "its clients see the same with and without the bug"
-                              : "its last `expect` has no condition that a client can evaluate"));
+           planner.has_bugs()
+               ? "the script's clients see the same with and without the bug"
+               : "the script's last `expect` has no condition that a client can evaluate"));
 }
 
 std::string final_label(std::uint32_t member, std::string_view term) {

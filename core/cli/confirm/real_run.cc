@@ -115,9 +115,10 @@ class RealRun {
     failpoints_ = members_.at(1)->failpoints();
     for (const auto& [name, line] : plan_.failpoints) {
       if (failpoints_.contains(name)) continue;
-      result_ = {.verdict = Verdict::Unmapped,
-                 .reason = text("line {} needs the failpoint {}, which this binary does not have",
-                                line, name)};
+      result_ = {
+          .verdict = Verdict::Unmapped,
+          .reason = text("line {} needs the failpoint {}, which this etcd binary does not have",
+                         line, name)};
     }
   }
 
@@ -391,7 +392,9 @@ class RealRun {
     }
     if (!wait_until(kCatchUpLimit, [&] { return have_caught_up(step.caught_up); })) {
       result_.differences.push_back(
-          text("line {}, `{}`: the members did not catch up", step_->line, step_->text));
+          text("line {}, `{}`: the real etcd members did not catch up in time, although the "
+               "simulated members did",
+               step_->line, step_->text));
     }
     return {};
   }

@@ -46,7 +46,7 @@ Conclusion conclusion_of(const std::vector<RunSeries>& all) {
   const RunSeries& affected = all.front();
   const RunSeries* fixed = all.size() > 1 ? &all.back() : nullptr;
   if (fixed != nullptr && reproduced_runs(*fixed) > 0) {
-    return {kDoesNotHold, "Not confirmed, because the fixed binary shows it too"};
+    return {kDoesNotHold, "Not confirmed, because the --fixed binary also shows the bug"};
   }
   if (reproduced_runs(affected) == 0 && undecided_runs(affected) == 0) {
     return {kDoesNotHold, "Not confirmed"};
@@ -79,9 +79,11 @@ std::string summary_text(const ConfirmPlan& plan, const std::vector<RunSeries>& 
     differences.push_back(text("in {} of the runs, {}", count, words));
   }
   return list_section("Checked on real etcd", checked) +
-         list_section("Not checked, because only the model can evaluate it", plan.unchecked) +
-         list_section(text("Other differences between {} and the model", all.front().version),
-                      differences) +
+         list_section("Not checked, because only the simulator can evaluate these conditions",
+                      plan.unchecked) +
+         list_section(
+             text("Other differences between etcd {} and the simulator", all.front().version),
+             differences) +
          text("{}. {}\n", conclusion_of(all).words, counts_text(all));
 }
 

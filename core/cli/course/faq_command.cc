@@ -86,9 +86,9 @@ int ask(const std::vector<std::string>& words) {
   Conversation conversation(play->session(), style);
   if (!conversation.take("jump here")) return conversation.status();
   return conversation.converse(
-      "The simulation is paused at the decisive step. `forward` continues the run, `why` explains "
-      "the last step, and\n"
-      "any new action starts a branch; `help` lists the commands, `quit` ends.\n");
+      "The simulation is paused at the step that answers the question. `forward` continues the "
+      "run,\n`why` explains the last step, and any new action branches off from the recorded "
+      "run;\n`help` lists the commands, `quit` ends.\n");
 }
 
 }  // namespace orrery::cli

@@ -155,7 +155,9 @@ int grade(const GradeOptions& options) {
   int worst = kHolds;
   for (const std::string& file : options.files) {
     if (!platform::file_exists(file)) {
-      return stopped({Errc::WrongUse, file + ": there is no such record"});
+      return stopped(
+          {Errc::WrongUse,
+           file + ": there is no such file; expected a file saved by `orrery lab --record`"});
     }
     worst = std::max(worst, grade_one(options, *lab, file));
   }

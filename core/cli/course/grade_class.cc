@@ -183,7 +183,9 @@ int grade_whole_submission(const GradeOptions& options, const lab::Lab& lab) {
   const auto grader = SubmissionGrader::make(options, lab, download->students);
   if (!grader) return stopped(grader.error());
   lab::CohortRow row{.name = "submission",
-                     .trouble = "The submission has records of several students. Submit only one."};
+                     .trouble =
+                         "The submission contains the lab records of several students. Submit only "
+                         "your own record."};
   if (download->students.size() == 1) row = grader->grade(download->students.front()).row;
   const auto written =
       write_requested({{options.gradescope, lab::gradescope_results(row)},

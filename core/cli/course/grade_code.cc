@@ -119,7 +119,7 @@ std::string words_of(const GradeOptions& options, const CodeGrade& grade) {
         lost.name.empty() ? "" : text(" ({})", narration::count_words(lost.points, "point"));
     out += text("{}. {}{}.\n   {}\n", i + 1, lost.title(), worth, lost.why);
     if (lost.run.empty()) continue;
-    out += text("   To see it, in {}: {}\n",
+    out += text("   To see the failure ({}): {}\n",
                 lost.presses == 1 ? "one step" : text("{} steps", lost.presses),
                 how_to_see(options, lost, i + 1));
   }
@@ -215,10 +215,11 @@ int see_program(const GradeOptions& options, const std::string& file) {
   // The saved runs belong to the most recently graded submission.
   const std::string& whose = timeline.config().program;
   if (!options.program.empty() && whose != options.program) {
-    return stopped({Errc::WrongUse, text("the last program graded in lab {} was `{}`: grade yours "
-                                         "again, `orrery grade {} -- {}`",
-                                         options.what, whose, shell_word(options.what),
-                                         shell_command(options.program))});
+    return stopped(
+        {Errc::WrongUse,
+         text("the last program graded in lab {} was `{}`, so the saved failures are not your "
+              "program's; first run `orrery grade {} -- {}`",
+              options.what, whose, shell_word(options.what), shell_command(options.program))});
   }
   const std::string story = lang::show_story(timeline, lab::code::presses_of(timeline));
   out(text("These events led to the failure:\n\n{}\n", story));
@@ -226,7 +227,8 @@ int see_program(const GradeOptions& options, const std::string& file) {
   // Naming the program or its folder on the command line approves it.
   if (!start.empty()) session.approve_program(start.back());
   return conversation.converse(text(
-      "The simulation is paused at step {}, the decisive one. Inspect it with `why`, `show logs` "
+      "The simulation is paused at step {}, where the failure occurs. Inspect the cluster with "
+      "`why`, `show logs` "
       "and `history`;\n`jump N` goes to another step, `help` lists the commands, `quit` ends.\n",
       timeline.position()));
 }

@@ -86,7 +86,7 @@ class Lesson {
     course_.set_look_up(goes_on);
     is_done_ = course_.is_reached();
     out("\nYour turn: `step story` runs to the next narrated event, `show me` shows a "
-        "solution,\n`again` restarts this part, `continue` goes to the next; `help` lists the "
+        "solution,\n`again` restarts this part, `continue` goes to the next part; `help` lists the "
         "commands, `quit` ends.\n");
     return kHolds;
   }
@@ -177,7 +177,7 @@ class Lesson {
     if (!looks_back_) tell_undone();
     looks_back_ = false;
     if (!course_.is_last()) return begin(course_.part() + 1);
-    out("This was the last part. `quit` ends, `again` restarts it.\n");
+    out("This was the last part. Type `again` to restart it, or `quit` to exit.\n");
     return kHolds;
   }
 
@@ -207,11 +207,11 @@ class Lesson {
     tell_answer();
     say(course_.closing_words());
     out("Done: this is what the task asks for");
-    if (!course_.is_last()) return out(". `continue` goes on.\n");
-    out(", and it was the last part.\n");
+    if (!course_.is_last()) return out(". `continue` goes to the next part.\n");
+    out(". This was the last part.\n");
     const auto page = platform::read_file(platform::folder_of(course_.file()) + "lab.md");
     say(lab::review_in(page.value_or("")));
-    if (!grade_.empty()) out(text("`{}` counts the points of the whole lab.\n", grade_));
+    if (!grade_.empty()) out(text("`{}` shows your score for the whole lab.\n", grade_));
   }
 
   // A replay can end elsewhere: an interrupted command runs on, files are not read, and a password changes the world.
@@ -317,8 +317,8 @@ int lab(const LabOptions& options) {
   if (!course) return stopped(course.error());
   course->grant_script(user_capabilities());
   if (options.part > course->parts().size()) {
-    return stopped({Errc::WrongUse,
-                    text("{} has the parts 1 to {}", course->title(), course->parts().size())});
+    return stopped({Errc::WrongUse, text("--part: expected a part of \"{}\", from 1 to {}",
+                                         course->title(), course->parts().size())});
   }
   const platform::DeferredHangup hangup;
   const int status = Lesson(*course, *record, grade_command(options, *record))

@@ -72,7 +72,7 @@ int check_labs(const CheckLabOptions& options) {
     bad += report.mistakes.empty() ? 0U : 1U;
   }
   out(text("{}, {} points, {}: {}\n", narration::count_words(labs.size(), "lab"), points,
-           seconds_since(begin), bad == 0 ? "all are good" : text("{} to fix", bad)));
+           seconds_since(begin), bad == 0 ? "all passed" : text("{} to fix", bad)));
   return bad == 0 ? kHolds : kDoesNotHold;
 }
 
@@ -113,8 +113,8 @@ int hand_out(const StarterOptions& options) {
              files->size()));
     return kHolds;
   }
-  out(text("{}: {} files. Students do it with `orrery lab {}`.\n", options.to, files->size(),
-           options.to.ends_with(".zip") ? "FOLDER" : shell_word(options.to)));
+  out(text("{}: {} files. Students start the lab with `orrery lab {}`.\n", options.to,
+           files->size(), options.to.ends_with(".zip") ? "FOLDER" : shell_word(options.to)));
   return kHolds;
 }
 

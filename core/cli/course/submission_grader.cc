@@ -183,8 +183,10 @@ Result<void> SubmissionGrader::read_code_scores() {
 std::string SubmissionGrader::total_in_words() const {
   if (code_name().empty()) return {};
   const std::string code = stage_ == nullptr ? code_name() : "the program";
-  if (counts_record_ && counts_code_) return text("The total counts the record and {}.\n", code);
-  return text("The total counts only {}.\n", counts_code_ ? code : "the record");
+  if (counts_record_ && counts_code_)
+    return text("The total includes the student's recorded lab commands and {}.\n", code);
+  return text("The total includes only {}.\n",
+              counts_code_ ? code : "the student's recorded lab commands");
 }
 
 GradedSubmission SubmissionGrader::grade_record(const lab::StudentSubmission& one) const {
@@ -233,7 +235,9 @@ lab::CohortPart SubmissionGrader::grade_program(const lab::StudentSubmission& on
     rules.push_back({std::string(rule.says), rule.points, rule.points});
   }
   if (one.programs.empty() && options_->program.empty()) {
-    out.lost = "No program was received: it needs a file named `start`.\n";
+    out.lost =
+        "No program was received. The submission needs a file named `start` with the command that "
+        "starts a member.\n";
     return out;
   }
   const auto graded = options_->program.empty()
@@ -273,7 +277,9 @@ GradedSubmission SubmissionGrader::grade(const lab::StudentSubmission& one) cons
   GradedSubmission out{.row = {.name = one.owner.name}};
   if (one.is_empty() && options_->program.empty()) {
     out.row.trouble = "the submission contains nothing that can be graded";
-    if (stage_ != nullptr) out.row.notes = "A program needs a file named `start`.\n";
+    if (stage_ != nullptr)
+      out.row.notes =
+          "A submitted program needs a file named `start` with the command that starts a member.\n";
   } else {
     out = grade_record(one);
     const bool has_parts = !counts_record_ || !out.row.parts.empty();

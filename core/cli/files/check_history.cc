@@ -162,7 +162,9 @@ Order print_report(const robustness::CheckedReport& report, const CheckHistoryOp
     err(text("{}: could not read {}\n", report.name, problem));
   }
   if (!report.history.watches.empty()) {
-    err(text("{}: the verdict does not cover the watches; `orrery open` checks them\n",
+    err(
+        text("{}: the linearizability check ignores the watch events in this report; `orrery open` "
+             "checks them\n",
              report.name));
   }
   return order;

@@ -33,7 +33,8 @@ Result<LoadedRun> run_of(const std::string& what, const std::string& destination
   LoadedRun run{.timeline = play->session().interpreter().timeline()};
   if (played) return run;
   run.status = stopped(played.error());
-  err(text("The script stopped there, so the output ends at step {}.\n", run.timeline.position()));
+  err(text("The script stopped at the failure above, so the output ends at step {}.\n",
+           run.timeline.position()));
   return run;
 }
 

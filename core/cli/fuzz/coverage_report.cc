@@ -93,7 +93,7 @@ std::string coverage_text(const CoverageReport& report) {
                   has_never_run(one) ? std::string("ran") : missing.front(), one.sentence);
   }
   const CoverageTotals totals = coverage_totals(report);
-  return lines + text("coverage: {} of {} outcomes reached; {} of {} conditions never ran\n",
+  return lines + text("coverage: {} of {} branch outcomes reached; {} of {} conditions never ran\n",
                       totals.reached, totals.outcomes, totals.never_ran, report.size());
 }
 

@@ -207,7 +207,9 @@ class Fuzz {
   void lose(const Batch& batch) {
     for (const std::uint64_t seed : batch.seeds) {
       ++lost_;
-      err(text("{}seed {} gave no result: its process {}; orrery fuzz --seeds {} runs it alone\n",
+      err(
+          text("{}seed {} gave no result: its worker process {}. To run only this seed: orrery "
+               "fuzz --seeds {}\n",
                shows_ ? "\r" : "", seed, batch.trouble, seed));
     }
   }
@@ -225,7 +227,7 @@ class Fuzz {
   void show(std::uint64_t steps) const {
     if (!shows_) return;
     const double rate = static_cast<double>(steps_ + steps) / took();
-    err(text("\r{} of {} seeds, {} found, {:.0f} steps a second{}   ", done_, seeds_.size(),
+    err(text("\r{} of {} seeds, {} violations, {:.0f} steps per second{}   ", done_, seeds_.size(),
              has_find_ahead_ ? 1 : times_.size(), rate, time_left()));
   }
 
@@ -244,10 +246,10 @@ class Fuzz {
     }
     if (command_.coverage) out(coverage_text(coverage_));
     std::string line =
-        text("{} seeds, {} violations, {} steps in {:.1f} s, {:.0f} a second", done_, times_.size(),
-             steps_, seconds, static_cast<double>(steps_) / std::max(seconds, 1e-9));
+        text("{} seeds, {} violations, {} steps in {:.1f} s, {:.0f} steps per second", done_,
+             times_.size(), steps_, seconds, static_cast<double>(steps_) / std::max(seconds, 1e-9));
     if (!times_.empty()) {
-      line += text("; time to one: median {:.2f} s, 90th percentile {:.2f} s",
+      line += text("; time to find a violation: median {:.2f} s, 90th percentile {:.2f} s",
                    at_share(times_, 0.5), at_share(times_, 0.9));
     }
     out(line + "\n");
@@ -275,7 +277,7 @@ int merge(const FuzzCommand& command) {
   if (command.coverage && merged->coverage.empty()) {
     return stopped(
         {Errc::WrongUse,
-         "--coverage: the reports have no coverage; run each shard with --coverage --json"});
+         "--coverage: the reports have no coverage data; run each shard with --coverage --json"});
   }
   for (const ReportedFind& find : merged->violations) out(find.line + "\n");
   for (const std::string& remark : merged->remarks) err(remark + "\n");
@@ -288,7 +290,7 @@ int merge(const FuzzCommand& command) {
   } else {
     out(groups_text(groups));
     if (!merged->coverage.empty()) out(coverage_text(merged->coverage));
-    out(text("{} seeds, {} violations, {} steps, {:.1f} s of work\n", merged->seeds,
+    out(text("{} seeds, {} violations, {} steps, {:.1f} s summed over all reports\n", merged->seeds,
              merged->violations.size(), merged->steps, merged->seconds));
   }
   if (!merged->violations.empty()) return kDoesNotHold;
@@ -337,8 +339,8 @@ int fuzz_seeds(const FuzzCommand& asked) {
     return stopped(writable.error());
   if (command.coverage && !(command.client.empty() && command.options.program.empty())) {
     return stopped({Errc::WrongUse,
-                    "--coverage counts the conditions of the built-in etcd under random schedules, "
-                    "so it cannot be used with --program or --client"});
+                    "--coverage measures branch coverage of Orrery's own etcd implementation "
+                    "during ordinary fuzzing, so it cannot be used with --program or --client"});
   }
   if (!command.client.empty()) return fuzz_with_client(command);
   const programs::NodeProcessPool node_pool;

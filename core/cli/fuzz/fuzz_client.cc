@@ -135,7 +135,7 @@ Result<void> keep(const FuzzCommand& command, const std::string& line, const Tri
   (void)platform::make_folder(folder);
   const std::string base = folder + "/client";
   const std::string script = text(
-      "# Faults for `{}`, in a cluster that runs:\n"
+      "# Faults to inject while `{}` runs. Start the cluster with:\n"
       "#   orrery serve --members {} --console < {}.crank\n{}\n",
       command.client, std::max(command.options.members, 1U), shell_word(base), line);
   const std::array<std::pair<std::string, std::string>, 3> files{
@@ -150,7 +150,7 @@ Result<void> keep(const FuzzCommand& command, const std::string& line, const Tri
       text("{0}.crank    the fault, for `orrery serve --console`\n"
            "{0}.history  the client history: orrery check-history {1}.history\n"
            "{0}.orrery   what happened in the cluster: orrery console {1}.orrery\n"
-           "a page for others: orrery share {1}.orrery\n",
+           "to share the run as an HTML page: orrery share {1}.orrery\n",
            base, shell_word(base)));
   return {};
 }
@@ -161,7 +161,9 @@ std::string why_unchecked(const TriedClient& tried, const Result<Judged>& judged
   if (!tried.has_ended) return text("the program did not end within {} s", kMostSeconds);
   if (tried.exit_status != 0) return text("the program exited with status {}", tried.exit_status);
   if (!judged) return judged.error().detail;
-  return judged->order == checks::Order::NotKnown ? "its history is too hard to check" : "";
+  return judged->order == checks::Order::NotKnown
+             ? "the linearizability checker reached its limit before it could decide"
+             : "";
 }
 
 int report_finding(const FuzzCommand& command, const std::string& line, const TriedClient& tried,
@@ -193,9 +195,11 @@ int try_faults(const FuzzCommand& command, const sim::WorldConfig& config,
     }
   }
   const std::size_t unchecked = lines.size() - checked - untriggered;
-  out(text("{} faults: {} left a linearizable history, {} never triggered, {} not checked\n",
+  out(text("{} faults: {} resulted in a linearizable history, {} never triggered, {} not checked\n",
            lines.size(), checked, untriggered, unchecked));
-  if (lines.empty()) out("The program wrote no key, so there was no moment to inject a fault.\n");
+  if (lines.empty())
+    out("No fault was injected: faults are triggered by the program's writes, and the program "
+        "wrote no key.\n");
   return checked > 0 && unchecked == 0 ? kHolds : kInconclusive;
 }
 

@@ -53,7 +53,7 @@ class Shortening {
   bool lasts(std::uint64_t done, std::uint64_t all) {
     const Clock::time_point now = Clock::now();
     if (shows_ && now - said_ >= kBetweenSigns && all > 0) {
-      err(text("\rshrinking: {}% of the limit used; Ctrl+C keeps the shortest run so far   ",
+      err(text("\rshrinking: {}% of --time-limit used; Ctrl+C keeps the shortest run so far   ",
                100 * done / all));
       said_ = now;
       is_said_ = true;
@@ -92,8 +92,10 @@ struct Shrunk {
 // The shorter run as a script: in a file beside the saved run, or to be printed.
 Result<Shrunk> shrink_run(const FuzzCommand& command, const fuzz::FuzzFind& find,
                           std::uint64_t seed) {
-  err(text("seed {}, step {}: {}: {}\nlooking for a shorter run, {} steps at most\n", seed,
-           find.steps, find.violation.invariant, find.violation.sentence, shrink_budget(command)));
+  err(text(
+      "seed {}, step {}: {}: {}\nsearching for a shorter run with the same violation; the search "
+      "may use {} simulation steps\n",
+      seed, find.steps, find.violation.invariant, find.violation.sentence, shrink_budget(command)));
   Shortening shortening;
   const fuzz::FuzzFind shorter =
       fuzz::shrink(find, shrink_budget(command), shortening.progress_callback());

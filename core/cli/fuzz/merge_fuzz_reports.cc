@@ -164,7 +164,8 @@ Result<MergedFuzzReport> merge_fuzz_reports(const std::vector<std::string>& file
   const std::uint64_t shards = merge.campaign ? merge.campaign->shards : 0;
   for (std::uint64_t no = 1; no <= shards; ++no) {
     if (merge.parts.contains(no)) continue;
-    merge.out.remarks.push_back(text("part {} of {} is missing or incomplete", no, shards));
+    merge.out.remarks.push_back(
+        text("the report of shard {} of {} is missing or incomplete", no, shards));
   }
   return std::move(merge.out);
 }

@@ -91,9 +91,9 @@ class Mirror {
       case Kind::Watch: return watch(command);
       case Kind::Cancel: return cancel(command);
       case Kind::OfTheModel: return advance_steps(command);
-      case Kind::Look: return leave_out(command, "it only inspects the simulation");
+      case Kind::Look: return leave_out(command, "this command only inspects the simulation");
       case Kind::Program: return run_program(command);
-      case Kind::Unmapped: return stop("it is not a client command");
+      case Kind::Unmapped: return stop("this line is not a client command");
     }
   }
 
@@ -134,9 +134,10 @@ class Mirror {
       is_made_ = true;
     }
     const lang::Outcome outcome = model_.execute(command);
-    leave_out(command, outcome.error ? "it applies only to the simulator, which reports: " +
-                                           outcome.error->detail
-                                     : std::string("it applies only to the simulator"));
+    leave_out(command, outcome.error
+                           ? "this command applies only to the simulator, which reports: " +
+                                 outcome.error->detail
+                           : std::string("this command applies only to the simulator"));
   }
 
   // -- before a client's command
@@ -175,8 +176,8 @@ class Mirror {
     const std::int64_t left = passed - there.count();
     if (left <= 0 || has_stopped_) return;
     if (left > kLongestWait.value()) {
-      return stop(text("the script waits for {} s, and the limit is {} s", left / 1'000'000'000,
-                       kLongestWait.value() / 1'000'000'000));
+      return stop(text("the script would wait {} s on the live cluster, and the limit is {} s",
+                       left / 1'000'000'000, kLongestWait.value() / 1'000'000'000));
     }
     std::this_thread::sleep_for(std::chrono::nanoseconds(left));
   }
@@ -225,7 +226,9 @@ class Mirror {
     const client::Client* client = sim::find_client(world(), submit->client);
     const client::Call* done = client == nullptr ? nullptr : client->calls().find(number);
     if (done == nullptr) {
-      return stop(outcome.error ? outcome.error->detail : "the simulator sent no request");
+      return stop(outcome.error ? outcome.error->detail
+                                : "this command sent no request in the simulator, so there is no "
+                                  "response to compare");
     }
     follow_programs(*done->returned);
     compare_call(command, *asked, *done);
@@ -318,7 +321,8 @@ class Mirror {
   void cancel(const lang::Command& command) {
     const std::string name = lang::arguments_of(command.body, "cancel")->text("WATCH");
     if (lang::find_program(world(), name).program != nullptr) return run_program(command);
-    if (!pairs_.contains(name)) return stop("no watch of this name is compared");
+    if (!pairs_.contains(name))
+      return stop("the script has no open watch with this name on the live cluster");
     tell_model("settle");
     wait_for_model();
     end_watches({name});
@@ -367,8 +371,8 @@ int mirror_script(const MirrorOptions& options) {
   if (!commands) return stopped(commands.error());
   if (const lang::Command* command = first_unmapped(*commands)) {
     err(
-        text("orrery: could not check: {}:{}: `{}` cannot be played on a live cluster, so nothing "
-             "was sent. To play faults on real etcd, use `orrery confirm`\n",
+        text("orrery: could not check: {}:{}: `{}` cannot be run on a live cluster, so nothing was "
+             "sent. To inject faults into real etcd, use `orrery confirm`\n",
              options.file, command->place.line, lang::to_text(command->body)));
     return kInconclusive;
   }

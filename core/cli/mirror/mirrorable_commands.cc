@@ -41,7 +41,10 @@ Result<void> unroll(const lang::Command& command, std::vector<lang::Command>& to
     return fail(Errc::WrongUse, text("{}:{}: {}", command.place.file, command.place.line, detail));
   };
   if (to.size() >= kMostCommands) {
-    return located(text("a real cluster gets at most {} commands", kMostCommands));
+    return located(
+        text("the script is too long: at most {} commands, counting repetitions, can be run on a "
+             "real cluster",
+             kMostCommands));
   }
   const lang::Arguments* repeat = lang::arguments_of(command.body, "repeat");
   const lang::Arguments* outer = repeat ? repeat : lang::arguments_of(command.body, "quietly");

@@ -142,7 +142,8 @@ class GoSort {
     const std::size_t middle = begin + length / 4 * 2;
     for (std::size_t at = middle - 1; at <= middle + 1; ++at) {
       random ^= random << 13U;
-      random ^= random >> 17U;  // differs: newer Go releases order many equal keys differently.
+      // differs: with many equal sort keys, Orrery's result order follows older Go releases, not newer ones.
+      random ^= random >> 17U;
       random ^= random << 5U;
       std::size_t other = random & ((std::size_t{1} << std::bit_width(length)) - 1);
       if (other >= length) other -= length;

@@ -64,7 +64,8 @@ struct WipeDisk {
 };
 
 // SIGSTOP or SIGCONT. The clock of a paused process keeps running, and messages to it wait in the socket buffers.
-//   differs: etcd's peers close a stream that has been silent for five seconds, which loses what was sent on it.
+//   differs: etcd closes a paused member's peer streams after five seconds of silence, which loses the messages in
+//            them. Orrery keeps the streams open.
 struct PauseProcess {
   bool paused = true;
 

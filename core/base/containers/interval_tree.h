@@ -4,7 +4,7 @@
 // prefixes (packed_key_prefix.h) to avoid cache misses.
 //   invariant: equality and digest depend only on the ranges and values; the shape shows only in draw() and in the
 //            counts of visited nodes.
-//   differs: an empty begin is the smallest key, whereas etcd's affine ordering treats it as the largest.
+//   differs: an empty range start is the smallest key in Orrery's interval tree and the largest in etcd's.
 //   from: Cormen et al., Introduction to Algorithms, 14.3; etcd pkg/adt/interval_tree.go
 #pragma once
 

@@ -51,8 +51,8 @@ void AuthStore::write_enabled(Backend& backend) const {
               Blob(enabled_ ? BytesView("\1", 1) : BytesView("\0", 1)));
 }
 
-// differs: from 3.5 on, the authRevision record is first written with the first user or role. etcd writes it at the
-//   first start.
+// differs: from 3.5 on, etcd writes the authRevision record at its first start. Orrery writes it when the first user
+//   or role is added.
 void AuthStore::bump(Backend& backend) {
   ++revision_;
   backend.put(Bucket::Auth, "authRevision", Blob(big_endian(revision_)));
@@ -102,9 +102,13 @@ Violations violations(const AuthStore& store, const Backend& backend) {
     return out;
   }
   const auto invariant = [&](bool equal, std::string_view what) {
-    if (!equal) out.push_back({"AuthIsWhatItsRowsSay", text("the rows have other {}", what)});
+    if (!equal)
+      out.push_back(
+          {"AuthIsWhatItsRowsSay",
+           text("the auth store in memory and its records in the backend have different {}",
+                what)});
   };
-  invariant(again.enabled() == store.enabled(), "ideas of being enabled");
+  invariant(again.enabled() == store.enabled(), "values for whether auth is enabled");
   invariant(again.revision() == store.revision(), "revisions");
   invariant(again.users() == store.users(), "users");
   invariant(again.roles() == store.roles(), "roles");

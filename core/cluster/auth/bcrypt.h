@@ -1,7 +1,6 @@
 // Implements bcrypt, the deliberately slow salted hash in which etcd stores passwords. The caller supplies the salt
 // so that runs are deterministic. Each cost step doubles the work, so simulations use the minimum, 4.
-//   differs: a NUL in a password is hashed as a different byte, so upstream etcd running on Orrery's files rejects
-//            such a password.
+//   differs: Orrery hashes a NUL in a password as another byte, so etcd rejects that password on Orrery's files.
 //   from: golang.org/x/crypto/bcrypt, as etcd's auth store calls it
 #pragma once
 

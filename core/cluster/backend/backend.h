@@ -6,8 +6,8 @@
 // begin_commit() -> write .data -> fsync -> write .meta -> fsync -> finish_commit()
 //   invariant: between begin_commit and finish_commit there is no put, erase or end_tx; reads see the old state.
 //   invariant: the committed state equals what open() reads from the file.
-//   differs: records enter the B+tree at the commit, not at the put, so a record that is put and deleted in one batch
-//            leaves no trace there.
+//   differs: etcd updates the B+tree at each put, Orrery at the commit, so a record put and deleted in one batch
+//            never reaches Orrery's tree.
 //   from: etcd mvcc/backend (batch_tx.go, read_tx.go, tx_buffer.go, backend.go); bbolt tx.go (Commit)
 #pragma once
 

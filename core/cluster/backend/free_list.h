@@ -1,7 +1,8 @@
 // FreeList tracks the pages of a bbolt file that no committed state uses, as coalesced runs indexed by first page.
 // Pages freed by transaction t stay pending until no read transaction older than t is open.
 //   invariant: free runs neither touch nor overlap, and no page is both free and pending.
-//   differs: releasing pending pages considers only the oldest reader, not the gaps between readers.
+//   differs: Orrery reuses only pages that were freed before the oldest open read transaction began. bbolt also
+//            reuses pages that were allocated and freed between two open read transactions.
 //   from: bbolt freelist.go; allocation takes the lowest run that fits, as its array form
 #pragma once
 

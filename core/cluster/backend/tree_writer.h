@@ -1,7 +1,7 @@
 // TreeWriter applies one commit's changes to bbolt's copy-on-write B+trees and produces the new pages. It loads Nodes
 // along the paths to the changed records (apply), merges small nodes with a neighbor (rebalance), and then splits and
 // writes nodes bottom-up (spill). Replaced pages become pending in the free list.
-//   differs: buckets spill in name order. bbolt uses Go's map order, so its page IDs vary from run to run.
+//   differs: Orrery writes buckets in name order, bbolt in Go's map order, so bbolt's page IDs vary between runs.
 //   invariant: no page of the committed state is written.
 //   from: bbolt node.go (rebalance, spill), bucket.go (spill, inlineable), tx.go (Commit)
 #pragma once

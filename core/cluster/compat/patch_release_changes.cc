@@ -82,7 +82,7 @@ constexpr std::array kRules{
             {28, 0, 0, 0},
             V3_5,
             "#16990",
-            "A learner serves snapshot requests."},
+            "A learner serves clients' snapshot requests."},
     RuleRow{
         Rule::MajorityMayGrow,
         {kNever, 30, 11, 0},

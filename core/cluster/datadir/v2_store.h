@@ -2,7 +2,7 @@
 // membership from. The format is {"Root":NODE,"CurrentIndex":n,"CurrentVersion":2}, where a NODE has Path,
 // CreatedIndex, ModifiedIndex, ExpireTime, Value and Children. Members are under /0/members/<hex
 // id>/{attributes,raftAttributes}, the cluster version is in /0/version, and users' v2 keys are under /1.
-//   differs: the v2 store JSON omits WatcherHub and Stats, which etcd does not need in order to load it.
+//   differs: Orrery's v2 store JSON omits etcd's WatcherHub and Stats fields; etcd loads it anyway.
 //   from: etcd server/etcdserver/api/v2store (store.go Save, Recovery; node.go), membership/store.go
 #pragma once
 

@@ -4,7 +4,7 @@
 // file's fsync also makes its name and all earlier directory changes durable. A directory exists while it contains a
 // file.
 //   errors: Errc::Io with the operation, path and reason, worded as a Go program would see them.
-//   differs: directory renames are atomic, and disk latency is modeled by the scheduler.
+//   differs: simulated directory renames are atomic, and the scheduler models disk latency.
 //   invariant 1: a copy is O(1), a write O(log n), never a copy of the file.
 //   invariant 2: what fsync and sync_dir covered survives every crash, except for rename_unordered.
 #pragma once

@@ -21,7 +21,7 @@
 //
 //   invariant: each attached key belongs to exactly one lease, which items() names.
 //   invariant: on the primary every lease has an expiry and is queued; elsewhere none has.
-//   differs: the expiry heaps are ordered maps, and leases with equal expiry times expire in ID order.
+//   differs: etcd queues lease expiries in heaps, Orrery in ordered maps, which break ties by lease ID.
 //   units:   time is virtual nanoseconds, a TTL is seconds.
 //   from: etcd server/lease/lessor.go, lease_queue.go
 #pragma once

@@ -7,7 +7,7 @@
 //   compact(7)   [[7t] [9]]      the tombstone stays, because a watch from 7 must report the deletion (etcd #18089)
 //   compact(8)   [[9]]
 //
-//   differs: keyIndex does not store its key, which is the key of the enclosing map.
+//   differs: etcd's keyIndex stores its key; Orrery keeps the key only in the enclosing map.
 //   also in: survivors.cc
 //   invariant 1: every generation but the last ends with a tombstone; the last is alive or empty.
 //             2: revisions ascend through all generations; `modified` is the last ever recorded.

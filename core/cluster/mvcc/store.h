@@ -18,8 +18,8 @@
 //
 //   invariant: compact_revision <= current_revision.
 //   invariant: every revision in the index has a record in the `key` bucket.
-//   differs: the store does not call the lessor. It returns each change to the caller, and restore lists the keys
-//            attached to leases.
+//   differs: etcd's store calls the lessor to attach keys to leases. Orrery's store returns each change (on restore,
+//            the keys that have leases), and its caller updates the lessor.
 //   in: the store_*.cc files named below
 //   from: etcd server/storage/mvcc/kvstore.go, kvstore_txn.go, kvstore_compaction.go
 #pragma once

@@ -6,10 +6,10 @@ namespace orrery::mvcc {
 Result<KeyValueHash> Store::hash_kv(const Backend& backend, std::int64_t revision,
                                     const Guards& guards) const {
   for (const KeyValueHash& stored : hashes_) {
-    // differs: HashKV at revision 0 is always computed; after a compaction at revision 0, etcd returns that
-    //   compaction's hash.
+    // differs: after a compaction at revision 0, etcd answers HashKV(0) with that compaction's hash; Orrery computes
+    //   a new one.
     if (revision == 0) break;
-    if (guards(stored.revision == revision, "a compaction has left the hash of this revision",
+    if (guards(stored.revision == revision, "a compaction has stored a hash for this revision",
                {{"compaction", stored.revision}, {"asked", revision}})) {
       return stored;
     }
@@ -18,7 +18,7 @@ Result<KeyValueHash> Store::hash_kv(const Backend& backend, std::int64_t revisio
               {{"asked", revision}, {"compacted", compact_revision_}})) {
     return fail(Errc::Compacted);
   }
-  if (!guards(revision <= current_revision_, "the revision has been reached",
+  if (!guards(revision <= current_revision_, "the store has reached the requested revision",
               {{"asked", revision}, {"current", current_revision_}})) {
     return fail(Errc::FutureRev);
   }

@@ -114,8 +114,8 @@ class Planner {
   }
 
   // Among the operations that will run, all puts are checked before any range.
-  // differs: if a transaction has two invalid operations, the put's error is returned, as in etcd up to 3.5. Since
-  //   3.6, etcd returns the first one's. Either way nothing is applied.
+  // differs: if a transaction has an invalid put and an invalid range, Orrery and etcd up to 3.5 return the put's
+  //   error; later releases return the first error. Nothing is applied.
   Result<void> check_txn() const {
     for (const PlannedOp& op : plan_.ops) {
       const auto* put = get_if<rpc::PutRequest>(&op.op);
@@ -136,7 +136,8 @@ class Planner {
 
   Result<void> check_range(const rpc::RangeRequest& range, bool at_current) const {
     const std::int64_t now = store_.current_revision();
-    if (!guards_(at_current || range.revision <= now, "the revision has been reached",
+    if (!guards_(at_current || range.revision <= now,
+                 "the store has reached the requested revision",
                  {{"asked", range.revision}, {"current", now}})) {
       return fail(Errc::FutureRev);
     }
@@ -160,7 +161,8 @@ class Planner {
     if (!put.ignore_value && !put.ignore_lease) return {};
     const auto now = store_.current_revision();
     const bool exists = store_.index().find(put.key, now, guards_).has_value();
-    if (!guards_(exists, "there is a value or lease to keep")) return fail(Errc::KeyNotFound);
+    if (!guards_(exists, "the key exists, as ignore_value and ignore_lease require"))
+      return fail(Errc::KeyNotFound);
     return {};
   }
 
@@ -171,12 +173,13 @@ class Planner {
     const auto found = store_.index().range(interval, store_.current_revision(), 0, guards_);
     if (found.hits.empty()) {
       const bool comparable = compare.target != rpc::CompareTarget::Value;
-      return guards_(comparable && holds(compare, {}), "the compare holds for a missing key");
+      return guards_(comparable && holds(compare, {}),
+                     "the compare is true when the key does not exist");
     }
     for (const TreeIndex::Hit& hit : found.hits) {
       const auto kv = store_.find(backend_, View::Read, hit.key, store_.current_revision());
       if (!kv || !*kv) return false;
-      if (!guards_(holds(compare, **kv), "the compare holds for the key's row",
+      if (!guards_(holds(compare, **kv), "the compare is true for the key's current record",
                    {{"mod revision", hit.modified.main}, {"compared with", compare.number}})) {
         return false;
       }

@@ -1,7 +1,7 @@
 // Config holds the settings that a Raft node receives at startup. Durations are in ticks, and kNoLimit disables a
 // size limit.
-//   differs: Config has no storage, logger or random source. Raft owns the storage, and the other two are passed with
-//            each call (io.h).
+//   differs: etcd's Config includes the storage and logger. In Orrery, Raft owns the storage, and each call supplies
+//            the logger and random source (io.h).
 //   from: etcd raft raft.go (Config)
 #pragma once
 

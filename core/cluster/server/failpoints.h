@@ -1,6 +1,6 @@
 // Runs the failpoints that are set on a member. `sleep` and `panic` take effect before the lane phase that the
 // failpoint's name maps to (crash_points.h). `return` takes effect where the code asks for it.
-//   differs: a sleeping lane holds the locks of its phase, which can be coarser than those of etcd's goroutine.
+//   differs: a lane (simulated goroutine) that sleeps at a failpoint can hold more locks than etcd's goroutine would.
 //   from: gofail runtime/terms.go (eval)
 #pragma once
 

@@ -3,8 +3,9 @@
 // Streams take turns frame by frame, so a slow one does not block the others. Behind a closed window, responses queue
 // up to a quota; then the send loop blocks, the event channel fills, and finally the watcher becomes a victim.
 //   invariant: `queued` is the number of unsent bytes in the stream's messages.
-//   differs: the HTTP/2 write quota equals the initial window, capped at 64 KiB, so that the small windows used in
-//            labs take effect at once. Unary calls and client requests are small and are not framed.
+//   differs: etcd's HTTP/2 write quota is 64 KiB. Orrery uses the initial window size if that is smaller, so that the
+//            labs' small windows take effect at once. It does not split unary calls and client requests, which are
+//            small, into frames.
 //   units:   bytes; a frame's head (9) is not counted by windows.
 //   from: RFC 9113, 5.2 and 6.9; grpc-go internal/transport controlbuf.go (loopyWriter), flowcontrol.go (writeQuota)
 #pragma once

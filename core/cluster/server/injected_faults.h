@@ -20,7 +20,7 @@ namespace orrery::server {
 inline constexpr Nanos kLongestFault = seconds(std::int64_t{365} * 24 * 3600);
 
 // What a goroutine does when it reaches a failpoint.
-//   differs: gofail also has probabilities, chains of terms, `print` and `break`.
+//   differs: Orrery's failpoints lack gofail's probabilities, chained terms, `print` and `break`.
 struct FailpointTerm {
   enum class Kind : std::uint8_t { Off, Sleep, Return, Panic };
   Kind kind = Kind::Off;

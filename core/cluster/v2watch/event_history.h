@@ -1,7 +1,8 @@
 // EventHistory is etcd v2's ring buffer of the last 1,000 events. A client that asks for an overwritten index gets
 // error 401 and must reread everything, whereas v3 keeps its history in the store until compaction.
 //   invariant: indexes strictly increase, and start_index() is that of the oldest remaining event.
-//   differs: a v2 event index is the v3 store's revision where that number is unused, so that both APIs count alike.
+//   differs: etcd numbers v2 events separately from v3 revisions. So that both APIs count alike, Orrery uses the v3
+//            revision as the event index, or the next free index if that is taken.
 //   from: etcd v2store event_history.go, event_queue.go (EventHistory, eventQueue)
 #pragma once
 

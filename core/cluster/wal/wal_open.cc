@@ -1,6 +1,6 @@
 // Opens a WAL: selects the segments, reads their records and repairs a torn final write.
-//   differs: entries after a snapshot that were already obsolete when it was recorded stay discarded. etcd reads them
-//            again, and Raft overwrites them later.
+//   differs: when reading a WAL, etcd can restore overwritten entries that follow the snapshot, and Raft overwrites
+//            them again. Orrery discards them.
 #include <algorithm>
 #include <utility>
 

@@ -1,8 +1,7 @@
 // WatcherGroup finds the watchers that match an event's key, using a hash table for single keys and an interval tree
 // for ranges. It stores only watcher names; the watchers themselves are in the WatchStore.
 //   invariant: the table and tree together hold `size` names, and neither has an entry without watchers.
-//   differs: etcd's watcherGroup also keeps a set of all its watchers. Here the store records which group each
-//            watcher is in.
+//   differs: etcd's watcherGroup keeps a set of its watchers; Orrery's store records each watcher's group.
 //   from: etcd server/storage/mvcc/watcher_group.go (watcherGroup)
 #pragma once
 

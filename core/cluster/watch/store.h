@@ -21,9 +21,9 @@
 //            a quiet key.
 //   from: etcd server/storage/mvcc/watchable_store.go, watcher.go
 //   in: store.cc, catch_up.cc
-//   differs: watchers are served in name order, and unsynced ones round-robin, whereas etcd uses Go's map order.
-//            A watcher leaves the unsynced group as soon as it gets its compaction error. With more than 512
-//            unsynced watchers, etcd may send that error twice.
+//   differs: etcd serves watchers in Go's map order, Orrery in name order (unsynced ones round-robin). With over 512
+//            unsynced watchers, etcd may send a compaction error twice; Orrery removes the watcher from the unsynced
+//            group at the first error.
 #pragma once
 
 #include <cstdint>

@@ -1,6 +1,6 @@
 // Implements the steps of a watch stream's receive loop and send loop.
-//   differs: a requested progress notification is dropped if a watch with a later start revision has joined the
-//            stream meanwhile. etcd's client delivers it to that watch too, before its start revision.
+//   differs: if a watch with a later start revision joins the stream after a progress request, Orrery drops the
+//            notification. etcd's client delivers it, even to that watch.
 #include "watch/stream.h"
 
 #include <utility>
@@ -182,7 +182,7 @@ bool take_control(Stream& stream, const Guards& guards) {
   if (!response->created) return true;
   stream.announced.put(id, Present{});
   const Sequence<rpc::WatchResponse>* early = stream.pending.find(id);
-  if (guards(early != nullptr, "events of the watch came before its creation was announced",
+  if (guards(early != nullptr, "events for the watch arrived before its created response was sent",
              {{"watch id", id}})) {
     for (const rpc::WatchResponse& held : *early) stream.outbox.push_back(held);
     stream.pending.erase(id);
@@ -198,7 +198,8 @@ void tick_progress(Stream& stream, WatchStore& store, const StreamContext& conte
   }
   for (const WatchId id : ids) {
     WatchOptions* options = stream.options.edit(id);
-    if (guards(options->progress_due, "the watch was idle for a whole interval",
+    if (guards(options->progress_due,
+               "the watch had no events for a whole progress notification interval",
                {{"watch id", id}})) {
       store.progress({stream.id, id}, context.header.revision, guards);
     }

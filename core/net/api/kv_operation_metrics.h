@@ -1,7 +1,7 @@
 // OperationCount counts the KV operations that each member applies, for /metrics. It observes simulation steps from
 // outside and counts each entry between its plan and its transaction, because counters inside a member would become
 // part of every world.
-//   differs: read-only transactions are not counted in the operation metrics.
+//   differs: etcd's operation metrics count read-only transactions; Orrery's do not.
 //   from: etcd server/storage/mvcc/metrics_txn.go
 #pragma once
 

@@ -1,5 +1,5 @@
 // PeerCounters counts the traffic between a member and one peer, for /metrics.
-//   differs: with TLS, the peer round-trip time includes the handshake.
+//   differs: Orrery's peer round-trip time includes the TLS handshake; etcd's does not.
 //   from: etcd server/etcdserver/api/rafthttp/metrics.go
 #pragma once
 

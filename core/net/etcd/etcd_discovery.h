@@ -1,7 +1,7 @@
 // Bootstraps a new cluster through discovery, using an existing etcd (--discovery-endpoints) or a discovery URL
 // (--discovery). The operator stores the cluster size under a token. Each member registers there, waits for the
 // others, and continues as if --initial-cluster had listed them all.
-//   differs: v3 discovery polls four times a second instead of watching, and tries the endpoints in order.
+//   differs: etcd's v3 discovery uses a watch; Orrery polls four times a second, trying the endpoints in order.
 //   from: etcd server/etcdserver/api/v3discovery/discovery.go (JoinCluster)
 #pragma once
 

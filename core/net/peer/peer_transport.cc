@@ -39,7 +39,7 @@ PeerTransport::PeerTransport(const PeerIdentity& self, std::shared_ptr<PeerTls> 
   thread_ = std::thread([this] { run(); });
 }
 
-// differs: peer streams are cut off even on a clean shutdown, so the peers log "unexpected EOF" instead of "EOF".
+// differs: after a clean shutdown, etcd's peers log "EOF"; Orrery cuts its streams, so they log "unexpected EOF".
 PeerTransport::~PeerTransport() {
   {
     const std::scoped_lock lock(mutex_);

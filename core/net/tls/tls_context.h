@@ -1,6 +1,6 @@
 // Configures OpenSSL contexts with certificates, client authentication, cipher suites and revocation lists.
-//   differs: a TLS client that offers both http/1.1 and h2 gets http/1.1, because the HTTP pages and the JSON gateway
-//            are served only over HTTP/1.
+//   differs: if a TLS client offers both http/1.1 and h2, Orrery chooses http/1.1, because, unlike etcd, it serves
+//            the HTTP pages and the JSON gateway only over HTTP/1.
 //   from: etcd client/pkg/transport/listener.go (ServerConfig), listener_tls.go (checkCRL), tlsutil/cipher_suites.go
 #pragma once
 

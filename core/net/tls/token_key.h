@@ -1,7 +1,7 @@
 // TokenKey signs and verifies JWTs with the operator's key from --auth-token. RSA and EC keys are PEM files, and an
 // HMAC key is the file's raw bytes. A public key alone can verify but not sign.
-//   differs: mismatched JWT keys, or a curve that does not fit the signing method, are rejected at startup. etcd
-//            notices at the first login, or never.
+//   differs: Orrery rejects mismatched JWT keys, or the wrong curve for the signing method, at startup; etcd fails at
+//            the first login, or never.
 //   from: etcd server/auth/jwt.go, options.go; RFC 7518 section 3
 #pragma once
 

@@ -1,5 +1,5 @@
 // Handles one JSON gateway call: parses the request body value by value and writes the response.
-//   differs: the JSON gateway rejects a malformed watch request, whereas etcd's leaves the caller waiting.
+//   differs: Orrery's JSON gateway rejects a malformed watch request; etcd's leaves the caller waiting.
 #include "net/transport/json_connection.h"
 
 #include <algorithm>

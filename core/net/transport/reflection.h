@@ -2,8 +2,7 @@
 // services and message types. Responses come from a table that is built once from the descriptor set.
 // limits: 4 KiB per request, because the response echoes it. The next request is read only after the previous
 // response is taken.
-//   differs: upstream etcd has no gRPC reflection. Orrery describes all methods, including those that the selected
-//            release lacks.
+//   differs: etcd has no gRPC reflection. Orrery's describes all methods, even those that the selected release lacks.
 //   from: the server reflection protocol of gRPC; grpc-go reflection (a file comes with what it needs)
 #pragma once
 

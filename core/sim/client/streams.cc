@@ -1,7 +1,7 @@
 // Implements a simulated client's watch streams: creating watches, receiving responses and resuming after a
 // disconnect.
-//   differs: a simulated client sends all creation requests on a stream at once, instead of each after the previous
-//            response. A requested progress notification goes to the stream's first open watch, not to all.
+//   differs: etcd's client creates a stream's watches one at a time, and gives a requested progress notification to
+//            all. A simulated client creates them at once, and notifies only the first open watch.
 // from: etcd clientv3/watch.go (newWatchClient, serveSubstream: nextRev; openWatchClient)
 #include <algorithm>
 #include <utility>

@@ -1,6 +1,6 @@
 // Handles the calls of the Cluster and Maintenance services.
-//   differs: a follower forwards a membership change without checking which peers are connected, because it hears
-//            only from the leader.
+//   differs: before a membership change, etcd checks which peers are connected. A simulated follower receives
+//            messages only from the leader, so it treats every member that has ever started as connected.
 // from: etcd server/etcdserver/server.go (AddMember, PromoteMember, RemoveMember, MoveLeader), api/v3rpc/member.go,
 //       api/v3rpc/maintenance.go
 #include <algorithm>
@@ -77,10 +77,10 @@ bool may_remove(const Context& context, NodeId id) {
                           ? context.run.active_since.contains(id)
                           : member == nullptr || !member->name.empty();
   const bool is_self = id == context.member.id();
-  if (guards(!is_self && !is_met, "the member is not connected")) return true;
+  if (guards(!is_self && !is_met, "the member to remove is not connected")) return true;
   const std::size_t connected = connected_voters(context);
   const std::size_t needed = 1 + (context.run.membership.voters() - 1) / 2;
-  return guards(connected >= needed + 1, "a majority stays connected without the member",
+  return guards(connected >= needed + 1, "a majority stays connected after the member is removed",
                 {{"connected", connected}, {"needed without it", needed}});
 }
 
@@ -146,9 +146,10 @@ void promote(Context& context, HandlerLane& handler, const rpc::MemberPromoteReq
   const auto* learner = progress == nullptr ? nullptr : progress->find(request.id);
   const std::uint64_t match = learner == nullptr ? 0 : learner->match.value();
   const std::uint64_t own = run.raft.log().last_index().value();
-  const bool in_sync = context.step.guards()(learner == nullptr || match * 10 >= own * 9,
-                                             "the learner has nine tenths of the leader's log",
-                                             {{"learner", match}, {"leader", own}});
+  const bool in_sync =
+      context.step.guards()(learner == nullptr || match * 10 >= own * 9,
+                            "the learner's matchIndex is at least 90% of the leader's",
+                            {{"learner", match}, {"leader", own}});
   if (!in_sync) return refuse(handler, Errc::LearnerNotReady);
   const rpc::Member* member = run.membership.find(request.id);
   if (member == nullptr) return refuse(handler, Errc::MemberNotFound);
@@ -181,7 +182,8 @@ void move_leader(Context& context, HandlerLane& handler, const rpc::MoveLeaderRe
     return refuse(handler, Errc::NotLeader);
   }
   const rpc::Member* target = run.membership.find(request.target_id);
-  if (!context.step.guards()(target != nullptr && !target->is_learner, "the target is a voter")) {
+  if (!context.step.guards()(target != nullptr && !target->is_learner,
+                             "the target of the leadership transfer is a voter")) {
     return refuse(handler, Errc::BadLeaderTransferee);
   }
   run.raft.transfer_leader(raft_io(context), request.target_id);
@@ -224,8 +226,10 @@ rpc::StatusResponse status(const Context& context) {
 Result<rpc::HashKVResponse> hash_kv(const Context& context, std::int64_t revision) {
   const VolatileState& run = context.run;
   const bool is_old = !context.behavior().responses.hashes_compacted_revision;
-  if (!context.step.guards()(!is_old || revision <= 0 || revision > run.store.compact_revision(),
-                             "3.4 stores no hash of a compaction", {{"asked", revision}})) {
+  if (!context.step.guards()(
+          !is_old || revision <= 0 || revision > run.store.compact_revision(),
+          "the revision is above the compaction revision (required only by etcd 3.4)",
+          {{"asked", revision}})) {
     return fail(Errc::Compacted);
   }
   const auto hash = run.store.hash_kv(run.backend, revision, context.step.guards());
@@ -243,7 +247,7 @@ Result<std::string> downgrade_target(const Context& context, const std::string& 
   const Membership& members = context.run.membership;
   const Guards& guards = context.step.guards();
   const auto target = as_cluster_version(version);
-  if (!guards(target.has_value(), "the target is a version")) {
+  if (!guards(target.has_value(), "the downgrade target is a valid version number")) {
     return fail(Errc::DowngradeTargetFormat);
   }
   if (!guards(!members.version().empty(), "the cluster's version is decided")) {
@@ -251,7 +255,7 @@ Result<std::string> downgrade_target(const Context& context, const std::string& 
   }
   const auto [major, minor] = version_numbers(members.version());
   if (!guards(version_numbers(*target) == std::pair(major, minor - 1),
-              "the target is one minor version below the cluster's")) {
+              "the downgrade target is one minor version below the cluster's version")) {
     return fail(Errc::DowngradeTargetInvalid);
   }
   if (!guards(!members.downgrade().enabled, "no downgrade is under way")) {

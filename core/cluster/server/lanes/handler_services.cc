@@ -212,7 +212,7 @@ void confirm_token(Context& context, HandlerLane& handler) {
   context.trace_call();
   const bool same = context.step.guards()(
       handler.password_revision == context.run.auth.revision(),
-      "the auth revision is the one the password was checked at",
+      "the auth revision has not changed since the password was checked",
       {{"checked at", handler.password_revision}, {"now", context.run.auth.revision()}});
   handler.phase = handler.error || same ? HandlerPhase::Answer : HandlerPhase::CheckPassword;
 }
@@ -239,7 +239,8 @@ bool is_grant_under_way(const ConstContext& look, const HandlerLane& handler) {
 namespace {
 
 // Whether the server still considers itself the leader although Raft already knows of another.
-// differs: Orrery checks the leadership locally. etcd confirms it with its peers, but only if the member has stalled.
+// differs: before renewing a lease, a stalled etcd leader confirms its leadership with its peers; Orrery checks only
+//   locally.
 bool was_replaced(const Context& context) {
   const VolatileState& run = context.run;
   return context.behavior().leases.deposed_leader_refuses_renewals && is_leader(run) &&
@@ -265,7 +266,7 @@ void renew(Context& context, std::uint64_t no, HandlerLane& handler) {
   // An expired lease's revocation may be in the log already, and would break the promise of a new TTL (etcd's Renew).
   if (!context.step.guards().rule(SafetyRule::NoRenewalAfterExpiry,
                                   !context.run.lessor.is_expired(id, context.step.now()),
-                                  "the lease's time is not over", {{"lease", id}})) {
+                                  "the lease has not expired", {{"lease", id}})) {
     handler.phase = HandlerPhase::WaitRevoked;
     return;
   }

@@ -1,6 +1,6 @@
 // Implements v2 discovery (--discovery), by which the members of a new cluster find each other. The operator creates
 // a key directory with the cluster size, and each member registers there and waits for the others.
-//   differs: a member that finds the cluster full exits, even where etcd 3.4 and 3.5 would fall back to a v2 proxy.
+//   differs: if discovery finds the cluster full, Orrery exits; etcd 3.4 and 3.5 can become a v2 proxy.
 //   from: etcd server/etcdserver/api/v2discovery/discovery.go (JoinCluster)
 #pragma once
 

@@ -1,5 +1,5 @@
 // Parses --auth-token for `serve` and `etcd`, which selects the token type and the JWT key files.
-//   differs: an empty --auth-token, which disables tokens in etcd, is not supported.
+//   differs: an empty --auth-token disables tokens in etcd; Orrery does not support it.
 //   from: etcd server/auth/store.go (NewTokenProvider, decomposeOpts), options.go
 #pragma once
 

@@ -3,7 +3,7 @@
 // The log is not part of the world, so it changes no digest. Its lines come from replaying the run and comparing each
 // member before and after every step. A crashed process logs nothing, as with kill -9.
 //   from: etcd-io/raft raft.go and node.go; etcd server/etcdserver/{bootstrap,server}.go, server/storage/mvcc
-//   differs: etcd logs nothing for a slow watcher and only exports a gauge. Orrery logs each change of that gauge.
+//   differs: etcd only counts slow watchers in a gauge. Orrery also logs each change of that gauge.
 #pragma once
 
 #include <cstddef>

@@ -19,8 +19,9 @@ void find(Context& context) {
   const Nanos now = context.step.now();
   run.lease_lane.next = next_tick_after(now, kLoop);
   const Nanos stale = run.node.next_tick + 2 * context.settings().raft.tick.value();
-  const bool fresh = context.step.guards()(now <= stale, "the member's own ticks are fresh",
-                                           {{"tick was due", run.node.next_tick}, {"now", now}});
+  const bool fresh = context.step.guards()(
+      now <= stale, "this member's Raft tick is at most two intervals overdue",
+      {{"tick was due", run.node.next_tick}, {"now", now}});
   // A Raft lane that is stuck in a write cannot report a leadership change, so the lessor may wrongly still be primary
   // (etcd #15247).
   const RaftLane& raft = run.raft_lane;
@@ -29,8 +30,9 @@ void find(Context& context) {
       now - stuck_since.value() <= Nanos(3 * context.settings().raft.tick.value()),
       "the raft lane is not stuck in a Ready", {{"since", stuck_since}, {"now", now}});
   // Only the leader receives renewals, so any other member would revoke leases that are alive (etcd #15247).
-  const bool leads = context.step.guards().rule(
-      SafetyRule::OnlyLeaderExpiresLeases, run.raft.is_leader(), "raft knows of no other leader");
+  const bool leads =
+      context.step.guards().rule(SafetyRule::OnlyLeaderExpiresLeases, run.raft.is_leader(),
+                                 "this member's Raft state is still leader");
   // With the bug, a leader that was replaced while it stalled revokes leases that its successor has renewed.
   const bool checks = !context.has(Bug::RevokeWithoutLeadershipCheck);
   if (checks && (!fresh || !moves || !leads)) return;
@@ -50,10 +52,10 @@ void revoke_one(Context& context) {
   const LeaseId id = lane.expired.front();
   lane.expired.drop_front(1);
   const Nanos now = context.step.now();
-  // differs: etcd proposes to revoke an expired lease even if a leader change has extended it in the meantime.
+  // differs: if a leader change extends an expired lease, etcd still proposes to revoke it; Orrery does not.
   const bool has_time =
       context.run.lessor.find(id) != nullptr && !context.run.lessor.is_expired(id, now);
-  if (!context.step.guards()(!has_time, "no promotion has given the lease more time",
+  if (!context.step.guards()(!has_time, "no leader change has extended the lease since it expired",
                              {{"lease", id}})) {
     return;
   }

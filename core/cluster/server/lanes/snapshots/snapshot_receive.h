@@ -1,5 +1,5 @@
 // The snapshot receive lane saves a snapshot from the leader to a file, and only then passes its message to Raft.
-//   differs: snapshots are received one at a time.
+//   differs: etcd can receive several snapshots at once, Orrery only one.
 //   from: etcd server/etcdserver/api/rafthttp/http.go (snapshotHandler), api/snap/db.go (SaveDBFrom)
 #pragma once
 

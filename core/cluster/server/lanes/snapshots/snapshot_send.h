@@ -1,6 +1,6 @@
 // The snapshot send lane sends the backend file to a follower that needs compacted entries, and reports the outcome
 // to Raft.
-//   differs: the read transaction of a snapshot's sender does not pin pages in its backend file.
+//   differs: sending a snapshot prevents reuse of backend pages in etcd, but not in Orrery.
 //   from: etcd server/etcdserver/snapshot_merge.go, server.go (sendMergedSnap), api/rafthttp/snapshot_sender.go,
 //         peer.go (ReportUnreachable)
 #pragma once

@@ -115,8 +115,9 @@ class Finder {
       const DirectoryScan& one = as_found[i];
       if (!has_anothers_log(one)) continue;
       say(Weight::Unusable, text("{}'s log belongs to another cluster", one.name),
-          text("The log belongs to member {:x} of cluster {:x}, and {}'s store has a record of "
-               "neither. Do not start it: it would act as a member of that cluster, with this "
+          text("The log belongs to member {:x} of cluster {:x}, but {}'s store has no record of "
+               "that member or cluster. Do not start this member: it would act as a member of that "
+               "cluster, with this "
                "cluster's keys. If its own log still exists (--wal-dir), put that back.",
                one.identity.node.value(), one.identity.cluster, one.name));
       suspect(i, "its log belongs to another cluster",
@@ -135,9 +136,9 @@ class Finder {
       if (other == members_.end()) continue;
       say(Weight::Unusable,
           text("{} was restored from a snapshot, and {} wasn't", one.name, other->name),
-          text("{}'s store is at revision {}, which no entry of its log produced. Do not start it "
-               "together with {}, which would send it entries that its store already includes: it "
-               "would apply them twice.",
+          text("{}'s store is at revision {}, which no entry of its log produced. Do not start "
+               "this member together with {}: it would receive entries that its store already "
+               "includes, and apply them twice.",
                one.name, one.store.revision, other->name));
       suspect(who, "its store was restored from a snapshot, and the other members' stores were not",
               "you meant to restore the whole cluster from the snapshot: then restore the other "
@@ -256,9 +257,9 @@ class Finder {
                          : "was found to differ from the other members, and the cluster rejects "
                            "key-value requests",
                  alarm.kind),
-            is_full ? "Writes resume once space is freed and the alarm is disarmed: compact, "
-                      "defrag, alarm disarm."
-                    : "Requests resume once the alarm is disarmed: alarm disarm.");
+            is_full ? "To allow writes again, free space with `etcdctl compact` and `etcdctl "
+                      "defrag`, then run `etcdctl alarm disarm`."
+                    : "The cluster accepts requests again after `etcdctl alarm disarm`.");
       }
     }
   }

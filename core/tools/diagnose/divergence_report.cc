@@ -55,7 +55,8 @@ std::string cause_in_logs(std::span<const DirectoryScan> members,
   if (agreement_groups.parting.is_in_one_term) {
     return text(
         "Both entries are from term {}: there were two leaders in one term, which never happens in "
-        "a healthy cluster. A member lost its vote, for example after a restart from an older copy "
+        "a healthy cluster. A member forgot its vote and voted twice, for example after a restart "
+        "from an older copy "
         "of its directory.",
         a.log.mark(at).term.value());
   }
@@ -94,12 +95,13 @@ std::string why_of_stores(std::span<const DirectoryScan> members,
   if (witness) {
     return out + text(
                      "{}'s store is the wrong one: {}. Something other than the log has changed "
-                     "it: a flipped bit, a file from another time, or an etcd bug.",
+                     "it: a flipped bit, a file from an older or newer copy, or an etcd bug.",
                      members[agreement_groups.sides[witness->wrong].front()].name, witness->words);
   }
   return out +
          "A store was changed by something other than the log, or has skipped entries: a flipped "
-         "bit, a file from another time, or an etcd bug. The logs do not show which store is "
+         "bit, a file from an older or newer copy, or an etcd bug. The logs do not show which "
+         "store is "
          "wrong.";
 }
 

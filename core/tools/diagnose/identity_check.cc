@@ -43,7 +43,9 @@ IdentityMismatch copies(std::span<const DirectoryScan> members, std::size_t a, s
     const std::string where = diverged->entry != Index(0)
                                   ? text("entry {}", diverged->entry.value())
                                   : text("revision {}", diverged->revision);
-    out.why += text("Both were started after the copy was made: they differ from {} on.", where);
+    out.why += text(
+        "A member has run on each directory since the copy was made, and they differ from {} on.",
+        where);
     out.agreement_groups = {.sides = {{a}, {b}}, .parting = *diverged};
   } else if (committed(one) == committed(other)) {
     out.why += "They have the same data.";
@@ -55,11 +57,12 @@ IdentityMismatch copies(std::span<const DirectoryScan> members, std::size_t a, s
              older.path_or_name(), as_far_as(older), as_far_as(is_first_older ? other : one));
   }
   out.advice.what =
-      "Start only one of them, and never both: etcd would treat them as one member that loses "
-      "acknowledged entries. If one has replaced another member's directory, that member has no "
+      "Start only one of them, never both: etcd would treat the two directories as one member "
+      "that loses acknowledged entries. If the copy has overwritten another member's directory, "
+      "that member has no "
       "data of its own: remove it from the cluster and add it again, with an empty directory.";
   out.advice.rests_on = text("both logs name member {:x}.", one.identity.node.value());
-  out.advice.wrong_if = "one of them is only a copy for inspection: then leave it where it is.";
+  out.advice.wrong_if = "one directory is only a copy for inspection: then leave it where it is.";
   return out;
 }
 
@@ -87,13 +90,13 @@ IdentityMismatch clusters(std::span<const DirectoryScan> members, std::size_t a,
   out.agreement_groups = {.sides = {{a}, {b}}, .parting = {.revision = differs}};
   out.advice = keep_copies_of(members);
   out.advice.what =
-      "Keep both, and let clients write to only one of them. Choose it with the owners of the keys "
-      "that differ, and write to it again the keys that only the other has.";
+      "Keep both clusters, but let clients write to only one. Agree on that cluster with the "
+      "owners of the keys that differ, and copy into it the keys that only the other cluster has.";
   out.advice.rests_on =
       "both stores start with the same history, and neither log shows which cluster should be in "
       "use.";
   out.advice.wrong_if =
-      "one of them is only a test cluster: then none of its data needs to be kept.";
+      "one cluster is only a test cluster: then none of its data needs to be kept.";
   return out;
 }
 

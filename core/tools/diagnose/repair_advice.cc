@@ -107,7 +107,7 @@ class Adviser {
   }
 
   Advice replace_suspects() const {
-    Advice out = begin_with(text("Replace {}: start {} first, without it.",
+    Advice out = begin_with(text("Replace {0}. First start {1} without {0}.",
                                  names_of(members_, out_), names_of(members_, rest_)));
     for (const std::size_t who : out_) replace(out, who, rest_);
     for (const Suspect& one : suspects_) {
@@ -138,7 +138,7 @@ class Adviser {
     Advice out = begin_with(
         "No other member can supply the data: restore from the last snapshot, or from this "
         "member's store alone if that is intact.");
-    out.rests_on = "it was the only member.";
+    out.rests_on = "the cluster had only this member.";
     out.wrong_if = "there were other members: open their directories too.";
     return out;
   }
@@ -164,21 +164,21 @@ class Adviser {
     const bool is_in_logs = agreement_groups_.parting.entry != Index(0);
     Advice out = begin_with(
         text("{} can keep running: they are a majority and have the same data. Leave {} stopped, "
-             "review the keys that differ with their owners, and write again the keys that only {} "
-             "has. Only then replace it.",
+             "review the keys that differ with their owners, and copy the keys that only {} has to "
+             "the running cluster. Only then run the commands below.",
              names_of(members_, side), names_of(members_, others), names_of(members_, others)));
     out.commands.emplace_back("# after the keys that differ have been reviewed:");
     for (const std::size_t who : others) replace(out, who, side);
     out.rests_on = text(
-        "only the number of members on each side{}.",
-        is_in_logs ? text(": both sides have committed and acknowledged their entries, so one of "
-                          "{} has lost acknowledged entries, and there is no evidence against {}. "
-                          "Check their disks, and where their directories came from",
+        "this advice relies only on which group of members is larger{}.",
+        is_in_logs ? text(". Both groups committed their conflicting entries, so one of {} must "
+                          "have lost entries that it had acknowledged, and nothing shows a fault "
+                          "in {}. Check the members' disks, and where their directories came from",
                           names_of(members_, side), names_of(members_, others))
                    : "; no log shows which store is right");
     out.wrong_if = text(
-        "{} got their data from one faulty copy, or {} has data that must not be lost: then "
-        "rebuild the cluster from its directory.",
+        "{} got their data from one faulty copy, or {} has data that must not be lost: in that "
+        "case, rebuild the cluster from the minority's data directory.",
         names_of(members_, side), names_of(members_, others));
     return out;
   }
@@ -195,16 +195,17 @@ class Adviser {
       out.wrong_if = "a directory was copied while its member was running: copy it again.";
       return out;
     }
-    Advice out = begin_with(
-        text("Check that {} have the intended records, and then replace {}. The keys agree, so "
-             "none is lost.",
-             names_of(members_, side), names_of(members_, others)));
+    Advice out =
+        begin_with(text("Check that {} have the intended records, and then replace {}. All members "
+                        "have the same keys, so no key will be lost.",
+                        names_of(members_, side), names_of(members_, others)));
     for (const std::size_t who : others) replace(out, who, side);
-    out.rests_on =
-        text("only that {} have the same records and are a majority.", names_of(members_, side));
+    out.rests_on = text(
+        "this advice relies only on the fact that {} have the same records and are a majority.",
+        names_of(members_, side));
     out.wrong_if = text(
-        "the records of {} are the intended ones: then make that change again with etcdctl after "
-        "the replacement.",
+        "the records of {} are the intended ones: in that case, recreate those records with "
+        "etcdctl after the replacement.",
         names_of(members_, others));
     return out;
   }
@@ -220,9 +221,10 @@ class Adviser {
         "is right: ask the owners of the keys that differ{}. Then start the chosen one, with "
         "--force-new-cluster if necessary, and add the others again, with empty directories.",
         names, are_all_here ? "" : ", and open the other members' directories, too"));
-    out.rests_on = "each side has data that the other lacks, and no side is a majority.";
-    out.wrong_if = are_all_here ? "one of them was only a test, and no client has used it."
-                                : "another member's directory agrees with one of them.";
+    out.rests_on =
+        "each group of members has data that the others lack, and no group is a majority.";
+    out.wrong_if = are_all_here ? "one of the copies was only a test, and no client has used it."
+                                : "another member's directory agrees with one of the copies.";
     return out;
   }
 

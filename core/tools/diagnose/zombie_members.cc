@@ -83,8 +83,8 @@ Advice zombie_advice(std::span<const DirectoryScan> members, const std::vector<N
     out.commands.push_back(text("etcdctl --endpoints=ENDPOINT member remove {:x}", zombie.value()));
   }
   out.rests_on =
-      "the members bucket has these IDs, and the configuration that the snapshot and the log "
-      "produce does not.";
+      "these IDs are in the store's `members` bucket, but not in the Raft configuration rebuilt "
+      "from the snapshot and the log.";
   out.wrong_if =
       "a member with one of these IDs is running: then the store and the log were "
       "copied at different times.";

@@ -61,7 +61,7 @@ constexpr std::array kFormats{
     Format{"shiviz", "log", "a log with vector clocks for ShiViz", of_trace<to_shiviz>},
     Format{"perfetto", "json", "a trace for ui.perfetto.dev or chrome://tracing",
            of_trace<to_perfetto>},
-    Format{"mermaid", "mmd", "a sequence diagram for Mermaid: the end of the run",
+    Format{"mermaid", "mmd", "a Mermaid sequence diagram of the end of the run",
            of_trace<to_mermaid>},
     Format{"jsonl", "jsonl", "JSON lines, one object per step", of_trace<to_json_lines>},
     Format{"svg", "svg", "a picture of the messages over time", of_trace<to_svg>},
@@ -73,7 +73,7 @@ constexpr std::array kFormats{
     Format{"calls", "csv", "a table of the clients' calls", of_world<calls_table>},
     Format{"requests", "csv", "a table of the external clients' requests",
            of_world<requests_table>},
-    Format{"answers", "csv", "a table of their requests and responses, with times",
+    Format{"answers", "csv", "a table of the external clients' requests and responses, with times",
            of_world<answers_table>},
 };
 

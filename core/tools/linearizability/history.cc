@@ -293,7 +293,7 @@ std::string what_text(const Operation& one) {
         if (steps.size() < kMostSteps) steps.push_back(what_text(step));
       }
       const std::size_t more = one.steps.size() - steps.size();
-      if (more > 0) return text("{} and {} more at once", joined(steps, ", "), more);
+      if (more > 0) return text("{} and {} more steps at once", joined(steps, ", "), more);
       return joined(steps, ", ") + (steps.size() > 1 ? " at once" : "");
     }
   }

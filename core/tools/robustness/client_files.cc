@@ -127,7 +127,8 @@ class RecordReader {
       if (std::ranges::find(known, at.key()) != known.end()) continue;
       const std::string value = json_text(*at);
       if (value == "null" || value == "false" || value == "0" || value == "\"\"") continue;
-      complain(text("the field {} is unknown and could change the verdict", excerpt(at.key())));
+      complain(text("the record has the unknown field {}, and ignoring it could change the verdict",
+                    excerpt(at.key())));
     }
   }
 

@@ -53,7 +53,7 @@ std::string mismatch_text(const RecordedOperation& operation, const KvModelStep&
     return text("compared with the store at revision {}, {}", revision,
                 difference_text(*got, *wanted));
   }
-  return text("the store at revision {} would have responded: {}", revision,
+  return text("the store at revision {} would have responded differently: {}", revision,
               to_text(operation.request, expected));
 }
 
@@ -241,13 +241,14 @@ class ResponseOrderSearch {
     }
     if (operations_[due].response.revision <= reached_) {
       return {.operation = due,
-              .reason =
-                  text("earlier responses show that the store had reached revision {}", reached_)};
+              .reason = text("the response is stale: earlier responses show that the store had "
+                             "already reached revision {}",
+                             reached_)};
     }
     return {.operation = due,
-            .reason = text(
-                "the requests that had been sent by then explain the store only up to revision {}",
-                reached_),
+            .reason = text("the response's revision is too high: the requests sent before it "
+                           "arrived can bring the store only to revision {}",
+                           reached_),
             .lacks_write = true};
   }
 
@@ -284,10 +285,10 @@ std::optional<SearchFailure> first_contradiction(const RecordedHistory& history,
     const RecordedOperation* const before = later == peaks.begin() ? nullptr : *(later - 1);
     if (before != nullptr && (before->response.revision > revision ||
                               (is_write && before->response.revision == revision))) {
-      return SearchFailure{
-          .operation = i,
-          .reason = text("the store had reached revision {} before it was sent: {}",
-                         before->response.revision, to_text(history, *before))};
+      return SearchFailure{.operation = i,
+                           .reason = text("the store had reached revision {} before this request "
+                                          "was sent, as this earlier operation shows: {}",
+                                          before->response.revision, to_text(history, *before))};
     }
     if (peaks.empty() || revision > peaks.back()->response.revision) peaks.push_back(&one);
   }
@@ -297,7 +298,8 @@ std::optional<SearchFailure> first_contradiction(const RecordedHistory& history,
 // Says why the history may lack the request that would explain the failure. Empty if it does not.
 std::string why_in_doubt(const RecordedHistory& history, const MergedLog& log,
                          const SearchFailure& failure) {
-  if (!history.unread_operations.empty()) return "some operations could not be read";
+  if (!history.unread_operations.empty())
+    return "some operations in the client files could not be read";
   std::set<std::string> puts = log.puts;
   std::set<std::string> others = log.others;
   // A client does not learn the ID of a lease whose grant fails.
@@ -336,11 +338,11 @@ ReportCheck check_linearizability(const RecordedHistory& history, const MergedLo
   auto failure = ResponseOrderSearch(history, log, limits).run(responses);
   if (!failure) {
     if (history.unread_operations.empty()) out.outcome = CheckOutcome::Passed;
-    if (!history.unread_operations.empty()) out.detail += "; others could not be read";
+    if (!history.unread_operations.empty()) out.detail += "; further operations could not be read";
     return out;
   }
   const std::string doubt = failure->is_out_of_budget
-                                ? "the search was canceled or reached its limit"
+                                ? "the search for a valid order was canceled or reached its limit"
                                 : why_in_doubt(history, log, *failure);
   const auto contradiction = first_contradiction(history, responses);
   if (contradiction && (!doubt.empty() || contradiction->operation == failure->operation)) {

@@ -161,7 +161,8 @@ void replay(const std::map<Index, raftpb::Entry>& entries, Index last, MergedLog
     const raftpb::Entry& entry = found->second;
     const auto request = request_of(entry);
     if (!request) {
-      out.gap = text("entry {} is a kind of request that the tests do not send", at.value());
+      out.gap =
+          text("entry {} has a request type that etcd's robustness tests do not send", at.value());
       return;
     }
     if (entry.term > term) {
@@ -216,7 +217,7 @@ MergedLog merge_logs(std::span<const DirectoryScan> members) {
   // Every committed entry is on a majority, so any majority includes a member that has it. Fewer logs can be trusted
   // only as far as they know their entries to be committed.
   if (intact <= voters / 2) {
-    out.gap = text("only {} of {} members' WALs are here and intact", intact, voters);
+    out.gap = text("the report has an intact WAL for only {} of {} members", intact, voters);
     last = {};
     for (const DirectoryScan& one : members) {
       last = std::max(last, std::min(committed(one), one.log.last));

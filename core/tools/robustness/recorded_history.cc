@@ -135,14 +135,17 @@ std::string difference_text(const RecordedResult& recorded, const RecordedResult
   const bool has_got = got != recorded.kvs.end();
   const bool has_wanted = wanted != expected.kvs.end();
   if (has_got && has_wanted && got->key == wanted->key) {
-    return text("it has {} instead of {}", to_text(*got), to_text(*wanted));
+    return text("the response has {} instead of {}", to_text(*got), to_text(*wanted));
   }
-  if (has_wanted && (!has_got || wanted->key < got->key)) return "it lacks " + to_text(*wanted);
-  if (has_got) return text("it has {}, which does not exist then", to_text(*got));
+  if (has_wanted && (!has_got || wanted->key < got->key))
+    return "the response lacks " + to_text(*wanted);
+  if (has_got)
+    return text("the response has {}, which does not exist at that revision", to_text(*got));
   if (recorded.count != expected.count) {
-    return text("its count is {} instead of {}", recorded.count, expected.count);
+    return text("the response's count is {} instead of {}", recorded.count, expected.count);
   }
-  return text("it deleted {} keys instead of {}", recorded.deleted, expected.deleted);
+  return text("the response reports {} deleted keys instead of {}", recorded.deleted,
+              expected.deleted);
 }
 
 std::string to_text(const RecordedEvent& event) {

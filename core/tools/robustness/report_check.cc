@@ -29,7 +29,8 @@ std::vector<std::size_t> past_reads(const RecordedHistory& history) {
 // Empty if the read returned what the model holds.
 std::string past_read_problem(const RecordedOperation& read, const KvModel& model) {
   if (read.request.revision > model.revision()) {
-    return text("the log ends at revision {}", model.revision());
+    return text("the requested revision is beyond the log, which ends at revision {}",
+                model.revision());
   }
   const RecordedResult expected = model.read(read.request.on_success.front());
   const RecordedResult& recorded = read.response.results.front();
@@ -42,12 +43,12 @@ ReportCheck check_past_reads(const RecordedHistory& history, const MergedLog& lo
   ReportCheck out{.name = "past reads",
                   .failure = "a read at a past revision contradicts the log",
                   .outcome = reads.empty() ? CheckOutcome::NothingToCheck : CheckOutcome::Passed,
-                  .detail = text("{} at a given revision, compared with the log",
+                  .detail = text("compared {} at a past revision with the log",
                                  counted(reads.size(), "read", "reads"))};
-  if (reads.empty()) out.detail = "no read at a given revision was recorded";
+  if (reads.empty()) out.detail = "no read at a past revision was recorded";
   if (!history.unread_operations.empty()) {
     out.outcome = CheckOutcome::Incomplete;
-    out.detail = "some operations could not be read";
+    out.detail = "some operations in the client files could not be read";
   }
   KvModel model;
   auto next = log.changes.begin();
@@ -100,7 +101,7 @@ ReportCheck check_durable(const RecordedHistory& history, const MergedLog& log) 
          .client = one.client,
          .operation = i,
          .subject = to_text(history, one),
-         .reason = "it was acknowledged, but the cluster's log does not have it"});
+         .reason = "the request was acknowledged, but is not in the cluster's log"});
   }
   std::ranges::stable_sort(out.violations, {}, &ReportViolation::time);
   if (!out.violations.empty()) {
@@ -108,7 +109,7 @@ ReportCheck check_durable(const RecordedHistory& history, const MergedLog& log) 
     out.detail = counted(out.violations.size(), "request is lost", "requests are lost");
   } else if (!history.unread_operations.empty()) {
     out.outcome = CheckOutcome::Incomplete;
-    out.detail = "some operations could not be read";
+    out.detail = "some operations in the client files could not be read";
   }
   return out;
 }
@@ -127,11 +128,13 @@ ReportCheck check_directories(std::span<const datadir::DirectoryScan> members,
     out.detail = "the report has none";
   } else if (const std::size_t all = members.front().identity.members.size();
              members.size() < all) {
-    out.detail = text("only {} of {} are in the report", members.size(), all);
+    out.detail =
+        text("the report has the directories of only {} of {} members", members.size(), all);
   } else {
     out.outcome = CheckOutcome::Passed;
-    out.detail = members.size() == 1 ? "the only one is intact"
-                                     : text("all {} are intact and agree", members.size());
+    out.detail = members.size() == 1
+                     ? "the single member's directory is intact"
+                     : text("all {} directories are intact and agree", members.size());
   }
   return out;
 }

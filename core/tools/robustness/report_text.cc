@@ -56,8 +56,8 @@ std::string checks_text(const CheckedReport& report) {
     for (const std::string& problem : *unread) out += text("Could not read {}\n", problem);
   }
   return out +
-         "Not in a report, and so not checked: the injected fault, panics, the request rate and "
-         "the members' KV hashes.\n";
+         "The injected fault, panics, the request rate and the members' KV hashes were not "
+         "checked, because reports do not record them.\n";
 }
 
 std::string timeline_text(const CheckedReport& report) {
@@ -101,7 +101,8 @@ std::string headline_of(const CheckedReport& report) {
   }
   if (report.outcome() != CheckOutcome::Violated) {
     return text(
-        "The report has no verdict: no check found a violation, but some are incomplete ({}).",
+        "The report has no verdict: no check found a violation, but some checks are incomplete "
+        "({}).",
         checks_with(report, CheckOutcome::Incomplete));
   }
   std::vector<std::string> parts;

@@ -74,7 +74,7 @@ FirstBreach check_unique(const WatchUnderCheck& one) {
   std::set<std::pair<std::int64_t, std::string_view>> seen;
   for (const auto& [event, time] : one.events) {
     if (!seen.emplace(event->revision, event->key).second) {
-      return WatchBreach{time, text("a second event arrived for one change: {}", to_text(*event))};
+      return WatchBreach{time, text("the same event arrived twice: {}", to_text(*event))};
     }
   }
   return std::nullopt;
@@ -156,7 +156,8 @@ class ExpectedChanges {
 std::string unexpected_text(const MergedLog& log, const RecordedEvent& event,
                             const KvModelChange* expected) {
   if (change_of(log, event) == nullptr) return text("{} is not in the log", to_text(event));
-  if (expected == nullptr) return text("{} arrived when no further event was due", to_text(event));
+  if (expected == nullptr)
+    return text("{} arrived, but the log has no more events for this watch", to_text(event));
   return text("the next event in the log is {}, but {} arrived", to_text(event_of(*expected)),
               to_text(event));
 }
@@ -180,8 +181,9 @@ FirstBreach check_reliable(const WatchUnderCheck& one) {
   if (last == newest_first.end() || next == nullptr) return std::nullopt;
   const std::int64_t reached = last->is_progress ? last->revision : last->events.back().revision;
   if (next->revision > reached) return std::nullopt;
-  return WatchBreach{last->time, text("the watch reached revision {} without {}", reached,
-                                      to_text(event_of(*next)))};
+  return WatchBreach{
+      last->time, text("the watch reached revision {}, but did not receive the event {}", reached,
+                       to_text(event_of(*next)))};
 }
 
 FirstBreach check_resumable(const WatchUnderCheck& one) {
@@ -189,7 +191,7 @@ FirstBreach check_resumable(const WatchUnderCheck& one) {
   const auto& [event, time] = one.events.front();
   const KvModelChange* const first = ExpectedChanges(one).peek();
   if (first == nullptr || is_event_of(*event, *first)) return std::nullopt;
-  return WatchBreach{time, text("its first event is {} instead of {}", to_text(*event),
+  return WatchBreach{time, text("the watch's first event is {} instead of {}", to_text(*event),
                                 to_text(event_of(*first)))};
 }
 
@@ -228,13 +230,15 @@ struct WatchGuaranteeRow {
 constexpr std::array<WatchGuaranteeRow, 9> kGuarantees{{
     {"ordered", "events arrive in revision order", false, check_ordered},
     {"unique", "no event arrives twice", false, check_unique},
-    {"reliable", "the events are exactly those of the log", true, check_reliable},
-    {"atomic", "a revision is not split over responses", false, check_atomic},
+    {"reliable", "events match the log, with none missing or added", true, check_reliable},
+    {"atomic", "all events of a revision arrive in one response", false, check_atomic},
     {"resumable", "a watch starts at the requested revision", true, check_resumable},
-    {"bookmarkable", "progress notifications are in order with events", false, check_bookmarkable},
+    {"bookmarkable", "progress notifications and events arrive in revision order", false,
+     check_bookmarkable},
     {"prev-kv", "previous values match the log", true, check_previous},
-    {"is-create", "exactly the first put of a key is a creation", true, check_is_create},
-    {"filter", "only watched keys are delivered", false, check_filter},
+    {"is-create", "a put is marked as a creation if and only if its key is new", true,
+     check_is_create},
+    {"filter", "events arrive only for watched keys", false, check_filter},
 }};
 
 WatchUnderCheck prepare(const RecordedWatch& watch, const MergedLog& log) {
@@ -275,7 +279,7 @@ ReportCheck check_guarantee(const WatchGuaranteeRow& row, const RecordedHistory&
         text("in {} of {}", out.violations.size(), counted(watches.size(), "watch", "watches"));
   } else if (!history.unread_watches.empty()) {
     out.outcome = CheckOutcome::Incomplete;
-    out.detail = "some watches could not be read";
+    out.detail = "some watches in the client files could not be read";
   } else if (watches.empty()) {
     out.outcome = CheckOutcome::NothingToCheck;
     out.detail = "no watch was recorded";

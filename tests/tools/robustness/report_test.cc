@@ -46,9 +46,10 @@ TEST(ReportOrder, AReadMayMissAWriteOnlyWhileTheyOverlap) {
 
   EXPECT_EQ(order_of(put + operation(3, 6, get_request("a"), absent(1))), "passed");
   EXPECT_THAT(order_of(put + operation(5, 6, get_request("a"), absent(1))),
-              HasSubstr("line 2: the store had reached revision 2 before it was sent"));
-  EXPECT_THAT(order_of(put + operation(5, 6, get_request("a"), absent(2))),
-              HasSubstr(R"(line 2: compared with the store at revision 2, it lacks "a" = "1")"));
+              HasSubstr("line 2: the store had reached revision 2 before this request was sent"));
+  EXPECT_THAT(
+      order_of(put + operation(5, 6, get_request("a"), absent(2))),
+      HasSubstr(R"(line 2: compared with the store at revision 2, the response lacks "a" = "1")"));
 }
 
 TEST(ReportOrder, RevisionsSpanAllKeys) {
@@ -202,7 +203,7 @@ TEST(ReportFiles, EachProblemIsNamedWithItsLine) {
   EXPECT_THAT(problem(operation(3, 4, get_request("a"), R"({"Revision":"2"})")),
               HasSubstr("expected an integer for Revision"));
   EXPECT_THAT(problem(operation(3, 4, R"({"Type":"range","Range":{"CountOnly":true}})", absent(2))),
-              HasSubstr("\"CountOnly\" is unknown"));
+              HasSubstr("the unknown field \"CountOnly\""));
   EXPECT_THAT(problem(operation(4, 3, get_request("a"), absent(2))), HasSubstr("Call <= Return"));
 }
 

@@ -21,12 +21,12 @@ Result<void> AuthStore::may(const AuthInfo& who, PermissionType type, BytesView 
   // The request was authenticated before it entered the log. If users or roles have changed since, its password may no
   // longer be valid, so the client must authenticate again (etcd's ErrAuthOldRevision).
   if (!guards.rule(SafetyRule::AuthRevisionCheck, who.revision >= revision_,
-                   "the request's auth revision is not old",
+                   "the request's auth revision is not older than the auth store's",
                    {{"request", who.revision}, {"store", revision_}})) {
     return fail(Errc::AuthOldRevision);
   }
   // A token can outlive its user.
-  if (!guards(users_.contains(who.username), "the user is there")) {
+  if (!guards(users_.contains(who.username), "the user exists")) {
     return fail(Errc::PermissionDenied);
   }
   if (has_role(who.username, std::string(kRoot))) return {};
@@ -35,7 +35,8 @@ Result<void> AuthStore::may(const AuthInfo& who, PermissionType type, BytesView 
   const Permissions* permissions = cache_.find(who.username);
   const bool allowed = permissions != nullptr && permissions->allows(type, key, range_end);
   // Without this, any authenticated user could read and write every key (etcd's isOpPermitted).
-  if (!guards.rule(SafetyRule::CheckPermission, allowed, "the user's roles allow it together")) {
+  if (!guards.rule(SafetyRule::CheckPermission, allowed,
+                   "the user's roles, taken together, permit this access")) {
     return fail(Errc::PermissionDenied);
   }
   return {};
@@ -54,7 +55,7 @@ Result<void> AuthStore::may_write(const AuthInfo& who, BytesView key, BytesView 
 Result<void> AuthStore::is_authenticated(const AuthInfo& who, const Guards& guards) const {
   if (!enabled_) return {};
   if (!guards(!who.username.empty(), "the request names a user")) return fail(Errc::UserEmpty);
-  if (!guards(users_.contains(who.username), "the user is there")) {
+  if (!guards(users_.contains(who.username), "the user exists")) {
     return fail(Errc::PermissionDenied);
   }
   return {};

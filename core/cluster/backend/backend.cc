@@ -313,8 +313,8 @@ std::vector<std::string> Backend::violations() const {
   for (const PageInfo& page : found.pages) {
     const bool is_listed = free_.is_free(page.id) || free_.is_pending(page.id);
     if ((page.kind == PageKind::Free) == is_listed) continue;
-    out.push_back(text("page {}: the tree says {}, the free list says {}", page.id.value(),
-                       to_text(page.kind), is_listed ? "free" : "used"));
+    out.push_back(text("page {} is {} according to the B+tree, but {} according to the freelist",
+                       page.id.value(), to_text(page.kind), is_listed ? "free" : "used"));
   }
   return out;
 }

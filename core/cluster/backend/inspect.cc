@@ -109,7 +109,8 @@ bool Walk::check_length() {
   }
   if (pages > blocks_.size()) {
     report(PageId(blocks_.size()),
-           text("the file ends after {} pages, its meta page counts {}", blocks_.size(), pages),
+           text("the bbolt file ends after {} pages, but its meta page gives a page count of {}",
+                blocks_.size(), pages),
            true, true);
     return false;
   }
@@ -128,13 +129,14 @@ bool Walk::check_length() {
 bool Walk::mark_used(PageId id, PageKind kind, const std::string& parent,
                      const std::string& bucket) {
   if (id.value() < 2 || id.value() >= high_water()) {
-    blame(id, text("{} refers to it, but the file's pages are 2 to {}", parent, high_water() - 1));
+    blame(id, text("{} refers to this page, but the file's data pages are numbered 2 to {}", parent,
+                   high_water() - 1));
     return false;
   }
   PageInfo& page = info(id);
   if (page.kind != PageKind::Free) {
-    blame(id, text("used twice, as {} of bucket {} and as {} below {}", to_text(page.kind),
-                   quoted(page.bucket), to_text(kind), parent));
+    blame(id, text("the page is used twice: with type {} in bucket {}, and with type {} below {}",
+                   to_text(page.kind), quoted(page.bucket), to_text(kind), parent));
     return false;
   }
   page.kind = kind;
@@ -148,12 +150,14 @@ std::optional<PageView> Walk::read_page(PageId id, PageKind kind, const std::str
   if (!mark_used(id, kind, parent, bucket)) return std::nullopt;
   const PageView head(block(id));
   if (head.id() != id) {
-    blame(id, text("its header says page {}", head.id().value()));
+    blame(id, text("the page's header has the wrong page ID {}", head.id().value()));
     return std::nullopt;
   }
   const std::uint64_t overflow = head.overflow();
   if (overflow >= high_water() - id.value()) {
-    blame(id, text("overflows into {} more pages, past the file's end", overflow));
+    blame(id,
+          text("the page declares {} overflow pages, which would extend past the end of the file",
+               overflow));
     return std::nullopt;
   }
   for (std::uint64_t i = 1; i <= overflow; ++i) {
@@ -171,7 +175,9 @@ std::optional<PageView> Walk::read_page(PageId id, PageKind kind, const std::str
     page = Blob(joined);
   }
   if (page.size() != (overflow + 1) * kPageSize) {
-    blame(id, text("{} bytes where {} pages are expected", page.size(), overflow + 1));
+    blame(id, text("{} bytes are stored for this page and its overflow, but its header declares {} "
+                   "whole pages",
+                   page.size(), overflow + 1));
     return std::nullopt;
   }
   return PageView(page.view());
@@ -190,8 +196,9 @@ void Walk::visit_tree(const Visit& visit, std::optional<std::uint32_t>& leaf_dep
   if (!keeps_promise(*page, visit)) return;
   if (page->is_branch()) return visit_branch(*page, visit, leaf_depth);
   if (leaf_depth.value_or(visit.depth) != visit.depth) {
-    blame(visit.page, text("a leaf at depth {}, where the bucket's others are at {}", visit.depth,
-                           *leaf_depth));
+    blame(visit.page,
+          text("this leaf page is at depth {}, but the bucket's other leaf pages are at depth {}",
+               visit.depth, *leaf_depth));
   }
   leaf_depth = visit.depth;
   visit_leaf(*page, visit);
@@ -203,12 +210,15 @@ bool Walk::keeps_promise(PageView page, const Visit& visit) {
   const BytesView first = page.key(0);
   const BytesView last = page.key(page.count() - 1);
   if (visit.least && first < *visit.least) {
-    blame(visit.page, text("first key {} lies before {}, where {} says it begins", quoted(first),
-                           quoted(*visit.least), visit.parent));
+    blame(
+        visit.page,
+        text("the page's first key {} sorts before {}, the lower bound that {} gives for this page",
+             quoted(first), quoted(*visit.least), visit.parent));
     return false;
   }
   if (visit.below && last >= *visit.below) {
-    blame(visit.page, text("last key {} does not lie before {}, where {} says it ends",
+    blame(visit.page, text("the page's last key {} does not sort before {}, the upper bound that "
+                           "{} gives for this page",
                            quoted(last), quoted(*visit.below), visit.parent));
     return false;
   }
@@ -218,7 +228,10 @@ bool Walk::keeps_promise(PageView page, const Visit& visit) {
 void Walk::visit_branch(PageView page, const Visit& visit,
                         std::optional<std::uint32_t>& leaf_depth) {
   if (visit.depth + 1 >= kMaxDepth) {
-    return blame(visit.page, text("a branch at depth {}, deeper than any tree", visit.depth));
+    return blame(
+        visit.page,
+        text("this branch page is at depth {}, which exceeds the maximum depth of a B+tree",
+             visit.depth));
   }
   for (std::size_t i = 0; i < page.count(); ++i) {
     Visit child = visit;
@@ -252,8 +265,8 @@ void Walk::visit_bucket(BytesView name, BytesView value, const Visit& parent) {
                        parent.page.value(), value.size(), kBucketHeaderSize));
   }
   if (parent.nesting >= kMaxNesting) {
-    return report(parent.page,
-                  text("bucket {}: {} buckets deep, too many", quoted(path), parent.nesting + 1));
+    return report(parent.page, text("bucket {} is nested {} levels deep, which exceeds the limit",
+                                    quoted(path), parent.nesting + 1));
   }
   Visit visit{.page = PageId(load<std::uint64_t>(value, 0)),
               .parent = text("bucket {}", quoted(path)),
@@ -277,7 +290,9 @@ void Walk::read_freelist() {
   const auto page = read_page(id, PageKind::Freelist, "the meta page", "");
   if (!page) return;
   if (page->flags() != kFreelistFlag) {
-    return blame(id, text("flags are {:#06x}, a freelist (0x10) is expected", page->flags()));
+    return blame(id,
+                 text("the page's flags are {:#06x}, but a freelist page must have the flags 0x10",
+                      page->flags()));
   }
   // A count too large for the 16-bit header field is stored before the IDs.
   const BytesView body = page->bytes().substr(kPageHeaderSize);
@@ -294,15 +309,18 @@ void Walk::read_freelist() {
   for (std::uint64_t i = begin; i < begin + count; ++i) {
     const auto free = load<std::uint64_t>(body, i * 8);
     if (free <= before || free < 2 || free >= high_water()) {
-      blame_freelist(id, text("the freelist holds page {} after page {}", free, before));
+      blame_freelist(id, text("the freelist lists page {} after page {}, but it must list data "
+                              "pages of this file in ascending order",
+                              free, before));
       continue;
     }
     before = free;
     listed_[free] = 1;
     if (info(PageId(free)).kind == PageKind::Free) continue;
-    blame_freelist(PageId(free),
-                   text("the freelist says free, but it is {} of bucket {}",
-                        to_text(info(PageId(free)).kind), quoted(info(PageId(free)).bucket)));
+    blame_freelist(
+        PageId(free),
+        text("the freelist lists this page as free, but it is in use with type {} in bucket {}",
+             to_text(info(PageId(free)).kind), quoted(info(PageId(free)).bucket)));
   }
 }
 
@@ -310,7 +328,7 @@ void Walk::find_lost_pages() {
   if (listed_.empty()) return;
   for (std::uint64_t id = 2; id < high_water(); ++id) {
     if (info(PageId(id)).kind != PageKind::Free || listed_[id] != 0) continue;
-    blame(PageId(id), "neither reachable nor in the freelist", false);
+    blame(PageId(id), "the page is neither reachable from the root nor in the freelist", false);
   }
 }
 

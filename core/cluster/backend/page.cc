@@ -193,12 +193,13 @@ Result<Meta> decode_meta_page(BytesView page, PageId id) {
 
 std::optional<std::string> find_page_fault(PageView page, const std::string& what) {
   if (page.bytes().size() < kPageHeaderSize) {
-    return text("{}: only {} bytes of its header are there", what, page.bytes().size());
+    return text("{}: the page header is truncated to {} bytes", what, page.bytes().size());
   }
   if (!page.is_leaf() && !page.is_branch()) {
     return text("{}: flags are {:#06x}, neither branch (1) nor leaf (2)", what, page.flags());
   }
-  if (page.is_branch() && page.count() == 0) return text("{}: a branch without children", what);
+  if (page.is_branch() && page.count() == 0)
+    return text("{}: the branch page has no children", what);
   const std::size_t data_begin = kPageHeaderSize + page.count() * kElementSize;
   if (data_begin > page.bytes().size()) {
     return text("{}: {} elements do not fit into its {} bytes", what, page.count(),

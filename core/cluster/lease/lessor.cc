@@ -27,11 +27,11 @@ Nanos ttl_time(std::int64_t ttl) {
 }
 
 Result<void> Lessor::may_grant(LeaseId id, std::int64_t ttl, const Guards& guards) const {
-  if (!guards(id != LeaseId(0), "the lease has an id")) return fail(Errc::LeaseNotFound);
+  if (!guards(id != LeaseId(0), "the lease ID is not zero")) return fail(Errc::LeaseNotFound);
   if (!guards(ttl <= kMaxTtl, "the TTL is not too large", {{"TTL", ttl}, {"largest", kMaxTtl}})) {
     return fail(Errc::LeaseTtlTooLarge);
   }
-  if (!guards(!leases_.contains(id), "no lease has this id", {{"lease", id}})) {
+  if (!guards(!leases_.contains(id), "no existing lease has this ID", {{"lease", id}})) {
     return fail(Errc::LeaseExist);
   }
   return {};
@@ -70,7 +70,7 @@ void Lessor::erase(Backend& backend, LeaseId id) {
 
 std::int64_t Lessor::time_to_live(LeaseId id, Nanos now) const {
   const Lease* lease = leases_.find(id);
-  check(lease != nullptr, "the lease is there");
+  check(lease != nullptr, "the lease exists");
   if (!lease->expiry) return lease->start_ttl();
   return (*lease->expiry - now) / kSecond;
 }
@@ -96,7 +96,7 @@ void Lessor::attach(const Blob& key, LeaseId id) {
 
 Result<void> Lessor::begin_renew(LeaseId id, const Guards& guards) const {
   if (!guards(primary_, "this member is the primary lessor")) return fail(Errc::NotLeader);
-  if (!guards(leases_.contains(id), "the lease is there", {{"lease", id}})) {
+  if (!guards(leases_.contains(id), "the lease exists", {{"lease", id}})) {
     return fail(Errc::LeaseNotFound);
   }
   return {};
@@ -128,7 +128,7 @@ std::vector<LeaseId> Lessor::take_expired(Nanos now, const Guards& guards) {
   const auto limit = static_cast<std::size_t>(rules_.revoke_rate / 2);
   while (primary_ && out.size() < limit && !queue_.empty()) {
     const auto [at, id] = queue_.first()->first;
-    if (!guards(at <= now, "a lease's time is over", {{"lease", id}, {"expires", at}})) break;
+    if (!guards(at <= now, "the lease has expired", {{"lease", id}, {"expires", at}})) break;
     Lease* lease = leases_.edit(id);
     check(lease != nullptr, "what is queued is there");
     // Queue it again, because the caller's revocation may fail.

@@ -67,12 +67,12 @@ std::optional<KeyIndex::Found> KeyIndex::find(std::int64_t at, const Guards& gua
     const Generation& generation = generations_[i];
     if (generation.empty()) continue;
     const std::int64_t last = generation.revisions.back().main;
-    if (!is_last(i) && guards(last <= at, "the key was deleted at or before the revision asked for",
+    if (!is_last(i) && guards(last <= at, "the key was deleted at or before the requested revision",
                               {{"tombstone", last}, {"asked", at}})) {
       return std::nullopt;
     }
     const std::int64_t first = generation.revisions.front().main;
-    if (!guards(first <= at, "this generation began at or before the revision asked for",
+    if (!guards(first <= at, "this generation of the key began at or before the requested revision",
                 {{"first", first}, {"asked", at}})) {
       continue;
     }
@@ -192,8 +192,9 @@ Violations violations(const KeyIndex& index) {
       previous = revision;
     }
     if (generations[g].version < static_cast<std::int64_t>(revisions.size())) {
-      broken("VersionCountsChanges",
-             text("{} counted in generation {} of {}", generations[g].version, g, to_text(index)));
+      broken("VersionCountsChanges", text("the version is {} in generation {} of {}, which is less "
+                                          "than that generation's number of revisions",
+                                          generations[g].version, g, to_text(index)));
     }
   }
   if (previous > index.modified()) {

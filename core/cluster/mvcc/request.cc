@@ -19,10 +19,10 @@ Result<void> validate_range(const rpc::RangeRequest& range, const Guards& guards
 
 Result<void> validate_put(const rpc::PutRequest& put, const Guards& guards) {
   if (!guards(!put.key.empty(), "the put names a key")) return fail(Errc::EmptyKey);
-  if (put.ignore_value && !guards(put.value.empty(), "ignore_value comes without a value")) {
+  if (put.ignore_value && !guards(put.value.empty(), "a put with ignore_value has no value")) {
     return fail(Errc::ValueProvided);
   }
-  if (put.ignore_lease && !guards(put.lease == LeaseId(), "ignore_lease comes without a lease")) {
+  if (put.ignore_lease && !guards(put.lease == LeaseId(), "a put with ignore_lease has no lease")) {
     return fail(Errc::LeaseProvided);
   }
   return {};
@@ -51,7 +51,9 @@ Result<void> validate_op(const rpc::RequestOp& op, std::size_t max_ops, const Gu
 Result<void> validate_ops(const rpc::TxnRequest& txn, std::size_t max_ops, const Guards& guards) {
   const std::size_t longest =
       std::max({txn.compare.size(), txn.success.size(), txn.failure.size()});
-  if (!guards(longest <= max_ops, "the longest list of the transaction fits the limit",
+  if (!guards(longest <= max_ops,
+              "the transaction's compare, success and failure lists are each within the operation "
+              "limit",
               {{"operations", longest}, {"limit", max_ops}})) {
     return fail(Errc::TooManyOps);
   }
@@ -112,8 +114,9 @@ Result<Writes> writes_of(const std::vector<rpc::RequestOp>& branch, const Guards
 
 Result<void> add_put(Writes& writes, BytesView key, bool may_repeat, const Guards& guards) {
   const bool fresh = writes.puts.insert(key).second;
-  if (!guards(fresh || may_repeat, "the branch puts the key once") ||
-      !guards(!writes.deletes.contains(key), "the branch does not delete a key it puts")) {
+  if (!guards(fresh || may_repeat, "the transaction's branch puts the key only once") ||
+      !guards(!writes.deletes.contains(key),
+              "the transaction's branch does not both put and delete the key")) {
     return fail(Errc::DuplicateKey);
   }
   return {};

@@ -58,8 +58,10 @@ Violations violations(const Store& store, const Backend& backend) {
         const bool closes =
             g + 1 < generations.size() && revision == generations[g].revisions.back();
         if (has_row(revision, closes)) continue;
-        out.push_back({"IndexedRowExists",
-                       text("{} at {} has no row", quoted(key.view()), to_text(revision))});
+        out.push_back(
+            {"IndexedRowExists",
+             text("the key index lists {} at revision {}, but the backend has no such record",
+                  quoted(key.view()), to_text(revision))});
       }
     }
   }

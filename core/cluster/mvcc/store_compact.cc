@@ -19,12 +19,12 @@ Result<CompactionJob> Store::schedule_compaction(Backend& backend, std::int64_t 
   const bool previous_is_complete = is_compaction_finished(backend);
   // A lower compaction revision would admit reads and watches whose records are gone (etcd's updateCompactRev).
   if (!guards.rule(SafetyRule::CompactionMovesForward, revision > compact_revision_,
-                   "nothing at or above this revision was compacted before",
+                   "the requested revision is above that of the last compaction",
                    {{"asked", revision}, {"compacted", compact_revision_}})) {
     return fail(Errc::Compacted);
   }
   // Compacting a future revision would make even the current revision unreadable.
-  if (!guards(revision <= current_revision_, "the revision has been reached",
+  if (!guards(revision <= current_revision_, "the store has reached the requested revision",
               {{"asked", revision}, {"current", current_revision_}})) {
     return fail(Errc::FutureRev);
   }

@@ -96,7 +96,8 @@ Result<rpc::RangeResponse> Store::range(const Backend& backend, View view,
                                         const Guards& guards) const {
   const std::int64_t at = request.revision <= 0 ? now : request.revision;
   // A member that lags has not seen that revision yet, and would pass off an older state as the one requested.
-  if (!guards(at <= now, "the revision has been reached", {{"asked", at}, {"current", now}})) {
+  if (!guards(at <= now, "the store has reached the requested revision",
+              {{"asked", at}, {"current", now}})) {
     return fail(Errc::FutureRev);
   }
   // The index has forgotten older versions, so it would report that keys did not exist (etcd's ErrCompacted).

@@ -27,7 +27,8 @@ void add_row(Rebuilt& rebuilt, const BucketKey& row, const KeyValueView& kv, con
              const Guards& guards) {
   rebuilt.last_revision = row.revision.main;
   RestoredKey* met = rebuilt.keys.find(kv.key);
-  if (guards(met != nullptr, "an earlier row of the key was met", {{"row", row.revision.main}})) {
+  if (guards(met != nullptr, "an earlier record of this key was already restored",
+             {{"row", row.revision.main}})) {
     met->lease = row.tombstone ? LeaseId() : kv.lease;
     if (!row.tombstone) return met->index.put(row.revision);
     // Two consecutive tombstones cannot be written normally, so a second one is ignored.
@@ -96,7 +97,7 @@ Result<Store::Restored> Store::restore(Backend& backend, const Guards& guards) {
     current_revision_ = std::max(current_revision_, ordered);
   }
   if (!guards(ordered != 0 && ordered > compact_revision_,
-              "a compaction was ordered and not finished",
+              "a compaction was scheduled but did not finish",
               {{"ordered", ordered}, {"finished", compact_revision_}})) {
     return out;
   }

@@ -55,7 +55,7 @@ TreeIndex TreeIndex::from_sorted(std::vector<Map::value_type> keys) {
 std::optional<KeyIndex::Found> TreeIndex::find(BytesView key, std::int64_t at,
                                                const Guards& guards) const {
   const KeyIndex* index = find_key(key);
-  if (!guards(index != nullptr, "the key index knows the key")) return std::nullopt;
+  if (!guards(index != nullptr, "the key is in the key index")) return std::nullopt;
   return index->find(at, guards);
 }
 

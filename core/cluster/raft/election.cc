@@ -81,11 +81,13 @@ void request_vote(State& raft, const Io& io, NodeId voter, MessageType type, Ter
 
 void stand_for_election(State& raft, const Io& io, Campaign kind) {
   io.guards.trace_call();
-  if (!io.guards(!raft.is_leader(), "it does not lead already", {{"term", raft.term}})) {
+  if (!io.guards(!raft.is_leader(), "this member is not already the leader",
+                 {{"term", raft.term}})) {
     say(io, LogLevel::Debug, "{} ignoring MsgHup because already leader", raft.id());
     return;
   }
-  if (!io.guards(raft.is_promotable(), "it is a voter without a snapshot to install",
+  if (!io.guards(raft.is_promotable(),
+                 "this member is a voter and has no snapshot waiting to be installed",
                  {{"voter", raft.cluster.is_voter(raft.id())},
                   {"snapshot waits", raft.log.unstable().has_snapshot()}})) {
     say(io, LogLevel::Warn, "{} is unpromotable and can not campaign", raft.id());
@@ -135,7 +137,8 @@ bool is_within_lease(const State& raft, const Io& io, const Message& m) {
   const bool forced = m.context.view() == kTransferContext;
   const bool lease = raft.config.check_quorum && raft.known_leader() != kNobody &&
                      raft.election_elapsed < raft.config.election_ticks;
-  if (!io.guards(!forced && lease, "a leader was heard from within the election timeout",
+  if (!io.guards(!forced && lease,
+                 "this member has heard from a leader within the election timeout",
                  {{"leader", raft.known_leader()},
                   {"elapsed ticks", raft.election_elapsed},
                   {"election ticks", raft.config.election_ticks},
@@ -217,7 +220,8 @@ Result<void> step_candidate(State& raft, const Io& io, const Message& m) {
   io.guards.trace_call();
   switch (m.type) {
     case MessageType::Prop:
-      io.guards(false, "a leader is known that takes the proposal", {{"term", raft.term}});
+      io.guards(false, "this member knows a leader to forward the proposal to",
+                {{"term", raft.term}});
       say(io, LogLevel::Info, "{} no leader at term {}; dropping proposal", raft.id(), raft.term);
       return proposal_dropped();
     case MessageType::App:

@@ -42,7 +42,8 @@ void on_append(State& raft, const Io& io, const Message& m) {
   heard_from_leader(raft, io, m);
   // The previous entry may already be compacted here, so the check could fail although the logs match. Committed
   // entries always match the leader's (section 5.4), so the follower tells the leader to continue after them.
-  if (!io.guards(m.index >= raft.log.committed(), "the append starts at or above the commit",
+  if (!io.guards(m.index >= raft.log.committed(),
+                 "the AppendEntries request's prevLogIndex is at least this member's commitIndex",
                  {{"index before", m.index}, {"committed", raft.log.committed()}})) {
     acknowledge(raft, m.from, raft.log.committed());
     return;
@@ -95,7 +96,7 @@ bool forward(State& raft, const Message& m) {
 Result<void> on_propose(State& raft, const Io& io, const Message& m) {
   io.guards.trace_call();
   const NodeId leader = raft.known_leader();
-  if (!io.guards(leader != kNobody, "a leader is known that takes the proposal",
+  if (!io.guards(leader != kNobody, "this member knows a leader to forward the proposal to",
                  {{"term", raft.term}})) {
     say(io, LogLevel::Info, "{} no leader at term {}; dropping proposal", raft.id(), raft.term);
     return proposal_dropped();
@@ -119,7 +120,7 @@ void on_transfer(State& raft, const Io& io, const Message& m) {
 
 void pass_on_read_index(State& raft, const Io& io, const Message& m) {
   io.guards.trace_call();
-  if (io.guards(forward(raft, m), "a leader is known that can answer the read",
+  if (io.guards(forward(raft, m), "this member knows a leader to forward the read to",
                 {{"term", raft.term}})) {
     return;
   }

@@ -25,7 +25,8 @@ void on_check_quorum(State& raft, const Io& io) {
     if (!progress.is_learner) active.add(id, progress.recent_active);
   }
   const VoteResult result = vote_result(raft.cluster.voters, active);
-  if (!io.guards(result == VoteResult::Won, "a majority was heard from since the last check",
+  if (!io.guards(result == VoteResult::Won,
+                 "the leader has heard from a majority since the last quorum check",
                  {{"members", active.size()}, {"voters", raft.cluster.voters.incoming.size()}})) {
     say(io, LogLevel::Warn, "{} stepped down to follower since quorum is not active", raft.id());
     become_follower(raft, io, raft.term, kNobody);
@@ -52,11 +53,13 @@ std::string objection(const State& raft, const Io& io, const raftpb::ConfChangeV
   }
   const bool joint = raft.cluster.voters.is_joint();
   const bool leaves = change.changes.empty();
-  if (!io.guards(!joint || leaves, "a joint configuration is only left",
+  if (!io.guards(!joint || leaves,
+                 "if the configuration is joint, this change leaves the joint configuration",
                  {{"joint", joint}, {"changes", change.changes.size()}})) {
     return "must transition out of joint config first";
   }
-  if (!io.guards(joint || !leaves, "only a joint configuration can be left",
+  if (!io.guards(joint || !leaves,
+                 "if this change leaves a joint configuration, the current configuration is joint",
                  {{"joint", joint}, {"changes", change.changes.size()}})) {
     return "not in joint state; refusing empty conf change";
   }
@@ -82,8 +85,8 @@ bool admit_conf_change(State& raft, const Io& io, raftpb::Entry& entry, Index in
 
 bool takes_proposals(const State& raft, const Io& io) {
   const Leader& leader = raft.leader();
-  if (!io.guards(leader.progress.contains(raft.id()), "the leader is a member itself",
-                 {{"leader", raft.id()}})) {
+  if (!io.guards(leader.progress.contains(raft.id()),
+                 "the leader is still in the cluster's configuration", {{"leader", raft.id()}})) {
     return false;
   }
   // The transferee needs the whole log to win its election, and might never catch up if the log kept growing (thesis
@@ -134,7 +137,8 @@ void on_append_rejected(State& raft, const Io& io, Progress& progress, const Mes
                          ? raft.log.find_conflict_by_term(m.reject_hint, m.log_term).index
                          : m.reject_hint;
   // A delayed rejection says nothing about the current nextIndex, and would make the leader resend entries.
-  if (!io.guards(progress.maybe_decrease(m.index, hint), "the rejection is about the last probe",
+  if (!io.guards(progress.maybe_decrease(m.index, hint),
+                 "the rejection is not an outdated reply to an earlier AppendEntries",
                  {{"rejected", m.index}, {"hint", hint}, {"match", progress.match}})) {
     return;
   }
@@ -151,7 +155,7 @@ void resume_replication(State& raft, const Io& io, Progress& progress, const Mes
     case ProgressState::Snapshot:
       // Whichever snapshot the follower installed, replication can resume if its log now connects to the leader's.
       if (!io.guards(progress.match + 1 >= raft.log.first_index(),
-                     "the member's log reaches into the leader's",
+                     "the leader's log still has every entry after the follower's matchIndex",
                      {{"match", progress.match}, {"first index", raft.log.first_index()}})) {
         return;
       }
@@ -266,7 +270,8 @@ bool replaces_transfer(State& raft, const Io& io, NodeId to) {
 void on_transfer(State& raft, const Io& io, Progress& progress, const Message& m) {
   io.guards.trace_call();
   const NodeId to = m.from;
-  if (!io.guards(!progress.is_learner, "the new leader is a voter", {{"member", to}})) {
+  if (!io.guards(!progress.is_learner, "the target of the leadership transfer is a voter",
+                 {{"member", to}})) {
     say(io, LogLevel::Debug, "{} is learner. Ignored transferring leadership", raft.id());
     return;
   }
@@ -277,7 +282,8 @@ void on_transfer(State& raft, const Io& io, Progress& progress, const Message& m
   raft.election_elapsed = 0;
   raft.leader().transferee = to;
   // A transferee with a shorter log could lose the election, so it is brought up to date first.
-  if (io.guards(progress.match == raft.log.last_index(), "the new leader has the whole log",
+  if (io.guards(progress.match == raft.log.last_index(),
+                "the target of the leadership transfer has the leader's whole log",
                 {{"match", progress.match}, {"last index", raft.log.last_index()}})) {
     send(raft, MessageType::TimeoutNow, to);
     say(io, LogLevel::Info,

@@ -61,7 +61,8 @@ void say_not_in_snapshot(const State& raft, const Io& io, const raftpb::ConfStat
 // Reports whether this member may install the snapshot.
 bool accepts(State& raft, const Io& io, const raftpb::Snapshot& snapshot) {
   // An older snapshot, delayed in the network, would roll back committed entries.
-  if (!io.guards(snapshot.index > raft.log.committed(), "the snapshot is beyond the commit",
+  if (!io.guards(snapshot.index > raft.log.committed(),
+                 "the snapshot's index is above this member's commitIndex",
                  {{"snapshot index", snapshot.index}, {"committed", raft.log.committed()}})) {
     return false;
   }

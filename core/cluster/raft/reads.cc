@@ -68,10 +68,11 @@ void on_read_acknowledged(State& raft, const Io& io, const Message& m) {
   const Votes* acks = reads.acknowledge(m.from, m.context);
   const VoteResult result = vote_result(raft.cluster.voters, acks == nullptr ? Votes{} : *acks);
   // Only a majority proves that no later leader exists, whose writes this read would miss (section 8).
-  if (!io.guards.rule(SafetyRule::ReadIndexQuorum, result == VoteResult::Won,
-                      "a majority answered the heartbeat of the read",
-                      {{"answers", acks == nullptr ? 0 : acks->size()},
-                       {"voters", raft.cluster.voters.incoming.size()}})) {
+  if (!io.guards.rule(
+          SafetyRule::ReadIndexQuorum, result == VoteResult::Won,
+          "a majority has answered the heartbeat that confirms leadership for this read",
+          {{"answers", acks == nullptr ? 0 : acks->size()},
+           {"voters", raft.cluster.voters.incoming.size()}})) {
     return;
   }
   for (const PendingRead& read : reads.release(m.context)) {

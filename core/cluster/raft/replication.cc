@@ -24,7 +24,7 @@ bool reserve_uncommitted(State& raft, const Io& io, std::uint64_t bytes) {
   // if it is empty or nothing is uncommitted.
   const bool fits = leader.uncommitted_bytes == 0 || bytes == 0 ||
                     leader.uncommitted_bytes + bytes <= raft.config.max_uncommitted_entries_size;
-  if (!io.guards(fits, "the uncommitted entries leave room for the proposal",
+  if (!io.guards(fits, "the proposal fits within the size limit for uncommitted entries",
                  {{"uncommitted bytes", leader.uncommitted_bytes},
                   {"proposal bytes", bytes},
                   {"limit", raft.config.max_uncommitted_entries_size}})) {
@@ -39,7 +39,7 @@ bool reserve_uncommitted(State& raft, const Io& io, std::uint64_t bytes) {
 }
 
 bool send_snapshot(State& raft, const Io& io, NodeId to, Progress& progress) {
-  if (!io.guards(progress.recent_active, "the member that needs a snapshot was heard from",
+  if (!io.guards(progress.recent_active, "the follower that needs a snapshot was recently active",
                  {{"member", to}, {"next", progress.next}})) {
     say(io, LogLevel::Debug, "ignore sending snapshot to {} since it is not recently active", to);
     return false;
@@ -108,7 +108,8 @@ bool send_append(State& raft, const Io& io, NodeId to, IfEmpty if_empty) {
   const auto previous_term = raft.log.term(previous);
   // The follower's consistency check needs the term of the previous entry. If that is compacted, only a snapshot can
   // connect the two logs (section 7).
-  if (!io.guards(previous_term.has_value(), "the entry before the next one is still in the log",
+  if (!io.guards(previous_term.has_value(),
+                 "the entry before the follower's nextIndex is still in the leader's log",
                  {{"member", to}, {"index", previous}, {"first index", raft.log.first_index()}})) {
     return send_snapshot(raft, io, to, progress);
   }

@@ -89,7 +89,7 @@ void on_lower_term(State& raft, const Io& io, const Message& m) {
 // needed its vote could never be won (etcd #10998).
 bool is_asked_in_vain(const State& raft, const Io& io) {
   return raft.config.bugs.learners_refuse_votes &&
-         !io.guards(!raft.cluster.is_learner(raft.id()), "this member is no learner");
+         !io.guards(!raft.cluster.is_learner(raft.id()), "this member is not a learner");
 }
 
 Result<void> step_role(State& raft, const Io& io, const Message& m) {
@@ -186,7 +186,7 @@ Applied applied_of(std::span<const raftpb::Entry> entries) {
 
 void on_written(State& raft, const Io& io, const Written& written) {
   if (written.last.index != Index(0)) {
-    if (io.guards(written.term == raft.term, "the write was begun in this term",
+    if (io.guards(written.term == raft.term, "the log write began in the current term",
                   {{"term of the write", written.term}, {"term", raft.term}})) {
       raft.log.stable_to(io, written.last);
     } else {

@@ -36,7 +36,7 @@ Started started_voters(const Membership& members, std::optional<NodeId> but) {
 
 Result<void> are_enough(Started then, std::string_view description, const Guards& guards) {
   const bool enough = guards(then.started >= then.all / 2 + 1, description,
-                             {{"started", then.started}, {"members then", then.all}});
+                             {{"started", then.started}, {"voters after the change", then.all}});
   return enough ? Result<void>() : fail(Errc::NotEnoughStarted);
 }
 
@@ -90,25 +90,26 @@ bool Membership::is_learner(NodeId id) const {
 Result<void> Membership::validate(const raftpb::ConfChange& change, std::uint64_t max_learners,
                                   const Guards& guards) const {
   const NodeId id = change.node_id;
-  if (!guards(!removed_.contains(id), "the id was never removed")) {
+  if (!guards(!removed_.contains(id), "the member ID does not belong to a removed member")) {
     return fail(Errc::MemberNotFound);
   }
   const rpc::Member* known = members_.find(id);
   if (change.type == ConfChangeType::RemoveNode) {
-    return guards(known != nullptr, "the member is there") ? Result<void>()
-                                                           : fail(Errc::MemberNotFound);
+    return guards(known != nullptr, "the member exists") ? Result<void>()
+                                                         : fail(Errc::MemberNotFound);
   }
   const auto context = parse_change_context(change.context.view());
   if (!context) return fail(context.error());
   if (context->is_promote || change.type == ConfChangeType::UpdateNode) {
-    if (!guards(known != nullptr, "the member is there")) return fail(Errc::MemberNotFound);
+    if (!guards(known != nullptr, "the member exists")) return fail(Errc::MemberNotFound);
   }
   if (context->is_promote) {
     return guards(known->is_learner, "the member is a learner") ? Result<void>()
                                                                 : fail(Errc::MemberNotLearner);
   }
   const bool is_add = change.type != ConfChangeType::UpdateNode;
-  if (is_add && !guards(known == nullptr, "the id is new")) return fail(Errc::MemberExists);
+  if (is_add && !guards(known == nullptr, "no existing member has this ID"))
+    return fail(Errc::MemberExists);
   for (const auto& [other, member] : members_) {
     if (other == id || !shares_url(member, context->member)) continue;
     guards(false, "no other member has the peer URL");
@@ -164,19 +165,20 @@ Result<void> Membership::ready_to_add_voter(const Guards& guards) const {
   ++then.all;
   // One member alone may always be joined by a second: there is no other way to grow.
   if (then.started == 1 && then.all == 2) return {};
-  return are_enough(then, "enough members are started", guards);
+  return are_enough(then, "a majority of the voters after this change have been started", guards);
 }
 
 Result<void> Membership::ready_to_promote(NodeId id, const Guards& guards) const {
   Started then = started_voters(*this, id);
   ++then.all;
   ++then.started;  // the learner itself counts
-  return are_enough(then, "enough members are started", guards);
+  return are_enough(then, "a majority of the voters after this change have been started", guards);
 }
 
 Result<void> Membership::ready_to_remove(NodeId id, const Guards& guards) const {
   if (is_learner(id)) return {};
-  return are_enough(started_voters(*this, id), "enough members remain that are started", guards);
+  return are_enough(started_voters(*this, id),
+                    "a majority of the remaining voters have been started", guards);
 }
 
 std::optional<NodeId> id_of_row(std::string_view key) {

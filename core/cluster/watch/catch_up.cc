@@ -20,7 +20,8 @@ Sent WatchStore::send_one(SyncRound& round, const Guards& guards) {
     move(next.who, *watcher, Place::Synced);
     return {next.who, SendKind::NothingToSend};
   }
-  const bool more = guards(next.more_revision != 0, "the batch was cut, more is to be read",
+  const bool more = guards(next.more_revision != 0,
+                           "the batch reached its limit, so more events remain to be read",
                            {{"next revision", next.more_revision}});
   if (more) watcher->min_revision = next.more_revision;
   const SendKind kind = deliver(next.who, *watcher, next.events, round.current_revision, guards);

@@ -22,8 +22,9 @@ void check_place(const WatchStore& store, WatcherKey who, const Watcher& watcher
                      batches == (watcher.place == Place::Victim ? 1U : 0U);
   if (holds) return;
   out.push_back({"a watcher is in exactly one place",
-                 text("{} says {}, but synced: {}, unsynced: {}, victim batches: {}", to_text(who),
-                      to_text(watcher.place), synced, unsynced, batches)});
+                 text("{} is marked as {}, which does not match where it is listed (in the synced "
+                      "group: {}, in the unsynced group: {}, victim batches: {})",
+                      to_text(who), to_text(watcher.place), synced, unsynced, batches)});
 }
 
 void check_watcher(const WatchStore& store, WatcherKey who, const Watcher& watcher,
@@ -61,8 +62,9 @@ void check_group(const WatcherGroup& group, std::uint64_t expected, const char* 
                  Violations& out) {
   if (group.size() != expected || group.indexed() != expected) {
     out.push_back({"a group holds the watchers of its place",
-                   text("{}: {} watchers, {} counted, {} in table and tree", name, expected,
-                        group.size(), group.indexed())});
+                   text("{}: {} watchers are in this state, but the group counts {} and its key "
+                        "map and interval tree hold {}",
+                        name, expected, group.size(), group.indexed())});
   }
   for (const std::string& broken : violations(group.ranges().tree())) {
     out.push_back({"the interval tree is a valid one", text("{}: {}", name, broken)});
@@ -92,9 +94,9 @@ Violations violations(const WatchStore& store, std::int64_t current_revision) {
   }
   for (const auto& [stream, half] : store.streams()) {
     if (half.events.used() > half.events.slots()) {
-      out.push_back(
-          {"an event channel holds at most its slots",
-           text("s{}: {} of {}", stream.value(), half.events.used(), half.events.slots())});
+      out.push_back({"an event channel holds at most its slots",
+                     text("the event channel of stream s{} uses {} slots, but has only {}",
+                          stream.value(), half.events.used(), half.events.slots())});
     }
   }
   return out;

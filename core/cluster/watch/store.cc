@@ -90,21 +90,22 @@ Result<WatchId> WatchStore::watch(StreamId stream, const rpc::WatchCreateRequest
   WatchStream* half = streams_.edit(stream);
   const bool has_keys =
       watcher.is_single() || watcher.is_open_ended() || watcher.key < watcher.range_end;
-  if (!guards(has_keys, "the watched range has keys in it") || half == nullptr || half->closed) {
+  if (!guards(has_keys, "the watched key range is not empty") || half == nullptr || half->closed) {
     return fail(Errc::WrongUse, "mvcc: watcher range is empty");
   }
   WatcherKey who{stream, request.watch_id};
   if (who.id == kAutoWatchId) {
     who.id = next_free_id(watchers_, stream, half->next_id);
     half->next_id = who.id + 1;
-  } else if (!guards(!watchers_.contains(who), "the watch id is free", {{"watch id", who.id}})) {
+  } else if (!guards(!watchers_.contains(who), "the watch ID is not in use on this stream",
+                     {{"watch id", who.id}})) {
     return fail(Errc::WrongUse, "mvcc: duplicate watch ID provided on the WatchStream");
   }
   // A synced watcher gets only new events, so one that starts in the past would miss the rest (etcd's watch).
   const bool synced = guards.rule(
       SafetyRule::WatchReplaysHistory,
       watcher.start_revision == 0 || watcher.start_revision > current_revision,
-      "the watch asks for nothing that has happened already",
+      "the watch has no start revision, or one in the future",
       {{"start revision", watcher.start_revision}, {"current revision", current_revision}});
   watcher.place = synced ? Place::Synced : Place::Unsynced;
   watcher.min_revision =
@@ -120,7 +121,8 @@ Canceled WatchStore::cancel(WatcherKey who, const Guards& guards) {
   if (!guards(watcher != nullptr, "the stream has a watch with this id", {{"watch id", who.id}})) {
     return Canceled::Unknown;
   }
-  if (!guards(watcher->place != Place::Moving, "no lane is retrying the watcher as a victim")) {
+  if (!guards(watcher->place != Place::Moving,
+              "the victim loop is not resending this watcher's events right now")) {
     return Canceled::Busy;
   }
   // Erasing the watcher frees its key, so prefetch that memory while the group is searched.
@@ -164,7 +166,7 @@ bool WatchStore::progress_all(StreamId stream, std::int64_t current_revision,
     return is_in_sync(watcher, current_revision, guards);
   });
   if (!all) return false;
-  if (!guards(any, "the stream has a watcher to send progress through")) return false;
+  if (!guards(any, "the stream has at least one watcher")) return false;
   streams_.edit(stream)->events.push(
       WatchBatch{.watch_id = kInvalidWatchId, .revision = current_revision});
   return true;
@@ -267,7 +269,7 @@ Sent WatchStore::send_one(NotifyPlan& plan, const Guards& guards) {
   plan.sends.drop_front(1);
   Watcher* watcher = watchers_.edit(next.who);
   if (!guards(watcher != nullptr && watcher->place == Place::Synced,
-              "the watcher is still there and synced")) {
+              "the watcher still exists and is synced")) {
     return {next.who, SendKind::Gone};
   }
   const SendKind kind = deliver(next.who, *watcher, next.events, plan.revision, guards);
@@ -338,7 +340,7 @@ SyncRound WatchStore::choose_unsynced(std::int64_t current_revision, std::int64_
     // The scan would silently skip the compacted events. The client must be told, so that it can list the keys again
     // (etcd's chooseAll).
     if (!guards.rule(SafetyRule::CancelCompactedWatch, watcher->min_revision >= compact_revision,
-                     "the history still holds what the watcher wants",
+                     "the next revision that the watcher needs is not compacted",
                      {{"minRev", watcher->min_revision}, {"compact revision", compact_revision}})) {
       round.notices.push_back(who);
       continue;
@@ -394,7 +396,7 @@ Sent WatchStore::send_notice(SyncRound& round, const Guards& guards) {
   EventChannel& channel = streams_.edit(who.stream)->events;
   const bool sent =
       channel.push(WatchBatch{.watch_id = who.id, .compact_revision = round.compact_revision});
-  if (guards(sent, "the stream's event channel has a free slot for the notice",
+  if (guards(sent, "the stream's event channel has a free slot for the compaction response",
              {{"slots", channel.slots()}, {"watch id", who.id}})) {
     move(who, *watcher, Place::Compacted);
     return {who, SendKind::NoticeSent};
@@ -415,7 +417,7 @@ void WatchStore::raise_min_revision(Watcher& watcher, std::int64_t current_revis
   const std::int64_t next = current_revision + 1;
   const bool future =
       guards(watcher.min_revision > next && !bugs_.restore_lowers_min_revision,
-             "the watcher begins later than the next revision",
+             "the first revision that the watcher needs is later than the store's next revision",
              {{"minRev", watcher.min_revision}, {"current revision", current_revision}});
   if (!future) watcher.min_revision = next;
 }

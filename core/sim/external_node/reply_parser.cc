@@ -254,17 +254,19 @@ Shown Reader::show() {
 
 Result<Effect> Reader::read() {
   if (!effect_.is_object()) {
-    return fail(Errc::Syntax, text("the program's reply contains {}, but each effect in a reply "
-                                   "must be a JSON object such as {{\"note\": \"hello\"}}",
-                                   short_text(effect_)));
+    return fail(Errc::Syntax,
+                text("the program's reply contains {}, but each element of a reply (an effect) "
+                     "must be a JSON object such as {{\"note\": \"hello\"}}",
+                     short_text(effect_)));
   }
   const auto is_there = [&](std::string_view name) { return effect_.contains(name); };
   // `answer` and `send` cannot appear inside another effect, so the first of these names identifies the effect.
   const auto kind = std::ranges::find_if(kEffects, is_there);
   if (kind == kEffects.end()) {
     const std::string name = effect_.empty() ? std::string() : effect_.begin().key();
-    return fail(Errc::Syntax, text("the program's reply requests the unknown effect {}{}",
-                                   named(name), hint(name, kEffects)));
+    return fail(Errc::Syntax,
+                text("an element of the program's reply names the unknown effect {}{}", named(name),
+                     hint(name, kEffects)));
   }
   Effect out;
   if (*kind == "send") out = send();

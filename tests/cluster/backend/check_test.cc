@@ -43,8 +43,9 @@ TEST(Check, FindsAChildOutsideTheFile) {
 
   const std::size_t pages = file.size() / kPageSize;
   EXPECT_THAT(check_file(blocks_of(file)), Contains(HasSubstr("page 999: page")));
-  EXPECT_THAT(check_file(blocks_of(file)),
-              Contains(EndsWith(text("but the file's pages are 2 to {}", pages - 1))));
+  EXPECT_THAT(
+      check_file(blocks_of(file)),
+      Contains(EndsWith(text("but the file's data pages are numbered 2 to {}", pages - 1))));
   EXPECT_EQ(Backend::open(blocks_of(file)).error().code, Errc::Corrupt);
 }
 
@@ -75,7 +76,7 @@ TEST(Check, FindsAKeyOutsideItsParentsRange) {
   const std::size_t element = offset(leaf) + kPageHeaderSize + (count - 1) * kElementSize;
   file[element + load<std::uint32_t>(file, element + 4)] = '\xFF';
 
-  EXPECT_THAT(check_file(blocks_of(file)), Contains(HasSubstr("says it ends")));
+  EXPECT_THAT(check_file(blocks_of(file)), Contains(HasSubstr("the upper bound that")));
 }
 
 TEST(Check, FindsBadFlags) {
@@ -91,7 +92,7 @@ TEST(Check, FindsAWrongPageNumber) {
   const PageId root = root_of(file, Bucket::Key);
   store<std::uint64_t>(file, offset(root), 77);
 
-  EXPECT_THAT(check_file(blocks_of(file)), Contains(HasSubstr("its header says page 77")));
+  EXPECT_THAT(check_file(blocks_of(file)), Contains(HasSubstr("has the wrong page ID 77")));
 }
 
 TEST(Check, FindsAnOverflowPastTheEnd) {
@@ -99,7 +100,7 @@ TEST(Check, FindsAnOverflowPastTheEnd) {
   const PageId root = root_of(file, Bucket::Lease);
   store<std::uint32_t>(file, offset(root) + 12, 4000);
 
-  EXPECT_THAT(check_file(blocks_of(file)), Contains(HasSubstr("overflows into 4000 more pages")));
+  EXPECT_THAT(check_file(blocks_of(file)), Contains(HasSubstr("declares 4000 overflow pages")));
 }
 
 TEST(Check, FindsAnElementOutsideItsPage) {
@@ -141,7 +142,7 @@ TEST(Check, FindsAKeyBeforeItsParentsRange) {
   const std::size_t element = offset(leaf) + kPageHeaderSize;
   file[element + load<std::uint32_t>(file, element + 4) + 7] = '\0';
 
-  EXPECT_THAT(check_file(blocks_of(file)), Contains(HasSubstr("says it begins")));
+  EXPECT_THAT(check_file(blocks_of(file)), Contains(HasSubstr("the lower bound that")));
 }
 
 // The file with another meta page in force.
@@ -185,9 +186,9 @@ TEST(Check, ReadsAFreelistAndFindsWhatIsWrongInIt) {
 
   EXPECT_THAT(faults_of(free), IsEmpty());
   EXPECT_THAT(faults_of({free[0], free[0]}),
-              Contains(HasSubstr(text("holds page {} after page {}", free[0], free[0]))));
+              Contains(HasSubstr(text("lists page {} after page {}", free[0], free[0]))));
   const std::uint64_t end = meta.high_water.value();
-  EXPECT_THAT(faults_of({end}), Contains(HasSubstr(text("holds page {} after page 0", end))));
+  EXPECT_THAT(faults_of({end}), Contains(HasSubstr(text("lists page {} after page 0", end))));
 }
 
 TEST(Check, TruncationAtEveryByteIsAClearErrorOrHarmless) {

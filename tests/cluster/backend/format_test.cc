@@ -116,8 +116,10 @@ TEST(Format, APageThatIsNeitherReachableNorFreeIsReportedAndUsable) {
   }
   const Sequence<Blob> blocks = with_freelist(false, lost);
 
-  EXPECT_THAT(check_file(blocks),
-              Contains(text("page {}: neither reachable nor in the freelist", lost)));
+  EXPECT_THAT(
+      check_file(blocks),
+      Contains(
+          text("page {}: the page is neither reachable from the root nor in the freelist", lost)));
   const Result<Backend> opened = Backend::open(blocks);
   ASSERT_TRUE(opened) << opened.error().detail;
   EXPECT_TRUE(opened->free_list().is_free(PageId(lost)));

@@ -95,7 +95,7 @@ TEST(KeyIndex, WhyNothingIsFoundIsOnRecord) {
   ASSERT_FALSE(index.find(7, Guards(&records)));
 
   ASSERT_FALSE(records.empty());
-  EXPECT_EQ(records.back().description, "the key was deleted at or before the revision asked for");
+  EXPECT_EQ(records.back().description, "the key was deleted at or before the requested revision");
   EXPECT_TRUE(records.back().held);
   EXPECT_EQ(records.back().facts.at(0), (std::pair<std::string, std::int64_t>("tombstone", 6)));
 }

@@ -91,7 +91,7 @@ TEST(Range, WhyItIsRefusedIsOnRecord) {
 
   ASSERT_FALSE(kit.store.range(kit.backend, range_of("p0", {}, 9), Guards(&records)));
 
-  EXPECT_EQ(records.back().description, "the revision has been reached");
+  EXPECT_EQ(records.back().description, "the store has reached the requested revision");
   EXPECT_FALSE(records.back().held);
 }
 

@@ -66,7 +66,7 @@ TEST(TreeIndex, WhyAKeyIsNotFoundIsOnRecord) {
   EXPECT_FALSE(three_keys().find("none", 6, Guards(&records)));
 
   ASSERT_EQ(records.size(), 1U);
-  EXPECT_EQ(records[0].description, "the key index knows the key");
+  EXPECT_EQ(records[0].description, "the key is in the key index");
   EXPECT_FALSE(records[0].held);
 }
 

@@ -150,7 +150,8 @@ TEST(Programs, StopWithASentenceAtWhatNobodyCanRead) {
        "n1 answered event 1 with \"became leader\", which is not a JSON array. Print debugging "
        "output to standard error, not standard output"},
       {R"([{"sned": 1, "to": "n2"}])",
-       "n1, event 1: the program's reply requests the unknown effect `sned`; did you mean `send`?"},
+       "n1, event 1: an element of the program's reply names the unknown effect `sned`; did you "
+       "mean `send`?"},
       {R"([{"send": 1, "too": "n2"}])",
        "n1, event 1: `send` has no field `too`; did you mean `to`?"},
       {R"([{"send": 1}])",
@@ -176,7 +177,8 @@ TEST(Programs, StopWithASentenceAtWhatNobodyCanRead) {
        "n1, event 1: the program uses version 2 of the node protocol, but this Orrery supports "
        "only version 1"},
       {R"([7])",
-       "n1, event 1: the program's reply contains 7, but each effect in a reply must be a JSON "
+       "n1, event 1: the program's reply contains 7, but each element of a reply (an effect) must "
+       "be a JSON "
        "object such as {\"note\": \"hello\"}"},
   }};
   for (const auto& [line, sentence] : kWrong) {

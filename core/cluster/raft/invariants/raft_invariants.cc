@@ -39,9 +39,11 @@ void check_cursors(InvariantFilter& invariants, const Log& log) {
   invariants.holds(
       unstable.offset() <= unstable.in_progress() && unstable.in_progress() <= unstable.end(),
       "offset <= in progress <= end of the unstable log", "{}", log);
-  invariants.holds(unstable.has_snapshot() || log.storage().last_index() + 1 >= unstable.offset(),
-                   "the stable log reaches to the unstable one", "stable end {}, {}",
-                   log.storage().last_index(), log);
+  invariants.holds(
+      unstable.has_snapshot() || log.storage().last_index() + 1 >= unstable.offset(),
+      "the stable log reaches to the unstable one",
+      "the stable log ends at index {}, which leaves a gap before the unstable log: {}",
+      log.storage().last_index(), log);
 }
 
 void check_entries(InvariantFilter& invariants, const Raft& raft) {
@@ -49,14 +51,16 @@ void check_entries(InvariantFilter& invariants, const Raft& raft) {
   Term last = log.term_or_zero(log.first_index() - 1);
   for (Index index = log.first_index(); index <= log.last_index(); ++index) {
     const raftpb::Entry& entry = log.at(index);
-    invariants.holds(entry.index == index, "an entry stands at its index", "index {} at {}",
-                     entry.index, index);
-    invariants.holds(entry.term >= last, "terms in the log never fall", "term {} at {} after {}",
-                     entry.term, index, last);
+    invariants.holds(entry.index == index, "an entry stands at its index",
+                     "the entry with index {} is stored at index {}", entry.index, index);
+    invariants.holds(entry.term >= last, "terms in the log never fall",
+                     "an entry of term {} at index {} follows an entry of term {}", entry.term,
+                     index, last);
     last = entry.term;
   }
   invariants.holds(last <= raft.term(), "no entry is of a later term than the member's",
-                   "entry of term {}, term {}", last, raft.term());
+                   "the last entry has term {}, but the member's current term is {}", last,
+                   raft.term());
 }
 
 void check_progress(InvariantFilter& invariants, const Raft& raft, NodeId id,
@@ -74,8 +78,8 @@ void check_progress(InvariantFilter& invariants, const Raft& raft, NodeId id,
 }
 
 void check_leader(InvariantFilter& invariants, const Raft& raft) {
-  invariants.holds(raft.vote() == raft.id(), "a leader has voted for itself", "vote {}",
-                   raft.vote());
+  invariants.holds(raft.vote() == raft.id(), "a leader has voted for itself",
+                   "its recorded vote is {}", raft.vote());
   const ProgressMap& progress = *raft.progress();
   for (const auto& [id, each] : progress) {
     invariants.holds(raft.cluster().is_member(id), "progress is of members", "{}", id);
@@ -97,8 +101,8 @@ Violations violations(const Raft& raft) {
   invariants.add(violations(raft.cluster()));
   if (raft.is_leader()) check_leader(invariants, raft);
   if (raft.role() == RoleName::Candidate) {
-    invariants.holds(raft.vote() == raft.id(), "a candidate has voted for itself", "vote {}",
-                     raft.vote());
+    invariants.holds(raft.vote() == raft.id(), "a candidate has voted for itself",
+                     "its recorded vote is {}", raft.vote());
   }
   return invariants.take();
 }

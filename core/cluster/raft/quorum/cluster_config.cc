@@ -46,11 +46,15 @@ Violations violations(const ClusterConfig& config) {
   Violations out;
   for (const NodeId id : config.learners) {
     if (!config.is_voter(id)) continue;
-    out.push_back({"learners are no voters", text("{:x} is both", id.value())});
+    out.push_back(
+        {"learners are no voters", text("member {:x} is both a learner and a voter", id.value())});
   }
   for (const NodeId id : config.learners_next) {
     if (config.voters.outgoing.contains(id)) continue;
-    out.push_back({"next learners are outgoing voters", text("{:x} is not", id.value())});
+    out.push_back({"next learners are outgoing voters",
+                   text("member {:x} becomes a learner after the joint configuration, but is not a "
+                        "voter in the outgoing configuration",
+                        id.value())});
   }
   if (!config.voters.is_joint() && config.auto_leave) {
     out.push_back({"only a joint configuration is left automatically", to_text(config)});

@@ -22,13 +22,14 @@ void on_vote_request(State& raft, const Io& io, const Message& m) {
   const bool future = m.type == MessageType::PreVote && m.term > raft.term;
   // A second vote in one term could complete a second majority, and elect a second leader (section 5.2). Learners vote
   // too, because the candidate may know of their promotion before they do (etcd #10998).
-  const bool can_vote = io.guards.rule(SafetyRule::OneVotePerTerm, repeated || free || future,
-                                       "the vote of this term is free",
-                                       {{"vote", raft.vote},
-                                        {"leader", raft.known_leader()},
-                                        {"candidate", m.from},
-                                        {"candidate's term", m.term},
-                                        {"term", raft.term}});
+  const bool can_vote =
+      io.guards.rule(SafetyRule::OneVotePerTerm, repeated || free || future,
+                     "this member is still free to vote for this candidate in this term",
+                     {{"vote", raft.vote},
+                      {"leader", raft.known_leader()},
+                      {"candidate", m.from},
+                      {"candidate's term", m.term},
+                      {"term", raft.term}});
   const EntryId last = raft.log.last_entry();
   // Every majority includes a member that has all committed entries. If that member voted for a candidate with an
   // older log, the winner would overwrite them (section 5.4.1).

@@ -198,11 +198,11 @@ Result<void> may_apply(const Context& context, const rpc::InternalRequest& reque
   const VolatileState& run = context.run;
   const Guards& guards = context.step.guards();
   if (is_blocked_when_corrupt(request.request) &&
-      !guards(!run.alarms.any(rpc::AlarmType::Corrupt), "no member is known to be corrupt")) {
+      !guards(!run.alarms.any(rpc::AlarmType::Corrupt), "no CORRUPT alarm is active")) {
     return fail(Errc::CorruptCluster);
   }
   if (takes_space(context, request.request) &&
-      !guards(!run.alarms.any(rpc::AlarmType::NoSpace), "no member is out of space")) {
+      !guards(!run.alarms.any(rpc::AlarmType::NoSpace), "no NOSPACE alarm is active")) {
     return fail(Errc::NoSpace);
   }
   if (ends_unasked(context.behavior().bugs, request.request)) return {};

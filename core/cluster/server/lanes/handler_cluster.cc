@@ -148,7 +148,7 @@ void promote(Context& context, HandlerLane& handler, const rpc::MemberPromoteReq
   const std::uint64_t own = run.raft.log().last_index().value();
   const bool in_sync =
       context.step.guards()(learner == nullptr || match * 10 >= own * 9,
-                            "the learner's matchIndex is at least 90% of the leader's",
+                            "the learner's matchIndex is at least 90% of the leader's last index",
                             {{"learner", match}, {"leader", own}});
   if (!in_sync) return refuse(handler, Errc::LearnerNotReady);
   const rpc::Member* member = run.membership.find(request.id);

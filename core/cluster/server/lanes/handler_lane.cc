@@ -40,7 +40,7 @@ Result<void> check_gap(const Context& context) {
   const Index committed = context.run.raft.log().committed();
   const bool keeps_up =
       context.step.guards()(committed <= context.run.applied + context.settings().calls.apply_gap,
-                            "apply keeps up with commit",
+                            "the applied index is not too far behind the commit index",
                             {{"committed", committed},
                              {"applied", context.run.applied},
                              {"gap limit", context.settings().calls.apply_gap}});
@@ -407,7 +407,9 @@ Errc why_timed_out(const Context& context, const HandlerLane& handler) {
   const bool connected = run.seen_leader == context.member.id()
                              ? quorum_active_before(context, start)
                              : active_before(run, run.seen_leader, start);
-  return guards(connected, "the connection to the leader, or to a quorum, has carried all along")
+  return guards(connected,
+                "this member has been connected to the leader (or, as leader, to a quorum) since "
+                "the call began")
              ? Errc::Timeout
              : Errc::TimeoutConnectionLost;
 }

@@ -136,7 +136,7 @@ bool still_belongs(Context& context, std::uint32_t sender, NodeId who) {
 void receive_removed(Context& context, const RemovedNotice& notice) {
   context.trace_call();
   const bool is_meant = notice.member == context.member.id();
-  if (!context.step.guards()(is_meant, "it is this member that was removed")) return;
+  if (!context.step.guards()(is_meant, "the removal notice names this member")) return;
   if (!context.run.node.stop_at) context.run.node.stop_at = context.step.now();
 }
 

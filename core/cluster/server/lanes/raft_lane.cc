@@ -35,7 +35,7 @@ void ask_for_merge(Context& context, const raftpb::Message& message) {
   Sequence<raftpb::Message>& asked = context.run.snap_send.asked;
   const bool room =
       context.step.guards()(asked.size() < kMaxInFlightSnapshots,
-                            "not too many snapshots are asked for", {{"asked", asked.size()}});
+                            "the queue of snapshots to send has room", {{"asked", asked.size()}});
   if (room) asked.push_back(message);
 }
 

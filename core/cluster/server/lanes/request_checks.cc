@@ -147,7 +147,7 @@ Result<void> identify(Context& context, HandlerLane& handler) {
   }
   if (handler.token.empty()) return {};
   const auto who = auth.info_of(handler.token, context.token_clock());
-  if (!context.step.guards()(who.has_value(), "the token is known")) {
+  if (!context.step.guards()(who.has_value(), "the auth token is valid")) {
     return fail(Errc::InvalidAuthToken);
   }
   handler.who = *who;

@@ -34,7 +34,10 @@ void periodic(Context& context) {
   if (lane.revisions.size() > kept) lane.revisions.drop_front(lane.revisions.size() - kept);
   const bool leads = context.step.guards()(is_leader(context.run), "this member leads");
   const bool whole = lane.revisions.size() == kept && now - lane.last >= interval.value();
-  if (!leads || !context.step.guards()(whole, "a whole period has been sampled")) return;
+  if (!leads || !context.step.guards()(whole,
+                                       "revisions have been sampled for a whole retention period, "
+                                       "and the next compaction is due"))
+    return;
   lane.last = now;
   ask(context, lane.revisions.front());
 }

@@ -32,7 +32,7 @@ void hash_own(Context& context, CorruptionPhase next) {
 }
 
 void accuse(Context& context, NodeId member) {
-  context.note("says that {:x} is corrupt", member.value());
+  context.note("requests a CORRUPT alarm for member {:x}", member.value());
   begin_own_call(context, rpc::MaintenanceRequest(rpc::AlarmRequest{
                               rpc::AlarmAction::Activate, member, rpc::AlarmType::Corrupt}));
 }
@@ -44,7 +44,8 @@ void judge_initial(Context& context) {
     if (!peer.answer) continue;
     const bool comparable = peer.answer->compact_revision == lane.own.compact_revision;
     const bool same = context.step.guards()(
-        !comparable || peer.answer->hash == lane.own.hash, "the peer's data are the same",
+        !comparable || peer.answer->hash == lane.own.hash,
+        "the peer's hash matches this member's, or the two cannot be compared",
         {{"own hash", lane.own.hash}, {"the peer's", peer.answer->hash}});
     different += same ? 0U : 1U;
   }
@@ -70,20 +71,25 @@ std::optional<NodeId> wrong_one(const CorruptionLane& lane, const mvcc::KeyValue
                                 std::int64_t revision_again, NodeId self, const Guards& guards) {
   const bool still =
       lane.own.revision == again.revision && lane.own.compact_revision == again.compact_revision;
-  if (!guards(!still || lane.own.hash == again.hash, "the own hash has not changed by itself")) {
+  if (!guards(!still || lane.own.hash == again.hash,
+              "this member's hash of the same revisions has not changed")) {
     return self;
   }
   for (const auto& [id, peer] : lane.heard) {
     if (!peer.answer) continue;
     const rpc::HashKVResponse& one = *peer.answer;
-    if (!guards(one.header.revision <= revision_again, "the peer is not ahead of a later read",
+    if (!guards(one.header.revision <= revision_again,
+                "the peer's revision is not above the one that this member read afterward",
                 {{"its revision", one.header.revision}, {"ours", revision_again}}) ||
-        !guards(one.compact_revision <= again.compact_revision, "the peer has not compacted more",
-                {{"it to", one.compact_revision}, {"we to", again.compact_revision}})) {
+        !guards(
+            one.compact_revision <= again.compact_revision,
+            "the peer's compaction revision is not above this member's",
+            {{"the peer's", one.compact_revision}, {"this member's", again.compact_revision}})) {
       return id;
     }
     const bool comparable = one.compact_revision == lane.own.compact_revision;
-    if (!guards(!comparable || one.hash == lane.own.hash, "the peer's hash is ours",
+    if (!guards(!comparable || one.hash == lane.own.hash,
+                "the peer's hash matches this member's, or the two cannot be compared",
                 {{"its hash", one.hash}, {"ours", lane.own.hash}})) {
       return id;
     }
@@ -144,7 +150,7 @@ void judge_compared(Context& context) {
   std::size_t checked = 0;
   const Holders holders = group(lane, context.member.id(), &checked);
   const std::size_t members = run.membership.members().size();
-  if (context.step.guards()(holders.size() == 1, "all that were compared have one hash",
+  if (context.step.guards()(holders.size() == 1, "all compared members have the same hash",
                             {{"compared", checked}, {"members", members}})) {
     if (checked + 1 == members) lane.compared = lane.own.revision;
     return;
@@ -153,7 +159,8 @@ void judge_compared(Context& context) {
   const std::size_t quorum = members / 2 + 1;
   const auto most =
       std::ranges::find_if(holders, [&](const auto& row) { return row.second.size() >= quorum; });
-  if (!context.step.guards()(most != holders.end(), "a majority has one hash")) {
+  if (!context.step.guards()(most != holders.end(),
+                             "a majority of the members have the same hash")) {
     return accuse(context, NodeId(0));
   }
   for (const auto& [hash, ids] : holders) {

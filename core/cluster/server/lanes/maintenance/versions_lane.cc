@@ -58,11 +58,13 @@ void downgrade(Context& context, const rpc::DowngradeInfo& info) {
   const bool followed = std::ranges::all_of(run.versions.heard, [&](const auto& row) {
     return row.second.substr(0, row.second.rfind('.')) + ".0" == info.target_version;
   });
-  if (context.step.guards()(followed, "every member runs the downgrade's target")) {
+  if (context.step.guards()(followed, "every member runs the downgrade's target version")) {
     return propose(context, rpc::DowngradeInfoSetRequest{.enabled = false, .version = {}});
   }
   const bool lowers = is_older(info.target_version, run.membership.version());
-  if (!context.step.guards()(lowers, "the cluster's version is above the target")) return;
+  if (!context.step.guards()(lowers,
+                             "the cluster's version is above the downgrade's target version"))
+    return;
   propose(context, rpc::ClusterVersionSetRequest{info.target_version});
 }
 
@@ -75,12 +77,14 @@ void decide_version(Context& context) {
   const bool is_first =
       context.settings().members.others_outside && run.membership.version().empty();
   if (!version && is_first) version = kOldest;
-  if (!context.step.guards()(version.has_value(), "every member has said its version")) return;
+  if (!context.step.guards()(version.has_value(), "every member has reported its version")) return;
   const rpc::DowngradeInfo& info = run.membership.downgrade();
   if (info.enabled) return downgrade(context, info);
   const std::string& now = run.membership.version();
   const bool raises = now.empty() || is_older(now, *version);
-  if (!context.step.guards()(raises, "the lowest version is above the cluster's")) return;
+  if (!context.step.guards()(raises,
+                             "the lowest version among the members is above the cluster's version"))
+    return;
   context.note("raises the cluster's version to {}", *version);
   propose(context, rpc::ClusterVersionSetRequest{*version});
 }
@@ -154,7 +158,7 @@ void hear_version(Context& context, const Address& from, const CallAnswer& answe
 Readiness versions_readiness(const ConstContext& look) {
   const VersionsLane& lane = look.run.versions;
   if (lane.phase == VersionsPhase::Decide) {
-    const bool all = look.guards(all_heard(look.run), "every member has said its version");
+    const bool all = look.guards(all_heard(look.run), "every member has reported its version");
     return all ? kReady : ready_at(lane.give_up);
   }
   if (!look.guards(is_leader(look.run), "this member leads") ||

@@ -74,7 +74,7 @@ void record(Context& context) {
 void sync_snapshot_record(Context& context) {
   context.trace_call();
   must(context, context.run.wal.sync(context.member.edit_disk()), "failed to sync the WAL");
-  context.note("has a snapshot at {} on disk",
+  context.note("has a snapshot at index {} on disk",
                current_job(context.run.snapshot).snapshot.index.value());
   context.run.snapshot.phase = SnapshotPhase::Release;
 }
@@ -90,9 +90,9 @@ void compact(Context& context) {
   context.trace_call();
   VolatileState& run = context.run;
   const Index index = current_job(run.snapshot).snapshot.index;
-  const bool none_under_way =
-      context.step.guards()(run.snap_send.transfers.empty(), "no snapshot is on its way",
-                            {{"on their way", run.snap_send.transfers.size()}});
+  const bool none_under_way = context.step.guards()(
+      run.snap_send.transfers.empty(), "no snapshot is being sent to another member",
+      {{"transfers", run.snap_send.transfers.size()}});
   // Raft still needs the entries that it has not handed out. Only a member that applies uncommitted entries has a
   // snapshot beyond them.
   const Index to = std::min(compact_to(context, index), run.raft.log().applying());
@@ -100,7 +100,7 @@ void compact(Context& context) {
   // The entries after a snapshot in flight must be kept, or its receiver would need another one.
   if (!none_under_way || to < run.raft.storage().first_index()) return;
   must(context, run.raft.storage().compact(to), "failed to compact");
-  context.note("forgets its log up to {}", to.value());
+  context.note("compacts its Raft log up to index {}", to.value());
 }
 
 std::uint64_t snapshot_count_of(const Settings& settings, const Behavior& behavior) {

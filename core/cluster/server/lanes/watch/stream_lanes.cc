@@ -27,7 +27,7 @@ std::string permission_error(Context& context, const StreamLane& lane) {
   const auto who = lane.token.empty() ? std::optional(auth::AuthInfo{})
                                       : auth.info_of(lane.token, context.token_clock());
   const Guards& guards = context.step.guards();
-  if (!guards(who.has_value(), "the token is known")) {
+  if (!guards(who.has_value(), "the auth token is valid")) {
     return text("rpc error: code = Unauthenticated desc = {}", wire_text(Errc::InvalidAuthToken));
   }
   const bool is_open = create->range_end.view() == BytesView("\0", 1);

@@ -133,6 +133,19 @@ constexpr auto kRewordings = std::to_array<Rewording>({
     {"cannot read the stored {} {} of the auth store: {}", "{} {}: {}"},
     {"cannot read the record {} of the lease bucket: {}", "lease {}: {}"},
     {"cannot read the record {} of the alarm bucket: {}", "alarm {}: {}"},
+    {"'s program did not answer event {} within 2 s of CPU time",
+     " had no answer to event {} after 2 s of computing"},
+    {"'s program did not answer event {} within 5 s",
+     " had no answer to event {} after 5 s of waiting"},
+    {"'s program answered event {} with a line longer than 1 MB",
+     " answered event {} with more than 1 MB in a line"},
+    {"'s program exited while handling event {}", " ended in event {}"},
+    {"the program is not deterministic: it first replied {}, and on replay {}",
+     "first it said {}, now {}"},
+    {"Only a number differs. Look for a random number, a clock other than `now`, or a counter that "
+     "`start` does not reset",
+     "Only a number has changed: a random one, one from another clock than `now`, or one that was "
+     "counted on from before `start`"},
 });
 
 // Removes a form's text up to its next value, and returns that text.

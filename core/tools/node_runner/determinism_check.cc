@@ -72,8 +72,8 @@ std::string usual_cause(const Json& before, const Json& now) {
            "elements";
   }
   if (without_numbers(before) == without_numbers(now)) {
-    return "Only a number has changed: a random one, one from another clock than `now`, or one "
-           "that was counted on from before `start`";
+    return "Only a number differs. Look for a random number, a clock other than `now`, or a "
+           "counter that `start` does not reset";
   }
   return "Look for a random number, a clock, iteration over a set, or state from before `start`";
 }
@@ -92,15 +92,16 @@ std::string difference(const std::string& before, const std::string& now) {
   const Json a = parse_json(before);
   const Json b = parse_json(now);
   if (!a.is_array() || !b.is_array()) {
-    return text("first it said {}, now {}. {}", before, now, usual_cause(a, b));
+    return text("the program is not deterministic: it first replied {}, and on replay {}. {}",
+                before, now, usual_cause(a, b));
   }
   const Json first = in_order(a);
   const Json second = in_order(b);
   for (std::size_t i = 0; i < std::max(first.size(), second.size()); ++i) {
     const bool is_same = i < first.size() && i < second.size() && first[i] == second[i];
     if (!is_same) {
-      return text("first it said {}, now {}. {}", shown(first, i), shown(second, i),
-                  usual_cause(first, second));
+      return text("the program is not deterministic: it first replied {}, and on replay {}. {}",
+                  shown(first, i), shown(second, i), usual_cause(first, second));
     }
   }
   return {};

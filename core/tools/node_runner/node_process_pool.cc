@@ -41,9 +41,10 @@ std::string how_it_ended(const Coprocess::Answers& answers, const std::string& w
   const std::string words = last_words(answers.beside);
   switch (answers.how) {
     case ProcessEnd::OutOfTime:
-      return text("{} had no answer to EVENT after 2 s of computing", who);
-    case ProcessEnd::Waited: return text("{} had no answer to EVENT after 5 s of waiting", who);
-    case ProcessEnd::Talked: return text("{} answered EVENT with more than 1 MB in a line", who);
+      return text("{}'s program did not answer EVENT within 2 s of CPU time", who);
+    case ProcessEnd::Waited: return text("{}'s program did not answer EVENT within 5 s", who);
+    case ProcessEnd::Talked:
+      return text("{}'s program answered EVENT with a line longer than 1 MB", who);
     case ProcessEnd::Crashed:
     case ProcessEnd::Overstepped:
     case ProcessEnd::Exited: break;
@@ -51,7 +52,8 @@ std::string how_it_ended(const Coprocess::Answers& answers, const std::string& w
   const std::string how = answers.how == ProcessEnd::Crashed
                               ? text("signal {}", answers.status)
                               : text("exit status {}", answers.status);
-  return text("{} ended in EVENT ({}){}{}", who, how, words.empty() ? "" : ": ", words);
+  return text("{}'s program exited while handling EVENT ({}){}{}", who, how,
+              words.empty() ? "" : ": ", words);
 }
 
 std::string of_event(std::string sentence, std::uint64_t number) {

@@ -74,9 +74,9 @@ TEST_F(Companies, NoticeAnAnswerThatChanges) {
   go_on(then, node_pool, 1);
 
   EXPECT_EQ(then.member(1).panic_text(),
-            "n1, event 1: first it said {\"note\":\"1\"}, now {\"note\":\"5\"}. Only a number has "
-            "changed: a random one, one from another clock than `now`, or one that was counted on "
-            "from before `start`");
+            "n1, event 1: the program is not deterministic: it first replied {\"note\":\"1\"}, and "
+            "on replay {\"note\":\"5\"}. Only a number differs. Look for a random number, a clock "
+            "other than `now`, or a counter that `start` does not reset");
 }
 
 TEST_F(Companies, SayHowAProgramEnded) {
@@ -85,7 +85,10 @@ TEST_F(Companies, SayHowAProgramEnded) {
 
   go_on(world, node_pool, 1);
 
-  EXPECT_EQ(world.member(1).panic_text(), "n1 ended in event 1 (exit status 4): oops");
+  EXPECT_EQ(world.member(1).panic_text(),
+            "n1's program exited while handling event 1 (exit status 4): oops");
+  EXPECT_EQ(server::original_panic_text(world.member(1).panic_text()),
+            "n1 ended in event 1 (exit status 4): oops");
 }
 
 TEST_F(Companies, SayThatThereIsNoSuchProgram) {
@@ -113,16 +116,18 @@ TEST(Answers, MeanTheSameWhateverTheOrderOfLettersAndKeys) {
 TEST(Answers, DifferForAReasonThatCanOftenBeSeen) {
   constexpr std::array<std::array<const char*, 3>, 3> kDifferent{{
       {R"([{"send": ["n1", "n2"], "to": "n3"}])", R"([{"send": ["n2", "n1"], "to": "n3"}])",
-       R"(first it said {"send":["n1","n2"],"to":"n3"}, now {"send":["n2","n1"],"to":"n3"}. )"
+       "the program is not deterministic: it first replied "
+       R"({"send":["n1","n2"],"to":"n3"}, and on replay {"send":["n2","n1"],"to":"n3"}. )"
        "Only the order differs, which suggests iteration over a set or a map. Sort its "
        "elements"},
       {R"([{"set": "a", "ms": 151}])", R"([{"set": "a", "ms": 170}])",
-       R"(first it said {"ms":151,"set":"a"}, now {"ms":170,"set":"a"}. )"
-       "Only a number has changed: a random one, one from another clock than `now`, or one that "
-       "was "
-       "counted on from before `start`"},
+       "the program is not deterministic: it first replied "
+       R"({"ms":151,"set":"a"}, and on replay {"ms":170,"set":"a"}. )"
+       "Only a number differs. Look for a random number, a clock other than `now`, or a counter "
+       "that `start` does not reset"},
       {R"([{"note": "a"}])", "[]",
-       R"(first it said {"note":"a"}, now nothing more. )"
+       "the program is not deterministic: it first replied "
+       R"({"note":"a"}, and on replay nothing more. )"
        "Look for a random number, a clock, iteration over a set, or state from "
        "before `start`"},
   }};

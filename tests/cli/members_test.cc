@@ -154,7 +154,7 @@ TEST(OpenMembers, AFullStoreSaysThatTheClusterTakesNoWrites) {
   EXPECT_THAT(
       ran.out,
       StartsWith("n1 has run out of space, and the cluster rejects writes (alarm NOSPACE).\n"));
-  EXPECT_THAT(ran.out, HasSubstr("compact, defrag, alarm disarm"));
+  EXPECT_THAT(ran.out, HasSubstr("etcdctl alarm disarm"));
 }
 
 TEST(OpenMembers, ATornLogIsCutOffAndTheMemberStarts) {

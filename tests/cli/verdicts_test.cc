@@ -81,7 +81,7 @@ TEST_F(Verdicts, ABackupWithACorruptFreelistIsNotSound) {
     EXPECT_EQ(orrery(command + good).status, 0) << command;
     const Ran ran = orrery(command + bad);
     EXPECT_EQ(ran.status, 1) << command;
-    EXPECT_THAT(ran.out + ran.err, HasSubstr("the freelist says free")) << command;
+    EXPECT_THAT(ran.out + ran.err, HasSubstr("the freelist lists this page as free")) << command;
   }
 }
 

@@ -98,10 +98,11 @@ TEST(Judge, SaysWhichInvariantBrokeWhereAndCallsMembersByTheirNames) {
   ASSERT_TRUE(run) << lost.why;
   const auto shown = lang::replay("lost.orrery", *run);
   ASSERT_TRUE(shown) << shown.error().detail;
-  EXPECT_EQ(lost.why,
-            text("\"A leader of a later term has every entry that is committed\" was violated at "
-                 "step {}: n3 was elected in term 3 without the committed entry 2/9.",
-                 shown->position()));
+  EXPECT_EQ(
+      lost.why,
+      text("\"A leader has every entry that was committed in an earlier term\" was violated at "
+           "step {}: n3 was elected in term 3 without the committed entry 2/9.",
+           shown->position()));
   EXPECT_EQ(lost.presses, presses_of(*shown));
 }
 

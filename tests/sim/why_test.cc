@@ -91,7 +91,7 @@ TEST(Why, APreVoteIsRefusedWhileALeaderIsHeard) {
 
   const Records why = explain_next(world, raftpb::MessageType::PreVote, third);
 
-  expect_decided(why, "a leader was heard from within the election timeout", true,
+  expect_decided(why, "this member has heard from a leader within the election timeout", true,
                  "core/cluster/raft/");
 }
 
@@ -195,7 +195,7 @@ TEST(Why, AWatcherFromThePastIsUnsynced) {
 
   const Records why = world.explain(RunLane{1, {server::LaneKind::StreamRecv, 1, 0}}).guards;
 
-  expect_decided(why, "the watch asks for nothing that has happened already", false,
+  expect_decided(why, "the watch has no start revision, or one in the future", false,
                  "core/cluster/watch/", "current revision");
 }
 

@@ -143,7 +143,7 @@ std::string section() {
       "\n## Behavior by patch release\n\n"
       "With `--as v3.5.26`, a member reports that version and has its rules and known bugs.\n"
       "The newest releases are 3.4.45, 3.5.37, 3.6.18 and 3.7.5. Of their changes since 3.5.33, "
-      "3.6.14 and 3.7.1, only the directory fsyncs differ by patch here.\n"
+      "3.6.14 and 3.7.1, Orrery models only the directory fsync fixes per patch.\n"
       "The first two tables give the release that introduced each rule or flag. Generated from\n"
       "`core/cluster/compat` by `ORRERY_REWRITE=1 build/bin/server_test "
       "--gtest_filter='RulesPage*'`.\n\n"

@@ -302,7 +302,7 @@ TEST(Interpreter, WhyPrintsTheGuardWithItsNumbersAndItsPlace) {
 
   const std::string watch = stepping.run("why");
   EXPECT_NE(
-      watch.find("no: the watch asks for nothing that has happened already (start revision 1, "
+      watch.find("no: the watch has no start revision, or one in the future (start revision 1, "
                  "current revision 2)  [core/cluster/watch/store.cc:"),
       std::string::npos)
       << watch;

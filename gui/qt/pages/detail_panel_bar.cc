@@ -1,5 +1,7 @@
 #include "gui/qt/pages/detail_panel_bar.h"
 
+#include <algorithm>
+
 #include "gui/qt/controls/text_size.h"
 #include "gui/qt/paint/qt_strings.h"
 
@@ -20,37 +22,47 @@ InsideBar::InsideBar(const Theme* theme, QWidget* parent)
     buttons_.push_back(button);
   }
   row->addStretch();
-  offer();
+  fit();
   on_events(this, {QEvent::Resize, QEvent::PaletteChange, QEvent::FontChange}, [this] { fit(); });
 }
 
 void InsideBar::show_for(bool is_program) {
   if (is_program == is_program_) return;
   is_program_ = is_program;
-  offer();
   fit();
-}
-
-void InsideBar::offer() {
-  const auto other = is_program_ ? scene::Inside::Etcd : scene::Inside::Program;
-  for (std::size_t i = 0; i < kInside.size(); ++i)
-    buttons_[i]->setHidden(kInside[i].whose == other);
 }
 
 void InsideBar::show_chosen(const QString& panel) {
   for (std::size_t i = 0; i < kInside.size(); ++i) {
     buttons_[i]->setChecked(!panel.isEmpty() && panel == QLatin1String(kInside[i].panel));
   }
+  fit();
 }
 
-// When narrow, shows only the icons, with their labels as tooltips.
+// An icon alone does not say which view it opens, so a narrow bar keeps the labels. It drops the icons first, and
+// then buttons from the right. The last button stays, because it leads to every view.
 void InsideBar::fit() {
-  int needs = 32 + 16 + 8 + words_->sizeHint().width();
-  for (Button* one : buttons_) {
-    one->set_bare(false);
-    if (!one->isHidden()) needs += 7 + one->sizeHint().width();
+  const auto other = is_program_ ? scene::Inside::Etcd : scene::Inside::Program;
+  std::vector<Button*> shown;
+  for (std::size_t i = 0; i < kInside.size(); ++i) {
+    if (kInside[i].whose != other) shown.push_back(buttons_[i]);
   }
-  for (Button* one : buttons_) one->set_bare(needs > width());
+  const auto fits = [&] {
+    int needs = 32 + 16 + 8 + words_->sizeHint().width();
+    for (const Button* one : shown) needs += 7 + one->sizeHint().width();
+    return needs <= width();
+  };
+  for (const bool with_icons : {true, false}) {
+    for (std::size_t i = 0; i < kInside.size(); ++i) {
+      buttons_[i]->set_words(with_icons ? kInside[i].icon : Icon::None, buttons_[i]->text());
+    }
+    if (fits()) break;
+  }
+  for (auto one = shown.end() - 1; one != shown.begin() && !fits();) {
+    --one;
+    if (!(*one)->isChecked()) one = shown.erase(one);
+  }
+  for (Button* one : buttons_) one->setHidden(std::ranges::find(shown, one) == shown.end());
 }
 
 }  // namespace orrery::gui

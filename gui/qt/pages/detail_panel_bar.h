@@ -35,7 +35,6 @@ class InsideBar : public Surface {
   QSize minimumSizeHint() const override { return {0, sizeHint().height()}; }
 
  private:
-  void offer();
   void fit();
 
   Label* words_;

@@ -25,7 +25,7 @@ struct VoteMark {
 struct DrawnLink {
   StageLink link;
   Line line;
-  Rect sign = {};  // where it is cut
+  Rect sign = {};  // the marker of a cut or of a fault
 };
 
 // The distance between adjacent vote circles.
@@ -64,6 +64,8 @@ struct DrawContext {
   Primitives brush() { return {picture, scene.metrics}; }
   // Draws text starting at x and centered on y, and returns its right edge.
   double write(Point from, const std::string& words, Face face, Color color = Color::Text);
+  // Marks a member or a link that has a lasting fault.
+  void fault_badge(Point centre, double radius, Icon icon);
 };
 
 // -- what they draw

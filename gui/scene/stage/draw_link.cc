@@ -21,6 +21,7 @@ std::string name_of_link(const StageLink& link) {
   if (link.cut_there && link.cut_back) return text("{} and {} can't reach each other", a, b);
   if (link.cut_there) return text("{} can't send to {}", a, b);
   if (link.cut_back) return text("{} can't send to {}", b, a);
+  if (!link.faults.empty()) return joined(link.faults, "; ");
   return text("{} and {} reach each other", a, b);
 }
 
@@ -79,7 +80,12 @@ void draw_member_link(DrawContext& draw_context, const StageLink& link) {
   const bool chosen = draw_context.is_selected(ref_of(link));
   draw_context.picture.line(line.p1(), line.p2(), chosen ? Color::Accent : Color::Wire,
                             6 * a.radius / 32);
-  draw_context.links.push_back({link, line});
+  if (link.faults.empty()) return draw_context.links.push_back({link, line});
+  const double radius = std::max(8.0, a.radius * 0.36);
+  const Rect sign = Rect::around(line.centre(), radius);
+  draw_context.fault_badge(line.centre(), radius, Icon::Warn);
+  draw_context.taken.push_back(sign);
+  draw_context.links.push_back({link, line, sign});
 }
 
 // If there is no clear route, only the card names the endpoint. The detailed view may show several links.
@@ -112,7 +118,9 @@ void draw_links(DrawContext& draw_context) {
   std::vector<StageLink> links = links_between(draw_context.scene.now, draw_context.members);
   // In the detailed view a partition does not move members, so intact links may cross a cut's marker. Draw them
   // first.
-  if (draw_context.view.is_detailed) std::ranges::stable_sort(links, {}, &StageLink::is_cut);
+  if (draw_context.view.is_detailed)
+    std::ranges::stable_sort(
+        links, {}, [](const StageLink& link) { return link.is_cut() || !link.faults.empty(); });
   for (const StageLink& link : links) draw_member_link(draw_context, link);
   for (const std::uint32_t no : draw_context.clients) {
     const client::Client& client = **draw_context.scene.now.clients().find(no);

@@ -31,6 +31,7 @@ std::string full_name(const StageMember& member) {
   if (!member.votes.empty()) {
     out += text(", {} of {} votes", member.yes(), member.votes.size());
   }
+  for (const std::string& fault : member.faults) out += "; " + fault;
   return out;
 }
 
@@ -56,6 +57,7 @@ class MemberArtist {
     if (draw_context_.is_selected(ref)) draw_halo();
     if (member_.role != Role::Down) draw_ring();
     draw_body();
+    if (!member_.faults.empty()) draw_fault_badge();
     draw_context_.picture.item(
         {.area = Rect::around(seat_.centre, seat_.ring()), .name = full_name(member_), .ref = ref});
     draw_context_.taken.push_back(Rect::around(seat_.centre, seat_.ring() * 0.94));
@@ -113,6 +115,14 @@ class MemberArtist {
     begin("name");
     draw_context_.picture.words(Rect::around(seat_.centre, seat_.ring()), name_,
                                 down ? Color::Muted : Color::OnTerm, Face::Name, Align::Centre);
+  }
+
+  void draw_fault_badge() {
+    begin("fault");
+    const double offset = seat_.ring() * 0.7;
+    draw_context_.fault_badge(seat_.centre + Point(offset, -offset),
+                              std::max(8.0, seat_.radius * 0.36),
+                              member_.is_paused ? Icon::Pause : Icon::Warn);
   }
 
   Face role_face() const {

@@ -8,8 +8,10 @@
 #include "gui/scene/queries/entry_message_lookup.h"
 #include "gui/scene/queries/labels_and_tooltips.h"
 #include "script/console/show/world_terms.h"
+#include "sim/fault_repairs.h"
 #include "sim/invariants/member_invariants.h"
 #include "sim/invariants/member_status.h"
+#include "sim/narration/fault_summary.h"
 
 namespace orrery::scene {
 namespace {
@@ -139,9 +141,38 @@ double election_timeout_of(const raft::Raft& raft, Role role) {
                     1.0);
 }
 
+void add_faults(const sim::World& world, StageMember& member) {
+  member.is_paused = world.member(member.no).faults().paused;
+  for (const sim::Action& fault : sim::lasting_faults(world)) {
+    const auto* of_member = get_if<sim::MemberFault>(&fault);
+    if (of_member != nullptr && of_member->member == member.no) {
+      member.faults.push_back(narration::fault_words(fault));
+    }
+  }
+  for (const auto& [subject, is_held] : world.held()) {
+    if (subject.kind != sim::Subject::Kind::Lane || subject.owner != member.no) continue;
+    member.is_paused = true;
+    member.faults.push_back(
+        text("n{}'s {} lane (goroutine) is paused", member.no, server::to_text(subject.lane)));
+  }
+}
+
+std::vector<std::string> faults_between(const sim::World& world, const server::Address& a,
+                                        const server::Address& b) {
+  std::vector<std::string> out;
+  for (const auto& [link, degraded] : world.network().degraded()) {
+    const auto& [from, to] = link;
+    if ((from == a && to == b) || (from == b && to == a)) {
+      out.push_back(narration::fault_words(sim::SetLink{from, to, degraded.quality}));
+    }
+  }
+  return out;
+}
+
 StageMember member_on_stage(const sim::World& world, std::uint32_t no, bool is_learner) {
   const server::Member& member = world.member(no);
   StageMember out{.no = no, .is_learner = is_learner, .log = end_of_log(member, kCellsRead)};
+  add_faults(world, out);
   if (!member.up()) {
     out.role = Role::Down;
     const bool panicked = member.status() == server::Status::Panicked &&
@@ -214,7 +245,8 @@ std::vector<StageLink> links_between(const sim::World& world,
     for (std::size_t j = i + 1; j < members.size(); ++j) {
       const auto a = server::member_address(members[i].no);
       const auto b = server::member_address(members[j].no);
-      out.push_back({a, b, network.is_cut(a, b), network.is_cut(b, a)});
+      out.push_back(
+          {a, b, network.is_cut(a, b), network.is_cut(b, a), faults_between(world, a, b)});
     }
   }
   return out;

@@ -32,6 +32,8 @@ struct StageMember {
   double time_limit = -1;
   std::vector<Vote> votes = {};  // its votes, during or just after an election; may be empty
   LogEnd log = {};
+  std::vector<std::string> faults = {};  // its lasting faults and paused lanes, one clause each
+  bool is_paused = false;                // the process, or one of its lanes
 
   std::size_t yes() const;
 };
@@ -46,6 +48,7 @@ struct StageLink {
   server::Address b;
   bool cut_there = false;  // from a to b
   bool cut_back = false;
+  std::vector<std::string> faults = {};  // latency, loss or reordering, one clause per direction
 
   bool is_cut() const { return cut_there || cut_back; }
 };

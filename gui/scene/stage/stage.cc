@@ -304,6 +304,11 @@ double DrawContext::write(Point from, const std::string& words, Face face, Color
   return from.x() + measurer.width(words, face);
 }
 
+void DrawContext::fault_badge(Point centre, double radius, Icon icon) {
+  picture.circle(centre, radius, Color::Card, Color::Warn, 2);
+  picture.icon(icon, centre, radius * 1.15, Color::Warn);
+}
+
 Picture draw_stage(const Scene& scene, const StageView& view) {
   Picture picture{.size = scene.room};
   DrawContext draw_context{

@@ -72,6 +72,30 @@ TEST(ClusterInDetail, MembersAndClientsStandApartInsideThePicture) {
   }
 }
 
+std::size_t count_icons(const Picture& picture, Icon icon) {
+  return static_cast<std::size_t>(std::ranges::count(picture.shapes, icon, &Shape::icon));
+}
+
+TEST(ClusterInDetail, MarksLastingFaultsUntilTheyEnd) {
+  Stepping stepping = with_clients(3, 0);
+  const Size room(1000, 700);
+  stepping.run("hold n2 apply\nlink n3->n1 loss 30\ndisk n1 slow 200ms");
+
+  const Picture faulty = draw_cluster(seen_in(stepping, room));
+
+  EXPECT_EQ(count_icons(faulty, Icon::Pause), 1U);
+  EXPECT_EQ(count_icons(faulty, Icon::Warn), 2U);
+  EXPECT_EQ(areas_of(faulty, Ref::Kind::Member, "n2's apply lane (goroutine) is paused").size(),
+            1U);
+  EXPECT_EQ(areas_of(faulty, Ref::Kind::Member, "n1's fsyncs take 200 ms").size(), 1U);
+  EXPECT_EQ(areas_of(faulty, Ref::Kind::Link, "n3->n1 has 30% loss").size(), 1U);
+
+  stepping.run("release n2 apply\nlink n3->n1 ok\ndisk n1 ok");
+
+  const Picture healthy = draw_cluster(seen_in(stepping, room));
+  EXPECT_EQ(count_icons(healthy, Icon::Pause) + count_icons(healthy, Icon::Warn), 0U);
+}
+
 TEST(ClusterInDetail, ThreeMembersAreWholeInASmallPanel) {
   const Size room(434, 275);
   EXPECT_EQ(draw_cluster(seen_in(with_clients(3, 1), room)).size, room);

@@ -51,8 +51,8 @@ void AuthStore::write_enabled(Backend& backend) const {
               Blob(enabled_ ? BytesView("\1", 1) : BytesView("\0", 1)));
 }
 
-// differs: from 3.5 on, etcd writes the authRevision record at its first start. Orrery writes it when the first user
-//   or role is added.
+// differs: etcd writes the authRevision record at its first start. Orrery's 3.5 and later write it with the first
+//   user or role.
 void AuthStore::bump(Backend& backend) {
   ++revision_;
   backend.put(Bucket::Auth, "authRevision", Blob(big_endian(revision_)));

@@ -78,8 +78,8 @@ class Classroom:
         name = str(said.get("name", ""))
         if taken := self.roster.named(name):
             words = (
-                f"{taken.name} has a seat already. If that's you, open your own link again, or ask your teacher for it. "
-                "If it isn't, add something to your name."
+                f"{taken.name} has already joined. If that's you, open your own link again, or ask your teacher for it. "
+                "Otherwise, add something to your name to make it unique."
             )
             return page(request, "join.html", 409, trouble=words)
         student = self.roster.add(name, str(said.get("id", "")))

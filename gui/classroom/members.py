@@ -70,7 +70,7 @@ def write_files(folder: Path, files: dict[str, str]) -> None:
 def keep_member(home: Path, said: dict[str, Any]) -> Path:
     files = said.get("files")
     if not isinstance(files, dict) or not isinstance(files.get("start"), str):
-        raise Trouble("A program needs a file `start`, whose last line starts a member.")
+        raise Trouble("A program needs a file `start`, whose last line is the command that starts one cluster member.")
     if (
         len(files) > MOST_FILES
         or sum(len(str(one)) for one in files.values()) > MOST_BYTES

@@ -73,7 +73,7 @@ def arguments(words: list[str] | None = None) -> argparse.Namespace:
     add(
         "--graded",
         action=argparse.BooleanOptionalAction,
-        help="serve no solutions, and grade from the server's append-only record; the class folder remembers this",
+        help="serve no solutions, and grade from the server's append-only record; saved in the class folder",
     )
     add(
         "--folder",
@@ -140,7 +140,7 @@ def address_of(listen: str) -> tuple[str, int]:
     host, _, port = listen.rpartition(":")
     if not host or not port.isdigit() or int(port) > 65535:
         raise Trouble(
-            f"--listen {listen}: expected an address and a port, as 127.0.0.1:8800"
+            f"--listen {listen}: expected an address and a port, such as 127.0.0.1:8800"
         )
     return host.strip("[]"), int(port)
 
@@ -261,7 +261,7 @@ def choose_grading(given: argparse.Namespace, roster: Roster) -> None:
     if roster.is_graded and given.desktop:
         raise Trouble(
             "A graded class needs the web app (./labs/page) and cannot use --desktop, whose windows can read the "
-            "solutions. --no-graded serves the class with them"
+            "solutions. Use --no-graded to serve the class with the solutions"
         )
     roster.save()
 

@@ -72,7 +72,7 @@ struct GranularityWords {
 // In the order of Detail.
 constexpr std::array kGranularities{
     GranularityWords{"by event", "Event: a message, a commit, a reply or a fault"},
-    GranularityWords{"by write", "Disk write: also every WAL write, fsync and backend commit"},
+    GranularityWords{"by write", "Disk write: every event, WAL write, fsync and backend commit"},
     GranularityWords{"by phase", "Phase: every step of every goroutine"}};
 
 }  // namespace

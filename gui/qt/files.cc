@@ -89,7 +89,8 @@ void MainWindow::add_file_commands() {
   file.add_line();
   const MenuPart api_server{commands_, WindowCommand::Menu::File, phrase("External clients")};
   api_server.add("Start the API server", {}, [this] { session_->execute(u"listen"_s); });
-  api_server.add("Serve from this step", {}, [this] { session_->execute(u"listen here"_s); });
+  api_server.add("Serve clients from this step", {},
+                 [this] { session_->execute(u"listen here"_s); });
   api_server.add("Stop the API server", {}, [this] { session_->execute(u"listen close"_s); });
   file.add_line();
   file.add("Quit", {u"Ctrl+Q"_s}, [this] { close(); });
@@ -352,14 +353,15 @@ void MainWindow::watch_function(const QString& run, const QString& why) {
   const auto begin = std::ranges::find(lines, lab::code::kBegin, &sim::CommandMark::line);
   if (begin != lines.end()) session_->scrub(begin->at);
   watched_run_ = session_->runs();
-  notices_->tell({.topic = Notice::Topic::Watched,
-                  .words = phrase("The replay stops where your function first returns a different "
-                                  "result. Step shows the correct behavior.") +
-                           u'\n' + why,
-                  .act = phrase("Back to your points"),
-                  .on_act = [this, lab] {
-                    if (session_->open(lab, Stepping::Reader)) show_view(WindowView::Result);
-                  }});
+  notices_->tell(
+      {.topic = Notice::Topic::Watched,
+       .words = phrase("The replay stops where your function's result first differs from that of "
+                       "Orrery's own function. Press Step to see the correct behavior.") +
+                u'\n' + why,
+       .act = phrase("Back to your points"),
+       .on_act = [this, lab] {
+         if (session_->open(lab, Stepping::Reader)) show_view(WindowView::Result);
+       }});
   player_->play_until(session_->steps().marks().size());
 }
 

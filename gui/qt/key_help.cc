@@ -22,13 +22,16 @@ constexpr std::array kBesideMenus{
     KeyWords{"Enter", "run the selected action"},
     KeyWords{"1 to 9", "select a next step"},
     KeyWords{"X, R, T, K",
-             "crash, restart, fire the election timeout, cut or heal: the selected member or link"},
+             "crash (X) or restart (R) the selected member, fire its election timeout (T), or cut "
+             "or heal the selected member or link (K)"},
     KeyWords{"D, U, H", "drop, duplicate or hold the selected message"},
     KeyWords{"A, B, C \u2026", "answer the focused question"},
-    KeyWords{"Up, Down", "select on the stage; in a panel, use all four arrows"},
-    KeyWords{"Page Down, Page Up, B", "in a lecture: step, back, a black screen"},
-    KeyWords{"Ctrl+C", "in a panel: copy it as text"},
-    KeyWords{"Escape", "stop, leave, back to the cluster"}};
+    KeyWords{"Up, Down",
+             "select an item in the cluster picture; in a panel, use all four arrow keys"},
+    KeyWords{"Page Down, Page Up, B",
+             "in the lecture view: step forward, step back, blank the screen"},
+    KeyWords{"Ctrl+C", "copy the focused panel as text"},
+    KeyWords{"Escape", "stop a running command, or return to the cluster view"}};
 
 struct MovedKey {
   const char* key;
@@ -37,11 +40,11 @@ struct MovedKey {
 };
 
 constexpr std::array kMoved{
-    MovedKey{"G", "ran until a condition typed in the console",
+    MovedKey{"G", "run until a condition that you type in the console",
              "G, then \u201ca custom condition\u201d"},
     MovedKey{"W", "Why?", "Y"},
-    MovedKey{"1 to 9", "ran one of the next steps at once", "1 to 9, then Enter"},
-    MovedKey{"T", "one tick of the member's clock", "Ctrl+G, then fire n1 tick"},
+    MovedKey{"1 to 9", "run one of the possible next steps", "1 to 9, then Enter"},
+    MovedKey{"T", "advance the member's clock by one tick", "Ctrl+G, then fire n1 tick"},
     MovedKey{"F6", "focus the next panel", "Ctrl+F6"}};
 
 QString table_row(const QString& keys, const QString& words) {
@@ -58,7 +61,7 @@ QString moved_keys() {
   for (const MovedKey& row : kMoved) {
     rows += table_row(phrase(row.now), phrase(row.did) + phrase(" (was ") + q(row.key) + u")"_s);
   }
-  return u"<h4>%1</h4>"_s.arg(phrase("Keys that have moved")) + table_of(rows);
+  return u"<h4>%1</h4>"_s.arg(phrase("Shortcuts that have changed")) + table_of(rows);
 }
 
 }  // namespace

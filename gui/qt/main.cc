@@ -58,23 +58,28 @@ void add_options(QCommandLineParser& parser) {
       u"[PATH...]"_s);
   parser.addOptions({
       {u"render"_s, phrase("write a picture (*.png, *.svg) and exit"), u"OUT.png"_s},
-      {u"pictures"_s, phrase("write a picture after each part of the lab, and exit"), u"FOLDER"_s},
+      {u"pictures"_s,
+       phrase("write a picture of each text, question and task of the lab, and exit"), u"FOLDER"_s},
       {u"scenario"_s, phrase("the lab (name, number or folder) or script to play"), u"FILE"_s},
       {u"at"_s, phrase("the step to show"), u"STEP"_s},
-      {u"part"_s, phrase("the part of the lab to begin with, or to draw at its end"), u"N"_s},
-      {u"panel"_s, phrase("one panel instead of the window"), u"NAME"_s},
-      {u"view"_s, phrase("start, story, storage, debugger, source, lecture, result or symptoms"),
+      {u"part"_s, phrase("start the lab at part N; with --render, draw the end of part N"), u"N"_s},
+      {u"panel"_s, phrase("draw only this panel instead of the whole window"), u"NAME"_s},
+      {u"view"_s,
+       phrase("the view to show: start, story, storage, debugger, source, lecture, result or "
+              "symptoms"),
        u"VIEW"_s},
-      {u"size"_s, phrase("in pixels"), u"WxH"_s, u"1280x800"_s},
+      {u"size"_s, phrase("window size in pixels"), u"WxH"_s, u"1280x800"_s},
       {u"theme"_s, phrase("light or dark"), u"THEME"_s, u"light"_s},
-      {{u"text"_s, u"scale"_s}, phrase("size of the text, 80 to 200"), u"PERCENT"_s, u"100"_s},
+      {{u"text"_s, u"scale"_s}, phrase("text size in percent, 80 to 200"), u"PERCENT"_s, u"100"_s},
       {u"layout"_s,
        phrase("the Debugger's layout: start, raft, watch, storage, services or diagnosis"),
        u"LAYOUT"_s},
       {u"select"_s, phrase("the member to select"), u"MEMBER"_s},
-      {u"seat"_s, phrase("one window of `orrery classroom`, whose user has only this folder"),
+      {u"seat"_s,
+       phrase("run as a student's window for `orrery classroom`; the student can use only this "
+              "folder"),
        u"FOLDER"_s},
-      {QStringList{u"disk-quota"_s, u"room"_s}, phrase("disk quota of that folder"), u"MB"_s,
+      {QStringList{u"disk-quota"_s, u"room"_s}, phrase("disk quota of the --seat folder"), u"MB"_s,
        u"100"_s},
   });
 }
@@ -102,7 +107,7 @@ QString read_look(const QCommandLineParser& parser, RenderOrder& order) {
   const QStringList size = parser.value(u"size"_s).split(QLatin1Char('x'));
   order.size = size.size() == 2 ? QSize(size[0].toInt(&fine), size[1].toInt(&one)) : QSize();
   if (!fine || !one || order.size.isEmpty()) {
-    return phrase("--size: expected WIDTHxHEIGHT, as 1280x800");
+    return phrase("--size: expected WIDTHxHEIGHT, such as 1280x800");
   }
   if (parser.isSet(u"view"_s)) {
     const QString view_name = parser.value(u"view"_s);
@@ -130,7 +135,7 @@ QString read_order(const QCommandLineParser& parser, RenderOrder& order) {
   order.select = parser.value(u"select"_s);
   bool fine = true;
   if (parser.isSet(u"at"_s)) order.at = parser.value(u"at"_s).toULongLong(&fine);
-  if (!fine) return phrase("--at: expected a number of steps");
+  if (!fine) return phrase("--at: expected a step number");
   if (parser.isSet(u"part"_s)) order.stop = parser.value(u"part"_s).toULongLong(&fine);
   if (!fine) return phrase("--part: expected a number");
   return read_look(parser, order);
@@ -151,10 +156,10 @@ int render_to_file(const RenderOrder& order) {
 
 int render_lab(const QCommandLineParser& parser, const RenderOrder& order) {
   const QString folder = parser.value(u"pictures"_s);
-  if (!QDir().mkpath(folder)) return complain(phrase("cannot make the folder ") + folder);
+  if (!QDir().mkpath(folder)) return complain(phrase("cannot create the folder ") + folder);
   const auto count = render_parts(order, folder);
   if (!count) return complain(q(count.error().detail));
-  QTextStream(stdout) << phrase("%1 pictures of %2, one a part: %3\n")
+  QTextStream(stdout) << phrase("Wrote %1 pictures of %2 to %3\n")
                              .arg(*count)
                              .arg(order.scenario, QDir(folder).absolutePath());
   return 0;
@@ -217,10 +222,9 @@ int open_window(const QCommandLineParser& parser, const RenderOrder& order) {
 void say_nothing(QtMsgType, const QMessageLogContext&, const QString&) {}
 
 int complain_of_no_display(const QString& why) {
-  return complain(
-      phrase("there is no display (%1); --render OUT.png writes a picture of the window, "
-             "and in a terminal orrery console needs no display")
-          .arg(why));
+  return complain(phrase("there is no display (%1); use --render OUT.png to write a picture of the "
+                         "window, or run `orrery console`, which needs no display")
+                      .arg(why));
 }
 
 // Replaces Qt's long message and abort with one line when the display does not answer.

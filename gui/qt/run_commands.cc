@@ -49,7 +49,7 @@ void MainWindow::draft_or_console(const QString& words, const QString& line) {
 
 void MainWindow::make_goals() {
   goals_ = new QMenu(phrase("Run to"), this);
-  goals_->addAction(phrase("the next mark on the timeline"), this,
+  goals_->addAction(phrase("the next event marked on the timeline"), this,
                     [this] { session_->step_to(narration::Rank::Landmark); });
   for (const scene::Goal& goal : scene::goals()) {
     goals_->addAction(phrase(goal.words), this, [this, &goal] {
@@ -108,9 +108,9 @@ void MainWindow::add_run_commands() {
   run.add("Faster", {u"Ctrl+]"_s}, [this] { player_->set_pace(player_->pace() + 1); });
   run.add_line();
   line("Settle: run until all requests are answered and applied", {u"S"_s}, u"settle"_s);
-  line("Step one phase", {}, u"step phase"_s);
-  line("Step one event and its effects on that member", {}, u"step event"_s);
-  line("Step one round: everything due now", {}, u"step round"_s);
+  line("Step one phase (the smallest step)", {}, u"step phase"_s);
+  line("Step one event: all of a member's work for one input", {}, u"step event"_s);
+  line("Step one round: everything due at the current time", {}, u"step round"_s);
   run.add_line();
   add_breakpoint_commands();
   add_lab_commands();

@@ -252,7 +252,7 @@ class Teaching(Case):
         anna = await self.come("Anna")
         again = await self.web.post(f"/join/{self.roster.door}", data={"name": " anna"})
         self.assertEqual(again.status, 409)
-        self.assertIn("Anna has a seat already", await again.text())
+        self.assertIn("Anna has already joined", await again.text())
         self.assertEqual(len(self.roster.students), 1)
         link = f"{self.teacher}/1/link"
         same = await (await self.web.post(link, data="same")).json()

@@ -142,7 +142,7 @@ TEST(GuideOfALab, GivesTheCrankToItsReaderAndSaysWhenTheTaskIsDone) {
   for (int i = 0; i < 9 && hands.lab().task->state == TaskState::State::Done; ++i) {
     hands.press(Qt::Key_P);
   }
-  EXPECT_TRUE(guide.task()->state().startsWith(u"The goal held at step"_s))
+  EXPECT_TRUE(guide.task()->state().startsWith(u"The task's goal was met at step"_s))
       << "what it says holds where the reader is: " << guide.task()->state().toStdString();
   hands.click(guide.task()->to_done());
   EXPECT_LE(hands.session().position(), done_at);

@@ -108,7 +108,7 @@ TEST(Tales, VotesSplitAndNobodyWinsThenSomebodyDoes) {
         hands.sentence(),
         u"n%1's election timeout fires. It becomes a pre-candidate and sends PreVote."_s.arg(no));
   }
-  run_to(hands, u"the next mark on the timeline"_s);
+  run_to(hands, u"the next event marked on the timeline"_s);
   EXPECT_EQ(hands.sentence(), u"Split vote: no candidate gets 2 of 3 votes in term 2."_s);
   EXPECT_EQ(leader_of(hands.world()), 0U);
   run_to(hands, u"a new leader"_s);

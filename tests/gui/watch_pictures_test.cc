@@ -135,14 +135,14 @@ TEST(WatchPictures, TenThousandRangesAreFoldedButForTheStabsPath) {
   const Picture picture = show(draw_interval_tree, world, before, "interval-tree", kHighRoom);
 
   EXPECT_TRUE(picture.subtitle.ends_with(", 2 match")) << picture.subtitle;
-  EXPECT_GT(count(picture, u"Folded: "_s), 3);
+  EXPECT_GT(count(picture, u"Collapsed: "_s), 3);
   EXPECT_LT(picture.items.size(), 100U);
   std::uint64_t ranges = 0;
   std::set<std::string> nodes;  // the key axis repeats some
   for (const Item& item : picture.items) {
     if (item.name.starts_with("Range ")) nodes.insert(item.name);
-    if (!item.name.starts_with("Folded: ")) continue;
-    ranges += q(item.name).mid(8).section(u' ', 0, 0).remove(u',').toULongLong();
+    if (!item.name.starts_with("Collapsed: ")) continue;
+    ranges += q(item.name).mid(11).section(u' ', 0, 0).remove(u',').toULongLong();
   }
   ranges += nodes.size();
   EXPECT_EQ(ranges, 10'000U) << "nothing is left out";

@@ -80,7 +80,7 @@ async function usePhone() {
 }
 
 async function refuseBadLinks() {
-  for (const [fragment, sentence] of [['do=save+course.json', 'commands other than'], ['run=abc', 'damaged']]) {
+  for (const [fragment, sentence] of [['do=save+course.json', 'may only set breakpoints'], ['run=abc', 'damaged']]) {
     await page.ask(`location.hash = '${fragment}'`);
     await page.until(`document.getElementById('trouble').textContent.includes('${sentence}')`);
   }

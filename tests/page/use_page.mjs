@@ -25,7 +25,7 @@ async function loseWrite(page) {
   await page.press('x');
   assert.match(await page.text('#told'), /n3 crashes and loses entry 5: it was not yet fsynced/);
   await page.click('#run-to');
-  await page.click('#menu button', 'the cluster settles');
+  await page.click('#menu button', 'the cluster is idle');
   await page.type('get hello');
   assert.match(await page.text('#told'), /there is no hello/);
   await page.click('#back');

@@ -50,11 +50,11 @@ const Address = {
     const number = (name) => (/^\d{1,9}$/.test(query.get(name) ?? '') ? Number(query.get(name)) : undefined);
     const setup = query.getAll('do');
     if (setup.length > kMostLinkedCommands || setup.some((line) => !/^(break|pin) [^\r\n]+$/.test(line))) {
-      throw new Error('This link was not opened: it has commands other than break and pin.');
+      throw new Error('This link was not opened: a link may only set breakpoints and pin values, and this one has other commands.');
     }
     const packed = query.get('run');
     const run = packed === null ? undefined : await Address.unpack(packed);
-    if (run !== undefined && !/^orrery \d+\n/.test(run)) throw new Error('This link was not opened: it does not hold a saved run.');
+    if (run !== undefined && !/^orrery \d+\n/.test(run)) throw new Error('This link was not opened: it does not contain a saved run.');
     return { lab: query.get('lab') ?? undefined, part: number('part'), run, kept: query.has('kept'), step: number('step'),
       view: query.get('view') ?? undefined, setup };
   },

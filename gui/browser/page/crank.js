@@ -60,8 +60,8 @@ class Crank {
     if (!found) return;
     const rows = found.goals.map((goal) => ({ ...goal, act: () => run.execute(goal.command) }));
     this.menu.open('Run to', [
-      { words: 'the next landmark on the timeline', icon: 'flag', act: () => run.act('step', { to: 'landmark' }) },
-      { words: 'the cluster settles', icon: 'clock', act: () => run.execute('settle') }, ...rows,
+      { words: 'the next event marked on the timeline', icon: 'flag', act: () => run.act('step', { to: 'landmark' }) },
+      { words: 'the cluster is idle', icon: 'clock', act: () => run.execute('settle') }, ...rows,
       { words: 'a custom condition…', icon: 'goal', act: () => this.draft(found.own) }], at('run-to'));
   }
 }

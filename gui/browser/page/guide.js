@@ -189,7 +189,7 @@ class Guide {
     const { task, given, closing, too_much: tooMuch } = this.lab;
     if (!task) return [];
     const states = { free: 'This task is not graded. Continue when you are ready.', done: 'Task complete.',
-      undone: 'The goal held at an earlier step, but not at this one.', open: '' };
+      undone: 'The goal was met at an earlier step, but is not met at the current step.', open: '' };
     const act = (words, deed, title) => make('button', { type: 'button', className: 'link', title, onclick: () => this.tell({ do: deed }) }, words);
     return [make('div', { className: `card task ${task}` }, make('p', { className: 'label' }, 'Your turn'),
       ...Words.paragraphs(given, this.draft),
@@ -241,7 +241,7 @@ class Guide {
       make('h3', {}, `Part ${i + 1}: ${one.name}`, make('span', { className: 'points' }, `${one.points} of ${one.most}`)), make('ul', {}, ...one.lost.map(lost))));
     const save = make('button', { type: 'button', className: 'first', onclick: () => this.saveRecord() }, 'Save your record');
     openSheet(`${grade.points} of ${grade.most} points`, ...parts,
-      make('p', {}, 'Submit the record. ', make('code', {}, `orrery grade ${this.name} ${this.name}.json`), ' gives the same points.'), save,
+      make('p', {}, 'Save the record of your answers and submit that file. ', make('code', {}, `orrery grade ${this.name} ${this.name}.json`), ' gives the same points.'), save,
       ...await this.afterwards());
   }
 

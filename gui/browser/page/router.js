@@ -88,7 +88,7 @@ class Router {
   async openRun({ run: linked, step, setup = [] }) {
     const { page, page: { run } } = this;
     const text = linked ?? Kept.get('run');
-    if (!text) throw new Error('That run was too large for a link, and this browser does not have it. Ask for it as a file.');
+    if (!text) throw new Error('That run was too large for a link, and this browser does not have it. Ask the sender for the run as a file.');
     await page.guide.leave();
     if (!await page.enter('Cluster', () => page.loadText('link.orrery', text))) throw new Error(run.stand.refused);
     this.linkedRun = (await run.core.ask('run')).text;
@@ -110,7 +110,7 @@ class Router {
       copy.textContent = isCopied ? 'Copied' : 'Press Ctrl+C';
     };
     const holds = this.page.guide.lab ? 'The link opens this part of the lab. It does not include your answers.'
-      : 'The link holds this branch of the run with its keys and values, the current step, and the breakpoints and pinned values.';
+      : 'The link contains this branch of the run with its keys and values, the current step, and the breakpoints and pinned values.';
     return openSheet('Share a link', make('p', {}, holds), make('div', { className: 'row' }, link, copy));
   }
 }

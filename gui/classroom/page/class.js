@@ -115,7 +115,7 @@ function idField(student, name) {
   input.addEventListener("change", () => doing(async () => {
     const { id } = await post(`${student.seat}/id`, input.value);
     await look();
-    return id ? `${name} has ${id} in gradebooks now.` : `${name} has no address or number for gradebooks now.`;
+    return id ? `${name} is now identified as ${id} in grade exports.` : `${name} now has no e-mail address or student number in grade exports.`;
   }));
   out.append(input);
   return out;

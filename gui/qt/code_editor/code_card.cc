@@ -53,7 +53,8 @@ CodeCard::CodeCard(const Theme* theme, QString lab_folder, const QString& name, 
     column->addWidget(one);
   }
   state_->setText(
-      phrase("The file specifies the function. Your version runs in a simulated cluster, in place "
+      phrase("The file describes what the function must do. Your version runs in a simulated "
+             "cluster, in place "
              "of Orrery's own."));
   column->addLayout(lost_);
   auto* ways = new Flow(nullptr, 12, 8);
@@ -71,7 +72,8 @@ CodeCard::CodeCard(const Theme* theme, QString lab_folder, const QString& name, 
   connect(&process_, &QProcess::errorOccurred, this, [this](QProcess::ProcessError error) {
     if (error != QProcess::FailedToStart) return;
     check_->set_words(Icon::Check, phrase("Check it"));
-    state_->setText(phrase("%1, which runs the checks, can't be started.").arg(program_));
+    state_->setText(
+        phrase("The program that checks your function (%1) can't be started.").arg(program_));
   });
 }
 
@@ -142,7 +144,7 @@ void CodeCard::show_grade(const QByteArray& json) {
   const int points = grade[u"points"_s].toInt();
   const int most = grade[u"of"_s].toInt();
   points_->setText(phrase("%1 of %2").arg(points).arg(most));
-  state_->setText(points == most ? phrase("Every rule holds, in every run.")
+  state_->setText(points == most ? phrase("Your function satisfies every rule in every test run.")
                                  : phrase("Rules that your function still violates:"));
   const QJsonArray lost = grade[u"lost"_s].toArray();
   for (const auto& item : lost) {

@@ -121,7 +121,7 @@ PanelStack::PanelStack(const Theme* theme, QWidget* parent)
       close_(new CardSign(theme, Icon::Cross, this)) {
   link_->set_compact(true);
   close_->setAccessibleName(phrase("Close"));
-  close_->setToolTip(phrase("Close. View > Panels opens it again."));
+  close_->setToolTip(phrase("Close this panel. View > Panels opens it again."));
   menu_->setAccessibleName(phrase("Panel menu"));
   menu_->setToolTip(phrase("Float, close or add a panel"));
   const auto below = [](const QWidget* button) {

@@ -49,12 +49,12 @@ QString TaskCard::state_words(const OpenLab& lab) const {
       return phrase("This task is not checked. Continue when you are ready.");
     case TaskState::State::Done: return phrase("Done: this is what the task asks for.");
     case TaskState::State::Undone:
-      return phrase("The goal held at step %1, but it does not hold here.")
+      return phrase("The task's goal was met at step %1, but is not met at the current step.")
           .arg(lab.task->done_at.position);
     case TaskState::State::Open: break;
   }
   return lab.task->is_left
-             ? phrase("Not done yet: the goal does not hold. Keep trying, or skip the task.")
+             ? phrase("Not done yet: the task's goal is not met. Keep trying, or skip the task.")
              : QString();
 }
 

@@ -21,7 +21,7 @@ constexpr std::array kRelated{
     Related{"interval-tree", "watchers",
             "A box is a key range, and max is the largest range end in its subtree. Blue: the "
             "search path. "
-            "Green: contains the key. A red node has a hollow dot."},
+            "Green: contains the key. A hollow dot marks a red node of the red-black tree."},
     Related{"revisions", "key-index"},
     Related{"key-index", "revisions"},
     Related{"disk", "pages"},

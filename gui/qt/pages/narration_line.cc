@@ -125,7 +125,7 @@ void StoryLine::show_smaller() {
   }
   if (smaller.size() > kMostSmaller) {
     menu->addAction(
-            phrase("and %1 more: the Debugger shows each").arg(smaller.size() - kMostSmaller))
+            phrase("and %1 more, which the Debugger view shows").arg(smaller.size() - kMostSmaller))
         ->setEnabled(false);
   }
   menu->popup(smaller_->mapToGlobal(QPoint(0, smaller_->height())));

@@ -103,7 +103,7 @@ ResultPage::ResultPage(Session* session, const Theme* theme, QWidget* parent)
       bar_(new PointsBar(theme, &grade_, page_)),
       cards_(new_column(nullptr, 12)),
       again_(new Button(theme, Button::Kind::Primary, Icon::Restart,
-                        phrase("Get the missing points"), page_)),
+                        phrase("Retry for the missing points"), page_)),
       next_(new Button(theme, Button::Kind::Plain, Icon::Play, {}, page_)),
       save_(new Button(theme, Button::Kind::Plain, Icon::Copy, phrase("Save as a page\u2026"),
                        page_)),
@@ -145,7 +145,7 @@ void ResultPage::lay_out() {
 void ResultPage::look() {
   const OpenLab& lab = session_->lab();
   lab_->setText(lab.is_open() ? lab_words(lab) : QString());
-  headline_->setText(phrase("Checking what you did"));
+  headline_->setText(phrase("Grading your work"));
   discard_all(parts_);
   const auto grade = session_->grade_lab();
   show_grade(grade.value_or(lab::Grade()));
@@ -211,7 +211,8 @@ void ResultPage::show_next() {
 bool ResultPage::save_to(const QString& file) {
   const QString page = result_as_page(session_->lab(), grade_);
   const auto written = platform::write_file(file.toStdString(), page.toStdString());
-  note_->setText(written ? phrase("The page is in %1.").arg(file) : q(written.error().detail));
+  note_->setText(written ? phrase("The results were saved in %1.").arg(file)
+                         : q(written.error().detail));
   return written.has_value();
 }
 

@@ -63,7 +63,7 @@ void PartsTour::show_part() {
                      ? phrase("%1 of %2. Enter continues, Escape ends the tour.")
                            .arg(at_ + 1)
                            .arg(parts_.size())
-                     : phrase("Escape or Enter ends it."));
+                     : phrase("Escape or Enter ends the tour."));
   // As tall as its text needs at this width.
   const int wide = std::min(whole(*theme_, kCardWidth), width() - 16);
   card_->layout()->invalidate();

@@ -103,7 +103,7 @@ void ViolationBanner::ask_for_file(bool shorter) {
 
 bool ViolationBanner::save(const QString& file, bool shorter) {
   if (session_->is_busy()) return false;
-  Result<ViolationScript> script = fail(Errc::Budget, "it was stopped");
+  Result<ViolationScript> script = fail(Errc::Budget, "saving the script was canceled");
   session_->work(phrase("Saving the steps that violate the invariant."),
                  [&](const ProgressCallback& progress_callback) {
                    script =

@@ -21,7 +21,8 @@ Result<fuzz::FuzzFind> violating_scenario(const sim::Timeline& timeline, std::si
                                           const ProgressCallback& progress_callback) {
   fuzz::ScenarioRecorder recorder(timeline.config());
   for (std::size_t at = 1; at <= until && !recorder.run().found(); ++at) {
-    if (!progress_callback.lasts(at, until)) return fail(Errc::Budget, "it was stopped");
+    if (!progress_callback.lasts(at, until))
+      return fail(Errc::Budget, "saving the script was canceled");
     recorder.perform(timeline.action_before(at));
   }
   recorder.settle();
@@ -39,7 +40,8 @@ Result<ViolationScript> violation_script(const sim::Timeline& timeline, std::siz
   if (shorter) find = fuzz::shrink(*find, kShorteningBudget, progress_callback);
   if (!have_same_bugs(find->scenario.config)) {
     return fail(Errc::WrongUse,
-                "a script can't start with members that have different bugs; save the run instead");
+                "the members have different bugs switched on, which a script can't express; save "
+                "the run instead");
   }
   const fuzz::WrittenScript said = fuzz::write_script(*find);
   return ViolationScript{.text = said.script, .steps = said.steps};

@@ -45,8 +45,8 @@ constexpr std::array kKnownWords{
               "and applies its committed entries in order."},
     KnownWord{"entry", "entries", "An entry is one change in the log. It has an index and a term."},
     KnownWord{"committed", "commit",
-              "An entry is committed once the leader has replicated it, or a later entry, from its "
-              "current term to a majority. It can then never be lost."},
+              "Once the leader has replicated an entry of its current term to a majority, that "
+              "entry and all earlier ones are committed. They can then never be lost."},
     KnownWord{
         "memory", "memory",
         "State in memory is volatile: a crash loses it. Data that was fsynced to disk survives."},

@@ -37,7 +37,7 @@ DivergencePage::DivergencePage(Session* session, const Theme* theme, QWidget* pa
       beside_(new QWidget(page_)),
       right_(new_column(beside_, 12)),
       cluster_(new Button(theme, Button::Kind::Primary, Icon::Play,
-                          phrase("Run them in the simulator"), beside_)),
+                          phrase("Simulate these members"), beside_)),
       copy_(new Button(theme, Button::Kind::Plain, Icon::Copy, phrase("Copy the commands"),
                        beside_)) {
   let_scroll(*this, page_);

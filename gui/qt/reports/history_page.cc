@@ -46,7 +46,7 @@ HistoryPage::HistoryPage(Session* session, const Theme* theme, QWidget* parent)
       words_(new WrappedLabel(theme, Face::Body, Color::Muted, this)) {
   lay_out();
   show_plan({});
-  title_->setText(phrase("No history is open. File > Open opens one."));
+  title_->setText(phrase("No client history is open. Use File > Open to choose one."));
   connect(back_, &QAbstractButton::clicked, this, &HistoryPage::left);
   connect(next_, &QAbstractButton::clicked, this, &HistoryPage::show_next);
   connect(farther_, &QAbstractButton::clicked, this, [this] { zoom(0.5); });

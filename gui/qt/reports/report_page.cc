@@ -64,7 +64,7 @@ ReportPage::ReportPage(Session* session, const Theme* theme, QWidget* parent)
           PicturePanel::Follow::Nothing, this)),
       words_(new WrappedLabel(theme, Face::Body, Color::Text, this)) {
   lay_out();
-  title_->setText(phrase("No report is open. File > Open opens one."));
+  title_->setText(phrase("No robustness test report is open. Use File > Open to choose one."));
   next_->hide();
   connect(cluster_, &QAbstractButton::clicked, this, &ReportPage::cluster_wanted);
   connect(next_, &QAbstractButton::clicked, this, &ReportPage::show_next);

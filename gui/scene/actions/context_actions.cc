@@ -58,7 +58,7 @@ constexpr std::array kRows{
         "perform duplicate {message}"},
     Row{On::Message, is_free, Icon::Hold, "Hold it", "It waits until you release it.", "H",
         "perform hold {channel}"},
-    Row{On::Message, is_held, Icon::Play, "Let it go", "The message continues to its receiver.",
+    Row{On::Message, is_held, Icon::Play, "Release it", "The message continues to its receiver.",
         "H", "perform release {channel}"},
     Row{On::Message, is_running, Icon::Bolt, "Crash {n} first", "The message then has no receiver.",
         "X", "crash {n}"},
@@ -89,17 +89,18 @@ constexpr std::array kRows{
     Row{On::Client, always, Icon::Panels, "Show {c}'s requests and responses", "", "", "", false,
         "clients"},
     // -- a watch
-    Row{On::Watcher, reads, Icon::Hold, "{c} stops reading", "Its channel fills up.", "H",
+    Row{On::Watcher, reads, Icon::Hold, "{c} stops reading", "The watcher's channel fills up.", "H",
         "pause {w}"},
     Row{On::Watcher, is_watching, Icon::Warn, "Make it a victim",
-        "Pauses its reader and puts keys until its channel is full.", "", "stall {w}"},
+        "Stops the client from reading, then puts keys until the channel is full.", "",
+        "stall {w}"},
     Row{On::Watcher, reads_not, Icon::Play, "{c} reads again", "", "H", "resume {w}"},
     Row{On::Watcher, is_watching, Icon::Question, "Request a progress notification", "", "",
         "progress {w}"},
     Row{On::Watcher, is_watching, Icon::Cross, "Cancel the watch", "", "D", "cancel {w}"},
     Row{On::Watcher, always, Icon::Panels, "All watchers of {n}", "", "", "", false, "watchers"},
     // -- an entry of a log
-    Row{On::Entry, would_be_lost, Icon::Bolt, "Crash {n}: it forgets entry {e}", "", "X",
+    Row{On::Entry, would_be_lost, Icon::Bolt, "Crash {n}: it loses entry {e}", "", "X",
         "crash {n}"},
     Row{On::Entry, is_uncommitted, Icon::Goal, "Run until {n}'s commitIndex reaches {e}", "", "G",
         "until {n}.commit >= {e} within 10s"},
@@ -155,10 +156,12 @@ std::vector<Choice> select_choices(const Chosen& chosen) {
   for (std::size_t i = 0; i < row.cases.size(); ++i) {
     if (i == chosen.member->select_choices().of(row.select)) continue;
     const std::string name(row.cases[i]);
-    out.push_back({.icon = Icon::Hand,
-                   .words = "Prefer the case " + name,
-                   .then = "Its select takes this case whenever several are ready.",
-                   .command = chosen.fill("select {n} " + std::string(row.name) + " " + name)});
+    out.push_back(
+        {.icon = Icon::Hand,
+         .words = "Prefer the case " + name,
+         .then =
+             "The goroutine's select statement takes this case whenever several cases are ready.",
+         .command = chosen.fill("select {n} " + std::string(row.name) + " " + name)});
   }
   return out;
 }

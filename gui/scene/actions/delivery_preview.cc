@@ -25,10 +25,10 @@ std::string loss_words(const sim::World& world, const sim::MessageId& id) {
   const raftpb::MessageType type = message == nullptr ? raftpb::MessageType::Hup : message->type;
   if (type == raftpb::MessageType::App) {
     const server::VolatileState* run = sim::find_running(world, id.from.no);
-    if (run == nullptr) return text("{} is down: it can't send it again.", sender);
+    if (run == nullptr) return text("{} is down and can't resend the message.", sender);
     return run->raft.is_leader() && run->raft.term() == message->term
                ? text("{} will retransmit it.", sender)
-               : text("{} is no longer the leader: it won't resend it.", sender);
+               : text("{} is no longer the leader and won't resend it.", sender);
   }
   if (type == raftpb::MessageType::Vote || type == raftpb::MessageType::PreVote) {
     return text("{} never receives the vote request.", to_text(id.to));
@@ -39,7 +39,7 @@ std::string loss_words(const sim::World& world, const sim::MessageId& id) {
 std::string repetition_words(const server::Payload& payload) {
   const auto* message = get_if<raftpb::Message>(&payload);
   const bool is_new_each_time = message == nullptr || message->type == raftpb::MessageType::Prop;
-  return is_new_each_time ? "Each copy is handled separately." : "The second one changes nothing.";
+  return is_new_each_time ? "Each copy is handled separately." : "The duplicate has no effect.";
 }
 
 }  // namespace orrery::scene

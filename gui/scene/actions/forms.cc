@@ -187,7 +187,8 @@ std::string key_range_text(FormReader& read) {
   const std::string key = read.required_word("key");
   if (scope != "range") return key;
   const std::string end = read.required_word("end");
-  if (read.raw("end") <= read.raw("key")) read.reject("end", "enter a key that sorts after Key");
+  if (read.raw("end") <= read.raw("key"))
+    read.reject("end", "enter a key that sorts after the one in the Key field");
   return key + " " + end;
 }
 
@@ -229,7 +230,7 @@ FormField crash_point_field(std::string_view prefix, std::string label, std::str
                 .label = std::move(label),
                 .kind = FieldKind::One,
                 .options = {{"", std::move(none)}},
-                .hint = "etcd's failpoints: the cluster runs until the member reaches this one"};
+                .hint = "The cluster runs until the member reaches the selected etcd failpoint"};
   for (const std::string& name : server::crash_point_names()) {
     // Names with a dot are Orrery's own names for phases, which the console offers.
     if (name.starts_with(prefix) && name.find('.') == std::string::npos) {
@@ -258,7 +259,7 @@ std::string etcd_flags_text(FormReader& read) {
   expected.members = 1;
   expected.flags = get<lang::Cluster>(command->body).flags;
   if (get<lang::Cluster>(command->body) != expected)
-    read.reject("flags", "enter only etcd's own flags");
+    read.reject("flags", "enter only etcd server flags, such as --snapshot-count=5");
   return server::to_text(expected.flags);
 }
 
@@ -268,7 +269,7 @@ void cluster_fields(const FormContext& context, Form& form) {
   FormField release{.name = "release",
                     .label = "etcd release",
                     .kind = FieldKind::One,
-                    .options = {{"", "Default, or the newest that had the bugs"}}};
+                    .options = {{"", "Default, or newest with the selected bugs"}}};
   for (const server::Version version : server::kVersions) {
     const std::string name = server::word_of({.line = version});
     release.options.push_back({name, name});
@@ -402,8 +403,8 @@ void compact_fields(const FormContext& context, Form& form) {
                   .label = "Batch size",
                   .kind = FieldKind::Number,
                   .placeholder = std::to_string(context.world.config().settings.compaction.batch),
-                  .hint = "Records visited per backend transaction. It can be changed until the "
-                          "first compaction."}};
+                  .hint = "The number of records that a compaction visits per backend transaction. "
+                          "It can be changed only before the first compaction."}};
   add_request_fields(context, form, false);
   form.fields.push_back(crash_point_field("compact", "Crash that member at", "Do not crash"));
   form.fields.push_back(only_when(
@@ -516,7 +517,8 @@ void restart_fields(const FormContext& context, Form& form) {
 }
 
 FormLines restart_lines(FormReader& read) {
-  if (read.field("member").options.empty()) read.reject("member", "every member is running");
+  if (read.field("member").options.empty())
+    read.reject("member", "no member can be restarted, because all are running");
   return {"restart " + read.one("member") + etcd_flags_text(read) +
           (read.is_on("force") ? " --force-new-cluster" : "")};
 }
@@ -531,7 +533,7 @@ void partition_fields(const FormContext& context, Form& form) {
                    .kind = FieldKind::Many,
                    .options = first.options,
                    .placeholder = "all other members",
-                   .hint = "Members in neither group form a third one"};
+                   .hint = "Members in neither group form a third group"};
   form.fields = {std::move(first),
                  std::move(second),
                  {.name = "direction",
@@ -555,7 +557,8 @@ FormLines partition_lines(FormReader& read) {
   }
   if (second.empty()) second = std::exchange(rest, {});
   if (first.empty()) read.reject("first", "choose at least one member");
-  if (second.empty()) read.reject("first", "leave at least one member for the other side");
+  if (second.empty())
+    read.reject("first", "leave at least one member for the other side of the partition");
   const std::string direction = read.one("direction");
   const bool is_one_way = direction != "both";
   if (is_one_way && !rest.empty()) {

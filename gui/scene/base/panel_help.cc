@@ -32,14 +32,14 @@ constexpr std::array kParts{
             "its actions."},
     PartRow{"story-line",
             "The last event and why it matters. \"Why?\" lists its causes, and shows what would "
-            "happen without a crash or a partition."},
+            "have happened if one of the crashes or partitions had not occurred."},
     PartRow{"landmarks",
             "The timeline: leaders, client requests and faults. Drag along it to go to any time."},
     PartRow{"inside-bar",
             "The internal state of one member. Press Escape to return to the cluster."},
     PartRow{"guide",
-            "The current part of the lab, one question at a time. The actions for your selection "
-            "are below it."},
+            "The current part of the lab, one question at a time. The actions for the selected "
+            "member, message or link are listed below the lab."},
     PartRow{"history",
             "A client history, with one row per client. Operations that are not linearizable are "
             "framed and explained. Enter goes to the next violation."},
@@ -71,28 +71,37 @@ constexpr std::array kParts{
     PartRow{"auth", "Users, roles and the key ranges that they may access."},
     PartRow{"clients", "Every request from invocation to response, grouped by client."},
     PartRow{"evidence",
-            "Which members have each acknowledged write, and the evidence for each hypothesis."},
+            "Which members have each acknowledged write, and the evidence for each possible cause "
+            "of a divergence."},
     PartRow{"disk", "One member's files: what is fsynced, and what a crash may lose."},
     PartRow{"pages",
             "The pages of the backend file, beside the batch that is not yet committed to it."},
     PartRow{"partition",
             "The connectivity matrix. Drag over cells to cut links; hold Shift to cut both "
             "directions."},
-    PartRow{"programs", "The events that your program received as a member, and its responses."},
+    PartRow{"programs",
+            "When your own program runs as a cluster member: the events that it received, and its "
+            "responses."},
     PartRow{"timeline", "Every step, in the lane (goroutine) that ran it. Drag to go to any step."},
     PartRow{"next-steps", "Every step that can run next. Enter runs the selected one."},
     PartRow{"console", "Every action appears here as a command. Type help to list the commands."},
     PartRow{"lab", "The lab's instructions, questions and text."},
     PartRow{"inspector",
-            "The selection as a tree and as bytes, and the conditions that decided the last step."},
+            "The selected item as a tree of fields and as bytes, and the conditions that the code "
+            "evaluated in the last step."},
     PartRow{"source",
             "The code that did the last step's work, with the outcome of each condition. Click a "
             "line number to set a breakpoint."},
     PartRow{"step-functions", "The functions that the last step went through, in order."},
-    PartRow{"safety-rules", "The safety rules. Switch one off, or click its name to read it."},
-    PartRow{"counterexample", "What goes wrong without the chosen rule, as a story to play."},
+    PartRow{"safety-rules",
+            "Rules in the code that keep the cluster correct. Switch a rule off to see what "
+            "breaks, or click its name to read its code."},
+    PartRow{
+        "counterexample",
+        "A scenario that you can play to see what goes wrong without the selected safety rule."},
     PartRow{"breakpoints",
-            "Continue, Reverse continue and Play stop at these. The number counts hits."},
+            "Continue, Reverse continue and Play stop at these breakpoints. The number beside a "
+            "breakpoint is its hit count."},
     PartRow{
         "pinned",
         "Expressions that are evaluated at every step. Double-click one to go to its last change."},

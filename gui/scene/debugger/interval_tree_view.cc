@@ -291,7 +291,8 @@ class TreePainter {
     canvas_.write(at, label, Color::Accent, Face::Small, Align::Centre);
     canvas_.picture().item(
         {.area = at,
-         .name = text("Folded: {} on and beside the path to the node below{}. Click to open.",
+         .name = text("Collapsed: {} on the path to the node below, or in subtrees off that "
+                      "path{}. Click to expand.",
                       counted(count, "node"), has_lookup() ? "; " + visited : ""),
          .view_action = text("row {}", box.path_top)});
   }
@@ -337,8 +338,8 @@ class TreePainter {
                               Face::SmallStrong),
               Face::SmallStrong, Color::Text, detail);
     canvas_.picture().item({.area = at,
-                            .name = text("Folded: {}, max {}{}. Click to open.", title,
-                                         range_end_label(nodes_[node].place.largest_end, {}),
+                            .name = text("Collapsed: {}, largest range end {}{}. Click to expand.",
+                                         title, range_end_label(nodes_[node].place.largest_end, {}),
                                          !reason.empty()    ? "; " + reason
                                          : is_on_path(node) ? "; " + visited
                                                             : ""),

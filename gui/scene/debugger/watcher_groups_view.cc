@@ -245,13 +245,13 @@ class WatcherPainter {
                    "filter", scene_.view.filter, "Filter by range or name"},
                   prefix_.empty() ? "" : key_text(prefix_));
     title(columns_.revision, columns_.revision + px(50), "minRev",
-          "the first revision that the watcher has not been given");
+          "the first revision that has not been sent to the watcher");
     title(columns_.channel, columns_.channel + px(54), "channel",
           "batches in the event channel of the watcher's stream");
     title(columns_.waiting, columns_.waiting + px(68), "send queue",
           "responses that wait for the client to open its HTTP/2 flow-control window");
     title(columns_.status, canvas_.width() - px(10), "status",
-          "what the last step or command did to the watcher, or what holds it up");
+          "what the last step or command did to the watcher, or what is blocking it");
     return px(kColumnHeader);
   }
 

@@ -38,7 +38,7 @@ std::string waits_words(const server::HandlerLane& handler, std::uint64_t entry,
     case HandlerPhase::Propose: return "is being proposed";
     case HandlerPhase::WaitApply:
       return entry == 0 ? "waits for its entry" : text("waits for entry {}", entry);
-    case HandlerPhase::WaitRead: return text("waits until n{} may answer", no);
+    case HandlerPhase::WaitRead: return text("waits for n{}'s ReadIndex", no);
     case HandlerPhase::WaitLeader:
     case HandlerPhase::Forward:
     case HandlerPhase::WaitPeer: return "waits for the leader";

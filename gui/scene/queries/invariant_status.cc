@@ -91,8 +91,8 @@ void judge_kept(CheckLight& light, const sim::World& world) {
   if (light.state != State::Broken || !every_write_is_kept(world)) return;
   light.state = State::Healed;
   light.sentence =
-      "every acknowledged write is on every member, but some have a different revision than their "
-      "clients were told";
+      "every acknowledged write is on every member, but some are stored at a different revision "
+      "than the one returned to the client";
 }
 
 CheckLight light_named(std::string_view invariant) {
@@ -108,7 +108,8 @@ CheckLight light_of(const InvariantStatus& invariant, const lang::Report& report
   if (out.state == State::Holds && invariant.at_rest && !report.settled) {
     out.state = State::Unknown;
     out.sentence =
-        "checked only in a settled cluster with all members up and at most 1,000 revisions";
+        "checked only when the cluster is idle, all members are up and there are at most 1,000 "
+        "revisions";
     out.check_command = "show violations";
   }
   if (out.invariant == "AcknowledgedWriteSurvives") judge_kept(out, world);

@@ -252,7 +252,7 @@ std::string no_watchers_words(const sim::World& world) {
     if (count == 1) return text("None here. n{} has one.", no);
     if (count > 1) return text("None here. n{} has {}.", no, count);
   }
-  return "No watchers. Start one: W";
+  return "No watchers. W adds one.";
 }
 
 std::string due_words(Nanos now, Nanos due) {

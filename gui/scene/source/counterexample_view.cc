@@ -126,7 +126,7 @@ class StoryPainter {
         found ? found->what.invariant + " is violated" : "No invariant is violated";
     const std::string detail =
         found ? text("At step {}: {}", found->position, found->what.sentence)
-              : "This run has the rule on. The story below says what happens without it.";
+              : "The rule is on in this run. The text below describes what happens when it is off.";
     const double margin = canvas_.px(8);
     const auto headings =
         lines_of(heading, Face::DenseStrong, width_ - 2 * margin - canvas_.px(20));

@@ -47,7 +47,7 @@ void draw_switch_targets(Canvas& canvas, const RuleModel& model, Rect line) {
                  Align::Centre);
     canvas.picture().item(
         {.area = chip,
-         .name = text("Switch rules for {}{}", label, is_chosen ? "; chosen" : ""),
+         .name = text("Switch safety rules on or off for {}{}", label, is_chosen ? "; chosen" : ""),
          .view_action = text("member {}", no)});
   }
 }

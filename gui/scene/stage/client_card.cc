@@ -247,7 +247,7 @@ std::string watched_range(const Blob& key, const Blob& range_end) {
     return text("{} to {}", from, cut_words(bytes_words(range_end), 12));
   }
   const bool all = key.view() == BytesView("\0", 1);
-  return all ? "every key" : text("{} and all after it", from);
+  return all ? "every key" : text("{} and later keys", from);
 }
 
 ClientCard card_of_client(const sim::World& world, std::uint32_t no) {

@@ -163,9 +163,7 @@ class DiskPainter {
       case Kind::Snapshot: return draw_note(row, y, snap_words(*disk_.find_file(row.path)));
       case Kind::Database: return draw_note(row, y, meta_words(*disk_.find_file(row.path)));
       case Kind::Returns:
-        return draw_lost(row, y,
-                         "removed; its directory is not synced: a crash brings it "
-                         "back");
+        return draw_lost(row, y, "removed, but directory not synced: a crash restores the file");
       case Kind::Gone: return draw_lost(row, y, "gone");
     }
   }
@@ -226,7 +224,7 @@ class DiskPainter {
   void draw_pending(const DiskRow& row, double y) {
     const Metrics& m = scene_.metrics;
     const std::uint32_t pieces = disk_.find_file(row.path)->pieces();
-    const std::string lead = text("{} a crash may lose; keep the first", counted(pieces, "piece"));
+    const std::string lead = text("{} unsynced; crash, keeping first", counted(pieces, "piece"));
     const double lead_wide = m.ch * static_cast<double>(letters(lead)) * 0.95;
     picture_.words(Rect(at_.offset, y, lead_wide, row_), lead, Color::Bad, Face::Small);
     const double x = at_.offset + lead_wide + m.gap;
@@ -246,12 +244,13 @@ class DiskPainter {
     if (at.width() > kNarrow + 4) {
       picture_.words(at, std::to_string(piece), Color::Text, Face::Small, Align::Centre);
     }
-    picture_.item({.area = at,
-                   .name = text("crash n{}: of {} the first {} of {} unsynced pieces survive",
-                                scene_.member, row.path, piece, pieces),
-                   .command = member_.up() ? text("perform crash n{} keep none {}=torn:{}",
-                                                  scene_.member, row.path, piece)
-                                           : std::string()});
+    picture_.item(
+        {.area = at,
+         .name = text("crash n{}: in {}, only the first {} of {} unsynced pieces of data survive",
+                      scene_.member, row.path, piece, pieces),
+         .command = member_.up() ? text("perform crash n{} keep none {}=torn:{}", scene_.member,
+                                        row.path, piece)
+                                 : std::string()});
   }
 
   void draw_record(const DiskRow& row, double y) {

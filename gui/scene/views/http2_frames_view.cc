@@ -53,7 +53,7 @@ void draw_stream(const Scene& scene, std::uint32_t client, const Connection& con
                             : watch != nullptr && watch->paused ? "reader paused"
                                                                 : "window open";
   const std::string words =
-      text("stream {} ({}): {}, {} bytes left; {} bytes wait in messages: {}", number, who, state,
+      text("stream {} ({}): {}, {} bytes left; {} bytes queued (messages: {})", number, who, state,
            stream.window, stream.queued, stream.queue.size());
   const double wide = sheet.room() - 4 * m.gap;
   const Rect at(4 * m.gap, sheet.y(), wide, sheet.writer().height(words, Face::Normal, wide));

@@ -101,8 +101,8 @@ Picture draw_members_table(const Scene& scene, const Series& series) {
   }
   sheet.gap();
   sheet.hint(
-      "\u2260: the members differ. Indexes and revisions differ while a write is in flight; at "
-      "equal applied indexes everything else must be equal.");
+      "\u2260: the members differ. Indexes and revisions differ while a write is in flight; "
+      "members with the same applied index must agree on everything else.");
   sheet.gap();
   sheet.line("Sampled every " + time_words(series.distance), Color::Text, Face::Bold);
   sheet.hint("Tolerance " + std::to_string(kTolerance) + ": a larger difference in " +

@@ -133,7 +133,7 @@ Cell logs_verdict(const std::vector<const VolatileState*>& members) {
     const std::uint64_t at = first_log_difference(*members.front(), *one);
     if (at != 0) return verdict(true, "they differ at index " + std::to_string(at));
   }
-  return verdict(false, "equal as far as both are committed");
+  return verdict(false, "committed entries are equal");
 }
 
 // Whether members with equal applied indexes have the same value.
@@ -152,7 +152,7 @@ Cell state_verdict(const std::vector<const VolatileState*>& members, const char*
   if (!compared) {
     return {.words = "no two members have the same applied index", .color = Color::Muted};
   }
-  return verdict(false, "equal at equal applied indexes");
+  return verdict(false, "equal at the same applied index");
 }
 
 Cell replay_verdict(const std::vector<const VolatileState*>& members) {
@@ -170,7 +170,7 @@ void draw_hypotheses(const Scene& scene, TableLayout& sheet) {
   const std::vector<const VolatileState*> members = sim::all_running(scene.now);
   if (members.empty()) return;
   sheet.gap();
-  sheet.line("Hypotheses, and the evidence that decides each", Color::Text, Face::Bold);
+  sheet.line("Possible causes of divergence, with evidence", Color::Text, Face::Bold);
   sheet.head({{"hypothesis", 45}, {"now", 38}});
   const auto row = [&](const char* invariant, const char* artefact, const Cell& now) {
     sheet.row({{.words = invariant}, now});

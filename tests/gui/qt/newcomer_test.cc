@@ -41,7 +41,7 @@ class JoiningMember : public ::testing::Test {
 
 TEST_F(JoiningMember, IsToldOfTheKeptPastOnceAndNotInTheNextCluster) {
   type({"crash n2", "back", "crash n3"});
-  EXPECT_TRUE(notice().startsWith(u"Acting at an earlier step"_s)) << notice().toStdString();
+  EXPECT_TRUE(notice().startsWith(u"You acted at an earlier step"_s)) << notice().toStdString();
   hands_.press(Qt::Key_N, Qt::ControlModifier);
   EXPECT_EQ(notice(), QString());
 }
@@ -58,7 +58,7 @@ TEST_F(JoiningMember, StartsALabsPartAgainWithoutAWarning) {
   type({"campaign n1"});
   EXPECT_EQ(notice(), QString());
   type({"back", "campaign n2"});
-  EXPECT_TRUE(notice().startsWith(u"Acting at an earlier step"_s)) << "that was another act";
+  EXPECT_TRUE(notice().startsWith(u"You acted at an earlier step"_s)) << "that was another act";
   ASSERT_TRUE(session.begin_part(1));
   ProgramApi::settle();
   EXPECT_EQ(notice(), QString()) << "the lab goes on, and nobody has acted";

@@ -70,10 +70,10 @@ TEST_F(Forms, ErrorsNameTheField) {
   EXPECT_EQ(error("put", {{"member", "n1 &"}}), "Send to: choose one of the listed options");
   EXPECT_EQ(error("compact", {{"revision", ""}}), "Revision: enter a whole number, 1 or more");
   EXPECT_EQ(error("watch", {{"scope", "range"}, {"end", "a"}}),
-            "Range end: enter a key that sorts after Key");
+            "Range end: enter a key that sorts after the one in the Key field");
   EXPECT_EQ(error("cluster", {{"flags", "--program=true"}}),
-            "etcd flags: enter only etcd's own flags");
-  EXPECT_EQ(error("restart", {}), "Member: every member is running");
+            "etcd flags: enter only etcd server flags, such as --snapshot-count=5");
+  EXPECT_EQ(error("restart", {}), "Member: no member can be restarted, because all are running");
   EXPECT_EQ(error("partition", {{"first", "n1"}, {"second", "n1,n2"}}),
             "Group B: n1 is already in group A");
   EXPECT_EQ(error("partition", {{"first", "n1,n2,n3"}}),

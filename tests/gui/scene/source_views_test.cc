@@ -78,11 +78,11 @@ TEST_F(SourceViews, TheGutterSetsNarrowsAndRemovesABreakpoint) {
 }
 
 TEST_F(SourceViews, ASwitchActsOnOneMemberOrOnAll) {
-  click("safety-rules", "Switch rules for n2");
+  click("safety-rules", "Switch safety rules on or off for n2");
   click("safety-rules", "Switch off: Commit own term only");
   EXPECT_TRUE(omits_commit_rule(2) && !omits_commit_rule(1));
   EXPECT_TRUE(has(picture("safety-rules").text_twin(), "Commit own term only, off on n2"));
-  click("safety-rules", "Switch rules for all");
+  click("safety-rules", "Switch safety rules on or off for all");
   click("safety-rules", "Switch on: Commit own term only");
   click("counterexample", "Switch the rule off in my cluster");
   EXPECT_TRUE(omits_commit_rule(1) && omits_commit_rule(2) && omits_commit_rule(3));

@@ -103,7 +103,8 @@ TEST(TwoTruths, WhoIsDownNoticesNothing) {
   const std::string said = outlooks(waiting.world(), waiting.follower);
 
   EXPECT_EQ(said.find(" will retransmit"), std::string::npos) << said;
-  EXPECT_NE(said.find(sender + " is down: it can't send it again."), std::string::npos) << said;
+  EXPECT_NE(said.find(sender + " is down and can't resend the message."), std::string::npos)
+      << said;
 }
 
 Picture groups(const Stepping& stepping, std::uint32_t member) {
@@ -185,7 +186,7 @@ TEST(TwoTruths, ARequestThatIsLostIsTold) {
   const narration::StepNarration told =
       narration::tell(before, run.action_before(run.position()), stepping.interpreter.world());
   EXPECT_EQ(told.said.text,
-            "c1 sends n1 a request: put hello world1. The link is cut, so it is lost.");
+            "c1 sends n1 a request: put hello world1. The link is cut, so the request is lost.");
 }
 
 // One way, the other, both: the stage and the table of links say the same.

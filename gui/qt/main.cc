@@ -7,7 +7,7 @@
 //              [--layout start|raft|watch|storage|services|diagnosis]
 //     Saves a screenshot. --layout applies to the Debugger workspace.
 //   orrery-gui --pictures FOLDER LAB
-//     Saves a screenshot after each part of the lab, with the same options.
+//     Saves a screenshot of each text, question and task of the lab, with the same options.
 //   orrery-gui --seat FOLDER [--disk-quota MB]
 //     Runs one student's debugger for `orrery classroom`.
 // `--view engine` and `--layout hunt` are aliases of `debugger` and `diagnosis`.

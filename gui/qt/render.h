@@ -35,7 +35,7 @@ Result<QImage> render(const RenderOrder& order);
 // The same as SVG.
 Result<QByteArray> render_drawing(const RenderOrder& order);
 
-// Saves a screenshot after each part of the scenario as "01.png", "02.png", ... in an existing folder, and returns
+// Saves a screenshot of each text, question and task as "01.png", "02.png", ... in an existing folder, and returns
 // their number.
 Result<std::size_t> render_parts(const RenderOrder& order, const QString& folder);
 

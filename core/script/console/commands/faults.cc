@@ -322,7 +322,7 @@ constexpr std::array kCampaignFlags{
 constexpr std::array kFaultCommands{
     CommandRow{.name = "fire",
                .usage = "MEMBER TIMER",
-               .help = "fires a member's timer immediately",
+               .help = "skips ahead to fire a member's timer",
                .example = "fire n1 tick",
                .actions = fire},
     CommandRow{.name = "campaign",
@@ -332,15 +332,15 @@ constexpr std::array kFaultCommands{
                .example = "campaign n2",
                .act = campaign_now,
                .actions = campaign},
-    CommandRow{
-        .name = "crash",
-        .usage = "MEMBER [keep (all | none | torn N)] [at POINT]",
-        .help = "crashes a member. `keep` chooses which unsynced writes survive (`torn N`: each "
-                "file's first N unsynced sectors). `at POINT` first runs to that failpoint",
-        .example = "crash n2 keep torn 1 at raftBeforeSave",
-        .usual = "keep none",
-        .act = crash_at,
-        .actions = crash},
+    CommandRow{.name = "crash",
+               .usage = "MEMBER [keep (all | none | torn N)] [at POINT]",
+               .help =
+                   "crashes a member. `keep` chooses which unsynced writes survive (`torn N`: each "
+                   "file's first N unsynced sectors). `at POINT` first runs to that failpoint",
+               .example = "crash n2 keep torn 1 at raftBeforeSave",
+               .usual = "keep none",
+               .act = crash_at,
+               .actions = crash},
     CommandRow{.name = "restart",
                .usage = "MEMBER",
                .flags = kRestartFlags,

@@ -87,7 +87,7 @@ int save(net::LiveServer& api_server, const std::string& file) {
   if (!written) return stopped(written.error());
   const std::string appended = api_server.record();
   if (!appended.empty() && appended != file) (void)std::remove(appended.c_str());
-  err(text("orrery: {} actions are in {}\n", lang::action_count(*run), file));
+  err(text("orrery: saved the run ({} actions) to {}\n", lang::action_count(*run), file));
   return kHolds;
 }
 
@@ -159,7 +159,7 @@ Result<int> serve_for_user(net::LiveServer& api_server, const ServeOptions& opti
   const std::string endpoints = joined(api_server.endpoints(), ",");
   out(text("export ETCDCTL_API=3 ETCDCTL_ENDPOINTS={}\n", endpoints));
   if (!options.tls.empty()) err("orrery: TLS is enabled, so put https:// before each endpoint\n");
-  err(text("orrery: {} member(s), {}, ready to serve client requests; Ctrl-C ends\n",
+  err(text("orrery: {} member(s), {}, ready to serve client requests; press Ctrl-C to stop\n",
            options.members, server::to_text(version)));
   for (const std::string& metrics : api_server.metrics_endpoints()) {
     err(text("orrery: http://{}/metrics\n", metrics));

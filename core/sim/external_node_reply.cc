@@ -20,8 +20,8 @@ tl::unexpected<Error> no_reply(std::string_view why) {
 
 Result<Reply> Programs::ask(const World& world, std::uint32_t member) const {
   if (answer != nullptr) return answer(whose, world, member);
-  return fail(Errc::WrongUse, text("n{} is implemented by the external program `{}`, but external "
-                                   "programs cannot be started here",
+  return fail(Errc::WrongUse, text("n{} is implemented by the external program `{}`, but this "
+                                   "Orrery command or view cannot start external programs",
                                    member, world.config().program));
 }
 

@@ -251,7 +251,8 @@ bool Controller::look_again(int by) {
 
 bool Controller::go_to_origin(const scene::Ref& ref) {
   const auto origin = scene::origin_of(timeline(), ref);
-  return origin ? jump(*origin) : refuse("No step before the cursor created this.");
+  return origin ? jump(*origin)
+                : refuse("The selected item was not created by any step up to the current one.");
 }
 
 void Controller::show_selected(const scene::Ref& ref) {

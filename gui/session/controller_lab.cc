@@ -233,7 +233,7 @@ bool Controller::begin_task_again() {
 bool Controller::show_way() {
   if (busy_ || !lab_.task) return false;
   if (!lesson_->course.parts()[lab_.at].has_way)
-    return refuse("This part has no solution to show.");
+    return refuse("This part of the lab has no solution to show.");
   note_place();
   lesson_->record.add("show me");
   lesson_->course.begin_way(lesson_->course.parts()[lab_.at].behind);

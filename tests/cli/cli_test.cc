@@ -60,10 +60,11 @@ TEST(Program, SavesEqualFilesAndNamesAnAlteredLine) {
   const Ran refused = orrery("replay " + b);
 
   EXPECT_EQ(refused.status, 1);
-  EXPECT_NE(refused.err.find(text(
-                "{}:{}:3: the replay diverges from the saved run here, at \"c1 put hello worldX\"",
-                b, number)),
-            std::string::npos)
+  EXPECT_NE(
+      refused.err.find(text(
+          "{}:{}:3: the replay diverges from the saved run at the line \"c1 put hello worldX\"", b,
+          number)),
+      std::string::npos)
       << refused.err;
   EXPECT_EQ(refused.out, "");
   ::unlink(a.c_str());

@@ -123,7 +123,7 @@ TEST_F(UntrustedFiles, Export) {
   EXPECT_THAT(ran.out, HasSubstr("\"notes.txt\" was not written"));
   EXPECT_THAT(harmless("export sent/starts.crank keys").out, HasSubstr("--trust"));
   EXPECT_THAT(harmless("export sent/reads.crank keys").out,
-              HasSubstr("an untrusted script may not read it"));
+              HasSubstr("the script is untrusted and is not allowed to read it"));
 }
 
 TEST_F(UntrustedFiles, Share) {

@@ -152,8 +152,7 @@ TEST(RewordedQuestion, NeedsOneOriginalChoiceForEachChoice) {
   EXPECT_TRUE(lang::read_script("t", "ask Who?\n+ a\n- b\n~ Which? | x | y\n"));
   const auto wrong = lang::read_script("t", "ask Who?\n+ a\n- b\n~ Which? | x\n");
   ASSERT_FALSE(wrong);
-  EXPECT_NE(wrong.error().detail.find("expected the original question and 2 choices"),
-            std::string::npos);
+  EXPECT_NE(wrong.error().detail.find("expected the question and 2 choices"), std::string::npos);
 }
 
 }  // namespace

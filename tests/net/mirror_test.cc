@@ -121,7 +121,7 @@ TEST_F(MirroredByStock, EveryScriptOfClientsAloneIsAnsweredAsByTheModel) {
     const Output ran = mirror(file, plain(upstream.endpoint()), "--quiet");
 
     EXPECT_EQ(ran.status, 0) << ran.words;
-    EXPECT_NE(ran.words.find(" 0 differ(s)"), std::string::npos) << ran.words;
+    EXPECT_NE(ran.words.find("different: 0,"), std::string::npos) << ran.words;
     ++played;
   }
   EXPECT_GE(played, 4U);
@@ -227,7 +227,7 @@ TEST_F(Mirrored, AClusterThatHoldsOtherDataDiffersWithTheLineAndBothSides) {
   EXPECT_NE(ran.words.find("   2 put b 1\n     DIFFERS\n"), std::string::npos) << ran.words;
   EXPECT_NE(ran.words.find("! header: revision: 2"), std::string::npos) << ran.words;
   EXPECT_NE(ran.words.find("| kvs: key: \"a\""), std::string::npos) << ran.words;
-  EXPECT_NE(ran.words.find("2 answer(s) and watch(es) compared, 2 differ(s)"), std::string::npos)
+  EXPECT_NE(ran.words.find("responses and watches compared: 2, different: 2,"), std::string::npos)
       << ran.words;
 }
 
@@ -253,7 +253,7 @@ TEST_F(Mirrored, QuietCommandsAreSentAndInspectionsAreNamedAndLeftOut) {
   EXPECT_EQ(ran.status, 0) << ran.words;
   for (const char* line :
        {"   5 print n1.rev\n     left out: it only inspects the simulation",
-        "2 answer(s) and watch(es) compared, 0 differ(s), 3 command(s) left out"}) {
+        "responses and watches compared: 2, different: 0, commands skipped: 3"}) {
     EXPECT_NE(ran.words.find(line), std::string::npos) << line << " in\n" << ran.words;
   }
 }

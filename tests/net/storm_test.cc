@@ -66,7 +66,7 @@ class StormyCluster {
                  "' serve --as v3.4.23 --members 3 --listen-client-port 0,0,0 --record '" + record +
                  "'") {
     if (console_.shows("ETCDCTL_ENDPOINTS=")) endpoints_ = console_.rest_of_line();
-    if (!console_.shows("Ctrl-C ends")) endpoints_.clear();
+    if (!console_.shows("press Ctrl-C to stop")) endpoints_.clear();
   }
 
   const std::string& endpoints() const { return endpoints_; }
@@ -89,7 +89,7 @@ class StormyCluster {
   // Its exit status.
   int quit() {
     console_.type("quit");
-    EXPECT_TRUE(console_.shows("actions are in", std::chrono::minutes(10))) << console_.shown();
+    EXPECT_TRUE(console_.shows("saved the run (", std::chrono::minutes(10))) << console_.shown();
     return console_.end();
   }
 

@@ -229,7 +229,7 @@ int see_program(const GradeOptions& options, const std::string& file) {
   return conversation.converse(text(
       "The simulation is paused at step {}, where the failure occurs. Inspect the cluster with "
       "`why`, `show logs` "
-      "and `history`;\n`jump N` goes to another step, `help` lists the commands, `quit` ends.\n",
+      "and `history`;\n`jump N` goes to another step, `help` lists the commands, `quit` exits.\n",
       timeline.position()));
 }
 

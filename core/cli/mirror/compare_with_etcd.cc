@@ -75,7 +75,7 @@ class Mirror {
       if (!has_stopped_) perform(command);
     }
     if (!has_stopped_) finish();
-    err(text("orrery: {} answer(s) and watch(es) compared, {} differ(s), {} command(s) left out\n",
+    err(text("orrery: responses and watches compared: {}, different: {}, commands skipped: {}\n",
              compared_, differing_, left_out_));
     if (differing_ > 0) return kDoesNotHold;
     return compared_ == 0 || has_stopped_ ? kInconclusive : kHolds;

@@ -77,10 +77,11 @@ constexpr auto kRewordings = std::to_array<Rewording>({
      "offset {}: {} bytes are no length word"},
     {"crc mismatch: the {} record stores the checksum {}, but the log up to it has the checksum {}",
      "crc mismatch: the {} record says {}, the chain is {}"},
-    {"the member description in a configuration change or the members bucket is not a JSON object",
+    {"cannot read a member record from a configuration change or the members bucket: it is not a "
+     "JSON object",
      "the change's context is no JSON object"},
-    {"the member description in a configuration change or the members bucket has no numeric member "
-     "ID",
+    {"cannot read a member record from a configuration change or the members bucket: it has no "
+     "numeric member ID",
      "the change's context names no id"},
     {"; expected one of the names {}", "; there are {}"},
     {"`{}` is {}, but must be a JSON string", "`{}` is {}; it's words"},
@@ -110,7 +111,8 @@ constexpr auto kRewordings = std::to_array<Rewording>({
      "object such as "
      "{\"note\": \"hello\"}",
      R"({} is no effect; one is an object: {"note": "hello"})"},
-    {"an element of the program's reply names the unknown effect {}{}", "there is no effect {}{}"},
+    {"the program's reply asks the simulator for the unknown operation {}{}",
+     "there is no effect {}{}"},
     {"the program uses version {} of the node protocol, but this Orrery supports only version 1",
      "it speaks protocol {}; this Orrery speaks 1"},
     {"the program applies entry {} after entry {}, but entries must be applied in order; expected "

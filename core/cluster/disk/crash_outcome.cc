@@ -105,12 +105,13 @@ Result<Survivors> parse_survivors(std::string_view words) {
   bool first = true;
   for (const std::string_view word : words_in(words, " ")) {
     if (!read_word(word, first, out)) {
-      return fail(
-          Errc::Syntax,
-          text("{} does not describe which writes survive a crash: expected none, all, "
-               "torn:N (the first N unsynced pieces) or pieces:A+B (those numbered A and B). "
-               "Add PATH=... for one file, or names=N to keep N directory changes",
-               quoted(word)));
+      return fail(Errc::Syntax,
+                  text("{} does not describe which writes survive a crash: expected none, all, "
+                       "torn:N (the first N pieces) or pieces:A+B (pieces A and B). A piece is an "
+                       "unsynced 512-byte sector or size change of a file, numbered from 0 in "
+                       "write order. After that, you can override the choice for one file, as in "
+                       "member/snap/db=all, or keep the first N directory changes with names=N",
+                       quoted(word)));
     }
     first = false;
   }

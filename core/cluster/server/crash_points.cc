@@ -338,7 +338,8 @@ Result<void> check_failpoint(std::string_view name, const FailpointTerm& term) {
   if (parse_failpoint_term(to_text(term)) != term) {
     return fail(Errc::WrongUse,
                 text("a gofail failpoint cannot be set to {}: a sleep must last from 0 to 8760h, "
-                     "and a message must be printable ASCII without quotes or backslashes",
+                     "and the text given to `return` or `panic` must be printable ASCII without "
+                     "quotes or backslashes",
                      to_text(term)));
   }
   return {};

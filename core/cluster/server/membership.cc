@@ -279,14 +279,14 @@ Result<ChangeContext> parse_change_context(std::string_view json) {
   const Json object = parse_json(json);
   if (!object.is_object()) {
     return fail(Errc::Corrupt,
-                "the member description in a configuration change or the members bucket is not a "
-                "JSON object");
+                "cannot read a member record from a configuration change or the members bucket: it "
+                "is not a JSON object");
   }
   const Json* id = json_member(object, "id");
   if (id == nullptr || !id->is_number_unsigned()) {
     return fail(Errc::Corrupt,
-                "the member description in a configuration change or the members bucket has no "
-                "numeric member ID");
+                "cannot read a member record from a configuration change or the members bucket: it "
+                "has no numeric member ID");
   }
   ChangeContext out;
   out.member.id = NodeId(id->get<std::uint64_t>());

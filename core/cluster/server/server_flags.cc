@@ -262,8 +262,8 @@ Result<std::vector<std::string>> etcd_arguments(const ServerFlags& flags) {
       if (row.name == flag.name) is_of_etcd = !row.lines.empty();
     });
     if (!is_of_etcd) {
-      return fail(Errc::Unavailable, text("cannot pass --{}={} to real etcd, because only the "
-                                          "simulator accepts this setting in this form",
+      return fail(Errc::Unavailable, text("cannot pass --{}={} to real etcd, because this flag, as "
+                                          "written, is specific to Orrery scripts",
                                           flag.name, flag.value));
     }
     const std::string name = flag.name.substr(flag.name.starts_with(kPrefix) ? kPrefix.size() : 0);

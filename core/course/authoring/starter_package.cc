@@ -63,10 +63,10 @@ Result<std::string> part_of(const Part& part, const Commands& commands,
     const std::string_view verb = verb_of(line);
     has_world = has_world || is_one_of(verb, {"cluster", "include", "load"});
     if (!has_world && !is_one_of(verb, {"say", "ask", "task", "limit", "vary", "focus"})) {
-      return lang::fail_at(
-          commands[at]->place,
-          "expected `cluster` or `include` before this line: a part that continues from the "
-          "previous part's state would reveal that part's solution");
+      return lang::fail_at(commands[at]->place,
+                           "expected `cluster` or `include` before this line: in the students' "
+                           "copy of a lab, each part must start its own cluster, because "
+                           "continuing with the previous cluster would reveal an earlier solution");
     }
     const auto* ask = get_if<lang::Ask>(&body);
     out += ask == nullptr ? line + "\n"

@@ -62,8 +62,9 @@ int open_run(const std::string& file) {
   write_all(
       STDOUT_FILENO,
       text("With your function, these events led to the failure:\n\n{}\nThe simulation is paused "
-           "at step {}, the decisive one. Inspect it with `why`, `show logs` and `history`;\n`jump "
-           "N` goes to another step, `help` lists the commands, `quit` ends.\n",
+           "at step {}, where the failure occurs. Inspect it with `why`, `show logs` and "
+           "`history`;\n`jump "
+           "N` goes to another step, `help` lists the commands, `quit` exits.\n",
            lang::show_story(timeline, presses_of(timeline)), timeline.position()));
   while (true) {
     const std::size_t at = session.interpreter().timeline().position();

@@ -170,8 +170,8 @@ Result<std::string> open_at(const lang::Listen& command, std::unique_ptr<Stepped
                             lang::Interpreter& interpreter) {
   if (api_server) {
     return fail(Errc::WrongUse,
-                "the API server is already running; use `listen here` to make it serve the cluster "
-                "at the current step");
+                "an earlier `listen` has already started the etcd API server. To let its clients "
+                "see the cluster as it is at the current step, use `listen here`");
   }
   std::vector<MemberAddresses> addresses;
   for (std::uint32_t no = 0; no < interpreter.world().member_count(); ++no) {

@@ -36,11 +36,12 @@ datadir::StorageVersion layout_of(server::Version version) {
 }
 
 tl::unexpected<Error> refused(const std::string& store, std::string_view why) {
-  return fail(Errc::WrongUse,
-              text("{} contains a member's keys, but the member's WAL is missing; {}. Nothing was "
-                   "changed. Create a new member from this file with `orrery snapshot restore`, or "
-                   "move the directory away to start without its keys",
-                   store, why));
+  return fail(
+      Errc::WrongUse,
+      text("the member's WAL is missing, and the member cannot start from its database {} alone: "
+           "{}. Nothing was changed. To keep the keys, create a new member from the database with "
+           "`orrery snapshot restore`. To start without them, move the data directory away",
+           store, why));
 }
 
 }  // namespace

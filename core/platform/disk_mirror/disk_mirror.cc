@@ -88,8 +88,10 @@ Result<void> DiskMirror::lead_log_to(const std::string& folder) const {
   if (::symlink(target.c_str(), link.c_str()) == 0) return {};
   if (errno != EEXIST) return failed("make", link);
   if (std::filesystem::canonical(link, error).string() == target) return {};
-  return fail(Errc::WrongUse,
-              text("--wal-dir {}: this member's WAL is already in {}", folder, link));
+  return fail(
+      Errc::WrongUse,
+      text("cannot use --wal-dir {}: this member already has a WAL in a different directory, {}",
+           folder, link));
 }
 
 // Empty directories, which a failed first start leaves behind, do not count as a member.

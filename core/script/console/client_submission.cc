@@ -194,7 +194,9 @@ Result<std::uint32_t> complete(OfNamed& one, PlainCommand& typed, const sim::Wor
     const bool is_member = member_number(world, one.name) != 0;
     return fail(Errc::WrongUse,
                 text("there is no watch {}{}", one.name,
-                     is_member ? "; to pause and resume a member, use `freeze` and `thaw`" : ""));
+                     is_member ? "; that name belongs to a member, and this command applies only "
+                                 "to watches. To pause and resume a member, use `freeze` and `thaw`"
+                               : ""));
   }
   return client;
 }

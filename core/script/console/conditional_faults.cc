@@ -69,11 +69,10 @@ Result<Condition> condition_of(const Arguments& arguments) {
   const auto undone =
       std::ranges::find(kUndone, name, &std::pair<std::string_view, std::string_view>::first);
   if (undone == kUndone.end()) {
-    return fail_at(
-        written.place,
-        text("for {}: {} cannot have a duration; only hold, cut, partition, crash, freeze, "
-             "disk, link and wallclock can",
-             duration_text(*lasting), name));
+    return fail_at(written.place, text("`for {}` is not allowed here: `{}` cannot have a duration; "
+                                       "only hold, cut, partition, crash, freeze, "
+                                       "disk, link and wallclock can",
+                                       duration_text(*lasting), name));
   }
   auto end = fault_in(written.place, undoing(name, undone->second, line));
   if (!end) return fail(end.error());

@@ -145,9 +145,10 @@ tl::unexpected<Error> no_text(std::string_view file, std::string_view text, std:
                         .column = static_cast<std::uint32_t>(at - line_begin + 1)};
   const std::string byte =
       orrery::text("\\x{:02x}", static_cast<unsigned>(static_cast<unsigned char>(text[at])));
-  return fail_at(place, orrery::text("expected UTF-8 text, found the byte {0}: save the file as "
-                                     "UTF-8, or write \"{0}\" for the byte itself",
-                                     byte));
+  return fail_at(place,
+                 orrery::text("expected UTF-8 text, found the byte {0}: save the file as UTF-8. To "
+                              "put this byte in a key or value, use the escape \"{0}\"",
+                              byte));
 }
 
 std::string shown(const std::string* line) {

@@ -265,8 +265,8 @@ Result<Effect> Reader::read() {
   if (kind == kEffects.end()) {
     const std::string name = effect_.empty() ? std::string() : effect_.begin().key();
     return fail(Errc::Syntax,
-                text("an element of the program's reply names the unknown effect {}{}", named(name),
-                     hint(name, kEffects)));
+                text("the program's reply asks the simulator for the unknown operation {}{}",
+                     named(name), hint(name, kEffects)));
   }
   Effect out;
   if (*kind == "send") out = send();

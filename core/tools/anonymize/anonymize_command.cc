@@ -108,8 +108,8 @@ Result<std::string> anonymized_call(Pseudonyms& words, const std::string& line) 
   if (!command) return fail(command.error());
   if (lang::arguments_of(command->body, "transfer") != nullptr) {
     return fail(Errc::WrongUse,
-                "the run cannot be anonymized, because its `transfer` command does arithmetic on "
-                "the stored values");
+                "the run cannot be anonymized, because its `transfer` command (a bank transfer "
+                "between two keys) needs the stored values to remain numbers");
   }
   auto out = get<lang::PlainCommand>(command->body);
   Line(words).change(out);

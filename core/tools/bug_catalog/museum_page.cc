@@ -70,10 +70,13 @@ Result<Confirmations> confirmations_in(const std::string& file) {
     if (line.empty() || line.starts_with('#')) continue;
     const auto cells = words_in(line, "\t");
     if ((cells.size() != 2 && cells.size() != 7) || !server::parse_bugs(cells[0])) {
-      return fail(Errc::Syntax,
-                  text("{}:{}: expected tab-separated columns: a bug's name, then either six "
-                       "results from real etcd or the reason why there are none",
-                       file, number));
+      return fail(
+          Errc::Syntax,
+          text(
+              "{}:{}: expected 7 tab-separated columns (bug name, script, affected release, "
+              "control release, runs on each, reproductions on the affected release, reproductions "
+              "on the control) or 2 (bug name, why it was not confirmed on real etcd)",
+              file, number));
     }
     out[std::string(cells[0])] = cells.size() == 2
                                      ? text("Not confirmed: {}", cells[1])

@@ -181,10 +181,13 @@ Result<void> fits_into_memory(const std::vector<MemberPlace>& members, std::uint
   const bool has_room = platform::has_room_for_copies(copied);
   if (!has_room) needed += copied;
   if (needed <= free_memory) return {};
-  return fail(Errc::WrongUse,
-              text("{}: opening {} needs {} of memory, but only {} are free{}", joined(names, ", "),
-                   names.size() == 1 ? "it" : "them", said_size(needed), said_size(free_memory),
-                   has_room ? "" : "; set TMPDIR to a disk with room for a copy"));
+  return fail(
+      Errc::WrongUse,
+      text("{}: opening {} needs {} of memory, but only {} are free{}", joined(names, ", "),
+           names.size() == 1 ? "it" : "them", said_size(needed), said_size(free_memory),
+           has_room ? ""
+                    : ". Data directories are copied into memory when the temporary directory has "
+                      "no room for them, so set TMPDIR to a disk with more free space"));
 }
 
 std::uint64_t revisions_in(const datadir::StoreScan& store) {

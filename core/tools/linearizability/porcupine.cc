@@ -100,11 +100,11 @@ Result<void> apply_error(std::string_view error, bool is_conditional, ClientEven
     event.type = ClientEvent::Type::Info;
     event.is_over = is_conditional;
   } else {
-    return fail(
-        Errc::Corrupt,
-        text("cannot tell whether a {} with the error {} took effect; expected OK, ErrMaybe, "
-             "ErrNoKey for a get, or ErrVersion for a put with a Version",
-             event.what, excerpt(error)));
+    return fail(Errc::Corrupt,
+                text("a {} in the history has the unexpected result {}, so the checker cannot tell "
+                     "whether it took effect. Expected OK, ErrMaybe, ErrNoKey (for a get) or "
+                     "ErrVersion (for a put that has a Version field)",
+                     event.what, excerpt(error)));
   }
   return {};
 }

@@ -242,8 +242,8 @@ class RecordReader {
     }
     if (type != "defragment") {
       complain(
-          text("expected the Type range, txn, leaseGrant, leaseRevoke, compact or defragment, "
-               "found {}",
+          text("expected the request's `Type` field to be `range`, `txn`, `leaseGrant`, "
+               "`leaseRevoke`, `compact` or `defragment`, found {}",
                excerpt(type)));
     }
     return {.kind = Kind::Defragment};

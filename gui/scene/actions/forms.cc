@@ -553,7 +553,8 @@ FormLines partition_lines(FormReader& read) {
     const auto groups =
         std::ranges::count(first, option.value) + std::ranges::count(second, option.value);
     if (groups == 0) rest.push_back(option.value);
-    if (groups == 2) read.reject("second", option.value + " is already in group A");
+    if (groups == 2)
+      read.reject("second", option.value + " cannot be on both sides of the partition");
   }
   if (second.empty()) second = std::exchange(rest, {});
   if (first.empty()) read.reject("first", "choose at least one member");

@@ -75,7 +75,7 @@ TEST_F(Forms, ErrorsNameTheField) {
             "etcd flags: enter only etcd server flags, such as --snapshot-count=5");
   EXPECT_EQ(error("restart", {}), "Member: no member can be restarted, because all are running");
   EXPECT_EQ(error("partition", {{"first", "n1"}, {"second", "n1,n2"}}),
-            "Group B: n1 is already in group A");
+            "Group B: n1 cannot be on both sides of the partition");
   EXPECT_EQ(error("partition", {{"first", "n1,n2,n3"}}),
             "Group A: leave at least one member for the other side");
   EXPECT_TRUE(error("cluster", {{"release", "v3.7"}, {"bugs", "auth_ops_skip_ci_save"}})

@@ -147,7 +147,7 @@ TEST(LineBreakpoint, SaysWhatIsWrongWithALine) {
   }
   EXPECT_TRUE(has(console.error("break commit.cc"), "the nearest traced line is commit.cc:"));
   EXPECT_TRUE(has(console.error("break " + line_with("raft_lane.cc", "void wal_write(") + " false"),
-                  "not a condition"));
+                  "does not test a condition"));
   EXPECT_TRUE(has(console.error("break " + commit_rule_line() + " on n7"), "n7"));
   EXPECT_TRUE(has(console.error("source no_such_function"), "has no function"));
   EXPECT_TRUE(has(console.error("source"), "take a step"));

@@ -18,7 +18,7 @@ std::string serve_running(const std::string& arguments) {
 
 TEST(LiveConsole, FaultsHappenAndLooksShowThem) {
   Terminal console(serve_running("--members 3"));
-  ASSERT_TRUE(console.shows("Ctrl-C ends")) << console.shown();
+  ASSERT_TRUE(console.shows("press Ctrl-C to stop")) << console.shown();
 
   console.type("crash n2");
   EXPECT_TRUE(console.shows("crash n2 keep none")) << console.shown();
@@ -46,7 +46,7 @@ TEST(LiveConsole, FaultsHappenAndLooksShowThem) {
 
 TEST(LiveConsole, WhatCostsAMemberItsLeadershipIsSaidFirst) {
   Terminal console(serve_running("--members 3"));
-  ASSERT_TRUE(console.shows("Ctrl-C ends")) << console.shown();
+  ASSERT_TRUE(console.shows("press Ctrl-C to stop")) << console.shown();
   console.type("print leader");
   ASSERT_TRUE(console.shows("print leader\r\n")) << console.shown();
   const std::string leader = console.rest_of_line().substr(1, 2);  // "n1", in quotes
@@ -64,7 +64,7 @@ TEST(LiveConsole, WhatCostsAMemberItsLeadershipIsSaidFirst) {
 
 TEST(LiveConsole, WhatCannotBeIsSaidAndTheClusterGoesOn) {
   Terminal console(serve_running("--members 3"));
-  ASSERT_TRUE(console.shows("Ctrl-C ends")) << console.shown();
+  ASSERT_TRUE(console.shows("press Ctrl-C to stop")) << console.shown();
 
   console.type("crash n9");
   EXPECT_TRUE(console.shows("there is no member n9")) << console.shown();

@@ -275,7 +275,7 @@ TEST(Interpreter, MessagesAreFoundByLinkTypeAndOrdinal) {
   EXPECT_NE(stepping.run("deliver n3->n1 MsgApp").find("deliver n3->n1 append#"),
             std::string::npos);
   EXPECT_EQ(stepping.error("deliver n3->n1 MsgApp"),
-            "t.crank:1:1: cannot find that message: the number of MsgApp messages in flight from "
+            "t.crank:1:1: cannot find message #1: the number of MsgApp messages in flight from "
             "n3 to n1 is 0");
   stepping.run("drop n3->n2 MsgApp\nsettle\nexpect all m: rev(m) == 2");
 }

@@ -150,9 +150,10 @@ TEST(RunFile, AnActionThatCannotHappenIsNamed) {
   const auto again = replay("a.orrery", *run);
 
   ASSERT_FALSE(again);
-  EXPECT_NE(again.error().detail.find(
-                "the replay diverges from the saved run here, at \"restart n1\": n1 is already up"),
-            std::string::npos)
+  EXPECT_NE(
+      again.error().detail.find(
+          "the replay diverges from the saved run at the line \"restart n1\": n1 is already up"),
+      std::string::npos)
       << again.error().detail;
 }
 

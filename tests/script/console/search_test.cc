@@ -72,10 +72,10 @@ TEST(Find, SaysWhatItDidNotTryWhetherOrNotItReachesTheLimit) {
   stepping.run("cluster 3 --seed 1\nput a 1\nsettle\nexpect n3.role == leader\ncrash n3");
   const std::string limited = stepping.error("find n3.role == leader among 300");
   EXPECT_TRUE(says(limited, "raise the limit")) << limited;
-  EXPECT_TRUE(says(limited, "no other timeouts")) << limited;
+  EXPECT_TRUE(says(limited, "does not vary other timeouts")) << limited;
   const std::string complete = stepping.error("find n3.role == leader among 100000");
   EXPECT_TRUE(says(complete, "holds in none")) << complete;
-  EXPECT_TRUE(says(complete, "no other timeouts")) << complete;
+  EXPECT_TRUE(says(complete, "does not vary other timeouts")) << complete;
 }
 
 TEST(Find, ABrokenInvariantIsAMomentToo) {

@@ -82,7 +82,8 @@ TEST(ParserErrors, NameThePlaceAndWhatWasExpected) {
        "t.crank:4:1: a question may have only one correct choice (+)"},
       {"ask Which?\n- one",
        "t.crank:1:1: expected the question's choices or an expression to predict (`? EXPR`) on the "
-       "next lines. Give two or more choices: either all as `* TEXT | CONDITION`, or one correct "
+       "lines below `ask`. Give two or more choices: either all as `* TEXT | CONDITION`, or one "
+       "correct "
        "`+ TEXT` and the others as `- TEXT`"},
       {"txn if mod(\"k\") > \"0\"",
        "t.crank:1:22: expected \"then\" and requests (put, get, del), found "

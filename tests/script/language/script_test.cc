@@ -171,8 +171,8 @@ TEST(Script, ABytesMeaningIsNotGuessed) {
   const auto script = read_script("old.crank", "cluster 3\nput name J\xf6rg\n");
   ASSERT_FALSE(script);
   EXPECT_EQ(script.error().detail,
-            "old.crank:2:11: expected UTF-8 text, found the byte \\xf6: save the file as UTF-8, or "
-            "write \"\\xf6\" for the byte itself");
+            "old.crank:2:11: expected UTF-8 text, found the byte \\xf6: save the file as UTF-8. To "
+            "put this byte in a key or value, use the escape \"\\xf6\"");
 }
 
 }  // namespace

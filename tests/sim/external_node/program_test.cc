@@ -150,7 +150,8 @@ TEST(Programs, StopWithASentenceAtWhatNobodyCanRead) {
        "n1 answered event 1 with \"became leader\", which is not a JSON array. Print debugging "
        "output to standard error, not standard output"},
       {R"([{"sned": 1, "to": "n2"}])",
-       "n1, event 1: an element of the program's reply names the unknown effect `sned`; did you "
+       "n1, event 1: the program's reply asks the simulator for the unknown operation `sned`; did "
+       "you "
        "mean `send`?"},
       {R"([{"send": 1, "too": "n2"}])",
        "n1, event 1: `send` has no field `too`; did you mean `to`?"},

@@ -12,9 +12,9 @@
 namespace orrery::etcd {
 
 inline constexpr const char* kAuthTokenHelp =
-    "type of auth token: simple (default), or "
-    "jwt,priv-key=FILE,pub-key=FILE,sign-method=METHOD[,ttl=5m], where METHOD is RS256, PS256, "
-    "ES256, HS256 or a 384 or 512 variant";
+    "the type of token that clients receive when they authenticate: simple (default) or jwt. For "
+    "JSON Web Tokens, write jwt,priv-key=FILE,pub-key=FILE,sign-method=METHOD[,ttl=5m]. METHOD is "
+    "RS, PS, ES or HS followed by 256, 384 or 512, as in RS256";
 
 // "simple": null. "jwt,...": the key. Errors: WrongUse, with the flag, the file and etcd's words.
 Result<std::shared_ptr<const net::TokenKey>> parse_auth_token(const std::string& flag);

@@ -199,9 +199,10 @@ Result<Actions> campaign_of(const sim::World& world, std::uint32_t member, bool 
     if (!stands) return fail(stands.error());
     if (*stands) return Actions{.all = plan.take_actions()};
   }
-  return fail(Errc::WrongUse, text("{} cannot start an election: it is not a voter, or it has not "
-                                   "yet applied a membership change",
-                                   name));
+  return fail(Errc::WrongUse,
+              text("{} cannot start an election: either it is not a voting member, or its log has "
+                   "a committed configuration change that it has not applied yet",
+                   name));
 }
 
 }  // namespace orrery::lang

@@ -34,8 +34,8 @@ Result<void> set_batch_limit(Interpreter& on, std::int64_t limit) {
   if (config.settings.compaction.batch == limit) return {};
   if (has_compacted(on.timeline())) {
     return fail(Errc::WrongUse,
-                text("this run has already compacted with a batch limit of {}; to use another, "
-                     "start a cluster with --compaction-batch-limit={}",
+                text("this run has already compacted with a batch limit of {}; to use a different "
+                     "limit, start a new cluster with --compaction-batch-limit={}",
                      config.settings.compaction.batch, limit));
   }
   config.settings.compaction.batch = limit;
@@ -71,7 +71,10 @@ Result<void> compact(Interpreter& on, const Arguments& arguments) {
 Result<client::ClientCommand> begin_compaction(const Arguments& arguments) {
   for (const std::string_view flag : kSimulatorFlags) {
     if (!arguments.has(flag)) continue;
-    return fail(Errc::WrongUse, text("{} works only in the simulator's console", flag));
+    return fail(Errc::WrongUse,
+                text("{} works only in a script or at the console of a simulated cluster, not in a "
+                     "command that is sent to real etcd or stored as a step of a saved run",
+                     flag));
   }
   return asks(rpc::CompactionRequest{.revision = arguments.integer("REVISION", 0),
                                      .physical = arguments.is_on("--physical")});

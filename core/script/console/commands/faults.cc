@@ -160,8 +160,9 @@ Result<Actions> select_case(const sim::World& world, const Arguments& arguments)
     }
   }
   return fail(Errc::WrongUse,
-              "expected the name of a Go select statement and one of its cases, as in `select n1 "
-              "read answer`; `help select` lists them");
+              "`select` chooses which case wins in one of etcd's Go select statements. Expected "
+              "the statement (`read` or `proposal`) and a case, as in `select n1 read answer`; "
+              "`help select` lists the cases");
 }
 
 Result<Actions> campaign(const sim::World& world, const Arguments& arguments) {

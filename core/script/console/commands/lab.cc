@@ -59,7 +59,9 @@ Result<void> add_line(Ask& ask, const SourceLine& line) {
   if (kind == '?') return add_sought(ask, line, begin);
   if (kind == '~') {
     if (!ask.original.empty())
-      return fail_at(line.place(0), "a question may have only one line that starts with ~");
+      return fail_at(line.place(0),
+                     "an `ask` question may have only one `~` line, which records the question's "
+                     "wording before it was edited");
     ask.original = original_wording(line.text);
     return {};
   }
@@ -69,8 +71,9 @@ Result<void> add_line(Ask& ask, const SourceLine& line) {
   }
   if (kind != '-' && kind != '+') {
     return fail_at(line.place(0),
-                   "expected a choice (-, *), the right choice (+), an expression to predict (?), "
-                   "an explanation (=) or the original wording (~)");
+                   "each line below `ask` must start with `+` (the correct choice), `-` (a wrong "
+                   "choice), `*` (a choice with a condition), `?` (an expression to predict), `=` "
+                   "(an explanation) or `~` (the question's wording before it was edited)");
   }
   ask.choices.push_back(words);
   if (kind == '+') {
@@ -88,9 +91,10 @@ Result<CommandBody> ask(const Arguments& arguments) {
     if (!added) return fail(added.error());
   }
   if (!ask.original.empty() && ask.original.size() != ask.choices.size() + 1) {
-    return fail_at(arguments.place(), text("expected the original question and {} choices after ~, "
-                                           "separated by |, found {} choices",
-                                           ask.choices.size(), ask.original.size() - 1));
+    return fail_at(arguments.place(),
+                   text("the `~` line records this `ask` question as it was before it was edited: "
+                        "expected the question and {} choices, separated by `|`, found {} choices",
+                        ask.choices.size(), ask.original.size() - 1));
   }
   const bool is_typed = !ask.sought.empty() && ask.choices.empty();
   const bool is_judged = ask.choices.size() > 1 && ask.conditions.size() == ask.choices.size();
@@ -99,10 +103,11 @@ Result<CommandBody> ask(const Arguments& arguments) {
   const bool is_told =
       ask.choices.size() > 1 && ask.conditions.empty() && (ask.right != 0 || is_kept_back);
   if (is_typed || (ask.sought.empty() && (is_judged || is_told))) return ask;
-  return fail_at(arguments.place(),
-                 "expected the question's choices or an expression to predict (`? EXPR`) on the "
-                 "next lines. Give two or more choices: either all as `* TEXT | CONDITION`, or one "
-                 "correct `+ TEXT` and the others as `- TEXT`");
+  return fail_at(
+      arguments.place(),
+      "expected the question's choices or an expression to predict (`? EXPR`) on the lines below "
+      "`ask`. Give two or more choices: either all as `* TEXT | CONDITION`, or one "
+      "correct `+ TEXT` and the others as `- TEXT`");
 }
 
 // Without text, repeats the current task with the values that it had when it began.
@@ -190,7 +195,9 @@ Result<void> is_limit(const Arguments& arguments) {
   const std::string name = arguments.text("NAME");
   if (name == "operations" || name == "deeds" || find_command(name) != nullptr) return {};
   return fail_at(arguments.find("NAME")->place,
-                 text("expected `operations` or a command name to limit, found {}", excerpt(name)));
+                 text("expected the name of a command whose use the lab task limits, or "
+                      "`operations` (all client requests and faults), found {}",
+                      excerpt(name)));
 }
 
 constexpr std::array kFocusFlags{
@@ -214,9 +221,9 @@ Result<void> check_focus(const Arguments& arguments) {
     return fail_at(arguments.place(), "expected --revision and --key together");
   }
   if (items == 1 && !arguments.has("MEMBER")) {
-    return fail_at(
-        arguments.place(),
-        "expected the member that has the entry, revision or watcher to select, such as n1");
+    return fail_at(arguments.place(),
+                   "--entry, --revision and --watcher select an item on one member; add a member "
+                   "name, such as n1");
   }
   return {};
 }

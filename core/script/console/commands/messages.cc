@@ -50,8 +50,8 @@ Result<sim::MessageId> find_message(const sim::World& world, const Arguments& ar
   if (ordinal <= found.size()) return found[ordinal - 1].second;
   return fail(
       Errc::WrongUse,
-      text("cannot find that message: the number of {}messages in flight from {} to {} is {}",
-           type.empty() ? "" : type + " ", link.from, link.to, found.size()));
+      text("cannot find message #{}: the number of {}messages in flight from {} to {} is {}",
+           ordinal, type.empty() ? "" : type + " ", link.from, link.to, found.size()));
 }
 
 // The channels that a link's messages of this type use.
@@ -136,10 +136,10 @@ Result<Actions> on_parts(const sim::World& world, const Arguments& arguments) {
 
 Result<Actions> hold_now(const sim::World& world, const Arguments& arguments) {
   if (!arguments.has("POINT")) return on_parts<sim::Hold>(world, arguments);
-  return fail(
-      Errc::WrongUse,
-      text("cannot wait for the crash point (failpoint) {} while the cluster runs in real time",
-           arguments.text("POINT")));
+  return fail(Errc::WrongUse, text("cannot wait for the crash point (failpoint) {}: `hold ... at` "
+                                   "must advance the simulation step by step, which is impossible "
+                                   "while the cluster follows the wall clock, as in `orrery serve`",
+                                   arguments.text("POINT")));
 }
 
 Result<void> hold_at(Interpreter& on, const Arguments& arguments) {

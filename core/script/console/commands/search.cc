@@ -62,15 +62,19 @@ Result<void> find(Interpreter& on, const Arguments& arguments) {
   const Explored& found = *explored;
   if (!found.is_found) {
     return found.is_whole
-               ? fail(Errc::Expectation,
-                      text("{} holds in none of the {} states searched. The search reorders "
-                           "simultaneous events and varies which member's election timeout fires "
-                           "first; it tries no other timeouts, delays or lost messages",
-                           to_text(wanted), found.states))
-               : fail(Errc::Budget, text("{} is not true in any of the {} states searched; raise "
-                                         "the limit with `among COUNT`. At any limit, the search "
-                                         "tries no other timeouts, delays or lost messages",
-                                         to_text(wanted), found.states));
+               ? fail(
+                     Errc::Expectation,
+                     text("{} holds in none of the {} states searched. The search varies the order "
+                          "of simultaneous events and which member's election timeout fires first. "
+                          "It does not vary other timeouts, and it does not delay or drop messages",
+                          to_text(wanted), found.states))
+               : fail(Errc::Budget,
+                      text("{} is not true in any of the {} states searched; raise "
+                           "the limit with `among COUNT`. The search varies the order of "
+                           "simultaneous events and, once all orders are tried, which member's "
+                           "election timeout fires first. It does not vary other timeouts, and it "
+                           "does not delay or drop messages",
+                           to_text(wanted), found.states));
   }
   on.note(text("the condition becomes true after {} steps; {} states were searched",
                found.actions.size(), found.states));

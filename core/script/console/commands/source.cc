@@ -223,9 +223,10 @@ Result<Trigger> line_trigger(const sim::World& world, const Arguments& arguments
   Trigger out{.kind = Trigger::Kind::Line, .site = *site};
   if (arguments.has("true") || arguments.has("false")) out.outcome = arguments.has("true");
   if (out.outcome && !site->is_condition) {
-    return fail(Errc::WrongUse, text("the source location {} is the start of a function, not a "
-                                     "condition that can be true or false; leave out `{}`",
-                                     to_text(*site), *out.outcome));
+    return fail(Errc::WrongUse,
+                text("the source line {} starts a function and does not test a condition, so it "
+                     "has no true or false outcome; leave out `{}`",
+                     to_text(*site), *out.outcome));
   }
   if (!arguments.has("MEMBER")) return out;
   const auto member = member_of(world, arguments.text("MEMBER"));

@@ -122,9 +122,10 @@ Result<RecordedMember> read_member_record(const std::string& file, const SavedRu
   if (!read && record.actions.empty()) return fail(read.error());
   if (!read) record.broken = read.error().detail;
   if (record.actions.empty()) {
-    return fail(Errc::WrongUse, text("{}: the recording is empty because the member exited before "
-                                     "its first step; join the others without it",
-                                     file));
+    return fail(Errc::WrongUse,
+                text("{}: the recording is empty because the member exited before "
+                     "its first step; run `orrery join` with only the other recordings",
+                     file));
   }
   return record;
 }

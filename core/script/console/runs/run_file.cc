@@ -16,10 +16,11 @@ namespace {
 
 tl::unexpected<Error> departs(std::string_view file, const RecordedAction& line,
                               const std::string& why, Errc code) {
-  return fail_at({.file = std::string(file), .line = line.line, .column = 3},
-                 text("the replay diverges from the saved run here, at {}: {}",
-                      line.text.empty() ? text("next x{}", line.times) : excerpt(line.text), why),
-                 code);
+  return fail_at(
+      {.file = std::string(file), .line = line.line, .column = 3},
+      text("the replay diverges from the saved run at the line {}: {}",
+           line.text.empty() ? text("\"next x{}\"", line.times) : excerpt(line.text), why),
+      code);
 }
 
 // Before this version, an external node's hidden state differed after its first crash, so the digests differ. Its

@@ -250,10 +250,10 @@ Result<void> take_world(sim::WorldConfig& config, const std::string& value) {
   const auto known = static_cast<std::uint32_t>(config.worlds.size());
   const bool is_next = world.joins_as == known + 1 || known >= config.members;
   if (!is_read || !is_next || world.joins_as < 1 || world.joins_as > config.members) {
-    return fail(Errc::Syntax,
-                text("the saved run's line `set world {}` is malformed or out of order: expected "
-                     "each member's recording in the order n1, n2, ...",
-                     value));
+    return fail(Errc::Syntax, text("the saved run's line `set world {}` is malformed or out of "
+                                   "order: each `set world` line introduces one member's "
+                                   "recording, and these lines must come in the order n1, n2, ...",
+                                   value));
   }
   config.worlds.push_back(std::move(world));
   return {};

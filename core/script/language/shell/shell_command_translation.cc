@@ -313,7 +313,9 @@ Result<void> take_program(const SourceLine& line, const Variables& environment,
     return is_etcdctl(one.text) || (program == "etcdutl" && &one == &words.front());
   });
   if (name == words.end()) {
-    return fail_at(line.place(0), text("expected etcdctl after {}", program));
+    return fail_at(line.place(0), text("a line that starts with `{}` must run etcdctl, but etcdctl "
+                                       "does not appear in this line",
+                                       program));
   }
   // The command's name goes at the program's position, so that errors report the right column.
   constexpr std::string_view kName = "etcdctl";
@@ -324,9 +326,9 @@ Result<void> take_program(const SourceLine& line, const Variables& environment,
       std::ranges::any_of(words, [](const Written& one) { return one.text == "status"; });
   if (program == "etcdutl" && !is_status) {
     return fail_at(line.place(0),
-                   "etcdutl works on data directories, which a simulated cluster does not have; "
+                   "etcdutl works on data directories, which a simulated cluster does not have. "
                    "`open FILE` starts a cluster from a snapshot or from data directories, and "
-                   "`snapshot restore FILE` restores this one");
+                   "`snapshot restore FILE` restores the current cluster from a snapshot");
   }
   EtcdctlLine(environment, machines, out).take(own, words);
   return {};

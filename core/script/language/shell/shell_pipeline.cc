@@ -79,8 +79,8 @@ class PipelineReader {
       stage_.refused =
           fail_at(line_.place(one.begin),
                   text("the redirection {} is not supported: output can go to /dev/null or a "
-                       "filter, and input can come from <<EOF, <<<, echo or printf; put it in "
-                       "quotes if it is an argument",
+                       "filter, and input can come from <<EOF, <<<, echo or printf. To pass < or > "
+                       "as part of an argument, quote the argument",
                        excerpt(line_.text.substr(one.begin, end - one.begin))))
               .value();
     }

@@ -19,7 +19,7 @@ std::string text(fmt::format_string<Args...> format, Args&&... args) {
 
 // Go's %q, in double quotes: printable text as it is (UTF-8 too), \a \b \f \n \r \t \v \" \\ by letter,
 // invisible characters as \uNNNN, bytes that are no text as \xNN.
-// differs: in quoted strings, etcd escapes unassigned Unicode code points as \uNNNN; Orrery does not.
+// differs: in strings quoted in errors and logs, etcd escapes unassigned code points as \uNNNN; Orrery does not.
 // An object: a call of a function of this name with a std::string could also mean std::quoted.
 inline const struct Quoted {
   std::string operator()(std::string_view bytes) const;

@@ -51,8 +51,8 @@ void AuthStore::write_enabled(Backend& backend) const {
               Blob(enabled_ ? BytesView("\1", 1) : BytesView("\0", 1)));
 }
 
-// differs: etcd writes the authRevision record at its first start. Orrery's 3.5 and later write it with the first
-//   user or role.
+// differs: etcd writes the backend's authRevision record at its first start. Orrery, running as 3.5 or later, writes it
+//   with the first user or role.
 void AuthStore::bump(Backend& backend) {
   ++revision_;
   backend.put(Bucket::Auth, "authRevision", Blob(big_endian(revision_)));

@@ -1,6 +1,6 @@
 // Implements bcrypt, the deliberately slow salted hash in which etcd stores passwords. The caller supplies the salt
 // so that runs are deterministic. Each cost step doubles the work, so simulations use the minimum, 4.
-//   differs: Orrery hashes a NUL in a password as another byte, so etcd rejects that password on Orrery's files.
+//   differs: Orrery hashes a password's NUL as another byte, so etcd rejects it on a data directory from Orrery.
 //   from: golang.org/x/crypto/bcrypt, as etcd's auth store calls it
 #pragma once
 

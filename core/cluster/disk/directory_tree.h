@@ -1,7 +1,7 @@
 // Names models the directory tree of a simulated disk: the visible tree, the durable tree, and the journal of changes
 // between them. As in a journaling file system, making one change durable makes all earlier ones durable. A directory
 // exists while it contains a file, and renaming it renames everything below it atomically.
-//   differs: the simulated disk has no empty directories or hard links.
+//   differs: unlike the real file system under etcd, Orrery's simulated disk has no empty directories or hard links.
 #pragma once
 
 #include <cstdint>

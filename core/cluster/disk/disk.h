@@ -4,7 +4,7 @@
 // file's fsync also makes its name and all earlier directory changes durable. A directory exists while it contains a
 // file.
 //   errors: Errc::Io with the operation, path and reason, worded as a Go program would see them.
-//   differs: simulated directory renames are atomic, and the scheduler models disk latency.
+//   differs: etcd uses a real disk. On Orrery's, directory renames are atomic and the scheduler simulates latency.
 //   invariant 1: a copy is O(1), a write O(log n), never a copy of the file.
 //   invariant 2: what fsync and sync_dir covered survives every crash, except for rename_unordered.
 #pragma once

@@ -2,7 +2,7 @@
 // writes. Both are driven by the message's own field list; tests compare that list with the .proto files and the
 // bytes with libprotobuf's. Malformed input gives Errc::Corrupt, and an unknown sort order or target gives
 // Errc::InvalidSortOption, as in etcd.
-//   differs: etcd before 3.7 decodes v2 payloads; Orrery gives Errc::WrongUse.
+//   differs: etcd before 3.7 decodes Raft entries that contain v2 API requests; Orrery returns an error.
 //   from: etcd raft/raftpb, api/etcdserverpb, api/mvccpb, api/authpb, api/membershippb, server/lease/leasepb,
 //         server/storage/wal/walpb, server/etcdserver/api/snap/snappb
 #pragma once

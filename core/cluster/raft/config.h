@@ -1,7 +1,7 @@
 // Config holds the settings that a Raft node receives at startup. Durations are in ticks, and kNoLimit disables a
 // size limit.
-//   differs: etcd's Config includes the storage and logger. In Orrery, Raft owns the storage, and each call supplies
-//            the logger and random source (io.h).
+//   differs: etcd's raft.Config includes the log storage and logger. In Orrery, the Raft object owns the storage, and
+//            each call to it supplies the logger and random source (io.h).
 //   from: etcd raft raft.go (Config)
 #pragma once
 

@@ -1,6 +1,6 @@
 // Handles a client canceling a call or closing a watch stream.
 //   from: etcd server/etcdserver/api/v3rpc/watch.go (serverWatchStream.close)
-//   differs: etcd ends a canceled read at once; Orrery waits for the read index and discards the response.
+//   differs: etcd ends a canceled linearizable read at once; Orrery awaits the read index, then drops the response.
 // from: grpc-go internal/transport http2_server.go (handleRSTStream): the handler's context is cancelled; etcd
 //       server/etcdserver/api/v3rpc/watch.go (serverWatchStream.close)
 #include <algorithm>

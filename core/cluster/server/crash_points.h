@@ -1,7 +1,7 @@
 // Defines the named crash points (failpoints) used by commands such as "crash n2 at raftBeforeSave". A point is a
 // lane phase that is about to run, and etcd's gofail names map to the phase that follows them. Most phases are also
 // named LANE.PHASE ("apply.take-tx"), and a backend commit uses "commit.PHASE" in whichever lane runs it.
-//   differs: Orrery merges two etcd failpoints if nothing durable or visible happens between them.
+//   differs: two etcd failpoints are one crash point in Orrery if nothing durable or visible happens between them.
 //   from: etcd's gofail sites (server/etcdserver/raft.go, storage/wal, storage/backend, storage/mvcc)
 #pragma once
 

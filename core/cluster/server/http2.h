@@ -3,9 +3,9 @@
 // Streams take turns frame by frame, so a slow one does not block the others. Behind a closed window, responses queue
 // up to a quota; then the send loop blocks, the event channel fills, and finally the watcher becomes a victim.
 //   invariant: `queued` is the number of unsent bytes in the stream's messages.
-//   differs: etcd's HTTP/2 write quota is 64 KiB. Orrery uses the initial window size if that is smaller, so that the
-//            labs' small windows take effect at once. It does not split unary calls and client requests, which are
-//            small, into frames.
+//   differs: etcd queues up to 64 KiB of responses per HTTP/2 watch stream. Orrery lowers this quota to the initial
+//            window size if that is smaller, so that the labs' small windows take effect at once. Unlike etcd, Orrery
+//            does not split unary calls and client requests, which are small, into frames.
 //   units:   bytes; a frame's head (9) is not counted by windows.
 //   from: RFC 9113, 5.2 and 6.9; grpc-go internal/transport controlbuf.go (loopyWriter), flowcontrol.go (writeQuota)
 #pragma once

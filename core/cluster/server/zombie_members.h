@@ -1,9 +1,9 @@
 // Handles zombie members: records in the backend's `members` bucket that the v2 store does not have. Disaster recovery
 // can leave them behind. etcd 3.4 and 3.5 take the member list from the v2 store and never notice, but 3.6 takes it
 // from the backend, where the old members reappear (etcd #20967).
-//   differs: Orrery compares the v2 store's member list with the backend's only after a simulated `snapshot restore`
-//            or --force-new-cluster. In an opened data directory it always uses the backend's list, whereas etcd 3.4
-//            and 3.5 use the v2 store's.
+//   differs: Orrery compares the v2 store's member list with the backend's only after a simulated `snapshot restore` or
+//            --force-new-cluster. When it opens a real data directory, it always uses the backend's list, whereas etcd
+//            3.4 and 3.5 use the v2 store's.
 //   from: etcd server/etcdserver/api/membership/cluster.go (Recover, CleanupZombieMembersIfNeeded) of 3.5.26
 #pragma once
 

@@ -18,8 +18,8 @@
 //   invariant: opening returns a prefix of what was written, or an error.
 //   errors: Errc::Torn if the end of the log was only partly written (repair fixes this); Errc::Corrupt, with file,
 //            offset and reason, for other damage; Errc::Io for disk errors.
-//   differs: unlike etcd, Orrery truncates a leftover N.tmp before reuse, durably zeroes a torn write's remains
-//            before appending, and models file locks as a list of names.
+//   differs: Orrery truncates a leftover preallocated WAL segment (N.tmp) before reuse, and fsyncs after zeroing a torn
+//            write; etcd does neither. Orrery models etcd's WAL file locks as a list of names.
 //   also in: wal_open.cc, wal_cut.cc
 //   from: etcd server/storage/wal/wal.go (Create, Open, ReadAll, Save, cut, ReleaseLockTo), file_pipeline.go
 #pragma once

@@ -1,6 +1,6 @@
 // Opens a WAL: selects the segments, reads their records and repairs a torn final write.
-//   differs: when reading a WAL, etcd can restore overwritten entries that follow the snapshot, and Raft overwrites
-//            them again. Orrery discards them.
+//   differs: when reading a WAL, etcd can bring back entries after the snapshot index that a later leader had
+//            overwritten, and Raft must overwrite them again. Orrery discards those entries.
 #include <algorithm>
 #include <utility>
 

@@ -1,6 +1,6 @@
 // Implements the steps of a watch stream's receive loop and send loop.
-//   differs: if a watch with a later start revision joins the stream after a progress request, Orrery drops the
-//            notification. etcd's client delivers it, even to that watch.
+//   differs: if a watch with a later start revision joins a stream while a requested progress notification is pending,
+//            Orrery drops the notification. etcd's client delivers it, even to that watch.
 #include "watch/stream.h"
 
 #include <utility>

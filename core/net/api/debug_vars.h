@@ -1,5 +1,5 @@
 // Renders the /debug/vars page, with the command line and the Raft status.
-//   differs: of Go's memory statistics, Orrery's /debug/vars has only `Sys`, the whole process's memory.
+//   differs: etcd's /debug/vars has Go's memory statistics; Orrery's has only `Sys`, the whole process's memory.
 //   from: Go's expvar; etcd server/etcdserver/raft.go (raft.status), raft status.go (MarshalJSON)
 #pragma once
 

@@ -1,7 +1,7 @@
 // OperationCount counts the KV operations that each member applies, for /metrics. It observes simulation steps from
 // outside and counts each entry between its plan and its transaction, because counters inside a member would become
 // part of every world.
-//   differs: etcd's operation metrics count read-only transactions; Orrery's do not.
+//   differs: etcd_mvcc_range_total and etcd_mvcc_txn_total count read-only Txn requests in etcd, but not in Orrery.
 //   from: etcd server/storage/mvcc/metrics_txn.go
 #pragma once
 

@@ -1,5 +1,5 @@
 // PeerCounters counts the traffic between a member and one peer, for /metrics.
-//   differs: Orrery's peer RTTs all include the TLS handshake; only some of etcd's do.
+//   differs: in the peer round-trip metric, all of Orrery's samples include a TLS handshake; only some of etcd's do.
 //   from: etcd server/etcdserver/api/rafthttp/metrics.go
 #pragma once
 

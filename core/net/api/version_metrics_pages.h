@@ -1,6 +1,6 @@
 // Renders a member's /version and /metrics pages. Health checks also need reads, so they are in health_probes.h.
-//   differs: etcd metrics that Orrery does not measure are NaN or empty histograms. Backend commit and WAL sync
-//            durations measure the host's fsync calls, for all members together.
+//   differs: on /metrics, etcd metrics that Orrery does not measure are NaN or empty histograms. Orrery's backend
+//            commit and WAL sync durations measure the host's fsync calls, for all members together.
 //   from: etcd server/etcdserver/api/etcdhttp (metrics.go, version.go)
 #pragma once
 

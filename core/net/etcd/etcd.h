@@ -4,8 +4,8 @@
 // lines that test suites wait for match the selected release.
 // exit status: as in etcd, 2 for unparsable flags, 1 for a failed start, or the signal; also 2 for what only Orrery
 // rejects.
-//   differs: with Orrery's --members N, peer URLs apply only to the first member. If the default peer address is in
-//            use, etcd exits; a lone Orrery member runs without listening there.
+//   differs: Orrery's --members N runs N members in one process, and the peer URL flags apply only to the first. If the
+//            default peer address is in use, etcd exits; a single-member Orrery runs without listening there.
 //   from: etcd server/etcdmain/etcd.go, server/embed/etcd.go, pkg/osutil/interrupt_unix.go
 #pragma once
 

@@ -57,7 +57,7 @@ std::string identity_lines(const PeerIdentity& self) {
       joined(self.urls, ","));
 }
 
-// differs: in a cluster with 3.6 members, etcd 3.4 panics at the first unknown request; Orrery's 3.4 keeps running.
+// differs: among 3.6 members, etcd 3.4 panics at the first unknown request type; Orrery running as 3.4 continues.
 std::string why_refused(const PeerIdentity& self, std::string_view head) {
   const auto theirs = numbers_of(header_in(head, "x-server-version"));
   const auto least = numbers_of(header_in(head, "x-min-cluster-version"));

@@ -39,7 +39,7 @@ PeerTransport::PeerTransport(const PeerIdentity& self, std::shared_ptr<PeerTls> 
   thread_ = std::thread([this] { run(); });
 }
 
-// differs: after a clean shutdown, etcd's peers log "EOF"; Orrery cuts its streams, so they log "unexpected EOF".
+// differs: after a member's clean shutdown, its peers log "EOF" if it is etcd, but "unexpected EOF" if it is Orrery.
 PeerTransport::~PeerTransport() {
   {
     const std::scoped_lock lock(mutex_);

@@ -1,6 +1,6 @@
 // Builds etcd's log warnings about peers that are unreachable or rejected.
-//   differs: Orrery logs each peer warning once until that peer responds again. etcd logs every occurrence, hundreds
-//            per minute.
+//   differs: Orrery logs each warning about a failed peer connection once, until that peer responds again. etcd logs
+//            every occurrence, hundreds per minute.
 //   from:    etcd server/etcdserver/api/rafthttp stream.go (run, dial), http.go (checkClusterCompatibilityFromHeader),
 //            util.go (checkPostResponse), probing_status.go (monitorProbingStatus)
 #pragma once

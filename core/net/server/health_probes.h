@@ -1,6 +1,6 @@
 // Implements the /health, /livez and /readyz endpoints and their subpaths. Each probe is a list of checks. Some
 // inspect the member's state directly, and others issue a read and wait for its response.
-//   differs: Orrery lists health checks in a fixed order, etcd in Go's map order.
+//   differs: in /livez and /readyz responses, Orrery lists the checks in a fixed order, etcd in Go's map order.
 //   from: etcd server/etcdserver/api/etcdhttp/health.go (3.4: metrics.go)
 #pragma once
 

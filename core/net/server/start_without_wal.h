@@ -1,7 +1,7 @@
 // Handles starting a member whose backend file exists but whose WAL is missing. A single-member cluster keeps its
 // keys and starts a new log. A member of a larger cluster refuses to start, because its peers rely on state that it
 // has lost. Unreadable files are never overwritten.
-//   differs: after losing its WAL, etcd skips as many new entries as the old log had. Orrery applies them all.
+//   differs: with a backend but no WAL, etcd skips applying as many new entries as the old log had; Orrery skips none.
 //   from: etcd server/etcdserver/bootstrap.go (bootstrapBackend without a log)
 #pragma once
 

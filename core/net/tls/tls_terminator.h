@@ -3,8 +3,8 @@
 // h2. Certificate files are rechecked for each connection, so renewal needs no restart.
 // limits: ten seconds per handshake, 1,024 concurrent handshakes, and 256 KiB of unread data per direction. Beyond
 // these, a connection waits or is closed.
-//   differs: while renewed certificate files are unreadable or mismatched, Orrery uses the previous ones; etcd
-//            rejects all connections.
+//   differs: while renewed TLS certificate and key files are unreadable or mismatched, Orrery uses the previous ones;
+//            etcd rejects all new connections.
 //   from: etcd client/pkg/transport/listener.go (ServerConfig): with a trusted CA every client shows a certificate
 #pragma once
 

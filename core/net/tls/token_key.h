@@ -1,7 +1,7 @@
 // TokenKey signs and verifies JWTs with the operator's key from --auth-token. RSA and EC keys are PEM files, and an
 // HMAC key is the file's raw bytes. A public key alone can verify but not sign.
-//   differs: Orrery rejects mismatched JWT keys, or the wrong curve for the signing method, at startup; etcd fails at
-//            the first login, or never.
+//   differs: Orrery rejects mismatched JWT public and private keys, or the wrong curve for the signing method, at
+//            startup. etcd before 3.6 can accept mismatched keys, and etcd reports a wrong curve only at login.
 //   from: etcd server/auth/jwt.go, options.go; RFC 7518 section 3
 #pragma once
 

@@ -1,7 +1,7 @@
 // Implements a simulated client's watch streams: creating watches, receiving responses and resuming after a
 // disconnect.
-//   differs: etcd's client creates a stream's watches one at a time, and gives a requested progress notification to
-//            all. A simulated client creates them at once, and notifies only the first open watch.
+//   differs: etcd's client creates a stream's watches one at a time, and gives a requested progress notification to all
+//            of them. Orrery's simulated client creates them at once, and notifies only the first open watch.
 // from: etcd clientv3/watch.go (newWatchClient, serveSubstream: nextRev; openWatchClient)
 #include <algorithm>
 #include <utility>

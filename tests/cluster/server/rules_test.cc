@@ -141,9 +141,10 @@ std::string had(const BugRow& row, Version line) {
 std::string section() {
   std::string out =
       "\n## Behavior by patch release\n\n"
-      "With `--as v3.5.26`, a member reports that version and has its rules and known bugs.\n"
-      "The newest releases are 3.4.45, 3.5.37, 3.6.18 and 3.7.5. Of their changes since 3.5.33, "
-      "3.6.14 and 3.7.1, Orrery models only the directory fsync fixes per patch.\n"
+      "With `--as v3.5.26`, a member reports that etcd release and has its behavior and bugs.\n"
+      "The newest releases are 3.4.45, 3.5.37, 3.6.18 and 3.7.5. Among releases after 3.5.33, "
+      "3.6.14 and 3.7.1, the only changes that depend on the patch number in Orrery are the "
+      "directory fsync fixes.\n"
       "The first two tables give the release that introduced each rule or flag. Generated from\n"
       "`core/cluster/compat` by `ORRERY_REWRITE=1 build/bin/server_test "
       "--gtest_filter='RulesPage*'`.\n\n"

@@ -2,8 +2,8 @@
 // change adds or removes at most one voter, so the old and new majorities always overlap (thesis 4.1). A larger
 // change uses joint consensus: entering copies the voters to the outgoing half and edits the incoming half, and
 // leaving drops the outgoing half (section 6 of the paper).
-//   differs: etcd edits the progress map during a configuration change. In Orrery the change only reports which
-//            members lost their progress, and the leader, which alone has that map, updates it.
+//   differs: etcd edits Raft's progress map during a configuration change. In Orrery the change only reports which
+//            members it removed, and the leader, which alone has that map, updates it.
 //   also in: conf_change_text.cc
 //   from: raft paper section 6, thesis 4.1 to 4.3; etcd raft confchange/confchange.go, confchange/restore.go
 #pragma once

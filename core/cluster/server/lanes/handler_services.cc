@@ -239,8 +239,8 @@ bool is_grant_under_way(const ConstContext& look, const HandlerLane& handler) {
 namespace {
 
 // Whether the server still considers itself the leader although Raft already knows of another.
-// differs: before renewing a lease, a stalled etcd leader confirms its leadership with its peers; Orrery checks only
-//   locally.
+// differs: before renewing a lease, an etcd leader that has stalled confirms its leadership with its peers; Orrery's
+//   leader checks only its own Raft state.
 bool was_replaced(const Context& context) {
   const VolatileState& run = context.run;
   return context.behavior().leases.deposed_leader_refuses_renewals && is_leader(run) &&

@@ -1,7 +1,7 @@
 // KeyService is a minimal client for etcd's v2 HTTP keys API, which discovery services use. All keys are under one
 // base URL, and redirects are followed.
-//   differs: Orrery verifies HTTPS discovery URLs against the system's certificate authorities and uses no proxy. It
-//            rejects schemes other than http and https, whereas etcd retries forever.
+//   differs: etcd can reach an HTTPS discovery URL through --discovery-proxy; Orrery rejects that combination. Orrery
+//            also rejects a discovery URL that is not http or https, whereas etcd retries forever.
 //   from: etcd client/v2 client.go (redirectFollowingHTTPClient), keys.go (httpKeysAPI)
 #pragma once
 

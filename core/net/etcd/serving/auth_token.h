@@ -1,5 +1,5 @@
 // Parses --auth-token for `serve` and `etcd`, which selects the token type and the JWT key files.
-//   differs: an empty --auth-token disables tokens in etcd; Orrery does not support it.
+//   differs: an empty --auth-token disables tokens in etcd; Orrery rejects it at startup.
 //   from: etcd server/auth/store.go (NewTokenProvider, decomposeOpts), options.go
 #pragma once
 

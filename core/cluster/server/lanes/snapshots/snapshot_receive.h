@@ -1,5 +1,5 @@
 // The snapshot receive lane saves a snapshot from the leader to a file, and only then passes its message to Raft.
-//   differs: etcd can receive several snapshots at once, Orrery only one.
+//   differs: an etcd member can receive several Raft snapshots at once, an Orrery member only one.
 //   from: etcd server/etcdserver/api/rafthttp/http.go (snapshotHandler), api/snap/db.go (SaveDBFrom)
 #pragma once
 

@@ -70,7 +70,8 @@ inline constexpr std::array kRaftMember{
               "persisted) log.",
               "etcd raft log_unstable.go (unstable)"},
     Invariant{"the stable log reaches to the unstable one",
-              "There is no gap between stable storage and the unstable log.", kRaftLog},
+              "No index is missing between the persisted and the unpersisted log entries.",
+              kRaftLog},
     Invariant{"an entry stands at its index",
               "Log indexes are consecutive, without gaps or duplicates.", "Raft paper 5.3"},
     Invariant{"terms in the log never fall", "Terms never decrease along the log.",
@@ -102,8 +103,8 @@ inline constexpr std::array kRaftMember{
               "The leader tracks progress for every voter and learner.", kRaftConfig},
     Invariant{"learners are no voters", "No member is both a voter and a learner.", kRaftConfig},
     Invariant{"next learners are outgoing voters",
-              "A voter that is being demoted stays in the outgoing half of the joint configuration "
-              "until the joint phase ends.",
+              "A voter being demoted to learner remains a voter in the old configuration until "
+              "joint consensus ends.",
               kRaftConfig},
     Invariant{"only a joint configuration is left automatically",
               "AutoLeave is set only in a joint configuration.", kRaftConfig},
@@ -119,8 +120,8 @@ inline constexpr std::array kMembers{
               "etcd issue #17780", "tests/golden/museum/B2-revision-falls.crank",
               "Revision never decreases"},
     Invariant{"CiCoupled",
-              "The consistent index stored in the backend covers every entry whose effects the "
-              "backend contains, so no entry is applied twice after a restart.",
+              "The backend's consistent index is at least the index of the last entry that changed "
+              "the backend, so a restart applies no entry twice.",
               "etcd issue #11651", "tests/golden/hunted-three-years.crank",
               "Consistent index covers backend"},
     Invariant{"AppliedIsCommitted", "No entry is applied before it is committed.",
@@ -152,15 +153,15 @@ inline constexpr std::array kAtRest{
         "Every acknowledged write is present on every member, at the revision in its response.",
         kEtcdReads, kDiverged, "Acknowledged writes are kept"},
     Invariant{"LinearizableReads",
-              "A linearizable read reflects every revision that a client had observed before the "
+              "A linearizable read reflects every revision that any client had observed before the "
               "read began.",
               kEtcdReads, kDiverged, "No stale reads"},
     Invariant{"ReadsTellTheTruth",
               "A read returns the contents of the store at the revision that it reports.",
               kEtcdReads, kDiverged, "Reads match their revision"},
     Invariant{"LeaseKeysGone",
-              "No key is attached to a revoked lease, and the lessor and the store agree on the "
-              "attached keys.",
+              "No key is attached to a revoked lease, and the lessor and the store agree on each "
+              "key's lease.",
               "etcd server/lease/lessor.go (Lessor)"},
     Invariant{"MemberEq",
               "On each member, the member list and the Raft configuration have the same voters and "
@@ -188,8 +189,8 @@ inline constexpr std::array kWatches{
     Invariant{"WatchReliable", "A watch skips no event between two events that it delivers.",
               kEtcdWatch, kWatchTest},
     Invariant{"WatchResumable",
-              "A watch that starts at an uncompacted revision receives every later event, so "
-              "compaction must keep those events' records.",
+              "A watch that starts at an uncompacted revision receives every event from that "
+              "revision on. Compaction must keep those events.",
               kEtcdWatch, "tests/golden/museum/A1-lost-delete.crank", "A watch misses nothing"},
     Invariant{
         "WatchBookmarkable",
@@ -222,8 +223,8 @@ inline constexpr std::array kServices{
               "etcd server/lease/lessor.go (Lessor)",
               "tests/sim/invariants/service_invariants_test.cc", "No lease expires early"},
     Invariant{"LeaseEnds",
-              "A lease that is not renewed expires even if leaders change: a checkpointed "
-              "remaining TTL is never reset.",
+              "An unrenewed lease eventually expires. If its remaining TTL was checkpointed, a new "
+              "leader does not restore the full TTL.",
               "etcd server/lease/lessor.go (Lessor)",
               "tests/golden/museum/B20-leases-for-ever.crank"},
     Invariant{
@@ -241,7 +242,7 @@ inline constexpr std::array kServices{
     Invariant{"AlarmIsTrue", "No CORRUPT alarm is raised while all members have the same data.",
               "etcd issue #15919", "tests/golden/museum/B27-false-alarm.crank"},
     Invariant{"OneHolder",
-              "Among the clients that believe they hold a lock, at most one has a lock key that "
+              "If several clients believe they hold the same lock, at most one of their lock keys "
               "still exists.",
               "etcd client/v3/concurrency/mutex.go (Mutex)"},
 };
@@ -254,23 +255,24 @@ inline constexpr std::string_view kAuthStore = "core/cluster/auth/auth_store.h";
 
 inline constexpr std::array kStructures{
     Invariant{"GenerationsEndWithTombstone",
-              "In the key index, only a key's last generation (its revisions since the last "
-              "deletion) may be empty.",
+              "In the key index, each deletion of a key starts a new generation of revisions. Only "
+              "the last generation may be empty.",
               kKeyIndex},
     Invariant{"RevisionsAscend", "The revisions of a key are in ascending order.", kKeyIndex},
     Invariant{"VersionCountsChanges",
-              "In the key index, a generation's version counter is at least its number of "
-              "uncompacted revisions.",
+              "In the key index, each generation (a key's life from creation to deletion) has a "
+              "version count of at least its number of uncompacted revisions.",
               kKeyIndex},
-    Invariant{"ModifiedIsNewest",
-              "In the key index, no revision of a key is newer than the key's modified revision.",
-              kKeyIndex},
+    Invariant{
+        "ModifiedIsNewest",
+        "In the key index, a key's last-modified revision is at least its newest listed revision.",
+        kKeyIndex},
     Invariant{"NoEmptyHistory", "Every key in the key index has at least one revision.",
               "core/cluster/mvcc/tree_index.h"},
     Invariant{"CompactedWasReached",
               "The compaction revision does not exceed the current revision.", kStore},
     Invariant{"IndexedRowExists",
-              "Every revision in the index has a key-value record in the backend.", kStore},
+              "Every revision in the key index has a key-value record in the backend.", kStore},
     Invariant{
         "a watcher is in exactly one place",
         "A watcher has exactly one state: synced, unsynced or victim (blocked by a full channel).",
@@ -280,11 +282,11 @@ inline constexpr std::array kStructures{
         "An unsynced watcher is behind the store's revision, unless a snapshot was just restored.",
         kWatchStore},
     Invariant{"minRev is never below the start revision",
-              "A watcher never waits for a revision before its start revision.", kWatchStore},
-    Invariant{
-        "only an unsynced watcher is marked as restored",
-        "A watcher's restore flag, which a snapshot sets, is cleared once the watcher catches up.",
-        kWatchStore},
+              "The next revision that a watcher expects (minRev) is at least its start revision.",
+              kWatchStore},
+    Invariant{"only an unsynced watcher is marked as restored",
+              "Restoring a snapshot sets a watcher's restore flag, and catching up clears it.",
+              kWatchStore},
     Invariant{"a watcher's stream is open", "Every watcher belongs to an open watch stream.",
               kWatchStore},
     Invariant{"an unsynced watcher, and nobody else, has a turn",
@@ -295,14 +297,15 @@ inline constexpr std::array kStructures{
         "The synced and unsynced watcher groups contain exactly the watchers in those states.",
         kWatchStore},
     Invariant{"the interval tree is a valid one",
-              "The interval tree's ordering, red-black colors and subtree maximums are correct.",
+              "The interval tree of watched key ranges has correct ordering, red-black colors and "
+              "subtree maximums.",
               "core/base/containers/interval_tree.h"},
     Invariant{"a victim batch holds known watchers",
               "The victim list (watchers blocked by full channels) contains no canceled watcher.",
               kWatchStore},
     Invariant{"an event channel holds at most its slots",
-              "A watch channel never exceeds its capacity; a watcher whose events do not fit "
-              "becomes a victim.",
+              "A watch channel never exceeds its capacity; a watcher whose events do not fit is "
+              "blocked (a victim).",
               kWatchStore},
 };
 
@@ -325,8 +328,8 @@ inline constexpr std::array kByTests{
 
 inline constexpr std::array kRuns{
     Invariant{"OrderOfProgress",
-              "On each member, applied <= committed <= last index, and the persisted consistent "
-              "index is not ahead of the one in memory.",
+              "On each member, applied index <= commit index <= last log index, and the consistent "
+              "index on disk never exceeds that in memory.",
               "Raft paper Figure 2", "tests/sim/invariants/invariants_test.cc", "Index order"},
     Invariant{"AgendaMatchesState",
               "The simulator's event queue holds exactly the actions that are possible in the "
@@ -360,8 +363,8 @@ inline constexpr std::array kInvariantGroups{
                    "only in the tests of `core/cluster/lease` and `core/cluster/auth`",
                    invariants::kByTests},
     InvariantGroup{"Simulator and liveness",
-                   "while fuzzing and when you run `show violations`. The first two are checked "
-                   "only if the cluster is idle",
+                   "while fuzzing and when you run `show violations`. It checks `OrderOfProgress` "
+                   "and `AgendaMatchesState` only if the cluster is idle",
                    invariants::kRuns},
 };
 

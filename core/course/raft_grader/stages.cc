@@ -64,7 +64,9 @@ constexpr std::array kProtocolRules{
     StageRule{"answers", 2,
               "The program responds to every event, and the members exchange messages"},
     StageRule{"forgets", 1, "A start event resets all volatile state"},
-    StageRule{"repeats", 2, "A new process gives the same responses to the same events"},
+    StageRule{
+        "repeats", 2,
+        "The program is deterministic: a new process gives the same responses to the same events"},
 };
 constexpr std::array kProtocolChecks{Check{"answers", scenarios::exchange_messages}};
 
@@ -103,11 +105,13 @@ constexpr std::array kElectionSearches{Search{"single", kElections}};
 // -- Lab 23
 
 constexpr std::array kVoteRules{
-    StageRule{
-        "vote", 4,
-        "A member that has voted and crashed does not vote for another candidate in that term"},
-    StageRule{"saved", 3, "State is saved before any message that depends on it is sent"},
-    StageRule{"single", 3, "No term has two leaders, regardless of crashes"},
+    StageRule{"vote", 4,
+              "A member that votes, crashes and restarts does not vote for a different candidate "
+              "in the same term"},
+    StageRule{"saved", 3,
+              "A member saves its term and vote to disk before it sends any message that depends "
+              "on them"},
+    StageRule{"single", 3, "No term has two leaders, even if members crash and restart"},
 };
 constexpr std::array kVoteMeanings{
     Meaning{SafetyEventKind::VoteForgotten, "vote"},
@@ -128,11 +132,17 @@ constexpr std::array kVoteSearches{
 // -- Lab 24
 
 constexpr std::array kReplicationRules{
-    StageRule{"order", 4, "Every member applies the clients' requests in the same order"},
+    StageRule{"order", 4, "All members apply the same client requests in the same order"},
     StageRule{"away", 3, "Requests succeed while one of three members is down"},
-    StageRule{"majority", 3, "No entry is applied without a majority"},
-    StageRule{"redirect", 2, "A follower redirects clients to the leader"},
-    StageRule{"few", 3, "Ten writes and an idle period take at most 500 messages"},
+    StageRule{"majority", 3,
+              "No entry is applied, or acknowledged to a client, until a majority of the members "
+              "have it"},
+    StageRule{"redirect", 2,
+              "A follower either redirects a client to the leader or forwards the client's request "
+              "to the leader"},
+    StageRule{"few", 3,
+              "Three members exchange at most 500 messages in total while they commit ten writes "
+              "and then idle for up to 2 s"},
 };
 constexpr std::array kReplicationMeanings{Meaning{SafetyEventKind::Silence, "order"}};
 constexpr std::array kReplicationChecks{
@@ -148,12 +158,19 @@ constexpr std::array kReplicationChecks{
 // -- Lab 25
 
 constexpr std::array kRepairRules{
-    StageRule{"catch-up", 3, "A lagging follower catches up"},
-    StageRule{"give-way", 3, "Conflicting uncommitted entries are overwritten"},
+    StageRule{"catch-up", 3, "A follower that has missed entries receives them from the leader"},
+    StageRule{"give-way", 3,
+              "If a follower's entry conflicts with the leader's log, the follower deletes that "
+              "entry and all later ones"},
     StageRule{"quick", 3,
-              "The start of fifty conflicting entries is found in at most 25 round trips"},
-    StageRule{"old-term", 3, "An entry from an earlier term is not committed by counting replicas"},
-    StageRule{"safety", 3, "An applied entry never changes"},
+              "If a follower has 50 conflicting entries, the leader finds where their logs diverge "
+              "in at most 25 round trips"},
+    StageRule{
+        "old-term", 3,
+        "A leader does not commit an entry from an earlier term just because a majority stores it"},
+    StageRule{
+        "safety", 3,
+        "Once a member has applied an entry, no member applies a different entry at that index"},
 };
 constexpr std::array kRepairMeanings{
     Meaning{SafetyEventKind::OldTermEntry, "old-term"},
@@ -233,12 +250,16 @@ constexpr std::array kStoreSearches{
 // In bytes: thirty entries in the node protocol's encoding, plus the store.
 constexpr std::int64_t kRoom = 6'000;
 constexpr std::array kSnapshotRules{
-    StageRule{"room", 4, "A disk of 6,000 bytes is enough for 1,000 writes"},
+    StageRule{"room", 4,
+              "Each member compacts its log so that its saved state never exceeds 6,000 bytes "
+              "during 1,000 writes"},
     StageRule{"store-sent", 4, "A follower that is far behind receives a snapshot"},
-    StageRule{"power", 3,
-              "No committed entry is lost in a crash while a snapshot is saved or installed"},
+    StageRule{
+        "power", 3,
+        "No committed entry is lost if a member crashes while it saves or installs a snapshot"},
     StageRule{"same", 4,
-              "The store stays linearizable and applies each request once with snapshots"},
+              "When members use snapshots, the client history is still linearizable and each "
+              "request is applied only once"},
 };
 constexpr std::array kSnapshotMeanings{Meaning{SafetyEventKind::DiskFull, "room"},
                                        Meaning{SafetyEventKind::Silence, "store-sent"}};

@@ -120,7 +120,7 @@ TEST(LabProgram, ContinueSaysWhatWasLeftUndoneAndWhatTheAnswerWas) {
 
 TEST(LabProgram, TaskAloneRepeatsTheTaskWithItsFirstNumbers) {
   const Ran ran = orrery("lab 13", "put cat 1\ntask\n");
-  const std::size_t first = ran.out.find("Task: Give cat the create_revision ");
+  const std::size_t first = ran.out.find("Task: Make the key cat have create_revision ");
   ASSERT_NE(first, std::string::npos) << ran.out;
   const std::string words = ran.out.substr(first, ran.out.find("\n\n", first) - first);
   EXPECT_NE(ran.out.find(words, first + 1), std::string::npos) << ran.out;

@@ -16,7 +16,7 @@ constexpr std::array kClientFlags{
     FlagRow{"client", '\0', "CLIENT", "",
             "the client that sends the request (or start the line with \"as c2:\")"},
     FlagRow{"background", '\0', "", "",
-            "do not wait for the response (or end the line with \"&\")"},
+            "do not wait for the response (same as ending the line with \"&\")"},
 };
 
 }  // namespace

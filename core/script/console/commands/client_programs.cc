@@ -146,10 +146,10 @@ Result<client::ClientCommand> begin_monkey(const Arguments& arguments) {
 constexpr std::array kSnapshotFlags{
     FlagRow{"initial-cluster-token", '\0', "VALUE", "",
             "restore: token from which the new cluster and member IDs are derived", "", "restore"},
-    FlagRow{"bump-revision", '\0', "AMOUNT", "", "restore: raise the revision by this much", "0",
-            "restore"},
+    FlagRow{"bump-revision", '\0', "AMOUNT", "",
+            "restore: add this amount to the snapshot's revision", "0", "restore"},
     FlagRow{"mark-compacted", '\0', "", "",
-            "restore: mark the raised revision as compacted; required with --bump-revision", "",
+            "restore: mark all earlier revisions as compacted; required with --bump-revision", "",
             "restore"},
     FlagRow{"skip-hash-check", '\0', "", "",
             "restore: accept a db file that was copied from a data directory", "", "restore"},
@@ -203,20 +203,23 @@ constexpr std::array kMonkeyFlags{
 };
 
 constexpr std::array kProgramCommands{
-    CommandRow{.name = "snapshot",
-               .usage = "(save FILE | status FILE | restore FILE [MEMBER...])",
-               .flags = kSnapshotFlags,
-               .help = "saves, inspects or restores a snapshot file. `restore` stops the given "
-                       "members (default: all) and starts them as a new cluster from the snapshot",
-               .example = "snapshot save backup.db",
-               .act = snapshot,
-               .begin = begin_snapshot,
-               .is_call = true},
+    CommandRow{
+        .name = "snapshot",
+        .usage = "(save FILE | status FILE | restore FILE [MEMBER...])",
+        .flags = kSnapshotFlags,
+        .help =
+            "saves, inspects or restores a snapshot file. `restore` stops the given members "
+            "(default: all) and rebuilds their disks as a new cluster. Start them with `restart`",
+        .example = "snapshot save backup.db",
+        .act = snapshot,
+        .begin = begin_snapshot,
+        .is_call = true},
     CommandRow{.name = "lock",
                .usage = "KEY [TEXT]",
                .flags = kLockFlags,
                .help = "acquires a distributed lock, like etcdctl lock, and holds it until "
-                       "`cancel`. If TEXT is an `echo` command, runs it and then releases the lock",
+                       "`cancel`. With a command as TEXT (only `echo` is supported), it runs the "
+                       "command and unlocks",
                .example = "lock mutex --name a",
                .begin = begin_lock,
                .is_call = true},

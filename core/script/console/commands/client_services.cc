@@ -173,7 +173,7 @@ constexpr std::array kUserFlags{
     FlagRow{"no-password", '\0', "", "", "add: create a user without password authentication", "",
             "add"},
     FlagRow{"new-user-password", '\0', "TEXT", "",
-            "add: the new user's password, as an alternative to NAME:PASSWORD", "",
+            "add: the new user's password, instead of `user add NAME:PASSWORD`", "",
             "!--no-password add"},
 };
 
@@ -186,8 +186,7 @@ constexpr std::array kRoleFlags{
 
 constexpr std::array kMemberFlags{
     FlagRow{"peer-urls", '\0', "URLS", "", "add, update: the member's peer URLs", "", "add update"},
-    FlagRow{"learner", '\0', "", "", "add: add the member as a learner (a non-voting member)", "",
-            "add"},
+    FlagRow{"learner", '\0', "", "", "add: make the new member a learner (non-voting)", "", "add"},
 };
 
 constexpr std::array kEndpointFlags{
@@ -197,7 +196,7 @@ constexpr std::array kEndpointFlags{
 };
 
 constexpr std::array kDefragFlags{
-    FlagRow{"cluster", '\0', "", "", "query every member of the cluster"},
+    FlagRow{"cluster", '\0', "", "", "defragment every member of the cluster"},
 };
 
 constexpr std::array kServiceCommands{

@@ -80,14 +80,14 @@ constexpr std::array kWatchFlags{
     FlagRow{"prev-kv", '\0', "", "", "include the previous key-value pair in each event"},
     FlagRow{"progress-notify", '\0', "", "", "request periodic progress notifications while idle"},
     FlagRow{"require-leader", '\0', "", "",
-            "cancel the watch if its member has no leader; the default for `etcdctl watch` and at "
-            "the `orrery console` prompt"},
+            "cancel the watch if its member has no leader. On by default in `etcdctl watch` and "
+            "`orrery console`"},
     FlagRow{"name", '\0', "NAME", "", "name of the watch (default: w1, w2, ...)", "", "", 1},
     FlagRow{"window", '\0', "COUNT", "",
-            "HTTP/2 flow-control window of the streams on the watch's new connection, in bytes",
+            "HTTP/2 flow-control window per stream in bytes, if the watch opens a new connection",
             "0"},
     FlagRow{"frame", '\0', "COUNT", "",
-            "maximum HTTP/2 frame size of the watch's new connection, in bytes", "0"},
+            "maximum HTTP/2 frame size in bytes, if the watch opens a new connection", "0"},
     FlagRow{"slow", '\0', "", "",
             "stop reading from the watch as soon as it is created, to simulate a slow client"},
     FlagRow{"with", '\0', "WATCH", "",

@@ -38,11 +38,11 @@ CommandRow listen_command();
 inline constexpr std::array kBinaryFlags{
     FlagRow{"as", '\0', "VERSION", "", "simulate this etcd release without its known bugs"},
     FlagRow{"preset", '\0', "PRESET", "",
-            "simulate this etcd release with only its own bugs (those that Orrery reproduces)"},
+            "simulate this etcd release, including its known bugs that Orrery reproduces"},
     FlagRow{"bug", '\0', "BUGS", "",
             "switch on these historical etcd bugs (comma-separated), or none", "", "", 0, "quirk"},
     FlagRow{"exact", '\0', "", "",
-            "simulate the patch release's version number and behavior, not just its minor version"},
+            "simulate the exact patch release given to --as or --preset (3.4.23 rather than 3.4)"},
 };
 
 }  // namespace orrery::lang

@@ -98,10 +98,11 @@ constexpr std::array kCompactionFlags{
     FlagRow{"physical", '\0', "", "",
             "respond only after the compacted revisions are deleted from the backend"},
     FlagRow{"batch-limit", '\0', "N", "",
-            "revisions deleted per batch; cannot change after the run's first compaction"},
+            "number of revisions deleted per batch; cannot be changed after the first compaction"},
     FlagRow{"crash", '\0', "MEMBER", "", "crash this member in the middle of the compaction"},
     FlagRow{"at", '\0', "POINT", "",
-            "the failpoint at which the --crash member crashes (default: before the last batch)"},
+            "with --crash, the failpoint at which to crash (default: before the compaction's last "
+            "batch)"},
 };
 
 constexpr std::array kCompactionCommands{

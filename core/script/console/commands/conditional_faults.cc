@@ -26,7 +26,7 @@ Result<void> check_condition(const Arguments& arguments) {
 constexpr std::array kMomentCommands{
     CommandRow{.name = "when",
                .usage = "EXPR TEXT",
-               .help = "waits for a condition to become true, then injects the given fault once. "
+               .help = "waits until EXPR is true, then runs the fault command TEXT once. "
                        "Add `for 3s` to end the fault after 3 seconds",
                .example = R"(when value("/lock") == "A" hold n1->n3 for 3s)",
                .act = await,

@@ -316,14 +316,14 @@ constexpr std::array kPartitionFlags{
 
 constexpr std::array kCampaignFlags{
     FlagRow{"alone", '\0', "", "",
-            "advance only this member's election timer, so followers of a crashed leader may still "
+            "do not advance other members' timers. Members that recently heard from a leader then "
             "refuse to vote (always on in labs)"},
 };
 
 constexpr std::array kFaultCommands{
     CommandRow{.name = "fire",
                .usage = "MEMBER TIMER",
-               .help = "skips ahead to fire a member's timer",
+               .help = "advances the clock until a member's timer fires",
                .example = "fire n1 tick",
                .actions = fire},
     CommandRow{.name = "campaign",
@@ -333,20 +333,21 @@ constexpr std::array kFaultCommands{
                .example = "campaign n2",
                .act = campaign_now,
                .actions = campaign},
-    CommandRow{.name = "crash",
-               .usage = "MEMBER [keep (all | none | torn N)] [at POINT]",
-               .help =
-                   "crashes a member. `keep` chooses which unsynced writes survive (`torn N`: each "
-                   "file's first N unsynced sectors). `at POINT` first runs to that failpoint",
-               .example = "crash n2 keep torn 1 at raftBeforeSave",
-               .usual = "keep none",
-               .act = crash_at,
-               .actions = crash},
+    CommandRow{
+        .name = "crash",
+        .usage = "MEMBER [keep (all | none | torn N)] [at POINT]",
+        .help =
+            "crashes a member. `keep` chooses which unsynced writes survive; `torn N` keeps each "
+            "file's first N unsynced sectors. `at POINT` delays the crash until that failpoint",
+        .example = "crash n2 keep torn 1 at raftBeforeSave",
+        .usual = "keep none",
+        .act = crash_at,
+        .actions = crash},
     CommandRow{.name = "restart",
                .usage = "MEMBER",
                .flags = kRestartFlags,
-               .help = "restarts a crashed member. Options can change its etcd release, bug "
-                       "switches or flags, and later restarts keep those changes",
+               .help = "restarts a crashed member. Options can change its etcd release, simulated "
+                       "bugs or flags, and later restarts keep those changes",
                .example = "restart n2 --as v3.4.23 --bug none",
                .actions = restart},
     CommandRow{.name = "join",
@@ -370,15 +371,15 @@ constexpr std::array kFaultCommands{
     CommandRow{
         .name = "select",
         .usage = "MEMBER (read (leader-changed | answer | timeout) | proposal (result | timeout))",
-        .help = "etcd waits for a read or a proposal in a Go `select`. This command chooses which "
-                "case wins when several are ready (default: the first one listed)",
+        .help = "decides a race in the Go `select` where etcd waits for a read or proposal. If "
+                "several cases are ready, the named case wins (default: the first listed)",
         .example = "select n1 read answer",
         .actions = select_case},
     CommandRow{.name = "partition",
                .usage = "GROUPS",
                .flags = kPartitionFlags,
-               .help = "partitions the network into groups of members. A single group is isolated "
-                       "from all other members",
+               .help = "partitions the network into groups of members. If you give only one group, "
+                       "it is isolated from the other members",
                .example = "partition n1 | n2 n3",
                .actions = partition,
                .check = has_each_once},

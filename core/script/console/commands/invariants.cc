@@ -96,8 +96,8 @@ constexpr std::array kInvariantCommands{
     CommandRow{.name = "expect",
                .usage = "(output [WATCH] | ASSERTION)",
                .block = Block::Output,
-               .help = "asserts that a condition is true. `expect output` asserts that the last "
-                       "client command (or WATCH) printed the lines that follow",
+               .help = "asserts that a condition is true. `expect output` compares the following "
+                       "script lines with the output of WATCH or the last client command",
                .example = "expect all m: m.applied == n1.applied",
                .act = expect},
     CommandRow{.name = "always",
@@ -107,7 +107,7 @@ constexpr std::array kInvariantCommands{
                .act = always},
     CommandRow{.name = "forget",
                .usage = "(N | NAME)",
-               .help = "removes an invariant that was added with `always`, or a breakpoint",
+               .help = "removes breakpoint N, or the invariant NAME that `always` added",
                .example = "forget together",
                .act = forget},
     CommandRow{.name = "invariants",

@@ -202,8 +202,8 @@ Result<void> is_limit(const Arguments& arguments) {
 
 constexpr std::array kFocusFlags{
     FlagRow{"entry", '\0', "N", "", "select the log entry with this index"},
-    FlagRow{"revision", '\0', "N", "", "select this revision of --key"},
-    FlagRow{"key", '\0', "KEY", "", "the key that --revision belongs to"},
+    FlagRow{"revision", '\0', "N", "", "select this revision of the key given by --key"},
+    FlagRow{"key", '\0', "KEY", "", "the key whose revision --revision selects"},
     FlagRow{"watcher", '\0', "KEY", "",
             "select this watcher, by the name that `show MEMBER watch` prints"},
     FlagRow{"hide-commit", '\0', "", "",
@@ -255,19 +255,20 @@ constexpr std::array kLabCommands{
                .help = "shows a paragraph of text to the student",
                .example = "say The leader now writes the entry to its own WAL.",
                .build = say},
-    CommandRow{
-        .name = "ask",
-        .usage = "TEXT",
-        .block = Block::Ask,
-        .help =
-            "asks the student to predict what the cluster will do. The lines below it define the "
-            "question. `* TEXT | CONDITION` is a choice that is correct if CONDITION holds. `? "
-            "EXPR` asks for the value of an expression. `= TEXT` explains the answer. `~` records "
-            "the question's original wording, so that old saved answers still match",
-        .example = "ask Which revision does the first put get?\n* 1 | leader.rev == 1\n* 2 | "
+    CommandRow{.name = "ask",
+               .usage = "TEXT",
+               .block = Block::Ask,
+               .help = "asks the student to predict what the cluster will do. The script lines "
+                       "after `ask` define the answers. `* TEXT | CONDITION` is a choice that is "
+                       "correct if CONDITION holds. `? EXPR` asks for the value of an expression. "
+                       "`= TEXT` explains the answer. "
+                       "If you reword the question, `~ TEXT` keeps its old wording, which "
+                       "identifies students' saved answers",
+               .example =
+                   "ask Which revision does the first put get?\n* 1 | leader.rev == 1\n* 2 | "
                    "leader.rev == "
                    "2\n= An empty store is at 1.",
-        .build = ask},
+               .build = ask},
     CommandRow{.name = "reveal",
                .help = "shows the correct answer to the most recent `ask` question, computed from "
                        "the cluster's current state",
@@ -286,14 +287,14 @@ constexpr std::array kLabCommands{
                .act = goal},
     CommandRow{.name = "aim",
                .usage = "CONDITION",
-               .help = "sets the goal of a lab task that has no reference solution. It replaces "
-                       "`goal` in the students' copy of a lab",
+               .help = "sets a lab task's goal, like `goal`, but needs no reference solution. "
+                       "Students' copies of labs omit the solutions, so they use `aim`",
                .example = "aim leader == n2",
                .act = state},
     CommandRow{.name = "limit",
                .usage = "NAME COUNT",
                .help = "limits how often the student may use a command in a lab task. `limit "
-                       "operations 5` allows five client requests and faults in total",
+                       "operations 5` allows five operations (client requests or faults)",
                .example = "limit crash 1",
                .act = state,
                .check = is_limit},
@@ -316,7 +317,7 @@ constexpr std::array kLabCommands{
     CommandRow{.name = "sweep",
                .usage = "CONDITION",
                .help = "asks the student at which steps a power failure would make CONDITION "
-                       "false. The student chooses among the steps since the last request",
+                       "false. The choices are the steps since the last client request",
                .example = "sweep leader.exists(\"hello\")",
                .act = sweep},
     CommandRow{.name = "vary",
@@ -327,8 +328,8 @@ constexpr std::array kLabCommands{
                .act = state},
     CommandRow{.name = "some",
                .usage = "N TEXT",
-               .help = "repeats a command a random number of times, from 1 to N, so that different "
-                       "students see different revisions",
+               .help = "repeats a command a random number of times, from 1 to N, so that revision "
+                       "numbers differ between students",
                .example = "some 9 put old% 1",
                .act = some},
     CommandRow{.name = "answer",

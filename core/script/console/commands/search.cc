@@ -178,8 +178,8 @@ constexpr std::array kSearchCommands{
                .act = futures},
     CommandRow{.name = "without",
                .usage = "[N]",
-               .help = "replays the run on a new timeline branch without the fault, such as a "
-                       "crash, that was injected at step N (default: the last step)",
+               .help = "replays the run on a new timeline branch, omitting the fault injected at "
+                       "step N (default: the last step)",
                .example = "without 133",
                .act = without},
 };

@@ -203,8 +203,8 @@ constexpr std::array kSessionCommands{
     CommandRow{.name = "listen",
                .usage = "[N | here | close]",
                .help = "lets real etcd clients, such as etcdctl, connect to the simulated cluster; "
-                       "member n1 listens on port N. After you step back, `listen here` serves "
-                       "clients from the current step. `listen close` stops the server",
+                       "member n1 listens on port N. After you rewind, `listen here` serves "
+                       "clients from the rewound state. `listen close` stops the server",
                .example = "listen 2379",
                .act = api_server,
                .check = is_a_port},

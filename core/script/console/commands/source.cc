@@ -194,8 +194,8 @@ constexpr std::array kSourceCommands{
                .act = previous_execution},
     CommandRow{.name = "next-execution",
                .usage = "FILE:LINE [true | false] [on MEMBER]",
-               .help = "after you step back, goes forward to the next step that checked the "
-                       "condition at FILE:LINE in Orrery's source code",
+               .help = "goes forward to the next recorded step that checked the condition at "
+                       "FILE:LINE in Orrery's source code",
                .example = "next-execution commit.cc:27 on n1",
                .act = next_execution},
     CommandRow{

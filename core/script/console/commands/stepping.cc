@@ -265,15 +265,15 @@ constexpr std::array kSteppingCommands{
             "advances the simulation by N steps of the given size. A `phase` is the smallest step, "
             "such as one message delivery. An `event` is all the work that a member does for one "
             "input, such as a message. A `round` is everything that happens at the current virtual "
-            "time. `story` runs to the next event that `show story` would describe",
+            "time. `story` runs to the next event that the Story view narrates",
         .example = "step event 3",
         .usual = "phase|1",
         .act = step},
     CommandRow{.name = "perform",
                .alias = "do",
                .usage = "(N | ACTION)",
-               .help = "performs one of the possible next actions, given by its number or text as "
-                       "`enabled` lists it",
+               .help = "performs one of the actions that the `enabled` command lists, given its "
+                       "number or text",
                .example = "perform 2",
                .act = perform},
     CommandRow{.name = "next",

@@ -15,15 +15,16 @@ void add_lab_commands(ProgramCommands& all) {
       ->check(CLI::PositiveNumber);
   command->add_option("--save", options.save,
                       "On exit, save the simulation run to this file (*.orrery)");
-  command->add_option("--record", options.record,
-                      "Save your commands to this file for `orrery grade`. In a terminal, Orrery "
-                      "also saves them automatically");
-  command->add_option("--step", options.step,
-                      "Replay your earlier attempt at the lab part that --part selects, and stop "
-                      "at this simulation step number");
   command->add_option(
-      "--attempt", options.attempt,
-      "With --step: number of the attempt to replay (default: your latest attempt)");
+      "--record", options.record,
+      "Save your commands to this file for `orrery grade`. Without this option, an interactive "
+      "session is saved to orrery/course.json in your user data directory");
+  command->add_option("--step", options.step,
+                      "Replay your saved work on a lab part, up to this simulation step. Choose "
+                      "the part with --part");
+  command->add_option("--attempt", options.attempt,
+                      "With --step: if you attempted the lab part several times, the number of the "
+                      "attempt to replay (default: the latest)");
   command->add_option("--student", options.student,
                       "Your student ID. Each ID gets its own variant of the lab, in which details "
                       "such as key names differ");
@@ -51,12 +52,14 @@ void add_lab_commands(ProgramCommands& all) {
   give->add_option("--student", given.student,
                    "Student ID for which to write the lab. Each ID gets its own variant, in which "
                    "details such as key names differ");
-  give->add_option("--for", given.language,
-                   "For labs 21 to 28: write instructions and starter code for a Raft node in this "
-                   "programming language (python, go, rust, java, javascript, cpp)");
-  give->add_option("--github", given.github,
-                   "Add a GitHub Actions workflow that grades each push. Give the public "
-                   "repository to get Orrery from, as OWNER/NAME or OWNER/NAME@TAG");
+  give->add_option(
+      "--for", given.language,
+      "Programming language of the starter code and instructions: python, go, rust, java, "
+      "javascript or cpp. Applies to labs 21 to 28, in which students implement Raft");
+  give->add_option(
+      "--github", given.github,
+      "Add a GitHub Actions workflow that grades each push. The value is the public repository "
+      "from which the workflow downloads Orrery, as OWNER/NAME or OWNER/NAME@TAG");
   give->footer(
       "example: orrery lab starter 1 for-students.zip\n         orrery lab starter 21 mine --for "
       "python");

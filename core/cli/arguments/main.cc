@@ -38,8 +38,8 @@ void add_play(ProgramCommands& all) {
       ->required();
   CLI::Option* part = command
                           ->add_option("--part", options.part,
-                                       "Number of a lab part. Start that part interactively, as "
-                                       "`orrery lab` does, instead of running the whole lab")
+                                       "Instead of running the whole lab, start the part with this "
+                                       "number interactively, as `orrery lab` does")
                           ->check(CLI::PositiveNumber);
   command->add_option(
       "--save", options.save,
@@ -47,12 +47,14 @@ void add_play(ProgramCommands& all) {
   command->add_flag("--json", options.json, "Print one JSON object per line")->excludes(part);
   command
       ->add_flag("--quiet", options.quiet,
-                 "Print only the output and errors of the script's commands, without narration")
+                 "Print only the output and errors of the script's commands. Omit the narration "
+                 "(the sentences that describe each event)")
       ->excludes(part);
   command
       ->add_flag("--strict", options.strict,
-                 "Require the output to match the script's expected output exactly. By default, "
-                 "narration, help and error messages may differ in wording")
+                 "Require the output to match the script's expected output exactly. Without this "
+                 "option, event descriptions, help text and error messages may be worded "
+                 "differently and still match")
       ->excludes(part);
   command
       ->add_flag("--rewrite", options.rewrite,
@@ -79,8 +81,8 @@ void add_grade_outputs(CLI::App* command, GradeOptions& options) {
                     "replay their runs (3 MB per page)");
   command
       ->add_option("--gradescope", options.gradescope,
-                   "Grade the files as one submission, and write the result to this file in "
-                   "Gradescope's format")
+                   "Write the grade to this file in Gradescope's format. All FILE arguments count "
+                   "as one student's submission")
       ->expected(0, 1)
       ->default_str("results.json")
       ->excludes("--json", "--class");
@@ -90,8 +92,9 @@ void add_grade_outputs(CLI::App* command, GradeOptions& options) {
       ->excludes("--json");
   command
       ->add_option("--count", options.count,
-                   "What to grade in a lab with a programming exercise: record (the student's "
-                   "saved commands), code, or both (default: everything submitted)")
+                   "What to grade if the lab includes a programming exercise: `record` (the "
+                   "commands that the student typed), `code` (the student's source code) or `both` "
+                   "(default: everything submitted)")
       ->check(CLI::IsMember({"record", "code", "both"}))
       ->excludes("--json");
   // Only the class server passes this.
@@ -109,8 +112,8 @@ void add_grade(ProgramCommands& all, const std::string& program) {
                       "such as vote.cc (default: your automatically saved lab session)");
   command->add_flag("--json", options.json, "Print one JSON object per graded file");
   command->add_option("--student", options.student,
-                      "Student ID. Each ID has its own variant of the lab; grade against that "
-                      "variant (default: the ID in the submitted file)");
+                      "Student ID (default: the ID in the submitted file). Each student gets a "
+                      "different variant of the lab, and the ID selects the variant to grade");
   command->add_option("--class", options.folder,
                       "Grade every submission in this directory or archive, such as a download "
                       "from Moodle or Canvas");
@@ -121,11 +124,13 @@ void add_grade(ProgramCommands& all, const std::string& program) {
   command->add_option("--save", options.save,
                       "Directory in which to save one simulation run for each failed check");
   command->add_option("--build", options.build,
-                      "Compile the submitted code against this Orrery build directory (default: "
-                      "the directory where this program was built)");
-  command->add_option("--page", options.page,
-                      "With --save: also compile the submitted code into Orrery's web app. Give "
-                      "the build directory that `labs/page` created");
+                      "Orrery build directory to use when compiling submitted C++ code (default: "
+                      "the directory where `orrery` was built)");
+  command->add_option(
+      "--page", options.page,
+      "With --save: also compile Orrery and the submitted code to WebAssembly (orrery.wasm), so "
+      "that the saved runs can be replayed in a browser. The value is the WebAssembly build "
+      "directory, build/page; run the script `labs/page` to create it");
   command->add_flag_callback("--allow-unconfined", platform::allow_unconfined,
                              "Run submitted code even if the kernel lacks the Landlock sandbox; "
                              "the code can then access your files");
@@ -136,9 +141,10 @@ void add_grade(ProgramCommands& all, const std::string& program) {
 }
 
 void add_ask(ProgramCommands& all) {
-  const auto [command, options] = all.add("ask", ask,
-                                          "Answer a common question about etcd with a "
-                                          "simulation\nWithout a question, list the questions.");
+  const auto [command, options] =
+      all.add("ask", ask,
+              "Answer a common question about etcd with a simulation\nIf you omit QUESTION, lists "
+              "the available questions.");
   command->add_option("QUESTION", options,
                       "The question's number or name, or words that appear in it");
   command->footer("example: orrery ask two leaders");
@@ -165,8 +171,9 @@ void add_replay(ProgramCommands& all) {
 }
 
 void add_raft_script(ProgramCommands& all) {
-  const auto [command, options] = all.add(
-      "raft-script", raft_script, "Run etcd-io/raft interaction tests and compare the output");
+  const auto [command, options] =
+      all.add("raft-script", raft_script,
+              "Run etcd-io/raft's test scripts on Orrery's Raft and check the output");
   command->add_option("FILE", options.files, "Test scripts (*.txt)")->required();
   command->add_flag("--rewrite", options.rewrite,
                     "Update each test file: replace its expected output with Orrery's output");
@@ -174,17 +181,18 @@ void add_raft_script(ProgramCommands& all) {
 }
 
 void add_sweep(ProgramCommands& all) {
-  const auto [command, options] =
-      all.add("sweep", sweep,
-              "Test crash recovery at every step of a script\nAfter each step, cut power to all "
-              "members and check that they recover every acknowledged write.");
+  const auto [command, options] = all.add(
+      "sweep", sweep,
+      "Test crash recovery at every step of a script\nAfter each simulation step, simulates a "
+      "power failure on all members and checks that they\nrecover every acknowledged write.");
   command
       ->add_option("WHAT", options.what,
                    "An Orrery script (*.crank), or a lab's number, name or directory")
       ->required();
   command->add_option("--from", options.from, "Start testing power failures at this step number");
-  command->add_option("--every", options.every,
-                      "Number of simulation steps between the power failures to test");
+  command->add_option(
+      "--every", options.every,
+      "Test a power failure only after every Nth simulation step, where N is this value");
   command->add_flag("--json", options.json, "Print one JSON object per problem found");
   command->add_flag("--trust", options.trust, kTrustHelp);
   command->footer("example: orrery sweep tests/golden/storage/sweep.crank --every 10");
@@ -196,10 +204,12 @@ void add_bugs(ProgramCommands& all) {
               "List the historical etcd bugs that can be switched on\nEach entry gives the etcd "
               "issue, the affected releases and the invariant that the bug violates.");
   command->alias("quirks");
-  command->add_option("NAME", options.name, "Show only this bug, or the bugs of this etcd release");
   command->add_option(
-      "--page", options.page,
-      "Generate docs/museum.md, the list of historical bugs, from the scripts in this directory");
+      "NAME", options.name,
+      "A bug name, to show only that bug, or an etcd release, to show the bugs that affect it");
+  command->add_option("--page", options.page,
+                      "Print the documentation page that lists the bugs (docs/museum.md). The "
+                      "value is the directory of the scripts that reproduce the bugs");
   command->add_flag("--json", options.json, "Print one JSON object per line");
   command->footer("example: orrery bugs auth_ops_skip_ci_save");
 }
@@ -212,9 +222,9 @@ void add_rules(ProgramCommands& all) {
               "rule is documented, and the invariant that it protects.");
   command->add_option("NAME", options.name,
                       "Show only this safety rule, and describe a run that goes wrong without it");
-  command->add_flag(
-      "--script", options.script,
-      "Print a script that switches off the safety rule NAME and then violates an invariant");
+  command->add_flag("--script", options.script,
+                    "Print a counterexample: a script that shows an invariant being violated when "
+                    "the safety rule NAME is switched off");
   command->add_flag("--page", options.page,
                     "Generate the documentation page that lists the safety rules");
   command->add_flag("--json", options.json, "Print one JSON object per line");
@@ -228,15 +238,16 @@ void add_symptoms(ProgramCommands& all) {
               "bugs that match, and reproduces them.");
   command->add_option(
       "--seen", options.seen,
-      "The symptom that you see: a keyword, such as `differ` when members hold different data, or "
-      "the symptom's number in the menu that `orrery symptoms` prints");
+      "The symptom that you see, as a keyword or a number. For example, `differ` means that "
+      "members hold different data. Run `orrery symptoms` for the numbered list");
   command->add_option("--release", options.release, "The cluster's etcd version, such as v3.5.9");
   command->add_option("--members", options.members, "Number of members in the cluster");
   command->add_option("--restarted", options.restarted,
                       "Whether a member restarted before the problem began (yes or no)");
   command->add_option("--auth", options.auth, "Whether authentication is enabled (yes or no)");
-  command->add_option("--compacted", options.compacted,
-                      "Whether the store is compacted periodically (yes or no)");
+  command->add_option(
+      "--compacted", options.compacted,
+      "Whether the cluster's key-value history is compacted periodically (yes or no)");
   command->add_flag("--json", options.json,
                     "Print each matching bug as a JSON object, and skip the interactive questions");
   command->footer("example: orrery symptoms --seen differ --release v3.4.21 --auth yes");
@@ -278,22 +289,25 @@ void add_fuzz(ProgramCommands& all) {
   command->add_option("--as", world.release, "Simulate this etcd release without its known bugs");
   command->add_option("--members", world.members,
                       "Number of members (default: varies randomly from 1 to 5)");
-  command->add_option("--program", world.program,
-                      "Fuzz your own Raft implementation. Give the command that starts one member, "
-                      "such as \"python3 node.py\". Each seed runs for 600 steps");
+  command->add_option(
+      "--program", world.program,
+      "Fuzz your own Raft implementation. Give the command that starts one member, such as "
+      "\"python3 node.py\". By default, each simulation then runs for about 600 steps");
   command->add_option(
       "--only", options.only,
-      "Use only these faults and operations, besides reads and writes: all (the default), none, or "
-      "a comma-separated list. Faults: crashes, partitions, pauses (of a goroutine), delays (of "
-      "messages), clocks, priorities (a goroutine is preempted), disks (full, failing or slow). "
-      "Operations: compactions, watches, roles, passwords, leases, members (membership changes), "
-      "leaders (leadership transfers), defrags, recoveries (an operator forces a new cluster)");
+      "Limit the kinds of faults and operations that the fuzzer generates. Reads and writes are "
+      "always included. Give `all` (the default), `none`, or a comma-separated list of kinds. The "
+      "kinds of fault are crashes, partitions, pauses (a goroutine is paused), delays (messages "
+      "arrive late), clocks (clocks drift or jump), priorities (a goroutine is preempted) and "
+      "disks (a disk is full, failing or slow). The kinds of operation are "
+      "compactions, watches, roles, passwords, leases, members (membership changes), leaders "
+      "(leadership transfers), defrags and recoveries (restarts with --force-new-cluster)");
   command->add_option(
       "--invariant,--claim", options.invariants,
       "An additional condition to check after every step, such as \"rev(n1) < 10\"");
-  command->add_option(
-      "--violates,--breaks", world.invariants.alone,
-      "Name of an invariant, such as StateEq. Stop only when that invariant is violated");
+  command->add_option("--violates,--breaks", world.invariants.alone,
+                      "Look only for violations of the invariant with this name. "
+                      "docs/invariants.md lists the names");
   command->add_option("--seeds", options.seeds, "Range of random seeds to try, such as 1..100");
   command->add_option(
       "--workers", options.workers,
@@ -308,19 +322,21 @@ void add_fuzz(ProgramCommands& all) {
   command->add_flag("--shrink", options.shrink,
                     "Minimize the failing run and write it as a script");
   command->add_option("--time-limit,--patience", options.time_limit,
-                      "Approximate number of seconds that --shrink may spend on one failing run "
-                      "(default: 26). So that the result is the same on every machine, each second "
-                      "is counted as 100,000 simulation steps (10,000 with --program)");
+                      "Approximate time limit in seconds for minimizing one failing run with "
+                      "--shrink (default: 26). Orrery converts the limit to a number of simulation "
+                      "steps, so that fast and slow machines give the same result. One second "
+                      "equals 100,000 steps, or 10,000 if you use --program");
   command->add_flag("--all", options.all, "Continue with the next seed after a violation");
   command->add_flag("--json", options.json, "Print one JSON object per line");
   command->add_option("--shard", options.shard,
                       "Split the seeds into N shards and run only shard K, given as K/N. For "
                       "example, 2/4 runs the 2nd, "
                       "6th, 10th, ... seed");
-  command->add_option("--client", options.client,
-                      "Run your own client program repeatedly, with different faults, to find a "
-                      "history that is not linearizable. The program must connect to "
-                      "$ETCDCTL_ENDPOINTS and print its operation history");
+  command->add_option(
+      "--client", options.client,
+      "Run your own client program repeatedly, with different faults, to find a history that is "
+      "not linearizable. The program must connect to $ETCDCTL_ENDPOINTS and print a line when each "
+      "of its operations starts and ends (see docs/clients.md)");
   command->add_option("--merge", options.merge,
                       "Merge the --json output of earlier fuzzing runs into one report, with "
                       "duplicate violations grouped");

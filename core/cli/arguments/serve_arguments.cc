@@ -69,8 +69,8 @@ void add_serve(ProgramCommands& all) {
                     "Start with the simulation paused and open a console. Client requests wait "
                     "until you advance the simulation, for example with `step`");
   command->add_flag("--console", options.console,
-                    "Read commands such as `crash n2` from standard input, even from a pipe or "
-                    "file. Other commands include restart, partition, heal, show and quit");
+                    "Read simulator commands from standard input, even if it is not a terminal. "
+                    "Examples are `crash n2`, `restart`, `partition`, `heal`, `show` and `quit`");
   command
       ->add_option(
           "--control", options.control,
@@ -108,7 +108,8 @@ void add_monitor(ProgramCommands& all) {
                       "Count a member as lagging when it is more than this many Raft log entries "
                       "behind (default: 100)");
   command->add_option("--rounds", options.rounds,
-                      "Alert when a member has lagged in this many checks in a row (default: 3)");
+                      "Alert when a member's log is behind (see --tolerance) in this many "
+                      "consecutive checks (default: 3)");
   command->add_option("--metrics-port", options.metrics_port,
                       "Serve the monitor's own /metrics on this port of 127.0.0.1");
   command->footer("example: orrery monitor --endpoints 127.0.0.1:2379,127.0.0.1:22379 --once");
@@ -120,11 +121,11 @@ void add_mirror(ProgramCommands& all) {
       "Check that a live cluster and the simulator give the same responses\nSends a script's "
       "client requests to both the simulator and a fresh Orrery or etcd cluster.\nExits with 1 if "
       "any response or watch event differs. Exits with 3 if the script injects faults,\nsuch as "
-      "crashes; use `orrery confirm` for such scripts.\nNot compared: cluster and member IDs, Raft "
-      "terms and indexes, the leader, file sizes, versions,\ntokens, member names and addresses, "
-      "watch IDs, and hashes of whole files.\nEach lease gets the same ID in the live cluster as "
-      "in the simulator. The live and the simulated\nremaining TTL count as equal if they are "
-      "within two seconds of each other.");
+      "crashes; use `orrery confirm` for such scripts.\nThe comparison ignores cluster and member "
+      "IDs, Raft terms and indexes, which member is leader,\nfile sizes, versions, auth tokens, "
+      "member names and addresses, watch IDs and whole-file hashes.\nEach lease gets the same ID "
+      "in the live cluster as in the simulator. A lease's remaining TTL\nmay differ between the "
+      "two by up to two seconds.");
   command->add_option("FILE", options.file, "An Orrery script (*.crank)")->required();
   command
       ->add_option("--endpoints", options.endpoints,
@@ -142,18 +143,21 @@ void add_mirror(ProgramCommands& all) {
 }
 
 void add_confirm(ProgramCommands& all) {
-  const auto [command, options] =
-      all.add("confirm", confirm,
-              "Run a script, including its faults, on real etcd processes\nStarts the members on "
-              "127.0.0.1 and runs the script several times. A run reproduces the bug if\nthe "
-              "script's last `expect` assertion holds. Exits with 0 if the --etcd binary shows the "
-              "bug and\nthe --fixed binary never does. Exits with 3 if real etcd cannot run a "
-              "script line, or if the\nruns are inconclusive. Otherwise exits with 1.");
+  const auto [command, options] = all.add(
+      "confirm", confirm,
+      "Run a script, including its faults, on real etcd processes\nUse this command to confirm "
+      "that a bug found in the simulator also exists in etcd.\nIt starts the etcd members on "
+      "127.0.0.1 and runs the script several times.\nThe script's last `expect` assertion must "
+      "describe the bug: if it holds, the run shows the bug.\nExits with 0 if the --etcd binary "
+      "shows the bug and the --fixed binary never does.\nExits with 1 if the --etcd binary never "
+      "shows the bug, or if the --fixed binary shows it.\nExits with 3 if a script line cannot run "
+      "on real etcd, or if errors leave the result unknown.");
   command->add_option("SCRIPT", options.file, "An Orrery script (*.crank)")->required();
   command
-      ->add_option("--etcd", options.etcd,
-                   "Path of the etcd binary to test, or a release such as v3.5.16. Orrery builds a "
-                   "release from source with failpoints, which needs Go")
+      ->add_option(
+          "--etcd", options.etcd,
+          "Path of the etcd binary to test, or a release such as v3.5.16. If you name a release, "
+          "Go must be installed, because Orrery compiles that release with failpoints enabled")
       ->required();
   command->add_option("--fixed", options.fixed,
                       "A second etcd binary or release, in which the bug should be fixed");

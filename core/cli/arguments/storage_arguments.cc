@@ -57,7 +57,7 @@ void add_snapshot(ProgramCommands& all) {
   const auto [status, of_status] = all.add(
       "status", snapshot_status, "Print a snapshot's hash, revision, key count and size", snapshot);
   status->add_option("FILE", of_status.file, "The snapshot file")->required();
-  status->add_flag("--json", of_status.json, kJson);
+  status->add_flag("--json", of_status.json, "Print the result as a JSON object");
   status->footer("example: orrery snapshot status backup.db");
 
   const auto [restore, of_restore] = all.add(
@@ -75,7 +75,8 @@ void add_snapshot(ProgramCommands& all) {
                       "Write the data directory in the format of this etcd release, such as "
                       "v3.4.23, v3.5.16 or v3.6.0");
   restore->add_flag("--skip-hash-check", of_restore.skip_hash_check,
-                    "Skip the integrity check (needed for a db file copied from a data directory)");
+                    "Do not verify the snapshot's hash. Use this option for a db file copied from "
+                    "a data directory, because such a file has no hash");
   restore->footer("example: orrery snapshot restore backup.db --data-dir new.etcd");
 }
 

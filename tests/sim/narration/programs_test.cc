@@ -56,8 +56,8 @@ TEST_F(ToldPrograms, ACrashTellsWhatIsOnTheDisk) {
   EXPECT_EQ(last().text, "n1 restarts.");
   EXPECT_EQ(last().why, "On its disk: term 2, 2 numbered keys.");
   EXPECT_EQ(why(run_, run_.position()).text,
-            "The node program was restarted. Its `start` event contains only the state that it had "
-            "saved to disk.");
+            "The node program (an external Raft implementation) was restarted. It gets back only "
+            "the state that it had saved to disk, in its `start` event.");
 }
 
 TEST_F(ToldPrograms, ACrashTellsThatWhatWasOnItsWayIsGone) {
@@ -67,9 +67,9 @@ TEST_F(ToldPrograms, ACrashTellsThatWhatWasOnItsWayIsGone) {
   perform(sim::Crash{.member = 1, .survivors = {}});
 
   EXPECT_EQ(last().why, "Nothing is on its disk.");
-  EXPECT_EQ(
-      why(run_, run_.position()).text,
-      "The node program's process was killed. Only the state that it had saved to disk survives.");
+  EXPECT_EQ(why(run_, run_.position()).text,
+            "The node program (an external Raft implementation) was killed. Only the state that it "
+            "had saved to disk survives.");
 }
 
 // n2 votes for n1, loses power, and votes for n3.

@@ -119,8 +119,8 @@ TEST(StepNarration, AWatcherOfTheOldKindHearsWhatIsSetAndWhatIsDeleted) {
   for (const char* line : {"c2 poll a --name=p1", "c1 put a 1", "c1 del a"}) tale.say(line);
 
   EXPECT_EQ(audience.texts("old-watch-event"),
-            (Lines{"c2's v2 watch delivers: a = 1, index 2.",
-                   "c2's v2 watch delivers: a is deleted, index 3."}));
+            (Lines{"c2's v2 watch delivers the event at index 2: a = 1.",
+                   "c2's v2 watch delivers the event at index 3: a is deleted."}));
 }
 
 }  // namespace

@@ -311,7 +311,7 @@ TEST(Why, EntriesOfAnEarlierTermCommitThroughAnEntryOfTheCurrentTerm) {
   ASSERT_FALSE(answer.causes.empty());
   EXPECT_EQ(
       answer.causes.back().text,
-      text("Current-term entry {} is on 2 of 3 disks, which commits entry {}.", index + 1, index));
+      text("Current-term entry {} is on 2 of 3 disks, committing entry {} too.", index + 1, index));
 }
 
 }  // namespace

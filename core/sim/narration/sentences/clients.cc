@@ -239,7 +239,7 @@ constexpr auto kClientOutcomeRows = std::to_array<Row>({
      "{c} watches these keys, and they have changed.",
      "A watch delivers every event exactly once, in revision order.", "{c} gets event"},
     otherwise({"reads-nothing", kStory, kNeutral, reads_nothing,
-               "{c} leaves revision {rev} unread: its watch is paused.",
+               "{c}'s watch is paused, so the event of revision {rev} stays unread.",
                "{c} has stopped reading, so events accumulate in its buffer."}),
     otherwise(
         {"watch-lost-past", kMark, kLost, watch_lost_past,
@@ -251,10 +251,10 @@ constexpr auto kClientOutcomeRows = std::to_array<Row>({
                "The member checked the watch request and could not accept it."}),
     {"old-watch-missed", kMark, kLost, old_watch_missed,
      "{c}'s v2 watch fails: events before index {rev} have been cleared.",
-     "An etcd v2 member keeps only the last 1,000 events, and more than that have occurred.",
+     "An etcd v2 member keeps only the last 1,000 events, and {c} asked for older ones.",
      "etcd v2 keeps only the last 1,000 events, in a ring buffer.", "{c} missed events"},
     {"old-watch-event", kMark, kNeutral, old_watch_event,
-     "{c}'s v2 watch delivers: {what}, index {rev}.",
+     "{c}'s v2 watch delivers the event at index {rev}: {what}.",
      "{c}'s long poll was waiting for the next change of this key.", "", "{c} gets event"},
 });
 constexpr RowTable kClientOutcomes = kClientOutcomeRows;
@@ -263,19 +263,21 @@ constexpr auto kClientArrivalRows = std::to_array<Row>({
     {"watch-over", kStory, kNeutral, watch_over, "{c}'s watch is canceled.",
      "The member could not continue the watch."},
     {"watch-goes-on", kStory, kSafe, watch_goes_on, "{c}'s watch resumes at {m}.",
-     "{c} lost its connection, and {m} continues after the last revision that {c} received."},
+     "{c} had lost its connection. The watch continues after the last revision that {c} received."},
     {"watch-begun", kStory, kNeutral, watch_begun, "{c}'s watch is established.",
      "The member has created a watcher for {c}'s request."},
     {"hears-progress", kStory, kNeutral, hears_progress,
      "{c} receives a progress notification for revision {rev}.",
      "{c} requested the progress of its watch.",
      "A progress notification says that all events up to this revision were delivered."},
-    {"old-watch-all", kStory, kNeutral, old_watch_all, "{c} rereads the current state: {count}.",
-     "The events that the client missed have been cleared, so it can only read the keys again."},
+    {"old-watch-all", kStory, kNeutral, old_watch_all,
+     "{c} reads the current state again and gets {count}.",
+     "The v2 event history no longer has the events that {c} missed, so {c} must read the keys "
+     "again."},
     {"answer-for-nobody", kDetail, kNeutral, answer_for_nobody,
      "{c} discards a late response from {m}.", "{c} is no longer waiting for that request."},
     {"asks-on", kStory, kNeutral, comes_to_client<server::CallAnswer>,
-     "{c} receives {m}'s response and continues with another request.",
+     "{c} receives {m}'s response, but its operation needs another request.",
      "This response completes only one part of {c}'s operation."},
     {"watch-answer-for-nobody", kDetail, kNeutral, comes_to_client<server::WatchAnswer>,
      "{c} discards a late watch response from {m}.",
@@ -283,7 +285,7 @@ constexpr auto kClientArrivalRows = std::to_array<Row>({
     {"loses-connection", kStory, kLost, comes_to_client<server::ConnectionReset>,
      "{c} loses its connection to {m}.", "{m}'s process stopped, or the connection was reset."},
     {"gets-part", kDetail, kNeutral, gets_part, "{c} receives part of a response.",
-     "The response is too large for one frame."},
+     "The response is too large to send in one piece."},
 });
 constexpr RowTable kClientArrivals = kClientArrivalRows;
 

@@ -283,8 +283,7 @@ constexpr auto kElectionOutcomeRows = std::to_array<Row>({
      "to date.",
      "A failed PreVote leaves the term unchanged."},
     {"votes", kStory, kNeutral, votes, "{n} votes for {m} in term {term}.",
-     "{m} sent RequestVote, {n} had not voted in term {term}, and {m}'s log is at least as up to "
-     "date as its own.",
+     "{n} had not voted in term {term}, and {m}'s log is at least as up to date as {n}'s.",
      "A member grants one vote per term and records it in votedFor."},
     {"refuses-having-voted", kStory, kLost, refuses_having_voted,
      "{n} rejects {m}'s vote request: it voted for {voted} in term {term}.",
@@ -307,7 +306,7 @@ constexpr RowTable kElectionOutcomes = kElectionOutcomeRows;
 constexpr auto kElectionArrivalRows = std::to_array<Row>({
     {"would-vote", kStory, kNeutral, would_vote, "{n} grants {m}'s PreVote.",
      "{n} has not had a recent heartbeat from a leader, and {m}'s log is at least as up to date as "
-     "its own.",
+     "{n}'s.",
      "Granting a PreVote changes neither the term nor votedFor."},
     {"ignores-old", kDetail, kNeutral, ignores_old_candidate,
      "{n} ignores {m}'s vote request from the stale term {term}.",

@@ -175,11 +175,12 @@ bool tell_note(const StepScene& s, Values& v) {
 
 constexpr auto kProgramRows = std::to_array<Row>({
     {"program-crashes", kMark, kLost, with_disk<sim::Crash>, "{n} crashes.",
-     "The node program's process was killed. Only the state that it had saved to disk survives.",
+     "The node program (an external Raft implementation) was killed. Only the state that it had "
+     "saved to disk survives.",
      "{disk}", "{n} crashes"},
     {"program-starts-again", kMark, kSafe, with_disk<sim::Restart>, "{n} restarts.",
-     "The node program was restarted. Its `start` event contains only the state that it had saved "
-     "to disk.",
+     "The node program (an external Raft implementation) was restarted. It gets back only the "
+     "state that it had saved to disk, in its `start` event.",
      "{disk}", "{n} restarts"},
     {"program-stops", kMark, kLost, program_stops,
      "{n} stops: the external program that implements it failed.", "{trouble}", "{trouble}",
@@ -204,25 +205,26 @@ constexpr auto kProgramRows = std::to_array<Row>({
     {"program-follows", kStory, kNeutral, program_follows, "{n} follows {m} in term {term}.",
      kSaysSo, "{note}"},
     {"program-repeats", kQuiet, kNeutral, program_repeats,
-     "{n} responds to a recurring event as it did before.",
-     "The node program handled the same event before, with the same result."},
+     "{n} handles a repeated event, such as a heartbeat, with the same result as before.",
+     "The external program that implements {n} recently gave the same response to the same event."},
     {"program-carries-out", kStory, kSafe, program_carries_out, "{n} applies entry {last}: {what}.",
-     "The node program considers the entry committed."},
+     "The external program that implements {n} considers the entry committed."},
     {"program-notes", kStory, kNeutral, tell_note, "{n}: {note}",
-     "The node program logged this note."},
+     "The external program that implements {n} logged this note."},
     {"program-answers", kStory, kNeutral, program_answers,
      R"({n} replies to {m}'s "{what}" with "{said}".)",
-     "The node program on {n} sent this reply when it handled {m}'s message."},
+     "The external program that implements {n} sent this reply when it handled {m}'s message."},
     {"program-says", kStory, kNeutral, program_says, "{n} sends \"{said}\".",
-     "The node program sent this message when it handled its last event."},
+     "The external program that implements {n} sent this message when it handled its last event."},
     {"program-does", kDetail, kNeutral, is_act<sim::Reply>, "{n} finishes handling an event.",
-     "The node program on {n} has responded to the event."},
+     "The external program that implements {n} has responded to the event."},
     {"program-saved", kStorage, kSafe, program_saved, "{n} fsyncs {what}.",
-     "The node program asked to save this state. Messages that it sends afterward wait for the "
+     "The external program that implements {n} asked to save this state. Messages that it sends "
+     "afterward wait for the "
      "fsync.",
      "Messages that depend on this state can now be sent."},
     {"program-timer", kDetail, kNeutral, program_timer, "{n}'s timer fires: {what}.",
-     "The node program set this timer."},
+     "The external program that implements {n} set this timer."},
     {"program-gets", kDetail, kNeutral, program_gets, "{n} receives {m}'s \"{what}\".",
      "{m} sent the message, and the network has delivered it."},
 });

@@ -214,21 +214,21 @@ bool commit_grows(const StepScene& s, Values& v) {
 
 constexpr auto kLogOutcomeRows = std::to_array<Row>({
     {"committed", kMark, kSafe, committed_indirectly,
-     "Current-term entry {own} is on {disks} of {voters} disks, which commits {e}.",
-     "A leader counts replicas only for entries of its own term. Entry {own} has reached a quorum, "
-     "and committing it also commits every entry before it.",
-     "An entry of an earlier term commits only through a later entry of the current term.",
+     "Current-term entry {own} is on {disks} of {voters} disks, committing {e} too.",
+     "Only an entry of the leader's current term commits by reaching a quorum. Entry {own} has "
+     "done so, which also commits every entry before it.",
+     "An entry of an earlier term commits only when a later entry of the current term commits.",
      "committed {own}"},
     otherwise({"committed", kMark, kSafe, committed,
                "Committed: {e} {is} on {disks} of {voters} disks, a quorum.",
-               "A quorum has acknowledged {e}, so the leader advances its commitIndex. Every "
-               "future leader needs a vote from a member of that quorum.",
+               "A quorum has acknowledged {e}, so the leader advances its commitIndex. A future "
+               "leader needs a vote from that quorum, so it must have {it} too.",
                "An entry of the current term commits once a quorum (a majority) has it.",
                "committed {last}"}),
     otherwise({"committed-own", kStory, kSafe, committed_own, "Committed: {e}, \"{what}\".",
                "A quorum has acknowledged {e}, so the leader advances its commitIndex.",
-               "A leader commits older entries only through an entry of its own term, so it starts "
-               "its term with a no-op."}),
+               "A new leader appends a no-op entry: committing it also commits the entries of "
+               "earlier terms."}),
     {"vanishes", kMark, kLost, vanishes,
      "Lost: the last copy of {e}. No client had received an OK.",
      "{n} had the last copy. A new leader was elected without {it}, and followers must match the "
@@ -248,7 +248,7 @@ constexpr auto kLogOutcomeRows = std::to_array<Row>({
                "its order.",
                "The entries are only in memory: they are neither durable nor committed yet."}),
     {"throws-away", kStory, kLost, throws_away,
-     "{n} truncates {e}: the leader's log conflicts there.",
+     "{n} truncates {e} because of a conflict with the leader's log.",
      "A new leader was elected without {it}, and followers must match the leader's log.",
      "A follower deletes entries that conflict with the leader's. They were never committed."},
     {"follower-takes", kStory, kNeutral, follower_takes,
@@ -272,7 +272,8 @@ constexpr auto kLogOutcomeRows = std::to_array<Row>({
     {"vote-on-disk", kStory, kSafe, vote_on_disk, "{n} fsyncs its vote for {voted} in term {term}.",
      "{n} wrote currentTerm and votedFor to its write-ahead log (WAL), and the fsync has "
      "completed.",
-     "fsync forces the vote to disk. Without it, a member could restart and vote twice in one "
+     "fsync forces the vote to disk. Without the fsync, a member could restart and vote twice in "
+     "one "
      "term."},
     alone({"term-on-disk", kStorage, kSafe, term_on_disk, "{n} fsyncs term {term} to its WAL.",
            "{n} wrote currentTerm to its write-ahead log (WAL), and the fsync has completed.",
@@ -295,11 +296,11 @@ constexpr auto kLogArrivalRows = std::to_array<Row>({
      "The leader resends entries that are not acknowledged. A duplicate changes nothing."},
     {"tells-how-far", kDetail, kNeutral, tells_how_far,
      "{n} replies to {m} that its log matches up to entry {last}.",
-     "{m}'s AppendEntries starts below {n}'s commitIndex, so {n} tells {m} to continue after that "
-     "index."},
+     "{m} sent entries starting at one that {n} has already committed, so {n} replies with its "
+     "commitIndex."},
     {"hears-nothing-new", kDetail, kNeutral, peer_says<MessageType::App>,
      "{n} receives an AppendEntries from {m} with no new entries.",
-     "The message carries only {m}'s prevLogIndex and commitIndex, and neither is new to {n}."},
+     "The message is empty, and {n} already knows the commitIndex that it carries."},
     {"knows-of-entries", kStory, kNeutral, knows_of_entries,
      "{n} receives an acknowledgment and raises {m}'s matchIndex to {last}.",
      "{m} replies to AppendEntries once the entries are on its disk.",

@@ -265,7 +265,8 @@ constexpr auto kStoreOutcomeRows = std::to_array<Row>({
      "A client revoked the lease. The revocation is a log entry, so every member deletes the same "
      "keys.",
      "When a lease expires or is revoked, the keys attached to it are deleted.", "lease revoked"},
-    otherwise({"lease-over-too", kStory, kNeutral, lease_ends, "{n} also revokes lease {lease}.",
+    otherwise({"lease-over-too", kStory, kNeutral, lease_ends,
+               "{n} applies the revocation of lease {lease}.",
                "The revocation is a log entry, and {n} has just applied it."}),
     {"lease-begins", kStory, kNeutral, lease_begins,
      "Lease {lease} is granted with a TTL of {ttl} s.",

@@ -70,7 +70,8 @@ constexpr auto kMeanings = std::to_array<Meaning>({
     {Errc::PeerUrlExists, "Another member already has this peer URL."},
     {Errc::MemberNotLearner, "The member is already a voter. Only a learner can be promoted."},
     {Errc::TooManyLearners, "The cluster already has the maximum number of learners."},
-    {Errc::NotEnoughStarted, "After this change, the started members would not form a quorum."},
+    {Errc::NotEnoughStarted,
+     "After this membership change, fewer than a quorum of the voters would have been started."},
     {Errc::LearnerNotReady,
      "The learner has replicated less than 90 percent of the leader's log, so it cannot be "
      "promoted yet."},
@@ -111,7 +112,7 @@ constexpr auto kPanics = std::to_array<Panic>({
      "The leader's commitIndex is beyond the end of this member's log: the member has lost entries "
      "that it had acknowledged."},
     {"nil pointer dereference",
-     "A failed defragmentation left the backend without an open transaction."},
+     "A failed defragmentation left the backend's transaction nil, and the member then used it."},
     {"invalid downgrade",
      "The member's data directory records a cluster version that is newer than this release "
      "supports."},

@@ -131,7 +131,7 @@ constexpr std::array kStore{
            "#18089",
            "#18274",
            High,
-           "3.4.33 and before, 3.5.0 to 3.5.15",
+           "3.4.33 and before, 3.5.15 and before",
            "WatchResumable",
            "A compaction at the revision of a deletion also removes its tombstone. A watch from "
            "that revision is accepted but misses the deletion.",
@@ -144,7 +144,7 @@ constexpr std::array kStore{
            "#17780",
            "#17815",
            Critical,
-           "3.4.31 and before, 3.5.0 to 3.5.13",
+           "3.4.31 and before, 3.5.13 and before",
            "RevMonotone",
            "A restart derives the current revision from the remaining records. If a compaction "
            "removed the newest records before a crash, revisions are reused.",
@@ -170,7 +170,7 @@ constexpr std::array kStore{
            "#15271",
            "#15492",
            High,
-           "3.4.24 and before, 3.5.0 to 3.5.7",
+           "3.4.24 and before, 3.5.7 and before",
            "WatchUnique",
            "Sending events to a synced watcher does not advance its next revision, so it receives "
            "old events again after the member installs a snapshot.",
@@ -209,7 +209,7 @@ constexpr std::array kStore{
            "#17529",
            "#17555",
            High,
-           "3.4.30 and before, 3.5.0 to 3.5.12",
+           "3.4.30 and before, 3.5.12 and before",
            "WatchResumable",
            "A watcher that needs a compacted revision is marked as synced if its channel is full, "
            "so it receives neither the missed events nor the compaction error.",
@@ -222,7 +222,7 @@ constexpr std::array kStore{
            "#15220",
            "#15237",
            High,
-           "3.4.24 and before, 3.5.0 to 3.5.7",
+           "3.4.24 and before, 3.5.7 and before",
            "WatchBookmarkable",
            "A requested progress notification can overtake the events that it covers.",
            kBypassesChannel,
@@ -395,7 +395,7 @@ constexpr std::array kEntries{
            "#20271",
            "#20650",
            Medium,
-           "3.4.37 and before, 3.5.0 to 3.5.22, 3.6.0 to 3.6.4",
+           "3.4.37 and before, 3.5.22 and before, 3.6.4 and before",
            "StateEq",
            "Defragmentation of the old backend races with a snapshot installation and overwrites "
            "the received file, so the member opens its old data in place of the snapshot.",
@@ -408,7 +408,7 @@ constexpr std::array kEntries{
            "#18810",
            "#18842",
            Medium,
-           "3.4.34 and before, 3.5.0 to 3.5.16",
+           "3.4.34 and before, 3.5.16 and before",
            "NobodyPanics",
            "A defragmentation that fails, for example on a full disk, does not reopen the "
            "backend's transactions, so the next read or write panics.",
@@ -434,7 +434,7 @@ constexpr std::array kEntries{
            "#22340",
            "#22314",
            Medium,
-           "all of 3.4, 3.5.0 to 3.5.34, 3.6.0 to 3.6.14, 3.7.0 to 3.7.1",
+           "all of 3.4, 3.5.34 and before, 3.6.14 and before, 3.7.1 and before",
            "NobodyPanics",
            "A received snapshot is renamed into place without an fsync of its directory. A power "
            "failure can undo the rename although the WAL refers to the snapshot, and the member "
@@ -448,7 +448,7 @@ constexpr std::array kEntries{
            "unknown",
            "3.5.37",
            Medium,
-           "all of 3.4, 3.5.0 to 3.5.36, 3.6.0 to 3.6.17, 3.7.0 to 3.7.4",
+           "all of 3.4, 3.5.36 and before, 3.6.17 and before, 3.7.4 and before",
            "NobodyPanics",
            "The defragmented file is renamed into place without an fsync of its directory. A power "
            "failure can bring back the old file, and if a Raft snapshot was taken since, the "
@@ -491,7 +491,7 @@ constexpr std::array kCluster{
            "#14370",
            "#14400",
            Critical,
-           "3.4.20 and before, 3.5.0 to 3.5.4",
+           "3.4.20 and before, 3.5.4 and before",
            "AcknowledgedWriteSurvives",
            "A single-member cluster commits an entry that is only in memory, so a crash can lose "
            "an acknowledged write.",
@@ -504,7 +504,7 @@ constexpr std::array kCluster{
            "#20418",
            "#21399",
            Critical,
-           "3.4.20 to 3.4.41, 3.5.0 to 3.5.27, 3.6.0 to 3.6.8",
+           "3.4.20 to 3.4.41, 3.5.27 and before, 3.6.8 and before",
            "LinearizableReads",
            "A ReadIndex retry reuses its request ID. If the retry is delayed, an old heartbeat "
            "reply can confirm a newer read, and a deposed leader returns stale data.",
@@ -518,7 +518,7 @@ constexpr std::array kCluster{
            "#20418",
            "#21375",
            Critical,
-           "3.4.20 to 3.4.41, 3.5.0 to 3.5.27, 3.6.0 to 3.6.8",
+           "3.4.20 to 3.4.41, 3.5.27 and before, 3.6.8 and before",
            "LinearizableReads",
            "If a read index and a leader change arrive together, Go's `select` may take the read "
            "index. If that index was wrongly confirmed through a reused request ID, the deposed "
@@ -558,7 +558,7 @@ constexpr std::array kCluster{
            "#15247",
            "#16822",
            Critical,
-           "3.4.30 and before, 3.5.0 to 3.5.12",
+           "3.4.30 and before, 3.5.12 and before",
            "LeaseNeverEarly",
            "A leader that was paused and deposed revokes leases by its own clock, although their "
            "clients have renewed them with the new leader.",
@@ -571,7 +571,7 @@ constexpr std::array kCluster{
            "#13690",
            "#13932",
            High,
-           "3.4.19 and before, 3.5.0 to 3.5.2",
+           "3.4.19 and before, 3.5.2 and before",
            "LeaseNeverEarly",
            "A leader that has not yet applied a lease's grant reports that the lease does not "
            "exist, although a follower has already acknowledged the grant.",
@@ -584,7 +584,7 @@ constexpr std::array kCluster{
            "#20590",
            "#20615",
            High,
-           "3.4.37 and before, 3.5.0 to 3.5.22, 3.6.0 to 3.6.4",
+           "3.4.37 and before, 3.5.22 and before, 3.6.4 and before",
            "LeaseNeverEarly",
            "If a lease is revoked after a renewal has looked it up, the renewal still returns the "
            "full TTL.",
@@ -597,7 +597,7 @@ constexpr std::array kCluster{
            "#13491",
            "#13508",
            Medium,
-           "3.4.19 and before, 3.5.0 to 3.5.1",
+           "3.4.19 and before, 3.5.1 and before",
            "LeaseEnds",
            "Only the first leader checkpoints a lease's remaining TTL, so every later leader "
            "restarts the countdown from that old checkpoint.",
@@ -610,7 +610,7 @@ constexpr std::array kCluster{
            "#13172",
            "#13205",
            Medium,
-           "3.4.18 and before, 3.5.0 to 3.5.4",
+           "3.4.18 and before, 3.5.4 and before",
            "LeaseEnds",
            "A member that learns from a snapshot that auth is enabled does not enable its token "
            "provider. As leader it cannot authenticate its own revocations, so no lease expires.",
@@ -675,7 +675,7 @@ constexpr std::array kCluster{
            "#21694",
            "#21736",
            High,
-           "all of 3.4, 3.5.0 to 3.5.30, 3.6.0 to 3.6.11",
+           "all of 3.4, 3.5.30 and before, 3.6.11 and before",
            "MemberEq",
            "Updating a learner's peer URLs makes it a voter in the member list but not in Raft's "
            "configuration, so it can no longer be promoted.",
@@ -702,7 +702,7 @@ constexpr std::array kCluster{
            "#17078",
            "#17813",
            High,
-           "3.4.31 and before, 3.5.0 to 3.5.13",
+           "3.4.31 and before, 3.5.13 and before",
            "NobodyPanics",
            "A member that rejoined with a new ID and an empty log accepts messages that a peer "
            "still sends to its old ID.",
@@ -738,7 +738,7 @@ constexpr std::array kRecovery{
            "#20055",
            "#20055",
            High,
-           "all of 3.4, 3.5.0 to 3.5.21, 3.6.0",
+           "all of 3.4, 3.5.21 and before, 3.6.0",
            "MemberEq",
            "--force-new-cluster trusts the WAL's commit index, which can be behind the backend. A "
            "member removal that it appends then reuses an already applied index and is skipped.",
@@ -752,7 +752,7 @@ constexpr std::array kRecovery{
         "#20893",
         "#20896",
         Medium,
-        "all of 3.4, 3.5.0 to 3.5.24, 3.6.0 to 3.6.5",
+        "all of 3.4, 3.5.24 and before, 3.6.5 and before",
         "ForcedClusterIsAlone",
         "--force-new-cluster removes only the voters of the last snapshot, so a learner that was "
         "added before that snapshot stays a member.",

@@ -70,10 +70,11 @@ constexpr std::array kFormats{
     Format{"keys", "csv", "a table of the keys and their values", of_world<keys_table>},
     Format{"changes", "csv", "a table of every change in the store's history",
            of_world<changes_table>},
-    Format{"calls", "csv", "a table of the clients' calls", of_world<calls_table>},
-    Format{"requests", "csv", "a table of the external clients' requests",
+    Format{"calls", "csv", "a table of the simulated clients' calls", of_world<calls_table>},
+    Format{"requests", "csv", "a table of the requests from real clients, such as etcdctl",
            of_world<requests_table>},
-    Format{"answers", "csv", "a table of the external clients' requests and responses, with times",
+    Format{"answers", "csv",
+           "a table of the requests from real clients, with their responses and times",
            of_world<answers_table>},
 };
 

@@ -39,6 +39,11 @@ struct ScrollRange {
   std::int64_t page = 1;
 };
 
+// The part of `line` from `x` on.
+inline Rect from_x(const Rect& line, double x) {
+  return {x, line.top(), line.right() - x, line.height()};
+}
+
 class Canvas {
  public:
   explicit Canvas(const Scene& scene);
@@ -60,6 +65,14 @@ class Canvas {
                       Face face = Face::Dense) const;
   void outline(const Rect& at, Color fill, Color pen, double pen_width, bool dashed);
   void rule(double y);
+  // Draws one item of a legend at the left end of `line` and shortens `line`. An item that does not fit is left out.
+  template <class DrawSample>
+  void legend_item(Rect& line, const std::string& label, const DrawSample& draw_sample) {
+    if (line.width() < px(20) + text_width(label, Face::Small)) return;
+    draw_sample(Rect(line.left(), line.centre().y() - px(6), px(14), px(12)));
+    line = from_x(
+        line, write(from_x(line, line.left() + px(19)), label, Color::Muted, Face::Small) + px(11));
+  }
 
   // Draws a clickable text at the right end of `line` and shortens `line` to what is left.
   void link(Rect& line, const std::string& label, Item item);
@@ -86,11 +99,6 @@ class Canvas {
   double scale_;
   Picture picture_;
 };
-
-// The part of `line` from `x` on.
-inline Rect from_x(const Rect& line, double x) {
-  return {x, line.top(), line.right() - x, line.height()};
-}
 
 // "1 key", "10,000 keys".
 std::string counted(std::uint64_t count, const std::string& noun);

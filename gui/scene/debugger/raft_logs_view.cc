@@ -499,10 +499,7 @@ class LogPainter {
 
   void draw_legend(Rect line) {
     const auto add = [&](const std::string& label, const auto& draw_sample) {
-      if (line.width() < px(20) + canvas_.text_width(label, Face::Small)) return;
-      draw_sample(Rect(line.left(), line.centre().y() - px(6), px(14), px(12)));
-      const Rect rest = from_x(line, line.left() + px(19));
-      line = from_x(line, canvas_.write(rest, label, Color::Muted, Face::Small) + px(11));
+      canvas_.legend_item(line, label, draw_sample);
     };
     Picture& picture = canvas_.picture();
     const bool is_tight = line.width() < px(refused_ != 0 || has_snapshot_ ? 470 : 390);

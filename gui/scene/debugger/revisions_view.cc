@@ -21,6 +21,7 @@ constexpr double kRevisionRow = 28;
 constexpr double kRevisionColumn = 52;
 constexpr double kColumnWithValue = 84;
 constexpr double kRevisionFooterLine = 23;
+constexpr double kHeightForLegend = 340;
 constexpr std::size_t kListedRevisions = 8;  // of a generation, the newest
 constexpr std::size_t kListedGenerations = 3;
 constexpr std::size_t kValueBytes = 40;
@@ -113,6 +114,7 @@ class RevisionPainter {
         std::max<std::int64_t>(revision - window_.first(), -1) + (has_earlier() ? 1 : 0);
     return left_ + step_ * static_cast<double>(column);
   }
+  bool has_legend() const { return canvas_.height() >= px(kHeightForLegend); }
   bool has_earlier() const { return window_.first() > 2; }
   double y_of(std::size_t row) const { return top_ + pitch_ * static_cast<double>(row); }
 
@@ -120,7 +122,7 @@ class RevisionPainter {
     const double high = canvas_.height();
     const int usual = high >= px(200) ? 2 : high >= px(110) ? 1 : 0;
     notice_ = notice();
-    footer_lines_ = usual + (usual == 2 && !notice_.empty() ? 1 : 0);
+    footer_lines_ = usual + (usual == 2 && !notice_.empty() ? 1 : 0) + (has_legend() ? 1 : 0);
     top_ = px(kRevisionHeader);
     bottom_ = high - px(kRevisionFooterLine) * footer_lines_ - px(4);
     const double wanted_pitch =
@@ -271,7 +273,7 @@ class RevisionPainter {
     const Highlight highlight = highlight_of(row);
     const Rect name(px(12), y, left_ - px(17), pitch_);
     canvas_.write(name, label, is_unindexed(row) ? Color::Bad : Color::Text,
-                  highlight.tint() == Color::None ? Face::MonoDense : Face::MonoStrong);
+                  highlight.related ? Face::MonoStrong : Face::MonoDense);
     const KeyRecord* latest = latest_of(row);
     const std::int64_t modified = row.index != nullptr ? row.index->modified().main
                                   : latest != nullptr  ? latest->revision
@@ -331,8 +333,7 @@ class RevisionPainter {
     const double high = std::min(px(20), pitch_ - px(4));
     const Rect at(x_of(record.revision) + inset, y + (pitch_ - high) / 2, step_ - 2 * inset, high);
     // Red is for tombstones and lost records, so the selected record only gets a heavier outline.
-    canvas_.outline(at, look.fill, look.pen, highlight.related ? 2.4 : 1,
-                    look.dashed && !highlight.related);
+    canvas_.outline(at, look.fill, look.pen, highlight.related ? 2.4 : 1, look.dashed);
     canvas_.write(at, record_label(record, look, at.width() - 2), look.ink, Face::SmallStrong,
                   Align::Centre);
     const std::string what =
@@ -451,6 +452,28 @@ class RevisionPainter {
                   Face::Dense, Align::Right);
   }
 
+  void draw_legend(Rect line) {
+    const auto add_box = [&](const char* label, Color fill, Color pen) {
+      canvas_.legend_item(line, label,
+                          [&](const Rect& at) { canvas_.outline(at, fill, pen, 1, false); });
+    };
+    add_box("record (v = version)", Color::Card, Color::Text);
+    add_box("tombstone", Color::RemovedTint, Color::Bad);
+    add_box("just written", Color::Accent, Color::Accent);
+    canvas_.legend_item(line, "key exists", [&](const Rect& at) {
+      const double y = at.centre().y();
+      canvas_.picture().line({at.left(), y}, {at.right(), y}, Color::Wire, px(3));
+    });
+    if (window_.compacted() > 0) {
+      canvas_.legend_item(line, "compacted", [&](const Rect& at) {
+        canvas_.picture().box(at, Color::Faint);
+        canvas_.picture().line(at.top_right(), at.bottom_right(), Color::Bad, 1.6);
+      });
+    }
+    add_box("key just changed", kTouchedTint, Color::None);
+    add_box("selected", kRelatedTint, Color::None);
+  }
+
   void draw_footer() {
     if (footer_lines_ == 0 || (window_.rows().empty() && notice_.empty())) return;
     canvas_.rule(bottom_);
@@ -467,6 +490,7 @@ class RevisionPainter {
     line.translate(0, line.height());
     canvas_.controls(line);
     draw_key_index(line);
+    if (has_legend()) draw_legend(canvas_.line_at(line.bottom(), line.height()));
   }
 
   std::string subtitle() const {

@@ -124,6 +124,29 @@ TEST(DebuggerViews, TenThousandKeysAndWatchersStayReadable) {
   check_cluster(3, 10'000, 0);
 }
 
+bool has_label(const Picture& picture, std::string_view words) {
+  return std::ranges::find(picture.shapes, words, &Shape::words) != picture.shapes.end();
+}
+
+TEST(DebuggerViews, ATallRevisionsViewHasALegend) {
+  Stepping stepping;
+  stepping.run("cluster 1\nsettle\nput a 1\nput a 2");
+  const auto revisions = [&](Size room) {
+    return draw_revisions(
+        panel_scene(stepping.interpreter.world(), stepping.interpreter.world(), room));
+  };
+  const Size story(890, 370);
+  EXPECT_TRUE(has_label(revisions(story), "key exists"));
+  EXPECT_FALSE(has_label(revisions(story), "compacted"));
+  EXPECT_FALSE(has_label(revisions({890, 250}), "key exists"));
+
+  stepping.run("compact 3");
+
+  EXPECT_TRUE(has_label(revisions(story), "compacted"));
+  EXPECT_TRUE(has_label(revisions(story), "selected")) << "the last item fits";
+  expect_inside(revisions(story));
+}
+
 TEST(DebuggerViews, TheLostDeleteIsARecordThatTheIndexLacks) {
   Stepping stepping;
   stepping.run(

@@ -474,6 +474,7 @@ TEST(FirstMinutes, AWordIsExplainedWhereItStands) {
       with_known_words(as_html(u"The leader has a log. `log` it, leader!"_s), QColor(Qt::black));
   EXPECT_EQ(html.count(u"<a href"_s), 2) << html.toStdString();
   EXPECT_TRUE(html.contains(u"<code>log</code>"_s)) << "a line of code is no word";
+  EXPECT_FALSE(with_known_words(u"Key terms:"_s, QColor(Qt::black)).contains(u">terms<"_s));
   EXPECT_TRUE(meaning_of(u"entries"_s).startsWith(u"An entry"_s));
   EXPECT_TRUE(meaning_of(u"hello"_s).isEmpty());
 }

@@ -84,6 +84,7 @@ void Guide::lay_out() {
   auto* told = new_column(nullptr, 8, {8, 0, 8, 0});
   add_all(told, {place_, parts_, title_, text_, way_back_});
   told->addStretch();
+  review_->setContentsMargins(8, 0, 8, 0);
   to_do_ = new_column(nullptr, 12);
   add_all(to_do_, {verdict_, question_, task_, review_, hand_, free_play_});
   to_do_->addStretch(1);

@@ -97,7 +97,8 @@ const KnownWord* find_word(const QString& word) {
 QString pattern_of_words() {
   QStringList all;
   for (const KnownWord& one : kKnownWords) all << q(one.more) << q(one.word);
-  return u"\\b("_s + all.join(u'|') + u")\\b"_s;
+  // The heading "Key terms" is not about Raft's terms.
+  return u"\\b(?<!key (?=terms))("_s + all.join(u'|') + u")\\b"_s;
 }
 
 // Text between two tags.

@@ -91,7 +91,7 @@ constexpr std::array kRows{
     // -- a watch
     Row{On::Watcher, reads, Icon::Hold, "{c} stops reading", "The watcher's channel fills up.", "H",
         "pause {w}"},
-    Row{On::Watcher, is_watching, Icon::Warn, "Make it a victim",
+    Row{On::Watcher, can_become_victim, Icon::Warn, "Make it a victim",
         "Stops the client from reading, then puts keys until the channel is full.", "",
         "stall {w}"},
     Row{On::Watcher, reads_not, Icon::Play, "{c} reads again", "", "H", "resume {w}"},

@@ -104,6 +104,8 @@ bool choose_watch(Chosen& out, const Ref& ref) {
   if (found.watch == nullptr || found.watch->name.empty()) return false;
   out.watch = found.watch;
   set_member(out, ref.member);
+  if (const auto who = parse_watcher_key(ref.text))
+    out.watcher = out.member->running().watches.find(*who);
   out.names.emplace_back("{c}", to_text(server::client_address(found.client)));
   out.names.emplace_back("{w}", found.watch->name);
   out.title = text("{} of {}", found.watch->name, to_text(server::client_address(found.client)));
@@ -298,6 +300,11 @@ bool waits_for_answer(const Chosen& chosen) {
 
 bool is_watching(const Chosen& chosen) {
   return chosen.watch->state == client::Watch::State::Open;
+}
+
+bool can_become_victim(const Chosen& chosen) {
+  return is_watching(chosen) && chosen.watcher != nullptr &&
+         chosen.watcher->place != watch::Place::Victim;
 }
 
 bool reads(const Chosen& chosen) {

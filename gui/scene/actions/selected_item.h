@@ -31,8 +31,9 @@ struct Chosen {
   const sim::InFlight* message = nullptr;
   sim::MessageId id = {};
   const client::Watch* watch = nullptr;
-  bool waits = false;       // a client, for an answer
-  std::uint64_t entry = 0;  // {e}
+  const watch::Watcher* watcher = nullptr;  // the member's side of that watch
+  bool waits = false;                       // a client, for an answer
+  std::uint64_t entry = 0;                  // {e}
 
   std::string fill(std::string words) const;
 };
@@ -67,6 +68,7 @@ bool carries_back(const Chosen& chosen);
 // A client and a watch.
 bool waits_for_answer(const Chosen& chosen);
 bool is_watching(const Chosen& chosen);
+bool can_become_victim(const Chosen& chosen);
 bool reads(const Chosen& chosen);
 bool reads_not(const Chosen& chosen);
 // An entry, on {n}.

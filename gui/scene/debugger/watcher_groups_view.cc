@@ -423,10 +423,11 @@ class WatcherPainter {
     const watch::WatchStream* stream = run_->watches.streams().find(one.line.who.stream);
     if (stream != nullptr && columns_.channel != 0) draw_channel(stream->events, line);
     const SendQueueFill queue = send_queue_of(*run_, one.line.who.stream);
-    if (queue.responses > 0 && columns_.waiting != 0) {
+    if (columns_.waiting != 0) {
       canvas_.write(cell(columns_.waiting, columns_.status - px(2)),
                     text("{}{}", queue.responses, queue.bytes >= queue.quota ? ", full" : ""),
-                    Color::Warn, Face::SmallStrong);
+                    queue.responses > 0 ? Color::Warn : Color::Muted,
+                    queue.responses > 0 ? Face::SmallStrong : Face::Small);
     }
     const std::vector<std::string> status = status_of(one);
     write_status(one, status, cell(columns_.status, line.right()), highlight.touched);

@@ -175,7 +175,10 @@ class MemberArtist {
                                                            : seat_.centre.y() - high / 2;
     begin("role");
     stacked_line(y, member_.words, role_face(), Color::Text);
-    const std::string term = votes ? term_words() + ", " + count_words() : term_words();
+    std::string term = votes ? term_words() + ", " + count_words() : term_words();
+    if (votes &&
+        draw_context_.measurer.width(term + " votes", draw_context_.small()) <= seat_.words.width())
+      term += " votes";
     stacked_line(y, term, draw_context_.small(), Color::Muted);
     const double gap = 10 * draw_context_.scale;
     const double wide = votes_width(radius, gap);

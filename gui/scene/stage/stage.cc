@@ -145,11 +145,13 @@ std::array<LegendRow, 3> legend_rows(const DrawContext& draw_context) {
   return out;
 }
 
-// Returns the color of the newest entries.
+// Returns the color of the newest entries on disk.
 Color newest_color(const DrawContext& draw_context) {
   std::uint64_t term = 1;
   for (const StageMember& member : draw_context.members) {
-    for (const LogCell& cell : member.log.cells) term = std::max(term, cell.term);
+    for (const LogCell& cell : member.log.cells) {
+      if (cell.on_disk) term = std::max(term, cell.term);
+    }
   }
   return term_color(term);
 }

@@ -248,6 +248,7 @@ class LandmarkPainter {
   static Icon icon_of(const narration::Landmark& fault) {
     if (fault.kind.starts_with("cut")) return Icon::Scissors;
     if (fault.kind == "stops-reading") return Icon::Hold;
+    if (fault.kind == "reads-on") return Icon::Play;
     if (fault.kind.starts_with("mended")) return Icon::Hand;
     return fault.tone == narration::Tone::Lost ? Icon::Bolt : Icon::Restart;
   }

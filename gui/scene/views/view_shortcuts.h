@@ -30,7 +30,7 @@ inline constexpr std::array kInside{
     InsideRow{"Leases", Icon::Lease, "leases", Inside::Etcd},
     InsideRow{"Users", Icon::User, "auth", Inside::Etcd},
     InsideRow{"Clients", Icon::Client, "clients"},
-    InsideRow{"Time", Icon::Clock, kTrafficPanel},
+    InsideRow{"Messages", Icon::Clock, kTrafficPanel},
     InsideRow{"All panels", Icon::Panels, ""},
 };
 

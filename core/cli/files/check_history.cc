@@ -53,7 +53,7 @@ std::string words_of(const HistoryVerdict& verdict, const CheckHistoryOptions& o
   out += "\n";
   if (verdict.order == Order::Exists) return out;
   for (const KeyVerdict& one : verdict.keys) {
-    for (const checks::OrderViolation& order_violation : one.misfits) {
+    for (const checks::OrderViolation& order_violation : one.order_violations) {
       out += "  " + checks::to_text(order_violation) + "\n";
     }
     if (one.order != Order::NotKnown) continue;
@@ -71,16 +71,17 @@ std::string_view order_text(Order order) {
 std::string json_of(const std::string& file, const HistoryVerdict& verdict) {
   std::string keys;
   for (const KeyVerdict& one : verdict.keys) {
-    std::string misfits;
-    for (const checks::OrderViolation& order_violation : one.misfits) {
-      misfits += text(R"({}{{"process":{},"invoked":{},"returned":{},"why":{}}})",
-                      misfits.empty() ? "" : ",", order_violation.operation.process,
-                      order_violation.operation.invoked, order_violation.operation.returned,
-                      json_string(valid_utf8(checks::to_text(order_violation))));
+    std::string order_violations;
+    for (const checks::OrderViolation& order_violation : one.order_violations) {
+      order_violations +=
+          text(R"({}{{"process":{},"invoked":{},"returned":{},"why":{}}})",
+               order_violations.empty() ? "" : ",", order_violation.operation.process,
+               order_violation.operation.invoked, order_violation.operation.returned,
+               json_string(valid_utf8(checks::to_text(order_violation))));
     }
     keys += text(R"({}{{"key":{},"verdict":"{}","operations":{},"ordered":{},"misfits":[{}]{}}})",
                  keys.empty() ? "" : ",", json_string(valid_utf8(one.key)), order_text(one.order),
-                 one.operations, one.ordered, misfits,
+                 one.operations, one.ordered, order_violations,
                  one.begins_with_zero ? R"(,"begins_with":"0")" : "");
   }
   return text("{{\"file\":{},\"verdict\":\"{}\",\"keys\":[{}]}}\n", json_string(valid_utf8(file)),
@@ -136,18 +137,19 @@ robustness::LinearizationLimits report_limits(const CheckHistoryOptions& options
 // etcd's model spans all keys, so the JSON form has a single entry, with an empty key.
 std::string report_json(const robustness::CheckedReport& report, Order order) {
   const robustness::ReportCheck& check = report.linearizability();
-  std::string misfit;
+  std::string first_violation;
   for (const robustness::ReportViolation& one : check.violations) {
     const auto& operation = report.history.operations[one.operation.value_or(0)];
-    misfit = text(R"({{"process":{},"invoked":{},"returned":{},"why":{}}})", one.client,
-                  operation.called, operation.returned,
-                  json_string(valid_utf8(text("{}: {}", one.subject, one.reason))));
+    first_violation = text(R"({{"process":{},"invoked":{},"returned":{},"why":{}}})", one.client,
+                           operation.called, operation.returned,
+                           json_string(valid_utf8(text("{}: {}", one.subject, one.reason))));
   }
   return text(R"({{"file":{0},"verdict":"{1}","detail":{2},)"
               R"("keys":[{{"key":"","verdict":"{1}","operations":{3},"misfits":[{4}]}}]}})"
               "\n",
               json_string(valid_utf8(report.name)), order_text(order),
-              json_string(valid_utf8(check.detail)), report.history.operations.size(), misfit);
+              json_string(valid_utf8(check.detail)), report.history.operations.size(),
+              first_violation);
 }
 
 Order print_report(const robustness::CheckedReport& report, const CheckHistoryOptions& options) {

@@ -94,7 +94,7 @@ Result<Judged> judge_printed(const std::string& printed) {
              .operations = history->operations.size(),
              .words = checks::to_text(verdict) + "\n"};
   for (const checks::KeyVerdict& one : verdict.keys) {
-    for (const checks::OrderViolation& order_violation : one.misfits) {
+    for (const checks::OrderViolation& order_violation : one.order_violations) {
       out.words += text("  {}\n", checks::to_text(order_violation));
       if (out.order_violation.empty()) out.order_violation = checks::to_text(order_violation);
     }

@@ -81,8 +81,8 @@ Violations first_order_violation(const HistoryVerdict& verdict) {
   Violations out;
   if (verdict.order != Order::None) return out;
   for (const KeyVerdict& key : verdict.keys) {
-    if (key.misfits.empty()) continue;
-    const OrderViolation& first = key.misfits.front();
+    if (key.order_violations.empty()) continue;
+    const OrderViolation& first = key.order_violations.front();
     out.push_back({"LinearizableReads", text("{}: c{} {}: {}", key.key, first.operation.process,
                                              what_text(first.operation), reason_text(first))});
     break;

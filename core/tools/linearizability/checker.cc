@@ -10,7 +10,7 @@
 namespace orrery::checks {
 namespace {
 
-constexpr std::size_t kMostMisfits = 5;
+constexpr std::size_t kMostViolations = 5;
 constexpr const char* kZero = "0";
 // The budget for each search that explains a violation. The verdict itself gets the whole budget.
 constexpr std::uint64_t kTriesToExplain = 100'000;
@@ -35,11 +35,11 @@ class KeyJudge {
     search_all(out, tries);
     if (out.order == Order::None && reads_zero() && fits_from_zero(out, tries)) return out;
     // Drops one violating operation after another until the rest is linearizable.
-    for (Order rest = out.order; rest == Order::None && out.misfits.size() < kMostMisfits;
-         rest = search(0)) {
+    for (Order rest = out.order;
+         rest == Order::None && out.order_violations.size() < kMostViolations; rest = search(0)) {
       const auto last = find_order_violation();
       if (!last) break;
-      out.misfits.push_back(explain(*last));
+      out.order_violations.push_back(explain(*last));
       readings_[*last] = {.is_answer_known = false};
     }
     return out;

@@ -48,7 +48,7 @@ struct KeyVerdict {
   std::size_t ordered = 0;  // the most for which an order was found
   ExhaustedLimit shortage = ExhaustedLimit::None;
   // At most a few violations, each independent of the earlier ones.
-  std::vector<OrderViolation> misfits = {};
+  std::vector<OrderViolation> order_violations = {};
   bool begins_with_zero = false;  // there is an order if 0 was there before anybody wrote
 
   friend bool operator==(const KeyVerdict&, const KeyVerdict&) = default;

@@ -95,16 +95,17 @@ void HistoryPage::judge() {
                  });
   show_plan(std::move(verdict));
   verdict_->setText(q(checks::to_text(plan_.verdict)));
-  if (!plan_.misfits.empty()) show_next();
+  if (!plan_.order_violations.empty()) show_next();
 }
 
 void HistoryPage::show_plan(checks::HistoryVerdict verdict) {
   plan_ = plan_history(history_, std::move(verdict));
   shown_ = -1;
-  next_->setVisible(!plan_.misfits.empty());
-  next_->set_words(Icon::Forward, plan_.misfits.size() == 1
-                                      ? phrase("Go to the violation")
-                                      : phrase("Next of %1 violations").arg(plan_.misfits.size()));
+  next_->setVisible(!plan_.order_violations.empty());
+  next_->set_words(Icon::Forward,
+                   plan_.order_violations.size() == 1
+                       ? phrase("Go to the violation")
+                       : phrase("Next of %1 violations").arg(plan_.order_violations.size()));
   words_->setText(q(history_legend()));
   panel_->stale();
 }

@@ -23,10 +23,11 @@ std::size_t place_of(const std::vector<Value>& sorted, const Value& value) {
 HistoryLayout plan_history(const checks::History& history, checks::HistoryVerdict verdict) {
   HistoryLayout out;
   for (const checks::KeyVerdict& key : verdict.keys) {
-    out.misfits.insert(out.misfits.end(), key.misfits.begin(), key.misfits.end());
+    out.order_violations.insert(out.order_violations.end(), key.order_violations.begin(),
+                                key.order_violations.end());
   }
   const auto call_of = [](const checks::OrderViolation& one) { return one.operation.invoked; };
-  std::ranges::sort(out.misfits, {}, call_of);
+  std::ranges::sort(out.order_violations, {}, call_of);
   for (const checks::Operation& one : history.operations) {
     out.clients.push_back(one.process);
     out.lines.push_back(one.invoked);
@@ -36,15 +37,17 @@ HistoryLayout plan_history(const checks::History& history, checks::HistoryVerdic
   sort_once(out.lines);
   for (const checks::Operation& one : history.operations) {
     // A line has one call.
-    const auto order_violation = std::ranges::lower_bound(out.misfits, one.invoked, {}, call_of);
+    const auto order_violation =
+        std::ranges::lower_bound(out.order_violations, one.invoked, {}, call_of);
     const bool fits =
-        order_violation == out.misfits.end() || call_of(*order_violation) != one.invoked;
+        order_violation == out.order_violations.end() || call_of(*order_violation) != one.invoked;
     out.operations.push_back(
         {.operation = one,
          .lane = place_of(out.clients, one.process),
          .from = place_of(out.lines, one.invoked),
          .to = one.returned == 0 ? out.lines.size() : place_of(out.lines, one.returned),
-         .order_violation = fits ? -1 : static_cast<int>(order_violation - out.misfits.begin())});
+         .order_violation =
+             fits ? -1 : static_cast<int>(order_violation - out.order_violations.begin())});
   }
   out.verdict = std::move(verdict);
   return out;

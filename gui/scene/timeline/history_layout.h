@@ -13,19 +13,20 @@ namespace orrery::scene {
 
 struct PlacedOperation {
   checks::Operation operation = {};
-  std::size_t lane = 0;      // an index into HistoryLayout::clients
-  std::size_t from = 0;      // the moment of its call, from 0
-  std::size_t to = 0;        // of its response; past the end if there was none
-  int order_violation = -1;  // an index into HistoryLayout::misfits; -1 if it is linearizable
+  std::size_t lane = 0;  // an index into HistoryLayout::clients
+  std::size_t from = 0;  // the moment of its call, from 0
+  std::size_t to = 0;    // of its response; past the end if there was none
+  int order_violation =
+      -1;  // an index into HistoryLayout::order_violations; -1 if it is linearizable
 
   friend bool operator==(const PlacedOperation&, const PlacedOperation&) = default;
 };
 
 struct HistoryLayout {
-  std::vector<std::int64_t> clients = {};            // their numbers, rising
-  std::vector<std::size_t> lines = {};               // the file's line for each moment
-  std::vector<PlacedOperation> operations = {};      // by call
-  std::vector<checks::OrderViolation> misfits = {};  // by call
+  std::vector<std::int64_t> clients = {};                     // their numbers, rising
+  std::vector<std::size_t> lines = {};                        // the file's line for each moment
+  std::vector<PlacedOperation> operations = {};               // by call
+  std::vector<checks::OrderViolation> order_violations = {};  // by call
   checks::HistoryVerdict verdict = {};
 };
 

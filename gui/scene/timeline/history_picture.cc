@@ -100,7 +100,7 @@ class HistoryArtist {
       if (one.order_violation < 0) continue;
       Reason reason{.operation = i,
                     .words = checks::reason_text(
-                        plan_.misfits[static_cast<std::size_t>(one.order_violation)])};
+                        plan_.order_violations[static_cast<std::size_t>(one.order_violation)])};
       const double whole = measurer_.width(reason.words, Face::Label) + 16 * factor_;
       reason.width = std::min({whole, kMostReason * factor_, right_ - names_});
       reason.left = std::max(names_, std::min(x_of(one.from), right_ - reason.width));
@@ -249,7 +249,7 @@ std::string history_legend() {
 
 std::string operation_words(const HistoryLayout& plan, const PlacedOperation& one) {
   if (one.order_violation < 0) return checks::to_text(one.operation);
-  return checks::to_text(plan.misfits[static_cast<std::size_t>(one.order_violation)]);
+  return checks::to_text(plan.order_violations[static_cast<std::size_t>(one.order_violation)]);
 }
 
 }  // namespace orrery::scene

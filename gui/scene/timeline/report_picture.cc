@@ -183,7 +183,7 @@ class ReportArtist {
   }
 
   // False if the bar is out of view, or would hardly show beside the last one in its row.
-  bool claim(std::size_t row, const Rect& bar) {
+  bool reserve(std::size_t row, const Rect& bar) {
     const bool is_covered = std::abs(bar.right() - drawn_to_[row]) < kPixelsApart;
     if (is_covered || !seen_.intersects(bar)) return false;
     drawn_to_[row] = bar.right();
@@ -193,7 +193,7 @@ class ReportArtist {
   void draw_operation(const RecordedOperation& one) {
     const std::size_t row = client_rows_.at({one.client, false});
     const Rect bar = bar_at(row, one.called, one.returned);
-    if (!claim(row, bar)) return;
+    if (!reserve(row, bar)) return;
     const bool has_failed = !one.error.empty();
     const bool is_write = robustness::creates_revision(one);
     const Color fill = is_write ? Color::Accent : Color::SelectedTint;
@@ -226,7 +226,7 @@ class ReportArtist {
     const std::size_t row = client_rows_.at({watch.client, true});
     for (const robustness::RecordedWatchResponse& one : watch.responses) {
       const Rect bar = bar_at(row, one.time, one.time);
-      if (!claim(row, bar)) continue;
+      if (!reserve(row, bar)) continue;
       const double inset = one.events.empty() ? 5 * factor_ : 0;
       picture_.box(bar.adjusted(0, inset, 0, -inset),
                    one.error.empty() ? Color::Muted : Color::Warn);

@@ -61,7 +61,7 @@ TEST(HistoryPage, AStaleReadIsMarkedWithItsReason) {
   EXPECT_EQ(hands.window().view(), WindowView::History);
   EXPECT_TRUE(page.verdict().startsWith(u"not linearizable"_s)) << page.verdict().toStdString();
   EXPECT_EQ(page.plan().clients, (std::vector<std::int64_t>{0, 1, 2}));
-  ASSERT_EQ(page.plan().misfits.size(), 1U);
+  ASSERT_EQ(page.plan().order_violations.size(), 1U);
   EXPECT_TRUE(
       words_in(page.panel()->picture()).contains(u"the value could only have been 2 or 5"_s))
       << words_in(page.panel()->picture()).join(u"\n"_s).toStdString();
@@ -199,7 +199,7 @@ TEST(HistoryPage, PublicHistoriesShowTheirVerdicts) {
     const HistoryPage& page = hands.window().history();
     const bool fits = line.ends_with("yes");
     EXPECT_EQ(page.verdict().startsWith(u"linearizable"_s), fits);
-    EXPECT_EQ(page.plan().misfits.empty(), fits);
+    EXPECT_EQ(page.plan().order_violations.empty(), fits);
     const Picture whole = page.whole();
     EXPECT_EQ(whole.items.size(), page.plan().operations.size());
     testing::expect_readable(whole, 100);

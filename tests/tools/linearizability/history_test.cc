@@ -190,8 +190,8 @@ TEST(Judge, AnAnswerThatCannotBeIsNamedWithWhatCould) {
             "not linearizable: 4 operations have no order that is consistent with every response");
   ASSERT_EQ(verdict.keys.size(), 1U);
   EXPECT_EQ(verdict.keys[0].ordered, 3U);
-  ASSERT_EQ(verdict.keys[0].misfits.size(), 1U);
-  EXPECT_EQ(to_text(verdict.keys[0].misfits[0]),
+  ASSERT_EQ(verdict.keys[0].order_violations.size(), 1U);
+  EXPECT_EQ(to_text(verdict.keys[0].order_violations[0]),
             "process 3 reads 9 (lines 5 to 6): no operation had written that value; the value "
             "could only have been 1, 2 or 3");
 }
@@ -200,8 +200,8 @@ TEST(Judge, ASwapThatFoundAnotherValueIsNamed) {
   const HistoryVerdict verdict =
       judged({"0 :invoke :write 1", "0 :ok :write 1", "1 :invoke :cas [2 3]", "1 :ok :cas [2 3]"});
 
-  ASSERT_EQ(verdict.keys.at(0).misfits.size(), 1U);
-  EXPECT_EQ(to_text(verdict.keys[0].misfits[0]),
+  ASSERT_EQ(verdict.keys.at(0).order_violations.size(), 1U);
+  EXPECT_EQ(to_text(verdict.keys[0].order_violations[0]),
             "process 1 swaps 2 for 3 (lines 3 to 4): the value could only have been 1");
 }
 

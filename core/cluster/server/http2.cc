@@ -19,7 +19,7 @@ void Connection::close(std::uint64_t stream) {
 bool Connection::has_room(std::uint64_t stream, const Guards& guards) const {
   const OutStream* out = streams_.find(stream);
   if (out == nullptr) return true;
-  const std::uint64_t quota = std::min<std::uint64_t>(kWriteQuota, settings_.window);
+  const std::uint64_t quota = write_quota();
   return guards(out->queued < quota, "the stream's write quota has room",
                 {{"stream", stream}, {"queued", out->queued}, {"quota", quota}});
 }

@@ -70,6 +70,10 @@ class Connection {
   explicit Connection(Http2Settings settings) : settings_(settings) {}
 
   const Http2Settings& settings() const { return settings_; }
+  // A stream accepts another response while it has fewer bytes queued than this.
+  std::uint64_t write_quota() const {
+    return std::min<std::uint64_t>(kWriteQuota, settings_.window);
+  }
 
   std::int64_t window() const { return window_; }
 

@@ -251,8 +251,7 @@ SendQueueFill send_queue_of(const server::VolatileState& run, watch::StreamId st
   const server::OutStream* out =
       connection == nullptr ? nullptr : connection->streams().find(lane->client_stream);
   if (out == nullptr) return {};
-  return {out->queue.size(), out->queued,
-          std::min<std::uint64_t>(server::kWriteQuota, connection->settings().window)};
+  return {out->queue.size(), out->queued, connection->write_quota()};
 }
 
 }  // namespace orrery::scene

@@ -73,7 +73,7 @@ void World::put_on_link(const Effects& step, const Packet& packet) {
   const std::uint64_t ends = (std::uint64_t{packet.from.no} << 32U) | packet.to.no;
   const std::uint64_t random = step.draw(Purpose::Fault, ends, link->draws++);
   if (below(random, 100) < link->quality.loss) {
-    step.note("the lossy network link drops the message");
+    step.note("the link loses that message");
     return;
   }
   if (below(combine(random, 1), 100) >= link->quality.reorder) return send(packet, due);

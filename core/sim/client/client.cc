@@ -257,7 +257,7 @@ void Client::finish(Effects& step, std::uint64_t number, CallAnswer answer) {
   check(call != nullptr, "the call is known");
   call->returned = step.now();
   if (step.noting()) {
-    step.note(text("c{}'s request `{}` returns: {}", no_, call->line,
+    step.note(text("c{} has its answer to `{}`: {}", no_, call->line,
                    answer.error ? answer.error->detail : "ok"));
   }
   call->answer = std::move(answer);

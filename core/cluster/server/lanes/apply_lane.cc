@@ -81,7 +81,7 @@ void replay_attributes(Context& context, const raftpb::Entry& entry) {
   rpc::Member half;
   half.id = set->member_id;
   run.logged.restore_member(half);
-  context.note("has only the name and client URLs of member {:x} in its v2 store", half.id.value());
+  context.note("has only the attributes of {:x} in its v2 store", half.id.value());
 }
 
 // -- the phases, in order, each after its helpers

@@ -102,7 +102,7 @@ void finish(Context& context) {
   }
   recover_position(run, snapshot);
   for (const std::uint64_t no : run.waiting_tokens) context.touch_handler(no);
-  context.note("has installed the snapshot at index {}, revision {}", snapshot.index.value(),
+  context.note("has the snapshot at {}, revision {}", snapshot.index.value(),
                run.store.current_revision());
 }
 

@@ -227,7 +227,7 @@ constexpr auto kActRows = std::to_array<Row>({
      "", "{n} crashes"},
     {"starts-with-defects", kMark, kNeutral, starts_with_known_bugs,
      "{n} restarts with a historical etcd bug enabled.",
-     "The member was restarted with a bug switch, which reintroduces a bug that etcd once had.", "",
+     "The member was restarted with a bug switch, which reproduces a known etcd bug.", "",
      "{n} restarts"},
     {"starts-as", kMark, kSafe, starts_as, "{n} restarts as etcd {release}.",
      "The member was restarted with another etcd release on the same data directory.", "",

@@ -16,7 +16,7 @@ void finish_compaction(Context& context) {
   const CompactJob done = lane.jobs.front();
   lane.jobs.drop_front(1);
   lane.phase = CompactPhase::IndexPass;
-  context.note("has finished the compaction at revision {}", done.revision);
+  context.note("has finished the compaction at {}", done.revision);
   if (done.waiter == 0) return;
   rpc::CompactionResponse response;
   response.header.revision = run.store.current_revision();

@@ -32,7 +32,7 @@ void hash_own(Context& context, CorruptionPhase next) {
 }
 
 void accuse(Context& context, NodeId member) {
-  context.note("requests a CORRUPT alarm for member {:x}", member.value());
+  context.note("says that {:x} is corrupt", member.value());
   begin_own_call(context, rpc::MaintenanceRequest(rpc::AlarmRequest{
                               rpc::AlarmAction::Activate, member, rpc::AlarmType::Corrupt}));
 }

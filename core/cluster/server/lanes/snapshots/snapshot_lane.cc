@@ -74,7 +74,7 @@ void record(Context& context) {
 void sync_snapshot_record(Context& context) {
   context.trace_call();
   must(context, context.run.wal.sync(context.member.edit_disk()), "failed to sync the WAL");
-  context.note("has a snapshot at index {} on disk",
+  context.note("has a snapshot at {} on disk",
                current_job(context.run.snapshot).snapshot.index.value());
   context.run.snapshot.phase = SnapshotPhase::Release;
 }
@@ -100,7 +100,7 @@ void compact(Context& context) {
   // The entries after a snapshot in flight must be kept, or its receiver would need another one.
   if (!none_under_way || to < run.raft.storage().first_index()) return;
   must(context, run.raft.storage().compact(to), "failed to compact");
-  context.note("compacts its Raft log up to index {}", to.value());
+  context.note("forgets its log up to {}", to.value());
 }
 
 std::uint64_t snapshot_count_of(const Settings& settings, const Behavior& behavior) {

@@ -35,7 +35,7 @@ void give_up(Context& context, const Error& error) {
   (void)context.member.edit_disk().remove(kTmpPath);
   lane.ok = false;
   lane.phase = SnapReceivePhase::Reply;
-  context.note("cannot save the received snapshot: {}", error.detail);
+  context.note("cannot keep the snapshot: {}", error.detail);
 }
 
 void write(Context& context) {

@@ -56,8 +56,8 @@ void run_transport(Context& context, std::uint64_t client) {
   Connection* connection = context.run.connections.edit(no);
   check(connection != nullptr, "the connection is open");
   Frame frame = connection->take_frame();
-  context.note("sends an HTTP/2 frame of {} bytes on stream {} to c{}{}", frame.bytes, frame.stream,
-               no, frame.response ? ", the last of its message" : "");
+  context.note("writes a frame of {} bytes of stream {} to c{}{}", frame.bytes, frame.stream, no,
+               frame.response ? ", the last of its message" : "");
   touch_stream_of_client(context, client_address(no), frame.stream);
   touch_transport(context, no);
   send_frame(context, no, std::move(frame));

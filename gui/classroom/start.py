@@ -140,7 +140,7 @@ def address_of(listen: str) -> tuple[str, int]:
     host, _, port = listen.rpartition(":")
     if not host or not port.isdigit() or int(port) > 65535:
         raise Trouble(
-            f"--listen {listen}: expected an address and a port, such as 127.0.0.1:8800"
+            f"--listen {listen}: expected an address and a port, as 127.0.0.1:8800"
         )
     return host.strip("[]"), int(port)
 

@@ -91,7 +91,7 @@ class Mirror {
       case Kind::Watch: return watch(command);
       case Kind::Cancel: return cancel(command);
       case Kind::OfTheModel: return advance_steps(command);
-      case Kind::Look: return leave_out(command, "this command only inspects the simulation");
+      case Kind::Look: return leave_out(command, "it only inspects the simulation");
       case Kind::Program: return run_program(command);
       case Kind::Unmapped: return stop("this line is not a client command");
     }

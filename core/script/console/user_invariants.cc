@@ -86,7 +86,7 @@ Result<void> Interpreter::watch_invariants() {
                                   ? std::string("at the beginning")
                                   : text("after step {} ({})", timeline_.position(),
                                          to_text(timeline_.action_before(timeline_.position())));
-    out = fail(Errc::Expectation, text("the invariant `always {}: {}` does not hold {}{}", one.name,
+    out = fail(Errc::Expectation, text("always {}: {} does not hold {}{}", one.name,
                                        to_text(one.invariant), after, sides(one.invariant, now)));
   }
   return out;

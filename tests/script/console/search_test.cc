@@ -116,8 +116,8 @@ TEST(Futures, TheCurveRisesWhereItWasDecided) {
   Stepping stepping = elected();
   stepping.run("partition n3\nas c1: put a 1 --endpoints=n3 &\nrun 5ms\ncrash n3\nrun 3s\nheal");
   const std::string curve = stepping.run("futures leader.version(\"a\") == 0 of 3");
-  EXPECT_TRUE(says(curve, "how many of 3 random simulations from this step end with")) << curve;
-  EXPECT_TRUE(says(curve, "<- largest increase")) << curve;
+  EXPECT_TRUE(says(curve, "of 3 futures so many end with")) << curve;
+  EXPECT_TRUE(says(curve, "<- most was decided here")) << curve;
 }
 
 }  // namespace

@@ -102,12 +102,11 @@ Result<void> futures(Interpreter& on, const Arguments& arguments) {
     };
     if (fall(i) > 0 && (steepest == 0 || fall(i) > fall(steepest))) steepest = i;
   }
-  on.print(text("{:>8}  how many of {} random simulations from this step end with {}", "step",
-                count, to_text(bad)));
+  on.print(text("{:>8}  of {} futures so many end with {}", "step", count, to_text(bad)));
   for (std::size_t i = 0; i < fates.size(); ++i) {
     const std::string bar(fates[i].ends_so * 40 / count, '#');
     on.print(text("{:>8} {:>3} {}{}", fates[i].step, fates[i].ends_so, bar,
-                  i == steepest && i != 0 ? "  <- largest increase" : ""));
+                  i == steepest && i != 0 ? "  <- most was decided here" : ""));
   }
   return {};
 }

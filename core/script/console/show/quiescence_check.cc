@@ -80,7 +80,7 @@ Reason resuming_watch(const sim::World& world) {
       if (timer.kind != client::TimerId::Kind::Watch) continue;
       const client::Watch& watch = *client->watches().find(timer.no);
       if (watch.via > world.member_count() || !world.member(watch.via).up()) continue;
-      return text("c{} is resuming a watch on n{}", no, watch.via);
+      return text("c{} resumes a watch at n{}", no, watch.via);
     }
   }
   return std::nullopt;
@@ -163,8 +163,7 @@ bool has_output(const VolatileState& run, std::uint64_t no, const server::Stream
 Reason at_work(const Member& member) {
   const VolatileState& run = member.running();
   if (run.raft_lane.phase != server::RaftLane::Phase::TakeReady) {
-    return text("n{}'s Raft loop is in phase {}", member.no(),
-                server::to_text(run.raft_lane.phase));
+    return text("n{} raft is at {}", member.no(), server::to_text(run.raft_lane.phase));
   }
   if (!run.apply.jobs.empty() || run.apply.phase != server::ApplyLane::Phase::Begin) {
     return text("n{} is applying entries", member.no());
@@ -172,12 +171,12 @@ Reason at_work(const Member& member) {
   if (!run.snapshot.jobs.empty()) return text("n{} is taking a snapshot", member.no());
   if (!run.snap_receive.queue.empty()) return text("n{} is receiving a snapshot", member.no());
   if (!run.handlers.empty()) return text("n{} is handling a request", member.no());
-  if (!run.compact.jobs.empty()) return text("n{} is compacting its store", member.no());
+  if (!run.compact.jobs.empty()) return text("n{} compacts", member.no());
   if (!run.watches.unsynced().empty()) return text("n{} has unsynced watchers", member.no());
-  if (run.watches.has_victims()) return text("n{} has blocked watchers (victims)", member.no());
+  if (run.watches.has_victims()) return text("n{} has victims", member.no());
   for (const auto& [no, lane] : run.streams) {
     if (has_output(run, no, lane)) {
-      return text("n{} has unsent responses on watch stream {}", member.no(), no);
+      return text("n{} has something to send on stream {}", member.no(), no);
     }
   }
   return std::nullopt;

@@ -14,9 +14,7 @@ Result<raft::Storage> stored_log(const server::Member& member) {
     return fail(Errc::WrongUse,
                 text("n{} is down, and its log cannot be read: {}", member.no(), why));
   };
-  if (member.program() != nullptr)
-    return unreadable(
-        "the log's format is private to the member's Raft implementation (--program)");
+  if (member.program() != nullptr) return unreadable("only its program knows the format");
   disk::Disk disk = member.disk();  // opening repairs a torn end, so it gets a copy
   const auto known = wal::valid_snapshots(disk, datadir::kWalDir);
   if (!known) return unreadable(known.error().detail);

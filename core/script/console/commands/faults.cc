@@ -338,7 +338,8 @@ constexpr std::array kFaultCommands{
         .usage = "MEMBER [keep (all | none | torn N)] [at POINT]",
         .help =
             "crashes a member. `keep` chooses which unsynced writes survive; `torn N` keeps each "
-            "file's first N unsynced sectors. `at POINT` delays the crash until that failpoint",
+            "file's first N unsynced sectors and size changes. `at POINT` delays the crash until "
+            "that failpoint",
         .example = "crash n2 keep torn 1 at raftBeforeSave",
         .usual = "keep none",
         .act = crash_at,

@@ -183,7 +183,7 @@ constexpr std::array kStore{
            "#20221",
            "#20281",
            High,
-           "up to 3.4.37, 3.5.21 and 3.6.1",
+           "3.4.37, 3.5.21, 3.6.1 and before",
            "WatchFilter",
            "After the member installs a snapshot, a watch with a future start revision receives "
            "events from before that revision.",
@@ -196,7 +196,7 @@ constexpr std::array kStore{
            "#20221",
            "#20229",
            High,
-           "up to 3.4.37, 3.5.21 and 3.6.1",
+           "3.4.37, 3.5.21, 3.6.1 and before",
            "WatchBookmarkable",
            "A watch with a future start revision receives a progress notification for an earlier "
            "revision.",
@@ -247,7 +247,7 @@ constexpr std::array kStore{
            "#20693",
            "#20707",
            High,
-           "up to 3.4.37, 3.5.23 and 3.6.5",
+           "3.4.37, 3.5.23, 3.6.5 and before",
            "WatchResumable",
            "A watch from revision -1 makes all unsynced watchers in the same catch-up scan miss "
            "their events.",
@@ -421,7 +421,7 @@ constexpr std::array kEntries{
            "#18055",
            "PR #20657",
            Medium,
-           "since 3.4.8, not fixed",
+           "open; since 3.4.8",
            "NobodyPanics",
            "A second snapshot arrives while the first is waiting to be installed, and the cleanup "
            "deletes the first snapshot's file as outdated.",

@@ -161,7 +161,7 @@ TEST(Snapshots, PeopleAreToldHowFarTheLogIsForgotten) {
 
   const Index first = memory(world, 1).raft.storage().first_index();
   ASSERT_FALSE(notes.empty());
-  EXPECT_EQ(notes.back(), text("n1 compacts its Raft log up to index {}", first.value() - 1));
+  EXPECT_EQ(notes.back(), text("n1 forgets its log up to {}", first.value() - 1));
 }
 
 TEST(Snapshots, OldFilesAreRemovedWhenThereAreMoreThanFive) {

@@ -102,7 +102,10 @@ void grade_limits(const Course& course, const std::optional<Done>& done, PartGra
   out.most += limits;
   if (limits == 0) return;
   if (!done) {
-    out.lost.push_back({"The task's limit is checked once the task is done.", 0});
+    out.lost.push_back(
+        {"Not checked: the task's limit on commands earns a point only after the task is "
+         "completed.",
+         0});
     return;
   }
   out.points += limits - done->over.size();
@@ -129,8 +132,9 @@ Result<void> grade_trials(Course& course, PartGrade& out) {
         {one.trial.is_bad
              ? text("Expected an invariant to be violated in a run in which {}, but none was.",
                     one.trial.what)
-             : text("{} reports a violation in a correct run, at step {}: {}.", one.invariant,
-                    one.step, one.trial.what),
+             : text("Expected no violation in a correct run, but the invariant {} reports one at "
+                    "step {} of a run in which {}.",
+                    one.invariant, one.step, one.trial.what),
          0});
   }
   out.points += caught > accused ? caught - accused : 0;
@@ -191,7 +195,7 @@ Result<AttemptGrade> grade_lines(Course& course, std::size_t part,
   if (looks > kMostLooks) {
     task.most = wanted.open.size() + course.parts()[part].limits.size();
     task.lost.push_back(
-        {"Stopped: these commands exceed the time limit, so their result was not checked.", 0});
+        {"Not checked: replaying this part's commands exceeded the grader's time limit.", 0});
     return out;
   }
   task.end = end_of(run.timeline());

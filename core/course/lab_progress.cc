@@ -358,7 +358,7 @@ std::string Course::left_undone() {
     if (!holds(one)) missing += (missing.empty() ? "" : " and ") + wish_of(one);
   }
   if (!missing.empty()) return text("Left undone: {}.", missing);
-  return part.asks ? "Left undone: the question has no answer." : "";
+  return part.asks ? "Left undone: you have not answered the question." : "";
 }
 
 // What held there was the script's doing, as long as the student does nothing else in its place.

@@ -56,7 +56,7 @@ std::string over_limit(const Limit& limit, const sim::Timeline& timeline, std::s
   if (count <= limit.most) return {};
   const std::string what = limits_all(limit.what) ? text("{} operations", count)
                                                   : text("`{}` {} times", limit.what, count);
-  return text("{}, and the task allows {}.", what, limit.most);
+  return text("You used {}, but the task allows at most {}.", what, limit.most);
 }
 
 }  // namespace orrery::lab

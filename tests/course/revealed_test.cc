@@ -131,7 +131,7 @@ TEST_F(Revealed, ALimitIsAPointForWhoKeepsIt) {
   EXPECT_EQ(graded(script, {"get a", "put a 1", "settle"}).points, 3U);
   const PartGrade many = graded(script, {"put a 3", "put a 2", "put a 1", "settle"});
   EXPECT_EQ(many.points, 2U);
-  EXPECT_EQ(many.lost.front().why, "3 operations, and the task allows 2.");
+  EXPECT_EQ(many.lost.front().why, "You used 3 operations, but the task allows at most 2.");
   // Who goes back has not done it.
   EXPECT_EQ(graded(script, {"put a 3", "again", "put a 1", "settle"}).points, 3U);
 }

@@ -194,8 +194,7 @@ class Lesson {
     keep_typed();
     const std::vector<std::string> over = course_.over_limits();
     for (std::size_t i = over_; i < over.size(); ++i) {
-      out("Over the task's limit: " + over[i] +
-          " `again` restarts this part, `back` undoes a step.\n");
+      out(over[i] + " `again` restarts this part, `back` undoes a step.\n");
     }
     over_ = over.size();
     if (is_done_) return;

@@ -27,7 +27,7 @@ void limit_itself() {
 std::string why_stopped(const platform::WorkerPool::Done& done) {
   const bool is_late = done.signal != 0 && done.signal != SIGSEGV;
   return is_late ? text("stopped after {} seconds", kCpuSecondsPerStudent)
-                 : "stopped: it exceeded the memory limit";
+                 : "stopped, because grading exceeded the memory limit";
 }
 
 }  // namespace
@@ -46,7 +46,7 @@ std::vector<lab::CohortRow> rows_apart(const std::vector<lab::Owner>& owners,
         limit_itself();
         return lab::to_line(row_of(next));
       });
-      if (!begun) rows[next].trouble = "cannot start a process to grade it";
+      if (!begun) rows[next].trouble = "cannot start a process to grade this submission";
     }
     const auto done = worker_pool.size() > 0 ? worker_pool.wait(-1) : std::nullopt;
     if (!done) continue;

@@ -235,7 +235,9 @@ lab::CohortPart SubmissionGrader::grade_program(const lab::StudentSubmission& on
     rules.push_back({std::string(rule.says), rule.points, rule.points});
   }
   if (one.programs.empty() && options_->program.empty()) {
-    out.lost = "No program was received: it needs a file named `start`.\n";
+    out.lost =
+        "No program was received. The submission needs a file named `start` with the command that "
+        "starts a member.\n";
     return out;
   }
   const auto graded = options_->program.empty()
@@ -275,7 +277,9 @@ GradedSubmission SubmissionGrader::grade(const lab::StudentSubmission& one) cons
   GradedSubmission out{.row = {.name = one.owner.name}};
   if (one.is_empty() && options_->program.empty()) {
     out.row.trouble = "the submission contains nothing that can be graded";
-    if (stage_ != nullptr) out.row.notes = "A program needs a file named `start`.\n";
+    if (stage_ != nullptr)
+      out.row.notes =
+          "A submitted program needs a file named `start` with the command that starts a member.\n";
   } else {
     out = grade_record(one);
     const bool has_parts = !counts_record_ || !out.row.parts.empty();

@@ -77,8 +77,8 @@ std::string missed_events() {
   const std::string told = tower.told();
   if (told == "3, 4, 5, 6") return "";
   return text(
-      "A watcher watches key a from revision 3, and a was put at revisions 2 to 6. Expected events "
-      "3, 4, 5, 6, but it received {}.",
+      "A watcher watches key a from revision 3, and the key was written at revisions 2 to 6. "
+      "Expected the watcher to receive revisions 3, 4, 5, 6, but it received {}.",
       told);
 }
 
@@ -101,8 +101,8 @@ std::string cut_batch() {
   const std::string told = tower.told();
   if (told == "2, 3, 4, 5, 6") return "";
   return text(
-      "A batch holds two revisions. Expected the watcher to receive revisions 2 to 6, but it "
-      "received {}.",
+      "A batch of events is limited to two revisions. Expected the watcher to receive revisions 2 "
+      "to 6, but it received {}.",
       told);
 }
 
@@ -116,9 +116,10 @@ std::string full_channel() {
       !tower.store.victims().empty() && tower.store.victims().back().contains(second);
   if (watcher.place == Place::Victim && waits) return "";
   return text(
-      "The channel was full when events 5 and 6 were due. Expected a victim whose events wait, but "
-      "the watcher is {} and its events {}.",
-      to_text(watcher.place), waits ? "wait" : "are lost");
+      "A watcher's channel was full when revisions 5 and 6 were to be sent. Expected the watcher "
+      "to become a victim and its events to be kept for a retry, but its state is {} and its "
+      "events {}.",
+      to_text(watcher.place), waits ? "were kept" : "were lost");
 }
 
 // Restoring a snapshot resynchronizes every watcher, including those that start at a future revision.
@@ -145,8 +146,8 @@ std::string gone_watcher() {
   const std::string told = tower.told();
   if (round.done() && told == "4, 5, 6") return "";
   return text(
-      "The first of two watchers was canceled. Expected the other to receive 4, 5, 6, but it "
-      "received {}.",
+      "The first of two watchers was canceled. Expected the second watcher to receive revisions 4, "
+      "5, 6, but it received {}.",
       told);
 }
 

@@ -144,9 +144,9 @@ Verdict try_point(const GradedPoint& point) {
   } catch (const raft::Panic& panic) {
     return {.why = text("The member panicked: {}.", panic.text)};
   } catch (const std::bad_alloc&) {
-    return {.why = "It exceeded its memory limit."};
+    return {.why = "The function exceeded its memory limit."};
   } catch (const std::exception& error) {
-    return {.why = text("It failed an internal assertion: {}.", error.what())};
+    return {.why = text("The function caused an internal assertion to fail: {}.", error.what())};
   }
 }
 

@@ -49,12 +49,14 @@ std::string first_wrong(std::initializer_list<Count> counts) {
     const bool says = raft::maybe_commit(leader, raft::Io{});
     const std::uint64_t committed = leader.log.committed().value();
     if (committed != count.right) {
-      return text("{}. It set commitIndex to {}, but {} was expected.", words_of(count), committed,
-                  count.right);
+      return text("{}. Expected commitIndex to be {} after the call, but it is {}.",
+                  words_of(count), count.right, committed);
     }
     if (says == (committed != count.committed)) continue;
-    return text("{}. The function returned that commitIndex has {}, but it has{}.", words_of(count),
-                says ? "grown" : "not grown", says ? " not" : "");
+    return text(
+        "{}. Expected the function to return {}, but it returned {}.", words_of(count),
+        says ? "false because commitIndex did not advance" : "true because commitIndex advanced",
+        says ? "true" : "false");
   }
   return "";
 }

@@ -58,9 +58,9 @@ std::string first_with(Flaw flaw, const KeyIndex& key, std::initializer_list<Row
     key.survivors(at, {}, kept);
     if (flaw == Flaw::Missing ? has_all(kept, right) : has_all(right, kept)) continue;
     return text(
-        "A key's history is {} (t: tombstone; each generation in brackets). A compaction at {} "
-        "kept {}, but {} was expected.",
-        to_text(key), at, revisions_text(kept), revisions_text(right));
+        "A key's history is {} (t marks a tombstone, and brackets enclose each generation). "
+        "Expected a compaction at revision {} to keep {}, but it kept {}.",
+        to_text(key), at, revisions_text(right), revisions_text(kept));
   }
   return "";
 }
@@ -159,11 +159,12 @@ std::span<const GradedPoint> survivors_points() {
                   .says = "The value that is visible at the compaction revision is kept",
                   .cases = value_between,
                   .story = kValues},
-      GradedPoint{.rule = "Values that were replaced by then go",
-                  .says = "Values that were overwritten by the compaction revision are removed",
-                  .cases = older_values,
-                  .story = kReplaced,
-                  .look = keeps_too_much},
+      GradedPoint{
+          .rule = "Values that were replaced by then go",
+          .says = "Values that were overwritten at or before the compaction revision are removed",
+          .cases = older_values,
+          .story = kReplaced,
+          .look = keeps_too_much},
       GradedPoint{
           .rule = "A deletion at the revision itself stays: a watch from there must hear of it",
           .says = "A tombstone at the compaction revision is kept, because a watch from there must "

@@ -272,8 +272,9 @@ Result<void> compile(const Sources& sources) {
     return refuse("the compiler timed out");
   }
   if (done->status != 0 && has_run_out(done->printed)) {
-    return refuse(text("compiling it takes more than the limit of {} GB of memory or {} MB of disk",
-                       kMostMemory, kMostWritten));
+    return refuse(
+        text("compiling the file takes more than the limit of {} GB of memory or {} MB of disk",
+             kMostMemory, kMostWritten));
   }
   constexpr std::string_view kNoLibrary = "cannot find -l";
   if (const std::size_t at = done->printed.find(kNoLibrary); at != std::string::npos) {

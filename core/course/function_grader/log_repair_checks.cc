@@ -30,10 +30,12 @@ std::string words_of(const Append& append) {
   const std::string what = append.last == append.before ? "no entries"
                            : append.last == append.before + 1
                                ? text("entry {}", append.last)
-                               : text("the entries {} to {}", append.before + 1, append.last);
-  return text("The leader's log is {}; it sends {}, after entry {} of term {}",
-              text_of(append.leader), what, append.before,
-              append.before == 0 ? 0 : append.leader[append.before - 1]);
+                               : text("entries {} to {}", append.before + 1, append.last);
+  return text(
+      "Listed by entry term, the leader's log is {}. The leader sends AppendEntries with {}, "
+      "prevLogIndex {}, prevLogTerm {}",
+      text_of(append.leader), what, append.before,
+      append.before == 0 ? 0 : append.leader[append.before - 1]);
 }
 
 struct Appended {
@@ -81,8 +83,8 @@ std::string refusals() {
     const Appended result = do_append(own, 0, append);
     if (result.answer) {
       return text(
-          "{}. Expected the follower to reject them, since its log {} has no such entry, but it "
-          "accepted them.",
+          "{}. Expected the follower to reject the request, because its log {} has no entry with "
+          "that index and term, but it accepted the request.",
           words_of(append), text_of(own));
     }
     if (result.log != own) {
@@ -129,9 +131,9 @@ std::string commits() {
     const Appended result = do_append(one.own, 2, one.append);
     if (result.committed == one.right) continue;
     return text(
-        "{}, and has committed {}. The follower, whose log was {}, has committed {}, but {} was "
-        "expected.",
-        words_of(one.append), one.append.commit, text_of(one.own), result.committed, one.right);
+        "{}, leaderCommit {}. Expected the follower, whose log was {}, to have commitIndex {}, but "
+        "it has {}.",
+        words_of(one.append), one.append.commit, text_of(one.own), one.right, result.committed);
   }
   return "";
 }
@@ -143,13 +145,15 @@ std::string answers() {
                                                        {diverged_log, {leader_log, 5, 5}}}) {
     const Appended result = do_append(own, 0, append);
     if (!result.answer) {
-      return text("{}. Expected the follower, whose log is {}, to accept them, but it refused.",
-                  words_of(append), text_of(own));
+      return text(
+          "{}. Expected the follower, whose log is {}, to accept the request, but it rejected it.",
+          words_of(append), text_of(own));
     }
     if (result.answer->value() == append.last) continue;
     return text(
-        "{}. The follower, whose log is {}, replied that it matches up to {}, but {} was expected.",
-        words_of(append), text_of(own), result.answer->value(), append.last);
+        "{}. Expected the follower, whose log is {}, to report a match up to index {}, but it "
+        "reported index {}.",
+        words_of(append), text_of(own), append.last, result.answer->value());
   }
   return "";
 }

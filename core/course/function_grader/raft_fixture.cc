@@ -50,7 +50,7 @@ Terms terms_of(const raft::Log& log) {
 std::string text_of(const Terms& terms) {
   std::string out;
   for (const std::uint64_t term : terms) out += text("{}{}", out.empty() ? "" : " ", term);
-  return out.empty() ? "nothing" : out;
+  return out.empty() ? "(empty)" : out;
 }
 
 std::string led_by_n1(std::string_view lines) {

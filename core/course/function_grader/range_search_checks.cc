@@ -85,9 +85,9 @@ std::string looks_for(std::string_view key, std::string_view where) {
   const std::uint64_t looks = tree.stab(key, [](const Interval&, int) {});
   if (looks <= kEnough) return "";
   return text(
-      "One of 1,000 adjacent ranges contains the key, {}. The search visited {} of them, but at "
-      "most {} were expected.",
-      where, looks, kEnough);
+      "The tree holds 1,000 adjacent ranges, and only one, {}, contains the key. Expected the "
+      "search to visit at most {} ranges, but it visited {}.",
+      where, kEnough, looks);
 }
 
 std::string near_the_end() {

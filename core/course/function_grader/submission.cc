@@ -31,16 +31,20 @@ bool took_too_long(const platform::Ended& ended) {
 std::string stopped_because(const platform::Ended& ended, const platform::Limits& limits) {
   switch (ended.how) {
     case platform::ProcessEnd::OutOfTime:
-      return text("It was stopped: it had not returned after {} s of CPU time.",
+      return text("The function was stopped because it had not returned after {} s of CPU time.",
                   limits.cpu_ms / 1000);
-    case platform::ProcessEnd::Waited: return "It was stopped: it blocked indefinitely.";
+    case platform::ProcessEnd::Waited:
+      return "The function was stopped because it blocked indefinitely.";
     case platform::ProcessEnd::Talked:
-      return text("It was stopped: it printed more than {} KB.", limits.printed / 1024);
+      return text("The function was stopped because it printed more than {} KB.",
+                  limits.printed / 1024);
     case platform::ProcessEnd::Overstepped:
-      return text("It was stopped: it tried to {}.", ended.told);
+      return text("The function was stopped because it tried to {}.", ended.told);
     case platform::ProcessEnd::Crashed:
-      return text("It crashed (signal {}): a bad index or pointer, or infinite recursion.",
-                  ended.status);
+      return text(
+          "The function crashed (signal {}). Look for a bad index or pointer, or infinite "
+          "recursion.",
+          ended.status);
     case platform::ProcessEnd::Exited: break;
   }
   return "The function exited the process instead of returning.";
@@ -111,9 +115,10 @@ CodeGrade Executable::grade() const {
     const std::string says(task_->points[i].says);
     ++out.most;
     if (endless == kMaxEndlessChecks) {
-      out.lost.push_back({.rule = rule,
-                          .why = "It was not run, because an earlier call did not return.",
-                          .says = says});
+      out.lost.push_back(
+          {.rule = rule,
+           .why = "Not checked, because the function did not return in earlier checks.",
+           .says = says});
       continue;
     }
     const platform::Limits limits = limits_of(task_->points[i]);

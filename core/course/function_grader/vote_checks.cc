@@ -34,12 +34,12 @@ std::string ask(State& voter, const Message& m, bool is_right) {
   voter.messages.clear();
   raft::on_vote_request(voter, raft::Io{}, m);
   const std::size_t answers = voter.after_append.size() + voter.messages.size();
-  if (answers != 1) return text("expected one reply, but it sent {}", answers);
+  if (answers != 1) return text("expected one reply, but n1 sent {}", answers);
   const Message& answer =
       voter.after_append.empty() ? voter.messages.front() : voter.after_append.front();
   if (answer.reject != is_right) return "";
-  return text("it said {}, but {} was expected", answer.reject ? "no" : "yes",
-              is_right ? "yes" : "no");
+  return text("expected n1 to {} the request, but n1 {} it", is_right ? "grant" : "reject",
+              answer.reject ? "rejected" : "granted");
 }
 
 // Sends one vote request to a member that has not voted in this term.
@@ -48,8 +48,8 @@ std::string compare_logs(const Terms& own, const Terms& theirs, bool is_right) {
   const std::string wrong = ask(voter, request(2, voter, theirs), is_right);
   if (wrong.empty()) return "";
   return text(
-      "The terms in n1's log are {}, and in n2's {}. n1 had not voted yet; when n2 requested its "
-      "vote, {}.",
+      "Listed by entry term, n1's log is {} and n2's log is {}. n1 has not voted yet. When n2 "
+      "requested its vote, {}.",
       text_of(own), text_of(theirs), wrong);
 }
 

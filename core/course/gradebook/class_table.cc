@@ -122,8 +122,8 @@ std::string record_notes(const Grade& grade, const LabRecord& record) {
   }
   if (unchecked.empty()) return out;
   return out + text(
-                   "{} {}: not verified, for lack of a checksum (another release, or written by "
-                   "hand).\n",
+                   "{} {}: not verified, because there is no checksum. The record was made with "
+                   "another release, or written by hand.\n",
                    unchecked.size() == 1 ? "Part" : "Parts", joined(unchecked, ", "));
 }
 

@@ -14,7 +14,7 @@ namespace {
 void start_two_elections(Scenario& s) {
   s.campaign(3, {1, 2});
   s.campaign(1, {2});
-  s.need(s.term(1) == s.term(3), "two candidates in one term");
+  s.need(s.term(1) == s.term(3), "two members to be candidates in the same term");
   s.begin_test();
 }
 
@@ -22,7 +22,7 @@ void let_first_candidate_win(Scenario& s) {
   s.release(1, 2);
   s.resume({1});
   s.need(s.wait([&] { return s.leads(1); }, s.timing().election), "n1 to win the election");
-  s.need(s.term(1) == s.term(3), "two candidates in one term");
+  s.need(s.term(1) == s.term(3), "two members to be candidates in the same term");
 }
 
 // The safety monitor reports it if n3 wins as well.
@@ -184,7 +184,7 @@ void late_votes(Scenario& s) {
   s.run_rounds(1);
   s.campaign(1, {3});
   s.elect(3, {2});
-  s.need(s.term(1) == s.term(3), "two candidates in one term");
+  s.need(s.term(1) == s.term(3), "two members to be candidates in the same term");
   s.begin_test();
   s.heal(2, 1);
   s.release(2, 1);
@@ -237,7 +237,7 @@ void candidate_has_slow_disk(Scenario& s) {
   s.campaign(3, {1, 2});
   s.stall_disk(1, true);
   s.campaign(1, {2});
-  s.need(s.term(1) == s.term(3), "two candidates in one term");
+  s.need(s.term(1) == s.term(3), "two members to be candidates in the same term");
   s.begin_test();
   s.release(1, 2);
   s.run_rounds(1);

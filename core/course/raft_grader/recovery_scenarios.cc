@@ -69,7 +69,8 @@ void overwritten_entries_restart(Scenario& s) {
   const Node third = s.all_but({old, leader}).front();
   s.pause({third});
   s.connect({old, leader});
-  s.need(s.await(s.put(leader)), "a write to succeed with the old leader's help");
+  s.need(s.await(s.put(leader)),
+         "the new leader to commit a write by replicating it to the old leader");
   s.begin_test();
   s.crash(leader);
   s.crash(old);

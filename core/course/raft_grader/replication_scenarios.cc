@@ -42,7 +42,7 @@ void expect_uncommitted(Scenario& s, ClientCall call, Node leader, int holders) 
   s.wait([&] { return s.succeeded(call); }, 2 * s.timing().election);
   s.expect(!s.succeeded(call),
            text("Expected n{} to wait for a majority, but it acknowledged a write that at most {} "
-                "of the {} members can have.",
+                "of the {} members can have received.",
                 leader, holders, s.all().size()));
 }
 
@@ -89,13 +89,13 @@ void concurrent_writes(Scenario& s) {
   s.warm_up();
   const Node leader = s.converge(s.all());
   s.expect(s.cluster().monitor().has_applied_different_values(),
-           "Expected the value of `apply` to be the entry, but different writes were applied with "
-           "the same value.");
+           "Expected each `apply` output to contain the applied entry as its value, but different "
+           "writes were applied with the same value.");
   std::vector<ClientCall> calls;
   for (const std::string_view key : {"a", "b", "c", "d", "e"}) calls.push_back(s.put(leader, key));
   for (const ClientCall call : calls) {
     s.expect(s.await(call), text("Expected the leader n{} to acknowledge five concurrent writes, "
-                                 "but c{}'s did not succeed.",
+                                 "but the write of client c{} did not succeed.",
                                  leader, call.client));
   }
   s.converge(s.all());
@@ -155,8 +155,8 @@ void redirect(Scenario& s) {
   const Group followers = s.all_but({s.warm_up()});
   s.begin_test();
   s.expect(s.await(s.submit("put a 1", followers)),
-           text("Expected the follower n{} to name the leader in `ask` when it refuses, or to "
-                "forward the request, but the client's write did not succeed.",
+           text("Expected the follower n{} to forward the request to the leader, or to refuse it "
+                "and name the leader in the `ask` field, but the client's write did not succeed.",
                 followers.front()));
 }
 
@@ -206,7 +206,8 @@ void conflicting_suffix(Scenario& s) {
   s.begin_test();
   s.pause({third});
   s.connect({old, leader});
-  s.need(s.await(s.put(leader)), "a write to succeed with the old leader's help");
+  s.need(s.await(s.put(leader)),
+         "the new leader to commit a write by replicating it to the old leader");
   tempt(s, third, old);
   s.finish();
 }
@@ -299,7 +300,7 @@ void lagging_voters(Scenario& s) {
   for (const Node voter : voters) s.release(winner, voter);
   s.need(s.wait([&] { return s.leads(winner); }, s.timing().election) &&
              s.term(winner) == s.term(rival),
-         "two candidates in one term");
+         "two members to be candidates in the same term");
   s.begin_test();
   for (const Node voter : voters) s.cut(voter, winner);
   s.resume({winner});

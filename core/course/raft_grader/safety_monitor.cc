@@ -139,7 +139,7 @@ SafetyEvent SafetyMonitor::two_leaders(std::uint64_t term, std::uint32_t first,
   };
   for (const std::uint32_t leader : {first, second}) {
     if (votes_for(leader) != 1) continue;
-    out.why += text(" Of the votes for n{}, only its own was cast in that term.", leader);
+    out.why += text(" In that term, no other member voted for n{}.", leader);
     return out;
   }
   for (const auto& [whose, votes] : votes_) {

@@ -170,9 +170,9 @@ bool Scenario::wait(const Condition& condition, Duration limit) {
       is_storm_ = is_running();
       fail_with(
           SafetyEventKind::Silence,
-          text("Expected the members to settle, but they handled {} events, {} of them "
-               "messages, in {}. Does a reply always trigger another request?",
-               cluster_.answers() - events, deliveries_ - messages, duration_words(now() - begin)));
+          text("Expected the members to become idle, but within {} they handled {} events, "
+               "including {} messages. Does a reply always trigger another request?",
+               duration_words(now() - begin), cluster_.answers() - events, deliveries_ - messages));
     }
   }
   return false;

@@ -68,7 +68,7 @@ bool TestCluster::take(const sim::Action& action) {
   const Violations violations = checks::order_of_answers(world_);
   if (violations.empty()) return true;
   find({.what = SafetyEventKind::NoOrder,
-        .why = text("Expected a linearizable history, but there is none for key {}.",
+        .why = text("Expected a linearizable history, but found a violation on key {}.",
                     violations.front().sentence),
         .step = actions_.size()});
   return false;

@@ -34,7 +34,7 @@ constexpr std::array kFactWords{
     FactWords{"members", "the members"},
     FactWords{"clients", "the clients"},
     FactWords{"watches", "the watches"},
-    FactWords{"now", "the time since the beginning"},
+    FactWords{"now", "the time since the start of the run"},
     FactWords{"steps", "the number of steps"},
     FactWords{"settled", "the cluster has settled", "the cluster has settled"},
     FactWords{"violations", "the number of invariant violations"},

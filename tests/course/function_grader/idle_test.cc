@@ -55,16 +55,17 @@ struct Lost {
 
 constexpr std::array kLost{
     Lost{"vote", "A free vote goes to whoever asks with a good log",
-         "when n2 requested its vote, expected one reply, but it sent 0."},
+         "When n2 requested its vote, expected one reply, but n1 sent 0."},
     Lost{"repair", "What is missing is appended",
          "The follower's log was 1 1 1 4 4 5 5 6 6 and is now 1 1 1 4 4 5 5 6 6, but "
          "1 1 1 4 4 5 5 6 6 6 was expected."},
     Lost{"repair", "The answer says how far both logs agree",
-         "Expected the follower, whose log is 1 1 1 4 4 5 5 6 6, to accept them, but it refused."},
+         "Expected the follower, whose log is 1 1 1 4 4 5 5 6 6, to accept the request, but it "
+         "rejected it."},
     Lost{"commit", "What a majority has of the leader's own term is committed",
-         "It set commitIndex to 1, but 3 was expected."},
+         "Expected commitIndex to be 3 after the call, but it is 1."},
     Lost{"survivors", "Values that were replaced by then go",
-         "A compaction at 3 kept 3, but 2 was expected."},
+         "Expected a compaction at revision 3 to keep 2, but it kept 3."},
     Lost{"search", "Ranges that begin before the node's are found",
          "The tree holds the ranges a to z, b to z and c to d. For key m the search found none, "
          "but it must find a to z."},

@@ -192,7 +192,7 @@ TEST(BadSubmission, ThatCompilesIntoGigabytesIsToldSo) {
   const auto grade = grade_with("return all[1] == 0;", "char all[3'000'000'000] = {1};\n");
 
   ASSERT_FALSE(grade);
-  EXPECT_NE(grade.error().detail.find("compiling it takes more than"), std::string::npos)
+  EXPECT_NE(grade.error().detail.find("compiling the file takes more"), std::string::npos)
       << grade.error().detail;
 }
 

@@ -248,8 +248,9 @@ Result<void> until(Interpreter& on, const Arguments& arguments) {
                                                  : "before the simulation ran out of events";
   const std::string what = text("{} did not become true {}{}", to_text(goal), when, why);
   if (is_told || *stop == Stop::NothingLeft) return fail(Errc::Expectation, what);
-  return fail(Errc::Budget, text("{}{}; add \"within DURATION\" to wait longer", what,
-                                 Interpreter::sides(goal, terms)));
+  return fail(Errc::Budget,
+              text("{}{}. To wait longer, add `within DURATION` to the `until` command", what,
+                   Interpreter::sides(goal, terms)));
 }
 
 constexpr std::array kEnabledFlags{

@@ -447,14 +447,12 @@ class LogPainter {
   }
 
   // An entry's content never changes, so the legend says what happened to the outlined ones.
-  std::string touch_legend() const {
-    const LogRow* followed = window_.followed();
+  std::string touch_legend(const LogRow& followed) const {
     const auto is_alike = [&](const LogRow& row) {
-      return row.touched == 0 || is_touched_alike(row, *followed);
+      return row.touched == 0 || is_touched_alike(row, followed);
     };
-    return followed != nullptr && std::ranges::all_of(window_.rows(), is_alike)
-               ? followed->touched_how
-               : "in this step";
+    return std::ranges::all_of(window_.rows(), is_alike) ? followed.touched_how
+                                                         : "used in the last step";
   }
 
   void draw_details(Rect line) {
@@ -518,8 +516,10 @@ class LogPainter {
       add("snapshot",
           [&](const Rect& at) { picture.box(Rect::around(at.centre(), px(2.5)), Color::Accent); });
     }
-    add(touch_legend(),
-        [&](const Rect& at) { canvas_.outline(at, kTouchedTint, Color::Accent, 2, false); });
+    if (const LogRow* followed = window_.followed()) {
+      add(touch_legend(*followed),
+          [&](const Rect& at) { canvas_.outline(at, kTouchedTint, Color::Accent, 2, false); });
+    }
     add("selected",
         [&](const Rect& at) { canvas_.outline(at, kRelatedTint, Color::None, 1, false); });
   }

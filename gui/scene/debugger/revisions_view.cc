@@ -236,11 +236,13 @@ class RevisionPainter {
     return {.touched = row.touched, .related = links_.has_key(row.key)};
   }
 
-  // After a long run every row is touched, and only the first is tinted: the new cells mark the others.
+  // After a long run every row is touched. Then only the first is tinted, and the new cells mark the others.
   void draw_band(const KeyLine& row, double y) {
     Highlight highlight = highlight_of(row);
-    highlight.touched = highlight.touched && (&row == &window_.rows().front() ||
-                                              window_.newest() <= window_.newest_before() + 1);
+    highlight.touched =
+        highlight.touched && (&row == &window_.rows().front() ||
+                              !std::ranges::all_of(window_.rows(), &KeyLine::touched) ||
+                              window_.newest() <= window_.newest_before() + 1);
     if (highlight.tint() == Color::None) return;
     canvas_.outline(Rect(px(5), y + 1, canvas_.width() - px(10), pitch_ - 2), highlight.tint(),
                     Color::None, 1, false);

@@ -388,12 +388,10 @@ class WatcherPainter {
                 size_text(queue.bytes), size_text(queue.quota));
   }
 
-  void write_status(const ShownWatcher& one, const std::vector<std::string>& status, const Rect& at,
-                    bool is_touched) {
+  void write_status(const std::vector<std::string>& status, const Rect& at, bool is_touched) {
     const Face face = is_touched ? Face::DenseStrong : Face::Dense;
-    const Color quiet = one.owner.paused ? Color::Warn : Color::Muted;
     canvas_.write(at, canvas_.fitting(status, at.width(), face),
-                  is_touched ? kSectionLooks[one.section].color : quiet, face);
+                  is_touched ? Color::Text : Color::Muted, face);
   }
 
   void draw_line(const ShownWatcher& one, double y) {
@@ -430,7 +428,7 @@ class WatcherPainter {
                     queue.responses > 0 ? Face::SmallStrong : Face::Small);
     }
     const std::vector<std::string> status = status_of(one);
-    write_status(one, status, cell(columns_.status, line.right()), highlight.touched);
+    write_status(status, cell(columns_.status, line.right()), highlight.touched);
     const std::string client = client_view_of(one);
     if (has_second_line_) {
       canvas_.write(Rect(columns_.range, line.bottom(), line.right() - columns_.range, px(15)),

@@ -147,6 +147,19 @@ TEST(DebuggerViews, ATallRevisionsViewHasALegend) {
   expect_inside(revisions(story));
 }
 
+TEST(DebuggerViews, TheLogLegendExplainsTheBlueOutlineOnlyIfThereIsOne) {
+  Stepping stepping;
+  stepping.run("cluster 3\nsettle");
+  const sim::World before = stepping.interpreter.world();
+  stepping.run("put a 1\nsettle");
+  const sim::World& now = stepping.interpreter.world();
+  const Size wide(1200, 400);
+
+  EXPECT_TRUE(has_label(draw_raft_logs(panel_scene(now, before, wide)), "just applied"));
+  const Picture untouched = draw_raft_logs(panel_scene(now, now, wide));
+  EXPECT_EQ(std::ranges::count(untouched.shapes, kTouchedTint, &Shape::fill), 0);
+}
+
 TEST(DebuggerViews, TheLostDeleteIsARecordThatTheIndexLacks) {
   Stepping stepping;
   stepping.run(

@@ -249,7 +249,7 @@ constexpr auto kElectionOutcomeRows = std::to_array<Row>({
     {"nobody-wins", kMark, kLost, nobody_wins,
      "Split vote: no candidate gets {needed} of {voters} votes in term {term}.",
      "The votes of term {term} are divided, so no candidate can reach the quorum of {needed}.",
-     "Election timeouts are randomized, so a second split vote is unlikely.", "split vote"},
+     "This term has no leader. The next election timeout starts a new election.", "split vote"},
     otherwise(
         {"does-not-win", kMark, kLost, does_not_win, "{n} fails to win a quorum in term {term}.",
          "Too few members voted for this candidate in term {term}.",

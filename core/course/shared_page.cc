@@ -268,8 +268,8 @@ Result<std::string> living_page(std::string_view shell, const std::string& title
       replace_once(page, "<!-- shared -->", shared + lang::embed_run(lang::to_text(run)));
   if (!is_shell) {
     return fail(Errc::WrongUse,
-                "this HTML file is not Orrery's web app, so a run cannot be embedded in it; build "
-                "the web app with labs/page");
+                "this HTML file is not Orrery's web app, so a run cannot be embedded in it; run "
+                "the script `labs/page` to build the web app");
   }
   return page;
 }

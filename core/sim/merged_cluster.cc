@@ -198,8 +198,8 @@ Result<void> MergedCluster::go_on(World& common, std::uint32_t member) {
   while (next < worlds.size() && configs[next].joins_as != member) ++next;
   if (next >= worlds.size()) {
     return fail(Errc::WrongUse,
-                text("n{} cannot restart: this run was merged from member recordings, and none of "
-                     "them records a later restart of that member",
+                text("n{} cannot restart: this run was built by `orrery join` from the members' "
+                     "recordings, and they contain no later restart of this member",
                      member));
   }
   const World& old = world_of(member);

@@ -120,7 +120,8 @@ std::string text_of(const Payload& payload) {
 // -- and back
 
 tl::unexpected<Error> unreadable(std::string_view why) {
-  return fail(Errc::Syntax, text("cannot parse a message from another process: {}", why));
+  return fail(Errc::Syntax,
+              text("received a malformed message from another Orrery process: {}", why));
 }
 
 Result<Payload> read_answer(std::uint64_t call, const Words& words) {
@@ -184,7 +185,7 @@ Result<Payload> read_payload(const Words& words) {
   if (words.size() != kHead + 1) return unreadable("it has the wrong number of fields");
   if (kind == "removed") {
     const auto id = whole_number(words.back(), 16);
-    if (!id) return unreadable("no id");
+    if (!id) return unreadable("the ID of the removed member is not a hexadecimal number");
     return Payload(server::RemovedNotice{NodeId(*id)});
   }
   const auto bytes = decoded(words.back());

@@ -23,8 +23,8 @@ void add_lab_commands(ProgramCommands& all) {
                       "Replay your saved work on a lab part, up to this simulation step. Choose "
                       "the part with --part");
   command->add_option("--attempt", options.attempt,
-                      "With --step: if you attempted the lab part several times, the number of the "
-                      "attempt to replay (default: the latest)");
+                      "Which of your saved attempts at the lab part --step replays: 1 is the first "
+                      "attempt (default: the latest)");
   command->add_option("--student", options.student,
                       "Your student ID. Each ID gets its own variant of the lab, in which details "
                       "such as key names differ");

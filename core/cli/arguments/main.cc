@@ -207,9 +207,11 @@ void add_bugs(ProgramCommands& all) {
   command->add_option(
       "NAME", options.name,
       "A bug name, to show only that bug, or an etcd release, to show the bugs that affect it");
-  command->add_option("--page", options.page,
-                      "Print the documentation page that lists the bugs (docs/museum.md). The "
-                      "value is the directory of the scripts that reproduce the bugs");
+  command->add_option(
+      "--page", options.page,
+      "Print the documentation page that lists the bugs (docs/museum.md). The value is the "
+      "directory of the scripts that reproduce the bugs (tests/golden/museum); the page takes each "
+      "script's description from its opening comment");
   command->add_flag("--json", options.json, "Print one JSON object per line");
   command->footer("example: orrery bugs auth_ops_skip_ci_save");
 }
@@ -289,10 +291,10 @@ void add_fuzz(ProgramCommands& all) {
   command->add_option("--as", world.release, "Simulate this etcd release without its known bugs");
   command->add_option("--members", world.members,
                       "Number of members (default: varies randomly from 1 to 5)");
-  command->add_option(
-      "--program", world.program,
-      "Fuzz your own Raft implementation. Give the command that starts one member, such as "
-      "\"python3 node.py\". By default, each simulation then runs for about 600 steps");
+  command->add_option("--program", world.program,
+                      "Fuzz your own Raft implementation. The value is the command line of your "
+                      "program, such as \"python3 node.py\"; Orrery runs it for each member. With "
+                      "this option, the default length of a simulation is about 600 steps");
   command->add_option(
       "--only", options.only,
       "Limit the kinds of faults and operations that the fuzzer generates. Reads and writes are "

@@ -124,8 +124,8 @@ void add_mirror(ProgramCommands& all) {
       "crashes; use `orrery confirm` for such scripts.\nThe comparison ignores cluster and member "
       "IDs, Raft terms and indexes, which member is leader,\nfile sizes, versions, auth tokens, "
       "member names and addresses, watch IDs and whole-file hashes.\nEach lease gets the same ID "
-      "in the live cluster as in the simulator. A lease's remaining TTL\nmay differ between the "
-      "two by up to two seconds.");
+      "in the live cluster as in the simulator. A lease's remaining TTL\ncounts as equal if the "
+      "live and simulated values are at most two seconds apart.");
   command->add_option("FILE", options.file, "An Orrery script (*.crank)")->required();
   command
       ->add_option("--endpoints", options.endpoints,

@@ -128,9 +128,10 @@ Result<std::size_t> deciding_step(sim::Timeline timeline, const Expression& bad,
     }
     return lost;
   }
-  return fail(Errc::Expectation, text("no single step caused the condition {}: it becomes true "
-                                      "even if the run continues undisturbed from its start",
-                                      to_text(bad)));
+  return fail(Errc::Expectation,
+              text("no single step caused the condition {}: it also becomes true when the cluster "
+                   "runs from its initial state with no further commands or faults",
+                   to_text(bad)));
 }
 
 Result<std::vector<CrashKind>> crash_kinds(sim::Timeline timeline, std::size_t from,

@@ -22,7 +22,7 @@ Result<std::string> client_prefix(Scanner& scanner) {
   std::string client(scanner.peek());
   if (!client.ends_with(':') || !is_name(client.substr(0, client.size() - 1))) {
     return fail_at(scanner.place(),
-                   text("expected a client and a colon (c2:), found {}", scanner.found()));
+                   text("expected a client and a colon (e.g. c2:), found {}", scanner.found()));
   }
   scanner.skip();
   client.pop_back();

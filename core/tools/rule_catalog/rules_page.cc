@@ -26,7 +26,7 @@ orrery fuzz --without one_vote_per_term          # search for another counterexa
 | `rule persist_vote off`, `rule persist_vote on n2` | switches a rule off or on in a running cluster, for all members or one |
 
 A rule stays off across restarts and in saved runs. A new member ignores a rule if all other members do. If a missing
-rule makes an internal assertion fail, the member panics, as etcd would. The rules listed with `Progress` protect
+rule makes an internal assertion fail, the member panics, as etcd would. Rules with `Progress` under Violates protect
 liveness, not safety. For real etcd bugs, see the [museum](museum.md).
 
 `orrery rules --page` generates this page. Name links to the counterexample, and Rule to the source file.

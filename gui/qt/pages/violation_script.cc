@@ -40,8 +40,8 @@ Result<ViolationScript> violation_script(const sim::Timeline& timeline, std::siz
   if (shorter) find = fuzz::shrink(*find, kShorteningBudget, progress_callback);
   if (!have_same_bugs(find->scenario.config)) {
     return fail(Errc::WrongUse,
-                "the members have different bugs switched on, which a script can't express; save "
-                "the run instead");
+                "this run can be saved as a script only if all members have the same bugs switched "
+                "on, but they differ; save it as a run file (*.orrery) instead");
   }
   const fuzz::WrittenScript said = fuzz::write_script(*find);
   return ViolationScript{.text = said.script, .steps = said.steps};

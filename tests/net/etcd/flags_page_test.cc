@@ -36,7 +36,7 @@ std::string section() {
       "\n## Flags of `etcd`\n\n"
       "`orrery etcd` reads flags, `ETCD_...` variables and `--config-file` like the release named\n"
       "by `--as`, and rejects flags that this release lacks. Without `--as` it accepts the flags\n"
-      "of every version, and logs any given flag that 3.6 lacks. A given flag that has no effect\n"
+      "of every version, and logs flags you set that 3.6 lacks. A flag you set that has no effect\n"
       "is logged once. Generated from `core/net/etcd/options/flag_table.cc` by\n"
       "`ORRERY_REWRITE=1 build/bin/etcd_test --gtest_filter='*FlagsPage*'`.\n\n"
       "| Flag | Versions | In Orrery |\n| --- | --- | --- |\n";

@@ -35,8 +35,8 @@ TEST(Labs, ALimitIsOfOperationsOrOfACommand) {
 
   ASSERT_FALSE(misspelt);
   EXPECT_EQ(misspelt.error().detail,
-            "t.crank:1:7: expected the name of a command whose use the lab task limits, or "
-            "`operations` (all client requests and faults), found \"crahs\"");
+            "t.crank:1:7: expected what to limit: a command name, or `operations` (all client "
+            "requests and faults), found \"crahs\"");
 }
 
 TEST(Labs, AnExplanationIsOfTheMomentThatShowsTheAnswer) {

@@ -66,7 +66,7 @@ TEST(Completion, KnowsTheWordsThatJoinConditions) {
 }
 
 TEST(Completion, HintsWhereNothingCanBeListed) {
-  EXPECT_EQ(complete("run ", names()).hint, "a duration (2s, 150ms)");
+  EXPECT_EQ(complete("run ", names()).hint, "a duration (e.g. 2s, 150ms)");
   EXPECT_EQ(complete("put ", names()).hint, "a key");
   EXPECT_EQ(complete("bogus ", names()).hint, "no such command");
 }

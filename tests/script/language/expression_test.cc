@@ -143,7 +143,7 @@ TEST(Expression, ErrorsNameTheColumnAndWhatWasExpected) {
        "expression:1:12: expected == between the two values to compare, found \"=\""},
       {"n1.applied", "expression:1:4: expected a condition, found a number"},
       {"n1.applied == ",
-       "expression:1:15: expected a term (n1.applied), a number, a text or \"(\", "
+       "expression:1:15: expected a term (e.g. n1.applied), a number, a text or \"(\", "
        "found the end of the line"},
       {"n1.applied == leader", "expression:1:15: expected a number, found a member"},
       {"n1.applied == \"3\"", "expression:1:15: expected a number, found a text"},
@@ -168,17 +168,20 @@ TEST(Expression, ErrorsNameTheColumnAndWhatWasExpected) {
       {"all m in 3: true", "expression:1:10: expected a list, found a number"},
       {"[1, n1] == [1]", "expression:1:5: expected a number, found a member"},
       {"min(members) == 1", "expression:1:5: expected a list of numbers, found a list of members"},
-      {"3m5 == now", "expression:1:1: expected a number, or a duration (3s, 150ms), found \"3m5\""},
+      {"3m5 == now",
+       "expression:1:1: expected a number, or a duration (e.g. 3s, 150ms), found \"3m5\""},
       {"99999999999999999999 == 1",
        "expression:1:1: expected a number below 9223372036854775808, "
        "found \"99999999999999999999\""},
       {"n1.value(\"k) == 3", "expression:1:10: this opening quote has no closing \""},
       {"not eventually within 3s: true",
-       "expression:1:5: expected a term (n1.applied), found "
+       "expression:1:5: expected a term (e.g. n1.applied), found "
        "\"eventually\""},
-      {"$", "expression:1:1: expected a term (n1.applied), a number, a text or \"(\", found \"$\""},
+      {"$",
+       "expression:1:1: expected a term (e.g. n1.applied), a number, a text or \"(\", found \"$\""},
       {"",
-       "expression:1:1: expected a term (n1.applied), a number, a text or \"(\", found the end of "
+       "expression:1:1: expected a term (e.g. n1.applied), a number, a text or \"(\", found the "
+       "end of "
        "the line"},
   };
   for (const ExpressionRow& row : rows) EXPECT_EQ(value_of(row.text), row.result) << row.text;

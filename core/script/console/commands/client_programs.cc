@@ -145,19 +145,22 @@ Result<client::ClientCommand> begin_monkey(const Arguments& arguments) {
 
 constexpr std::array kSnapshotFlags{
     FlagRow{"initial-cluster-token", '\0', "VALUE", "",
-            "restore: token from which the new cluster and member IDs are derived", "", "restore"},
-    FlagRow{"bump-revision", '\0', "AMOUNT", "",
-            "restore: add this amount to the snapshot's revision", "0", "restore"},
-    FlagRow{"mark-compacted", '\0', "", "",
-            "restore: mark all earlier revisions as compacted; required with --bump-revision", "",
+            "`restore` only: token from which the new cluster and member IDs are derived", "",
             "restore"},
+    FlagRow{"bump-revision", '\0', "AMOUNT", "",
+            "`restore` only: add this amount to the snapshot's revision", "0", "restore"},
+    FlagRow{
+        "mark-compacted", '\0', "", "",
+        "`restore` only: mark all earlier revisions as compacted; required with --bump-revision",
+        "", "restore"},
     FlagRow{"skip-hash-check", '\0', "", "",
-            "restore: accept a db file that was copied from a data directory", "", "restore"},
+            "`restore` only: accept a db file that was copied from a data directory", "",
+            "restore"},
 };
 
 constexpr std::array kLockFlags{
     FlagRow{"ttl", '\0', "TTL", "",
-            "TTL of the session lease in seconds; the lock is freed when it expires", "60"},
+            "TTL of the session lease in seconds; lease expiry releases the lock", "60"},
     FlagRow{"name", '\0', "NAME", "", "name of this lock client (default: lock1, lock2, ...)"},
 };
 

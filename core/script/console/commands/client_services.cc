@@ -162,18 +162,18 @@ Result<client::ClientCommand> begin_downgrade(const Arguments& arguments) {
 }
 
 constexpr std::array kLeaseFlags{
-    FlagRow{"keys", '\0', "", "", "timetolive: list the attached keys", "", "timetolive"},
-    FlagRow{"once", '\0', "", "", "keep-alive: renew once; fail if the lease has expired", "",
-            "keep-alive"},
-    FlagRow{"name", '\0', "NAME", "", "keep-alive: name of the client that renews the lease", "",
-            "keep-alive"},
+    FlagRow{"keys", '\0', "", "", "`timetolive` only: list the attached keys", "", "timetolive"},
+    FlagRow{"once", '\0', "", "", "`keep-alive` only: renew once; fail if the lease has expired",
+            "", "keep-alive"},
+    FlagRow{"name", '\0', "NAME", "", "`keep-alive` only: name of the client that renews the lease",
+            "", "keep-alive"},
 };
 
 constexpr std::array kUserFlags{
-    FlagRow{"no-password", '\0', "", "", "add: create a user without password authentication", "",
-            "add"},
+    FlagRow{"no-password", '\0', "", "",
+            "`add` only: create a user without password authentication", "", "add"},
     FlagRow{"new-user-password", '\0', "TEXT", "",
-            "add: the new user's password, instead of `user add NAME:PASSWORD`", "",
+            "`add` only: the new user's password, instead of `user add NAME:PASSWORD`", "",
             "!--no-password add"},
 };
 
@@ -185,13 +185,15 @@ constexpr std::array kRoleFlags{
 };
 
 constexpr std::array kMemberFlags{
-    FlagRow{"peer-urls", '\0', "URLS", "", "add, update: the member's peer URLs", "", "add update"},
-    FlagRow{"learner", '\0', "", "", "add: make the new member a learner (non-voting)", "", "add"},
+    FlagRow{"peer-urls", '\0', "URLS", "", "`add` and `update` only: the member's peer URLs", "",
+            "add update"},
+    FlagRow{"learner", '\0', "", "", "`add` only: make the new member a learner (non-voting)", "",
+            "add"},
 };
 
 constexpr std::array kEndpointFlags{
     FlagRow{"cluster", '\0', "", "", "query every member of the cluster"},
-    FlagRow{"rev", '\0', "REVISION", "", "hashkv: hash the store up to this revision", "0",
+    FlagRow{"rev", '\0', "REVISION", "", "`hashkv` only: hash the store up to this revision", "0",
             "hashkv"},
 };
 

@@ -84,10 +84,11 @@ constexpr std::array kWatchFlags{
             "`orrery console`"},
     FlagRow{"name", '\0', "NAME", "", "name of the watch (default: w1, w2, ...)", "", "", 1},
     FlagRow{"window", '\0', "COUNT", "",
-            "HTTP/2 flow-control window per stream in bytes, if the watch opens a new connection",
+            "HTTP/2 flow-control window per stream in bytes; only a client's first watch on each "
+            "member sets it",
             "0"},
     FlagRow{"frame", '\0', "COUNT", "",
-            "maximum HTTP/2 frame size in bytes, if the watch opens a new connection", "0"},
+            "maximum HTTP/2 frame size in bytes; first watch only, like --window", "0"},
     FlagRow{"slow", '\0', "", "",
             "stop reading from the watch as soon as it is created, to simulate a slow client"},
     FlagRow{"with", '\0', "WATCH", "",

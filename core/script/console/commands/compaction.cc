@@ -71,10 +71,12 @@ Result<void> compact(Interpreter& on, const Arguments& arguments) {
 Result<client::ClientCommand> begin_compaction(const Arguments& arguments) {
   for (const std::string_view flag : kSimulatorFlags) {
     if (!arguments.has(flag)) continue;
-    return fail(Errc::WrongUse,
-                text("{} works only in a script or at the console of a simulated cluster, not in a "
-                     "command that is sent to real etcd or stored as a step of a saved run",
-                     flag));
+    return fail(
+        Errc::WrongUse,
+        text(
+            "{} is a simulator flag, so it works only in a script or at the console of a simulated "
+            "cluster. Remove it from commands that are sent to real etcd or stored in a saved run",
+            flag));
   }
   return asks(rpc::CompactionRequest{.revision = arguments.integer("REVISION", 0),
                                      .physical = arguments.is_on("--physical")});

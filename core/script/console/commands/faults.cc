@@ -316,8 +316,8 @@ constexpr std::array kPartitionFlags{
 
 constexpr std::array kCampaignFlags{
     FlagRow{"alone", '\0', "", "",
-            "do not advance other members' timers. Members that recently heard from a leader then "
-            "refuse to vote (always on in labs)"},
+            "do not advance other members' timers, so members that recently heard from a leader "
+            "refuse to vote. Labs always set this flag"},
 };
 
 constexpr std::array kFaultCommands{

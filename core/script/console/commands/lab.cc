@@ -195,8 +195,8 @@ Result<void> is_limit(const Arguments& arguments) {
   const std::string name = arguments.text("NAME");
   if (name == "operations" || name == "deeds" || find_command(name) != nullptr) return {};
   return fail_at(arguments.find("NAME")->place,
-                 text("expected the name of a command whose use the lab task limits, or "
-                      "`operations` (all client requests and faults), found {}",
+                 text("expected what to limit: a command name, or `operations` (all client "
+                      "requests and faults), found {}",
                       excerpt(name)));
 }
 

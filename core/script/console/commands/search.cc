@@ -124,10 +124,10 @@ Result<void> without(Interpreter& on, const Arguments& arguments) {
   const sim::World before = on.world_at(step - 1);
   const sim::Action left_out = on.timeline().action_before(step);
   if (!narration::is_fault(left_out)) {
-    return fail(
-        Errc::WrongUse,
-        text("`without` can skip only an injected fault, such as a crash, but step {} is: {}", step,
-             describe(before, left_out)));
+    return fail(Errc::WrongUse,
+                text("step {} ({}) is not an injected fault; `without` replays the run with one "
+                     "fault left out, so give the step number of a fault, such as a crash",
+                     step, describe(before, left_out)));
   }
   // If the cursor is before the fault, use the moment of the fault.
   if (step > position) {

@@ -185,8 +185,8 @@ constexpr std::array kSessionCommands{
         .name = "open",
         .usage = "FILE...",
         .help = "builds a simulated cluster from etcd data directories or a snapshot, and reports "
-                "differences between its members. The cluster replaces the current run. The files "
-                "on disk are not modified. Like `load`, it also opens saved runs and scripts",
+                "differences between its members. The current simulation is discarded. The files "
+                "are not modified. Like `load`, it also opens saved runs and scripts",
         .example = "open infra0.etcd infra1.etcd infra2.etcd",
         .act = open},
     CommandRow{.name = "include",
@@ -204,7 +204,7 @@ constexpr std::array kSessionCommands{
                .usage = "[N | here | close]",
                .help = "lets real etcd clients, such as etcdctl, connect to the simulated cluster; "
                        "member n1 listens on port N. After you rewind, `listen here` serves "
-                       "clients from the rewound state. `listen close` stops the server",
+                       "clients from the rewound state. `listen close` closes the ports",
                .example = "listen 2379",
                .act = api_server,
                .check = is_a_port},

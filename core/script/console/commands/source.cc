@@ -180,22 +180,23 @@ constexpr std::array kSourceCommands{
                        "the last step), and marks each condition as true or false",
                .example = "source maybe_commit",
                .act = list_source},
-    CommandRow{.name = "executions",
-               .usage = "FILE:LINE [on MEMBER]",
-               .help = "counts how often this run checked the condition at FILE:LINE in Orrery's "
-                       "source code, and how often it was false. `source` shows these conditions",
-               .example = "executions commit.cc:27",
-               .act = print_executions},
+    CommandRow{
+        .name = "executions",
+        .usage = "FILE:LINE [on MEMBER]",
+        .help = "counts how often this run evaluated the branch condition at FILE:LINE in Orrery's "
+                "source, and how often it was false. `source` shows these conditions",
+        .example = "executions commit.cc:27",
+        .act = print_executions},
     CommandRow{.name = "previous-execution",
                .usage = "FILE:LINE [true | false] [on MEMBER]",
-               .help = "goes back to the most recent step that checked the condition at FILE:LINE "
-                       "in Orrery's source code",
+               .help = "goes back to the most recent step that evaluated the branch condition at "
+                       "FILE:LINE in Orrery's source",
                .example = "previous-execution commit.cc:27 false",
                .act = previous_execution},
     CommandRow{.name = "next-execution",
                .usage = "FILE:LINE [true | false] [on MEMBER]",
-               .help = "goes forward to the next recorded step that checked the condition at "
-                       "FILE:LINE in Orrery's source code",
+               .help = "goes forward to the next recorded step that evaluated the branch condition "
+                       "at FILE:LINE in Orrery's source",
                .example = "next-execution commit.cc:27 on n1",
                .act = next_execution},
     CommandRow{

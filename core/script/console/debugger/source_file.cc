@@ -370,7 +370,8 @@ Result<SourceSite> find_site(std::string_view file_and_line) {
   }
   if (found != nullptr) return *found;
   return fail(Errc::WrongUse,
-              text("{}:{} is not in a function whose execution the debugger traces; {}",
+              text("{}:{} is not in a traced function (the debugger records the execution of "
+                   "selected functions only); {}",
                    short_file_name(place->file->path()), place->line, traced_lines_near(*place)));
 }
 

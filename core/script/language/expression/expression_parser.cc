@@ -31,7 +31,7 @@ class ExpressionParser {
     if (!take("eventually")) return unless_stray(disjunction());
     if (!take("within")) return expected("\"within\" and a duration");
     const auto within = parse_duration(token_.text);
-    if (token_.kind != TokenKind::Duration || !within) return expected("a duration (3s)");
+    if (token_.kind != TokenKind::Duration || !within) return expected("a duration (e.g. 3s)");
     advance();
     take(":");
     const auto body = disjunction();
@@ -257,7 +257,7 @@ class ExpressionParser {
       case TokenKind::End:
       case TokenKind::Bad: break;
     }
-    return expected("a term (n1.applied), a number, a text or \"(\"");
+    return expected("a term (e.g. n1.applied), a number, a text or \"(\"");
   }
 
   Result<NodeIndex> literal(Literal value) {
@@ -275,7 +275,7 @@ class ExpressionParser {
   // "1m30s" is one token: letters and digits.
   Result<NodeIndex> duration() {
     const auto nanos = parse_duration(token_.text);
-    if (!nanos) return expected("a number, or a duration (3s, 150ms)");
+    if (!nanos) return expected("a number, or a duration (e.g. 3s, 150ms)");
     return literal({.value = Value(nanos->value()), .is_duration = true});
   }
 
@@ -284,7 +284,8 @@ class ExpressionParser {
     if (token.text == "true" || token.text == "false") {
       return literal({.value = Value(token.text == "true")});
     }
-    if (is_reserved(token.text) && token.text != "none") return expected("a term (n1.applied)");
+    if (is_reserved(token.text) && token.text != "none")
+      return expected("a term (e.g. n1.applied)");
     advance();
     auto more = arguments();
     if (!more) return fail(more.error());

@@ -68,8 +68,11 @@ class PipelineReader {
     const std::size_t begin = std::min(line_.text.find_first_not_of(" \t", one.end), next);
     const std::size_t end = word_end(begin, next);
     if (begin == end) {
-      return fail_at(line_.place(one.begin),
-                     text("expected a word after the shell's {}", one.sign));
+      return fail_at(
+          line_.place(one.begin),
+          text(
+              "the shell redirection {} is incomplete: expected a file name or input text after it",
+              one.sign));
     }
     std::string target = line_.text.substr(begin, end - begin);
     std::erase_if(target, is_quote);

@@ -17,7 +17,8 @@ namespace {
 
 // The core's own function needs a tenth of these limits.
 platform::Limits limits_of(const GradedPoint& point) {
-  return {.cpu_ms = point.steps > 0 ? 6'000U : 2'000U, .idle_ms = 4'000};
+  const std::uint64_t usual = point.steps > 0 ? 6'000 : 2'000;
+  return {.cpu_ms = point.has_long_story ? 12'000 : usual, .idle_ms = 4'000};
 }
 
 // A function that timed out this many times is not run again.

@@ -33,6 +33,8 @@ struct GradedPoint {
   std::optional<Seen> (*look)(const sim::Timeline& run) = nullptr;
   // Steps of random schedules to run, or 0 for none.
   std::uint64_t steps = 0;
+  // Raises the time limit. A failing scenario is replayed several times, and that time is not the function's.
+  bool has_long_story = false;
 };
 
 // The last point of every function.

@@ -54,8 +54,8 @@ std::string greeting_of(const sim::World& world) {
                   : text("`settle` runs the simulation so that {} can elect a leader, ",
                          is_one ? "it" : "they");
   return text(
-      "{} for your commands. `help` lists the commands, Tab completes them,\n{}`quit` ends.\n", who,
-      next);
+      "{} for your commands. `help` lists the commands, Tab completes them,\n{}`quit` exits.\n",
+      who, next);
 }
 
 }  // namespace

@@ -130,7 +130,7 @@ int serve_paused(const ServeOptions& options, const net::LiveServerOptions& want
   const platform::DeferredHangup hangup;
   const int status = conversation.converse(
       "The simulation is paused: client requests wait until you advance it with `step` (one "
-      "step)\nor `settle` (until the cluster is idle). `help` lists the commands, `quit` ends.\n");
+      "step)\nor `settle` (until the cluster is idle). `help` lists the commands, `quit` exits.\n");
   if (options.record.empty()) return status;
   const auto saved = session.save(options.record, true);
   return saved ? status : stopped(saved.error());

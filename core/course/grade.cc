@@ -195,7 +195,7 @@ Result<AttemptGrade> grade_lines(Course& course, std::size_t part,
   if (looks > kMostLooks) {
     task.most = wanted.open.size() + course.parts()[part].limits.size();
     task.lost.push_back(
-        {"Not checked: replaying this part's commands exceeded the grader's time limit.", 0});
+        {"Stopped: replaying this part's commands exceeded the grader's time limit.", 0});
     return out;
   }
   task.end = end_of(run.timeline());

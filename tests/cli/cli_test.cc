@@ -201,7 +201,7 @@ TEST(Program, HuntsInPartsAreSummedUp) {
 
   EXPECT_NE(both.out.find("4 seeds, "), std::string::npos) << both.out;
   EXPECT_EQ(both.err, "");
-  EXPECT_NE(orrery("hunt --merge " + one).err.find("part 2 of 2 is missing"), std::string::npos);
+  EXPECT_NE(orrery("hunt --merge " + one).err.find("shard 2 of 2 is missing"), std::string::npos);
   const Ran twice = orrery("hunt --merge " + one + " " + one);
   EXPECT_EQ(twice.status, 2);
   EXPECT_NE(twice.err.find("are both reports of shard 1 of 2"), std::string::npos) << twice.err;

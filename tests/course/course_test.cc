@@ -110,7 +110,8 @@ TEST(Course, WhatFollowsFromATaskIsToldWithoutWhatThePlayShowsThere) {
       std::vector<std::string>{
           "An entry is first committed, then applied to the store (lastApplied in the Raft paper), "
           "and only then acknowledged to the client. A message labeled leaderCommit is an empty "
-          "AppendEntries that tells a follower the new commitIndex."});
+          "AppendEntries that tells a follower the new commitIndex. The lab now rewinds the "
+          "simulation by six steps, to before the leader applied the entry."});
 
   const std::string file = testing::TempDir() + "orrery-closing.crank";
   ASSERT_TRUE(platform::write_file(

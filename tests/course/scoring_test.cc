@@ -161,7 +161,7 @@ TEST(Judge, OpensALostRunAtItsLastStepAndTakesLines) {
 
   EXPECT_EQ(status, 0);
   const std::string said = platform::read_file(folder + "said").value_or("");
-  EXPECT_TRUE(said.ends_with(" ends.\n\"leader\"\n")) << said;
+  EXPECT_TRUE(said.ends_with(" exits.\n\"leader\"\n")) << said;
 }
 
 }  // namespace

@@ -194,7 +194,7 @@ TEST_F(ServiceViews, EvidenceTellsWhoHasAWrite) {
   EXPECT_EQ(row.count(u'\u2713'), 2);
   EXPECT_TRUE(names(picture, u"What each member returns for a read of hello"_s));
   EXPECT_TRUE(row_of(picture, u"hypothesis The members committed different entries"_s)
-                  .contains(u"now equal"_s));
+                  .contains(u"now committed entries are equal"_s));
 }
 
 TEST_F(ServiceViews, EvidenceOfACompactedWriteSaysSo) {

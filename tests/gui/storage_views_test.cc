@@ -76,7 +76,7 @@ TEST(DiskView, ARecordThatIsNotSyncedMayBeLostAndACrashCanTearIt) {
   const World world = with_unsynced_log();
   const Picture picture = draw_disk(tall_scene_of(world, world));
   EXPECT_TRUE(names(picture, u"cached only"_s));
-  const Item* tear = find(picture, u".wal the first 1 of"_s);
+  const Item* tear = find(picture, u".wal, only the first 1 of"_s);
   ASSERT_NE(tear, nullptr);
   const auto action = sim::parse_action(tear->command.substr(8));
   ASSERT_TRUE(action.has_value()) << tear->command;

@@ -189,7 +189,7 @@ TEST_F(Mirrored, EveryKindOfCallIsCompared) {
       serving.endpoints());
 
   EXPECT_EQ(ran.status, 0) << ran.words;
-  EXPECT_NE(ran.words.find("orrery: 44 answer(s)"), std::string::npos) << ran.words;
+  EXPECT_NE(ran.words.find("compared: 44,"), std::string::npos) << ran.words;
 }
 
 // 3.4 has no method for the second line, and later releases do.

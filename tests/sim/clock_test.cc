@@ -135,7 +135,8 @@ TEST(Clocks, AMemberWhoseClockStandsStillIsNoLeaderForLong) {
   bool says_why = false;
   for (const BlockedAction& one : world.blocked()) {
     for (const GuardRecord& reason : one.reasons) {
-      says_why = says_why || reason.description.find("clock goes on") != std::string::npos;
+      says_why =
+          says_why || reason.description.find("clock will reach the time") != std::string::npos;
     }
   }
   EXPECT_TRUE(says_why);

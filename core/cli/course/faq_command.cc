@@ -88,7 +88,7 @@ int ask(const std::vector<std::string>& words) {
   return conversation.converse(
       "The simulation is paused at the step that answers the question. `forward` continues the "
       "run,\n`why` explains the last step, and any new action branches off from the recorded "
-      "run;\n`help` lists the commands, `quit` ends.\n");
+      "run;\n`help` lists the commands, `quit` exits.\n");
 }
 
 }  // namespace orrery::cli

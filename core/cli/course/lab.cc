@@ -87,7 +87,7 @@ class Lesson {
     is_done_ = course_.is_reached();
     out("\nYour turn: `step story` runs to the next narrated event, `show me` shows a "
         "solution,\n`again` restarts this part, `continue` goes to the next part; `help` lists the "
-        "commands, `quit` ends.\n");
+        "commands, `quit` exits.\n");
     return kHolds;
   }
 

@@ -36,14 +36,14 @@ quietly settle
 say {leader} is the leader, and the other two members are followers.
 ask {leader} crashes. What do the two followers do?
 * they wait until it restarts | leader == none
-* they elect a new leader | leader != none and leader != n1
+* they elect another leader | leader != none and leader != n1
 * both become leaders | count(m.role == leader) == 2
 = Two of three members are a majority, which is enough to elect a leader.
 
 quietly crash n1
 quietly run 10s
 reveal
-task Write hello = world1 through a running member, then restart n1, so that all three members have the key.
+task Write hello = world1 through a running member, then bring n1 back, so that all three members have the key.
 limit operations 3
 put hello world1 --via=n2
 restart n1
@@ -57,7 +57,7 @@ quietly run 200ms
 quietly campaign n1
 quietly settle
 say Each part starts with a cluster of its own. {leader} is the leader again.
-task Write hello = world1 so that n3 still lacks the key once the cluster is idle. `hold n1->n3 MsgApp` blocks n1's AppendEntries to n3.
+task Write hello = world1 so that n3 still lacks the key once the cluster is idle. Use `hold` to block AppendEntries.
 limit crash 0
 hold n1->n3 MsgApp
 put hello world1

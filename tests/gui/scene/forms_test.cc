@@ -77,7 +77,7 @@ TEST_F(Forms, ErrorsNameTheField) {
   EXPECT_EQ(error("partition", {{"first", "n1"}, {"second", "n1,n2"}}),
             "Group B: n1 cannot be on both sides of the partition");
   EXPECT_EQ(error("partition", {{"first", "n1,n2,n3"}}),
-            "Group A: leave at least one member for the other side");
+            "Group A: leave at least one member for the other side of the partition");
   EXPECT_TRUE(error("cluster", {{"release", "v3.7"}, {"bugs", "auth_ops_skip_ci_save"}})
                   .starts_with("Bugs: "));
   EXPECT_TRUE(error("nothing", {}).starts_with("there is no form"));

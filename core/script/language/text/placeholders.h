@@ -10,7 +10,7 @@ namespace orrery::lang {
 
 struct Placeholder {
   std::string_view name;      // as written in usage lines
-  std::string_view expected;  // "a member (n1, n2, ...)"
+  std::string_view expected;  // "a member (e.g. n1, n2)"
   bool (*fits)(std::string_view raw);
   // Normalizes the argument for the recorded command line ("007" becomes 7). Null keeps it as typed.
   std::string (*written)(std::string_view raw) = nullptr;

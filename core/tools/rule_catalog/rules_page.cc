@@ -25,9 +25,9 @@ orrery fuzz --without one_vote_per_term          # search for another counterexa
 | `cluster 3 --without persist_vote@n2,persist_term@n2` | starts a cluster in which only n2 ignores these two rules |
 | `rule persist_vote off`, `rule persist_vote on n2` | switches a rule in a running cluster, on all members or one |
 
-A rule stays off across restarts and in saved runs. A joining member ignores a rule if all other members do. If a missing
-rule makes an internal assertion fail, the member panics, as etcd would. Rules with `Progress` under Violates protect
-liveness, not safety. For real etcd bugs, see the [museum](museum.md).
+A rule stays off across restarts and in saved runs. A joining member ignores a rule if all other members do. If a
+missing rule makes an internal assertion fail, the member panics, as etcd would. Rules with `Progress` under Violates
+protect liveness, not safety. For real etcd bugs, see the [museum](museum.md).
 
 `orrery rules --page` generates this page. Name links to the counterexample, and Rule to the source file.
 )";

@@ -35,7 +35,7 @@ quietly campaign n1
 quietly settle
 say {leader} is the leader, and the other two members are followers.
 ask {leader} crashes. What do the two followers do?
-* they wait until it restarts | leader == none
+* they wait until it is back | leader == none
 * they elect another leader | leader != none and leader != n1
 * both become leaders | count(m.role == leader) == 2
 = Two of three members are a majority, which is enough to elect a leader.

@@ -27,7 +27,7 @@ class Story {
     at('told').title = `${told.text} ${at('matters').textContent}`;
     at('refused').textContent = refused;
     at('smaller').hidden = !told.smaller;
-    at('smaller').textContent = told.smaller === 1 ? 'and 1 minor step' : `and ${told.smaller} minor steps`;
+    at('smaller').textContent = told.smaller === 1 ? 'after 1 minor step' : `after ${told.smaller} minor steps`;
     at('where').textContent = `${step} of ${steps}`;
     at('where').title = `step ${step} of ${steps}, after ${clock}${branch === 'main' ? '' : `, on branch ${branch}`}`;
   }

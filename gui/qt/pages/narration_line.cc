@@ -98,8 +98,8 @@ void StoryLine::refresh() {
   sentence_->setToolTip(why);
   smaller_->setVisible(form_ == Form::Full && told.smaller > 0);
   smaller_->set_words(Icon::None, told.smaller == 1
-                                      ? phrase("and 1 smaller step")
-                                      : phrase("and %1 smaller steps").arg(told.smaller));
+                                      ? phrase("after 1 minor step")
+                                      : phrase("after %1 minor steps").arg(told.smaller));
   update();
   if (is_new && isVisible()) announce(sentence_);
 }

@@ -247,7 +247,7 @@ class LandmarkPainter {
 
   static Icon icon_of(const narration::Landmark& fault) {
     if (fault.kind.starts_with("cut")) return Icon::Scissors;
-    if (fault.kind == "stops-reading") return Icon::Hold;
+    if (fault.kind == "stops-reading") return Icon::Pause;
     if (fault.kind == "reads-on") return Icon::Play;
     if (fault.kind.starts_with("mended")) return Icon::Hand;
     return fault.tone == narration::Tone::Lost ? Icon::Bolt : Icon::Restart;
@@ -302,7 +302,7 @@ class LandmarkPainter {
     if (fault.label.ends_with(" restarts")) return "restart";
     if (icon_of(fault) == Icon::Scissors) return "cut";
     if (icon_of(fault) == Icon::Hand) return "heal";
-    return icon_of(fault) == Icon::Hold ? "pause" : nullptr;
+    return icon_of(fault) == Icon::Pause ? "pause" : nullptr;
   }
 
   // The legend is at the right end, which the scale leaves free for later steps.
@@ -359,7 +359,15 @@ class LandmarkPainter {
   void draw_cursor() {
     const Point now(scale_.x_of(timeline_.position()), middle_);
     picture_.circle(now, 10, Color::Accent);
-    picture_.circle(now, 3.6, Color::OnAccent);
+    // The cursor covers the check mark of a call that has just succeeded, so it shows the mark itself.
+    const bool covers_check = std::ranges::any_of(events_.calls, [&](const narration::Bar& bar) {
+      return bar.tone == narration::Tone::Safe && bar.to == timeline_.position();
+    });
+    if (covers_check) {
+      picture_.icon(Icon::Check, now, 11, Color::OnAccent, 2.2);
+    } else {
+      picture_.circle(now, 3.6, Color::OnAccent);
+    }
     const std::string words = "now";
     const double width = measurer_.width(words, Face::LabelStrong) + 2;
     const double height = measurer_.height(Face::LabelStrong);

@@ -246,7 +246,7 @@ constexpr auto kClientOutcomeRows = std::to_array<Row>({
          "{c}'s watch is canceled: revisions before {rev} have been compacted.",
          "{c}'s watch still needed revisions before {rev}, and compaction has discarded them.",
          "The client must read the current state and start a new watch from there.",
-         "{c}: compacted"}),
+         "{c}: ErrCompacted"}),
     otherwise({"watch-refused", kStory, kLost, watch_refused, "{c}'s watch is rejected: {reason}.",
                "The member checked the watch request and could not accept it."}),
     {"old-watch-missed", kMark, kLost, old_watch_missed,

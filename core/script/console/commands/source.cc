@@ -174,12 +174,13 @@ Result<void> find_counterexample(Interpreter& on, const Arguments& arguments) {
 }
 
 constexpr std::array kSourceCommands{
-    CommandRow{.name = "source",
-               .usage = "[PLACE]",
-               .help = "prints a function of Orrery's source code (default: the one that ran in "
-                       "the last step), and marks each condition as true or false",
-               .example = "source maybe_commit",
-               .act = list_source},
+    CommandRow{
+        .name = "source",
+        .usage = "[PLACE]",
+        .help = "prints a function from Orrery's source (default: the one that ran in the last "
+                "step), and marks each branch condition that the step evaluated as true or false",
+        .example = "source maybe_commit",
+        .act = list_source},
     CommandRow{
         .name = "executions",
         .usage = "FILE:LINE [on MEMBER]",

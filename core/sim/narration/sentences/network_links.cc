@@ -195,10 +195,10 @@ constexpr auto kLinkActRows = std::to_array<Row>({
      "{n}'s clock runs at {pace} percent of normal speed.",
      "This fault was injected. {n}'s timeouts fire later than those of the other members."},
     {"rule-off", kStory, kLost, switches_rule_off,
-     "The safety rule {name} is switched off for {whom}.",
+     "The safety rule {name} is no longer followed by {whom}.",
      "You disabled one of the checks that keep Raft and etcd correct, so an invariant may now be "
      "violated."},
-    {"rule-on", kStory, kSafe, switches_rule, "The safety rule {name} is switched on for {whom}.",
+    {"rule-on", kStory, kSafe, switches_rule, "The safety rule {name} is followed again by {whom}.",
      "You enabled the rule again. Damage done while it was off remains."},
     {"select-case", kStory, kNeutral, chooses_case,
      "At {n}, {what} prefers the Go select case \"{name}\".",

@@ -40,7 +40,7 @@ void InsideBar::show_chosen(const QString& panel) {
 }
 
 // An icon alone does not say which view it opens, so a narrow bar keeps the labels. It drops the icons first, and
-// then buttons from the right. The last button stays, because it leads to every view.
+// then buttons from the right. The last two stay: Messages, which is no panel, and All panels.
 void InsideBar::fit() {
   const auto other = is_program_ ? scene::Inside::Etcd : scene::Inside::Program;
   std::vector<Button*> shown;
@@ -58,7 +58,7 @@ void InsideBar::fit() {
     }
     if (fits()) break;
   }
-  for (auto one = shown.end() - 1; one != shown.begin() && !fits();) {
+  for (auto one = shown.end() - 2; one != shown.begin() && !fits();) {
     --one;
     if (!(*one)->isChecked()) one = shown.erase(one);
   }

@@ -80,12 +80,19 @@ void draw_member_link(DrawContext& draw_context, const StageLink& link) {
   const bool chosen = draw_context.is_selected(ref_of(link));
   draw_context.picture.line(line.p1(), line.p2(), chosen ? Color::Accent : Color::Wire,
                             6 * a.radius / 32);
-  if (link.faults.empty()) return draw_context.links.push_back({link, line});
-  const double radius = std::max(8.0, a.radius * 0.36);
-  const Rect sign = Rect::around(line.centre(), radius);
-  draw_context.fault_badge(line.centre(), radius, Icon::Warn);
-  draw_context.taken.push_back(sign);
-  draw_context.links.push_back({link, line, sign});
+  draw_context.links.push_back({link, line});
+}
+
+// Call this after all links are drawn, so that no link crosses a badge.
+void draw_fault_badges(DrawContext& draw_context) {
+  for (DrawnLink& one : draw_context.links) {
+    if (one.link.is_cut() || one.link.faults.empty()) continue;
+    const double radius = std::max(8.0, draw_context.seat_of(one.link.a.no)->radius * 0.36);
+    draw_context.picture.begin({.name = "fault " + ref_of(one.link).text});
+    draw_context.fault_badge(one.line.centre(), radius, Icon::Warn);
+    one.sign = Rect::around(one.line.centre(), radius);
+    draw_context.taken.push_back(one.sign);
+  }
 }
 
 // If there is no clear route, only the card names the endpoint. The detailed view may show several links.
@@ -118,10 +125,9 @@ void draw_links(DrawContext& draw_context) {
   std::vector<StageLink> links = links_between(draw_context.scene.now, draw_context.members);
   // In the detailed view a partition does not move members, so intact links may cross a cut's marker. Draw them
   // first.
-  if (draw_context.view.is_detailed)
-    std::ranges::stable_sort(
-        links, {}, [](const StageLink& link) { return link.is_cut() || !link.faults.empty(); });
+  if (draw_context.view.is_detailed) std::ranges::stable_sort(links, {}, &StageLink::is_cut);
   for (const StageLink& link : links) draw_member_link(draw_context, link);
+  draw_fault_badges(draw_context);
   for (const std::uint32_t no : draw_context.clients) {
     const client::Client& client = **draw_context.scene.now.clients().find(no);
     const auto peers =

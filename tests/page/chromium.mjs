@@ -1,9 +1,11 @@
 // Chromium, driven through a pipe.
 //   used by: browser.mjs    from: the DevTools protocol
 import { spawn } from 'node:child_process';
+import { setTimeout } from 'node:timers/promises';
 
 const kCodes = { Enter: 13, Tab: 9, Escape: 27, ArrowDown: 40, ArrowUp: 38, ' ': 32 };
 const kShift = 8;
+const kTapGapMillis = 600; // quicker taps count as a double tap, whose second click the lab guide ignores
 
 export class Chromium {
   static async start(program, folder, hand, flags = []) {
@@ -13,7 +15,7 @@ export class Chromium {
       '--disable-background-networking', '--disable-component-update', '--remote-debugging-pipe', '--window-size=1280,800', ...flags,
       `--user-data-dir=${folder}`, 'about:blank'], { stdio: ['ignore', 'ignore', 'ignore', 'pipe', 'pipe'] });
     browser.ended = new Promise((resolve) => { browser.process.on('exit', resolve); });
-    Object.assign(browser, { count: 0, waiting: new Map(), rest: '', faults: [] });
+    Object.assign(browser, { count: 0, waiting: new Map(), rest: '', faults: [], lastTap: 0 });
     browser.process.stdio[4].setEncoding('utf8').on('data', (data) => browser.hear(data));
     const { targetId } = await browser.send('Target.createTarget', { url: 'about:blank' });
     const { sessionId } = await browser.send('Target.attachToTarget', { targetId, flatten: true });
@@ -55,7 +57,9 @@ export class Chromium {
 
   async point(at, hand) {
     if (hand === 'touch') {
+      await setTimeout(Math.max(0, this.lastTap + kTapGapMillis - Date.now()));
       await this.send('Input.dispatchTouchEvent', { type: 'touchStart', touchPoints: [at] });
+      this.lastTap = Date.now();
       return this.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
     }
     await this.send('Input.dispatchMouseEvent', { type: 'mousePressed', ...at, button: 'left', clickCount: 1 });

@@ -28,7 +28,7 @@ async function openBadFiles(page) {
   const run = readFileSync(saved, 'utf8');
   const files = {
     'newer.orrery': [run.replace('orrery 1', 'orrery 2'), /this run was saved by a later release/],
-    'cut.orrery': [run.slice(0, run.length / 2), /cut off/],
+    'cut.orrery': [run.slice(0, run.length / 2), /the file is truncated/],
     'picture.png': ['\\u0000PNG', /picture.png/],
     'a<img src=x onerror=alert(1)>.crank': ['fly <b>away</b>', /fly/],
   };

@@ -14,7 +14,7 @@ const page = await Browser.open(program, `${address}questions.html`);
 try {
   await page.ask('document.querySelector("#two-leaders .play").click()');
   await page.until(`(${inFrame('#told')}).includes('still a stale leader of term 2')`);
-  await page.ask('document.querySelector("nav a").click()');
+  await page.ask('document.querySelector("nav a[href$=\'tour/index.html\']").click()');
   await page.until('location.pathname.endsWith("/tour/index.html") && document.title.startsWith("The tour")');
   await page.ask('document.querySelector("a[href$=\'03-election.html\']").click()');
   await page.until('document.title.startsWith("3. Leader election")');

@@ -323,9 +323,10 @@ Result<void> World::act(ActionContext& effects, const ClientTimeout& action) {
 Result<void> World::act(ActionContext& effects, const ClientWake& action) {
   const auto* client = clients_.find(action.client);
   const Nanos* due = client == nullptr ? nullptr : (*client)->timers().find(action.timer);
-  if (due == nullptr)
+  if (due == nullptr) {
     return fail(Errc::WrongUse,
                 "cannot fire the client timer named in this `wake` action: no such timer is set");
+  }
   now_ = std::max(now_, *due);
   Effects step = effects.step(*this);
   edit_client(action.client).wake(step, action.timer);

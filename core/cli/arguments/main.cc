@@ -274,13 +274,7 @@ void add_share(ProgramCommands& all) {
   command->footer("example: orrery share found/RevMonotone-seed1.orrery");
 }
 
-void add_fuzz(ProgramCommands& all) {
-  const auto [command, options] = all.add(
-      "fuzz", fuzz_seeds,
-      "Search random event orders and faults for invariant violations\nRuns one simulation per "
-      "random seed and checks every invariant after every step.\nStops at the first violation.");
-  command->alias("hunt");
-  fuzz::FuzzOptions& world = options.options;
+void add_fuzzed_cluster_options(CLI::App* command, fuzz::FuzzOptions& world) {
   command->add_option("--bug,--quirk", world.bugs,
                       "Switch on these bugs in every member (see `orrery bugs`)");
   command->add_option("--without", world.without,
@@ -295,6 +289,16 @@ void add_fuzz(ProgramCommands& all) {
                       "Fuzz your own Raft implementation. The value is the command line of your "
                       "program, such as \"python3 node.py\"; Orrery runs it for each member. With "
                       "this option, the default length of a simulation is about 600 steps");
+}
+
+void add_fuzz(ProgramCommands& all) {
+  const auto [command, options] = all.add(
+      "fuzz", fuzz_seeds,
+      "Search random event orders and faults for invariant violations\nRuns one simulation per "
+      "random seed and checks every invariant after every step.\nStops at the first violation.");
+  command->alias("hunt");
+  fuzz::FuzzOptions& world = options.options;
+  add_fuzzed_cluster_options(command, world);
   command->add_option(
       "--only", options.only,
       "Limit the kinds of faults and operations that the fuzzer generates. Reads and writes are "

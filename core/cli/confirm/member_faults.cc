@@ -52,10 +52,11 @@ RealFaults real_flip(const server::Member& before, const std::string& key) {
         "a byte offset in a simulated file does not identify the same data in real etcd's file; "
         "use `flip MEMBER key KEY`");
   }
-  if (before.up())
+  if (before.up()) {
     return no_counterpart(
         "a running etcd member has its backend file mapped into memory; `crash` the member before "
         "flipping a bit");
+  }
   auto value = lang::stored_value_of(before, key);
   if (!value) return fail(value.error());
   return one_real_fault(

@@ -154,19 +154,22 @@ class Planner {
 
   Result<void> start(const lang::Cluster& cluster) {
     if (has_cluster_) return unmapped("the script can have only one `cluster` command");
-    if (!cluster.program.empty())
+    if (!cluster.program.empty()) {
       return unmapped(
           "`cluster --program` is not supported; only the binaries on the command line (--etcd and "
           "--fixed) are run");
-    if (!cluster.without.empty())
+    }
+    if (!cluster.without.empty()) {
       return unmapped(
           "real etcd cannot switch off a safety rule, so `cluster --without` is not supported");
+    }
     const auto flags = server::etcd_arguments(cluster.flags);
     if (!flags) return fail(flags.error());
-    if (cluster.preset.starts_with("mixed"))
+    if (cluster.preset.starts_with("mixed")) {
       return unmapped(
           "a mixed-version preset is not supported, because all members start with the same etcd "
           "binary");
+    }
     auto done = play();
     if (!done) return done;
     has_cluster_ = true;
@@ -185,10 +188,11 @@ class Planner {
   Result<void> expect(const lang::Arguments& arguments) {
     if (!arguments.has("ASSERTION")) return {};  // `expect output`: responses are compared anyway
     const lang::Expression whole = arguments.expression("ASSERTION");
-    if (lang::eventually_within(whole))
+    if (lang::eventually_within(whole)) {
       return unmapped(
           "`eventually within` is not supported; wait for the condition with `until`, then check "
           "it with `expect`");
+    }
     std::vector<lang::Expression> parts;
     add_conjuncts(whole, whole.root(), parts);
     plan_.checked.clear();
@@ -496,9 +500,10 @@ class Planner {
     if (outcome.error) return fail(Errc::Expectation, outcome.error->detail);
     const lang::RestoreSnapshot wish = get<lang::RestoreSnapshot>(outcome.demand);
     const auto saved = snapshots_.find(wish.file);
-    if (saved == snapshots_.end())
+    if (saved == snapshots_.end()) {
       return unmapped(
           "the snapshot file must come from an earlier `snapshot save` in the same script");
+    }
     outcome = model_.restore(wish, saved->second.second.view());
     if (outcome.error) return fail(Errc::Expectation, outcome.error->detail);
     std::vector<std::string> flags;

@@ -80,9 +80,10 @@ Result<Value> RealTerms::operator()(std::string_view name,
   }
   const auto& subject = get<std::string>(arguments.front().held);
   if (is_watch_term(name)) return watch_term(name, subject);
-  if (subject.empty())
+  if (subject.empty()) {
     return fail(Errc::WrongUse,
                 "the expression refers to the leader, but the real etcd cluster has no leader now");
+  }
   const auto member = leading_number<std::uint32_t>(std::string_view(subject).substr(1));
   if (!members_.contains(member)) return fail(Errc::WrongUse, "there is no member " + subject);
   if (name == "status") return Value(members_.at(member)->status());

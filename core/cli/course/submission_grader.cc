@@ -277,9 +277,10 @@ GradedSubmission SubmissionGrader::grade(const lab::StudentSubmission& one) cons
   GradedSubmission out{.row = {.name = one.owner.name}};
   if (one.is_empty() && options_->program.empty()) {
     out.row.trouble = "the submission contains nothing that can be graded";
-    if (stage_ != nullptr)
+    if (stage_ != nullptr) {
       out.row.notes =
           "A submitted program needs a file named `start` with the command that starts a member.\n";
+    }
   } else {
     out = grade_record(one);
     const bool has_parts = !counts_record_ || !out.row.parts.empty();

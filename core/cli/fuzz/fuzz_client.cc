@@ -197,9 +197,10 @@ int try_faults(const FuzzCommand& command, const sim::WorldConfig& config,
   const std::size_t unchecked = lines.size() - checked - untriggered;
   out(text("{} faults: {} resulted in a linearizable history, {} never triggered, {} not checked\n",
            lines.size(), checked, untriggered, unchecked));
-  if (lines.empty())
+  if (lines.empty()) {
     out("No fault was injected: faults are triggered by the program's writes, and the program "
         "wrote no key.\n");
+  }
   return checked > 0 && unchecked == 0 ? kHolds : kInconclusive;
 }
 

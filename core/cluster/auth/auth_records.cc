@@ -102,11 +102,12 @@ Violations violations(const AuthStore& store, const Backend& backend) {
     return out;
   }
   const auto invariant = [&](bool equal, std::string_view what) {
-    if (!equal)
+    if (!equal) {
       out.push_back(
           {"AuthIsWhatItsRowsSay",
            text("the auth store in memory and its records in the backend have different {}",
                 what)});
+    }
   };
   invariant(again.enabled() == store.enabled(), "values for whether auth is enabled");
   invariant(again.revision() == store.revision(), "revisions");

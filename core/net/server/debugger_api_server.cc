@@ -61,9 +61,10 @@ void let_in(lang::Interpreter& interpreter, const sim::Action& action,
 }
 
 std::string answer_in_words(const client::ExternalClientResponse& told) {
-  if (told.error)
+  if (told.error) {
     return text("guest {} (external client) receives an error: {}", told.ticket,
                 told.error->detail);
+  }
   if (const auto* response = get_if<rpc::WatchResponse>(&told.what)) {
     return text("guest {} (external client) receives {} events", told.ticket,
                 response->events.size());

@@ -143,10 +143,11 @@ Result<Ended> run(const std::vector<std::string>& words, const Limits& limits,
       Watch(std::move(*process), limits, !is_sandboxed, printed.from.number(), told.from.number())
           .until_the_end();
   if (ended.how != ProcessEnd::Exited) return ended;
-  if (ended.status == Child::kNoWall)
+  if (ended.status == Child::kNoWall) {
     return fail(Errc::Io, words.front() +
                               ": the program was not started, because its sandbox (Landlock rules "
                               "and seccomp filter) could not be set up");
+  }
   if (ended.status == Child::kNoProgram)
     return fail(Errc::Io, words.front() + ": there is no such program");
   return ended;

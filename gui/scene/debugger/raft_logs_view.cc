@@ -391,10 +391,11 @@ class LogPainter {
     if (look.unsynced) name += ", not synced to disk";
     if (run == nullptr) name += "; read from its disk";
     if (look.conflicts) name += "; conflicts with the leader's log";
-    if (look.refused)
+    if (look.refused) {
       name +=
           "; this member rejected the entry when applying it, but another member created a "
           "revision for it";
+    }
     canvas_.picture().item({.area = at,
                             .name = name + highlight.suffix(),
                             .ref = {.kind = Ref::Kind::Entry, .member = row.no, .number = index}});

@@ -394,6 +394,15 @@ class WatcherPainter {
                   is_touched ? Color::Text : Color::Muted, face);
   }
 
+  void write_send_queue(const SendQueueFill& queue, const Rect& at) {
+    if (queue.responses == 0) {
+      canvas_.write(at, "0", Color::Muted, Face::Small);
+      return;
+    }
+    canvas_.write(at, text("{}{}", queue.responses, queue.bytes >= queue.quota ? ", full" : ""),
+                  Color::Warn, Face::SmallStrong);
+  }
+
   void draw_line(const ShownWatcher& one, double y) {
     const watch::Watcher& watcher = *one.line.watcher;
     const std::string id = watch::to_text(one.line.who);
@@ -421,12 +430,8 @@ class WatcherPainter {
     const watch::WatchStream* stream = run_->watches.streams().find(one.line.who.stream);
     if (stream != nullptr && columns_.channel != 0) draw_channel(stream->events, line);
     const SendQueueFill queue = send_queue_of(*run_, one.line.who.stream);
-    if (columns_.waiting != 0) {
-      canvas_.write(cell(columns_.waiting, columns_.status - px(2)),
-                    text("{}{}", queue.responses, queue.bytes >= queue.quota ? ", full" : ""),
-                    queue.responses > 0 ? Color::Warn : Color::Muted,
-                    queue.responses > 0 ? Face::SmallStrong : Face::Small);
-    }
+    if (columns_.waiting != 0)
+      write_send_queue(queue, cell(columns_.waiting, columns_.status - px(2)));
     const std::vector<std::string> status = status_of(one);
     write_status(status, cell(columns_.status, line.right()), highlight.touched);
     const std::string client = client_view_of(one);

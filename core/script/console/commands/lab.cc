@@ -58,10 +58,11 @@ Result<void> add_line(Ask& ask, const SourceLine& line) {
   if (kind == '*') return add_judged(ask, line, begin);
   if (kind == '?') return add_sought(ask, line, begin);
   if (kind == '~') {
-    if (!ask.original.empty())
+    if (!ask.original.empty()) {
       return fail_at(line.place(0),
                      "an `ask` question may have only one `~` line, which records the question's "
                      "wording before it was edited");
+    }
     ask.original = original_wording(line.text);
     return {};
   }

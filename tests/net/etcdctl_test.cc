@@ -7,6 +7,7 @@
 #include <gtest/gtest.h>
 
 #include "source_dir.h"
+#include "tests/net/reserved_port.h"
 #include "tests/net/with_etcdctl.h"
 #include "tests/stock/stock.h"
 
@@ -88,15 +89,15 @@ TEST_F(Etcdctl, AStockEtcdGoesOnFromTheDataDirectory) {
   const TempDirectory folder;
   Serving serving("--as v3.4.23 --listen-client-port 0 --data-dir '" + folder.path() + "'");
   EXPECT_EQ(ctl(serving, "put a 1").words, "OK\n");
-  const std::string endpoint = serving.endpoints();
   EXPECT_EQ(serving.end(), 0);
+  const std::string endpoint = testing::reserve_address();
 
   const Output upstream = shell(
       "'" + std::string(ORRERY_STOCK_FOLDER) + "/usr/bin/etcd' --name n1 --data-dir '" +
       folder.path() + "' --listen-client-urls http://" + endpoint +
       " --advertise-client-urls http://" + endpoint +
       " --listen-peer-urls http://127.0.0.1:0 >/dev/null 2>&1 & pid=$!; "
-      "for i in 1 2 3 4 5 6 7 8 9 10; do sleep 0.5; ETCDCTL_API=3 '" +
+      "for i in $(seq 40); do sleep 0.5; ETCDCTL_API=3 '" +
       etcdctl() + "' --endpoints " + endpoint + " get a 2>/dev/null && break; done; kill $pid");
 
   EXPECT_NE(upstream.words.find("a\n1\n"), std::string::npos) << upstream.words;
@@ -117,7 +118,7 @@ TEST_F(Etcdctl, TheMonitorTellsMembersThatAgreeFromOthers) {
   const Output differ = monitor_once(three.endpoints() + "," + other.endpoints());
   EXPECT_EQ(differ.status, 1) << differ.words;
   EXPECT_NE(differ.words.find("DIFFER at revision 2"), std::string::npos) << differ.words;
-  EXPECT_EQ(monitor_once(testing::Unanswered().address()).status, 2);
+  EXPECT_EQ(monitor_once(testing::reserve_address()).status, 2);
 }
 
 TEST_F(Etcdctl, TheMonitorSeesAuthRevisionsThatDiffer) {

@@ -11,6 +11,7 @@
 #include "platform/files.h"
 #include "script/language/script.h"
 #include "tests/net/programs.h"
+#include "tests/net/reserved_port.h"
 #include "tests/stock/stock.h"
 
 namespace orrery::net {
@@ -299,17 +300,16 @@ TEST_F(Mirrored, ANameForCallsAsNobodyOpensAClusterThatAsksForOne) {
 }
 
 TEST_F(Mirrored, WhatCannotBeBegunSaysWhy) {
-  const testing::Unanswered silent;
-  const Output missing = mirror("/nonexistent.crank", silent.address());
+  const std::string silent = testing::reserve_address();
+  const Output missing = mirror("/nonexistent.crank", silent);
   EXPECT_EQ(missing.status, 2);
   EXPECT_NE(missing.words.find("/nonexistent.crank"), std::string::npos) << missing.words;
-  const Output unreadable = mirror(script("put a\n"), silent.address());
+  const Output unreadable = mirror(script("put a\n"), silent);
   EXPECT_EQ(unreadable.status, 2);
   EXPECT_NE(unreadable.words.find("script.crank:1"), std::string::npos) << unreadable.words;
-  const Output nobody = mirror(script("put a 1\n"), silent.address());
+  const Output nobody = mirror(script("put a 1\n"), silent);
   EXPECT_EQ(nobody.status, 2);
-  EXPECT_NE(nobody.words.find("--endpoints " + silent.address()), std::string::npos)
-      << nobody.words;
+  EXPECT_NE(nobody.words.find("--endpoints " + silent), std::string::npos) << nobody.words;
 }
 
 }  // namespace

@@ -12,6 +12,7 @@
 #include "net/client/grpc_client.h"
 #include "platform/files.h"
 #include "tests/net/peer/others.h"
+#include "tests/net/reserved_port.h"
 #include "wal/snap.h"
 
 namespace orrery::net {
@@ -89,7 +90,7 @@ TEST_F(Operators, ALearnerIsWellButNotReady) {
 }
 
 TEST_F(Operators, MetricsAndHealthAreShownBeforeThereIsALeader) {
-  const std::string watched = testing::free_addresses(1).front();
+  const std::string watched = testing::reserve_address();
   start_with_flags(0, 3, "--listen-metrics-urls http://" + watched);
 
   EXPECT_EQ(awaited(watched, "GET /health", "503"),

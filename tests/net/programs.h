@@ -2,23 +2,21 @@
 //   used by: tests/net, tests/cli
 #pragma once
 
-#include <arpa/inet.h>
 #include <array>
 #include <cerrno>
 #include <chrono>
 #include <csignal>
 #include <cstdio>
 #include <cstdlib>
+#include <ctime>
 #include <filesystem>
 #include <poll.h>
 #include <pty.h>
 #include <string>
-#include <sys/socket.h>
 #include <sys/wait.h>
 #include <unistd.h>
 #include <utility>
 
-#include "base/assert.h"
 #include "source_dir.h"
 
 namespace orrery::net::testing {
@@ -121,31 +119,6 @@ class TempDirectory {
   std::string path_;
 };
 
-// Reserves an address, without listening on it, for the lifetime of this object.
-class Unanswered {
- public:
-  Unanswered() : socket_(::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0)) {
-    sockaddr_in address{};
-    address.sin_family = AF_INET;
-    address.sin_addr.s_addr = ::htonl(INADDR_LOOPBACK);
-    socklen_t size = sizeof address;
-    const int bound = ::bind(socket_, reinterpret_cast<const sockaddr*>(&address), size);
-    orrery::check(bound == 0, "a loopback port is free");
-    ::getsockname(socket_, reinterpret_cast<sockaddr*>(&address), &size);
-    address_ = "127.0.0.1:" + std::to_string(::ntohs(address.sin_port));
-  }
-  Unanswered(const Unanswered&) = delete;
-  Unanswered& operator=(const Unanswered&) = delete;
-  ~Unanswered() { ::close(socket_); }
-
-  // "127.0.0.1:4001"
-  const std::string& address() const { return address_; }
-
- private:
-  int socket_;
-  std::string address_;
-};
-
 // A program on a terminal of its own.
 class Terminal {
  public:
@@ -188,6 +161,16 @@ class Terminal {
     return true;
   }
 
+  // Waits until the program has used this much more CPU time. Unlike a sleep, that proves that it is at work.
+  bool computes(std::chrono::milliseconds duration) {
+    const auto until = Clock::now() + kTimeLimit;
+    const auto wanted = cpu_time() + duration;
+    while (cpu_time() < wanted) {
+      if (Clock::now() >= until || !read()) return false;
+    }
+    return true;
+  }
+
   // The rest of the line behind what was seen.
   std::string rest_of_line() {
     const std::size_t from = seen_;
@@ -211,6 +194,13 @@ class Terminal {
  private:
   using Clock = std::chrono::steady_clock;
   static constexpr std::chrono::milliseconds kTimeLimit{20'000};
+
+  std::chrono::nanoseconds cpu_time() const {
+    clockid_t clock = 0;
+    timespec used{};
+    if (::clock_getcpuclockid(pid_, &clock) == 0) (void)::clock_gettime(clock, &used);
+    return std::chrono::seconds(used.tv_sec) + std::chrono::nanoseconds(used.tv_nsec);
+  }
 
   // Waits a little. False = nothing will come any more.
   bool read() {

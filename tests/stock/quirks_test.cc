@@ -11,6 +11,7 @@
 #include "base/text.h"
 #include "script/console/interpreter.h"
 #include "script/language/parser.h"
+#include "tests/net/reserved_port.h"
 #include "tests/stock/stock.h"
 
 namespace orrery::upstream {
@@ -70,7 +71,7 @@ TEST_F(KnownBugs, OneTransactionHasTwoOutcomesHereAndThere) {
   std::array<std::string, 3> urls;
   std::string all = "--initial-cluster=";
   for (std::size_t i = 0; i < urls.size(); ++i) {
-    urls.at(i) = text("http://127.0.0.1:{}", free_port());
+    urls.at(i) = "http://" + net::testing::reserve_address();
     all += text("{}n{}={}", i == 0 ? "" : ",", i + 1, urls.at(i));
   }
   std::vector<std::unique_ptr<Upstream>> members;

@@ -19,17 +19,18 @@
 #include "base/text.h"
 #include "source_dir.h"
 #include "tests/net/programs.h"
+#include "tests/net/reserved_port.h"
 #include "tests/stock/stock.h"
 
 namespace orrery::upstream {
 namespace {
 
 using net::testing::Background;
+using net::testing::reserve_address;
 using net::testing::Serving;
-using net::testing::Unanswered;
 
 // Addresses that do not answer: $SILENT1 and so on.
-using SilentOnes = std::array<Unanswered, 6>;
+using SilentOnes = std::array<std::string, 6>;
 
 // A file of lines for bash. "members 3" asks for so many; "since 3.5": there is nothing of it before; "~ LINE": what it
 // prints may come in any order; "3.4,3.5| LINE": only beside those release lines, as others differ there for a
@@ -153,7 +154,7 @@ class Speaker {
       script << "EP" << i + 1 << "=" << endpoints_[i] << "\n";
     }
     for (std::size_t i = 0; i < silent.size(); ++i) {
-      script << "SILENT" << i + 1 << "=" << silent.at(i).address() << "\n";
+      script << "SILENT" << i + 1 << "=" << silent.at(i) << "\n";
     }
     for (std::size_t i = 0; i < what.lines.size(); ++i) {
       script << "{ " << what.lines[i] << "\n} >../" << i << ".out 2>../" << i
@@ -201,8 +202,8 @@ class StockCluster {
       : folder_(folder), release_(release) {
     std::string cluster;
     for (std::size_t i = 0; i < members; ++i) {
-      clients_.push_back(text("127.0.0.1:{}", free_port()));
-      peers_.push_back(text("http://127.0.0.1:{}", free_port()));
+      clients_.push_back(reserve_address());
+      peers_.push_back("http://" + reserve_address());
       cluster += text("{}n{}={}", i == 0 ? "" : ",", i + 1, peers_.back());
     }
     for (std::size_t i = 0; i < members; ++i) {
@@ -279,7 +280,8 @@ TEST_P(SideBySide, EtcdctlHearsTheSame) {
       text("--as v{} --members {} --listen-client-port {}", release, what.members, ports));
   ASSERT_TRUE(upstream.is_healthy());
 
-  const SilentOnes silent;
+  SilentOnes silent;
+  for (std::string& address : silent) address = reserve_address();
   Speaker theirs(scratch / "theirs", release, upstream.endpoints(), silent, what);
   Speaker ours(scratch / "ours", release, serving.endpoints(), silent, what);
   EXPECT_EQ(theirs.finish(), "");

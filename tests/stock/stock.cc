@@ -1,6 +1,5 @@
 #include "tests/stock/stock.h"
 
-#include <arpa/inet.h>
 #include <array>
 #include <chrono>
 #include <csignal>
@@ -9,9 +8,7 @@
 #include <fcntl.h>
 #include <filesystem>
 #include <fstream>
-#include <netinet/in.h>
 #include <sstream>
-#include <sys/socket.h>
 #include <sys/wait.h>
 #include <thread>
 #include <unistd.h>
@@ -22,6 +19,7 @@
 #include "base/text.h"
 #include "datadir/disk_archive.h"
 #include "source_dir.h"
+#include "tests/net/reserved_port.h"
 
 namespace orrery::upstream {
 namespace {
@@ -55,19 +53,6 @@ pid_t spawn(const std::vector<std::string>& arguments, const std::string& log) {
 }
 
 }  // namespace
-
-std::uint16_t free_port() {
-  const int number = ::socket(AF_INET, SOCK_STREAM, 0);
-  sockaddr_in address = {};
-  address.sin_family = AF_INET;
-  address.sin_addr.s_addr = htonl(INADDR_LOOPBACK);
-  auto* const any = reinterpret_cast<sockaddr*>(&address);
-  socklen_t size = sizeof(address);
-  // The caller reports a failure to get a port.
-  const bool is_bound = ::bind(number, any, size) == 0 && ::getsockname(number, any, &size) == 0;
-  ::close(number);
-  return is_bound ? ntohs(address.sin_port) : 0;
-}
 
 std::string program_of(const std::string& release, const std::string& name) {
   if (release == kDebians) return text("{}/usr/bin/{}", kFolder, name);
@@ -112,7 +97,9 @@ Ran shell(const std::string& command) {
 }
 
 Upstream::Upstream(Options options)
-    : options_(std::move(options)), client_port_(free_port()), peer_port_(free_port()) {
+    : options_(std::move(options)),
+      client_port_(net::testing::reserve_port()),
+      peer_port_(net::testing::reserve_port()) {
   log_path_ = options_.data_dir + ".log";
   const std::string peer =
       options_.listens_there ? options_.peer_url : text("http://127.0.0.1:{}", peer_port_);

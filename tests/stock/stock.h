@@ -44,9 +44,6 @@ class TempDirectory {
   std::string path_;
 };
 
-// Returns a port that is currently unused.
-std::uint16_t free_port();
-
 struct Ran {
   int status = -1;
   std::string out;

@@ -11,32 +11,18 @@
 #include <gtest/gtest.h>
 
 #include "tests/net/etcd_process.h"
+#include "tests/net/reserved_port.h"
 #include "tests/net/with_etcdctl.h"
 
 namespace orrery::net::testing {
 
-// Ports that were free a moment ago.
-inline std::vector<std::string> free_addresses(std::size_t count) {
-  std::vector<std::string> out;
-  std::vector<int> sockets;
-  for (std::size_t i = 0; i < count; ++i) {
-    const int one = ::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
-    sockaddr_in address{};
-    address.sin_family = AF_INET;
-    address.sin_addr.s_addr = ::htonl(INADDR_LOOPBACK);
-    socklen_t size = sizeof address;
-    EXPECT_EQ(::bind(one, reinterpret_cast<const sockaddr*>(&address), size), 0);
-    ::getsockname(one, reinterpret_cast<sockaddr*>(&address), &size);
-    out.push_back("127.0.0.1:" + std::to_string(::ntohs(address.sin_port)));
-    sockets.push_back(one);
-  }
-  for (const int one : sockets) ::close(one);
-  return out;
-}
-
 class Others : public WithEtcdctl {
  protected:
   static constexpr std::array<const char*, 4> kNames{"a", "b", "c", "d"};
+
+  static std::array<std::string, 4> reserve_addresses() {
+    return {reserve_address(), reserve_address(), reserve_address(), reserve_address()};
+  }
 
   std::string flags(std::size_t at, std::size_t members, const std::string& state = "new") const {
     std::string cluster;
@@ -81,8 +67,8 @@ class Others : public WithEtcdctl {
   std::string scheme_ = "http://";  // of the peers' URLs
   bool is_recorded_ = false;
   const TempDirectory folder_;
-  const std::vector<std::string> peers_ = free_addresses(4);
-  const std::vector<std::string> clients_ = free_addresses(4);
+  const std::array<std::string, 4> peers_ = reserve_addresses();
+  const std::array<std::string, 4> clients_ = reserve_addresses();
   std::array<std::unique_ptr<Etcd>, 4> running_;
 };
 

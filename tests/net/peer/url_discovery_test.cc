@@ -7,6 +7,7 @@
 
 #include "source_dir.h"
 #include "tests/net/peer/others.h"
+#include "tests/net/reserved_port.h"
 
 namespace orrery::net {
 namespace {
@@ -86,8 +87,7 @@ class UrlDiscoveryAlone : public UrlDiscovery {
 
 TEST_F(UrlDiscoveryAlone, AProxyIsAskedForAServiceThatIsOutOfReach) {
   start_service("1");
-  const testing::Unanswered hidden;
-  const std::string there = "http://" + hidden.address() + "/new";
+  const std::string there = "http://" + testing::reserve_address() + "/new";
 
   find_others(0, there, "--discovery-proxy " + clients_[kService]);
   find_others(1, there, "--discovery-proxy https://" + clients_[kService]);

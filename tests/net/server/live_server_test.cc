@@ -15,6 +15,7 @@
 #include "tests/net/callers.h"
 #include "tests/net/http2_client.h"
 #include "tests/net/programs.h"
+#include "tests/net/reserved_port.h"
 #include "tests/net/transport/socket_end.h"
 
 namespace orrery::net {
@@ -95,16 +96,15 @@ TEST(LiveServer, OtherMembersLearnItsVersionAndItsHash) {
 }
 
 TEST(LiveServer, WhoJoinsAClusterThatNobodyKnowsDoesNotStart) {
-  const testing::Unanswered own;
-  const testing::Unanswered other;
+  const std::string own = testing::reserve_address();
+  const std::string other = testing::reserve_address();
   LiveServerOptions options = server_of_one();
   options.config.settings.members.others_outside = true;
   options.others = LiveServerOptions::Others{};
   options.others->listen = {{.host = "127.0.0.1"}};
   options.others->joins = true;
   options.others->name = "a";
-  options.others->cluster = {{"a", {"http://" + own.address()}},
-                             {"b", {"http://" + other.address()}}};
+  options.others->cluster = {{"a", {"http://" + own}}, {"b", {"http://" + other}}};
 
   const auto opened = LiveServer::open(options);
 

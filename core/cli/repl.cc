@@ -225,7 +225,9 @@ bool Conversation::take_typed(const std::string& line) {
   for (const lang::ShellCommand& one : understood->commands) {
     const auto skipped_if = has_succeeded_ ? lang::RunsIf::Failed : lang::RunsIf::Succeeded;
     if (one.runs_if != skipped_if) stays = take_command(one);
-    if (!stays || (!reader_.is_interactive() && status_ != kHolds)) break;
+    // As in a shell, Ctrl-C also cancels the commands that follow on the line.
+    if (!stays || platform::Interrupt::came()) break;
+    if (!reader_.is_interactive() && status_ != kHolds) break;
   }
   for (const std::string& note : understood->notes) out(lab::narrate(noted(note), style_));
   return stays;
@@ -294,8 +296,6 @@ bool Conversation::take_command(const lang::ShellCommand& command) {
     status_ = stopped(own->error());
     return true;
   }
-  std::optional<platform::Interrupt> interrupt;
-  if (reader_.is_interactive()) interrupt.emplace();
   const lang::Outcome outcome = redirected(execute(**own), command);
   has_succeeded_ = !outcome.error && outcome.exit_status == 0;
   const bool stays = show(**own, outcome);
@@ -361,7 +361,7 @@ void Conversation::run_listen_command(const lang::Listen& command) {
 }
 
 int Conversation::converse(const std::string& greeting) {
-  // Also covers the time between a command's end and the next prompt, when nothing polls for Ctrl-C.
+  // Only a prompt resets the flag, so a Ctrl-C between Enter and the start of a command still stops that command.
   std::optional<platform::Interrupt> interrupt;
   if (reader_.is_interactive()) interrupt.emplace();
   if (reader_.is_interactive()) out(greeting);

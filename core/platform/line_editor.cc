@@ -71,10 +71,19 @@ char** completions(const char* word, int start, int end) {
   return rl_completion_matches(word, next_candidate);
 }
 
+// A signal can interrupt libedit's write of a prompt or an echo. No output of a command is lost then, so the error must
+// not remain on the stream, where it would change the program's exit status.
+char* read_with_editor(const std::string& prompt) {
+  const bool had_error = std::fflush(stdout) != 0 || std::ferror(stdout) != 0;
+  char* read = ::readline(prompt.c_str());
+  if (!had_error) std::clearerr(stdout);
+  return read;
+}
+
 // Ctrl-C discards the line instead of ending the program. libedit then returns as if the input had ended.
 std::optional<std::string> edited_line(const std::string& prompt) {
   const Interrupt interrupt(Waiting::Ends);
-  char* read = ::readline(prompt.c_str());
+  char* read = read_with_editor(prompt);
   if (read == nullptr && Interrupt::came()) {
     (void)!::write(STDOUT_FILENO, "\n", 1);
     return std::string();

@@ -179,9 +179,9 @@ TEST(LabProgram, CtrlCStopsWhatRunsAndKeepsTheRun) {
   ASSERT_TRUE(terminal.shows("> "));
   terminal.type("run 9000000s");
   ASSERT_TRUE(terminal.shows("run 9000000s"));
-  EXPECT_FALSE(terminal.shows("orrery:", std::chrono::milliseconds(500)));
+  ASSERT_TRUE(terminal.computes(std::chrono::milliseconds(100))) << terminal.shown();
   terminal.press('\x03');
-  EXPECT_TRUE(terminal.shows("stopped at step "));
+  ASSERT_TRUE(terminal.shows("stopped at step ")) << terminal.shown();
   // And at the prompt it gives up the line alone.
   ASSERT_TRUE(terminal.shows("> "));
   terminal.press('x');
@@ -189,11 +189,45 @@ TEST(LabProgram, CtrlCStopsWhatRunsAndKeepsTheRun) {
   terminal.press('\x03');
   EXPECT_TRUE(terminal.shows("> "));
   terminal.type("expect rev(n1) == 77");
-  EXPECT_TRUE(terminal.shows("expectation failed:"));
+  EXPECT_TRUE(terminal.shows("expectation failed:")) << terminal.shown();
   terminal.type("get hello");
   EXPECT_TRUE(terminal.shows("world1"));
   terminal.type("quit");
   EXPECT_EQ(terminal.end(), 0);
+}
+
+TEST(LabProgram, CtrlCAlsoStopsTheRestOfTheLine) {
+  Terminal terminal(kProgram + " console");
+  ASSERT_TRUE(terminal.shows("> "));
+  terminal.type("always slow: count(members) == 3");
+  ASSERT_TRUE(terminal.shows("\n"));
+  ASSERT_TRUE(terminal.shows("> "));
+  terminal.type("run 9000000s; etcdctl put hello world1");
+  ASSERT_TRUE(terminal.computes(std::chrono::milliseconds(100))) << terminal.shown();
+
+  terminal.press('\x03');
+
+  ASSERT_TRUE(terminal.shows("stopped at step ")) << terminal.shown();
+  ASSERT_TRUE(terminal.shows("> "));
+  terminal.type("print rev(n1) + 100");
+  EXPECT_TRUE(terminal.shows("\n101\r")) << terminal.shown();
+}
+
+// Ctrl-S blocks the terminal's output, so Ctrl-C finds the line editor in the middle of a write.
+TEST(LabProgram, CtrlCDuringAnEchoIsNoOutputError) {
+  Terminal terminal(kProgram + " console");
+  ASSERT_TRUE(terminal.shows("> "));
+  terminal.press('y');
+  ASSERT_TRUE(terminal.shows("y"));
+  terminal.press('\x13');
+  terminal.press('z');
+  EXPECT_FALSE(terminal.shows("z", std::chrono::milliseconds(200)));
+
+  terminal.press('\x03');
+
+  ASSERT_TRUE(terminal.shows("> ")) << terminal.shown();
+  terminal.type("quit");
+  EXPECT_EQ(terminal.end(), 0) << terminal.shown();
 }
 
 TEST(LabProgram, CtrlCAtAnyMomentNeverEndsTheConsole) {
@@ -214,7 +248,7 @@ TEST(LabProgram, CtrlCAtAnyMomentNeverEndsTheConsole) {
   }
   EXPECT_TRUE(is_there);
   terminal.type("quit");
-  EXPECT_EQ(terminal.end(), 0);
+  EXPECT_EQ(terminal.end(), 0) << terminal.shown();
 }
 
 }  // namespace

@@ -6,6 +6,7 @@
 #include <set>
 
 #include <QAccessible>
+#include <QtCore/QAbstractAnimation>
 #include <QtTest>
 #include <gtest/gtest.h>
 
@@ -345,28 +346,56 @@ class PaintCounter : public QObject {
   int count_ = 0;
 };
 
+// Replaces the wall clock of Qt's animations, so that a busy machine cannot skip their frames.
+class AnimationClock : public QAnimationDriver {
+ public:
+  AnimationClock() { install(); }
+
+  qint64 elapsed() const override { return elapsed_; }
+
+  void pass(int millis) {
+    constexpr int kFrameMillis = 20;
+    for (int passed = 0; passed < millis; passed += kFrameMillis) {
+      elapsed_ += kFrameMillis;
+      if (isRunning()) advance();
+      QTest::qWait(kFrameMillis);
+    }
+  }
+
+ protected:
+  void start() override {
+    elapsed_ = 0;
+    QAnimationDriver::start();
+  }
+
+ private:
+  qint64 elapsed_ = 0;
+};
+
 TEST(Stage, MovesForAMomentThenCostsNothing) {
   StagePanel stage({"settle", "put hello world1 &"});
+  AnimationClock clock;
   stage.panel().set_motion(Motion::Moves);
   PaintCounter paints;
   stage.panel().viewport()->installEventFilter(&paints);
   ASSERT_TRUE(stage.session().execute(u"step 9"_s));
-  QTest::qWait(400);
+  clock.pass(400);
   EXPECT_GT(paints.count(), 2);
   const int at_rest = paints.count();
-  QTest::qWait(300);
+  clock.pass(300);
   EXPECT_EQ(paints.count(), at_rest);
 }
 
 TEST(Stage, TheNextPressEndsAMotion) {
   StagePanel stage({"settle", "put hello world1 &"});
+  AnimationClock clock;
   stage.panel().set_motion(Motion::Moves);
   ASSERT_TRUE(stage.session().execute(u"step 9"_s));
-  QTest::qWait(60);
+  clock.pass(60);
   const QImage moving = stage.panel().viewport()->grab().toImage();
   QTest::mouseClick(stage.panel().viewport(), Qt::LeftButton, Qt::NoModifier, QPoint(940, 300));
   const QImage ended = stage.panel().viewport()->grab().toImage();
-  QTest::qWait(400);
+  clock.pass(400);
   EXPECT_NE(moving, ended);
   EXPECT_EQ(ended, stage.panel().viewport()->grab().toImage());
 }

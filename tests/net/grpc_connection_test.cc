@@ -128,10 +128,10 @@ TEST(ServerConnection, BytesThatAreNoHttp2CloseTheConnectionAndNoOther) {
 TEST(ServerConnection, ADeadlineEndsTheCallAndTheWorldIsTold) {
   ServerFixture fixture;
   Http2Client client(fixture.connect());
-  const auto call = client.ask(std::string(kPut), put_bytes(), false, {{"grpc-timeout", "20m"}});
+  const auto call = client.ask(std::string(kPut), put_bytes(), false, {{"grpc-timeout", "2S"}});
   fixture.exchange(client);
   ASSERT_EQ(fixture.events<RpcRequest>().size(), 1U);
-  std::this_thread::sleep_for(milliseconds(40));
+  std::this_thread::sleep_for(milliseconds(2'020));
   fixture.exchange(client);
   EXPECT_EQ(status_of_call(client.heard(call)), "14");
   const auto gone = fixture.events<RpcCancelled>();
@@ -144,11 +144,11 @@ TEST(ServerConnection, ADeadlineEndsTheCallAndTheWorldIsTold) {
 TEST(ServerConnection, WhoWroteAndIsLateIsNotToldToTryAgain) {
   ServerFixture fixture;
   Http2Client client(fixture.connect());
-  const auto put = client.ask(std::string(kPut), put_bytes(), false, {{"grpc-timeout", "5m"}});
+  const auto put = client.ask(std::string(kPut), put_bytes(), false, {{"grpc-timeout", "2S"}});
   const auto get =
-      client.ask("/etcdserverpb.KV/Range", message("\n\1a"), false, {{"grpc-timeout", "5m"}});
+      client.ask("/etcdserverpb.KV/Range", message("\n\1a"), false, {{"grpc-timeout", "2S"}});
   fixture.exchange(client);
-  std::this_thread::sleep_for(milliseconds(20));
+  std::this_thread::sleep_for(milliseconds(2'020));
   fixture.exchange(client);
   EXPECT_EQ(client.heard(put).headers.at("grpc-message"), "etcdserver: request timed out");
   EXPECT_EQ(client.heard(get).headers.at("grpc-message"), "context deadline exceeded");

@@ -212,10 +212,9 @@ TEST_F(WindowTest, TheTimelineIsDragged) {
 TEST_F(WindowTest, SpaceRunsAndStops) {
   key(Qt::Key_Space);
   EXPECT_TRUE(window_->player().is_playing());
-  QTest::qWait(300);
+  EXPECT_TRUE(QTest::qWaitFor([&] { return session_->position() > 3; }, 20'000));
   key(Qt::Key_Space);
   EXPECT_FALSE(window_->player().is_playing());
-  EXPECT_GT(session_->position(), 3U);
 }
 
 TEST_F(WindowTest, EveryLayoutShowsItsPanels) {

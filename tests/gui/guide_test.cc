@@ -441,6 +441,20 @@ TEST(GuideOfALab, OpensTheViewOfEachPartAndSelectsItsItem) {
   EXPECT_FALSE(is_seen(inside)) << "this lab is about the cluster";
 }
 
+TEST(GuideOfALab, AQuestionHidesTheActionsOfTheItemThatTheLabSelected) {
+  Student hands;
+  hands.open_lab("05-commit-rule");
+  EXPECT_FALSE(hands.guide().hand()->isHidden());
+
+  hands.go_on_to_question();
+  ProgramApi::settle();
+  EXPECT_TRUE(hands.guide().hand()->isHidden());
+
+  hands.session().select({.kind = Ref::Kind::Member, .member = 2});
+  ProgramApi::settle();
+  EXPECT_FALSE(hands.guide().hand()->isHidden());
+}
+
 TEST(GuideOfALab, EndsWithTheKeyTerms) {
   Student hands;
   hands.open_lab("23-a-vote-kept");

@@ -213,6 +213,8 @@ void Guide::refresh() {
   const bool is_expected = proof_->waits_for_operation() && proof_->answered()->answer != 0;
   task_->refresh(is_expected ? proof_->answered()->words() : QString());
   if (proof_->is_playing()) task_->hide();
+  // The actions' key hints would contradict the letters of the choices. What the student selects still shows them.
+  hand_->set_suppressed(lab.waits_for_answer() && session_->selected() == focused_item_);
   show_review(lab);
   way_back_->hide();
   if (speaks) show_lab(lab);

@@ -1,5 +1,7 @@
 #include "gui/qt/lab_guide/selection_panel.h"
 
+#include <utility>
+
 #include <QMouseEvent>
 
 #include "gui/qt/paint/qt_strings.h"
@@ -19,6 +21,10 @@ SelectionPanel::SelectionPanel(Session* session, const Theme* theme, QWidget* pa
   connect(session, &Session::cursor_moved, this, &SelectionPanel::mark);
 }
 
+void SelectionPanel::set_suppressed(bool is_suppressed) {
+  if (std::exchange(is_suppressed_, is_suppressed) != is_suppressed) mark();
+}
+
 // Coalesces the signals of one action. It must update while hidden, because it decides its own visibility.
 void SelectionPanel::mark() {
   if (posted_) return;
@@ -28,7 +34,8 @@ void SelectionPanel::mark() {
 
 void SelectionPanel::fit() {
   posted_ = false;
-  is_empty_ = session().selected().kind == Ref::Kind::Nothing || picture().items.empty();
+  is_empty_ =
+      is_suppressed_ || session().selected().kind == Ref::Kind::Nothing || picture().items.empty();
   if (!is_empty_) setFixedHeight(static_cast<int>(picture().size.height()) + 1);
   setVisible(!is_empty_);
   Q_EMIT changed();

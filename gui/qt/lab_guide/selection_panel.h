@@ -13,6 +13,8 @@ class SelectionPanel : public PicturePanel {
   SelectionPanel(Session* session, const Theme* theme, QWidget* parent);
 
   bool is_empty() const { return is_empty_; }
+  // A suppressed panel is empty, whatever is selected.
+  void set_suppressed(bool is_suppressed);
   // Acts as a click on the row. Returns false if there is no such row.
   bool act_on(int row) override;
 
@@ -30,6 +32,7 @@ class SelectionPanel : public PicturePanel {
 
   bool posted_ = false;
   bool is_empty_ = true;
+  bool is_suppressed_ = false;
 };
 
 }  // namespace orrery::gui

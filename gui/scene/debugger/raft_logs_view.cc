@@ -5,6 +5,7 @@
 
 #include "base/text.h"
 #include "gui/scene/actions/raft_log_durability.h"
+#include "gui/scene/actions/selected_item.h"
 #include "gui/scene/debugger/canvas.h"
 #include "gui/scene/debugger/entry_effects.h"
 #include "gui/scene/debugger/key_labels.h"
@@ -218,9 +219,11 @@ class LogPainter {
     const auto [first, second] = status_of(row);
     const bool is_bad =
         run == nullptr || !row.divergence.empty() || is_partitioned(scene_.now, row.no);
+    const bool is_blocked = is_append_blocked(row);
     if (has_status_) {
       const Rect rest = from_x(line, line.left() + px(23));
-      write_status(row, rest, first, is_bad ? Color::Bad : Color::Muted,
+      const Rect beside_badge = rest.adjusted(0, 0, is_blocked ? -px(16) : 0, 0);
+      write_status(row, beside_badge, first, is_bad ? Color::Bad : Color::Muted,
                    row.no == window_.leader() ? Face::DenseStrong : Face::Dense);
       if (has_two_lines) {
         write_status(row, rest.translated(0, px(15)), second, Color::Muted, Face::Small);
@@ -236,6 +239,27 @@ class LogPainter {
         {.area = area,
          .name = text("{}; {}{}{}", state, first, second.empty() ? "" : "; ", second),
          .ref = {.kind = Ref::Kind::Member, .member = row.no}});
+    if (is_blocked && has_status_) draw_blocked(row, {line.right() - px(8), line.centre().y()});
+  }
+
+  bool is_append_blocked(const LogRow& row) const {
+    return row.progress != nullptr &&
+           is_channel_held(scene_.now, {server::member_address(window_.leader()),
+                                        server::member_address(row.no), server::Channel::Append});
+  }
+
+  void draw_blocked(const LogRow& row, Point centre) {
+    has_blocked_ = true;
+    draw_pause_sign(centre);
+    canvas_.picture().item(
+        {.area = Rect::around(centre, px(7)),
+         .name = text("AppendEntries from n{} to n{} are blocked until you release them",
+                      window_.leader(), row.no),
+         .ref = {.kind = Ref::Kind::Member, .member = row.no}});
+  }
+
+  void draw_pause_sign(Point centre) {
+    canvas_.picture().icon(Icon::Pause, centre, px(12), Color::Bad);
   }
 
   void draw_row(const LogRow& row, double y) {
@@ -428,7 +452,7 @@ class LogPainter {
                            window_.rows().size());
     const auto effect = row.effects.find(entry.index.value());
     if (effect != row.effects.end() && effect->second != 0 && !scene_.hides_commit)
-      out += text(", revision {}", effect->second);
+      out += text(", created revision {}", effect->second);
     return out;
   }
 
@@ -517,6 +541,9 @@ class LogPainter {
       add("snapshot",
           [&](const Rect& at) { picture.box(Rect::around(at.centre(), px(2.5)), Color::Accent); });
     }
+    if (has_blocked_) {
+      add("AppendEntries blocked", [&](const Rect& at) { draw_pause_sign(at.centre()); });
+    }
     if (const LogRow* followed = window_.followed()) {
       add(touch_legend(*followed),
           [&](const Rect& at) { canvas_.outline(at, kTouchedTint, Color::Accent, 2, false); });
@@ -571,6 +598,7 @@ class LogPainter {
   double cell_height_ = 0;
   bool has_status_ = true;
   bool has_snapshot_ = false;
+  bool has_blocked_ = false;
   std::uint64_t refused_ = 0;  // the newest visible entry that a member refused
 };
 

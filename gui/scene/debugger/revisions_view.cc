@@ -25,6 +25,7 @@ constexpr double kHeightForLegend = 340;
 constexpr std::size_t kListedRevisions = 8;  // of a generation, the newest
 constexpr std::size_t kListedGenerations = 3;
 constexpr std::size_t kValueBytes = 40;
+constexpr std::size_t kMostRowsAllTinted = 4;
 
 struct RecordLook {
   Color fill = Color::Card;
@@ -236,13 +237,14 @@ class RevisionPainter {
     return {.touched = row.touched, .related = links_.has_key(row.key)};
   }
 
-  // After a long run every row is touched. Then only the first is tinted, and the new cells mark the others.
+  // After a long run many rows are all touched. Then only the first is tinted, and the new cells mark the others.
   void draw_band(const KeyLine& row, double y) {
     Highlight highlight = highlight_of(row);
     highlight.touched =
-        highlight.touched && (&row == &window_.rows().front() ||
-                              !std::ranges::all_of(window_.rows(), &KeyLine::touched) ||
-                              window_.newest() <= window_.newest_before() + 1);
+        highlight.touched &&
+        (&row == &window_.rows().front() || window_.rows().size() <= kMostRowsAllTinted ||
+         !std::ranges::all_of(window_.rows(), &KeyLine::touched) ||
+         window_.newest() <= window_.newest_before() + 1);
     if (highlight.tint() == Color::None) return;
     canvas_.outline(Rect(px(5), y + 1, canvas_.width() - px(10), pitch_ - 2), highlight.tint(),
                     Color::None, 1, false);
@@ -308,8 +310,10 @@ class RevisionPainter {
       return canvas_.fitting({plain + " " + word, word, brief, word.substr(0, 1)}, room,
                              Face::SmallStrong);
     }
-    if (record.tombstone || step_ < px(kColumnWithValue)) {
-      return canvas_.fitting({plain, plain.substr(1)}, room, Face::SmallStrong);
+    if (record.tombstone) return canvas_.fitting({plain, plain.substr(1)}, room, Face::SmallStrong);
+    if (step_ < px(kColumnWithValue)) {
+      return canvas_.fitting({plain + ": " + value_text(record.value), plain, plain.substr(1)},
+                             room, Face::SmallStrong);
     }
     const double rest = room - canvas_.text_width(plain + ": ", Face::SmallStrong) - px(4);
     return plain + ": " +
@@ -472,7 +476,8 @@ class RevisionPainter {
         canvas_.picture().line(at.top_right(), at.bottom_right(), Color::Bad, 1.6);
       });
     }
-    add_box("key just changed", kTouchedTint, Color::None);
+    add_box(window_.compacted() > 0 ? "key just changed or compacted" : "key just changed",
+            kTouchedTint, Color::None);
     add_box("selected", kRelatedTint, Color::None);
   }
 

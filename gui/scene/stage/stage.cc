@@ -145,20 +145,9 @@ std::array<LegendRow, 3> legend_rows(const DrawContext& draw_context) {
   return out;
 }
 
-// Returns the color of the newest entries on disk.
-Color newest_color(const DrawContext& draw_context) {
-  std::uint64_t term = 1;
-  for (const StageMember& member : draw_context.members) {
-    for (const LogCell& cell : member.log.cells) {
-      if (cell.on_disk) term = std::max(term, cell.term);
-    }
-  }
-  return term_color(term);
-}
-
+// The sample of an entry on disk is gray, because a color would mean a term.
 void draw_sample(DrawContext& draw_context, std::size_t row, const Rect& at) {
-  if (row == 0)
-    return draw_context.picture.round(at, newest_color(draw_context), Color::OnTerm, 1, 5);
+  if (row == 0) return draw_context.picture.round(at, Color::Wire, Color::Text, 1, 5);
   if (row == 2) {
     const Rect line(at.left(), at.centre().y() - 2, at.width(), 4);
     return draw_context.picture.round(line, Color::Good, Color::None, 1, 2);

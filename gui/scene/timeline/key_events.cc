@@ -26,8 +26,9 @@ bool is_routine_mark(const Landmark& mark) {
   return is_watch_delivery(mark) || mark.kind == "committed" || mark.kind == "hears-ok";
 }
 
-// A call's bar already shows its outcome.
+// A call's bar already shows its outcome. An election is not the outcome of a call that waits for it.
 bool lies_in_a_call(std::span<const Bar> calls, const Landmark& mark) {
+  if (mark.kind.ends_with("leads")) return false;
   return mark.tone == narration::Tone::Safe && std::ranges::any_of(calls, [&](const Bar& bar) {
            return bar.from <= mark.position && (bar.to == 0 || mark.position <= bar.to);
          });

@@ -7,6 +7,7 @@
 
 #include <gtest/gtest.h>
 
+#include "gui/scene/actions/context_actions.h"
 #include "gui/scene/actions/run_until_targets.h"
 #include "gui/scene/debugger/canvas.h"
 #include "gui/scene/debugger/log_window.h"
@@ -217,6 +218,65 @@ TEST_F(DebuggerHistory, ATombstoneIsSolidBecauseDashesMeanNotStored) {
   const Picture picture = draw_revisions(scene({900, 400}));
   EXPECT_TRUE(lang::has(words_in(picture), "|del|"));
   EXPECT_TRUE(std::ranges::none_of(picture.shapes, &Shape::dashed));
+}
+
+TEST_F(DebuggerHistory, TheLogsMarkAFollowerWhoseAppendEntriesAreBlocked) {
+  run("cluster 3 --seed 1\nrun 200ms\ncampaign n1\nsettle\nhold n1->n2 MsgApp\nhold n2->n3 MsgApp");
+  const Picture picture = draw_raft_logs(scene({900, 400}));
+  EXPECT_TRUE(lang::has(picture.text_twin(), "AppendEntries from n1 to n2 are blocked"));
+  EXPECT_FALSE(lang::has(picture.text_twin(), "to n3 are blocked")) << "n2 is not the leader";
+  EXPECT_TRUE(lang::has(words_in(picture), "|AppendEntries blocked|"));
+
+  run("release");
+  const Picture released = draw_raft_logs(scene({900, 400}));
+  EXPECT_FALSE(lang::has(released.text_twin() + words_in(released), "blocked"));
+}
+
+TEST_F(DebuggerHistory, ANarrowRevisionColumnShowsAValueThatFits) {
+  run("repeat 6 put cat %\nput dog a-long-value\nsettle");
+  const std::string written = words_in(draw_revisions(scene({900, 400})));
+  EXPECT_TRUE(lang::has(written, "|v2: 2|")) << written;
+  EXPECT_TRUE(lang::has(written, "|dog|") && lang::has(written, "|v1|")) << written;
+}
+
+TEST_F(DebuggerHistory, EveryChangedKeyOfASmallStoreIsTinted) {
+  const sim::World before = world();
+  run("put cat 1\nput dog 1\nsettle");
+  const Picture picture = draw_revisions({.now = world(), .before = before, .room = {900, 400}});
+  const auto is_tinted_row = [](const Shape& one) {
+    return one.fill == kTouchedTint && one.at.width() > 800;
+  };
+  EXPECT_EQ(std::ranges::count_if(picture.shapes, is_tinted_row), 2);
+}
+
+TEST_F(DebuggerHistory, AnElectionDuringARequestKeepsItsMarkOnTheTimeline) {
+  run("cluster 3 --seed 1 --as v3.6.0\nrun 200ms\ncampaign n3\nput hello world1\nsettle");
+  const std::string timeline = timeline_picture().text_twin();
+  EXPECT_TRUE(lang::has(timeline, "n3 becomes leader of term 2")) << timeline;
+}
+
+TEST_F(DebuggerHistory, TheCursorShowsTheCheckMarkThatItCovers) {
+  const auto cursor_has_check = [&] {
+    return std::ranges::any_of(timeline_picture().shapes, [](const Shape& one) {
+      return one.icon == Icon::Check && one.pen == Color::OnAccent;
+    });
+  };
+  run("put a 1");
+  EXPECT_TRUE(cursor_has_check());
+  run("run 1s");
+  EXPECT_FALSE(cursor_has_check());
+}
+
+TEST_F(DebuggerHistory, AVictimCannotBeMadeAVictimAgain) {
+  const auto is_offered = [&] {
+    const Ref watcher{.kind = Ref::Kind::Watcher, .member = 1, .text = "s1/0"};
+    return std::ranges::count(choices_for(world(), watcher).rows, "Make it a victim",
+                              &Choice::words);
+  };
+  run("watch k --via n1 --name slow --window=100\nsettle");
+  EXPECT_EQ(is_offered(), 1);
+  run("stall slow");
+  EXPECT_EQ(is_offered(), 0);
 }
 
 TEST_F(DebuggerHistory, OverlappingRequestsDoNotShareARowOfTheTimeline) {

@@ -60,7 +60,7 @@ constexpr std::array kFactWords{
     FactWords{"voters", "the voters"},
     FactWords{"rev", "{p} revision", "{p} store is at revision {v}"},
     FactWords{"compacted", "the revision up to which {s} is compacted",
-              "{s} is compacted up to revision {v}"},
+              "{s} is compacted at revision {v}"},
     FactWords{"auth_revision", "{p} auth revision"},
     FactWords{"keys", "the number of keys at {s}", "{s} has {v} key(s)"},
     FactWords{"hashkv", "what {s} stores", "{s} stores the same as {v}"},

@@ -304,7 +304,7 @@ std::string words_of_write(const rpc::Request& request, const rpc::Response& res
   const auto* txn_answer = get_if<rpc::TxnResponse>(&response);
   if (txn != nullptr && txn_answer != nullptr) return decided_words(*txn, *txn_answer);
   if (const auto* compact = get_if<rpc::CompactionRequest>(&request)) {
-    return text("compacted up to revision {}", compact->revision);
+    return text("compacted at revision {}", compact->revision);
   }
   const auto* lease = get_if<rpc::LeaseResponse>(&response);
   const std::string of_lease = lease == nullptr ? "" : lease_answer_words(*lease);

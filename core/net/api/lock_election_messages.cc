@@ -120,7 +120,7 @@ Bytes encode_campaign_response(const rpc::ResponseHeader& header,
   return out;
 }
 
-Bytes encode_health(Serving status) {
+Bytes encode_health(ServingStatus status) {
   Bytes out;
   wire::append_varint_field(out, 1, static_cast<std::uint64_t>(status));
   return out;

@@ -56,7 +56,12 @@ Bytes encode_leader_response(const rpc::ResponseHeader& header, const rpc::KeyVa
 Bytes encode_campaign_response(const rpc::ResponseHeader& header,
                                const ExtraRequest::LeaderKey& leader);
 
-enum class Serving : std::uint8_t { Unknown = 0, Serving = 1, NotServing = 2, ServiceUnknown = 3 };
-Bytes encode_health(Serving status);
+enum class ServingStatus : std::uint8_t {
+  Unknown = 0,
+  Serving = 1,
+  NotServing = 2,
+  ServiceUnknown = 3
+};
+Bytes encode_health(ServingStatus status);
 
 }  // namespace orrery::net

@@ -264,7 +264,7 @@ void GrpcCall::answer_health_check(const ExtraRequest& request) {
   if (*extra_method_ == ExtraMethod::HealthCheck && !known) {
     return finish({GrpcCode::NotFound, "unknown service"});
   }
-  push(encode_health(known ? Serving::Serving : Serving::ServiceUnknown));
+  push(encode_health(known ? ServingStatus::Serving : ServingStatus::ServiceUnknown));
   if (*extra_method_ == ExtraMethod::HealthCheck) return end_with({});
   wait_for_answer();
 }

@@ -452,7 +452,7 @@ class LogPainter {
                            window_.rows().size());
     const auto effect = row.effects.find(entry.index.value());
     if (effect != row.effects.end() && effect->second != 0 && !scene_.hides_commit)
-      out += text(", created revision {}", effect->second);
+      out += text(", applied as revision {}", effect->second);
     return out;
   }
 

@@ -327,7 +327,7 @@ class WatcherPainter {
       case WatcherRelevance::Created:
         // One command can both create a watcher and deliver its first events.
         if (one.owner.watch == nullptr || one.owner.watch->events == 0) return {"created"};
-        return {"created, client received event", "client received event", "created"};
+        return {"client received event", "event received", "received"};
       case WatcherRelevance::Paused: return {"reader paused", "paused"};
       case WatcherRelevance::Resumed: return {"reader resumed", "resumed"};
       case WatcherRelevance::Advanced: return advance_of(one);

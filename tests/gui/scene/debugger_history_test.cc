@@ -175,7 +175,7 @@ TEST_F(DebuggerHistory, AWatchersStatusNamesTheLastThingThatHappenedToIt) {
     return words_in(draw_watchers({.now = world(), .before = before, .room = {900, 400}}));
   };
   EXPECT_TRUE(lang::has(after("watch k --rev=1 --via n1 --name w1\nuntil w1.events == 1 within 1s"),
-                        "created, client received event|"));
+                        "client received event|"));
   EXPECT_TRUE(lang::has(after("put k 2\nsettle"), "client received event|"));
 }
 

@@ -232,6 +232,12 @@ TEST_F(DebuggerHistory, TheLogsMarkAFollowerWhoseAppendEntriesAreBlocked) {
   EXPECT_FALSE(lang::has(released.text_twin() + words_in(released), "blocked"));
 }
 
+TEST_F(DebuggerHistory, ANarrowLogFooterKeepsTheDiskCount) {
+  run("put /registry/pods/kube-system/coredns-5d78c9869d Running\nsettle");
+  const std::string written = words_in(draw_raft_logs(scene({500, 305})));
+  EXPECT_TRUE(lang::has(written, "|on 3 of 3 disks|")) << written;
+}
+
 TEST_F(DebuggerHistory, ANarrowRevisionColumnShowsAValueThatFits) {
   run("repeat 6 put cat %\nput dog a-long-value\nsettle");
   const std::string written = words_in(draw_revisions(scene({900, 400})));

@@ -142,7 +142,7 @@ class GoSort {
     const std::size_t middle = begin + length / 4 * 2;
     for (std::size_t at = middle - 1; at <= middle + 1; ++at) {
       random ^= random << 13U;
-      // differs: a sorted range response orders many tied keys as etcd built with older Go does, not newer Go.
+      // differs: if many keys tie in a sorted range, Orrery orders them as older Go does; newer Go differs.
       random ^= random >> 17U;
       random ^= random << 5U;
       std::size_t other = random & ((std::size_t{1} << std::bit_width(length)) - 1);

@@ -169,10 +169,9 @@ Result<Preset> preset_of(std::string_view name, std::uint32_t members) {
     return Preset{.release = named->release,
                   .members = std::vector<BugSet>(members, known_bugs_of(named->release))};
   }
-  return fail(
-      Errc::WrongUse,
-      text("there is no preset named {}; expected {}, or another etcd release from 3.4 to 3.7",
-           quoted(name), joined({kPresets.begin(), kPresets.end()}, ", ")));
+  return fail(Errc::WrongUse, text("there is no preset named {}; a preset selects known bugs, and "
+                                   "must be one of {}, or any etcd release from 3.4 to 3.7",
+                                   quoted(name), joined({kPresets.begin(), kPresets.end()}, ", ")));
 }
 
 std::span<const std::string_view> preset_names() {

@@ -103,8 +103,8 @@ constexpr auto kMemberArrivalRows = std::to_array<Row>({
      "{m} sent the request to {n}, and the network has delivered it."},
     {"gets-peer-request", kDetail, kNeutral, gets_peer_request,
      "{n} receives a peer request from {m}: {what}.",
-     "Members ask each other for versions and store hashes, and forward some requests to the "
-     "leader."},
+     "Members ask each other for their etcd versions and the hashes of their stores. They also "
+     "forward some requests to the leader."},
     {"hears-peer", kDetail, kNeutral, hears_peer, "{n} receives {m}'s response.",
      "{n} had sent {m} a member-to-member request outside Raft."},
     {"hears-loss", kDetail, kLost, hears_loss, "{n} learns that a message to {m} was lost.",

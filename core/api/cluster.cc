@@ -21,9 +21,9 @@ constexpr std::string_view kOwnLine = "call";
 
 // The caller did not write the line, so a position in it would mean nothing.
 [[noreturn]] void throw_for(const Error& error) {
-  const auto place = lang::place_of(error);
+  const auto place = script::place_of(error);
   const bool is_own = place && place->file == kOwnLine;
-  throw Cluster::Error(is_own ? error.detail.substr(lang::to_text(*place).size() + 2)
+  throw Cluster::Error(is_own ? error.detail.substr(script::to_text(*place).size() + 2)
                               : error.detail);
 }
 
@@ -42,11 +42,11 @@ void append_kvs(const rpc::RangeResponse& response, std::vector<Cluster::KeyValu
 
 std::string duration_word(Cluster::Duration duration) {
   if (duration.count() < 0) throw Cluster::Error("expected a duration that is not negative");
-  return lang::duration_text(Nanos(duration.count()));
+  return script::duration_text(Nanos(duration.count()));
 }
 
 std::string put_line(std::string_view key, std::string_view value, std::int64_t lease) {
-  return text("put {} {}{}", lang::word_text(key), lang::word_text(value),
+  return text("put {} {}{}", script::word_text(key), script::word_text(value),
               lease == 0 ? "" : text(" --lease={:x}", lease));
 }
 
@@ -80,9 +80,9 @@ std::string ops_text(const std::vector<Cluster::Op>& ops) {
     if (const auto* put = std::get_if<Cluster::Put>(&op)) {
       out += put_line(put->key, put->value, put->lease);
     } else if (const auto* read = std::get_if<Cluster::Get>(&op)) {
-      out += "get " + lang::word_text(read->key);
+      out += "get " + script::word_text(read->key);
     } else {
-      out += "del " + lang::word_text(std::get<Cluster::Del>(op).key);
+      out += "del " + script::word_text(std::get<Cluster::Del>(op).key);
     }
     out += '\n';
   }
@@ -93,15 +93,15 @@ std::string ops_text(const std::vector<Cluster::Op>& ops) {
 
 class Cluster::Impl {
  public:
-  lang::Interpreter& edit() {
+  script::Interpreter& edit() {
     if (is_in_condition) throw Error("the condition of run_until() must not change the cluster");
     return interpreter;
   }
 
   void execute(const std::string& line) {
-    const auto command = lang::parse_command_text(kOwnLine, line);
+    const auto command = script::parse_command_text(kOwnLine, line);
     if (!command) throw_for(command.error());
-    const lang::Outcome outcome = edit().execute(*command);
+    const script::Outcome outcome = edit().execute(*command);
     if (outcome.error) throw_for(*outcome.error);
   }
 
@@ -130,7 +130,7 @@ class Cluster::Impl {
     std::string name;
     do {
       name = text("w{}", ++watches);
-    } while (lang::client_of_watch(interpreter.world(), name) != 0);
+    } while (script::client_of_watch(interpreter.world(), name) != 0);
     execute(text("{} --name={}{}", line, name, endpoint));
     return name;
   }
@@ -147,7 +147,7 @@ class Cluster::Impl {
   std::optional<std::uint64_t> find_step(const std::function<bool()>& condition, Duration limit) {
     struct Rewind {
       Impl& impl;
-      lang::Interpreter start;
+      script::Interpreter start;
       ~Rewind() {
         impl.interpreter = std::move(start);
         impl.is_in_condition = false;
@@ -166,7 +166,7 @@ class Cluster::Impl {
     return world.steps();
   }
 
-  lang::Interpreter interpreter;
+  script::Interpreter interpreter;
   std::string endpoint;  // the flag that connect() chose
   std::uint64_t watches = 0;
   bool is_in_condition = false;
@@ -186,8 +186,8 @@ Cluster::Cluster(const Options& options) : impl_(std::make_unique<Impl>()) {
     throw Error(text("expected 1 to 9 members, found {}", options.members));
   }
   std::string line = text("cluster {} --seed={}", options.members, options.seed);
-  if (!options.release.empty()) line += " --as " + lang::word_text(options.release);
-  if (!options.bugs.empty()) line += " --bug " + lang::word_text(joined(options.bugs, ","));
+  if (!options.release.empty()) line += " --as " + script::word_text(options.release);
+  if (!options.bugs.empty()) line += " --bug " + script::word_text(joined(options.bugs, ","));
   impl_->execute(line);
   sim::Timeline timeline = impl_->interpreter.timeline();
   timeline.keep_few_checkpoints();
@@ -219,17 +219,17 @@ std::int64_t Cluster::put(std::string_view key, std::string_view value, std::int
 
 std::optional<Cluster::KeyValue> Cluster::get(std::string_view key, std::int64_t revision) {
   std::vector<KeyValue> found =
-      impl_->range("get " + lang::word_text(key) + revision_flag(revision));
+      impl_->range("get " + script::word_text(key) + revision_flag(revision));
   if (found.empty()) return std::nullopt;
   return std::move(found.front());
 }
 
 std::vector<Cluster::KeyValue> Cluster::get_prefix(std::string_view prefix, std::int64_t revision) {
-  return impl_->range("get --prefix " + lang::word_text(prefix) + revision_flag(revision));
+  return impl_->range("get --prefix " + script::word_text(prefix) + revision_flag(revision));
 }
 
 bool Cluster::del(std::string_view key) {
-  const rpc::Response& response = impl_->request("del " + lang::word_text(key));
+  const rpc::Response& response = impl_->request("del " + script::word_text(key));
   return orrery::get<rpc::DeleteRangeResponse>(response).deleted > 0;
 }
 
@@ -265,15 +265,15 @@ void Cluster::revoke(std::int64_t lease) {
 }
 
 std::string Cluster::watch(std::string_view key, std::int64_t revision) {
-  return impl_->start_watch("watch " + lang::word_text(key) + revision_flag(revision));
+  return impl_->start_watch("watch " + script::word_text(key) + revision_flag(revision));
 }
 
 std::string Cluster::watch_prefix(std::string_view prefix, std::int64_t revision) {
-  return impl_->start_watch("watch --prefix " + lang::word_text(prefix) + revision_flag(revision));
+  return impl_->start_watch("watch --prefix " + script::word_text(prefix) + revision_flag(revision));
 }
 
 Cluster::Received Cluster::received(std::string_view watch) const {
-  const client::Watch* found = lang::find_watch(impl_->interpreter.world(), watch).watch;
+  const client::Watch* found = script::find_watch(impl_->interpreter.world(), watch).watch;
   if (found == nullptr) throw Error(text("there is no watch named {}", quoted(watch)));
   Received out{.events = {}, .canceled = found->state == client::Watch::State::Canceled};
   for (const rpc::WatchResponse& response : found->responses) {
@@ -287,7 +287,7 @@ Cluster::Received Cluster::received(std::string_view watch) const {
 }
 
 void Cluster::cancel(std::string_view watch) {
-  impl_->execute("cancel " + lang::word_text(watch));
+  impl_->execute("cancel " + script::word_text(watch));
 }
 
 void Cluster::crash(int member) {
@@ -341,7 +341,7 @@ void Cluster::run_until(const std::function<bool()>& condition, Duration limit) 
 }
 
 int Cluster::leader() const {
-  return static_cast<int>(lang::leader_number(impl_->interpreter.world()));
+  return static_cast<int>(script::leader_number(impl_->interpreter.world()));
 }
 
 std::vector<std::string> Cluster::violations() const {
@@ -349,23 +349,23 @@ std::vector<std::string> Cluster::violations() const {
   for (const Violation& one : impl_->interpreter.found_violations()) {
     out.push_back(text("{} is violated: {}", one.invariant, one.sentence));
   }
-  for (const lang::WatchedInvariant& one : impl_->interpreter.invariants()) {
+  for (const script::WatchedInvariant& one : impl_->interpreter.invariants()) {
     if (one.broken_at) out.push_back(text("{} is violated at step {}", one.name, *one.broken_at));
   }
   return out;
 }
 
 std::string Cluster::run(std::string_view lines) {
-  const auto script = lang::parse_lines("script", lines);
+  const auto script = script::parse_lines("script", lines);
   if (!script) throw_for(script.error());
-  const lang::Outcome outcome = lang::play_lines(impl_->edit(), *script);
+  const script::Outcome outcome = script::play_lines(impl_->edit(), *script);
   if (outcome.error) throw_for(*outcome.error);
-  return lang::output_of(outcome);
+  return script::output_of(outcome);
 }
 
 // core/platform is not used here, because every user of the library would have to link its dependencies.
 void Cluster::save(const std::string& file) const {
-  const std::string run = lang::to_text(lang::record(impl_->interpreter.timeline()));
+  const std::string run = script::to_text(script::record(impl_->interpreter.timeline()));
   std::ofstream out(file, std::ios::binary);
   out << run;
   out.close();

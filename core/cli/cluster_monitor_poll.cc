@@ -83,7 +83,7 @@ std::string table_of(const Round& round) {
                     one.auth_revision ? std::to_string(*one.auth_revision) : "-",
                     answered || one.is_connected ? one.trouble : "no connection"});
   }
-  return lang::table_text(
+  return script::table_text(
       {"ENDPOINT", "VERSION", "ROLE", "REVISION", "APPLIED", "KEYS", "HASH", "AUTH REV", "TROUBLE"},
       rows);
 }

@@ -18,21 +18,21 @@ namespace orrery::cli {
 namespace {
 
 // For a lab, the console runs only the first `cluster` line.
-Result<lang::Script> beginning(const std::string& what) {
-  lang::Script out;
+Result<script::Script> beginning(const std::string& what) {
+  script::Script out;
   if (what.empty()) return out;
-  if (lang::names_saved_run(what)) {
-    auto load = lang::parse_command_text("console", "load " + lang::word_text(what));
+  if (script::names_saved_run(what)) {
+    auto load = script::parse_command_text("console", "load " + script::word_text(what));
     if (!load) return fail(load.error());
     out.blocks.emplace_back().commands.push_back(std::move(*load));
     return out;
   }
-  const auto file = lab::find_script(what);
+  const auto file = course::find_script(what);
   if (!file) return fail(file.error());
-  auto script = lab::script_in(*file);
+  auto script = course::script_in(*file);
   if (!script || *file == what) return script;
-  for (const lang::Command* command : lab::commands_of(*script)) {
-    if (!holds_alternative<lang::Cluster>(command->body)) continue;
+  for (const script::Command* command : course::commands_of(*script)) {
+    if (!holds_alternative<script::Cluster>(command->body)) continue;
     out.blocks.emplace_back().commands.push_back(*command);
     break;
   }
@@ -48,7 +48,7 @@ std::string greeting_of(const sim::World& world) {
   const std::string who =
       (members < kNumbers.size() ? std::string(kNumbers[members]) : std::to_string(members)) +
       (is_one ? " member waits" : " members wait");
-  const std::uint32_t leader = lang::leader_number(world);
+  const std::uint32_t leader = script::leader_number(world);
   const std::string next =
       leader != 0 ? text("n{} is the leader, ", leader)
                   : text("`settle` runs the simulation so that {} can elect a leader, ",
@@ -63,11 +63,11 @@ std::string greeting_of(const sim::World& world) {
 int console(const ConsoleOptions& options) {
   const auto script = beginning(options.what);
   if (!script) return stopped(script.error());
-  lab::FileSession session;
+  course::FileSession session;
   Conversation conversation(session, terminal_style());
-  const lab::Capabilities of_user = user_capabilities(options.trust);
+  const course::Capabilities of_user = user_capabilities(options.trust);
   // For a saved run, the only command is the user's own `load`.
-  session.grant(lang::names_saved_run(options.what) ? of_user : of_user.for_opened_file());
+  session.grant(script::names_saved_run(options.what) ? of_user : of_user.for_opened_file());
   if (!conversation.take(*script)) return conversation.status();
   session.grant(of_user);
   return conversation.converse(greeting_of(session.interpreter().world()));

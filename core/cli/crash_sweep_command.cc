@@ -12,7 +12,7 @@
 namespace orrery::cli {
 namespace {
 
-void show(const lab::SweepFinding& finding, bool json) {
+void show(const course::SweepFinding& finding, bool json) {
   if (json) {
     out(text("{{\"step\":{},\"action\":{},\"survivors\":{},\"what\":{}}}\n", finding.step,
              json_string(finding.action), json_string(finding.survivors),
@@ -27,22 +27,22 @@ void show(const lab::SweepFinding& finding, bool json) {
 
 int sweep(const SweepCommand& options) {
   if (options.every == 0) return stopped({Errc::WrongUse, "--every must be at least 1"});
-  const auto file = lab::find_script(options.what);
-  auto play = file ? lab::Play::open(*file) : fail(file.error());
+  const auto file = course::find_script(options.what);
+  auto play = file ? course::Play::open(*file) : fail(file.error());
   if (!play) return stopped(play.error());
   play->session().grant(input_capabilities(options.trust));
   const auto played = play->to_end();
   report_diverted_files(play->session());
   if (!played) return stopped(played.error());
-  lab::SweepProgress progress;
+  course::SweepProgress progress;
   if (platform::is_terminal(platform::StandardStream::Err)) {
     progress = [](std::size_t step, std::size_t steps) { err(text("\r{} of {}", step, steps)); };
   }
-  const auto report = lab::sweep(play->session().interpreter().timeline(),
+  const auto report = course::sweep(play->session().interpreter().timeline(),
                                  {.from = options.from, .every = options.every}, progress);
   if (progress) err("\r");
   if (!report) return stopped(report.error());
-  for (const lab::SweepFinding& finding : report->findings) show(finding, options.json);
+  for (const course::SweepFinding& finding : report->findings) show(finding, options.json);
   const std::string totals = options.json
                                  ? text("{{\"steps\":{},\"crashes\":{},\"findings\":{}}}\n",
                                         report->steps, report->crashes, report->findings.size())

@@ -18,21 +18,21 @@ namespace orrery::cli {
 
 namespace {
 
-using lab::LabScene;
-using lab::Play;
-using lab::Style;
+using course::LabScene;
+using course::Play;
+using course::Style;
 
 // Prints a scene in full for a person, or as plain output or JSON for a program. Returns false if the user quits.
 bool show(const LabScene& scene, Play& play, const PlayOptions& options, const Style& style,
           narration::Reasons& reasons) {
   if (options.json) {
-    out(lab::json_line(scene, play.session().interpreter().world()));
+    out(course::json_line(scene, play.session().interpreter().world()));
     return true;
   }
   if (options.quiet) {
-    for (const lang::Piece& piece : scene.outcome.pieces) {
-      if (piece.kind == lang::Piece::Kind::Output) out(piece.text);
-      if (piece.kind == lang::Piece::Kind::Error) err(piece.text);
+    for (const script::Piece& piece : scene.outcome.pieces) {
+      if (piece.kind == script::Piece::Kind::Output) out(piece.text);
+      if (piece.kind == script::Piece::Kind::Error) err(piece.text);
     }
     return true;
   }
@@ -43,15 +43,15 @@ bool show(const LabScene& scene, Play& play, const PlayOptions& options, const S
 void tell_who_controls(const PlayOptions& options) {
   const bool is_read =
       platform::is_terminal(platform::StandardStream::Out) && !options.json && !options.quiet;
-  if (!is_read || !lab::find_lab(options.what)) return;
+  if (!is_read || !course::find_lab(options.what)) return;
   out(text(
       "`orrery play` solves a lab's tasks for you. Run `orrery lab {}` to solve them yourself.\n",
       shell_word(options.what)));
 }
 
 // An invariant can be violated even though all of the script's expectations hold, so report it.
-void tell_broken(const std::vector<lab::ViolatedInvariant>& broken, const std::string& file) {
-  for (const lab::ViolatedInvariant& one : broken) {
+void tell_broken(const std::vector<course::ViolatedInvariant>& broken, const std::string& file) {
+  for (const course::ViolatedInvariant& one : broken) {
     err(text("An invariant was violated: {}, at step {}: {}\n", one.what.invariant, one.step,
              one.what.sentence));
     err(one.ended_by == 0 ? text("  To see it: orrery console {}, then type `jump {}` to go to "
@@ -64,21 +64,21 @@ void tell_broken(const std::vector<lab::ViolatedInvariant>& broken, const std::s
   }
 }
 
-std::string json_of(const std::vector<lab::ViolatedInvariant>& broken) {
+std::string json_of(const std::vector<course::ViolatedInvariant>& broken) {
   std::vector<std::string> names;
   names.reserve(broken.size());
-  for (const lab::ViolatedInvariant& one : broken) names.push_back(one.what.invariant);
+  for (const course::ViolatedInvariant& one : broken) names.push_back(one.what.invariant);
   return names.empty() ? "" : ",\"broken\":" + json_list(names);
 }
 
 int finish(Play& play, const std::optional<Error>& error, const PlayOptions& options) {
   const sim::World& world = play.session().interpreter().world();
-  for (const lang::TextPlace& place : play.session().prose_differences()) {
+  for (const script::TextPlace& place : play.session().prose_differences()) {
     err(
         text("{}: note: the output differs from the expected output only in the wording of "
              "messages, so the check passes. --rewrite updates the expected output; --strict "
              "treats the difference as a failure.\n",
-             lang::to_text(place)));
+             script::to_text(place)));
   }
   const int status = error ? stopped(*error) : kHolds;
   if (!options.save.empty()) {
@@ -87,7 +87,7 @@ int finish(Play& play, const std::optional<Error>& error, const PlayOptions& opt
   }
   // A script that the user quit early has not been shown to pass.
   if (options.quiet || !play.done()) return status;
-  const std::vector<lab::ViolatedInvariant> broken = play.violated_invariants();
+  const std::vector<course::ViolatedInvariant> broken = play.violated_invariants();
   if (options.json) {
     out(text("{{\"holds\":{},\"claims_held\":{},\"steps\":{},\"clock_ns\":{}{}}}\n",
              status == kHolds, play.held(), world.steps(), world.now().value(), json_of(broken)));
@@ -102,12 +102,12 @@ int finish(Play& play, const std::optional<Error>& error, const PlayOptions& opt
   return status;
 }
 
-int rewrite(const std::string& file, const lab::Capabilities& capabilities) {
-  auto script = lab::script_in(file);
+int rewrite(const std::string& file, const course::Capabilities& capabilities) {
+  auto script = course::script_in(file);
   if (!script) return stopped(script.error());
-  const auto played = lab::rewrite(std::move(*script), capabilities);
+  const auto played = course::rewrite(std::move(*script), capabilities);
   if (!played) return stopped(played.error());
-  const auto written = platform::write_file(file, lang::to_text(*played));
+  const auto written = platform::write_file(file, script::to_text(*played));
   return written ? kHolds : stopped(written.error());
 }
 
@@ -121,7 +121,7 @@ int play(const PlayOptions& options) {
                 .record = {},
                 .student = {}});
   }
-  const auto file = lab::find_script(options.what);
+  const auto file = course::find_script(options.what);
   if (!file) return stopped(file.error());
   const auto writable = options.rewrite ? platform::check_destination(*file)
                                         : platform::check_destination(options.save, {*file});

@@ -33,21 +33,21 @@ constexpr int kTurns = 20;
 constexpr int kLinesMost = 1000;
 
 // Reads the lines of a multi-line command until its block is complete or the input ends.
-std::vector<lang::SourceLine> own_lines(platform::Console& reader, lang::Block block,
+std::vector<script::SourceLine> own_lines(platform::Console& reader, script::Block block,
                                         std::uint32_t& number) {
-  lang::OwnLines out(block);
+  script::OwnLines out(block);
   while (!out.is_whole()) {
     const auto more = reader.read_line(std::string(kMore));
     if (!more) break;
-    const bool is_txn = block == lang::Block::Txn;
+    const bool is_txn = block == script::Block::Txn;
     out.take({.file = "console",
               .number = ++number,
-              .text = is_txn ? lang::as_it_looks(*more).text : *more});
+              .text = is_txn ? script::as_it_looks(*more).text : *more});
   }
   return out.all();
 }
 
-std::string prompt_of(const lang::Interpreter& interpreter) {
+std::string prompt_of(const script::Interpreter& interpreter) {
   const sim::Timeline& timeline = interpreter.timeline();
   const sim::Branch& branch = timeline.branches()[timeline.branch()];
   const std::string where = timeline.at_tip() ? "" : text("/{}", branch.length());
@@ -56,107 +56,107 @@ std::string prompt_of(const lang::Interpreter& interpreter) {
 }
 
 // Prompts for missing passwords. Returns false if one is not given or its confirmation differs.
-bool ask_passwords(lang::SourceLine& source) {
-  while (const auto prompt = lang::missing_password(source)) {
+bool ask_passwords(script::SourceLine& source) {
+  while (const auto prompt = script::missing_password(source)) {
     const auto password = platform::read_hidden(prompt->ask);
     if (!password) return false;
     if (!prompt->again.empty() && platform::read_hidden(prompt->again) != password) {
       err("Error: given passwords are different\n");
       return false;
     }
-    source.text = lang::answered_line(source.text, *prompt, *password);
+    source.text = script::answered_line(source.text, *prompt, *password);
   }
   return true;
 }
 
-platform::Candidates candidates(const lab::FileSession& session, const std::string& line) {
-  lang::Completion found = lang::complete(line, session.interpreter().names());
+platform::Candidates candidates(const course::FileSession& session, const std::string& line) {
+  script::Completion found = script::complete(line, session.interpreter().names());
   return {.begin = found.begin, .words = std::move(found.words), .hint = std::move(found.hint)};
 }
 
 // etcd's documentation lets etcdctl prompt for a new user's password. A pipe cannot be prompted, so use the password
 // that the documentation goes on to use.
-void choose_password(lang::SourceLine& source) {
+void choose_password(script::SourceLine& source) {
   constexpr std::string_view kPassword = "123";
-  if (lang::Scanner(source).peek() != "etcdctl") return;
-  const auto prompt = lang::missing_password(source);
+  if (script::Scanner(source).peek() != "etcdctl") return;
+  const auto prompt = script::missing_password(source);
   if (!prompt || prompt->again.empty()) return;
-  source.text = lang::answered_line(source.text, *prompt, std::string(kPassword));
+  source.text = script::answered_line(source.text, *prompt, std::string(kPassword));
   err(text("{}{}\n", prompt->ask, kPassword));
 }
 
-lang::Outcome noted(const std::string& words) {
-  lang::Outcome out;
-  out.add(lang::Piece::Kind::Note, words + "\n");
+script::Outcome noted(const std::string& words) {
+  script::Outcome out;
+  out.add(script::Piece::Kind::Note, words + "\n");
   return out;
 }
 
 // `txn` reads its requests from standard input, `put KEY` its value, and others a password.
-Result<lang::Command> with_input(lang::SourceLine source, const std::string& input) {
-  const std::vector<lang::SourceLine> lines = lang::lines_of("standard input", input);
-  if (lang::block_of(source) == lang::Block::Txn) {
-    lang::OwnLines block(lang::Block::Txn);
-    for (const lang::SourceLine& line : lines) {
+Result<script::Command> with_input(script::SourceLine source, const std::string& input) {
+  const std::vector<script::SourceLine> lines = script::lines_of("standard input", input);
+  if (script::block_of(source) == script::Block::Txn) {
+    script::OwnLines block(script::Block::Txn);
+    for (const script::SourceLine& line : lines) {
       if (!block.is_whole()) block.take(line);
     }
-    return lang::parse_command(source, block.all());
+    return script::parse_command(source, block.all());
   }
-  const lang::CommandRow* row = lang::row_of(source);
-  const auto prompt = lang::missing_password(source);
-  auto as_typed = lang::parse_command(source);
+  const script::CommandRow* row = script::row_of(source);
+  const auto prompt = script::missing_password(source);
+  auto as_typed = script::parse_command(source);
   if (prompt && !lines.empty()) {
-    source.text = lang::answered_line(source.text, *prompt, lines.front().text);
+    source.text = script::answered_line(source.text, *prompt, lines.front().text);
   } else if (!as_typed && row != nullptr && row->name == "put") {
     source.text += " " + quoted(input);
   } else if (as_typed) {
-    return lang::fail_at(
+    return script::fail_at(
         as_typed->place,
         "this command does not read standard input; only `txn` and `put KEY` (without a value) do");
   }
-  return lang::parse_command(source);
+  return script::parse_command(source);
 }
 
 // At the prompt, `watch` stands for etcdctl's, which always requires a leader.
-void require_leader_for_watch(lang::Command& command) {
-  auto* plain = get_if<lang::PlainCommand>(&command.body);
+void require_leader_for_watch(script::Command& command) {
+  auto* plain = get_if<script::PlainCommand>(&command.body);
   if (plain == nullptr || plain->row->name != "watch") return;
   if (!plain->arguments.has("--require-leader")) plain->arguments.set("--require-leader", "true");
 }
 
-lang::Outcome echo_of(const lang::ShellCommand& command) {
-  lang::Outcome out;
-  if (!command.line) out.add(lang::Piece::Kind::Output, command.input.value_or(""));
+script::Outcome echo_of(const script::ShellCommand& command) {
+  script::Outcome out;
+  if (!command.line) out.add(script::Piece::Kind::Output, command.input.value_or(""));
   return out;
 }
 
 // Removes the pieces of one kind and returns their text.
-std::string take_pieces(lang::Outcome& outcome, lang::Piece::Kind kind) {
+std::string take_pieces(script::Outcome& outcome, script::Piece::Kind kind) {
   std::string out;
-  for (const lang::Piece& piece : outcome.pieces) {
+  for (const script::Piece& piece : outcome.pieces) {
     if (piece.kind == kind) out += piece.text;
   }
-  std::erase_if(outcome.pieces, [&](const lang::Piece& piece) { return piece.kind == kind; });
+  std::erase_if(outcome.pieces, [&](const script::Piece& piece) { return piece.kind == kind; });
   return out;
 }
 
 // Applies the command's redirections and filters to what it has printed.
-lang::Outcome redirected(lang::Outcome outcome, const lang::ShellCommand& command) {
-  using Kind = lang::Piece::Kind;
-  if (command.errors == lang::Destination::Nowhere) take_pieces(outcome, Kind::Error);
-  for (lang::Piece& piece : outcome.pieces) {
-    const bool is_merged = piece.kind == Kind::Error && command.errors == lang::Destination::Next;
+script::Outcome redirected(script::Outcome outcome, const script::ShellCommand& command) {
+  using Kind = script::Piece::Kind;
+  if (command.errors == script::Destination::Nowhere) take_pieces(outcome, Kind::Error);
+  for (script::Piece& piece : outcome.pieces) {
+    const bool is_merged = piece.kind == Kind::Error && command.errors == script::Destination::Next;
     if (is_merged) piece.kind = Kind::Output;
   }
-  if (command.filters.empty() && command.output != lang::Destination::Nowhere) return outcome;
+  if (command.filters.empty() && command.output != script::Destination::Nowhere) return outcome;
   Result<std::string> printed = take_pieces(outcome, Kind::Output);
-  for (const lang::SourceLine& filter : command.filters) {
-    if (printed) printed = lang::filtered(*printed, filter);
+  for (const script::SourceLine& filter : command.filters) {
+    if (printed) printed = script::filtered(*printed, filter);
     // A pipeline has its last command's status, and grep fails when nothing matches.
-    const bool is_grep = lang::Scanner(filter).peek().ends_with("grep");
+    const bool is_grep = script::Scanner(filter).peek().ends_with("grep");
     outcome.exit_status = is_grep && printed && printed->empty() ? 1 : 0;
   }
   if (!printed) outcome.error = printed.error();
-  if (printed && command.output != lang::Destination::Nowhere) outcome.add(Kind::Output, *printed);
+  if (printed && command.output != script::Destination::Nowhere) outcome.add(Kind::Output, *printed);
   return outcome;
 }
 
@@ -171,19 +171,19 @@ bool goes_on(void* /*whose*/) {
   return !platform::Interrupt::came();
 }
 
-Conversation::Conversation(lab::FileSession& session, lab::Style style)
+Conversation::Conversation(course::FileSession& session, course::Style style)
     : session_(session),
       reader_(
           platform::is_terminal(platform::StandardStream::In) ? history_file() : "",
           [&session](const std::string& line) { return candidates(session, line); },
-          [](const std::string& line) { return !lang::names_a_password(line); }),
+          [](const std::string& line) { return !script::names_a_password(line); }),
       style_(style) {
   session_.interpreter().set_look_up(goes_on, nullptr);
   session_.grant(user_capabilities());
 }
 
-void Conversation::set_guide(std::function<int(lang::Guidance)> guide,
-                             std::function<void(const lang::Command&)> after) {
+void Conversation::set_guide(std::function<int(script::Guidance)> guide,
+                             std::function<void(const script::Command&)> after) {
   guide_ = std::move(guide);
   after_ = std::move(after);
 }
@@ -207,34 +207,34 @@ bool Conversation::take_typed(const std::string& line) {
                                            number_ + 1, platform::kLongestLine)});
     return true;
   }
-  lang::SourceLine source{.file = "console", .number = ++number_, .text = line};
-  for (int lines = 1; lines < kLinesMost && !lang::Shell::is_whole(source); ++lines) {
+  script::SourceLine source{.file = "console", .number = ++number_, .text = line};
+  for (int lines = 1; lines < kLinesMost && !script::Shell::is_whole(source); ++lines) {
     const auto more = reader_.read_line(std::string(kMore));
     if (!more) break;
     source.text += "\n" + *more;
     ++number_;
   }
   const auto understood =
-      answered(source).and_then([&](const lang::SourceLine& whole) { return read(whole); });
+      answered(source).and_then([&](const script::SourceLine& whole) { return read(whole); });
   if (!understood) {
     status_ = stopped(understood.error());
     return true;
   }
   bool stays = true;
   has_succeeded_ = true;
-  for (const lang::ShellCommand& one : understood->commands) {
-    const auto skipped_if = has_succeeded_ ? lang::RunsIf::Failed : lang::RunsIf::Succeeded;
+  for (const script::ShellCommand& one : understood->commands) {
+    const auto skipped_if = has_succeeded_ ? script::RunsIf::Failed : script::RunsIf::Succeeded;
     if (one.runs_if != skipped_if) stays = take_command(one);
     // As in a shell, Ctrl-C also cancels the commands that follow on the line.
     if (!stays || platform::Interrupt::came()) break;
     if (!reader_.is_interactive() && status_ != kHolds) break;
   }
-  for (const std::string& note : understood->notes) out(lab::narrate(noted(note), style_));
+  for (const std::string& note : understood->notes) out(course::narrate(noted(note), style_));
   return stays;
 }
 
-Result<lang::ShellLine> Conversation::read(const lang::SourceLine& line) {
-  const lang::Interpreter& interpreter = session_.interpreter();
+Result<script::ShellLine> Conversation::read(const script::SourceLine& line) {
+  const script::Interpreter& interpreter = session_.interpreter();
   const auto& branches = interpreter.timeline().branches();
   const bool is_empty = branches.size() == 1 && branches[0].length() == 0 && !interpreter.in_lab();
   return shell_.read(line, interpreter.world().member_count(),
@@ -242,52 +242,52 @@ Result<lang::ShellLine> Conversation::read(const lang::SourceLine& line) {
 }
 
 // Expands command substitutions such as rev=$(etcdctl ...).
-Result<lang::SourceLine> Conversation::answered(lang::SourceLine line) {
-  if (!lang::Shell::is_for_shell(line)) return line;
-  auto inlined = lang::with_here_document_inlined(line);
+Result<script::SourceLine> Conversation::answered(script::SourceLine line) {
+  if (!script::Shell::is_for_shell(line)) return line;
+  auto inlined = script::with_here_document_inlined(line);
   if (!inlined) return inlined;
   line = std::move(*inlined);
-  for (auto inner = lang::inner_command(line); inner; inner = lang::inner_command(line)) {
+  for (auto inner = script::inner_command(line); inner; inner = script::inner_command(line)) {
     auto answer = answer_of(inner->command);
     if (!answer) return fail(answer.error());
     while (answer->ends_with('\n')) answer->pop_back();
-    line.text.replace(inner->begin, inner->length, lang::for_shell(*answer, inner->is_quoted));
+    line.text.replace(inner->begin, inner->length, script::for_shell(*answer, inner->is_quoted));
   }
   return line;
 }
 
 // What a command substitution is replaced by. Its errors go to the terminal, as in a shell.
-Result<std::string> Conversation::answer_of(const lang::SourceLine& line) {
+Result<std::string> Conversation::answer_of(const script::SourceLine& line) {
   shell_.expect_command();
   const auto understood = read(line);
   if (!understood) return fail(understood.error());
   std::string answer;
-  for (const lang::ShellCommand& one : understood->commands) {
+  for (const script::ShellCommand& one : understood->commands) {
     const auto command = one.line ? parsed(one) : std::nullopt;
     if (command && !*command) return fail(command->error());
-    lang::Outcome outcome = redirected(command ? execute(**command) : echo_of(one), one);
+    script::Outcome outcome = redirected(command ? execute(**command) : echo_of(one), one);
     if (outcome.error) return fail(*outcome.error);
-    answer += take_pieces(outcome, lang::Piece::Kind::Output);
+    answer += take_pieces(outcome, script::Piece::Kind::Output);
     outcome.hush();
-    out(lab::narrate(outcome, style_));
+    out(course::narrate(outcome, style_));
   }
   return answer;
 }
 
-std::optional<Result<lang::Command>> Conversation::parsed(const lang::ShellCommand& command) {
-  lang::SourceLine source = *command.line;
+std::optional<Result<script::Command>> Conversation::parsed(const script::ShellCommand& command) {
+  script::SourceLine source = *command.line;
   if (command.input) return with_input(std::move(source), *command.input);
   if (reader_.is_interactive() && !ask_passwords(source)) return std::nullopt;
   if (!reader_.is_interactive()) choose_password(source);
-  auto out = lang::parse_command(source, own_lines(reader_, lang::block_of(source), number_));
+  auto out = script::parse_command(source, own_lines(reader_, script::block_of(source), number_));
   if (out && !session_.interpreter().in_lab()) require_leader_for_watch(*out);
   return out;
 }
 
-bool Conversation::take_command(const lang::ShellCommand& command) {
+bool Conversation::take_command(const script::ShellCommand& command) {
   has_succeeded_ = !command.line;
   if (!command.line) {
-    out(lab::narrate(redirected(echo_of(command), command), style_));
+    out(course::narrate(redirected(echo_of(command), command), style_));
     return true;
   }
   const auto own = parsed(command);
@@ -296,7 +296,7 @@ bool Conversation::take_command(const lang::ShellCommand& command) {
     status_ = stopped(own->error());
     return true;
   }
-  const lang::Outcome outcome = redirected(execute(**own), command);
+  const script::Outcome outcome = redirected(execute(**own), command);
   has_succeeded_ = !outcome.error && outcome.exit_status == 0;
   const bool stays = show(**own, outcome);
   if (after_) after_(**own);
@@ -304,18 +304,18 @@ bool Conversation::take_command(const lang::ShellCommand& command) {
 }
 
 // Retries across a leader election, as a user would, and hides the premature response.
-lang::Outcome Conversation::execute(const lang::Command& command) {
-  lang::Outcome outcome = session_.execute(command, lang::to_text(command.body));
+script::Outcome Conversation::execute(const script::Command& command) {
+  script::Outcome outcome = session_.execute(command, script::to_text(command.body));
   for (int turn = 0; turn < kTurns && !outcome.error; ++turn) {
-    const auto again = lang::once_more(session_.interpreter(), command.body);
+    const auto again = script::once_more(session_.interpreter(), command.body);
     if (!again) break;
-    std::vector<lang::Piece> pieces = std::move(outcome.pieces);
+    std::vector<script::Piece> pieces = std::move(outcome.pieces);
     for (const std::string& line : again->lines) {
-      std::erase_if(pieces, [&](const lang::Piece& piece) {
+      std::erase_if(pieces, [&](const script::Piece& piece) {
         const bool is_too_early = again->instead_of.find(piece.text) != std::string::npos;
-        return piece.kind == lang::Piece::Kind::Note || is_too_early;
+        return piece.kind == script::Piece::Kind::Note || is_too_early;
       });
-      const auto next = lang::parse_command_text("console", line);
+      const auto next = script::parse_command_text("console", line);
       if (next) outcome = session_.execute(*next, line);
       pieces.insert(pieces.end(), outcome.pieces.begin(), outcome.pieces.end());
       if (!next || outcome.error) break;
@@ -326,35 +326,35 @@ lang::Outcome Conversation::execute(const lang::Command& command) {
 }
 
 bool Conversation::take(const std::string& line) {
-  const auto command = lang::parse_command_text("console", line);
+  const auto command = script::parse_command_text("console", line);
   if (!command) status_ = stopped(command.error());
   if (command) show(*command, session_.execute(*command, line));
   return status_ == kHolds;
 }
 
-bool Conversation::take(const lang::Script& script) {
-  for (const lang::Command* command : lab::commands_of(script)) {
-    show(*command, session_.execute(*command, lang::to_text(command->body)));
+bool Conversation::take(const script::Script& script) {
+  for (const script::Command* command : course::commands_of(script)) {
+    show(*command, session_.execute(*command, script::to_text(command->body)));
     if (status_ != kHolds) return false;
   }
   return true;
 }
 
-bool Conversation::show(const lang::Command& command, const lang::Outcome& outcome) {
-  out(lab::narrate(command.body, outcome, style_));
-  shell_.take_printed(lang::output_of(outcome));
-  if (const auto* ask = get_if<lang::Ask>(&outcome.demand)) {
-    out(lab::question_text(*ask, style_));
+bool Conversation::show(const script::Command& command, const script::Outcome& outcome) {
+  out(course::narrate(command.body, outcome, style_));
+  shell_.take_printed(script::output_of(outcome));
+  if (const auto* ask = get_if<script::Ask>(&outcome.demand)) {
+    out(course::question_text(*ask, style_));
   }
   status_ = outcome.error ? stopped(*outcome.error) : kHolds;
-  if (const auto* api_server = get_if<lang::Listen>(&outcome.demand))
+  if (const auto* api_server = get_if<script::Listen>(&outcome.demand))
     run_listen_command(*api_server);
-  if (const auto* wish = get_if<lang::Guidance>(&outcome.demand)) status_ = guide_(*wish);
+  if (const auto* wish = get_if<script::Guidance>(&outcome.demand)) status_ = guide_(*wish);
   out(poll_server());
-  return !holds_alternative<lang::Quit>(outcome.demand);
+  return !holds_alternative<script::Quit>(outcome.demand);
 }
 
-void Conversation::run_listen_command(const lang::Listen& command) {
+void Conversation::run_listen_command(const script::Listen& command) {
   const auto done = net::run_listen_command(command, api_server_, session_.interpreter());
   if (done) out(*done + "\n");
   if (!done) status_ = stopped(done.error());

@@ -23,18 +23,18 @@ bool goes_on(void* whose);
 class Conversation {
  public:
   // requires: the session lives longer
-  Conversation(lab::FileSession& session, lab::Style style);
+  Conversation(course::FileSession& session, course::Style style);
 
   // Sets a lab's callbacks. `guide` handles `again`, `show me` and `continue` and returns their exit status. The
   // other runs after each typed line that parses.
-  void set_guide(std::function<int(lang::Guidance)> guide,
-                 std::function<void(const lang::Command&)> after);
+  void set_guide(std::function<int(script::Guidance)> guide,
+                 std::function<void(const script::Command&)> after);
 
   Result<void> open(std::unique_ptr<net::SteppedServer> api_server);
   // Executes a line that is a complete command. Returns false on an error.
   bool take(const std::string& line);
   // Executes a script's commands as if they were typed. Returns false at the first error.
-  bool take(const lang::Script& script);
+  bool take(const script::Script& script);
   // Runs until the user quits or the input ends, and returns the exit status.
   int converse(const std::string& greeting);
 
@@ -52,26 +52,26 @@ class Conversation {
 
  private:
   bool take_typed(const std::string& line);
-  Result<lang::ShellLine> read(const lang::SourceLine& line);
-  Result<lang::SourceLine> answered(lang::SourceLine line);
-  Result<std::string> answer_of(const lang::SourceLine& line);
+  Result<script::ShellLine> read(const script::SourceLine& line);
+  Result<script::SourceLine> answered(script::SourceLine line);
+  Result<std::string> answer_of(const script::SourceLine& line);
   // Returns false if the user quits.
-  bool take_command(const lang::ShellCommand& command);
+  bool take_command(const script::ShellCommand& command);
   // Returns nothing if the user does not give a password that the command needs.
-  std::optional<Result<lang::Command>> parsed(const lang::ShellCommand& command);
-  lang::Outcome execute(const lang::Command& command);
-  bool show(const lang::Command& command, const lang::Outcome& outcome);
-  void run_listen_command(const lang::Listen& command);
+  std::optional<Result<script::Command>> parsed(const script::ShellCommand& command);
+  script::Outcome execute(const script::Command& command);
+  bool show(const script::Command& command, const script::Outcome& outcome);
+  void run_listen_command(const script::Listen& command);
   // Returns the API server's recent activity, in complete lines.
   std::string poll_server();
 
-  lab::FileSession& session_;
+  course::FileSession& session_;
   platform::Console reader_;
-  lang::Shell shell_;
+  script::Shell shell_;
   std::unique_ptr<net::SteppedServer> api_server_;  // null = none is open
-  lab::Style style_;
-  std::function<int(lang::Guidance)> guide_;
-  std::function<void(const lang::Command&)> after_;
+  course::Style style_;
+  std::function<int(script::Guidance)> guide_;
+  std::function<void(const script::Command&)> after_;
   std::uint32_t number_ = 0;
   int status_ = 0;
   bool is_left_ = false;

@@ -16,13 +16,13 @@ namespace {
 
 // The first invariant that the run violates, or an empty string.
 std::string violation_found(const sim::Timeline& timeline) {
-  lang::ViolationLog ledger;
+  script::ViolationLog ledger;
   const Violations broken = ledger.violations(timeline);
   return broken.empty() ? "" : broken.front().invariant + ": " + broken.front().sentence;
 }
 
 int replay_one(const std::string& file, bool json, bool checks) {
-  const auto timeline = lab::read_and_replay(file);
+  const auto timeline = course::read_and_replay(file);
   const std::string broken = timeline && checks ? violation_found(*timeline) : "";
   if (json) {
     const std::string why = timeline ? "" : ",\"error\":" + json_string(timeline.error().detail);

@@ -11,17 +11,17 @@ namespace orrery::cli {
 namespace {
 
 bool is_command(const std::string& line, std::string_view name) {
-  const auto command = lang::parse_command_text("console", line);
-  return command && lang::arguments_of(command->body, name) != nullptr;
+  const auto command = script::parse_command_text("console", line);
+  return command && script::arguments_of(command->body, name) != nullptr;
 }
 
 // A question without choices accepts any text except a request for help.
-bool is_answer(const lang::Ask& ask, const std::string& line) {
-  return ask.sought.empty() ? lang::choice_of(ask, line) != 0 : !is_command(line, "help");
+bool is_answer(const script::Ask& ask, const std::string& line) {
+  return ask.sought.empty() ? script::choice_of(ask, line) != 0 : !is_command(line, "help");
 }
 
 // Returns no answer at the end of input or on an empty line.
-Heard hear(platform::Console& reader, const lang::Ask& ask) {
+Heard hear(platform::Console& reader, const script::Ask& ask) {
   const std::string prompt =
       ask.sought.empty()
           ? text("  your choice (1-{}, or Enter to see the answer): ", ask.choices.size())
@@ -42,9 +42,9 @@ Heard hear(platform::Console& reader, const lang::Ask& ask) {
 }
 
 // `is_shown` means that the simulation will show the answer, which `reveal` then reports.
-Heard ask(const lang::Ask& question, bool is_shown, const lab::Style& style,
+Heard ask(const script::Ask& question, bool is_shown, const course::Style& style,
           platform::Console* reader) {
-  out(lab::question_text(question, style));
+  out(course::question_text(question, style));
   Heard heard;
   if (reader != nullptr) {
     if (reader->is_interactive()) heard = hear(*reader, question);
@@ -53,34 +53,34 @@ Heard ask(const lang::Ask& question, bool is_shown, const lab::Style& style,
     platform::Console own("", {});
     heard = hear(own, question);
   }
-  if (!is_shown && !heard.quits) out(lab::answer_text(question, heard.answer, style));
+  if (!is_shown && !heard.quits) out(course::answer_text(question, heard.answer, style));
   return heard;
 }
 
 }  // namespace
 
-lab::Style terminal_style() {
+course::Style terminal_style() {
   return {.colour = platform::wants_colour(platform::StandardStream::Out),
           .width = platform::terminal_width(platform::StandardStream::Out),
           .is_terminal = platform::is_terminal(platform::StandardStream::Out)};
 }
 
-Heard show_scene(const lab::LabScene& scene, const lab::Style& style, platform::Console* reader,
+Heard show_scene(const course::LabScene& scene, const course::Style& style, platform::Console* reader,
                  const std::string& became) {
-  out(lab::narrate(scene, style) + became);
-  const auto* question = get_if<lang::Ask>(&scene.outcome.demand);
+  out(course::narrate(scene, style) + became);
+  const auto* question = get_if<script::Ask>(&scene.outcome.demand);
   if (question == nullptr) return {};
   // The answers to `blame` and `sweep` questions are computed immediately.
-  const auto* written = get_if<lang::Ask>(&scene.command.body);
+  const auto* written = get_if<script::Ask>(&scene.command.body);
   return ask(*question, written != nullptr && !written->is_revealed(), style, reader);
 }
 
-bool tell_scene(const lab::LabScene& scene, lab::Play& play, const lab::Style& style,
+bool tell_scene(const course::LabScene& scene, course::Play& play, const course::Style& style,
                 narration::Reasons& reasons) {
   constexpr std::size_t kMostLandmarks = 6;
   const std::string became =
       scene.outcome.quiet ? ""
-                          : lab::narrate(play.landmarks(scene, kMostLandmarks), reasons, style);
+                          : course::narrate(play.landmarks(scene, kMostLandmarks), reasons, style);
   const Heard heard = show_scene(scene, style, nullptr, became);
   if (heard.answer) (void)play.session().interpreter().answer(*heard.answer);
   return !heard.quits;

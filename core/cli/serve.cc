@@ -83,11 +83,11 @@ Result<net::LiveServerOptions> api_options(const ServeOptions& options) {
 int save(net::LiveServer& api_server, const std::string& file) {
   const auto run = api_server.live().saved();
   if (!run) return stopped(run.error());
-  const auto written = platform::write_file(file, lang::to_text(*run), {.is_private = true});
+  const auto written = platform::write_file(file, script::to_text(*run), {.is_private = true});
   if (!written) return stopped(written.error());
   const std::string appended = api_server.record();
   if (!appended.empty() && appended != file) (void)std::remove(appended.c_str());
-  err(text("orrery: saved the run ({} actions) to {}\n", lang::action_count(*run), file));
+  err(text("orrery: saved the run ({} actions) to {}\n", script::action_count(*run), file));
   return kHolds;
 }
 
@@ -119,7 +119,7 @@ int serve_paused(const ServeOptions& options, const net::LiveServerOptions& want
   for (std::size_t i = 0; i < endpoints.size(); ++i) {
     config.places[i].client_url = "http://" + endpoints[i];
   }
-  lab::FileSession session;
+  course::FileSession session;
   session.interpreter().adopt(sim::Timeline(config));
   Conversation conversation(session, terminal_style());
   if (options.console) conversation.survive_errors();

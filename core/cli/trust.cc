@@ -25,16 +25,16 @@ bool approves_on_terminal(void* /*whose*/, const std::string& program) {
 
 }  // namespace
 
-lab::Capabilities user_capabilities(bool trusts_files) {
-  return trusts_files ? lab::Capabilities::all()
-                      : lab::Capabilities::of_user({.approves = approves_on_terminal});
+course::Capabilities user_capabilities(bool trusts_files) {
+  return trusts_files ? course::Capabilities::all()
+                      : course::Capabilities::of_user({.approves = approves_on_terminal});
 }
 
-lab::Capabilities input_capabilities(bool trusts_files) {
-  return trusts_files ? lab::Capabilities::all() : lab::Capabilities();
+course::Capabilities input_capabilities(bool trusts_files) {
+  return trusts_files ? course::Capabilities::all() : course::Capabilities();
 }
 
-void report_diverted_files(const lab::FileSession& session) {
+void report_diverted_files(const course::FileSession& session) {
   for (const std::string& name : session.diverted_files()) {
     err(
         text("orrery: {} was not written: this command lets a script write files only if you pass "

@@ -3,7 +3,7 @@
 
 #include "course/capabilities.h"
 
-namespace orrery::lab {
+namespace orrery::course {
 class FileSession;  // course/file_session.h
 }
 
@@ -14,11 +14,11 @@ inline constexpr const char* kTrustHelp =
     "ports, without asking for permission";
 
 // For typed commands and played scripts. A terminal is asked before a loaded run starts its program.
-lab::Capabilities user_capabilities(bool trusts_files = false);
+course::Capabilities user_capabilities(bool trusts_files = false);
 // For a script that is only input, as to `export`.
-lab::Capabilities input_capabilities(bool trusts_files);
+course::Capabilities input_capabilities(bool trusts_files);
 
 // Tells the user which files a script did not get to write.
-void report_diverted_files(const lab::FileSession& session);
+void report_diverted_files(const course::FileSession& session);
 
 }  // namespace orrery::cli

@@ -9,7 +9,7 @@
 #include <cstdint>
 #include <string>
 
-namespace orrery::lab {
+namespace orrery::course {
 
 // Asks the user whether the program that a file names may be started.
 struct ProgramPrompt {
@@ -57,4 +57,4 @@ struct Capabilities {
   }
 };
 
-}  // namespace orrery::lab
+}  // namespace orrery::course

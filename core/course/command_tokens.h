@@ -4,7 +4,7 @@
 #include <initializer_list>
 #include <string_view>
 
-namespace orrery::lab {
+namespace orrery::course {
 
 // "put" of "put hello world1"
 inline std::string_view first_word(std::string_view line) {
@@ -18,4 +18,4 @@ inline bool is_one_of(std::string_view word, std::initializer_list<std::string_v
   return false;
 }
 
-}  // namespace orrery::lab
+}  // namespace orrery::course

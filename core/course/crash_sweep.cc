@@ -8,7 +8,7 @@
 #include "script/console/show/world_terms.h"
 #include "sim/invariants/world_checks.h"
 
-namespace orrery::lab {
+namespace orrery::course {
 namespace {
 
 // Empty = none is broken.
@@ -19,7 +19,7 @@ std::string first_of(const Violations& broken) {
 // A world and the state of its invariant checks.
 struct Watched {
   sim::World world;
-  checks::WorldChecks seen;
+  invariants::WorldChecks seen;
 
   // Returns the first violated invariant, or an empty string.
   Result<std::string> perform(const sim::Action& action) {
@@ -59,25 +59,25 @@ std::string restart_all(Watched& run) {
 
 std::string settle(Watched& run, std::uint64_t budget) {
   for (std::uint64_t i = 0; i < budget; ++i) {
-    if (lang::leader_number(run.world) != 0 && !lang::why_unsettled(run.world)) return {};
+    if (script::leader_number(run.world) != 0 && !script::why_unsettled(run.world)) return {};
     const auto next = run.world.next();
     if (!next) return "the simulation ran out of events before the cluster recovered";
     std::string broken = run.trouble_with(*next);
     if (!broken.empty()) return broken;
   }
   return text("the cluster has not settled after {} steps: {}", budget,
-              lang::why_unsettled(run.world).value_or("there is no leader"));
+              script::why_unsettled(run.world).value_or("there is no leader"));
 }
 
 // Describes what is wrong with the recovery from this crash, or returns an empty string.
 std::string recover(Watched run, std::uint32_t member, const disk::Survivors& survivors,
                     std::uint64_t budget) {
   if (auto broken = crash_members(run, member, survivors); !broken.empty()) return broken;
-  lang::set_free(run.world);  // undo any cuts and holds that the script left
+  script::set_free(run.world);  // undo any cuts and holds that the script left
   if (auto broken = restart_all(run); !broken.empty()) return broken;
   if (auto broken = settle(run, budget); !broken.empty()) return broken;
   const Violations whole = run.seen.run_violations(run.world);
-  return first_of(whole.empty() ? checks::state_violations(run.world) : whole);
+  return first_of(whole.empty() ? invariants::state_violations(run.world) : whole);
 }
 
 // The members to crash at this step. 0 means all at once.
@@ -145,4 +145,4 @@ Result<SweepReport> sweep(const sim::Timeline& timeline, const SweepOptions& opt
   return report;
 }
 
-}  // namespace orrery::lab
+}  // namespace orrery::course

@@ -19,7 +19,7 @@
 #include "disk/crash_outcome.h"
 #include "sim/timeline.h"
 
-namespace orrery::lab {
+namespace orrery::course {
 
 struct SweepOptions {
   std::size_t from = 0;                  // the first position to crash at
@@ -53,4 +53,4 @@ Result<SweepReport> sweep(const sim::Timeline& timeline, const SweepOptions& opt
 // in the middle or before its last.
 std::vector<disk::Survivors> sweep_policies(const sim::World& world);
 
-}  // namespace orrery::lab
+}  // namespace orrery::course

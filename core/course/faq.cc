@@ -12,7 +12,7 @@
 #include "script/language/text/ascii.h"
 #include "script/language/text/encoding.h"
 
-namespace orrery::lab {
+namespace orrery::course {
 
 namespace {
 
@@ -29,7 +29,7 @@ std::optional<Question> question_in(const std::string& folder, std::string_view 
   out.file = folder + "/" + std::string(name);
   const auto bytes = platform::read_file(out.file);
   if (!bytes) return std::nullopt;
-  const auto lines = lang::lines_of("", lang::utf8_text(*bytes));
+  const auto lines = script::lines_of("", script::utf8_text(*bytes));
   if (lines.empty() || !lines.front().text.starts_with("# ")) return std::nullopt;
   out.text = lines.front().text.substr(2);
   return out;
@@ -39,8 +39,8 @@ std::optional<Question> question_in(const std::string& folder, std::string_view 
 std::vector<std::string> plain_words(std::string_view text) {
   std::vector<std::string> out(1);
   for (const char c : text) {
-    if (lang::is_letter(c) || lang::is_digit(c) || c == '\'') {
-      out.back() += lang::lower_case(c);
+    if (script::is_letter(c) || script::is_digit(c) || c == '\'') {
+      out.back() += script::lower_case(c);
     } else if (!out.back().empty()) {
       out.emplace_back();
     }
@@ -88,4 +88,4 @@ Result<Question> find_question(std::string_view wanted, const std::vector<Questi
   return fail(Errc::WrongUse, text("{}: more than one question matches:{}", wanted, which));
 }
 
-}  // namespace orrery::lab
+}  // namespace orrery::course

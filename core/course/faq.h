@@ -9,7 +9,7 @@
 
 #include "base/result.h"
 
-namespace orrery::lab {
+namespace orrery::course {
 
 struct Question {
   int number = 0;
@@ -24,4 +24,4 @@ std::vector<Question> all_questions();
 // Finds a question by number, name or keywords. Errors: WrongUse, unless exactly one matches.
 Result<Question> find_question(std::string_view wanted, const std::vector<Question>& questions);
 
-}  // namespace orrery::lab
+}  // namespace orrery::course

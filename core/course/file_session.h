@@ -22,7 +22,7 @@ namespace orrery::robustness {
 struct CheckedReport;
 }  // namespace orrery::robustness
 
-namespace orrery::lab {
+namespace orrery::course {
 
 class FileSession {
  public:
@@ -37,15 +37,15 @@ class FileSession {
   std::vector<std::string> diverted_files() const { return files_.diverted(); }
 
   // Any remaining demand, such as a question or quitting, is left to the caller.
-  lang::Outcome execute(const lang::Command& command, std::string line);
+  script::Outcome execute(const script::Command& command, std::string line);
 
   // `is_private` makes the file readable only by its owner, which is always done if a data directory was opened.
   Result<void> save(const std::string& file, bool is_private = false) const;
 
-  const lang::Interpreter& interpreter() const { return interpreter_; }
+  const script::Interpreter& interpreter() const { return interpreter_; }
 
   // For callers that also serve external clients.
-  lang::Interpreter& interpreter() { return interpreter_; }
+  script::Interpreter& interpreter() { return interpreter_; }
 
   // The robustness test report that the last `open` read, or null. The pointer is never compared.
   const std::shared_ptr<const robustness::CheckedReport>& opened_report() const { return report_; }
@@ -61,35 +61,35 @@ class FileSession {
   // Enables `again`, `show me` and `continue`, which are returned to the caller as demands.
   void let_guide() { interpreter_.enter_lab(); }
   // Call before playing a script. A lab's scenario takes the same steps whether it is played or done by a student.
-  void prepare_for(const lang::Script& script);
+  void prepare_for(const script::Script& script);
 
   // A strict session fails an expected block that differs only in prose. Otherwise the block passes and is listed.
   void set_strict(bool is_strict) { is_strict_ = is_strict; }
   // Compares what a block's commands printed with what the block expects.
-  Result<void> compare(std::string_view file, const lang::ScriptBlock& block,
-                       const lang::Outcome& printed);
+  Result<void> compare(std::string_view file, const script::ScriptBlock& block,
+                       const script::Outcome& printed);
   // The first differing line of each block that passed in spite of its prose.
-  const std::vector<lang::TextPlace>& prose_differences() const { return prose_differences_; }
+  const std::vector<script::TextPlace>& prose_differences() const { return prose_differences_; }
 
  private:
-  Result<void> do_demand(lang::Outcome& outcome, const lang::TextPlace& from);
+  Result<void> do_demand(script::Outcome& outcome, const script::TextPlace& from);
   template <class Writer>
-  Result<void> write(const std::string& name, lang::Outcome& outcome, Writer writer);
+  Result<void> write(const std::string& name, script::Outcome& outcome, Writer writer);
   // A script in the file runs with `of_script`.
-  Result<void> load(const std::string& file, Capabilities of_script, lang::Outcome& outcome);
-  Result<void> open(const std::vector<std::string>& names, const lang::TextPlace& from,
-                    lang::Outcome& outcome);
-  Result<void> include(const lang::Script& script, lang::Outcome& outcome);
+  Result<void> load(const std::string& file, Capabilities of_script, script::Outcome& outcome);
+  Result<void> open(const std::vector<std::string>& names, const script::TextPlace& from,
+                    script::Outcome& outcome);
+  Result<void> include(const script::Script& script, script::Outcome& outcome);
   Result<void> eject(const std::string& member, const std::string& folder) const;
-  Result<void> load_member(const lang::LoadMember& load, const std::string& folder,
-                           lang::Outcome& outcome);
-  static Result<void> snapshot_status(const lang::InspectSnapshot& asked, const std::string& file,
-                                      lang::Outcome& outcome);
+  Result<void> load_member(const script::LoadMember& load, const std::string& folder,
+                           script::Outcome& outcome);
+  static Result<void> snapshot_status(const script::InspectSnapshot& asked, const std::string& file,
+                                      script::Outcome& outcome);
 
   // Runs external nodes, catching up each process as needed.
   // Copies of the session share it, and it is never compared.
   std::shared_ptr<ProgramGate> program_gate_ = std::make_shared<ProgramGate>();
-  lang::Interpreter interpreter_;
+  script::Interpreter interpreter_;
   Capabilities capabilities_;
   ScriptFiles files_;
   std::shared_ptr<const robustness::CheckedReport> report_;  // never compared
@@ -97,15 +97,15 @@ class FileSession {
   ProgressCallback progress_callback_;
   int depth_ = 0;  // the nesting depth of included scripts
   bool is_strict_ = false;
-  std::vector<lang::TextPlace> prose_differences_;
+  std::vector<script::TextPlace> prose_differences_;
 };
 
 // Errors name file, line and column.
-Result<lang::Script> script_in(const std::string& file, const Variation& variation = {});
+Result<script::Script> script_in(const std::string& file, const Variation& variation = {});
 // The commands of all blocks. The pointers are valid as long as the script is.
-std::vector<const lang::Command*> commands_of(const lang::Script& script);
+std::vector<const script::Command*> commands_of(const script::Script& script);
 // Is it a command of one of these names?
-bool is_command(const lang::CommandBody& body, std::initializer_list<std::string_view> names);
+bool is_command(const script::CommandBody& body, std::initializer_list<std::string_view> names);
 
 // Whether a data directory or snapshot was loaded into the run, in which case saving it may expose real data.
 bool holds_disks(const sim::Timeline& timeline);
@@ -113,4 +113,4 @@ bool holds_disks(const sim::Timeline& timeline);
 // Reads a saved run and replays it. Errors name the file and the line.
 Result<sim::Timeline> read_and_replay(const std::string& file);
 
-}  // namespace orrery::lab
+}  // namespace orrery::course

@@ -12,23 +12,23 @@
 #include "course/scoring/unmet_goals.h"
 #include "script/language/expression/evaluate.h"
 
-namespace orrery::lab {
+namespace orrery::course {
 
 namespace {
 
-using lang::Expression;
+using script::Expression;
 
 // Limits the interpreter's progress callbacks while it replays a part. One occurs every 16 steps and in each `repeat`
 // iteration.
 constexpr std::uint64_t kMostLooks = 40'000;
 
 // The last position of the student's run, from this one on, at which all of them held; 0 = never.
-std::size_t last_time(lang::Interpreter& run, std::size_t from,
+std::size_t last_time(script::Interpreter& run, std::size_t from,
                       const std::vector<Expression>& conditions) {
   std::size_t out = 0;
   sim::World world = run.world_at(from);
   const auto holds = [&](const Expression& one) {
-    return lang::holds(one, lang::WorldTerms(world)).value_or(false);
+    return script::holds(one, script::WorldTerms(world)).value_or(false);
   };
   for (std::size_t at = from;; ++at) {
     if (std::ranges::all_of(conditions, holds)) out = at;
@@ -77,7 +77,7 @@ void grade_goals(Course& course, std::size_t from, const Wanted& wanted, bool is
     out.points += wanted.open.size();
     return;
   }
-  lang::Interpreter& run = course.session().interpreter();
+  script::Interpreter& run = course.session().interpreter();
   const std::size_t before = out.points;
   const bool same_run = run.timeline().position() >= from;
   std::optional<std::size_t> done;
@@ -170,24 +170,24 @@ struct AttemptGrade {
 
 // `as_written`: its answers are numbers, of choices in the script's order.
 Result<AttemptGrade> grade_lines(Course& course, std::size_t part,
-                                 const std::vector<lang::Command>& commands, bool as_written) {
+                                 const std::vector<script::Command>& commands, bool as_written) {
   AttemptGrade out;
   std::vector<SeenQuestion> questions;
   const auto begun = course.begin(part, [&](const LabScene& scene) {
-    const auto* ask = get_if<lang::Ask>(&scene.outcome.demand);
+    const auto* ask = get_if<script::Ask>(&scene.outcome.demand);
     if (ask == nullptr) return;
     questions.push_back(seen_question(*ask, scene.command.body, course.session().interpreter()));
   });
   if (!begun) return fail(begun.error());
   out.asked = grade_answers(questions, commands, as_written);
   PartGrade& task = out.task;
-  lang::Interpreter& run = course.session().interpreter();
+  script::Interpreter& run = course.session().interpreter();
   const std::size_t from = run.timeline().position();
   const Wanted wanted = wanted_of(course);
   std::uint64_t looks = 0;
   bool alone = true;
   std::optional<Done> done;
-  for (const lang::Command& one : commands) {
+  for (const script::Command& one : commands) {
     alone = play_again(course, {one}, has_budget, &looks) && alone;
     if (looks > kMostLooks) break;
     look_whether_done(course, &one == &commands.back(), done);
@@ -327,14 +327,14 @@ std::size_t Grade::most() const {
   return out;
 }
 
-bool play_again(Course& course, const std::vector<lang::Command>& commands,
-                lang::Interpreter::LookUp look_up, void* whose) {
+bool play_again(Course& course, const std::vector<script::Command>& commands,
+                script::Interpreter::LookUp look_up, void* whose) {
   bool alone = true;
-  for (const lang::Command& command : commands) {
-    const lang::Arguments* show = lang::arguments_of(command.body, "show");
-    lang::Interpreter& run = course.session().interpreter();
+  for (const script::Command& command : commands) {
+    const script::Arguments* show = script::arguments_of(command.body, "show");
+    script::Interpreter& run = course.session().interpreter();
     run.set_look_up(look_up, whose);
-    if (lang::arguments_of(command.body, "again") != nullptr) {
+    if (script::arguments_of(command.body, "again") != nullptr) {
       course.again();
     } else if (show != nullptr && show->has("me")) {
       alone = false;
@@ -369,4 +369,4 @@ Result<Grade> grade(Course course, const LabRecord& record) {
   return out;
 }
 
-}  // namespace orrery::lab
+}  // namespace orrery::course

@@ -19,7 +19,7 @@
 #include "course/lab_record.h"
 #include "course/scoring/point_deduction.h"
 
-namespace orrery::lab {
+namespace orrery::course {
 
 struct PartGrade {
   std::string name;
@@ -46,7 +46,7 @@ std::size_t task_worth(Course& course);
 
 // Replays a part's commands from its start until `look_up` cancels (Interpreter::set_look_up). Returns false if they
 // include `show me`.
-bool play_again(Course& course, const std::vector<lang::Command>& commands,
-                lang::Interpreter::LookUp look_up = nullptr, void* whose = nullptr);
+bool play_again(Course& course, const std::vector<script::Command>& commands,
+                script::Interpreter::LookUp look_up = nullptr, void* whose = nullptr);
 
-}  // namespace orrery::lab
+}  // namespace orrery::course

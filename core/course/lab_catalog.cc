@@ -9,7 +9,7 @@
 #include "platform/files.h"
 #include "platform/user_directories.h"
 
-namespace orrery::lab {
+namespace orrery::course {
 
 namespace {
 
@@ -105,4 +105,4 @@ Result<std::string> find_script(std::string_view wanted) {
   return lab->scenario();
 }
 
-}  // namespace orrery::lab
+}  // namespace orrery::course

@@ -8,7 +8,7 @@
 
 #include "base/result.h"
 
-namespace orrery::lab {
+namespace orrery::course {
 
 struct Lab {
   std::string folder;  // a path
@@ -35,4 +35,4 @@ Result<Lab> find_lab(std::string_view wanted, const std::vector<Lab>& labs);
 // Resolves a script's path or a lab's name to the script to play.
 Result<std::string> find_script(std::string_view wanted);
 
-}  // namespace orrery::lab
+}  // namespace orrery::course

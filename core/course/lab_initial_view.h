@@ -5,7 +5,7 @@
 #include <cstdint>
 #include <string>
 
-namespace orrery::lab {
+namespace orrery::course {
 
 struct Focus {
   std::string view = {};       // a panel name such as "raft-logs"; empty = the cluster stage
@@ -20,4 +20,4 @@ struct Focus {
   friend bool operator==(const Focus&, const Focus&) = default;
 };
 
-}  // namespace orrery::lab
+}  // namespace orrery::course

@@ -16,7 +16,7 @@
 #include "script/language/parser.h"
 #include "script/language/text/encoding.h"
 
-namespace orrery::lab {
+namespace orrery::course {
 
 namespace {
 
@@ -46,10 +46,10 @@ std::optional<Heading> heading_in_page(std::string_view line) {
 }
 
 // Where each part begins, from the marks above the script's blocks.
-std::vector<Part> parts_of(const lang::Script& script) {
+std::vector<Part> parts_of(const script::Script& script) {
   std::vector<Part> out(1);
   std::size_t position = 0;
-  for (const lang::ScriptBlock& block : script.blocks) {
+  for (const script::ScriptBlock& block : script.blocks) {
     for (const std::string& comment : block.comments) {
       const auto heading = heading_in(comment, "# Part ");
       if (heading && heading->number == out.size() + 1) out.emplace_back().first = position;
@@ -59,21 +59,21 @@ std::vector<Part> parts_of(const lang::Script& script) {
   return out;
 }
 
-bool asks(const lang::CommandBody& body) {
-  return holds_alternative<lang::Ask>(body) || is_command(body, {"blame", "sweep"});
+bool asks(const script::CommandBody& body) {
+  return holds_alternative<script::Ask>(body) || is_command(body, {"blame", "sweep"});
 }
 
-void add_to_task(const lang::CommandBody& body, Part& part) {
-  const lang::Arguments* limit = lang::arguments_of(body, "limit");
+void add_to_task(const script::CommandBody& body, Part& part) {
+  const script::Arguments* limit = script::arguments_of(body, "limit");
   if (limit != nullptr) {
     part.limits.push_back({.what = limit->text("NAME"), .most = limit->count("COUNT", 0)});
   }
   part.asks = part.asks || asks(body);
 }
 
-Focus focus_of(const lang::Arguments& arguments) {
+Focus focus_of(const script::Arguments& arguments) {
   // The view is a fixed word of the usage line, so it is captured under its own name.
-  const auto view = std::ranges::find_if(arguments.captures(), [](const lang::Capture& one) {
+  const auto view = std::ranges::find_if(arguments.captures(), [](const script::Capture& one) {
     return one.name != "MEMBER" && !one.name.starts_with("--");
   });
   const std::string member = arguments.text("MEMBER");
@@ -87,35 +87,35 @@ Focus focus_of(const lang::Arguments& arguments) {
 }
 
 // Its task and its goals are among the commands up to `behind`.
-void find_turn(Part& part, std::size_t behind, const std::vector<const lang::Command*>& commands) {
+void find_turn(Part& part, std::size_t behind, const std::vector<const script::Command*>& commands) {
   const bool has_world =
-      part.first < behind && holds_alternative<lang::Cluster>(commands[part.first]->body);
+      part.first < behind && holds_alternative<script::Cluster>(commands[part.first]->body);
   part.turn = part.first + (has_world ? 1 : 0);
   part.end = behind;
   part.behind = behind;
   bool has_task = false;
   for (std::size_t at = part.first; at < behind; ++at) {
-    const lang::CommandBody& body = commands[at]->body;
+    const script::CommandBody& body = commands[at]->body;
     if (has_task && at == part.turn && (asks(body) || is_command(body, {"limit"}))) {
       part.turn = at + 1;
       add_to_task(body, part);
     }
     // Where nothing is to be done, it is over when the world has shown the answer.
-    const bool is_shown = !has_task && lang::arguments_of(body, "reveal") != nullptr;
-    const bool is_task = lang::arguments_of(body, "task") != nullptr;
+    const bool is_shown = !has_task && script::arguments_of(body, "reveal") != nullptr;
+    const bool is_task = script::arguments_of(body, "task") != nullptr;
     if (is_task || is_shown) part.turn = at + 1;
     has_task = has_task || is_task;
-    if (const lang::Arguments* goal = lang::arguments_of(body, "goal")) {
+    if (const script::Arguments* goal = script::arguments_of(body, "goal")) {
       part.goals.push_back(goal->expression("CONDITION"));
       part.end = at + 1;
     }
-    const lang::Arguments* aim = lang::arguments_of(body, "aim");
+    const script::Arguments* aim = script::arguments_of(body, "aim");
     if (aim != nullptr) part.goals.push_back(aim->expression("CONDITION"));
   }
   part.has_way = std::any_of(
       commands.begin() + static_cast<std::ptrdiff_t>(part.turn),
       commands.begin() + static_cast<std::ptrdiff_t>(behind),
-      [](const lang::Command* one) { return lang::arguments_of(one->body, "aim") == nullptr; });
+      [](const script::Command* one) { return script::arguments_of(one->body, "aim") == nullptr; });
 }
 
 // Removes emphasis markers, except between backticks, where text must be typed as it is.
@@ -144,8 +144,8 @@ std::string read_page(const std::string& folder, const Variation& variation,
   std::string title;
   if (!bytes) return title;
   Part* part = nullptr;  // whose words these are
-  for (const lang::SourceLine& line :
-       lang::lines_of("", varied(lang::utf8_text(*bytes), variation))) {
+  for (const script::SourceLine& line :
+       script::lines_of("", varied(script::utf8_text(*bytes), variation))) {
     if (title.empty() && line.text.starts_with("# ")) title = line.text.substr(2);
     if (!line.text.starts_with("## ")) {
       if (part != nullptr) add_words(line.text, part->told);
@@ -179,7 +179,7 @@ Result<Course> Course::open(std::string_view what, std::string_view student) {
   for (std::size_t i = 0; i < parts.size(); ++i) {
     find_turn(parts[i], i + 1 < parts.size() ? parts[i + 1].first : commands.size(), commands);
     for (std::size_t at = parts[i].first; at < parts[i].behind; ++at) {
-      const lang::Arguments* focus = lang::arguments_of(commands[at]->body, "focus");
+      const script::Arguments* focus = script::arguments_of(commands[at]->body, "focus");
       if (focus != nullptr) parts[i].focus = focus_of(*focus);
     }
     auto trials = trials_of(platform::folder_of(*file), i);
@@ -267,18 +267,18 @@ void Course::grant_script(const Capabilities& capabilities) {
   stage_.session().grant(capabilities);
 }
 
-void Course::set_look_up(lang::Interpreter::LookUp look_up, void* whose) {
+void Course::set_look_up(script::Interpreter::LookUp look_up, void* whose) {
   script_.session().interpreter().set_look_up(look_up, whose);
   stage_.session().interpreter().set_look_up(look_up, whose);
   student_.interpreter().set_look_up(look_up, whose);
 }
 
-lang::Outcome Course::again() {
+script::Outcome Course::again() {
   const sim::Timeline& there = stage_.session().interpreter().timeline();
   const std::string branch = there.branches()[there.branch()].name;
-  lang::Outcome outcome;
+  script::Outcome outcome;
   for (const std::string& line : {"switch " + branch, text("jump {}", there.position())}) {
-    const auto command = lang::parse_command_text("", line);
+    const auto command = script::parse_command_text("", line);
     check(command.has_value(), "a branch has a name that can be said");
     outcome = student_.execute(*command, line);
     if (outcome.error) break;
@@ -304,10 +304,10 @@ void Course::answer(const std::string& words) {
 
 std::vector<std::string> Course::closing_words() const {
   const auto commands = commands_of(script_.script());
-  lang::Interpreter run = student_.interpreter();
+  script::Interpreter run = student_.interpreter();
   std::vector<std::string> out;
   for (std::size_t at = parts_[part_].end; at < parts_[part_].behind; ++at) {
-    const auto* said = get_if<lang::Say>(&commands[at]->body);
+    const auto* said = get_if<script::Say>(&commands[at]->body);
     if (said == nullptr) continue;
     // Skip a sentence that needs a value which this run does not have.
     const auto words = run.filled(without_announcement(said->words));
@@ -329,24 +329,24 @@ std::vector<std::string> Course::over_limits() const {
 const Result<std::vector<TrialResult>>& Course::verdicts() {
   const auto& invariants = student_.interpreter().invariants();
   std::string words = text("{}", part_);
-  for (const lang::WatchedInvariant& one : invariants) words += " " + lang::to_text(one.invariant);
+  for (const script::WatchedInvariant& one : invariants) words += " " + script::to_text(one.invariant);
   if (std::exchange(tried_, words) != words)
     verdicts_ = try_invariants(parts_[part_].trials, invariants);
   return verdicts_;
 }
 
-std::vector<lang::Expression> Course::conditions() {
-  std::vector<lang::Expression> out;
-  for (const lang::Expression& written : parts_[part_].goals) {
+std::vector<script::Expression> Course::conditions() {
+  std::vector<script::Expression> out;
+  for (const script::Expression& written : parts_[part_].goals) {
     const auto goal = student_.interpreter().as_begun(written);
-    for (lang::Expression& one : conditions_in(goal.value_or(written)))
+    for (script::Expression& one : conditions_in(goal.value_or(written)))
       out.push_back(std::move(one));
   }
   return out;
 }
 
-bool Course::holds(const lang::Expression& condition) {
-  return lang::holds(condition, student_.interpreter().terms(condition)).value_or(false);
+bool Course::holds(const script::Expression& condition) {
+  return script::holds(condition, student_.interpreter().terms(condition)).value_or(false);
 }
 
 std::string Course::left_undone() {
@@ -354,7 +354,7 @@ std::string Course::left_undone() {
   const Part& part = parts_[part_];
   if (!part.trials.empty()) return verdicts() ? score_of(*verdicts()) : verdicts().error().detail;
   std::string missing;
-  for (const lang::Expression& one : conditions()) {
+  for (const script::Expression& one : conditions()) {
     if (!holds(one)) missing += (missing.empty() ? "" : " and ") + wish_of(one);
   }
   if (!missing.empty()) return text("Left undone: {}.", missing);
@@ -363,15 +363,15 @@ std::string Course::left_undone() {
 
 // What held there was the script's doing, as long as the student does nothing else in its place.
 bool Course::stands_before_turn() const {
-  const lang::Interpreter& stage = stage_.session().interpreter();
-  const lang::Interpreter& run = student_.interpreter();
+  const script::Interpreter& stage = stage_.session().interpreter();
+  const script::Interpreter& run = student_.interpreter();
   return run.timelines() == stage.timelines() &&
          run.timeline().branch() == stage.timeline().branch() &&
          run.timeline().position() < stage.timeline().position();
 }
 
 bool Course::is_reached() {
-  lang::Interpreter& run = student_.interpreter();
+  script::Interpreter& run = student_.interpreter();
   if (!parts_[part_].trials.empty()) {
     return verdicts() && std::ranges::all_of(*verdicts(), &TrialResult::is_just);
   }
@@ -379,10 +379,10 @@ bool Course::is_reached() {
   if (part.goals.empty() && !part.asks) return false;
   if (!part.asks && stands_before_turn()) return false;
   if (part.asks && (!run.asked() || !run.asked()->answer)) return false;
-  return std::ranges::all_of(part.goals, [&](const lang::Expression& written) {
+  return std::ranges::all_of(part.goals, [&](const script::Expression& written) {
     const auto goal = run.as_begun(written);
     return goal && holds(*goal);
   });
 }
 
-}  // namespace orrery::lab
+}  // namespace orrery::course

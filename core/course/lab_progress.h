@@ -21,7 +21,7 @@
 #include "course/task_limits.h"
 #include "script/language/expression/expression.h"
 
-namespace orrery::lab {
+namespace orrery::course {
 
 struct Part {
   std::string name;                    // "where one put goes"; empty = it has none
@@ -30,7 +30,7 @@ struct Part {
   std::size_t turn = 0;                // the student takes control before this command
   std::size_t end = 0;                 // the reference solution ends before this command
   std::size_t behind = 0;              // the first command of the next part
-  std::vector<lang::Expression> goals;
+  std::vector<script::Expression> goals;
   std::vector<Limit> limits;
   // test runs for the invariants that the task asks for, instead of goals
   std::vector<KeyTrial> trials;
@@ -80,7 +80,7 @@ class Course {
   void begin_way(std::size_t until);
 
   // Returns to the start of the part. Any work so far stays on its own branch.
-  lang::Outcome again();
+  script::Outcome again();
   // Plays the part's reference solution, from its start to its last goal.
   Result<void> show_way(const ShowScene& show);
 
@@ -95,10 +95,10 @@ class Course {
   std::vector<std::string> over_limits() const;
 
   // The task's goals, split into individual conditions.
-  std::vector<lang::Expression> conditions();
+  std::vector<script::Expression> conditions();
   // Evaluates at the student's cursor, using the whole run, since the world alone does not record violated
   // invariants.
-  bool holds(const lang::Expression& condition);
+  bool holds(const script::Expression& condition);
   // Whether all goals hold at the student's cursor. False if the task has no checkable goal.
   bool is_reached();
   // One sentence on what is still missing, or an empty string.
@@ -113,7 +113,7 @@ class Course {
   void grant_script(const Capabilities& capabilities);
 
   // Sets the cancellation callback for everything played here (Interpreter::set_look_up).
-  void set_look_up(lang::Interpreter::LookUp look_up, void* whose = nullptr);
+  void set_look_up(script::Interpreter::LookUp look_up, void* whose = nullptr);
 
  private:
   Course(Play script, std::string title, std::vector<Part> parts)
@@ -141,4 +141,4 @@ class Course {
   Result<std::vector<TrialResult>> verdicts_;
 };
 
-}  // namespace orrery::lab
+}  // namespace orrery::course

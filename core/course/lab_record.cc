@@ -18,7 +18,7 @@
 #include "script/console/runs/saved_run.h"
 #include "script/language/parser.h"
 
-namespace orrery::lab {
+namespace orrery::course {
 
 namespace {
 
@@ -42,10 +42,10 @@ Result<std::string> put_aside(const std::string& file) {
   return kept ? Result<std::string>(aside) : fail(kept.error());
 }
 
-std::string lines_digest(const std::vector<lang::Command>& commands) {
+std::string lines_digest(const std::vector<script::Command>& commands) {
   std::string lines;
-  for (const lang::Command& one : commands) lines += lang::to_text(one.body) + "\n";
-  return text("{:08x}", lang::low_digest(digest_bytes(lines)));
+  for (const script::Command& one : commands) lines += script::to_text(one.body) + "\n";
+  return text("{:08x}", script::low_digest(digest_bytes(lines)));
 }
 
 // Applies what changed from `before` to `now` to the part as it is in the file.
@@ -89,11 +89,11 @@ bool Attempt::has_its_lines() const {
 }
 
 std::string end_of(const sim::Timeline& run) {
-  return text("{} {:08x}", run.position(), lang::low_digest(run.world().digest()));
+  return text("{} {:08x}", run.position(), script::low_digest(run.world().digest()));
 }
 
-std::string answer_line(const lang::Ask& ask, std::string_view answer) {
-  const std::uint32_t choice = ask.sought.empty() ? lang::choice_of(ask, answer) : 0;
+std::string answer_line(const script::Ask& ask, std::string_view answer) {
+  const std::uint32_t choice = ask.sought.empty() ? script::choice_of(ask, answer) : 0;
   const std::string words =
       choice == 0 ? std::string(answer) : text("{}) {}", choice, ask.choices[choice - 1]);
   return "answer " + words;
@@ -153,7 +153,7 @@ void LabRecord::begin(std::size_t part, std::string worlds) {
 }
 
 void LabRecord::add(const std::string& line) {
-  auto command = lang::parse_command_text("", line);
+  auto command = script::parse_command_text("", line);
   check(command.has_value(), "a command's line can be read again");
   PartRecord& record = parts_[part_];
   if (std::exchange(is_fresh_, false)) {
@@ -161,7 +161,7 @@ void LabRecord::add(const std::string& line) {
     if (record.attempts.size() > kMostAttempts) forget_one(record.attempts);
     ++record.tried;
   }
-  const lang::Arguments* show = lang::arguments_of(command->body, "show");
+  const script::Arguments* show = script::arguments_of(command->body, "show");
   if (show != nullptr && show->has("me")) ++record.hints;
   Attempt& now = record.attempts.back();
   now.checksum = checksum_with(part_, now, *command);
@@ -286,4 +286,4 @@ std::string usual_record() {
   return home.empty() ? "" : text("{}/orrery/course.json", home);
 }
 
-}  // namespace orrery::lab
+}  // namespace orrery::course

@@ -17,13 +17,13 @@
 #include "script/language/command.h"
 #include "sim/timeline.h"
 
-namespace orrery::lab {
+namespace orrery::course {
 
 struct Lab;
 
 // One attempt at a part, from its start.
 struct Attempt {
-  std::vector<lang::Command> commands = {};
+  std::vector<script::Command> commands = {};
   // The student whose variant was used, or empty for the unvaried lab. Absent in the first record format.
   std::optional<std::string> worlds = {};
   std::string release = {};  // the Orrery release that recorded it
@@ -53,7 +53,7 @@ using PartRecords = std::map<std::size_t, PartRecord>;  // from 0
 std::string end_of(const sim::Timeline& run);
 
 // The line that records an answer. It includes a choice's text, because the numbering differs between variants.
-std::string answer_line(const lang::Ask& ask, std::string_view answer);
+std::string answer_line(const script::Ask& ask, std::string_view answer);
 
 class LabRecord {
  public:
@@ -93,7 +93,7 @@ class LabRecord {
   bool is_empty() const { return parts_.empty(); }
   // `number` counts from 1, and 0 is the latest. Returns an empty attempt if there is none.
   Attempt attempt(std::size_t part, std::size_t number = 0) const;
-  std::vector<lang::Command> commands_of(std::size_t part, std::size_t attempt = 0) const {
+  std::vector<script::Command> commands_of(std::size_t part, std::size_t attempt = 0) const {
     return this->attempt(part, attempt).commands;
   }
   // If the file has nothing for this lab, a sentence that names the labs that it does have. Otherwise empty.
@@ -126,4 +126,4 @@ Result<LabRecord> record_of(const Lab& lab, const std::string& file, std::string
 // The default path of the user's record. Empty if there is no home directory.
 std::string usual_record();
 
-}  // namespace orrery::lab
+}  // namespace orrery::course

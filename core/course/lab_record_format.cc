@@ -12,7 +12,7 @@
 #include "script/language/script.h"
 #include "script/language/text/encoding.h"
 
-namespace orrery::lab {
+namespace orrery::course {
 
 namespace {
 
@@ -30,10 +30,10 @@ constexpr std::uint64_t kFormat = 2;
 constexpr const char* kFormatName = "format";
 
 // A multi-line command ends at a blank line.
-std::string command_lines(const std::vector<lang::Command>& commands) {
+std::string command_lines(const std::vector<script::Command>& commands) {
   std::string out;
-  for (const lang::Command& command : commands) {
-    const std::string line = lang::to_text(command.body);
+  for (const script::Command& command : commands) {
+    const std::string line = script::to_text(command.body);
     out += line + (line.find('\n') == std::string::npos ? "\n" : "\n\n");
   }
   return out;
@@ -96,12 +96,12 @@ std::string end_in(std::string_view words) {
   return is_one ? out : "";
 }
 
-Result<std::vector<lang::Command>> commands_in(const std::string& place, const std::string& lines) {
-  auto script = lang::read_script(place, lines);
+Result<std::vector<script::Command>> commands_in(const std::string& place, const std::string& lines) {
+  auto script = script::read_script(place, lines);
   if (!script) return fail(script.error());
-  std::vector<lang::Command> out;
-  for (lang::ScriptBlock& block : script->blocks) {
-    for (lang::Command& command : block.commands) out.push_back(std::move(command));
+  std::vector<script::Command> out;
+  for (script::ScriptBlock& block : script->blocks) {
+    for (script::Command& command : block.commands) out.push_back(std::move(command));
   }
   return out;
 }
@@ -167,9 +167,9 @@ Result<RecordText> read_json(const std::string& file, std::string_view words) {
 class ScriptReader {
  public:
   Result<RecordText> read(const std::string& file, std::string_view words) {
-    auto script = lang::read_script(file, words);
+    auto script = script::read_script(file, words);
     if (!script) return fail(script.error());
-    for (lang::ScriptBlock& block : script->blocks) {
+    for (script::ScriptBlock& block : script->blocks) {
       for (const std::string& comment : block.comments) hear(comment);
       if (part_ == 0) {
         return fail(
@@ -177,7 +177,7 @@ class ScriptReader {
             text("{}: this saved lab session is invalid: a lab's parts are numbered from 1", file));
       }
       Attempt& now = attempt();
-      for (lang::Command& command : block.commands) now.commands.push_back(std::move(command));
+      for (script::Command& command : block.commands) now.commands.push_back(std::move(command));
     }
     for (auto& [_, part] : parts_) {
       part.tried = static_cast<std::uint32_t>(part.attempts.size());
@@ -242,7 +242,7 @@ void add_attempt_members(const std::string& prefix, const std::vector<Attempt>& 
 }  // namespace
 
 Result<RecordText> read_record(const std::string& file, std::string_view bytes) {
-  const std::string words = lang::utf8_text(bytes);
+  const std::string words = script::utf8_text(bytes);
   const bool is_json = file.ends_with(".json") || trimmed(words).starts_with('{');
   return is_json ? read_json(file, words) : ScriptReader().read(file, words);
 }
@@ -284,4 +284,4 @@ std::string to_json(const RecordText& record) {
   return out + "\n}\n";
 }
 
-}  // namespace orrery::lab
+}  // namespace orrery::course

@@ -10,7 +10,7 @@
 #include "base/result.h"
 #include "course/lab_record.h"
 
-namespace orrery::lab {
+namespace orrery::course {
 
 struct RecordText {
   std::string student = {};
@@ -24,4 +24,4 @@ std::string to_json(const RecordText& record);
 // Formats one lab's records.
 std::string to_script(const std::string& lab, const std::string& student, const PartRecords& parts);
 
-}  // namespace orrery::lab
+}  // namespace orrery::course

@@ -4,7 +4,7 @@
 
 #include "base/strings/split.h"
 
-namespace orrery::lab {
+namespace orrery::course {
 
 namespace {
 
@@ -41,4 +41,4 @@ std::vector<std::string> review_in(std::string_view markdown) {
   return out;
 }
 
-}  // namespace orrery::lab
+}  // namespace orrery::course

@@ -5,10 +5,10 @@
 #include <string_view>
 #include <vector>
 
-namespace orrery::lab {
+namespace orrery::course {
 
 // Returns everything from the heading "## Key terms" on as plain text, with one string per heading, paragraph or list
 // item. The result is empty if the text has no such heading.
 std::vector<std::string> review_in(std::string_view markdown);
 
-}  // namespace orrery::lab
+}  // namespace orrery::course

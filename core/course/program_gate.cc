@@ -10,7 +10,7 @@
 #include "platform/real_path.h"
 #include "platform/user_directories.h"
 
-namespace orrery::lab {
+namespace orrery::course {
 
 namespace {
 
@@ -94,4 +94,4 @@ Result<void> ProgramGate::admit(const std::string& program) {
                                    json_string(program)));
 }
 
-}  // namespace orrery::lab
+}  // namespace orrery::course

@@ -9,7 +9,7 @@
 #include "course/capabilities.h"
 #include "tools/node_runner/node_process_pool.h"
 
-namespace orrery::lab {
+namespace orrery::course {
 
 class ProgramGate {
  public:
@@ -26,7 +26,7 @@ class ProgramGate {
  private:
   Result<void> admit(const std::string& program);
 
-  programs::NodeProcessPool pool_;
+  node_runner::NodeProcessPool pool_;
   Capabilities capabilities_;
   bool is_in_command_ = false;
   bool was_declined_ = false;  // so that one command asks once
@@ -38,4 +38,4 @@ class ProgramGate {
 // saved runs continue without a question. A failure only costs that question, so it is not reported.
 void remember_own_program(const std::string& program);
 
-}  // namespace orrery::lab
+}  // namespace orrery::course

@@ -7,7 +7,7 @@
 #include "base/orrery_version.h"
 #include "base/text.h"
 
-namespace orrery::lab {
+namespace orrery::course {
 
 namespace {
 
@@ -22,16 +22,16 @@ std::string without_spaces(std::string_view words) {
   return out;
 }
 
-bool is_show_me(const lang::Command& command) {
-  const lang::Arguments* show = lang::arguments_of(command.body, "show");
+bool is_show_me(const script::Command& command) {
+  const script::Arguments* show = script::arguments_of(command.body, "show");
   return show != nullptr && show->has("me");
 }
 
 }  // namespace
 
-std::string checksum_with(std::size_t part, const Attempt& attempt, const lang::Command& command) {
+std::string checksum_with(std::size_t part, const Attempt& attempt, const script::Command& command) {
   const std::string input = text("{}|{}|{}|{}", attempt.checksum, part, attempt.worlds.value_or(""),
-                                 lang::to_text(command.body));
+                                 script::to_text(command.body));
   return text("{:016x}", digest_bytes(without_spaces(input)));
 }
 
@@ -40,7 +40,7 @@ Integrity integrity_of(std::size_t part, const Attempt& attempt) {
   // Release 0.1 keeps the unknown key when it adds an attempt, so a checksum beside its attempts is another's.
   if (!attempt.checksum.empty() && attempt.release != "0.1.0") {
     Attempt expected{.worlds = attempt.worlds};
-    for (const lang::Command& one : attempt.commands) {
+    for (const script::Command& one : attempt.commands) {
       expected.checksum = checksum_with(part, expected, one);
     }
     if (expected.checksum == attempt.checksum) return Integrity::Intact;
@@ -84,4 +84,4 @@ std::vector<std::string> integrity_remarks(std::size_t part, const PartRecord& r
   return out;
 }
 
-}  // namespace orrery::lab
+}  // namespace orrery::course

@@ -10,7 +10,7 @@
 
 #include "course/lab_record.h"
 
-namespace orrery::lab {
+namespace orrery::course {
 
 enum class Integrity : std::uint8_t {
   Intact,
@@ -19,7 +19,7 @@ enum class Integrity : std::uint8_t {
 };
 
 // The attempt's checksum once the command is appended to it. `part` counts from 0.
-std::string checksum_with(std::size_t part, const Attempt& attempt, const lang::Command& command);
+std::string checksum_with(std::size_t part, const Attempt& attempt, const script::Command& command);
 
 Integrity integrity_of(std::size_t part, const Attempt& attempt);
 
@@ -31,4 +31,4 @@ bool lacks_show_me(const PartRecord& part);
 // What a teacher should know about a part, one sentence each.
 std::vector<std::string> integrity_remarks(std::size_t part, const PartRecord& record);
 
-}  // namespace orrery::lab
+}  // namespace orrery::course

@@ -4,7 +4,7 @@
 #include "platform/files.h"
 #include "platform/real_path.h"
 
-namespace orrery::lab {
+namespace orrery::course {
 
 namespace {
 
@@ -72,4 +72,4 @@ std::vector<std::string> ScriptFiles::diverted() const {
   return out;
 }
 
-}  // namespace orrery::lab
+}  // namespace orrery::course

@@ -15,7 +15,7 @@
 #include "course/capabilities.h"
 #include "platform/temp_directory.h"
 
-namespace orrery::lab {
+namespace orrery::course {
 
 class ScriptFiles {
  public:
@@ -36,4 +36,4 @@ class ScriptFiles {
   std::shared_ptr<std::size_t> scratch_entries_;
 };
 
-}  // namespace orrery::lab
+}  // namespace orrery::course

@@ -6,7 +6,7 @@
 #include "base/text.h"
 #include "script/language/text/source_location.h"
 
-namespace orrery::lab {
+namespace orrery::course {
 
 namespace {
 
@@ -25,7 +25,7 @@ std::string wrapped(std::string_view words, std::size_t indent, const Style& sty
   const std::size_t room =
       std::max<std::size_t>(std::min<std::size_t>(style.width, 100), 40) - indent;
   std::string out;
-  for (const lang::SourceLine& line : lang::lines_of("", words)) {
+  for (const script::SourceLine& line : script::lines_of("", words)) {
     std::string_view left = line.text;
     do {
       std::size_t cut = left.size() <= room ? left.size() : left.rfind(' ', room);
@@ -40,14 +40,14 @@ std::string wrapped(std::string_view words, std::size_t indent, const Style& sty
 std::string lines_painted(std::string_view lines, std::string_view code, std::string_view indent,
                           const Style& style) {
   std::string out;
-  for (const lang::SourceLine& line : lang::lines_of("", lines)) {
+  for (const script::SourceLine& line : script::lines_of("", lines)) {
     out += std::string(indent) + painted(style, code, line.text) + "\n";
   }
   return out;
 }
 
-bool is_silent(const lang::CommandBody& body) {
-  return holds_alternative<lang::Say>(body) || holds_alternative<lang::Ask>(body) ||
+bool is_silent(const script::CommandBody& body) {
+  return holds_alternative<script::Say>(body) || holds_alternative<script::Ask>(body) ||
          is_command(body, {"task", "goal", "reveal", "blame", "sweep", "limit", "vary", "focus",
                            "quietly"});
 }
@@ -78,7 +78,7 @@ std::string fitted(std::string_view lines, const Style& style) {
   if (!style.is_terminal) return std::string(lines);
   const std::size_t room = std::max<std::size_t>(style.width, kLeast);
   std::string out;
-  for (const lang::SourceLine& line : lang::lines_of("", lines)) {
+  for (const script::SourceLine& line : script::lines_of("", lines)) {
     std::string left = line.text;
     const std::size_t column = text_column(left, room);
     while (left.size() > room) {
@@ -94,25 +94,25 @@ std::string fitted(std::string_view lines, const Style& style) {
   return out;
 }
 
-std::string narrate(const lang::CommandBody& command, const lang::Outcome& outcome,
+std::string narrate(const script::CommandBody& command, const script::Outcome& outcome,
                     const Style& style) {
   // These commands print prose, not client output.
   if (!style.is_terminal || !is_command(command, {"why", "help"})) return narrate(outcome, style);
-  lang::Outcome explained = outcome;
-  for (lang::Piece& piece : explained.pieces) {
-    if (piece.kind == lang::Piece::Kind::Output) piece.text = fitted(piece.text, style);
+  script::Outcome explained = outcome;
+  for (script::Piece& piece : explained.pieces) {
+    if (piece.kind == script::Piece::Kind::Output) piece.text = fitted(piece.text, style);
   }
   return narrate(explained, style);
 }
 
-std::string narrate(const lang::Outcome& outcome, const Style& style) {
+std::string narrate(const script::Outcome& outcome, const Style& style) {
   std::string out;
-  for (const lang::Piece& piece : outcome.pieces) {
+  for (const script::Piece& piece : outcome.pieces) {
     switch (piece.kind) {
-      case lang::Piece::Kind::Output: out += piece.text; break;
-      case lang::Piece::Kind::Error: out += lines_painted(piece.text, kRed, "", style); break;
-      case lang::Piece::Kind::Note: out += lines_painted(piece.text, kDim, "    ", style); break;
-      case lang::Piece::Kind::Say: out += "\n" + wrapped(piece.text, 0, style); break;
+      case script::Piece::Kind::Output: out += piece.text; break;
+      case script::Piece::Kind::Error: out += lines_painted(piece.text, kRed, "", style); break;
+      case script::Piece::Kind::Note: out += lines_painted(piece.text, kDim, "    ", style); break;
+      case script::Piece::Kind::Say: out += "\n" + wrapped(piece.text, 0, style); break;
     }
   }
   return out;
@@ -145,7 +145,7 @@ std::string narrate(const std::vector<narration::Told>& landmarks, narration::Re
   return out;
 }
 
-std::string question_text(const lang::Ask& ask, const Style& style) {
+std::string question_text(const script::Ask& ask, const Style& style) {
   std::string out =
       "\n" + painted(style, kBold, "Predict:") + "\n" + wrapped(ask.question, 2, style);
   for (std::size_t i = 0; i < ask.choices.size(); ++i) {
@@ -154,12 +154,12 @@ std::string question_text(const lang::Ask& ask, const Style& style) {
   return out;
 }
 
-std::string answer_text(const lang::Ask& ask, const std::optional<std::string>& answer,
+std::string answer_text(const script::Ask& ask, const std::optional<std::string>& answer,
                         const Style& style) {
   if (!ask.is_revealed()) return "  The answer is only in the teacher's copy of the lab.\n";
   const std::string right =
       ask.sought.empty() ? text("{}) {}", ask.right, ask.choices[ask.right - 1]) : ask.found;
-  const bool good = !answer || lang::is_right(ask, *answer);
+  const bool good = !answer || script::is_right(ask, *answer);
   const std::string verdict = !answer ? "The answer is " + right
                               : good  ? "Correct: " + right
                                       : "Incorrect. The answer is " + right;
@@ -172,12 +172,12 @@ std::string json_line(const LabScene& scene, const sim::World& world) {
   std::vector<std::string> json;
   std::vector<std::string> errors;
   std::vector<std::string> notes;
-  for (const lang::Piece& piece : scene.outcome.pieces) {
-    for (const lang::SourceLine& line : lang::lines_of("", piece.text)) {
+  for (const script::Piece& piece : scene.outcome.pieces) {
+    for (const script::SourceLine& line : script::lines_of("", piece.text)) {
       const bool is_object = line.text.starts_with('{') && line.text.ends_with('}');
-      if (piece.kind == lang::Piece::Kind::Error) {
+      if (piece.kind == script::Piece::Kind::Error) {
         errors.push_back(json_of(line.text));
-      } else if (piece.kind != lang::Piece::Kind::Output) {
+      } else if (piece.kind != script::Piece::Kind::Output) {
         notes.push_back(json_of(line.text));
       } else if (is_object) {
         json.push_back(line.text);
@@ -194,4 +194,4 @@ std::string json_line(const LabScene& scene, const sim::World& world) {
   return out + text(",\"step\":{},\"clock_ns\":{}}}\n", world.steps(), world.now().value());
 }
 
-}  // namespace orrery::lab
+}  // namespace orrery::course

@@ -11,7 +11,7 @@
 #include "course/script_player.h"
 #include "sim/narration/recent_sentences.h"
 
-namespace orrery::lab {
+namespace orrery::course {
 
 struct Style {
   bool colour = false;
@@ -21,8 +21,8 @@ struct Style {
 
 // Formats the command and its result.
 std::string narrate(const LabScene& scene, const Style& style);
-std::string narrate(const lang::Outcome& outcome, const Style& style);
-std::string narrate(const lang::CommandBody& command, const lang::Outcome& outcome,
+std::string narrate(const script::Outcome& outcome, const Style& style);
+std::string narrate(const script::CommandBody& command, const script::Outcome& outcome,
                     const Style& style);
 // Narrates a scene's last notable events. Each kind of event is explained the first two times that it occurs.
 std::string narrate(const std::vector<narration::Told>& landmarks, narration::Reasons& reasons,
@@ -30,11 +30,11 @@ std::string narrate(const std::vector<narration::Told>& landmarks, narration::Re
 // On a terminal, wraps long lines at word boundaries with a hanging indent.
 std::string fitted(std::string_view lines, const Style& style);
 // Formats a question with its choices, and the correct answer compared with the reader's, if one was given.
-std::string question_text(const lang::Ask& ask, const Style& style);
-std::string answer_text(const lang::Ask& ask, const std::optional<std::string>& answer,
+std::string question_text(const script::Ask& ask, const Style& style);
+std::string answer_text(const script::Ask& ask, const std::optional<std::string>& answer,
                         const Style& style);
 
 // One object, one line: command, line number, output, events of a JSON watch, error, step and clock.
 std::string json_line(const LabScene& scene, const sim::World& world);
 
-}  // namespace orrery::lab
+}  // namespace orrery::course

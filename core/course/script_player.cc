@@ -8,14 +8,14 @@
 #include "sim/fault_repairs.h"
 #include "sim/narration/recent_sentences.h"
 
-namespace orrery::lab {
+namespace orrery::course {
 
 namespace {
 
 // Another run than the one before?
-bool begins_again(const lang::CommandBody& body) {
-  const lang::Arguments* load = lang::arguments_of(body, "load");
-  return holds_alternative<lang::Cluster>(body) || (load != nullptr && !load->has("MEMBER"));
+bool begins_again(const script::CommandBody& body) {
+  const script::Arguments* load = script::arguments_of(body, "load");
+  return holds_alternative<script::Cluster>(body) || (load != nullptr && !load->has("MEMBER"));
 }
 
 }  // namespace
@@ -41,9 +41,9 @@ void Play::skip_empty_blocks() {
 LabScene Play::next() {
   skip_empty_blocks();
   check(!done(), "the play has another scene");
-  const lang::ScriptBlock& block = script_.blocks[block_];
+  const script::ScriptBlock& block = script_.blocks[block_];
   LabScene scene{.command = block.commands[command_], .line = {}, .outcome = {}};
-  scene.line = lang::to_text(scene.command.body);
+  scene.line = script::to_text(scene.command.body);
   ++position_;
   if (looks_at_invariants_ && begins_again(scene.command.body)) {
     find_broken(broken_, scene.command.place.line);
@@ -52,9 +52,9 @@ LabScene Play::next() {
   scene.from = timeline.position();
   scene.outcome = session_.execute(scene.command, scene.line);
   if (begins_again(scene.command.body)) scene.from = timeline.position();
-  if (holds_alternative<lang::Listen>(scene.outcome.demand)) {
+  if (holds_alternative<script::Listen>(scene.outcome.demand)) {
     scene.outcome.error =
-        lang::fail_at(scene.command.place,
+        script::fail_at(scene.command.place,
                       "a script cannot start the API server for external clients; use `listen` in "
                       "`orrery console` or in the debugger")
             .value();
@@ -66,7 +66,7 @@ LabScene Play::next() {
     if (same && block.has_expectation) ++held_;
   }
   if (!scene.outcome.error && !is_ahead_) foresee(scene);
-  ended_ = scene.outcome.error || holds_alternative<lang::Quit>(scene.outcome.demand);
+  ended_ = scene.outcome.error || holds_alternative<script::Quit>(scene.outcome.demand);
   if (!scene.outcome.error && is_command(scene.command.body, {"expect", "goal", "until"})) ++held_;
   skip_empty_blocks();
   return scene;
@@ -82,7 +82,7 @@ Result<void> Play::to_end() {
 
 // Finds the question's answer by playing ahead to where the simulation reveals it. A starter package cannot do this.
 void Play::foresee(LabScene& scene) const {
-  auto* asked = get_if<lang::Ask>(&scene.outcome.demand);
+  auto* asked = get_if<script::Ask>(&scene.outcome.demand);
   if (asked == nullptr || asked->is_revealed()) return;
   Play ahead = *this;
   ahead.is_ahead_ = true;
@@ -92,8 +92,8 @@ void Play::foresee(LabScene& scene) const {
     const LabScene next = ahead.next();
     scene.outcome.error = next.outcome.error;
     if (next.outcome.error) return;
-    if (holds_alternative<lang::Ask>(next.command.body)) return;
-    if (lang::arguments_of(next.command.body, "reveal") == nullptr) continue;
+    if (holds_alternative<script::Ask>(next.command.body)) return;
+    if (script::arguments_of(next.command.body, "reveal") == nullptr) continue;
     *asked = ahead.session_.interpreter().asked()->ask;
     return;
   }
@@ -106,8 +106,8 @@ void Play::find_broken(std::vector<ViolatedInvariant>& found, std::uint32_t ende
     });
     if (!is_known) found.push_back({.what = what, .step = step, .ended_by = ended_by});
   };
-  const lang::Report report = session_.interpreter().report(true);
-  for (const lang::Finding& one : report.steps) add(one.what, one.position);
+  const script::Report report = session_.interpreter().report(true);
+  for (const script::Finding& one : report.steps) add(one.what, one.position);
   // A partitioned or held member has not failed. The whole-run properties apply only once it is back.
   const sim::World& world = session_.interpreter().world();
   if (!world.network().cuts().empty() || !world.held().empty()) return;
@@ -129,17 +129,17 @@ std::vector<narration::Told> Play::landmarks(const LabScene& scene, std::size_t 
       {.from = scene.from, .most = most, .limit = narration::Rank::Landmark});
 }
 
-Result<lang::Script> rewrite(lang::Script script, const Capabilities& capabilities) {
+Result<script::Script> rewrite(script::Script script, const Capabilities& capabilities) {
   FileSession session;
   session.prepare_for(script);
   session.grant(capabilities);
-  return lang::play_script(std::move(script), lang::PlayMode::Rewrite,
-                           [&](const lang::Command& command) -> Result<std::string> {
-                             const lang::Outcome outcome =
-                                 session.execute(command, lang::to_text(command.body));
+  return script::play_script(std::move(script), script::PlayMode::Rewrite,
+                           [&](const script::Command& command) -> Result<std::string> {
+                             const script::Outcome outcome =
+                                 session.execute(command, script::to_text(command.body));
                              if (outcome.error) return fail(*outcome.error);
-                             return lang::output_of(outcome);
+                             return script::output_of(outcome);
                            });
 }
 
-}  // namespace orrery::lab
+}  // namespace orrery::course

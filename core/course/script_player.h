@@ -14,12 +14,12 @@
 #include "script/language/script.h"
 #include "sim/narration/branch_summary.h"
 
-namespace orrery::lab {
+namespace orrery::course {
 
 struct LabScene {
-  lang::Command command;
+  script::Command command;
   std::string line;  // the command as text, with the lines that belong to it
-  lang::Outcome outcome;
+  script::Outcome outcome;
   std::size_t from = 0;  // the run's position before it
 };
 
@@ -32,7 +32,7 @@ struct ViolatedInvariant {
 
 class Play {
  public:
-  explicit Play(lang::Script script) : script_(std::move(script)) {}
+  explicit Play(script::Script script) : script_(std::move(script)) {}
 
   // Reads the script. Errors name file, line and column.
   static Result<Play> open(const std::string& file, const Variation& variation = {});
@@ -47,7 +47,7 @@ class Play {
   // Plays the remaining scenes without showing them. Errors: the first one.
   Result<void> to_end();
 
-  const lang::Script& script() const { return script_; }
+  const script::Script& script() const { return script_; }
 
   // Commands performed so far.
   std::size_t position() const { return position_; }
@@ -75,12 +75,12 @@ class Play {
   void foresee(LabScene& scene) const;
   void find_broken(std::vector<ViolatedInvariant>& found, std::uint32_t ended_by);
 
-  lang::Script script_;
+  script::Script script_;
   FileSession session_;
   std::size_t block_ = 0;
   std::size_t command_ = 0;  // within the block
   std::size_t position_ = 0;
-  lang::Outcome output_;  // of the block so far
+  script::Outcome output_;  // of the block so far
   std::size_t held_ = 0;
   std::vector<ViolatedInvariant> broken_;  // in worlds that have ended
   bool looks_at_invariants_ = false;
@@ -89,6 +89,6 @@ class Play {
 };
 
 // Plays a whole script and returns it with the actual output in place of the expected output.
-Result<lang::Script> rewrite(lang::Script script, const Capabilities& capabilities = {});
+Result<script::Script> rewrite(script::Script script, const Capabilities& capabilities = {});
 
-}  // namespace orrery::lab
+}  // namespace orrery::course

@@ -18,10 +18,10 @@
 #include "sim/narration/key_and_entry_format.h"
 #include "sim/world_lookups.h"
 
-namespace orrery::lab {
+namespace orrery::course {
 namespace {
 
-using lang::html_text;
+using script::html_text;
 using std::string_view_literals::operator""sv;
 
 constexpr std::size_t kMostSentences = 2000;
@@ -51,7 +51,7 @@ struct Span {
 
 std::pair<std::string, std::string_view> condition_of(const server::Member& member) {
   if (!member.up())
-    return {std::string(server::to_text(checks::visible_status(member))), "#c9c9c9"};
+    return {std::string(server::to_text(invariants::visible_status(member))), "#c9c9c9"};
   const raft::Raft& raft = member.running().raft;
   switch (raft.role()) {
     case raft::RoleName::Leader: return {text("leader of term {}", raft.term().value()), "#8fc79a"};
@@ -118,13 +118,13 @@ std::string picture_of(const sim::Timeline& timeline, const std::vector<std::siz
                    rows * kRow + 18, kWidth - 10, rows * kRow + 18, timeline.position());
 }
 
-std::string story_of(const lang::SavedRun& run, const sim::Timeline& timeline) {
+std::string story_of(const script::SavedRun& run, const sim::Timeline& timeline) {
   const std::vector<narration::Told> told = narration::last_told(timeline, kMostSentences);
   std::string out = "<ol>\n";
   auto next = told.begin();
   const auto tell_until = [&](std::size_t position) {
     for (; next != told.end() && next->position <= position; ++next) {
-      out += text("<li><time>{} {}</time> {}</li>\n", next->position, lang::clock_text(next->when),
+      out += text("<li><time>{} {}</time> {}</li>\n", next->position, script::clock_text(next->when),
                   html_text(next->telling.said.text));
       for (const narration::Sentence& one : next->telling.more) {
         out += text("<li><time></time> {}</li>\n", html_text(one.text));
@@ -132,46 +132,46 @@ std::string story_of(const lang::SavedRun& run, const sim::Timeline& timeline) {
     }
   };
   std::size_t position = 0;
-  for (const lang::RecordedCommand& command : run.commands) {
+  for (const script::RecordedCommand& command : run.commands) {
     out += text("<li class=\"typed\">{}</li>\n", html_text(command.text));
-    for (const lang::RecordedAction& action : command.actions) position += action.times;
+    for (const script::RecordedAction& action : command.actions) position += action.times;
     tell_until(position);
   }
   return out + "</ol>\n";
 }
 
 // Omits addresses and the settings specific to serving external clients, which do not help a reader.
-bool is_for_readers(const lang::Setting& one) {
+bool is_for_readers(const script::Setting& one) {
   return !is_one_of(one.name, {"place", "model", "stock-details", "guards-renewals", "asks-fewer",
                                "believes-log", "reopens-streams", "drops-ended-lanes",
                                "confirms-renewals", "others-outside", "link-latency", "link-jitter",
                                "call-latency", "fsync-latency", "watch-progress-notify-interval"});
 }
 
-std::string settings_text(const lang::SavedRun& run) {
+std::string settings_text(const script::SavedRun& run) {
   std::string out;
-  for (const lang::Setting& one : run.configuration) {
+  for (const script::Setting& one : run.configuration) {
     if (!is_for_readers(one)) continue;
     out += text("{}{} {}", out.empty() ? "" : ", ", one.name, one.value);
   }
   return html_text(out);
 }
 
-bool is_remark(const lang::RecordedCommand& command) {
+bool is_remark(const script::RecordedCommand& command) {
   return command.text.starts_with("# ");
 }
 
 // The remarks saved with the run, for findings that no invariant covers.
-std::string remarks_in(const lang::SavedRun& run) {
+std::string remarks_in(const script::SavedRun& run) {
   std::string out;
-  for (const lang::RecordedCommand& one : run.commands) {
+  for (const script::RecordedCommand& one : run.commands) {
     if (is_remark(one))
       out += text("<li class=\"broken\">{}</li>\n", html_text(one.text.substr(2)));
   }
   return out.empty() ? "<p>All invariants hold.</p>\n" : "<ul>\n" + out + "</ul>\n";
 }
 
-std::string invariants_of(const lang::Report& report, const Violations& all) {
+std::string invariants_of(const script::Report& report, const Violations& all) {
   std::string out = "<ul>\n";
   std::size_t shown = 0;
   for (const Violation& one : all) {
@@ -187,22 +187,22 @@ std::string invariants_of(const lang::Report& report, const Violations& all) {
 }
 
 // All but the run itself. `level`: of its headlines.
-std::string told(const lang::SavedRun& run, const sim::Timeline& timeline, int level) {
-  lang::ViolationLog ledger;
+std::string told(const script::SavedRun& run, const sim::Timeline& timeline, int level) {
+  script::ViolationLog ledger;
   const Violations all = ledger.violations(timeline);
-  const lang::Report report = ledger.report(timeline, false);
+  const script::Report report = ledger.report(timeline, false);
   std::vector<std::size_t> broken;
-  for (const lang::Finding& one : report.steps) {
+  for (const script::Finding& one : report.steps) {
     if (broken.empty() || broken.back() != one.position) broken.push_back(one.position);
   }
   std::string script;
-  for (const lang::RecordedCommand& command : run.commands) script += command.text + "\n";
+  for (const script::RecordedCommand& command : run.commands) script += command.text + "\n";
   const auto headline = [&](std::string_view words) {
     return text("<h{0}>{1}</h{0}>\n", level, words);
   };
   std::string out =
       text("<p>A run of an etcd cluster in Orrery {}: {} steps, {} of virtual time; {}.</p>\n",
-           html_text(run.release), timeline.position(), lang::clock_text(timeline.world().now()),
+           html_text(run.release), timeline.position(), script::clock_text(timeline.world().now()),
            settings_text(run));
   out += headline("Violated invariants");
   out += all.empty() ? remarks_in(run) : invariants_of(report, all);
@@ -247,25 +247,25 @@ std::string whole_page(const std::string& title, const std::string& body,
 }
 
 std::string told_run(const sim::Timeline& timeline, int level) {
-  return told(lang::record(timeline), timeline, level);
+  return told(script::record(timeline), timeline, level);
 }
 
 std::string shared_page(const std::string& title, const sim::Timeline& timeline) {
-  const lang::SavedRun run = lang::record(timeline);
+  const script::SavedRun run = script::record(timeline);
   return whole_page(
-      title, told(run, timeline, 2) + std::string(kGoOn) + lang::embed_run(lang::to_text(run)));
+      title, told(run, timeline, 2) + std::string(kGoOn) + script::embed_run(script::to_text(run)));
 }
 
 Result<std::string> living_page(std::string_view shell, const std::string& title,
                                 const sim::Timeline& timeline, std::size_t at) {
-  const lang::SavedRun run = lang::record(timeline);
+  const script::SavedRun run = script::record(timeline);
   const std::string shared =
       text("<section id=\"shared\" data-at=\"{}\">\n<h1>{}</h1>\n{}</section>\n", at,
            html_text(title), told(run, timeline, 2) + std::string(kGoOn));
   std::string page(shell);
   const bool is_shell =
       replace_once(page, "<title>A cluster</title>", text("<title>{}</title>", html_text(title))) &&
-      replace_once(page, "<!-- shared -->", shared + lang::embed_run(lang::to_text(run)));
+      replace_once(page, "<!-- shared -->", shared + script::embed_run(script::to_text(run)));
   if (!is_shell) {
     return fail(Errc::WrongUse,
                 "this HTML file is not Orrery's web app, so a run cannot be embedded in it; run "
@@ -275,12 +275,12 @@ Result<std::string> living_page(std::string_view shell, const std::string& title
 }
 
 std::size_t moment_that_matters(const sim::Timeline& timeline) {
-  const lang::Report report = lang::ViolationLog().report(timeline, false);
+  const script::Report report = script::ViolationLog().report(timeline, false);
   if (!report.steps.empty()) return report.steps[0].position;
   std::size_t position = 0;
-  for (const lang::RecordedCommand& command : lang::record(timeline).commands) {
+  for (const script::RecordedCommand& command : script::record(timeline).commands) {
     if (is_remark(command) && position < timeline.position()) return position + 1;
-    for (const lang::RecordedAction& action : command.actions) position += action.times;
+    for (const script::RecordedAction& action : command.actions) position += action.times;
   }
   return timeline.position();
 }
@@ -305,4 +305,4 @@ std::string data_within(const sim::Timeline& timeline) {
               in_store(timeline.world()), whence);
 }
 
-}  // namespace orrery::lab
+}  // namespace orrery::course

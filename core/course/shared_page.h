@@ -11,7 +11,7 @@
 #include "base/result.h"
 #include "sim/timeline.h"
 
-namespace orrery::lab {
+namespace orrery::course {
 
 // A text-only page of the run, up to the timeline's cursor.
 std::string shared_page(const std::string& title, const sim::Timeline& timeline);
@@ -33,4 +33,4 @@ std::size_t moment_that_matters(const sim::Timeline& timeline);
 // A sentence that warns of data in the run from opened data directories or external clients. Empty if there is none.
 std::string data_within(const sim::Timeline& timeline);
 
-}  // namespace orrery::lab
+}  // namespace orrery::course

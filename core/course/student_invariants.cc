@@ -9,7 +9,7 @@
 #include "script/language/text/encoding.h"
 #include "script/language/text/source_location.h"
 
-namespace orrery::lab {
+namespace orrery::course {
 
 namespace {
 
@@ -19,7 +19,7 @@ constexpr std::string_view kGood = "# good: ";
 Result<KeyTrial> trial_in(const std::string& file) {
   const auto bytes = platform::read_file(file);
   if (!bytes) return fail(bytes.error());
-  const std::string script = lang::utf8_text(*bytes);
+  const std::string script = script::utf8_text(*bytes);
   const std::string first = script.substr(0, script.find('\n'));
   for (const std::string_view mark : {kBad, kGood}) {
     if (!first.starts_with(mark)) continue;
@@ -32,15 +32,15 @@ Result<KeyTrial> trial_in(const std::string& file) {
 }
 
 // The first of the student's invariants that was violated.
-const lang::WatchedInvariant* broken_in(const Play& play) {
+const script::WatchedInvariant* broken_in(const Play& play) {
   const auto& invariants = play.session().interpreter().invariants();
   const auto broken = std::ranges::find_if(
-      invariants, [](const lang::WatchedInvariant& one) { return one.broken_at.has_value(); });
+      invariants, [](const script::WatchedInvariant& one) { return one.broken_at.has_value(); });
   return broken == invariants.end() ? nullptr : &*broken;
 }
 
 Result<TrialResult> try_on(const KeyTrial& trial,
-                           const std::vector<lang::WatchedInvariant>& invariants) {
+                           const std::vector<script::WatchedInvariant>& invariants) {
   auto play = Play::open(trial.file);
   if (!play) return fail(play.error());
   TrialResult out{.trial = trial, .invariant = {}};
@@ -49,12 +49,12 @@ Result<TrialResult> try_on(const KeyTrial& trial,
     const LabScene scene = play->next();
     if (!is_stated && !scene.outcome.error) {
       // One that is broken from the beginning is an error of its own, and found below.
-      for (const lang::WatchedInvariant& one : invariants) {
+      for (const script::WatchedInvariant& one : invariants) {
         (void)play->session().interpreter().add_invariant(one.name, one.invariant);
       }
       is_stated = true;
     }
-    if (const lang::WatchedInvariant* broken = broken_in(*play)) {
+    if (const script::WatchedInvariant* broken = broken_in(*play)) {
       out.invariant = broken->name;
       out.step = *broken->broken_at;
       return out;
@@ -87,7 +87,7 @@ Result<std::vector<KeyTrial>> trials_of(const std::string& folder, std::size_t p
 }
 
 Result<std::vector<TrialResult>> try_invariants(
-    const std::vector<KeyTrial>& trials, const std::vector<lang::WatchedInvariant>& invariants) {
+    const std::vector<KeyTrial>& trials, const std::vector<script::WatchedInvariant>& invariants) {
   std::vector<TrialResult> out;
   for (const KeyTrial& trial : trials) {
     auto verdict = try_on(trial, invariants);
@@ -109,4 +109,4 @@ std::string score_of(const std::vector<TrialResult>& verdicts) {
       count(true, true), count(true, false), count(false, true), count(false, false));
 }
 
-}  // namespace orrery::lab
+}  // namespace orrery::course

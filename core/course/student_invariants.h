@@ -12,7 +12,7 @@
 #include "base/result.h"
 #include "script/console/interpreter.h"
 
-namespace orrery::lab {
+namespace orrery::course {
 
 struct KeyTrial {
   std::string file;
@@ -34,9 +34,9 @@ Result<std::vector<KeyTrial>> trials_of(const std::string& folder, std::size_t p
 
 // Errors: a run that fails even without the student's invariants.
 Result<std::vector<TrialResult>> try_invariants(
-    const std::vector<KeyTrial>& trials, const std::vector<lang::WatchedInvariant>& invariants);
+    const std::vector<KeyTrial>& trials, const std::vector<script::WatchedInvariant>& invariants);
 
 // A sentence that says how many bad runs the invariants catch and how many good runs they flag.
 std::string score_of(const std::vector<TrialResult>& verdicts);
 
-}  // namespace orrery::lab
+}  // namespace orrery::course

@@ -13,7 +13,7 @@
 #include "script/language/text/ascii.h"
 #include "script/language/text/source_location.h"
 
-namespace orrery::lab {
+namespace orrery::course {
 
 namespace {
 
@@ -24,7 +24,7 @@ constexpr std::string_view kHandedTo = "# Handed out to: ";
 constexpr std::string_view kOfLab = "# Lab: ";
 
 bool is_word_letter(char c) {
-  return lang::is_letter(c) || lang::is_digit(c) || c == '_';
+  return script::is_letter(c) || script::is_digit(c) || c == '_';
 }
 
 // The arguments of a `cluster` line, or nothing for any other line.
@@ -91,7 +91,7 @@ void shuffle_choices(std::vector<std::string>& lines, std::size_t question, std:
   while (end < lines.size() && lines[end].starts_with('=')) ++end;
   const bool is_reworded = end < lines.size() && lines[end].starts_with("~ ");
   std::vector<std::string> original;
-  if (is_reworded) original = lang::original_wording(lines[end]);
+  if (is_reworded) original = script::original_wording(lines[end]);
   // The original wording seeds the order, so that a numbered answer keeps its meaning.
   const Dice dice(
       combine(seed, digest_bytes(is_reworded ? "ask " + original.front() : lines[question])));
@@ -102,9 +102,9 @@ void shuffle_choices(std::vector<std::string>& lines, std::size_t question, std:
 }
 
 // Permutes only the members that every cluster in the script has.
-void exchange_members(const std::vector<lang::SourceLine>& lines, Dice& dice, Variation& out) {
+void exchange_members(const std::vector<script::SourceLine>& lines, Dice& dice, Variation& out) {
   std::uint64_t members = 9;
-  for (const lang::SourceLine& line : lines) {
+  for (const script::SourceLine& line : lines) {
     const auto size = cluster_in(line.text);
     if (size) members = std::min(members, std::max<std::uint64_t>(1, leading_number(*size)));
   }
@@ -116,8 +116,8 @@ void exchange_members(const std::vector<lang::SourceLine>& lines, Dice& dice, Va
 }
 
 // vary hello greeting motto
-void choose_words(const std::vector<lang::SourceLine>& lines, Dice& dice, Variation& out) {
-  for (const lang::SourceLine& line : lines) {
+void choose_words(const std::vector<script::SourceLine>& lines, Dice& dice, Variation& out) {
+  for (const script::SourceLine& line : lines) {
     const std::vector<std::string_view> words = words_in(line.text, kBlanks);
     if (words.size() < 2 || words.front() != "vary") continue;
     const std::string_view other = words[1 + dice.below(words.size() - 1)];
@@ -126,15 +126,15 @@ void choose_words(const std::vector<lang::SourceLine>& lines, Dice& dice, Variat
 }
 
 // Follows includes, because worlds may be defined in separate files.
-std::vector<lang::SourceLine> all_lines(const std::string& file, std::string_view bytes) {
-  std::vector<lang::SourceLine> out = lang::lines_of(file, bytes);
-  const std::vector<lang::SourceLine> own = out;
-  for (const lang::SourceLine& line : own) {
+std::vector<script::SourceLine> all_lines(const std::string& file, std::string_view bytes) {
+  std::vector<script::SourceLine> out = script::lines_of(file, bytes);
+  const std::vector<script::SourceLine> own = out;
+  for (const script::SourceLine& line : own) {
     const std::vector<std::string_view> words = words_in(line.text, kBlanks);
     if (words.size() < 2 || words[words.size() - 2] != "include") continue;
     const auto more = platform::read_file(platform::folder_of(file) + std::string(words.back()));
     if (!more) continue;
-    for (lang::SourceLine& one : lang::lines_of(file, *more)) out.push_back(std::move(one));
+    for (script::SourceLine& one : script::lines_of(file, *more)) out.push_back(std::move(one));
   }
   return out;
 }
@@ -170,7 +170,7 @@ std::optional<std::string> student_in(const std::string& file) {
 std::optional<std::string> lab_named_in(const std::string& file) {
   const auto bytes = platform::read_file(file);
   if (!bytes || !bytes->starts_with(kHandedTo)) return std::nullopt;
-  const std::vector<lang::SourceLine> lines = lang::lines_of(file, *bytes);
+  const std::vector<script::SourceLine> lines = script::lines_of(file, *bytes);
   if (lines.size() < 2 || !lines[1].text.starts_with(kOfLab)) return std::nullopt;
   return lines[1].text.substr(kOfLab.size());
 }
@@ -178,7 +178,7 @@ std::optional<std::string> lab_named_in(const std::string& file) {
 Variation variation_for(const std::string& file, std::string_view student, std::string* why) {
   const auto bytes = platform::read_file(file);
   if (student.empty() || !bytes || student_in(file)) return {};
-  const std::vector<lang::SourceLine> lines = all_lines(file, *bytes);
+  const std::vector<script::SourceLine> lines = all_lines(file, *bytes);
   for (std::uint64_t attempt = 0; attempt < kMostTries; ++attempt) {
     Variation out{.seed = combine(digest_bytes(student), attempt), .words = {}};
     Dice dice(out.seed);
@@ -193,4 +193,4 @@ Variation variation_for(const std::string& file, std::string_view student, std::
   return {};
 }
 
-}  // namespace orrery::lab
+}  // namespace orrery::course

@@ -15,7 +15,7 @@
 
 #include "base/result.h"
 
-namespace orrery::lab {
+namespace orrery::course {
 
 struct Variation {
   std::uint64_t seed = 0;                                  // 0 = keep each cluster's own seed
@@ -38,4 +38,4 @@ std::string mark_of(std::string_view student, std::string_view lab);
 std::optional<std::string> student_in(const std::string& file);
 std::optional<std::string> lab_named_in(const std::string& file);
 
-}  // namespace orrery::lab
+}  // namespace orrery::course

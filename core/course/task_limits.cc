@@ -6,17 +6,17 @@
 #include "base/text.h"
 #include "script/language/command_table.h"
 
-namespace orrery::lab {
+namespace orrery::course {
 
 namespace {
 
 // The command that the line is: "put" of "as c2: put hello world1".
-const lang::CommandRow* command_in(std::string_view line) {
+const script::CommandRow* command_in(std::string_view line) {
   while (!line.empty()) {
     const std::size_t end = std::min(line.find(' '), line.size());
     const std::string_view word = line.substr(0, end);
     const bool is_before = word == "quietly" || word == "as" || word.ends_with(':');
-    if (!is_before) return lang::find_command(word);
+    if (!is_before) return script::find_command(word);
     line.remove_prefix(std::min(end + 1, line.size()));
     if (word != "as") continue;
     line.remove_prefix(std::min(line.find(' '), line.size() - 1) + 1);
@@ -24,8 +24,8 @@ const lang::CommandRow* command_in(std::string_view line) {
   return nullptr;
 }
 
-bool is_operation(const lang::CommandRow& row) {
-  return row.group == lang::Group::Fault || (row.group == lang::Group::Client && row.name != "get");
+bool is_operation(const script::CommandRow& row) {
+  return row.group == script::Group::Fault || (row.group == script::Group::Client && row.name != "get");
 }
 
 bool limits_all(const std::string& what) {
@@ -40,7 +40,7 @@ std::uint64_t count_operations(const sim::Timeline& timeline, std::size_t from,
     const sim::Branch& branch = timeline.branches()[at];
     for (const sim::CommandMark& mark : branch.commands) {
       if (mark.at < from || mark.at >= end) continue;
-      const lang::CommandRow* row = command_in(mark.line);
+      const script::CommandRow* row = command_in(mark.line);
       if (row == nullptr) continue;
       out += limits_all(what) ? is_operation(*row) : row->name == what;
     }
@@ -59,4 +59,4 @@ std::string over_limit(const Limit& limit, const sim::Timeline& timeline, std::s
   return text("You used {}, but the task allows at most {}.", what, limit.most);
 }
 
-}  // namespace orrery::lab
+}  // namespace orrery::course

@@ -8,7 +8,7 @@
 
 #include "sim/timeline.h"
 
-namespace orrery::lab {
+namespace orrery::course {
 
 struct Limit {
   std::string what;  // "operations" (or its alias "deeds"), or a command such as "crash"
@@ -19,4 +19,4 @@ struct Limit {
 // string.
 std::string over_limit(const Limit& limit, const sim::Timeline& timeline, std::size_t from);
 
-}  // namespace orrery::lab
+}  // namespace orrery::course

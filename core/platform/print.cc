@@ -34,7 +34,7 @@ void err(const std::string& words) {
 int stopped(const Error& error) {
   const bool colour = wants_colour(StandardStream::Err);
   err((colour ? "\x1b[31morrery:\x1b[0m " : "orrery: ") + error.detail + "\n");
-  return lang::exit_status(error);
+  return script::exit_status(error);
 }
 
 void reserve_standard_streams() {

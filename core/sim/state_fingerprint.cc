@@ -15,7 +15,7 @@ constexpr bool kIsOneOf = (std::is_same_v<T, Ts> || ...);
 template <class T>
 constexpr bool kKnowsNoTime =
     kIsOneOf<T, raft::Raft, wal::Wal, backend::Backend, mvcc::Store, watch::WatchStore,
-             server::Membership, disk::Disk, legacy::Hub>;
+             server::Membership, disk::Disk, v2watch::Hub>;
 
 template <class T>
 constexpr bool kIsOptional = false;

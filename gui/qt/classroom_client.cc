@@ -172,7 +172,7 @@ void ClassroomClient::do_line(const QString& line) {
 }
 
 void ClassroomClient::save(const QString& file) {
-  const std::string run = lang::to_text(lang::record(session_->timeline()));
+  const std::string run = script::to_text(script::record(session_->timeline()));
   const auto saved = platform::write_file(file.toStdString(), run);
   if (!saved) window_->notices().complain(saved.error());
 }

@@ -170,7 +170,7 @@ bool MainWindow::open(const QStringList& paths) {
 void MainWindow::tell_findings() {
   if (session_->findings().isEmpty()) return;
   if (session_->opened_report()) {
-    report().show_report(session_->opened_report(), lab::holds_disks(session_->timeline()));
+    report().show_report(session_->opened_report(), course::holds_disks(session_->timeline()));
     show_view(WindowView::Report);
     return notices_->tell({.words = phrase("A report of etcd's robustness tests is open."),
                            .act = phrase("Show the report"),
@@ -214,7 +214,7 @@ void MainWindow::ask_what_to_open(const QString& folder) {
 void MainWindow::save_run(const std::function<void()>& then) {
   ask_where_to_save(this, {phrase("Save run"), u"my.orrery"_s, phrase("Runs (*.orrery)")},
                     [this, then](const QString& file) {
-                      const QString line = u"save "_s + q(lang::word_text(file.toStdString()));
+                      const QString line = u"save "_s + q(script::word_text(file.toStdString()));
                       if (session_->execute(line) && then) then();
                     });
 }
@@ -224,7 +224,7 @@ void MainWindow::save_script() {
     if (session_->is_busy()) return;
     Result<void> done;
     session_->work(phrase("Writing the script."), [&](const ProgressCallback& progress_callback) {
-      done = lab::write_script(session_->timeline(), file.toStdString(), progress_callback);
+      done = importer::write_script(session_->timeline(), file.toStdString(), progress_callback);
     });
     if (done || done.error().code == Errc::Budget) return;
     notices_->complain(done.error());
@@ -279,8 +279,8 @@ void MainWindow::copy_run() {
   if (session_->is_busy()) return;
   std::string text;
   session_->work(phrase("Copying the run."), [&](const ProgressCallback& progress_callback) {
-    const lang::SavedRun run = lang::record(session_->timeline(), progress_callback);
-    if (progress_callback.lasts(0, 0)) text = lang::to_text(run);
+    const script::SavedRun run = script::record(session_->timeline(), progress_callback);
+    if (progress_callback.lasts(0, 0)) text = script::to_text(run);
   });
   if (text.empty()) return;
   QApplication::clipboard()->setText(q(text));
@@ -340,17 +340,17 @@ void MainWindow::play_script(const QString& path) {
 void MainWindow::watch_function(const QString& run, const QString& why) {
   const auto bytes = platform::read_file(run.toStdString());
   if (!bytes) return notices_->complain(bytes.error());
-  const auto agreed = lab::code::agreed_part(run.toStdString(), *bytes);
+  const auto agreed = course::code::agreed_part(run.toStdString(), *bytes);
   if (!agreed) return notices_->complain(agreed.error());
   const QTemporaryDir folder;
   const QString file = folder.filePath(u"watched.orrery"_s);
   const QString lab = q(session_->lab().source);
-  const auto written = platform::write_file(file.toStdString(), lang::to_text(*agreed));
+  const auto written = platform::write_file(file.toStdString(), script::to_text(*agreed));
   const auto opened = written ? session_->open(file) : fail(written.error());
   if (!opened) return notices_->complain(opened.error());
   show_view(WindowView::Story);
   const auto& lines = session_->branch().commands;
-  const auto begin = std::ranges::find(lines, lab::code::kBegin, &sim::CommandMark::line);
+  const auto begin = std::ranges::find(lines, course::code::kBegin, &sim::CommandMark::line);
   if (begin != lines.end()) session_->scrub(begin->at);
   watched_run_ = session_->runs();
   notices_->tell(

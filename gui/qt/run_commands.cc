@@ -66,10 +66,10 @@ void MainWindow::make_goals() {
 void MainWindow::add_every_command(QMenu* menu) {
   auto* all = menu->addMenu(phrase("All commands"));
   QMenu* group = nullptr;
-  lang::Group shown = lang::Group::Client;
-  for (const lang::CommandRow& row : lang::command_table()) {
+  script::Group shown = script::Group::Client;
+  for (const script::CommandRow& row : script::command_table()) {
     if (group == nullptr || shown != row.group) {
-      group = all->addMenu(q(lang::to_text(row.group)));
+      group = all->addMenu(q(script::to_text(row.group)));
       group->setToolTipsVisible(true);
     }
     shown = row.group;

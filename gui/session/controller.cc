@@ -19,7 +19,7 @@ constexpr std::size_t kSelectionHistory = 200;
 
 Controller::Controller(Policy policy)
     : policy_(policy),
-      own_run_(std::make_unique<lab::FileSession>()),
+      own_run_(std::make_unique<course::FileSession>()),
       run_(own_run_.get()),
       base_(world()) {
   steps_.update(timeline());
@@ -52,8 +52,8 @@ bool Controller::perform(const std::string& line) {
     return false;
   }
   if (lab_.task) note_place();
-  lang::Outcome outcome = run(*command, line);
-  if (const auto* wish = get_if<lang::Guidance>(&outcome.demand)) wish_ = *wish;
+  script::Outcome outcome = run(*command, line);
+  if (const auto* wish = get_if<script::Guidance>(&outcome.demand)) wish_ = *wish;
   if (lab_.task && !wish_) note_operation(*command);
   serve_demand(*command, outcome);
   show(outcome);
@@ -66,23 +66,23 @@ bool Controller::perform(const std::string& line) {
   return !outcome.error.has_value();
 }
 
-lang::Outcome Controller::run(const lang::Command& command, const std::string& line) {
+script::Outcome Controller::run(const script::Command& command, const std::string& line) {
   become_busy();
   run_->interpreter().set_look_up(&Controller::keeps_going, this);
   run_->set_progress_callback(progress_callback());
   run_->grant(capabilities());
-  lang::Outcome outcome = run_->execute(command, line);
+  script::Outcome outcome = run_->execute(command, line);
   busy_ = false;
   return outcome;
 }
 
-void Controller::serve_demand(const lang::Command& command, lang::Outcome& outcome) {
-  if (const auto* wish = get_if<lang::Listen>(&outcome.demand)) {
+void Controller::serve_demand(const script::Command& command, script::Outcome& outcome) {
+  if (const auto* wish = get_if<script::Listen>(&outcome.demand)) {
     const auto done = listen(*wish, run_->interpreter());
-    if (done) outcome.add(lang::Piece::Kind::Output, *done + "\n");
+    if (done) outcome.add(script::Piece::Kind::Output, *done + "\n");
     if (!done) outcome.error = done.error();
   }
-  const lang::Arguments* save = lang::arguments_of(command.body, "save");
+  const script::Arguments* save = script::arguments_of(command.body, "save");
   if (save != nullptr && !outcome.error) {
     saved_length_ = length_of_all();
     saved_to(save->text("FILE"));
@@ -103,8 +103,8 @@ void Controller::say(LineKind kind, const std::string& words) {
   print(kind, words);
 }
 
-void Controller::show(const lang::Outcome& outcome) {
-  for (const lang::Piece& piece : outcome.pieces) {
+void Controller::show(const script::Outcome& outcome) {
+  for (const script::Piece& piece : outcome.pieces) {
     say(kind_of(piece), piece.text.substr(0, piece.text.find_last_not_of('\n') + 1));
   }
   if (outcome.error) complain(*outcome.error);
@@ -139,7 +139,7 @@ void Controller::scrub(std::size_t position) {
   if (busy_) return;
   const Place before = place();
   const std::string line = text("jump {}", std::min(position, branch().length()));
-  const auto jump = lang::parse_command_text("", line);
+  const auto jump = script::parse_command_text("", line);
   if (!jump || run_->execute(*jump, line).error) return;
   moved(before);
 }

@@ -102,7 +102,7 @@ class Controller : public scene::RunFacts {
   // Reopens a lab and replays the recorded commands of the bookmarked part.
   Result<void> return_to(const LabBookmark& left);
   // Grades the record, which takes as long as replaying it.
-  Result<lab::Grade> grade_lab();
+  Result<course::Grade> grade_lab();
   // Replays the recorded attempt at a part and goes to `step`, or to its end if that is 0.
   bool look_back(std::size_t part, std::size_t step);
 
@@ -116,7 +116,7 @@ class Controller : public scene::RunFacts {
   void stop() { stops_ = busy_; }
 
   // -- Queries
-  const lang::Interpreter& interpreter() const { return run_->interpreter(); }
+  const script::Interpreter& interpreter() const { return run_->interpreter(); }
   const sim::Timeline& timeline() const { return interpreter().timeline(); }
   const sim::World& world() const { return timeline().world(); }
   // What views compare world() with: the world before the last action, or the pinned one.
@@ -143,7 +143,7 @@ class Controller : public scene::RunFacts {
   scene::Detail detail() const { return detail_; }
   const LabState& lab() const { return lab_; }
   // The view and the item that the current part of the lab is about.
-  std::optional<lab::Focus> lab_focus() const {
+  std::optional<course::Focus> lab_focus() const {
     return lesson_ ? lesson_->course.parts()[lab_.at].focus : std::nullopt;
   }
   // Whether the part's question about commitIndex is still to be answered.
@@ -175,9 +175,9 @@ class Controller : public scene::RunFacts {
   std::string hash_badge(std::uint32_t member) const;
   // The members' metrics over time, up to the cursor.
   const scene::Series& series() const override { return sampler_.update(timeline()); }
-  lang::CompletionNames names() const { return interpreter().names(); }
-  const std::vector<lang::Breakpoint>& breakpoints() const { return interpreter().breakpoints(); }
-  const std::vector<lang::WatchedInvariant>& invariants() const {
+  script::CompletionNames names() const { return interpreter().names(); }
+  const std::vector<script::Breakpoint>& breakpoints() const { return interpreter().breakpoints(); }
+  const std::vector<script::WatchedInvariant>& invariants() const {
     return interpreter().invariants();
   }
 
@@ -212,11 +212,11 @@ class Controller : public scene::RunFacts {
   virtual void add_to_history(const std::string& /*line*/) {}
   virtual void saved_to(const std::string& /*file*/) {}
   // What the user's commands may do. An opened script or lab gets what for_opened_file() leaves of it.
-  virtual lab::Capabilities capabilities() { return lab::Capabilities::of_user(); }
+  virtual course::Capabilities capabilities() { return course::Capabilities::of_user(); }
   // The API server for external clients. listen() returns what to print, and poll_clients() a line for each request.
-  virtual Result<std::string> listen(const lang::Listen& command, lang::Interpreter& run) = 0;
-  virtual std::vector<std::string> poll_clients(lang::Interpreter& /*run*/) { return {}; }
-  virtual void stop_listening(lang::Interpreter& /*run*/) {}
+  virtual Result<std::string> listen(const script::Listen& command, script::Interpreter& run) = 0;
+  virtual std::vector<std::string> poll_clients(script::Interpreter& /*run*/) { return {}; }
+  virtual void stop_listening(script::Interpreter& /*run*/) {}
 
   // -- What a front end may use
   // Serves waiting external clients without moving a cursor that is in the past.
@@ -238,7 +238,7 @@ class Controller : public scene::RunFacts {
 
   // A run that another one replaced, kept for undo().
   struct PreviousRun {
-    std::unique_ptr<lab::FileSession> run;
+    std::unique_ptr<course::FileSession> run;
     std::unique_ptr<Lesson> lesson;
     LabState lab;
     std::string findings;
@@ -247,10 +247,10 @@ class Controller : public scene::RunFacts {
 
   // -- controller.cc
   bool perform(const std::string& line);
-  lang::Outcome run(const lang::Command& command, const std::string& line);
-  void serve_demand(const lang::Command& command, lang::Outcome& outcome);
+  script::Outcome run(const script::Command& command, const std::string& line);
+  void serve_demand(const script::Command& command, script::Outcome& outcome);
   void say(LineKind kind, const std::string& words);
-  void show(const lang::Outcome& outcome);
+  void show(const script::Outcome& outcome);
   void complain(const Error& error);
   bool refuse(std::string words);
   Place place() const;
@@ -271,43 +271,43 @@ class Controller : public scene::RunFacts {
   static bool keeps_going(void* controller);
   static tl::unexpected<Error> still_busy();
   void become_busy();
-  void begin(std::unique_ptr<lab::FileSession> run, std::unique_ptr<Lesson> lesson = nullptr);
+  void begin(std::unique_ptr<course::FileSession> run, std::unique_ptr<Lesson> lesson = nullptr);
   void set_aside();
   bool bring_back();
   std::size_t length_of_all() const;
   Result<void> open_one(const std::string& path, Stepping stepping);
   Result<void> open_members(const std::vector<std::string>& paths);
   Result<void> open_run(const std::string& file);
-  Result<lang::Outcome> take_over(const std::string& line, std::uint32_t members);
+  Result<script::Outcome> take_over(const std::string& line, std::uint32_t members);
 
   // -- controller_lab.cc
   bool tell_on(std::optional<std::size_t> part);
   bool tell_next();
   bool stop_telling(const Error& why);
-  bool show_scene(const lab::LabScene& scene);
+  bool show_scene(const course::LabScene& scene);
   bool turn_page();
   bool enter_part(std::size_t part);
   void leave_behind();
   void arrive(const Place& before);
   void hand_over();
-  void guide(lang::Guidance wish);
+  void guide(script::Guidance wish);
   void check_task_later();
   void check_task();
   void note_done();
   void note_answer(const std::string& words);
 
   // -- controller_record.cc
-  void take_grade(const lab::Grade& grade);
+  void take_grade(const course::Grade& grade);
   void note_place();
-  void note_operation(const lang::Command& command);
+  void note_operation(const script::Command& command);
 
   Policy policy_;
-  std::unique_ptr<lab::FileSession> own_run_;  // null while a lab is open
+  std::unique_ptr<course::FileSession> own_run_;  // null while a lab is open
   std::unique_ptr<Lesson> lesson_;
-  lab::FileSession* run_;                   // own_run_ or the lab's
+  course::FileSession* run_;                   // own_run_ or the lab's
   std::unique_ptr<PreviousRun> previous_;   // null if it was not worth keeping
   std::unique_ptr<PreviousRun> leaving_;    // becomes previous_ when the next run begins
-  std::unique_ptr<lab::FileSession> left_;  // the student's own run, after the lab moved on
+  std::unique_ptr<course::FileSession> left_;  // the student's own run, after the lab moved on
   std::size_t saved_length_ = 0;            // of all branches
   std::uint64_t runs_ = 0;
   std::uint64_t timelines_ = 0;  // the interpreter's count when the caches below were started
@@ -335,7 +335,7 @@ class Controller : public scene::RunFacts {
   LabState lab_;
   bool keeps_records_ = false;
   bool is_task_check_due_ = false;
-  std::optional<lang::Guidance> wish_;  // what the line being executed asks of the lab
+  std::optional<script::Guidance> wish_;  // what the line being executed asks of the lab
 
   bool busy_ = false;
   bool stops_ = false;

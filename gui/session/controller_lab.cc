@@ -85,23 +85,23 @@ bool Controller::stop_telling(const Error& why) {
   return false;
 }
 
-bool Controller::show_scene(const lab::LabScene& scene) {
-  if (const auto* ask = get_if<lang::Ask>(&scene.outcome.demand)) {
+bool Controller::show_scene(const course::LabScene& scene) {
+  if (const auto* ask = get_if<script::Ask>(&scene.outcome.demand)) {
     lab_.question = *ask;
     ++lab_.asked;
     return false;
   }
-  if (holds_alternative<lang::Say>(scene.command.body)) {
+  if (holds_alternative<script::Say>(scene.command.body)) {
     lab_.said = trimmed(words_said(scene.outcome));
     if (!lesson_->plays_way) lesson_->told.push_back(lab_.said);
     return false;
   }
-  if (lang::arguments_of(scene.command.body, "task") != nullptr) {
+  if (script::arguments_of(scene.command.body, "task") != nullptr) {
     lab_.given = trimmed(task_given(scene.outcome));
   }
   // In a student's variant, `vary` begins with the chosen word, which may be the answer.
-  if (lang::arguments_of(scene.command.body, "vary") != nullptr) return true;
-  say(LineKind::Command, lang::with_rules_hidden(scene.line));
+  if (script::arguments_of(scene.command.body, "vary") != nullptr) return true;
+  say(LineKind::Command, script::with_rules_hidden(scene.line));
   show(scene.outcome);
   return true;
 }
@@ -153,20 +153,20 @@ void Controller::answer_lab(std::uint32_t choice) {
   lab_.answer = choice;
   lab_.typed.clear();
   if (choice != 0 && choice == lab_.question->right) ++lab_.right;
-  note_answer(choice == 0 ? std::string(lab::kNoAnswer) : std::to_string(choice));
+  note_answer(choice == 0 ? std::string(course::kNoAnswer) : std::to_string(choice));
 }
 
 void Controller::answer_lab_in_words(std::string_view words) {
   if (!lab_.waits_for_answer() || trimmed(words).empty()) return;
   lab_.answer = 1;
   lab_.typed = trimmed(words);
-  if (lang::is_right(*lab_.question, lab_.typed)) ++lab_.right;
+  if (script::is_right(*lab_.question, lab_.typed)) ++lab_.right;
   note_answer(lab_.typed);
 }
 
 void Controller::note_answer(const std::string& words) {
   if (lesson_->stepping == Stepping::Reader && !lab_.shows_way) {
-    lesson_->record.add(lab::answer_line(*lab_.question, words));
+    lesson_->record.add(course::answer_line(*lab_.question, words));
     if (lesson_->course.parts()[lab_.at].asks) lesson_->course.answer(words);
   }
   notify(Change::Lab);
@@ -178,7 +178,7 @@ void Controller::note_answer(const std::string& words) {
 void Controller::leave_behind() {
   stop_listening(run_->interpreter());
   if (!has_strayed_) return;
-  if (!lab_.task) left_ = std::make_unique<lab::FileSession>(*run_);
+  if (!lab_.task) left_ = std::make_unique<course::FileSession>(*run_);
   undo_stack_.clear();
   is_another_run_ = true;
 }
@@ -204,7 +204,7 @@ void Controller::arrive(const Place& before) {
 void Controller::hand_over() {
   lab_.task = TaskState{.is_kept = lab_.done[lab_.at]};
   const bool costs = lab_.has_points && !lab_.task->is_kept;
-  if (costs) lab_.task->worth = lab::task_worth(lesson_->course);
+  if (costs) lab_.task->worth = course::task_worth(lesson_->course);
   lab_.said = joined_lines(lesson_->told);
   lab_.shows_way = false;
   lesson_->plays_way = false;
@@ -254,10 +254,10 @@ bool Controller::return_to_done() {
 }
 
 // Handles `again`, `show me` and `continue` typed in the console.
-void Controller::guide(lang::Guidance wish) {
-  if (wish == lang::Guidance::Again) {
+void Controller::guide(script::Guidance wish) {
+  if (wish == script::Guidance::Again) {
     begin_task_again();
-  } else if (wish == lang::Guidance::ShowMe) {
+  } else if (wish == script::Guidance::ShowMe) {
     show_way();
   } else {
     continue_lab();
@@ -277,8 +277,8 @@ void Controller::check_task_later() {
 void Controller::check_task() {
   if (!lab_.task) return;
   TaskState now = *lab_.task;
-  lab::Course& course = lesson_->course;
-  const lab::Part& part = course.parts()[lab_.at];
+  course::Course& course = lesson_->course;
+  const course::Part& part = course.parts()[lab_.at];
   if (part.goals.empty() && part.trials.empty() && !part.asks) {
     now.state = TaskState::State::Free;
   } else if (course.is_reached()) {

@@ -15,9 +15,9 @@ namespace orrery::gui {
 namespace {
 
 // Whether an earlier visit completed the part. A part with nothing to check only needs one command.
-bool was_done(const lab::Part& part, const lab::PartRecord& record) {
-  const auto is_operation = [](const lang::Command& one) {
-    return lang::arguments_of(one.body, "answer") == nullptr;
+bool was_done(const course::Part& part, const course::PartRecord& record) {
+  const auto is_operation = [](const script::Command& one) {
+    return script::arguments_of(one.body, "answer") == nullptr;
   };
   const bool is_free = part.goals.empty() && part.trials.empty() && !part.asks;
   return record.is_reached() || (is_free && record.hints == 0 &&
@@ -27,9 +27,9 @@ bool was_done(const lab::Part& part, const lab::PartRecord& record) {
 }
 
 // Checks the invariants over the whole run, so that violations show as soon as it is open. The cursor stays.
-void look_through(lab::FileSession& run, const ProgressCallback& progress_callback) {
+void look_through(course::FileSession& run, const ProgressCallback& progress_callback) {
   constexpr std::size_t kAtOnce = 500;  // steps
-  lang::Interpreter& at = run.interpreter();
+  script::Interpreter& at = run.interpreter();
   const std::size_t end = at.timeline().position();
   for (std::size_t next = 0; next < end && progress_callback.lasts(next, end); next += kAtOnce) {
     if (!at.go_to(next)) break;
@@ -48,7 +48,7 @@ bool is_large(const sim::World& world) {
 
 }  // namespace
 
-void Controller::begin(std::unique_ptr<lab::FileSession> run, std::unique_ptr<Lesson> lesson) {
+void Controller::begin(std::unique_ptr<course::FileSession> run, std::unique_ptr<Lesson> lesson) {
   stop_listening(run_->interpreter());
   if (leaving_) {
     leaving_->run = std::move(own_run_);
@@ -122,7 +122,7 @@ void Controller::begin_again() {
   if (busy_) return;
   set_aside();
   lab_ = {};
-  begin(std::make_unique<lab::FileSession>());
+  begin(std::make_unique<course::FileSession>());
 }
 
 Result<void> Controller::open_lab(const std::string& path, Stepping stepping,
@@ -130,13 +130,13 @@ Result<void> Controller::open_lab(const std::string& path, Stepping stepping,
   if (busy_) return still_busy();
   auto lab = find_lab(path);
   if (!lab) return fail(lab.error());
-  Result<lab::LabRecord> given;
-  if (!record_file.empty()) given = lab::LabRecord::open(record_file, lab->record_name());
+  Result<course::LabRecord> given;
+  if (!record_file.empty()) given = course::LabRecord::open(record_file, lab->record_name());
   if (!given) return fail(given.error());
-  auto course = lab::Course::open(lab->source, given->student());
+  auto course = course::Course::open(lab->source, given->student());
   if (!course) return fail(course.error());
   lab->parts.clear();
-  for (const lab::Part& part : course->parts()) {
+  for (const course::Part& part : course->parts()) {
     lab->parts.push_back(part.name.empty() ? lab->name : part.name);
   }
   auto lesson = std::make_unique<Lesson>(Lesson{.course = std::move(*course)});
@@ -148,7 +148,7 @@ Result<void> Controller::open_lab(const std::string& path, Stepping stepping,
   std::string trouble;
   if (lesson->stepping == Stepping::Reader && keeps_records_ && record_file.empty()) {
     std::string told;
-    auto record = lab::LabRecord::open_usual(lab->record_name(), told);
+    auto record = course::LabRecord::open_usual(lab->record_name(), told);
     if (record) lesson->record = std::move(*record);
     trouble = record ? told : record.error().detail;
   }
@@ -213,16 +213,16 @@ std::string Controller::work_words() const {
 }
 
 // Runs the line in a new session, so that the current run is replaced only if it succeeds.
-Result<lang::Outcome> Controller::take_over(const std::string& line, std::uint32_t members) {
-  auto run = std::make_unique<lab::FileSession>();
+Result<script::Outcome> Controller::take_over(const std::string& line, std::uint32_t members) {
+  auto run = std::make_unique<course::FileSession>();
   run->grant(capabilities());
-  lang::Cluster new_world;
+  script::Cluster new_world;
   new_world.members = members;
-  const lang::Command cluster{.place = {}, .body = new_world};
-  run->execute(cluster, lang::to_text(cluster.body));
-  const auto command = lang::parse_command_text("", line);
+  const script::Command cluster{.place = {}, .body = new_world};
+  run->execute(cluster, script::to_text(cluster.body));
+  const auto command = script::parse_command_text("", line);
   if (!command) return fail(command.error());
-  lang::Outcome outcome;
+  script::Outcome outcome;
   work("Opening.", [&](const ProgressCallback& progress_callback) {
     run->set_progress_callback(progress_callback);
     run->interpreter().set_look_up(&Controller::keeps_going, this);
@@ -247,18 +247,18 @@ Result<void> Controller::open(const std::vector<std::string>& paths, Stepping st
 
 Result<void> Controller::open_members(const std::vector<std::string>& paths) {
   std::string line = "open";
-  for (const std::string& path : paths) line += " " + lang::word_text(path);
+  for (const std::string& path : paths) line += " " + script::word_text(path);
   const auto opened = take_over(line, 1);
   if (!opened) return fail(opened.error());
   // The first line that `open` prints is its verdict.
   const auto first =
-      std::ranges::find(opened->pieces, lang::Piece::Kind::Output, &lang::Piece::kind);
+      std::ranges::find(opened->pieces, script::Piece::Kind::Output, &script::Piece::kind);
   if (first != opened->pieces.end()) findings_ = first->text.substr(0, first->text.find('\n'));
   return {};
 }
 
 Result<void> Controller::open_run(const std::string& file) {
-  const auto opened = take_over("load " + lang::word_text(file), 3);
+  const auto opened = take_over("load " + script::word_text(file), 3);
   if (!opened) return fail(opened.error());
   // The fuzzer ends a run with a comment that says what it found.
   const auto& lines = branch().commands;
@@ -269,13 +269,13 @@ Result<void> Controller::open_run(const std::string& file) {
 }
 
 Result<void> Controller::open_one(const std::string& path, Stepping stepping) {
-  const bool is_run = lang::names_saved_run(path);
+  const bool is_run = script::names_saved_run(path);
   if (is_run) return open_run(path);
   const bool is_file = platform::file_exists(path);
   const bool is_folder = platform::folder_exists(path);
   const bool is_script = is_file && path.ends_with(".crank");
   const bool is_lab = is_folder && platform::file_exists(path + "/scenario.crank");
-  if (!is_script && !is_lab && lab::holds_members(path)) return open_members({path});
+  if (!is_script && !is_lab && importer::holds_members(path)) return open_members({path});
   if (!is_file && !is_folder && path.find('/') != std::string::npos) {
     return fail(Errc::WrongUse, path + ": there is no such file or folder");
   }

@@ -11,8 +11,8 @@ namespace orrery::gui {
 // Brings the record up to the cursor, which may have been dragged or be in a replayed attempt.
 void Controller::note_place() {
   Lesson& at = *lesson_;
-  for (const lang::Command& one : std::exchange(at.earlier, {})) {
-    at.record.add(lang::to_text(one.body));
+  for (const script::Command& one : std::exchange(at.earlier, {})) {
+    at.record.add(script::to_text(one.body));
   }
   const Stand now = stand();
   if (at.noted == now) return;
@@ -21,10 +21,10 @@ void Controller::note_place() {
   at.noted = now;
 }
 
-void Controller::note_operation(const lang::Command& command) {
-  const auto body = lang::without_passwords(command.body, world());
+void Controller::note_operation(const script::Command& command) {
+  const auto body = script::without_passwords(command.body, world());
   if (!body) return;
-  lesson_->record.add(lang::to_text(*body));
+  lesson_->record.add(script::to_text(*body));
   lesson_->has_operations = true;
   lab_.task->is_left = false;
   // A command that the user stopped runs to its end in a replay, so the next note_place() must record a jump.
@@ -38,13 +38,13 @@ void Controller::keep_record() {
   if (!kept) say(LineKind::Error, kept.error().detail);
 }
 
-Result<lab::Grade> Controller::grade_lab() {
+Result<course::Grade> Controller::grade_lab() {
   if (busy_) return still_busy();
   if (!lesson_) return fail(Errc::WrongUse, "no lab is open");
   if (lab_.task && lesson_->has_operations) note_place();
   keep_record();
   become_busy();
-  auto grade = lab::grade(lesson_->course, lesson_->record);
+  auto grade = course::grade(lesson_->course, lesson_->record);
   if (grade) take_grade(*grade);
   busy_ = false;
   notify(Change::WorkEnded);
@@ -52,10 +52,10 @@ Result<lab::Grade> Controller::grade_lab() {
   return grade;
 }
 
-void Controller::take_grade(const lab::Grade& grade) {
+void Controller::take_grade(const course::Grade& grade) {
   lesson_->graded = grade.parts;
   for (std::size_t i = 0; i < std::min(grade.parts.size(), lab_.done.size()); ++i) {
-    const lab::PartGrade& one = grade.parts[i];
+    const course::PartGrade& one = grade.parts[i];
     if (one.most > 0 && one.points == one.most) lab_.done[i] = true;
   }
 }
@@ -65,7 +65,7 @@ bool Controller::look_back(std::size_t part, std::size_t step) {
   keep_record();
   // A step number from a grade refers to the attempt that was graded, which need not be the latest.
   const bool is_graded = step > 0 && part < lesson_->graded.size();
-  const std::vector<lang::Command> done =
+  const std::vector<script::Command> done =
       lesson_->record.commands_of(part, is_graded ? lesson_->graded[part].attempt : 0);
   const Place before = place();
   leave_behind();
@@ -80,7 +80,7 @@ bool Controller::look_back(std::size_t part, std::size_t step) {
   lab_.question.reset();
   if (goes_on) {
     hand_over();
-    lab::play_again(lesson_->course, done);
+    course::play_again(lesson_->course, done);
     lesson_->noted = stand();
     lesson_->earlier = done;
   }

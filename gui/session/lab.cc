@@ -22,7 +22,7 @@ std::string base_name(const std::string& path) {
 // The first clause of an opening comment, if it is short enough; otherwise the file's name.
 std::string title_of_script(const std::string& path) {
   constexpr std::ptrdiff_t kLongestTitle = 80;  // characters
-  const std::string script = lang::utf8_text(platform::read_file(path).value_or(""));
+  const std::string script = script::utf8_text(platform::read_file(path).value_or(""));
   std::string_view title = trimmed(script);
   if (!title.starts_with('#')) return base_name(path);
   title = trimmed(title.substr(std::min(title.find_first_not_of('#'), title.size())));
@@ -52,7 +52,7 @@ std::optional<NumberedHeading> numbered_heading(std::string_view line, std::stri
 }  // namespace
 
 std::string LabState::record_name() const {
-  const auto found = lab::find_lab(source, {});
+  const auto found = course::find_lab(source, {});
   return found ? found->record_name() : title;
 }
 
@@ -79,7 +79,7 @@ LabState parse_lab_headings(std::string title, std::string_view markdown) {
 
 std::optional<LabState> find_next_lab(const LabProgress& lab) {
   const std::string parent = platform::folder_of(without_slash(lab.source));
-  for (const lab::Lab& one : lab::labs_in(parent.empty() ? "." : without_slash(parent))) {
+  for (const course::Lab& one : course::labs_in(parent.empty() ? "." : without_slash(parent))) {
     if (one.number <= lab.number) continue;
     const auto next = find_lab(one.folder);
     if (next) return *next;
@@ -94,10 +94,10 @@ Result<LabState> find_lab(const std::string& path) {
     script.source = wanted;
     return script;
   }
-  const auto found = lab::find_lab(wanted, lab::all_labs());
+  const auto found = course::find_lab(wanted, course::all_labs());
   if (!found) return fail(found.error());
   LabState lab = parse_lab_headings(
-      base_name(found->folder), lang::utf8_text(platform::read_file(found->text()).value_or("")));
+      base_name(found->folder), script::utf8_text(platform::read_file(found->text()).value_or("")));
   lab.source = found->folder;
   return lab;
 }

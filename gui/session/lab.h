@@ -45,7 +45,7 @@ struct LabProgress {
 
   std::size_t at = 0;    // the current part
   std::size_t told = 0;  // incremented whenever the lab has something new to show
-  std::optional<lang::Ask> question;
+  std::optional<script::Ask> question;
   std::optional<std::uint32_t> answer;  // the choice, from 1; 0 if the student did not guess
   std::string typed;                    // the answer to a question without choices
   std::optional<TaskState> task;        // set during the student's turn

@@ -15,9 +15,9 @@
 namespace orrery::gui {
 
 struct Lesson {
-  lab::Course course;
+  course::Course course;
   Stepping stepping = Stepping::Script;
-  lab::LabRecord record = {};
+  course::LabRecord record = {};
   bool plays_way = false;              // the reference solution is playing
   bool is_part_over = false;           // Continue goes to the next part
   bool has_operations = false;         // the student has run a command in this part
@@ -25,8 +25,8 @@ struct Lesson {
   std::vector<std::string> told = {};  // this part's narration before the student's turn
   Stand noted = {};                    // where replaying the record leads
   // The commands of an earlier attempt that is being viewed. They are recorded along with the first new command.
-  std::vector<lang::Command> earlier = {};
-  std::vector<lab::PartGrade> graded = {};  // the most recent grade
+  std::vector<script::Command> earlier = {};
+  std::vector<course::PartGrade> graded = {};  // the most recent grade
 
   bool has_acts() const { return has_operations || !earlier.empty(); }
 };

@@ -77,33 +77,33 @@ std::vector<SmallerStep> steps_along(const sim::Timeline& timeline,
   return out;
 }
 
-LineKind kind_of(const lang::Piece& piece) {
-  if (piece.kind == lang::Piece::Kind::Output) return LineKind::Output;
-  return piece.kind == lang::Piece::Kind::Error ? LineKind::Error : LineKind::Note;
+LineKind kind_of(const script::Piece& piece) {
+  if (piece.kind == script::Piece::Kind::Output) return LineKind::Output;
+  return piece.kind == script::Piece::Kind::Error ? LineKind::Error : LineKind::Note;
 }
 
-Result<lang::Command> parse_typed(const std::string& line) {
-  const lang::SourceLine first{std::string(kTyped), 1, line.substr(0, line.find('\n'))};
-  if (auto checked = lang::refuse_shell_syntax(first); !checked) return fail(checked.error());
-  return lang::parse_command_text(kTyped, line);
+Result<script::Command> parse_typed(const std::string& line) {
+  const script::SourceLine first{std::string(kTyped), 1, line.substr(0, line.find('\n'))};
+  if (auto checked = script::refuse_shell_syntax(first); !checked) return fail(checked.error());
+  return script::parse_command_text(kTyped, line);
 }
 
 std::string complaint_of(const Error& error) {
-  const auto place = lang::place_of(error);
+  const auto place = script::place_of(error);
   const bool is_typed = place && place->file == kTyped;
-  return is_typed ? error.detail.substr(lang::to_text(*place).size() + 2) : error.detail;
+  return is_typed ? error.detail.substr(script::to_text(*place).size() + 2) : error.detail;
 }
 
-std::string words_said(const lang::Outcome& outcome) {
+std::string words_said(const script::Outcome& outcome) {
   std::string out;
-  for (const lang::Piece& piece : outcome.pieces) {
-    if (piece.kind == lang::Piece::Kind::Say) out += piece.text;
+  for (const script::Piece& piece : outcome.pieces) {
+    if (piece.kind == script::Piece::Kind::Say) out += piece.text;
   }
   while (out.ends_with('\n')) out.pop_back();
   return out;
 }
 
-std::string task_given(const lang::Outcome& outcome) {
+std::string task_given(const script::Outcome& outcome) {
   constexpr std::string_view kMark = "Task: ";
   const std::string said = words_said(outcome);
   return said.starts_with(kMark) ? said.substr(kMark.size()) : said;

@@ -53,13 +53,13 @@ std::vector<SmallerStep> steps_along(const sim::Timeline& timeline,
 
 enum class LineKind : std::uint8_t { Command, Output, Error, Note };
 
-LineKind kind_of(const lang::Piece& piece);
-Result<lang::Command> parse_typed(const std::string& line);
+LineKind kind_of(const script::Piece& piece);
+Result<script::Command> parse_typed(const std::string& line);
 // Omits the source location of a typed line, which is shown right above; a location in a script is kept.
 std::string complaint_of(const Error& error);
 
 // The text of a lab's `say` or `task`, with its expressions evaluated.
-std::string words_said(const lang::Outcome& outcome);
-std::string task_given(const lang::Outcome& outcome);
+std::string words_said(const script::Outcome& outcome);
+std::string task_given(const script::Outcome& outcome);
 
 }  // namespace orrery::gui

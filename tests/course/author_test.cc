@@ -20,7 +20,7 @@
 #include "platform/files.h"
 #include "platform/user_directories.h"
 
-namespace orrery::lab {
+namespace orrery::course {
 namespace {
 
 namespace fs = std::filesystem;
@@ -128,7 +128,7 @@ TEST_F(Author, StudentsWorldsDifferAndTheirTasksDoNot) {
     EXPECT_EQ(course->parts().size(), 2U);
     std::string said;
     ASSERT_TRUE(course->begin(1, [&](const LabScene& scene) {
-      for (const lang::Piece& piece : scene.outcome.pieces) said += piece.text;
+      for (const script::Piece& piece : scene.outcome.pieces) said += piece.text;
     }));
     leaders.insert(said.substr(said.find("own. "), 7));
     worlds.insert(course->session().interpreter().world().digest());
@@ -281,4 +281,4 @@ TEST(Cohort, ACellSaysWhetherAPartWasDoneWholeHalfOrNotAtAll) {
 }
 
 }  // namespace
-}  // namespace orrery::lab
+}  // namespace orrery::course

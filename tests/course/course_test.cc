@@ -9,7 +9,7 @@
 #include "script/language/parser.h"
 #include "source_dir.h"
 
-namespace orrery::lab {
+namespace orrery::course {
 namespace {
 
 const std::string kHere = ORRERY_SOURCE_DIR;
@@ -24,9 +24,9 @@ Course open_course(const std::string& what) {
 void unseen(const LabScene& /*scene*/) {}
 
 void type(Course& course, const std::string& line) {
-  const auto command = lang::parse_command_text("console", line);
+  const auto command = script::parse_command_text("console", line);
   ASSERT_TRUE(command) << command.error().detail;
-  const lang::Outcome outcome = course.session().execute(*command, line);
+  const script::Outcome outcome = course.session().execute(*command, line);
   EXPECT_FALSE(outcome.error) << line << ": " << outcome.error->detail;
 }
 
@@ -42,7 +42,7 @@ TEST_P(EachLab, HasTasksThatAreToBeDoneAndCanBeDone) {
     EXPECT_TRUE(has_aim || there.asks);
     int questions = 0;
     const auto begun = course.begin(part, [&](const LabScene& scene) {
-      questions += holds_alternative<lang::Ask>(scene.outcome.demand) ? 1 : 0;
+      questions += holds_alternative<script::Ask>(scene.outcome.demand) ? 1 : 0;
     });
     ASSERT_TRUE(begun) << begun.error().detail;
     EXPECT_LE(questions, 1) << "the first `answer` of a record is that of the one question";
@@ -187,4 +187,4 @@ TEST(Course, AScriptWithoutTasksIsTheStudentsFromItsFirstWorldOn) {
 }
 
 }  // namespace
-}  // namespace orrery::lab
+}  // namespace orrery::course

@@ -8,7 +8,7 @@
 #include "course/crash_sweep.h"
 #include "tests/sim/cluster.h"
 
-namespace orrery::lab {
+namespace orrery::course {
 namespace {
 
 using sim::testing::caught_up;
@@ -161,4 +161,4 @@ INSTANTIATE_TEST_SUITE_P(Releases, EveryFeature,
                          });
 
 }  // namespace
-}  // namespace orrery::lab
+}  // namespace orrery::course

@@ -8,11 +8,11 @@
 #include "course/scoring/unmet_goals.h"
 #include "source_dir.h"
 
-namespace orrery::lab {
+namespace orrery::course {
 namespace {
 
 std::string wish(std::string_view condition) {
-  const auto read = lang::parse_invariant(condition);
+  const auto read = script::parse_invariant(condition);
   EXPECT_TRUE(read) << condition;
   return wish_of(*read);
 }
@@ -39,12 +39,12 @@ TEST(GoalText, AreSentencesForAllThatTheLabsAskFor) {
     const auto course = Course::open(lab.folder);
     ASSERT_TRUE(course) << lab.name;
     for (const Part& part : course->parts()) {
-      for (const lang::Expression& goal : part.goals) {
-        for (const lang::Expression& one : conditions_in(goal)) {
+      for (const script::Expression& goal : part.goals) {
+        for (const script::Expression& one : conditions_in(goal)) {
           const std::string words = wish_of(one);
           ++seen;
           for (const char* mark : {"==", "!=", "(m", "m.", "w.", "  ", "this"}) {
-            EXPECT_EQ(words.find(mark), std::string::npos) << lang::to_text(one) << ": " << words;
+            EXPECT_EQ(words.find(mark), std::string::npos) << script::to_text(one) << ": " << words;
           }
         }
       }
@@ -54,4 +54,4 @@ TEST(GoalText, AreSentencesForAllThatTheLabsAskFor) {
 }
 
 }  // namespace
-}  // namespace orrery::lab
+}  // namespace orrery::course

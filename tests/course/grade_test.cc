@@ -12,7 +12,7 @@
 #include "source_dir.h"
 #include "tests/course/played.h"
 
-namespace orrery::lab {
+namespace orrery::course {
 namespace {
 
 Grade graded(std::string_view record) {
@@ -23,7 +23,7 @@ Grade graded(std::string_view record) {
   const auto read = LabRecord::open(file);
   EXPECT_TRUE(course && read);
   ::unlink(file.c_str());
-  const auto grade = lab::grade(std::move(*course), *read);
+  const auto grade = course::grade(std::move(*course), *read);
   EXPECT_TRUE(grade) << grade.error().detail;
   return *grade;
 }
@@ -88,7 +88,7 @@ TEST(Grade, WhoOnlyWaitsHasNothingInAnyLab) {
       waiting.begin(part);
       waiting.add("settle");
     }
-    const auto grade = lab::grade(std::move(*course), waiting);
+    const auto grade = course::grade(std::move(*course), waiting);
     ASSERT_TRUE(grade) << lab.name;
     EXPECT_EQ(grade->points(), 0U) << lab.name << ": " << points_of(*grade);
   }
@@ -125,7 +125,7 @@ TEST(Reasons, AFactIsToldOfEveryMemberAndWithWhatItWasAskedFor) {
   const sim::Timeline run = played({"cluster 3", "campaign n1", "until leader == n1 within 5s",
                                     "put a 1", "settle", "crash n3"});
   const auto facts = [&](std::string_view condition) {
-    return facts_behind(*lang::parse_invariant(condition), run.world());
+    return facts_behind(*script::parse_invariant(condition), run.world());
   };
 
   EXPECT_EQ(facts("n1.value(\"a\") == \"2\""), "Value of a: 1 at n1 and n2, unknown at n3.");
@@ -149,4 +149,4 @@ TEST(Grade, DifferentMistakesLoseDifferentPoints) {
 }
 
 }  // namespace
-}  // namespace orrery::lab
+}  // namespace orrery::course

@@ -15,7 +15,7 @@
 #include "course/gradebook/test_reports.h"
 #include "platform/files.h"
 
-namespace orrery::lab {
+namespace orrery::course {
 namespace {
 
 namespace fs = std::filesystem;
@@ -430,4 +430,4 @@ TEST(Untouched, IsAFileInWhichNobodyHasWrittenCode) {
 }
 
 }  // namespace
-}  // namespace orrery::lab
+}  // namespace orrery::course

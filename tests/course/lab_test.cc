@@ -14,7 +14,7 @@
 #include "script/console/runs/run_file.h"
 #include "source_dir.h"
 
-namespace orrery::lab {
+namespace orrery::course {
 namespace {
 
 const std::string kRoot = ORRERY_SOURCE_DIR;
@@ -26,7 +26,7 @@ Play open(const std::string& file) {
 }
 
 Play play_text(std::string_view text) {
-  auto script = lang::read_script("t.crank", text);
+  auto script = script::read_script("t.crank", text);
   EXPECT_TRUE(script) << script.error().detail;
   Play play(std::move(*script));
   play.session().grant(Capabilities::of_user());
@@ -44,7 +44,7 @@ Told tell(Play& play) {
   Told told;
   while (!play.done()) {
     const LabScene scene = play.next();
-    told.output += lang::output_of(scene.outcome);
+    told.output += script::output_of(scene.outcome);
     told.narration += narrate(scene, {.colour = false, .width = 80});
     told.json += json_line(scene, play.session().interpreter().world());
     told.error = scene.outcome.error;
@@ -67,7 +67,7 @@ TEST(Narration, OnATerminalHelpAndWhyBreakBetweenWords) {
         << fit;
     if (scene.line != "help" && scene.line != "why") continue;
     if (whole != fit) ++broken;
-    for (const lang::SourceLine& line : lang::lines_of("", fit)) {
+    for (const script::SourceLine& line : script::lines_of("", fit)) {
       EXPECT_LE(line.text.size(), 50U) << line.text;
     }
   }
@@ -123,14 +123,14 @@ TEST(FirstWatch, SavedTwiceIsTheSameFileAndReplays) {
   const auto saved = [] {
     Play play = open(kRoot + "/labs/01-first-watch/scenario.crank");
     tell(play);
-    return lang::to_text(lang::record(play.session().interpreter().timeline()));
+    return script::to_text(script::record(play.session().interpreter().timeline()));
   };
   const std::string text = saved();
   EXPECT_EQ(saved(), text);
 
-  const auto run = lang::read_run("a.orrery", text);
+  const auto run = script::read_run("a.orrery", text);
   ASSERT_TRUE(run) << run.error().detail;
-  const auto again = lang::replay("a.orrery", *run);
+  const auto again = script::replay("a.orrery", *run);
   EXPECT_TRUE(again) << again.error().detail;
 }
 
@@ -162,12 +162,12 @@ TEST(Play, EachBlockExpectsItsOwnOutput) {
 
 TEST(Play, RewriteTakesOverWhatIsPrintedUnlessACommandFails) {
   const auto rewritten = [](std::string_view text) {
-    return rewrite(*lang::read_script("t.crank", text));
+    return rewrite(*script::read_script("t.crank", text));
   };
 
   const auto good = rewritten("cluster 3\nput a b\n----\nold\n");
   ASSERT_TRUE(good) << good.error().detail;
-  EXPECT_EQ(lang::to_text(*good), "cluster 3\nput a b\n----\nOK\n");
+  EXPECT_EQ(script::to_text(*good), "cluster 3\nput a b\n----\nOK\n");
   const auto bad = rewritten("cluster 3\nexpect n1.rev == 9\n");
   ASSERT_FALSE(bad);
   EXPECT_TRUE(bad.error().detail.starts_with("t.crank:2:1: ")) << bad.error().detail;
@@ -202,9 +202,9 @@ TEST(Narration, WrapsWhatIsSaidAndKeepsWhatIsPrinted) {
 }
 
 TEST(Narration, ErrorsAreRedAndNotesStandBack) {
-  lang::Outcome outcome;
-  outcome.add(lang::Piece::Kind::Note, "n1 leads\nn2 follows\n");
-  outcome.add(lang::Piece::Kind::Error, "Error: no\n");
+  script::Outcome outcome;
+  outcome.add(script::Piece::Kind::Note, "n1 leads\nn2 follows\n");
+  outcome.add(script::Piece::Kind::Error, "Error: no\n");
 
   EXPECT_EQ(narrate(outcome, Style()), "    n1 leads\n    n2 follows\nError: no\n");
   EXPECT_TRUE(narrate(outcome, {.colour = true}).ends_with("\x1b[31mError: no\x1b[0m\n"));
@@ -227,7 +227,7 @@ TEST(Narration, ALandmarkHasItsReasonTheFirstTwoTimes) {
 }
 
 TEST(Narration, QuestionsShowTheirAnswer) {
-  const lang::Ask ask{
+  const script::Ask ask{
       .question = "Which?", .choices = {"this", "that"}, .right = 2, .explanation = "Because."};
   const Style plain;
 
@@ -239,4 +239,4 @@ TEST(Narration, QuestionsShowTheirAnswer) {
 }
 
 }  // namespace
-}  // namespace orrery::lab
+}  // namespace orrery::course

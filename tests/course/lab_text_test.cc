@@ -14,7 +14,7 @@
 #include "script/language/parser.h"
 #include "source_dir.h"
 
-namespace orrery::lab {
+namespace orrery::course {
 namespace {
 
 constexpr int kMostPresses = 15;
@@ -25,8 +25,8 @@ class SteppingStudent {
  public:
   explicit SteppingStudent(Course& course) : course_(course), task_(run().task_words()) {}
 
-  void follow(const lang::Command& command) {
-    std::string line = lang::to_text(command.body);
+  void follow(const script::Command& command) {
+    std::string line = script::to_text(command.body);
     if (line.starts_with("quietly ")) line.erase(0, line.find(' ') + 1);
     const std::string verb(first_word(line));
     if (verb == "until") return wait_for(line);
@@ -41,14 +41,14 @@ class SteppingStudent {
   int presses() const { return presses_; }
 
  private:
-  lang::Interpreter& run() { return course_.session().interpreter(); }
+  script::Interpreter& run() { return course_.session().interpreter(); }
   bool offers(const std::string& start) const { return task_.find(start) != std::string::npos; }
   bool offers_to_run() const {
     return offers("`settle`") || offers("`run ") || offers("`quietly run ");
   }
 
   void type(const std::string& line) {
-    course_.session().execute(*lang::parse_command_text("", line), line);
+    course_.session().execute(*script::parse_command_text("", line), line);
   }
 
   // Gives up well above the limit, so that a failure reports roughly how far off the task is.
@@ -59,11 +59,11 @@ class SteppingStudent {
 
   // `settle` and `run` overshoot, so they replace an `until` only if the task does not ask the student to step.
   void wait_for(const std::string& line) {
-    const auto until = lang::parse_command_text("", line);
-    const lang::Expression condition =
-        lang::arguments_of(until->body, "until")->expression("CONDITION");
+    const auto until = script::parse_command_text("", line);
+    const script::Expression condition =
+        script::arguments_of(until->body, "until")->expression("CONDITION");
     const bool must_step = offers("`step`") || offers("`step event`");
-    if (offers("`until " + lang::to_text(condition)) ||
+    if (offers("`until " + script::to_text(condition)) ||
         (!must_step && (offers("`until ") || offers_to_run()))) {
       return type(line);
     }
@@ -88,7 +88,7 @@ void expect_focus_exists(Course& course) {
   if (focus->revision != 0) exists = text("n{}.rev >= {}", focus->member, focus->revision);
   if (!focus->watcher.empty()) exists = text("n{}.watchers > 0", focus->member);
   const std::string line = "expect " + exists;
-  EXPECT_FALSE(course.session().execute(*lang::parse_command_text("", line), line).error) << line;
+  EXPECT_FALSE(course.session().execute(*script::parse_command_text("", line), line).error) << line;
 }
 
 TEST_P(LabText, EveryPartHasAFocusAndNeedsFewPressesOfStep) {
@@ -144,16 +144,16 @@ TEST(LabFocus, RejectsWhatNoViewCouldShow) {
   for (const char* line :
        {"focus logs", "focus raft-logs --entry=7", "focus revisions n1 --revision=3",
         "focus watchers n1 --entry=1 --watcher=s1/0"}) {
-    EXPECT_FALSE(lang::parse_command_text("", line)) << line;
+    EXPECT_FALSE(script::parse_command_text("", line)) << line;
   }
 }
 
 TEST(RewordedQuestion, NeedsOneOriginalChoiceForEachChoice) {
-  EXPECT_TRUE(lang::read_script("t", "ask Who?\n+ a\n- b\n~ Which? | x | y\n"));
-  const auto wrong = lang::read_script("t", "ask Who?\n+ a\n- b\n~ Which? | x\n");
+  EXPECT_TRUE(script::read_script("t", "ask Who?\n+ a\n- b\n~ Which? | x | y\n"));
+  const auto wrong = script::read_script("t", "ask Who?\n+ a\n- b\n~ Which? | x\n");
   ASSERT_FALSE(wrong);
   EXPECT_NE(wrong.error().detail.find("expected the question and 2 choices"), std::string::npos);
 }
 
 }  // namespace
-}  // namespace orrery::lab
+}  // namespace orrery::course

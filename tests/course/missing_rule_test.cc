@@ -15,7 +15,7 @@
 #include "script/language/parser.h"
 #include "source_dir.h"
 
-namespace orrery::lab {
+namespace orrery::course {
 namespace {
 
 using testing::HasSubstr;
@@ -44,9 +44,9 @@ constexpr std::array kRulePool{
 
 // Returns all that the line prints, including its error.
 std::string printed_by(Course& course, const std::string& line) {
-  const auto command = lang::parse_command_text("", line);
+  const auto command = script::parse_command_text("", line);
   if (!command) ADD_FAILURE() << command.error().detail;
-  const lang::Outcome outcome = course.session().execute(command.value(), line);
+  const script::Outcome outcome = course.session().execute(command.value(), line);
   return narrate(outcome, Style()) + (outcome.error ? outcome.error->detail : "");
 }
 
@@ -55,7 +55,7 @@ std::vector<std::string> solution_lines(const Course& course, std::size_t part) 
   const auto commands = commands_of(play.script());
   std::vector<std::string> out;
   for (std::size_t at = course.parts()[part].turn; at < course.parts()[part].end; ++at) {
-    if (!is_command(commands[at]->body, {"goal"})) out.push_back(lang::to_text(commands[at]->body));
+    if (!is_command(commands[at]->body, {"goal"})) out.push_back(script::to_text(commands[at]->body));
   }
   return out;
 }
@@ -66,7 +66,7 @@ LabRecord solved_with(Course course, std::size_t named_choice) {
   for (std::size_t part = 0; part < course.parts().size(); ++part) {
     record.begin(part, course.worlds());
     EXPECT_TRUE(course.begin(part, [&](const LabScene& scene) {
-      const auto* ask = get_if<lang::Ask>(&scene.outcome.demand);
+      const auto* ask = get_if<script::Ask>(&scene.outcome.demand);
       if (ask == nullptr) return;
       record.add(text("answer {}", part == kNamingPart ? named_choice : ask->right));
     }));
@@ -84,9 +84,9 @@ TEST_P(MissingRule, OnlyTheRightNameEarnsAllPoints) {
   ASSERT_TRUE(course_.begin(kHiddenPart, [](const LabScene&) {}));
   const auto rule = server::parse_safety_rule(GetParam().name);
   ASSERT_TRUE(course_.session().interpreter().world().ever_omitted_rules().has(rule.value()));
-  lang::Ask question;
+  script::Ask question;
   ASSERT_TRUE(course_.begin(kNamingPart, [&](const LabScene& scene) {
-    if (const auto* ask = get_if<lang::Ask>(&scene.outcome.demand)) question = *ask;
+    if (const auto* ask = get_if<script::Ask>(&scene.outcome.demand)) question = *ask;
   }));
   ASSERT_EQ(question.choices.size(), kRulePool.size());
   EXPECT_THAT(question.choices.at(question.right - 1), HasSubstr(GetParam().choice));
@@ -102,7 +102,7 @@ TEST_P(MissingRule, NoDisplayNamesTheRule) {
   std::string seen;
   ASSERT_TRUE(course_.begin(kHiddenPart, [&](const LabScene& scene) {
     seen += narrate(scene, Style());
-    if (!is_command(scene.command.body, {"vary"})) seen += lang::with_rules_hidden(scene.line);
+    if (!is_command(scene.command.body, {"vary"})) seen += script::with_rules_hidden(scene.line);
   }));
   EXPECT_THAT(printed_by(course_, "show violations"), HasSubstr("no invariant is violated"));
   EXPECT_THAT(printed_by(course_, "rule commit_quorum on"),
@@ -141,12 +141,12 @@ TEST(HiddenRule, WhyShowsAnIgnoredConditionOnlyIfTheRuleIsVisible) {
 }
 
 TEST(HiddenRule, IsCutFromAQuietClusterLineOnly) {
-  EXPECT_EQ(lang::with_rules_hidden("quietly cluster 3 --without a,b --seed 2"),
+  EXPECT_EQ(script::with_rules_hidden("quietly cluster 3 --without a,b --seed 2"),
             "quietly cluster 3 --without (hidden) --seed 2");
-  EXPECT_EQ(lang::with_rules_hidden("quietly cluster --without=a"),
+  EXPECT_EQ(script::with_rules_hidden("quietly cluster --without=a"),
             "quietly cluster --without (hidden)");
-  EXPECT_EQ(lang::with_rules_hidden("cluster 3 --without a"), "cluster 3 --without a");
+  EXPECT_EQ(script::with_rules_hidden("cluster 3 --without a"), "cluster 3 --without a");
 }
 
 }  // namespace
-}  // namespace orrery::lab
+}  // namespace orrery::course

@@ -15,7 +15,7 @@
 #include "platform/files.h"
 #include "source_dir.h"
 
-namespace orrery::lab {
+namespace orrery::course {
 namespace {
 
 std::string old_file(const std::string& name) {
@@ -71,4 +71,4 @@ INSTANTIATE_TEST_SUITE_P(Labs, OldRecords, testing::Range(1, 29),
                          testing::PrintToStringParamName());
 
 }  // namespace
-}  // namespace orrery::lab
+}  // namespace orrery::course

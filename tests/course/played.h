@@ -9,19 +9,19 @@
 #include "course/file_session.h"
 #include "script/language/parser.h"
 
-namespace orrery::lab {
+namespace orrery::course {
 
 inline sim::Timeline played(std::initializer_list<std::string> lines) {
   FileSession session;
   session.grant(Capabilities::of_user());
   for (const std::string& line : lines) {
-    const auto command = lang::parse_command_text("test", line);
+    const auto command = script::parse_command_text("test", line);
     EXPECT_TRUE(command) << line;
     if (!command) continue;
-    const lang::Outcome outcome = session.execute(*command, line);
+    const script::Outcome outcome = session.execute(*command, line);
     EXPECT_FALSE(outcome.error) << outcome.error->detail;
   }
   return session.interpreter().timeline();
 }
 
-}  // namespace orrery::lab
+}  // namespace orrery::course

@@ -9,7 +9,7 @@
 #include "course/script_player.h"
 #include "source_dir.h"
 
-namespace orrery::lab {
+namespace orrery::course {
 namespace {
 
 std::vector<Question> questions() {
@@ -63,4 +63,4 @@ TEST(Questions, EachIsAnsweredAndMarksTheMomentThatMatters) {
 }
 
 }  // namespace
-}  // namespace orrery::lab
+}  // namespace orrery::course

@@ -17,7 +17,7 @@
 #include "tools/fuzz/external_node_fuzzer.h"
 #include "tools/node_runner/node_process_pool.h"
 
-namespace orrery::lab::raft_grader {
+namespace orrery::course::raft_grader {
 namespace {
 
 using testing::ElementsAre;
@@ -60,9 +60,9 @@ TEST(RaftGrader, LaterMessagesOvertakeADelayedOneAndTheSavedRunReplays) {
   s.run(100 * kMillisecond);
   EXPECT_THAT(numbers_received(s.world()), ElementsAre('2', '3', '2', '1'));
 
-  const auto saved = lang::read_run("run", lang::to_text(lang::record(s.cluster().timeline())));
+  const auto saved = script::read_run("run", script::to_text(script::record(s.cluster().timeline())));
   ASSERT_TRUE(saved);
-  const auto replayed = lang::replay("run", *saved);
+  const auto replayed = script::replay("run", *saved);
   ASSERT_TRUE(replayed) << replayed.error().detail;
   EXPECT_EQ(replayed->world().digest(), s.world().digest());
 }
@@ -118,7 +118,7 @@ TEST(RaftGrader, EachLabListsItsRulesAsTheGraderWordsThem) {
 
 // The leader cannot back up past its snapshot, so it must send the snapshot instead of the same request again.
 TEST(RaftGrader, TheReferenceRepairsAConflictAtTheLastIndexOfItsSnapshot) {
-  const orrery::programs::NodeProcessPool pool;
+  const orrery::node_runner::NodeProcessPool pool;
   const std::string program = "python3 '" ORRERY_SOURCE_DIR "/labs/28-short-logs/key/node.py'";
   Scenario s(config_for(program, 3, 1, 6'000), pool.programs(), {});
   const Node old = s.warm_up();
@@ -140,4 +140,4 @@ TEST(RaftGrader, TheReferenceRepairsAConflictAtTheLastIndexOfItsSnapshot) {
 }
 
 }  // namespace
-}  // namespace orrery::lab::raft_grader
+}  // namespace orrery::course::raft_grader

@@ -14,7 +14,7 @@
 #include "platform/files.h"
 #include "source_dir.h"
 
-namespace orrery::lab {
+namespace orrery::course {
 namespace {
 
 namespace fs = std::filesystem;
@@ -52,15 +52,15 @@ class Records : public testing::Test {
 Grade graded(const LabRecord& record) {
   auto course = Course::open(kFirst, record.student());
   EXPECT_TRUE(course);
-  const auto grade = lab::grade(std::move(*course), record);
+  const auto grade = course::grade(std::move(*course), record);
   EXPECT_TRUE(grade) << grade.error().detail;
   return *grade;
 }
 
-std::vector<lang::Ask> questions_of(Course& course, std::size_t part) {
-  std::vector<lang::Ask> out;
+std::vector<script::Ask> questions_of(Course& course, std::size_t part) {
+  std::vector<script::Ask> out;
   EXPECT_TRUE(course.begin(part, [&](const LabScene& scene) {
-    const auto* ask = get_if<lang::Ask>(&scene.outcome.demand);
+    const auto* ask = get_if<script::Ask>(&scene.outcome.demand);
     if (ask != nullptr) out.push_back(*ask);
   }));
   return out;
@@ -73,8 +73,8 @@ std::vector<std::string> answers_to(const Lab& hand_out, const std::string& worl
   EXPECT_TRUE(shown && whole);
   std::vector<std::string> out;
   for (std::size_t part = 0; part < whole->parts().size(); ++part) {
-    const lang::Ask seen = questions_of(*shown, part).front();
-    const lang::Ask known = questions_of(*whole, part).front();
+    const script::Ask seen = questions_of(*shown, part).front();
+    const script::Ask known = questions_of(*whole, part).front();
     const std::string& words = known.choices[known.right - 1];
     for (std::size_t i = 0; i < seen.choices.size(); ++i) {
       if ((seen.choices[i] == words) != is_right) continue;
@@ -336,12 +336,12 @@ TEST_F(Records, TwoTerminalsKeepEachOthersAttempts) {
     const LabRecord all = open("first-watch");
     ASSERT_EQ(all.part(0).attempts.size(), 2U) << name;
     EXPECT_EQ(all.part(0).tried, 2U) << name;
-    EXPECT_EQ(lang::to_text(all.commands_of(0, 1).back().body), R"(put "b\xff" 2)");
-    EXPECT_EQ(lang::to_text(all.commands_of(0).back().body), "put a 2");
+    EXPECT_EQ(script::to_text(all.commands_of(0, 1).back().body), R"(put "b\xff" 2)");
+    EXPECT_EQ(script::to_text(all.commands_of(0).back().body), "put a 2");
     EXPECT_EQ(all.commands_of(1).size(), 1U) << name;
     EXPECT_EQ(open("voting").commands_of(0).size(), 1U) << name;
   }
 }
 
 }  // namespace
-}  // namespace orrery::lab
+}  // namespace orrery::course

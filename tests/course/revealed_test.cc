@@ -10,7 +10,7 @@
 #include "platform/files.h"
 #include "script/language/parser.h"
 
-namespace orrery::lab {
+namespace orrery::course {
 namespace {
 
 constexpr std::string_view kWorld =
@@ -33,11 +33,11 @@ class Revealed : public testing::Test {
   }
 
   // What the first part asks, in order.
-  std::vector<lang::Ask> asked(const std::string& script) {
-    std::vector<lang::Ask> out;
+  std::vector<script::Ask> asked(const std::string& script) {
+    std::vector<script::Ask> out;
     Course lab = course(script);
     const auto begun = lab.begin(0, [&](const LabScene& scene) {
-      const auto* ask = get_if<lang::Ask>(&scene.outcome.demand);
+      const auto* ask = get_if<script::Ask>(&scene.outcome.demand);
       if (ask != nullptr) out.push_back(*ask);
     });
     EXPECT_TRUE(begun) << begun.error().detail;
@@ -156,7 +156,7 @@ TEST_F(Revealed, ASweepIsPredictedKindByKind) {
       "task When is a lost?\nsweep n1.exists(\"a\")\n";
   const auto questions = asked(script);
   ASSERT_EQ(questions.size(), 1U);
-  const lang::Ask& ask = questions.front();
+  const script::Ask& ask = questions.front();
   EXPECT_NE(ask.found, "none");
   EXPECT_NE(ask.explanation.find("no, after step"), std::string::npos) << ask.explanation;
   EXPECT_EQ(graded(script, {"answer " + ask.found}).points, 3U);
@@ -174,4 +174,4 @@ TEST_F(Revealed, LinesWithoutEndAreStoppedAndNotCalledWrong) {
 }
 
 }  // namespace
-}  // namespace orrery::lab
+}  // namespace orrery::course

@@ -17,7 +17,7 @@
 #include "script/console/runs/saved_run.h"
 #include "tests/course/played.h"
 
-namespace orrery::lab::code {
+namespace orrery::course::code {
 namespace {
 
 TEST(Points, EachHasASentenceForDisplay) {
@@ -94,9 +94,9 @@ run 6s
 TEST(Judge, SaysWhichInvariantBrokeWhereAndCallsMembersByTheirNames) {
   const Verdict lost = of_two_majorities();
 
-  const auto run = lang::read_run("lost.orrery", lost.run);
+  const auto run = script::read_run("lost.orrery", lost.run);
   ASSERT_TRUE(run) << lost.why;
-  const auto shown = lang::replay("lost.orrery", *run);
+  const auto shown = script::replay("lost.orrery", *run);
   ASSERT_TRUE(shown) << shown.error().detail;
   EXPECT_EQ(
       lost.why,
@@ -165,4 +165,4 @@ TEST(Judge, OpensALostRunAtItsLastStepAndTakesLines) {
 }
 
 }  // namespace
-}  // namespace orrery::lab::code
+}  // namespace orrery::course::code

@@ -8,7 +8,7 @@
 #include "platform/files.h"
 #include "script/language/parser.h"
 
-namespace orrery::lab {
+namespace orrery::course {
 namespace {
 
 namespace fs = std::filesystem;
@@ -40,7 +40,7 @@ class BesideTheScript : public testing::Test {
     printed_.clear();
     while (!play->done()) {
       const LabScene scene = play->next();
-      printed_ += lang::output_of(scene.outcome);
+      printed_ += script::output_of(scene.outcome);
       error = scene.outcome.error;
     }
     return error ? error->detail : "";
@@ -90,7 +90,7 @@ TEST_F(BesideTheScript, ARunSavedAsAScriptKeepsItsReleaseBugsAndFlags) {
     FileSession session;
     session.grant(Capabilities::of_user());
     const auto run = [&](const std::string& one) {
-      const auto command = lang::parse_command_text("", one);
+      const auto command = script::parse_command_text("", one);
       return command && !session.execute(*command, one).error;
     };
     ASSERT_TRUE(run(line) && run("put a 1"));
@@ -116,4 +116,4 @@ TEST_F(BesideTheScript, OnlyALabCanBeGuidedThrough) {
 }
 
 }  // namespace
-}  // namespace orrery::lab
+}  // namespace orrery::course

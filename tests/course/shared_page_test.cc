@@ -8,7 +8,7 @@
 #include "script/console/runs/saved_run.h"
 #include "tests/course/played.h"
 
-namespace orrery::lab {
+namespace orrery::course {
 namespace {
 
 TEST(SharedPage, HoldsTheRun) {
@@ -16,9 +16,9 @@ TEST(SharedPage, HoldsTheRun) {
                                          "put a '</script><b>&amp;'", "settle"});
   const std::string page = shared_page("a & b", timeline);
 
-  const auto run = lang::read_run("page.html", page);
+  const auto run = script::read_run("page.html", page);
   ASSERT_TRUE(run) << run.error().detail;
-  const auto again = lang::replay("page.html", *run);
+  const auto again = script::replay("page.html", *run);
 
   ASSERT_TRUE(again) << again.error().detail;
   EXPECT_EQ(again->world().digest(), timeline.world().digest());
@@ -60,11 +60,11 @@ TEST(SharedPage, TellsWhatIsWrongWhereNoInvariantDoes) {
 }
 
 TEST(EmbeddedRun, WhatIsNoPageIsARun) {
-  EXPECT_EQ(lang::run_within("orrery 1\n"), "orrery 1\n");
-  const std::string page = "<!doctype html>\n<p>" + lang::embed_run("a <b> & \"c\"\n") + "</p>";
-  EXPECT_EQ(lang::run_within(page), "a <b> & \"c\"\n");
-  EXPECT_FALSE(lang::read_run("x.html", "<!doctype html>\n<p>nothing</p>"));
+  EXPECT_EQ(script::run_within("orrery 1\n"), "orrery 1\n");
+  const std::string page = "<!doctype html>\n<p>" + script::embed_run("a <b> & \"c\"\n") + "</p>";
+  EXPECT_EQ(script::run_within(page), "a <b> & \"c\"\n");
+  EXPECT_FALSE(script::read_run("x.html", "<!doctype html>\n<p>nothing</p>"));
 }
 
 }  // namespace
-}  // namespace orrery::lab
+}  // namespace orrery::course

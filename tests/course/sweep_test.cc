@@ -5,7 +5,7 @@
 #include "course/script_player.h"
 #include "source_dir.h"
 
-namespace orrery::lab {
+namespace orrery::course {
 namespace {
 
 const std::string kScript = std::string(ORRERY_SOURCE_DIR) + "/tests/golden/storage/sweep.crank";
@@ -47,4 +47,4 @@ TEST(Sweep, TornSurvivorsAreTriedWhereMoreThanOneSectorIsUnsynced) {
 }
 
 }  // namespace
-}  // namespace orrery::lab
+}  // namespace orrery::course

@@ -12,7 +12,7 @@
 #include "platform/files.h"
 #include "source_dir.h"
 
-namespace orrery::lab {
+namespace orrery::course {
 namespace {
 
 const std::string kSources = ORRERY_SOURCE_DIR;
@@ -41,7 +41,7 @@ TEST_P(TeachersPage, HasAKeyThatReachesEveryGoal) {
   ASSERT_TRUE(lab) << lab.error().detail;
   auto course = Course::open(lab->folder);
   ASSERT_TRUE(course && record) << GetParam();
-  const auto grade = lab::grade(std::move(*course), *record);
+  const auto grade = course::grade(std::move(*course), *record);
   ASSERT_TRUE(grade) << grade.error().detail;
   for (const PartGrade& part : grade->parts) {
     for (const LostPoint& lost : part.lost) {
@@ -69,4 +69,4 @@ INSTANTIATE_TEST_SUITE_P(Pages, TeachersPage, testing::ValuesIn(labs_with_a_page
                          });
 
 }  // namespace
-}  // namespace orrery::lab
+}  // namespace orrery::course

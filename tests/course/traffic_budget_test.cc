@@ -9,7 +9,7 @@
 #include "base/text.h"
 #include "course/raft_grader/test_cluster.h"
 
-namespace orrery::lab::raft_grader {
+namespace orrery::course::raft_grader {
 namespace {
 
 // A node that answers every event with the same effects, sent to the other of two members.
@@ -58,4 +58,4 @@ TEST(TrafficBudget, StopsAStormAtWhicheverLimitItReachesFirst) {
 }
 
 }  // namespace
-}  // namespace orrery::lab::raft_grader
+}  // namespace orrery::course::raft_grader

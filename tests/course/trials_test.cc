@@ -10,14 +10,14 @@
 #include "script/language/parser.h"
 #include "source_dir.h"
 
-namespace orrery::lab {
+namespace orrery::course {
 namespace {
 
 const std::string kFuzz = std::string(ORRERY_SOURCE_DIR) + "/labs/20-hunt/";
 
-std::vector<lang::WatchedInvariant> invariants(const std::string& line) {
-  lang::Interpreter student;
-  const auto command = lang::parse_command_text("console", line);
+std::vector<script::WatchedInvariant> invariants(const std::string& line) {
+  script::Interpreter student;
+  const auto command = script::parse_command_text("console", line);
   EXPECT_TRUE(command) << command.error().detail;
   EXPECT_FALSE(student.execute(*command).error);
   return student.invariants();
@@ -94,4 +94,4 @@ TEST(Trials, APartWithoutRunsAsksForNoInvariants) {
 }
 
 }  // namespace
-}  // namespace orrery::lab
+}  // namespace orrery::course

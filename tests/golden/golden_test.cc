@@ -12,7 +12,7 @@
 #include "source_dir.h"
 #include "tools/bug_catalog/museum_page.h"
 
-namespace orrery::lab {
+namespace orrery::course {
 namespace {
 
 const std::string kFolder = std::string(ORRERY_SOURCE_DIR) + "/tests/golden";
@@ -55,13 +55,13 @@ TEST_P(Golden, RewrittenIsTheSameFile) {
   go_to_fresh_folder();
   const auto bytes = platform::read_file(kFolder + "/" + GetParam());
   ASSERT_TRUE(bytes);
-  auto script = lang::read_script(GetParam(), *bytes);
+  auto script = script::read_script(GetParam(), *bytes);
   ASSERT_TRUE(script) << script.error().detail;
 
   const auto again = rewrite(std::move(*script));
 
   ASSERT_TRUE(again) << again.error().detail;
-  EXPECT_EQ(lang::to_text(*again), *bytes);
+  EXPECT_EQ(script::to_text(*again), *bytes);
 }
 
 INSTANTIATE_TEST_SUITE_P(Scripts, Golden, testing::ValuesIn(scripts()), [](const auto& one) {
@@ -79,7 +79,7 @@ TEST(Museum, EveryScriptHasATwinWithoutTheKnownBug) {
 }
 
 TEST(Museum, ItsPageIsMadeOfItsTableAndItsScripts) {
-  const auto page = museum_page(kFolder + "/museum");
+  const auto page = bug_catalog::museum_page(kFolder + "/museum");
   ASSERT_TRUE(page) << page.error().detail;
   EXPECT_EQ(platform::read_file(std::string(ORRERY_SOURCE_DIR) + "/docs/museum.md").value_or(""),
             *page)
@@ -87,4 +87,4 @@ TEST(Museum, ItsPageIsMadeOfItsTableAndItsScripts) {
 }
 
 }  // namespace
-}  // namespace orrery::lab
+}  // namespace orrery::course

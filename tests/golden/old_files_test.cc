@@ -10,14 +10,14 @@
 #include "script/console/runs/run_file.h"
 #include "source_dir.h"
 
-namespace orrery::lab {
+namespace orrery::course {
 namespace {
 
 const std::string kOldFiles = std::string(ORRERY_SOURCE_DIR) + "/tests/golden/release-0.1/";
 
 Result<sim::Timeline> replay_text(const std::string& bytes) {
-  return lang::read_run("run", bytes).and_then([](const lang::SavedRun& run) {
-    return lang::replay("run", run);
+  return script::read_run("run", bytes).and_then([](const script::SavedRun& run) {
+    return script::replay("run", run);
   });
 }
 
@@ -38,7 +38,7 @@ TEST(OldRuns, ReplayAndStayOldWhenSavedAgain) {
     if (!name.ends_with(".orrery")) continue;
     const auto old = replay_text(old_file(name));
     ASSERT_TRUE(old) << name << ": " << old.error().detail;
-    const auto again = replay_text(lang::to_text(lang::record(*old)));
+    const auto again = replay_text(script::to_text(script::record(*old)));
     ASSERT_TRUE(again) << name << ": " << again.error().detail;
     EXPECT_TRUE(again->world().config().settings.legacy) << name;
     EXPECT_EQ(again->world().digest(), old->world().digest()) << name;
@@ -48,7 +48,7 @@ TEST(OldRuns, ReplayAndStayOldWhenSavedAgain) {
 }
 
 TEST(NewRuns, NameTheirServerModel) {
-  const std::string saved = lang::to_text(lang::record(sim::Timeline()));
+  const std::string saved = script::to_text(script::record(sim::Timeline()));
   ASSERT_NE(saved.find("\nset model 2\n"), std::string::npos) << saved;
   const auto same = replay_text(saved);
   ASSERT_TRUE(same) << same.error().detail;
@@ -85,7 +85,7 @@ TEST(OldRecords, AreGradedAttemptByAttemptWhenContinued) {
   LabRecord record = timed_out_record(old_file("timed-out.json"));
   const Attempt old = record.attempt(0);
   record.begin(0, "anna");
-  for (const lang::Command& command : old.commands) record.add(lang::to_text(command.body));
+  for (const script::Command& command : old.commands) record.add(script::to_text(command.body));
 
   const Grade graded = grade_timed_out(record);
 
@@ -102,4 +102,4 @@ TEST(OldRecords, AreStillCheckedForEditsByHand) {
 }
 
 }  // namespace
-}  // namespace orrery::lab
+}  // namespace orrery::course

@@ -103,7 +103,7 @@ TEST(GuideOfALab, ProvesAnAnswerStepByStepAndThenSaysWhoWasRight) {
   Student hands;
   hands.go_on_to_question();
   Guide& guide = hands.guide();
-  const lang::Ask ask = *hands.lab().question;
+  const script::Ask ask = *hands.lab().question;
   const std::size_t asked_at = hands.session().position();
   hands.press(Qt::Key_A);
   ASSERT_TRUE(guide.proof().is_playing());

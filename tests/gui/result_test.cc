@@ -72,12 +72,12 @@ class LabPoints : public ::testing::Test {
     ProgramApi::settle();
   }
 
-  lab::Grade grade_by_terminal() {
-    auto course = lab::Course::open(lab_.folder().toStdString());
+  course::Grade grade_by_terminal() {
+    auto course = course::Course::open(lab_.folder().toStdString());
     std::string told;
-    auto record = lab::LabRecord::open_usual("small", told);
+    auto record = course::LabRecord::open_usual("small", told);
     EXPECT_TRUE(course && record);
-    auto grade = lab::grade(std::move(*course), *record);
+    auto grade = course::grade(std::move(*course), *record);
     EXPECT_TRUE(grade);
     return *grade;
   }
@@ -93,14 +93,14 @@ TEST_F(LabPoints, SaysTheSameAsTheTerminal) {
   hands().press(Qt::Key_R, Qt::ControlModifier);
   ASSERT_EQ(hands().window().view(), WindowView::Result);
   ResultPage& page = hands().window().result();
-  const lab::Grade grade = grade_by_terminal();
+  const course::Grade grade = grade_by_terminal();
   ASSERT_EQ(page.parts().size(), 3U);
   EXPECT_EQ(page.headline(), u"%1 of %2 points"_s.arg(grade.points()).arg(grade.most()));
   EXPECT_GT(grade.points(), 0U);
   EXPECT_LT(grade.points(), grade.most());
   for (std::size_t i = 0; i < 3; ++i) {
     QStringList lost;
-    for (const lab::LostPoint& one : grade.parts[i].lost) lost << q(one.why);
+    for (const course::LostPoint& one : grade.parts[i].lost) lost << q(one.why);
     EXPECT_EQ(page.parts()[i]->reasons(), lost);
   }
 }
@@ -108,8 +108,8 @@ TEST_F(LabPoints, SaysTheSameAsTheTerminal) {
 TEST_F(LabPoints, ALostPointLeadsToItsStep) {
   play_badly();
   hands().press(Qt::Key_R, Qt::ControlModifier);
-  const lab::Grade grade = grade_by_terminal();
-  const lab::LostPoint& lost = grade.parts[2].lost.front();
+  const course::Grade grade = grade_by_terminal();
+  const course::LostPoint& lost = grade.parts[2].lost.front();
   ASSERT_GT(lost.step, 0U) << lost.why;
   hands().click(hands().window().result().parts()[2]->ways().front());
   EXPECT_EQ(hands().window().view(), WindowView::Story);
@@ -153,7 +153,7 @@ TEST_F(LabPoints, OnlyWhatIsMissingIsVisitedAndTheRestStays) {
   hands().session().execute(u"until leader != none within 5s"_s);
   ProgramApi::settle();
   hands().press(Qt::Key_R, Qt::ControlModifier);
-  const lab::Grade before = grade_by_terminal();
+  const course::Grade before = grade_by_terminal();
   EXPECT_EQ(before.points() + 1, before.most());
 
   hands().click(hands().window().result().again());

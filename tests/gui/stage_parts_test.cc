@@ -33,9 +33,9 @@ class StageParts : public ::testing::Test {
   }
 
   void perform(const std::string& line) {
-    const auto command = lang::parse_command_text("test", line);
+    const auto command = script::parse_command_text("test", line);
     ASSERT_TRUE(command) << line << ": " << command.error().detail;
-    const lang::Outcome outcome = interpreter_.execute(*command, line);
+    const script::Outcome outcome = interpreter_.execute(*command, line);
     ASSERT_FALSE(outcome.error) << line << ": " << outcome.error->detail;
   }
 
@@ -94,7 +94,7 @@ class StageParts : public ::testing::Test {
     EXPECT_TRUE(image.save(QDir(folder).filePath(name)));
   }
 
-  lang::Interpreter interpreter_;
+  script::Interpreter interpreter_;
   Picture picture_;
   int kept_ = 0;
 };

@@ -78,9 +78,9 @@ QString act_line(Chance& chance, std::uint32_t members) {
 }
 
 // What can't be done now is left out.
-void act(lang::Interpreter& interpreter, const QString& line) {
+void act(script::Interpreter& interpreter, const QString& line) {
   const std::string text = line.toStdString();
-  const auto command = lang::parse_command_text("chance", text);
+  const auto command = script::parse_command_text("chance", text);
   ASSERT_TRUE(command) << text << ": " << command.error().detail;
   static_cast<void>(interpreter.execute(*command, text));
 }
@@ -127,7 +127,7 @@ TEST_P(StageWorlds, CanBeReadAtAnySize) {
   testing::application();
   Chance chance(static_cast<std::uint64_t>(GetParam()));
   const std::uint32_t members = 1 + static_cast<std::uint32_t>(GetParam()) % 7;
-  lang::Interpreter interpreter;
+  script::Interpreter interpreter;
   act(interpreter, u"cluster %1 --seed %2"_s.arg(members).arg(GetParam()));
   if (chance.below(4) > 0) act(interpreter, u"until leader != none within 5s"_s);
   QStringList lines;

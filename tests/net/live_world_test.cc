@@ -245,10 +245,10 @@ TEST(LiveWorld, ASessionSavedAndPlayedAgainEndsInTheSameWorld) {
 
   const auto run = callers.live().saved();
   ASSERT_TRUE(run) << run.error().detail;
-  const std::string file = lang::to_text(*run);
-  const auto read = lang::read_run("session", file);
+  const std::string file = script::to_text(*run);
+  const auto read = script::read_run("session", file);
   ASSERT_TRUE(read) << read.error().detail;
-  const auto again = lang::replay("session", *read);
+  const auto again = script::replay("session", *read);
   ASSERT_TRUE(again) << again.error().detail;
   EXPECT_EQ(again->world().digest(), callers.world().digest());
   EXPECT_TRUE(again->world() == callers.world());
@@ -279,7 +279,7 @@ TEST(LiveWorld, From35OnARecordHoldsNoPassword) {
   EXPECT_EQ(callers.answer_to(stolen)->error, Error(fail(Errc::AuthFailed).value()));
   const auto run = callers.live().saved();
   ASSERT_TRUE(run);
-  const std::string file = lang::to_text(*run);
+  const std::string file = script::to_text(*run);
   EXPECT_EQ(file.find("a-secret-word"), std::string::npos);
   EXPECT_EQ(file.find(base64("a-secret-word").substr(0, 12)), std::string::npos);
 }

@@ -61,26 +61,26 @@ std::vector<std::string> all_scripts() {
 }
 
 // How long it takes about: the time that it lets pass, and calls by the hundred. units: seconds
-std::int64_t time_limit_for(const lang::Command& command) {
-  if (const auto* run = lang::arguments_of(command.body, "run")) {
+std::int64_t time_limit_for(const script::Command& command) {
+  if (const auto* run = script::arguments_of(command.body, "run")) {
     return run->duration("DURATION")->value() / seconds(1).value();
   }
-  const auto* repeat = lang::arguments_of(command.body, "repeat");
+  const auto* repeat = script::arguments_of(command.body, "repeat");
   return repeat == nullptr ? 0 : repeat->integer("COUNT", 0) / 100;
 }
 
 // Returns the script's cluster, or nothing if the script has more than client commands, uses bugs or takes long.
 // Scripts with a quota are excluded too, because file sizes depend on timing.
-std::optional<lang::Cluster> goal_texts_of(const std::string& file) {
+std::optional<script::Cluster> goal_texts_of(const std::string& file) {
   const auto words = platform::read_file(file);
-  const auto script = words ? lang::read_script(file, *words) : fail(words.error());
+  const auto script = words ? script::read_script(file, *words) : fail(words.error());
   if (!script || !cli::is_of_clients_alone(*script)) return std::nullopt;
   constexpr std::int64_t kLongest = 15;
   std::int64_t timeout = 0;
-  lang::Cluster out;
-  for (const lang::ScriptBlock& block : script->blocks) {
-    for (const lang::Command& command : block.commands) {
-      if (const auto* wanted = get_if<lang::Cluster>(&command.body)) out = *wanted;
+  script::Cluster out;
+  for (const script::ScriptBlock& block : script->blocks) {
+    for (const script::Command& command : block.commands) {
+      if (const auto* wanted = get_if<script::Cluster>(&command.body)) out = *wanted;
       timeout += time_limit_for(command);
     }
   }
@@ -91,7 +91,7 @@ std::optional<lang::Cluster> goal_texts_of(const std::string& file) {
   return is_left_out ? std::nullopt : std::optional(out);
 }
 
-bool wants_release(const lang::Cluster& wanted, std::string_view line) {
+bool wants_release(const script::Cluster& wanted, std::string_view line) {
   return wanted.version.empty() || wanted.version.starts_with(line);
 }
 

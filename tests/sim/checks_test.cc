@@ -79,18 +79,18 @@ class DamagedMember : public ::testing::Test {
   }
 
   World world_ = elected();
-  checks::WorldChecks checks_;
+  invariants::WorldChecks checks_;
   Violations found_;
 };
 
 TEST_F(DamagedMember, AChangedValueIsFoundByItsHash) {
   perform(put("k", "a-value-worth-keeping"));
   settle("a-value-worth-keeping");
-  EXPECT_TRUE(checks::state_violations(world_).empty());
+  EXPECT_TRUE(invariants::state_violations(world_).empty());
 
   come_back_changed("a-value-worth-keeping", 2);
 
-  EXPECT_TRUE(has(checks::state_violations(world_), "HashesAgree"));
+  EXPECT_TRUE(has(invariants::state_violations(world_), "HashesAgree"));
 }
 
 TEST_F(DamagedMember, AChangedAuthRevisionIsFoundAtItsIndex) {
@@ -112,7 +112,7 @@ TEST_F(DamagedMember, AChangedAuthRevisionIsFoundAtItsIndex) {
 TEST(Checks, AReadOfAnotherLongValueIsNoticed) {
   struct Run {
     World world = elected();
-    checks::WorldChecks checks;
+    invariants::WorldChecks checks;
 
     explicit Run(char letter) {
       for (const Action& action : {Action(put("k", Bytes(500, letter))), Action(get("k"))}) {

@@ -20,7 +20,7 @@ World with_clock(World world, std::uint32_t no, std::uint32_t pace) {
 
 // Runs default steps for this long, checking every invariant on the way.
 Violations run_for(World& world, Nanos time) {
-  checks::WorldChecks seen;
+  invariants::WorldChecks seen;
   const Nanos end = world.now() + time.value();
   while (world.next_due() && *world.next_due() < end) {
     const World before = world;
@@ -172,14 +172,14 @@ TEST(Clocks, ALeaseOutlivesItsTimeWhereItsLeadersClockIsSlow) {
 }
 
 TEST(Clocks, APromiseCountsByTheFastestClock) {
-  const checks::LeasePromise promise{.call = "`lease grant 60` of c1",
+  const invariants::LeasePromise promise{.call = "`lease grant 60` of c1",
                                      .lease = LeaseId(7),
                                      .asked = seconds(1),
                                      .ttl = 60,
                                      .gained = seconds(20)};
 
-  EXPECT_EQ(checks::early_end_violations(LeaseId(7), seconds(40), {&promise, 1}).size(), 1U);
-  EXPECT_TRUE(checks::early_end_violations(LeaseId(7), seconds(41), {&promise, 1}).empty());
+  EXPECT_EQ(invariants::early_end_violations(LeaseId(7), seconds(40), {&promise, 1}).size(), 1U);
+  EXPECT_TRUE(invariants::early_end_violations(LeaseId(7), seconds(41), {&promise, 1}).empty());
 }
 
 TEST(Clocks, AreSetByActionsThatCanBeWrittenDownAndDoneAgain) {

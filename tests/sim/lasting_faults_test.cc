@@ -23,10 +23,10 @@ Result<void> perform_line(World& world, const std::string& line) {
 }
 
 // Runs the default schedule, and returns the first violation of a per-step invariant.
-std::string first_violation_within(World& world, checks::WorldChecks& checks, Nanos time) {
+std::string first_violation_within(World& world, invariants::WorldChecks& checks, Nanos time) {
   const Nanos end = world.now() + time.value();
   for (auto next = world.next(); next && *world.next_due() <= end; next = world.next()) {
-    const checks::Past before(world, *next);
+    const invariants::Past before(world, *next);
     EXPECT_TRUE(world.perform(*next));
     const Violations found = checks.observe(before, world);
     if (!found.empty()) return found.front().sentence;
@@ -121,7 +121,7 @@ TEST(LastingFaults, ACorrectClusterViolatesNoInvariantAndRecovers) {
     WorldConfig config;
     config.seed = seed;
     World world(config);
-    checks::WorldChecks checks;
+    invariants::WorldChecks checks;
     for (std::uint32_t round = 0; round < 10; ++round) {
       const World before = world;
       (void)perform_line(world, random_safe_fault(draw(seed, Purpose::TestData, 0, round)));
@@ -130,7 +130,7 @@ TEST(LastingFaults, ACorrectClusterViolatesNoInvariantAndRecovers) {
           world.perform(put(text("k{}", round), std::string(3'000, 'v'), 1, round % 3 + 1)));
       ASSERT_EQ(first_violation_within(world, checks, millis(600)), "");
       ASSERT_TRUE(event_queue_violations(world).empty());
-      ASSERT_TRUE(checks::panic_violations(world).empty());
+      ASSERT_TRUE(invariants::panic_violations(world).empty());
     }
     const World faulty = world;
     for (const Action& repair : repairs_of(faulty)) ASSERT_TRUE(world.perform(repair));
@@ -139,8 +139,8 @@ TEST(LastingFaults, ACorrectClusterViolatesNoInvariantAndRecovers) {
 
     ASSERT_EQ(first_violation_within(world, checks, seconds(8)), "");
     EXPECT_TRUE(leader_of(world) != 0 && caught_up(world));
-    EXPECT_TRUE(checks::panic_violations(world).empty());
-    EXPECT_TRUE(checks::state_violations(world).empty());
+    EXPECT_TRUE(invariants::panic_violations(world).empty());
+    EXPECT_TRUE(invariants::state_violations(world).empty());
     EXPECT_TRUE(checks.run_violations(world, Index(0)).empty());
   }
 }

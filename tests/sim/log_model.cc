@@ -32,7 +32,7 @@ bool LogModel::may_use_keys(const rpc::InternalRequest& entry, const rpc::Reques
     roles.put(name, std::move(row));
   }
   users.put(entry.username, std::move(user));
-  return checks::is_permitted(users, roles, entry.username, request);
+  return invariants::is_permitted(users, roles, entry.username, request);
 }
 
 bool LogModel::may_write_all(const rpc::InternalRequest& entry, LeaseId lease) const {

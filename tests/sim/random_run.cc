@@ -51,7 +51,7 @@ void RandomRun::play(int steps) {
     for (int i = 0; i < steps && failure_.empty(); ++i) step();
     if (failure_.empty()) settle();
     if (failure_.empty()) let_strangers_go();
-    if (failure_.empty()) judge(checks::state_violations(world_));
+    if (failure_.empty()) judge(invariants::state_violations(world_));
     if (failure_.empty()) judge(checks_.run_violations(world_));
     if (failure_.empty()) compare_with_model();
     if (failure_.empty()) judge_workloads();
@@ -86,7 +86,7 @@ bool RandomRun::perform(const Action& action) {
   ++actions_;
   if (tells_) tell(action, notes);
   judge(checks_.observe(before, world_));
-  if (actions_ % 256 == 0) judge(checks::state_violations(world_));
+  if (actions_ % 256 == 0) judge(invariants::state_violations(world_));
   for (std::uint32_t no = 1; no <= world_.member_count(); ++no) {
     const server::Member& member = world_.member(no);
     if (member.status() != server::Status::Panicked || is_gone_for_good(member)) continue;

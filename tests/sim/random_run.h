@@ -87,7 +87,7 @@ class RandomRun {
 
   std::uint64_t seed_;
   World world_;
-  checks::WorldChecks checks_;
+  invariants::WorldChecks checks_;
   std::string failure_;
   bool tells_ = false;
   Counts counts_;

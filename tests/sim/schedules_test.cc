@@ -153,7 +153,7 @@ class Schedule {
     }
   }
 
-  void judge_state() { judge(checks::state_violations(world_)); }
+  void judge_state() { judge(invariants::state_violations(world_)); }
 
   void judge(const Violations& violations) {
     if (violations.empty() || !failure_.empty()) return;
@@ -187,7 +187,7 @@ class Schedule {
 
   std::uint64_t seed_;
   World world_;
-  checks::WorldChecks checks_;
+  invariants::WorldChecks checks_;
   std::vector<Action> actions_;
   std::string failure_;
   std::uint64_t draws_ = 0;

@@ -26,11 +26,11 @@ constexpr const char* kHealed = "--preset fixed";
 
 // Returns what the last line prints on an Orrery cluster, including the next two seconds.
 std::string on_ours(const std::string& cluster, const Lines& lines) {
-  lang::Interpreter stepping;
+  script::Interpreter stepping;
   const auto run = [&](const std::string& line) {
-    const auto command = lang::parse_command_text("t.crank", line);
+    const auto command = script::parse_command_text("t.crank", line);
     EXPECT_TRUE(command) << command.error().detail;
-    return lang::output_of(stepping.execute(*command));
+    return script::output_of(stepping.execute(*command));
   };
   run("cluster " + cluster);
   run("until leader != none within 5s");

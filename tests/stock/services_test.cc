@@ -29,11 +29,11 @@ class Ours {
   }
 
   std::string say(const std::string& line) {
-    const auto command = lang::parse_command_text("test", line);
+    const auto command = script::parse_command_text("test", line);
     if (!command) return command.error().detail;
-    const lang::Outcome outcome = interpreter_.execute(*command);
+    const script::Outcome outcome = interpreter_.execute(*command);
     if (outcome.error) return outcome.error->detail;
-    return lang::output_of(outcome);
+    return script::output_of(outcome);
   }
 
   void load(const disk::Disk& disk) {
@@ -51,7 +51,7 @@ class Ours {
   const sim::World& world() const { return interpreter_.world(); }
 
  private:
-  lang::Interpreter interpreter_;
+  script::Interpreter interpreter_;
 };
 
 std::unique_ptr<Upstream> stock_on(const std::string& folder) {

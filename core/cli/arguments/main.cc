@@ -377,7 +377,7 @@ std::string take_program(std::vector<std::string>& words) {
   if (!names_lab({words.begin(), dashes})) return {};
   std::string out;
   for (auto word = dashes + 1; word != words.end(); ++word) {
-    out += (out.empty() ? "" : " ") + lang::word_text(*word);
+    out += (out.empty() ? "" : " ") + script::word_text(*word);
   }
   words.erase(dashes, words.end());
   return out;

@@ -92,7 +92,7 @@ int one(const std::string& name, bool json) {
 
 int bugs(const BugsOptions& options) {
   if (!options.page.empty()) {
-    const auto page = lab::museum_page(options.page);
+    const auto page = bug_catalog::museum_page(options.page);
     if (!page) return stopped(page.error());
     out(*page);
     return kHolds;

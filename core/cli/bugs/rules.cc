@@ -12,24 +12,24 @@ using server::SafetyRuleRow;
 
 std::string rule_as_json(const SafetyRuleRow& row) {
   std::vector<std::string> source;
-  for (const rules::RuleLocation& one : rules::source_lines_of(row.rule)) {
+  for (const rule_catalog::RuleLocation& one : rule_catalog::source_lines_of(row.rule)) {
     source.push_back(text(R"({{"file":{},"line":{}}})", json_string(one.file), one.line));
   }
   std::vector<std::string> story;
-  for (const rules::StoryStep& step : rules::story_of(row.rule)) story.push_back(step.sentence);
+  for (const rule_catalog::StoryStep& step : rule_catalog::story_of(row.rule)) story.push_back(step.sentence);
   return text(R"({{"name":{},"area":{},"title":{},"consequence":{},"reference":{},"invariant":{},)"
               R"("source":[{}],"story":{},"counterexample":{}}})"
               "\n",
               json_string(row.name), json_string(row.area), json_string(row.title),
               json_string(row.consequence), json_string(row.reference), json_string(row.invariant),
               joined(source, ","), json_list(story),
-              json_string(rules::counterexample_of(row.rule)));
+              json_string(rule_catalog::counterexample_of(row.rule)));
 }
 
 std::string rule_as_text(const SafetyRuleRow& row) {
   std::string words = text("{}: {}\n    without it: {}\n    violates:   {}\n    reference:  {}\n",
                            row.name, row.title, row.consequence, row.invariant, row.reference);
-  for (const rules::RuleLocation& one : rules::source_lines_of(row.rule)) {
+  for (const rule_catalog::RuleLocation& one : rule_catalog::source_lines_of(row.rule)) {
     words += text("    source:     {}:{}\n", one.file, one.line);
   }
   return words;
@@ -38,7 +38,7 @@ std::string rule_as_text(const SafetyRuleRow& row) {
 std::string story_as_text(const SafetyRuleRow& row) {
   std::string words = "\nCounterexample (--script prints its commands):\n";
   std::size_t number = 0;
-  for (const rules::StoryStep& step : rules::story_of(row.rule)) {
+  for (const rule_catalog::StoryStep& step : rule_catalog::story_of(row.rule)) {
     words += text("    {}. {}\n", ++number, step.sentence);
   }
   return words;
@@ -49,7 +49,7 @@ int print_rule(const RulesOptions& options) {
   if (!rule) return stopped(rule.error());
   const SafetyRuleRow& row = server::row_of(*rule);
   if (options.script) {
-    out(rules::counterexample_of(*rule));
+    out(rule_catalog::counterexample_of(*rule));
   } else {
     out(options.json ? rule_as_json(row) : rule_as_text(row) + story_as_text(row));
   }
@@ -60,7 +60,7 @@ int print_rule(const RulesOptions& options) {
 
 int safety_rules(const RulesOptions& options) {
   if (options.page) {
-    out(rules::rules_page());
+    out(rule_catalog::rules_page());
     return kHolds;
   }
   if (!options.name.empty()) return print_rule(options);

@@ -17,11 +17,11 @@
 namespace orrery::cli {
 namespace {
 
-using lab::SuspectedBug;
-using lab::SymptomAnswers;
+using bug_catalog::SuspectedBug;
+using bug_catalog::SymptomAnswers;
 
 Result<void> take_yes_or_no(std::optional<bool>& out, const std::string& word) {
-  if (!lab::is_one_of(word, {"y", "yes", "n", "no"})) {
+  if (!course::is_one_of(word, {"y", "yes", "n", "no"})) {
     return fail(Errc::WrongUse, text("expected the answer yes or no, found {}", quoted(word)));
   }
   out = word.starts_with('y');
@@ -38,7 +38,7 @@ Result<void> take_members(SymptomAnswers& out, const std::string& word) {
 }
 
 Result<void> take_seen(SymptomAnswers& out, const std::string& word) {
-  const auto seen = lab::parse_symptom(word);
+  const auto seen = bug_catalog::parse_symptom(word);
   if (!seen) return fail(seen.error());
   out.seen = *seen;
   return {};
@@ -46,7 +46,7 @@ Result<void> take_seen(SymptomAnswers& out, const std::string& word) {
 
 Result<void> take_release(SymptomAnswers& out, const std::string& word) {
   out.release = word;
-  const auto known = lab::suspects_of(out);
+  const auto known = bug_catalog::suspects_of(out);
   if (known) return {};
   out.release.clear();
   return fail(known.error());
@@ -60,9 +60,9 @@ struct Question {
 };
 
 std::string what_is_seen() {
-  std::string out = text("{}\n", lab::kComplaintQuestions[0]);
+  std::string out = text("{}\n", bug_catalog::kComplaintQuestions[0]);
   int number = 0;
-  for (const lab::SymptomRow& row : lab::symptom_table()) {
+  for (const bug_catalog::SymptomRow& row : bug_catalog::symptom_table()) {
     out += text("{:>4}  {}\n", ++number, row.words);
   }
   return out;
@@ -70,7 +70,7 @@ std::string what_is_seen() {
 
 // Formats a question with its possible answers.
 std::string asked(std::size_t number, const char* answers) {
-  return text("{}{}\n", lab::kComplaintQuestions.at(number), answers);
+  return text("{}{}\n", bug_catalog::kComplaintQuestions.at(number), answers);
 }
 
 const std::vector<Question>& questions() {
@@ -149,7 +149,7 @@ void ask_remaining_questions(platform::Console& console, const SymptomsOptions& 
   for (const Question& question : questions()) {
     if (!(options.*question.option).empty()) continue;
     if (!ask(console, question, complaint)) break;
-    const auto left = lab::suspects_of(complaint);
+    const auto left = bug_catalog::suspects_of(complaint);
     if (left && left->size() <= 1) break;
   }
 }
@@ -172,7 +172,7 @@ int symptoms(const SymptomsOptions& options) {
   std::optional<platform::Console> console;
   if (asks) console.emplace("", [](const std::string&) { return platform::Candidates{}; });
   if (asks) ask_remaining_questions(*console, options, complaint);
-  const auto suspects = lab::suspects_of(complaint);
+  const auto suspects = bug_catalog::suspects_of(complaint);
   if (!suspects) return stopped(suspects.error());
   if (options.json) {
     show_json(*suspects);

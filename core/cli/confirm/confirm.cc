@@ -90,7 +90,7 @@ int status_of_error(const Error& error) {
 }  // namespace
 
 int confirm(const ConfirmOptions& options) {
-  const auto script = lab::script_in(options.file);
+  const auto script = course::script_in(options.file);
   if (!script) return stopped(script.error());
   const auto plan = plan_of(*script);
   if (!plan) return status_of_error(plan.error());

@@ -57,14 +57,14 @@ RealFaults real_flip(const server::Member& before, const std::string& key) {
         "a running etcd member has its backend file mapped into memory; `crash` the member before "
         "flipping a bit");
   }
-  auto value = lang::stored_value_of(before, key);
+  auto value = script::stored_value_of(before, key);
   if (!value) return fail(value.error());
   return one_real_fault(
       {.member = before.no(), .kind = RealFaultKind::FlipValue, .value = std::move(*value)});
 }
 
 // Free pages may hold old copies of the record, which are never read, so every copy is changed.
-Result<void> flip_stored_value(const std::string& path, const lang::StoredValue& value) {
+Result<void> flip_stored_value(const std::string& path, const script::StoredValue& value) {
   auto file = platform::read_file(path);
   if (!file) return fail(file.error());
   std::size_t at = file->find(value.record);

@@ -21,7 +21,7 @@ struct InjectFault {
   Kind kind = Kind::Pause;
   std::string failpoint = {};
   std::string term = {};
-  lang::StoredValue value = {};
+  script::StoredValue value = {};
 };
 
 }  // namespace real

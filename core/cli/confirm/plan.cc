@@ -30,16 +30,16 @@ tl::unexpected<Error> unmapped(std::string reason) {
 }
 
 // The operands of the outermost `and`s.
-void add_conjuncts(const lang::Expression& whole, lang::NodeIndex root,
-                   std::vector<lang::Expression>& to) {
-  const auto* binary = get_if<lang::Binary>(&whole.nodes[root].what);
-  if (binary != nullptr && binary->op == lang::BinaryOp::And) {
+void add_conjuncts(const script::Expression& whole, script::NodeIndex root,
+                   std::vector<script::Expression>& to) {
+  const auto* binary = get_if<script::Binary>(&whole.nodes[root].what);
+  if (binary != nullptr && binary->op == script::BinaryOp::And) {
     add_conjuncts(whole, binary->left, to);
     return add_conjuncts(whole, binary->right, to);
   }
   // Parsing the text again drops the nodes of the earlier operands.
-  const lang::Expression part{{whole.nodes.begin(), whole.nodes.begin() + root + 1}};
-  to.push_back(lang::parse_invariant(lang::to_text(part)).value_or(part));
+  const script::Expression part{{whole.nodes.begin(), whole.nodes.begin() + root + 1}};
+  to.push_back(script::parse_invariant(script::to_text(part)).value_or(part));
 }
 
 // The real release that the flags of `cluster` or `restart` stand for. Without a patch number, it is the one that the
@@ -68,7 +68,7 @@ bool has_only_member_urls(const rpc::Request& request) {
 // Plays commands in the model, and collects the steps and what the model's clients saw.
 class Planner {
  public:
-  Result<void> add(const lang::Command& command) {
+  Result<void> add(const script::Command& command) {
     command_ = &command;
     auto done = map_command();
     collect_answers();
@@ -81,17 +81,17 @@ class Planner {
 
   // Lets the model settle, as the real cluster will have by the time it is observed.
   ConfirmPlan finish() {
-    const auto settle = lang::parse_command_text("", "settle");
+    const auto settle = script::parse_command_text("", "settle");
     if (settle && has_cluster_) (void)add(*settle);
     for (std::uint32_t no = 1; no <= world().member_count(); ++no) {
       for (const std::string_view term : kFinalTerms) {
-        const auto value = lang::WorldTerms(world())(term, {lang::member_text(no)});
-        plan_.model[final_label(no, term)] = {value ? lang::to_text(*value) : "unknown"};
+        const auto value = script::WorldTerms(world())(term, {script::member_text(no)});
+        plan_.model[final_label(no, term)] = {value ? script::to_text(*value) : "unknown"};
       }
     }
     for (const std::string& name : watches_) {
       net::Lines& lines = plan_.model["watch " + name];
-      const client::Watch* watch = lang::find_watch(world(), name).watch;
+      const client::Watch* watch = script::find_watch(world(), name).watch;
       if (watch == nullptr) continue;
       for (const rpc::WatchResponse& one : watch->responses) add_watch_response(lines, one);
     }
@@ -114,45 +114,45 @@ class Planner {
   template <class What>
   void emit(What what) {
     plan_.steps.push_back(
-        {command_->place.line, lang::to_text(command_->body), world().now(), std::move(what)});
+        {command_->place.line, script::to_text(command_->body), world().now(), std::move(what)});
   }
 
   Result<void> play() {
-    const lang::Outcome outcome = model_.execute(*command_);
+    const script::Outcome outcome = model_.execute(*command_);
     if (!outcome.error) return {};
     return fail(Errc::Expectation, outcome.error->detail);
   }
 
   Result<void> map_command() {
-    if (const auto* cluster = get_if<lang::Cluster>(&command_->body)) return start(*cluster);
-    const auto* plain = get_if<lang::PlainCommand>(&command_->body);
+    if (const auto* cluster = get_if<script::Cluster>(&command_->body)) return start(*cluster);
+    const auto* plain = get_if<script::PlainCommand>(&command_->body);
     if (plain == nullptr) return {};
     const std::string_view name = plain->row->name;
     const bool inspects = kind_of(command_->body) == MirrorKind::Look;
-    if (inspects && plain->row->group != lang::Group::Invariant && name != "expect") return {};
+    if (inspects && plain->row->group != script::Group::Invariant && name != "expect") return {};
     if (!has_cluster_) return unmapped("the script must begin with `cluster`");
     if (name == "expect") return expect(plain->arguments);
     if (inspects) return name == "always" ? play() : Result<void>();
     if (name == "snapshot" && plain->arguments.has("save")) return save_snapshot(plain->arguments);
     if (name == "snapshot" && plain->arguments.has("restore")) return restore_snapshot();
-    if (lang::is_submission(command_->body)) return submit(plain->arguments);
-    if (lab::is_one_of(name, {"run", "settle", "until"})) return wait(name, plain->arguments);
+    if (script::is_submission(command_->body)) return submit(plain->arguments);
+    if (course::is_one_of(name, {"run", "settle", "until"})) return wait(name, plain->arguments);
     if (name == "crash") return crash(plain->arguments);
     if (name == "hold" && plain->arguments.has("POINT")) {
       return unmapped(
           "`hold ... at POINT` works only in the simulator; to pause a real goroutine at a "
           "failpoint, use the `failpoint` command with a sleep");
     }
-    if (lab::is_one_of(name, {"restart", "join", "partition", "cut", "heal", "hold", "release",
+    if (course::is_one_of(name, {"restart", "join", "partition", "cut", "heal", "hold", "release",
                               "fire", "perform"}) ||
-        lab::is_one_of(
+        course::is_one_of(
             name, {"link", "freeze", "thaw", "disk", "flip", "wipe", "wallclock", "failpoint"})) {
       return map_actions();
     }
     return unmapped(text("the command `{}` works only in the simulator", name));
   }
 
-  Result<void> start(const lang::Cluster& cluster) {
+  Result<void> start(const script::Cluster& cluster) {
     if (has_cluster_) return unmapped("the script can have only one `cluster` command");
     if (!cluster.program.empty()) {
       return unmapped(
@@ -185,27 +185,27 @@ class Planner {
     return {};
   }
 
-  Result<void> expect(const lang::Arguments& arguments) {
+  Result<void> expect(const script::Arguments& arguments) {
     if (!arguments.has("ASSERTION")) return {};  // `expect output`: responses are compared anyway
-    const lang::Expression whole = arguments.expression("ASSERTION");
-    if (lang::eventually_within(whole)) {
+    const script::Expression whole = arguments.expression("ASSERTION");
+    if (script::eventually_within(whole)) {
       return unmapped(
           "`eventually within` is not supported; wait for the condition with `until`, then check "
           "it with `expect`");
     }
-    std::vector<lang::Expression> parts;
+    std::vector<script::Expression> parts;
     add_conjuncts(whole, whole.root(), parts);
     plan_.checked.clear();
     plan_.unchecked.clear();
     evidence_held_ = true;
     real::Expect step{.conditions = {}, .is_last = true};
-    for (const lang::Expression& part : parts) {
+    for (const script::Expression& part : parts) {
       const bool is_visible = hidden_term(part).empty();
-      (is_visible ? plan_.checked : plan_.unchecked).push_back(lang::to_text(part));
+      (is_visible ? plan_.checked : plan_.unchecked).push_back(script::to_text(part));
       if (!is_visible) continue;
       step.conditions.push_back(part);
       evidence_held_ =
-          evidence_held_ && lang::holds(part, lang::WorldTerms(world())).value_or(false);
+          evidence_held_ && script::holds(part, script::WorldTerms(world())).value_or(false);
     }
     for (real::Step& earlier : plan_.steps) {
       if (auto* other = get_if<real::Expect>(&earlier.what)) other->is_last = false;
@@ -216,8 +216,8 @@ class Planner {
 
   // -- clients
 
-  Result<void> submit(const lang::Arguments& arguments) {
-    const auto submission = lang::submission_of(command_->body, world());
+  Result<void> submit(const script::Arguments& arguments) {
+    const auto submission = script::submission_of(command_->body, world());
     if (!submission) return fail(Errc::Expectation, submission.error().detail);
     const bool is_background = arguments.has("--background");
     const client::ClientCommand& command = submission->command;
@@ -304,7 +304,7 @@ class Planner {
     return !links_.cut.contains({a, b}) && !links_.cut.contains({b, a});
   }
 
-  Result<void> wait(std::string_view name, const lang::Arguments& arguments) {
+  Result<void> wait(std::string_view name, const script::Arguments& arguments) {
     real::WaitUntil step;
     if (name == "until") step.until = arguments.expression("CONDITION");
     if (const std::string term = hidden_term(step.until); !term.empty()) {
@@ -313,7 +313,7 @@ class Planner {
     const Nanos before = world().now();
     auto done = play();
     step.time = Nanos(world().now().value() - before.value());
-    step.leader = lang::leader_number(world());
+    step.leader = script::leader_number(world());
     for (std::uint32_t no = 1; step.leader != 0 && no <= world().member_count(); ++no) {
       if (!world().member(no).up() || is_stalled(no) || !are_connected(no, step.leader)) continue;
       if (world().member(no).running().applied >= world().member(step.leader).running().applied) {
@@ -352,10 +352,10 @@ class Planner {
     return member.up() && member.running().backend.pending() > 0;
   }
 
-  Result<void> crash(const lang::Arguments& arguments) {
+  Result<void> crash(const script::Arguments& arguments) {
     if (arguments.has("torn"))
       return unmapped("real members are crashed with a signal, which cannot cause a torn write");
-    const std::uint32_t member = lang::member_number(world(), arguments.text("MEMBER"));
+    const std::uint32_t member = script::member_number(world(), arguments.text("MEMBER"));
     const std::string point = arguments.text("POINT");
     const bool loses_writes = member != 0 && has_uncommitted_writes(member) &&
                               !held_.contains({member, server::LaneKind::Commit});
@@ -421,7 +421,7 @@ class Planner {
   }
 
   Result<void> inject(const sim::MemberFault& fault, const sim::World& before) {
-    const std::string key = get<lang::PlainCommand>(command_->body).arguments.text("KEY");
+    const std::string key = get<script::PlainCommand>(command_->body).arguments.text("KEY");
     auto steps = real_faults_of(fault, before.member(fault.member), key);
     if (!steps) return fail(steps.error());
     for (real::InjectFault& step : *steps) {
@@ -463,7 +463,7 @@ class Planner {
 
   Result<void> restart_member(const sim::Restart& restart) {
     MemberStart& own = start_of(restart.member);
-    const lang::Arguments& arguments = get<lang::PlainCommand>(command_->body).arguments;
+    const script::Arguments& arguments = get<script::PlainCommand>(command_->body).arguments;
     if (restart.as) {
       own.release = real_release({.line = *restart.as, .patch = restart.patch},
                                  arguments.text(arguments.has("--preset") ? "--preset" : "--as"));
@@ -480,15 +480,15 @@ class Planner {
     return start_member(restart.member, false, restart.force_new_cluster);
   }
 
-  Result<void> save_snapshot(const lang::Arguments& arguments) {
-    const lang::Outcome outcome = model_.execute(*command_);
+  Result<void> save_snapshot(const script::Arguments& arguments) {
+    const script::Outcome outcome = model_.execute(*command_);
     if (outcome.error) return fail(Errc::Expectation, outcome.error->detail);
-    const auto* written = get_if<lang::WriteFile>(&outcome.demand);
+    const auto* written = get_if<script::WriteFile>(&outcome.demand);
     if (written == nullptr)
       return unmapped("`snapshot save` must finish before the script's next line runs");
     snapshots_[arguments.text("FILE")] = {command_->place.line, written->bytes};
     const client::Call& saved = *model_.last_call();
-    const auto submission = lang::submission_of(command_->body, world());
+    const auto submission = script::submission_of(command_->body, world());
     if (!submission) return fail(Errc::Expectation, submission.error().detail);
     emit(real::SaveSnapshot{saved.via, get<client::BeginCall>(submission->command).login,
                             command_->place.line});
@@ -496,9 +496,9 @@ class Planner {
   }
 
   Result<void> restore_snapshot() {
-    lang::Outcome outcome = model_.execute(*command_);
+    script::Outcome outcome = model_.execute(*command_);
     if (outcome.error) return fail(Errc::Expectation, outcome.error->detail);
-    const lang::RestoreSnapshot wish = get<lang::RestoreSnapshot>(outcome.demand);
+    const script::RestoreSnapshot wish = get<script::RestoreSnapshot>(outcome.demand);
     const auto saved = snapshots_.find(wish.file);
     if (saved == snapshots_.end()) {
       return unmapped(
@@ -604,8 +604,8 @@ class Planner {
     return {};
   }
 
-  lang::Interpreter model_;
-  const lang::Command* command_ = nullptr;
+  script::Interpreter model_;
+  const script::Command* command_ = nullptr;
   ConfirmPlan plan_;
   bool has_cluster_ = false;
   bool has_bugs_ = false;
@@ -622,14 +622,14 @@ class Planner {
 };
 
 // A restart with --exact runs the same release whichever binary is tested, so it keeps its bugs.
-void remove_bugs(lang::CommandBody& body) {
-  if (auto* cluster = get_if<lang::Cluster>(&body)) {
+void remove_bugs(script::CommandBody& body) {
+  if (auto* cluster = get_if<script::Cluster>(&body)) {
     if (cluster->preset.starts_with('v')) cluster->version = cluster->preset;
     cluster->preset.clear();
     cluster->bugs.clear();
   }
-  if (lang::arguments_of(body, "restart") == nullptr) return;
-  lang::Arguments& arguments = get<lang::PlainCommand>(body).arguments;
+  if (script::arguments_of(body, "restart") == nullptr) return;
+  script::Arguments& arguments = get<script::PlainCommand>(body).arguments;
   if (arguments.is_on("--exact")) return;
   const std::string preset = arguments.text("--preset");
   if (preset.starts_with('v')) arguments.set("--as", preset);
@@ -638,9 +638,9 @@ void remove_bugs(lang::CommandBody& body) {
 }
 
 // Plays the commands without the bugs, and adds what clients see differently to the evidence if it is needed.
-void add_symptoms(ConfirmPlan& plan, std::vector<lang::Command> commands) {
+void add_symptoms(ConfirmPlan& plan, std::vector<script::Command> commands) {
   Planner twin;
-  for (lang::Command& command : commands) {
+  for (script::Command& command : commands) {
     remove_bugs(command.body);
     // The expectations are about the bugs, so some lines fail without them.
     (void)twin.add(command);
@@ -657,17 +657,17 @@ void add_symptoms(ConfirmPlan& plan, std::vector<lang::Command> commands) {
 
 }  // namespace
 
-Result<ConfirmPlan> plan_of(const lang::Script& script) {
+Result<ConfirmPlan> plan_of(const script::Script& script) {
   const auto commands = unrolled_commands(script);
   if (!commands) return fail(commands.error());
   Planner planner;
-  for (const lang::Command& command : *commands) {
+  for (const script::Command& command : *commands) {
     const auto done = planner.add(command);
     if (done) continue;
     const bool is_unmapped = done.error().code == Errc::Unavailable;
     return fail(
         done.error().code,
-        text("{}:{}: `{}` {}: {}", script.file, command.place.line, lang::to_text(command.body),
+        text("{}:{}: `{}` {}: {}", script.file, command.place.line, script::to_text(command.body),
              is_unmapped ? "cannot be run against real etcd" : "fails in the simulator",
              done.error().detail));
   }
@@ -696,7 +696,7 @@ void add_watch_response(net::Lines& to, const rpc::WatchResponse& response) {
   for (const rpc::Event& event : response.events) {
     to.push_back(
         text("{} {} at revision {}", event.type == mvccpb::EventType::Put ? "PUT" : "DELETE",
-             lang::to_text(lang::Value(std::string(event.kv.key.view()))), event.kv.mod_revision));
+             script::to_text(script::Value(std::string(event.kv.key.view()))), event.kv.mod_revision));
   }
 }
 

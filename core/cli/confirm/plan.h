@@ -45,7 +45,7 @@ struct WatchCommand {
 // Waits for the time or the condition, and then until the cluster has come as far as the model.
 struct WaitUntil {
   Nanos time;
-  lang::Expression until = {};
+  script::Expression until = {};
   std::vector<std::uint32_t> caught_up = {};  // members that have applied every entry in the model
   std::uint32_t leader = 0;
 };
@@ -87,7 +87,7 @@ struct RestoreMember {
   std::vector<std::string> flags;
 };
 struct Expect {
-  std::vector<lang::Expression> conditions;
+  std::vector<script::Expression> conditions;
   bool is_last = false;
 };
 
@@ -118,7 +118,7 @@ struct ConfirmPlan {
 };
 
 // Errors: Unavailable if a line cannot be mapped or there is no evidence; any other if the script fails in the model.
-Result<ConfirmPlan> plan_of(const lang::Script& script);
+Result<ConfirmPlan> plan_of(const script::Script& script);
 
 // The terms of each member that are observed at the end of a run, and their label.
 inline constexpr std::array<std::string_view, 3> kFinalTerms{"status", "rev", "keys"};

@@ -385,7 +385,7 @@ class RealRun {
     // A condition such as `leader == n2` holds only after the transfer.
     auto done = follow_leader(step);
     if (!done) return done;
-    const auto holds = [&] { return lang::holds(step.until, terms_).value_or(false); };
+    const auto holds = [&] { return script::holds(step.until, terms_).value_or(false); };
     if (!step.until.empty() && !wait_until(step.time + kStartLimit.value(), holds)) {
       return fail(Errc::Unavailable,
                   "the `until` condition did not become true on the real etcd cluster in time");
@@ -403,12 +403,12 @@ class RealRun {
 
   Result<void> perform(const real::Expect& step) {
     if (!step.conditions.empty()) wait_for(kQuietTime);
-    for (const lang::Expression& condition : step.conditions) {
-      const auto holds = lang::holds(condition, terms_);
+    for (const script::Expression& condition : step.conditions) {
+      const auto holds = script::holds(condition, terms_);
       if (!holds && step.is_last) return fail(holds.error());
       if (holds.value_or(false)) continue;
       const std::string words =
-          text("line {}, `{}` is false", step_->line, lang::to_text(condition));
+          text("line {}, `{}` is false", step_->line, script::to_text(condition));
       if (!step.is_last) result_.differences.push_back(words);
       if (step.is_last && result_.reason.empty()) result_.reason = words;
     }
@@ -429,7 +429,7 @@ class RealRun {
     for (const auto& [no, one] : members_) {
       for (const std::string_view term : kFinalTerms) {
         const auto value = terms_(term, {text("n{}", no)});
-        if (value) seen_[final_label(no, term)] = {lang::to_text(*value)};
+        if (value) seen_[final_label(no, term)] = {script::to_text(*value)};
         if (!value && !one->is_up()) seen_[final_label(no, term)] = {"unknown"};
       }
     }

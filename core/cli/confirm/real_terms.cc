@@ -12,19 +12,19 @@
 namespace orrery::cli {
 namespace {
 
-using lang::Value;
+using script::Value;
 
 bool is_watch_term(std::string_view name) {
-  return lab::is_one_of(name, {"events", "revisions", "values", "canceled"});
+  return course::is_one_of(name, {"events", "revisions", "values", "canceled"});
 }
 
 bool is_range_term(std::string_view name) {
-  return lab::is_one_of(
+  return course::is_one_of(
       name, {"rev", "keys", "exists", "value", "version", "create_revision", "mod_revision"});
 }
 
 bool is_service_term(std::string_view name) {
-  return lab::is_one_of(name, {"member_list", "listed_learners", "leases", "ttl", "alarms",
+  return course::is_one_of(name, {"member_list", "listed_learners", "leases", "ttl", "alarms",
                                "db_size", "db_size_in_use"});
 }
 
@@ -34,14 +34,14 @@ Value signed_value(std::uint64_t number) {
 
 }  // namespace
 
-std::string hidden_term(const lang::Expression& expression) {
-  for (const lang::ExpressionNode& node : expression.nodes) {
-    const auto* term = get_if<lang::StateTerm>(&node.what);
+std::string hidden_term(const script::Expression& expression) {
+  for (const script::ExpressionNode& node : expression.nodes) {
+    const auto* term = get_if<script::StateTerm>(&node.what);
     if (term == nullptr) continue;
     const bool is_visible =
-        lang::is_list_function(term->name) || is_watch_term(term->name) ||
+        script::is_list_function(term->name) || is_watch_term(term->name) ||
         is_range_term(term->name) || is_service_term(term->name) ||
-        lab::is_one_of(term->name, {"leader", "members", "status", "term", "commit", "applied",
+        course::is_one_of(term->name, {"leader", "members", "status", "term", "commit", "applied",
                                     "hashkv", "compacted", "auth_revision"});
     if (!is_visible) return term->name;
   }
@@ -72,10 +72,10 @@ std::uint32_t RealTerms::leader() const {
 
 Result<Value> RealTerms::operator()(std::string_view name,
                                     const std::vector<Value>& arguments) const {
-  if (name == "leader") return Value(lang::member_text(leader()));
+  if (name == "leader") return Value(script::member_text(leader()));
   if (name == "members") {
     std::vector<Value> names;
-    for (const auto& [no, member] : members_) names.emplace_back(lang::member_text(no));
+    for (const auto& [no, member] : members_) names.emplace_back(script::member_text(no));
     return Value(std::move(names));
   }
   const auto& subject = get<std::string>(arguments.front().held);
@@ -103,9 +103,9 @@ Result<Value> RealTerms::member_list(std::uint32_t member, bool only_learners) c
       return std::ranges::count(listed.peer_urls, one.second->peer_url()) > 0;
     });
     names.push_back(known == members_.end() ? text("{:x}", listed.id.value())
-                                            : lang::member_text(known->first));
+                                            : script::member_text(known->first));
   }
-  return lang::sorted_list(std::move(names));
+  return script::sorted_list(std::move(names));
 }
 
 Result<Value> RealTerms::service_term(std::string_view name, std::uint32_t member,
@@ -118,11 +118,11 @@ Result<Value> RealTerms::service_term(std::string_view name, std::uint32_t membe
         ask<rpc::LeaseLeasesResponse>(member, rpc::LeaseRequest(rpc::LeaseLeasesRequest{}));
     if (!all) return fail(all.error());
     std::vector<std::string> ids;
-    for (const rpc::LeaseStatus& lease : all->leases) ids.push_back(lang::lease_id_text(lease.id));
-    return lang::sorted_list(std::move(ids));
+    for (const rpc::LeaseStatus& lease : all->leases) ids.push_back(script::lease_id_text(lease.id));
+    return script::sorted_list(std::move(ids));
   }
   if (name == "ttl") {
-    const auto id = lang::lease_id_in(arguments[1]);
+    const auto id = script::lease_id_in(arguments[1]);
     if (!id) return fail(id.error());
     const auto left = ask<rpc::LeaseTimeToLiveResponse>(
         member, rpc::LeaseRequest(rpc::LeaseTimeToLiveRequest{.id = *id}));
@@ -136,7 +136,7 @@ Result<Value> RealTerms::service_term(std::string_view name, std::uint32_t membe
   for (const char* alarm : {"CORRUPT", "NOSPACE"}) {
     if (joined(status->errors, " ").find(alarm) != std::string::npos) alarms.emplace_back(alarm);
   }
-  return lang::sorted_list(std::move(alarms));
+  return script::sorted_list(std::move(alarms));
 }
 
 Result<Value> RealTerms::watch_term(std::string_view name, const std::string& watch_name) const {

@@ -1,5 +1,5 @@
 // Evaluates the terms of the expression language on real etcd, through the client API and the processes' exit
-// statuses. It is the counterpart of lang::WorldTerms, for the terms that can be observed from outside.
+// statuses. It is the counterpart of script::WorldTerms, for the terms that can be observed from outside.
 #pragma once
 
 #include <cstdint>
@@ -20,7 +20,7 @@
 namespace orrery::cli {
 
 // The first term in the expression that only the model can evaluate, or "" if there is none.
-std::string hidden_term(const lang::Expression& expression);
+std::string hidden_term(const script::Expression& expression);
 
 using RealMembers = std::map<std::uint32_t, std::unique_ptr<RealMember>>;
 
@@ -32,8 +32,8 @@ class RealTerms {
       : members_(members), client_(client), watches_(watches), root_(std::move(root)) {}
 
   // requires: a term that is not hidden, with type-checked arguments
-  Result<lang::Value> operator()(std::string_view name,
-                                 const std::vector<lang::Value>& arguments) const;
+  Result<script::Value> operator()(std::string_view name,
+                                 const std::vector<script::Value>& arguments) const;
 
   Result<rpc::StatusResponse> status_of(std::uint32_t member) const;
   // Of those that claim to lead, the member with the highest term; 0 = none.
@@ -43,14 +43,14 @@ class RealTerms {
   Result<Response> ask(std::uint32_t member, const rpc::Request& request) const;
 
  private:
-  Result<lang::Value> watch_term(std::string_view name, const std::string& watch_name) const;
-  Result<lang::Value> key_term(std::string_view name, std::uint32_t member,
-                               const std::vector<lang::Value>& arguments) const;
-  Result<lang::Value> member_term(std::string_view name, std::uint32_t member,
-                                  const std::vector<lang::Value>& arguments) const;
-  Result<lang::Value> member_list(std::uint32_t member, bool only_learners) const;
-  Result<lang::Value> service_term(std::string_view name, std::uint32_t member,
-                                   const std::vector<lang::Value>& arguments) const;
+  Result<script::Value> watch_term(std::string_view name, const std::string& watch_name) const;
+  Result<script::Value> key_term(std::string_view name, std::uint32_t member,
+                               const std::vector<script::Value>& arguments) const;
+  Result<script::Value> member_term(std::string_view name, std::uint32_t member,
+                                  const std::vector<script::Value>& arguments) const;
+  Result<script::Value> member_list(std::uint32_t member, bool only_learners) const;
+  Result<script::Value> service_term(std::string_view name, std::uint32_t member,
+                                   const std::vector<script::Value>& arguments) const;
 
   const RealMembers& members_;
   MirroredCluster& client_;

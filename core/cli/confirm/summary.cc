@@ -87,7 +87,7 @@ std::string summary_text(const ConfirmPlan& plan, const std::vector<RunSeries>& 
          text("{}. {}\n", conclusion_of(all).words, counts_text(all));
 }
 
-std::string summary_markdown(const lang::Script& script, const ConfirmPlan& plan,
+std::string summary_markdown(const script::Script& script, const ConfirmPlan& plan,
                              const std::vector<RunSeries>& all) {
   std::string page = text("## Reproduction on etcd {}\n\n{}\n### Runs\n\n", all.front().version,
                           summary_text(plan, all));
@@ -105,7 +105,7 @@ std::string summary_markdown(const lang::Script& script, const ConfirmPlan& plan
     const std::vector<std::string> flags(words.begin() + 1, words.end());
     page += list_section(text("etcd {} with `{}`", series.version, joined(flags, " ")), runs);
   }
-  return page + text("### Script\n\n````\n{}````\n", lang::to_text(script));
+  return page + text("### Script\n\n````\n{}````\n", script::to_text(script));
 }
 
 }  // namespace orrery::cli

@@ -25,7 +25,7 @@ struct Conclusion {
 Conclusion conclusion_of(const std::vector<RunSeries>& all);
 std::string result_text(const RunResult& result);
 std::string summary_text(const ConfirmPlan& plan, const std::vector<RunSeries>& all);
-std::string summary_markdown(const lang::Script& script, const ConfirmPlan& plan,
+std::string summary_markdown(const script::Script& script, const ConfirmPlan& plan,
                              const std::vector<RunSeries>& all);
 
 }  // namespace orrery::cli

@@ -16,82 +16,82 @@ namespace {
 constexpr std::string_view kControlCommands =
     "client requests, faults, run, until, settle, step, expect, show, print and help";
 
-bool is_control_command(const lang::CommandRow& row) {
-  const bool acts = row.group == lang::Group::Client || row.group == lang::Group::Stepping ||
-                    row.group == lang::Group::Fault;
+bool is_control_command(const script::CommandRow& row) {
+  const bool acts = row.group == script::Group::Client || row.group == script::Group::Stepping ||
+                    row.group == script::Group::Fault;
   if (acts) return row.name != "snapshot";
   return row.name == "expect" || row.name == "show" || row.name == "print" || row.name == "help";
 }
 
 // A live server keeps no history, and these replay it.
-bool replays_history(const lang::PlainCommand& command) {
+bool replays_history(const script::PlainCommand& command) {
   const bool is_show = command.row->name == "show";
-  return std::ranges::any_of(command.arguments.captures(), [&](const lang::Capture& one) {
+  return std::ranges::any_of(command.arguments.captures(), [&](const script::Capture& one) {
     const auto is = [&](std::string_view word) { return one.name == word || one.text == word; };
-    return one.name == "--batch-limit" || lang::has_term(one.expression, "violations") ||
+    return one.name == "--batch-limit" || script::has_term(one.expression, "violations") ||
            (is_show && (is("story") || is("server-log") || is("violations")));
   });
 }
 
-Result<void> check_control_command(const lang::Command& command) {
-  const auto* plain = get_if<lang::PlainCommand>(&command.body);
+Result<void> check_control_command(const script::Command& command) {
+  const auto* plain = get_if<script::PlainCommand>(&command.body);
   if (plain == nullptr || !is_control_command(*plain->row)) {
-    return lang::fail_at(
+    return script::fail_at(
         command.place,
         text("this command is not available through --control, which accepts {}", kControlCommands),
         Errc::WrongUse);
   }
   if (replays_history(*plain)) {
-    return lang::fail_at(
+    return script::fail_at(
         command.place,
         "this command needs the run's history, which a live server does not keep; start "
         "it with --record FILE and open that file in `orrery console`",
         Errc::WrongUse);
   }
   if (plain->row->name != "repeat" && plain->row->name != "quietly") return {};
-  const lang::Capture& nested = *plain->arguments.find("TEXT");
-  lang::SourceLine line = lang::line_at(nested.place, nested.text);
+  const script::Capture& nested = *plain->arguments.find("TEXT");
+  script::SourceLine line = script::line_at(nested.place, nested.text);
   std::ranges::replace(line.text, '%', '1');
-  const auto inner = lang::parse_command(line);
+  const auto inner = script::parse_command(line);
   return inner ? check_control_command(*inner) : fail(inner.error());
 }
 
-Result<lang::Script> control_script_of(std::string_view lines) {
-  auto script = lang::parse_lines("request", lines);
+Result<script::Script> control_script_of(std::string_view lines) {
+  auto script = script::parse_lines("request", lines);
   if (!script) return script;
   if (script->blocks.empty()) {
     return fail(Errc::Syntax,
                 "expected commands in the HTTP request's body, such as: crash leader");
   }
-  for (const lang::ScriptBlock& block : script->blocks) {
-    for (const lang::Command& command : block.commands) {
+  for (const script::ScriptBlock& block : script->blocks) {
+    for (const script::Command& command : block.commands) {
       if (const auto known = check_control_command(command); !known) return fail(known.error());
     }
   }
   return script;
 }
 
-lang::Outcome refused_with(Error error) {
-  lang::Outcome out;
+script::Outcome refused_with(Error error) {
+  script::Outcome out;
   out.error = std::move(error);
   return out;
 }
 
 }  // namespace
 
-lang::Outcome run_control_script(net::LiveServer& server, net::LiveWorld& live,
+script::Outcome run_control_script(net::LiveServer& server, net::LiveWorld& live,
                                  std::string_view lines) {
   const auto script = control_script_of(lines);
   if (!script) return refused_with(script.error());
   sim::Timeline timeline = sim::Timeline::continuing(live.world());
   timeline.keep_few_checkpoints();
-  lang::Interpreter ahead(std::move(timeline));
+  script::Interpreter ahead(std::move(timeline));
   ahead.conditions() = live.conditions();
   ahead.set_look_up([](void* own) { return !static_cast<net::LiveServer*>(own)->is_stopping(); },
                     &server);
-  lang::Outcome outcome;
+  script::Outcome outcome;
   try {
-    outcome = lang::play_lines(ahead, *script);
+    outcome = script::play_lines(ahead, *script);
     check(ahead.timelines() == 0 && ahead.world().config() == live.world().config(),
           "the lines continue the live run");
   } catch (const ContractViolation& violation) {

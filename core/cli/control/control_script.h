@@ -13,7 +13,7 @@ namespace orrery::cli {
 // Nothing runs unless every line parses and is available on a live server. If a line fails later, the lines before
 // it keep their effect.
 // requires: a task of `server` calls it, and `live` is that task's world
-lang::Outcome run_control_script(net::LiveServer& server, net::LiveWorld& live,
+script::Outcome run_control_script(net::LiveServer& server, net::LiveWorld& live,
                                  std::string_view lines);
 
 }  // namespace orrery::cli

@@ -46,11 +46,11 @@ std::string json_member_text(std::string_view name, std::string_view value) {
   return text("\"{}\":{}", name, json_string(valid_utf8(value), JsonEscapes::Go));
 }
 
-net::HttpResponse control_reply(const lang::Outcome& outcome, const sim::World& world) {
-  const std::uint32_t leader = lang::leader_number(world);
+net::HttpResponse control_reply(const script::Outcome& outcome, const sim::World& world) {
+  const std::uint32_t leader = script::leader_number(world);
   const std::string members =
-      text(R"({},"leader":{},"time_ms":{})", json_member_text("output", lang::output_of(outcome)),
-           leader == 0 ? "null" : json_string(lang::member_text(leader)),
+      text(R"({},"leader":{},"time_ms":{})", json_member_text("output", script::output_of(outcome)),
+           leader == 0 ? "null" : json_string(script::member_text(leader)),
            world.now().value() / millis(1).value());
   if (!outcome.error) return control_reply(200, members);
   const bool is_mistake =
@@ -141,7 +141,7 @@ void ControlServer::route(const net::HttpRequest& request) {
   if (request.method != "POST")
     return refuse(405, "wrong HTTP method; expected POST /run with script lines in the body");
   server_->post([this, request](net::LiveWorld& live) {
-    const lang::Outcome outcome = run_control_script(*server_, live, request.body);
+    const script::Outcome outcome = run_control_script(*server_, live, request.body);
     http_.deliver(request.ticket, control_reply(outcome, live.world()));
   });
 }

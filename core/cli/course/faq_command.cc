@@ -45,13 +45,13 @@ class OwnFolder {
   bool is_entered_ = false;
 };
 
-int list(const std::vector<lab::Question>& questions) {
+int list(const std::vector<course::Question>& questions) {
   if (questions.empty()) {
     return stopped(
         {Errc::WrongUse,
          "cannot find the directory labs/questions in the current directory or its parents"});
   }
-  for (const lab::Question& one : questions) out(text("{:>3}  {}\n", one.number, one.text));
+  for (const course::Question& one : questions) out(text("{:>3}  {}\n", one.number, one.text));
   out("\n`orrery ask 1` simulates the answer to the first question and then opens the console.\n");
   return kHolds;
 }
@@ -59,14 +59,14 @@ int list(const std::vector<lab::Question>& questions) {
 }  // namespace
 
 int ask(const std::vector<std::string>& words) {
-  const std::vector<lab::Question> questions = lab::all_questions();
+  const std::vector<course::Question> questions = course::all_questions();
   if (words.empty()) return list(questions);
-  const auto question = lab::find_question(joined(words, " "), questions);
+  const auto question = course::find_question(joined(words, " "), questions);
   if (!question) return stopped(question.error());
-  auto play = lab::Play::open(fs::absolute(question->file));
+  auto play = course::Play::open(fs::absolute(question->file));
   if (!play) return stopped(play.error());
   play->session().grant(user_capabilities());
-  const lab::Style style = terminal_style();
+  const course::Style style = terminal_style();
   out(question->text + "\n");
   {
     const OwnFolder folder;
@@ -77,7 +77,7 @@ int ask(const std::vector<std::string>& words) {
     }
     narration::Reasons reasons;
     while (!play->done()) {
-      const lab::LabScene scene = play->next();
+      const course::LabScene scene = play->next();
       if (!tell_scene(scene, *play, style, reasons)) return kHolds;
       if (scene.outcome.error) return stopped(*scene.outcome.error);
     }

@@ -25,7 +25,7 @@ namespace orrery::cli {
 namespace {
 
 // The command that opens the run at the relevant step. For a question, that is the start of its part.
-std::string how_to_see(const lab::LostPoint& lost, const std::string& lab, std::size_t part,
+std::string how_to_see(const course::LostPoint& lost, const std::string& lab, std::size_t part,
                        std::size_t attempt, const std::string& record) {
   std::string out = text("orrery lab {} --part {}", shell_word(lab), part + 1);
   if (lost.step == 0) return out;
@@ -34,12 +34,12 @@ std::string how_to_see(const lab::LostPoint& lost, const std::string& lab, std::
   return out + text(" --step {}", lost.step);
 }
 
-std::string words_of(const lab::Grade& grade, const std::string& lab, const std::string& record) {
+std::string words_of(const course::Grade& grade, const std::string& lab, const std::string& record) {
   std::string out;
   for (std::size_t i = 0; i < grade.parts.size(); ++i) {
-    const lab::PartGrade& part = grade.parts[i];
+    const course::PartGrade& part = grade.parts[i];
     out += text("Part {}: {} of {}  {}\n", i + 1, part.points, part.most, part.name);
-    for (const lab::LostPoint& lost : part.lost) {
+    for (const course::LostPoint& lost : part.lost) {
       out += text("  - {}\n    To see it: {}\n", lost.why,
                   how_to_see(lost, lab, i, part.attempt, record));
     }
@@ -47,12 +47,12 @@ std::string words_of(const lab::Grade& grade, const std::string& lab, const std:
   return out + text("{} of {} points\n", grade.points(), grade.most());
 }
 
-std::string json_of(const lab::Grade& grade, const std::string& lab, const std::string& record) {
+std::string json_of(const course::Grade& grade, const std::string& lab, const std::string& record) {
   std::string parts;
   for (std::size_t i = 0; i < grade.parts.size(); ++i) {
-    const lab::PartGrade& part = grade.parts[i];
+    const course::PartGrade& part = grade.parts[i];
     std::string lost;
-    for (const lab::LostPoint& one : part.lost) {
+    for (const course::LostPoint& one : part.lost) {
       lost += text(R"({}{{"why":{},"see":{}}})", lost.empty() ? "" : ",", json_string(one.why),
                    json_string(how_to_see(one, lab, i, part.attempt, record)));
     }
@@ -65,23 +65,23 @@ std::string json_of(const lab::Grade& grade, const std::string& lab, const std::
 }
 
 // `file`: empty = the usual one
-int grade_one(const GradeOptions& options, const lab::Lab& lab, const std::string& file) {
+int grade_one(const GradeOptions& options, const course::Lab& lab, const std::string& file) {
   std::string told;
-  const auto record = file.empty() ? lab::LabRecord::open_usual(lab.record_name(), told)
-                                   : lab::record_of(lab, file);
+  const auto record = file.empty() ? course::LabRecord::open_usual(lab.record_name(), told)
+                                   : course::record_of(lab, file);
   if (!told.empty()) err(told);
   if (!record) return stopped(record.error());
   auto course =
-      lab::Course::open(options.what, options.student.empty() ? record->worlds() : options.student);
+      course::Course::open(options.what, options.student.empty() ? record->worlds() : options.student);
   if (!course) return stopped(course.error());
   const std::string title = course->title();
-  const auto grade = lab::grade(std::move(*course), *record);
+  const auto grade = course::grade(std::move(*course), *record);
   if (!grade) return stopped(grade.error());
   if (const std::string instead = record->what_instead(); !instead.empty()) {
     err(text("{}: {}\n", file, instead));
   }
   for (std::size_t i = 0; i < grade->parts.size(); ++i) {
-    for (const std::string& remark : lab::integrity_remarks(i, record->part(i))) {
+    for (const std::string& remark : course::integrity_remarks(i, record->part(i))) {
       err(text("orrery: part {}: {}\n", i + 1, remark));
     }
   }
@@ -89,7 +89,7 @@ int grade_one(const GradeOptions& options, const lab::Lab& lab, const std::strin
     out(json_of(*grade, lab.name, file));
   } else {
     out(text("{}{}\n", title, file.empty() ? "" : ", " + file));
-    out(lab::fitted(words_of(*grade, lab.name, file), terminal_style()));
+    out(course::fitted(words_of(*grade, lab.name, file), terminal_style()));
   }
   return grade->points() == grade->most() ? kHolds : kDoesNotHold;
 }
@@ -138,7 +138,7 @@ Result<void> check_grade_outputs(const GradeOptions& options) {
 }  // namespace
 
 int grade(const GradeOptions& options) {
-  const auto lab = lab::find_lab(options.what);
+  const auto lab = course::find_lab(options.what);
   if (!lab) return stopped(lab.error());
   if (const auto writable = check_grade_outputs(options); !writable)
     return stopped(writable.error());

@@ -29,7 +29,7 @@ std::string listed_under(const std::string& heading, const std::vector<std::stri
 }
 
 // Lists the students who were left out or may not be matched, so that none is dropped silently.
-std::string caveats_of(const std::string& file, const lab::Gradebook& book) {
+std::string caveats_of(const std::string& file, const course::Gradebook& book) {
   if (file.empty()) return {};
   return listed_under("Not in " + file, book.left_out) +
          listed_under("Check before importing " + file, book.warnings);
@@ -43,7 +43,7 @@ std::string without_controls(std::string words) {
 }
 
 // Skips the files that have no name, which were not asked for.
-Result<void> write_requested(const lab::NamedFiles& files) {
+Result<void> write_requested(const course::NamedFiles& files) {
   for (const auto& [file, bytes] : files) {
     auto written = file.empty() ? Result<void>() : platform::write_file(file, bytes);
     if (!written) return written;
@@ -54,37 +54,37 @@ Result<void> write_requested(const lab::NamedFiles& files) {
 // Collects the feedback pages, which the grading processes write.
 class FeedbackPages {
  public:
-  FeedbackPages(const GradeOptions& options, const std::vector<lab::Owner>& owners)
+  FeedbackPages(const GradeOptions& options, const std::vector<course::Owner>& owners)
       : options_(options), owners_(owners) {
     if (!options.feedback.empty()) core_ = empty_page();
   }
 
   void keep(std::size_t at, const GradedSubmission& graded) const {
     if (options_.feedback.empty()) return;
-    const auto course = lab::Course::open(
+    const auto course = course::Course::open(
         options_.what, options_.student.empty() ? graded.record.worlds() : options_.student);
     if (!course) return;
-    lab::WebAppSource living;
+    course::WebAppSource living;
     if (options_.whole) living.whole = core_;
     if (has_common_core()) {
       for (const char letter : owners_[at].place) living.core += letter == '/' ? "../" : "";
       living.core += kCore;
     }
     const std::string page =
-        lab::feedback_page(*course, graded.row, graded.grade, graded.record, living);
+        course::feedback_page(*course, graded.row, graded.grade, graded.record, living);
     (void)platform::write_file(page_of(at), page, {.is_synced = false});
   }
 
   // Writes the pages at the paths that each student's platform expects.
   Result<void> write() const {
     if (options_.feedback.empty()) return {};
-    lab::NamedFiles files;
+    course::NamedFiles files;
     for (std::size_t i = 0; i < owners_.size(); ++i) {
       auto page = platform::read_file(page_of(i));
       if (page) files.emplace_back(owners_[i].place + "feedback.html", std::move(*page));
     }
     if (has_common_core()) files.emplace_back(kCore, core_);
-    return lab::write_files(options_.feedback, files);
+    return course::write_files(options_.feedback, files);
   }
 
  private:
@@ -99,14 +99,14 @@ class FeedbackPages {
   static constexpr const char* kCore = "orrery.html";
 
   const GradeOptions& options_;
-  const std::vector<lab::Owner>& owners_;
+  const std::vector<course::Owner>& owners_;
   std::string core_;  // the web app for feedback pages; empty = unavailable or not needed
   platform::TempDirectory pages_;
 };
 
-Result<lab::Download> class_download(const GradeOptions& options, const lab::Lab& lab) {
-  const lab::ExpectedWork expected = expected_work(lab);
-  auto download = lab::read_download(options.folder, expected);
+Result<course::Download> class_download(const GradeOptions& options, const course::Lab& lab) {
+  const course::ExpectedWork expected = expected_work(lab);
+  auto download = course::read_download(options.folder, expected);
   if (!download) return download;
   if (!download->encoding.empty()) {
     err(
@@ -121,10 +121,10 @@ Result<lab::Download> class_download(const GradeOptions& options, const lab::Lab
            expected.function.empty() ? "" : " or files named " + expected.function));
 }
 
-std::string report_of(const lab::CohortRow& row) {
+std::string report_of(const course::CohortRow& row) {
   std::string out;
   for (std::size_t i = 0; i < row.parts.size(); ++i) {
-    const lab::CohortPart& part = row.parts[i];
+    const course::CohortPart& part = row.parts[i];
     out += text("{}: {} of {}\n", part.function.empty() ? text("Part {}", i + 1) : part.function,
                 part.points, part.most);
     for (const std::string_view line : lines_in(part.lost)) out += text("  - {}\n", line);
@@ -135,61 +135,61 @@ std::string report_of(const lab::CohortRow& row) {
 
 }  // namespace
 
-int grade_class(const GradeOptions& options, const lab::Lab& lab) {
+int grade_class(const GradeOptions& options, const course::Lab& lab) {
   const auto download = class_download(options, lab);
   if (!download) return stopped(download.error());
-  const auto course = lab::Course::open(options.what);
+  const auto course = course::Course::open(options.what);
   if (!course) return stopped(course.error());
   const auto grader = SubmissionGrader::make(options, lab, download->students);
   if (!grader) return stopped(grader.error());
-  std::vector<lab::Owner> owners;
-  for (const lab::StudentSubmission& one : download->students) owners.push_back(one.owner);
+  std::vector<course::Owner> owners;
+  for (const course::StudentSubmission& one : download->students) owners.push_back(one.owner);
   const FeedbackPages pages(options, owners);
-  const std::vector<lab::CohortRow> rows = rows_apart(owners, [&](std::size_t at) {
+  const std::vector<course::CohortRow> rows = rows_apart(owners, [&](std::size_t at) {
     const GradedSubmission graded = grader->grade(download->students[at]);
     pages.keep(at, graded);
     return graded.row;
   });
   const std::string& title = course->title();
-  const auto alike = lab::alike_in(rows, platform::read_file(lab.scenario()).value_or("") +
+  const auto alike = course::alike_in(rows, platform::read_file(lab.scenario()).value_or("") +
                                              platform::read_file(lab.text()).value_or(""));
-  const lab::Gradebook moodle = lab::moodle_gradebook(rows, owners);
-  const lab::Gradebook canvas = lab::canvas_gradebook(title, rows, owners);
+  const course::Gradebook moodle = course::moodle_gradebook(rows, owners);
+  const course::Gradebook canvas = course::canvas_gradebook(title, rows, owners);
   auto written =
-      write_requested({{options.csv, lab::csv_of(rows)},
-                       {options.html, lab::html_of(title, rows, lab::html_of(alike, rows))},
+      write_requested({{options.csv, course::csv_of(rows)},
+                       {options.html, course::html_of(title, rows, course::html_of(alike, rows))},
                        {options.moodle, moodle.csv},
                        {options.canvas, canvas.csv},
-                       {options.junit, lab::junit_report(title, rows)}});
+                       {options.junit, course::junit_report(title, rows)}});
   if (written) written = pages.write();
   if (!written) return stopped(written.error());
-  const std::string_view source = lab::platform_name(download->platform);
+  const std::string_view source = course::platform_name(download->platform);
   out(without_controls(
-      text("{}\n{}{}{}{}{}{}{}", title, lab::table_of(rows),
+      text("{}\n{}{}{}{}{}{}{}", title, course::table_of(rows),
            source.empty() ? "" : text("Students were identified by {}'s file names.\n", source),
            grader->total_in_words(), listed_under("Files of no student", download->unassigned),
-           lab::words_of(alike, rows), caveats_of(options.moodle, moodle),
+           course::words_of(alike, rows), caveats_of(options.moodle, moodle),
            caveats_of(options.canvas, canvas))));
   return kHolds;
 }
 
-int grade_whole_submission(const GradeOptions& options, const lab::Lab& lab) {
+int grade_whole_submission(const GradeOptions& options, const course::Lab& lab) {
   const bool is_own = options.files.empty() && options.program.empty();
-  const auto download = lab::read_submission(
-      is_own ? std::vector{lab::usual_record()} : options.files, expected_work(lab));
+  const auto download = course::read_submission(
+      is_own ? std::vector{course::usual_record()} : options.files, expected_work(lab));
   if (!download) return stopped(download.error());
-  const auto course = lab::Course::open(options.what);
+  const auto course = course::Course::open(options.what);
   if (!course) return stopped(course.error());
   const auto grader = SubmissionGrader::make(options, lab, download->students);
   if (!grader) return stopped(grader.error());
-  lab::CohortRow row{.name = "submission",
+  course::CohortRow row{.name = "submission",
                      .trouble =
                          "The submission contains the lab records of several students. Submit only "
                          "your own record."};
   if (download->students.size() == 1) row = grader->grade(download->students.front()).row;
   const auto written =
-      write_requested({{options.gradescope, lab::gradescope_results(row)},
-                       {options.junit, lab::junit_report(course->title(), {row})}});
+      write_requested({{options.gradescope, course::gradescope_results(row)},
+                       {options.junit, course::junit_report(course->title(), {row})}});
   if (!written) return stopped(written.error());
   out(without_controls(text("{}\n{}", course->title(), report_of(row))));
   return row.trouble.empty() && row.points() == row.most() ? kHolds : kDoesNotHold;

@@ -29,16 +29,16 @@ namespace orrery::cli {
 
 namespace {
 
-using lab::code::CodeGrade;
-using lab::code::Executable;
-using lab::code::LostRule;
-using lab::code::Task;
+using course::code::CodeGrade;
+using course::code::Executable;
+using course::code::LostRule;
+using course::code::Task;
 
 // Saves the runs that show lost points, numbered like the points from 1.
 class LostRuns {
  public:
   // `name` is the prefix of the file names.
-  LostRuns(const GradeOptions& options, const lab::Lab& lab, std::string_view name)
+  LostRuns(const GradeOptions& options, const course::Lab& lab, std::string_view name)
       : name_(name), folder_(options.save), is_wanted_(!options.save.empty()) {
     const std::string home = platform::data_home();
     if (!is_wanted_ && !home.empty()) folder_ = text("{}/orrery/graded/{}", home, lab.name);
@@ -75,10 +75,10 @@ int no_such_run(const GradeOptions& options, const std::string& graded) {
 
 // A program's command is stored with the console's quoting, which leaves a shell's special characters bare.
 std::string shell_command(const std::string& program) {
-  const auto words = lang::all_words({.file = "program", .number = 1, .text = program});
+  const auto words = script::all_words({.file = "program", .number = 1, .text = program});
   if (!words) return program;
   std::vector<std::string> out;
-  for (const lang::Word& word : *words) out.push_back(shell_word(word.text));
+  for (const script::Word& word : *words) out.push_back(shell_word(word.text));
   return joined(out, " ");
 }
 
@@ -124,18 +124,18 @@ std::string words_of(const GradeOptions& options, const CodeGrade& grade) {
                 how_to_see(options, lost, i + 1));
   }
   if (!grade.printed.empty()) out += "It printed:\n" + harmless(grade.printed);
-  return lab::fitted(out, terminal_style());
+  return course::fitted(out, terminal_style());
 }
 
-void tell_origin(const lab::CodeOrigin& origin) {
+void tell_origin(const course::CodeOrigin& origin) {
   if (!origin.remark.empty()) err(text("orrery: {}\n", origin.remark));
 }
 
 // -- a function
 
 // The file's name says which function it is.
-Result<const Task*> task_of(const lab::Lab& lab, const std::string& file) {
-  const std::vector<const Task*> tasks = lab::code::tasks_in(lab.folder);
+Result<const Task*> task_of(const course::Lab& lab, const std::string& file) {
+  const std::vector<const Task*> tasks = course::code::tasks_in(lab.folder);
   const std::string_view name = std::string_view(file).substr(platform::folder_of(file).size());
   std::string names;
   for (const Task* task : tasks) {
@@ -153,7 +153,7 @@ Result<const Task*> task_of(const lab::Lab& lab, const std::string& file) {
            lab.name, names));
 }
 
-std::string json_of_function(const GradeOptions& options, const lab::Lab& lab, const LostRuns& runs,
+std::string json_of_function(const GradeOptions& options, const course::Lab& lab, const LostRuns& runs,
                              const CodeGrade& grade) {
   std::string lost;
   for (std::size_t i = 0; i < grade.lost.size(); ++i) {
@@ -173,7 +173,7 @@ std::string json_of_function(const GradeOptions& options, const lab::Lab& lab, c
 Result<void> save_page_core(const GradeOptions& options, const Task& task,
                             const std::string& scratch) {
   const std::string module = scratch + "/orrery.wasm";
-  const auto made = lab::code::compile_for_page({.file = options.files.front(),
+  const auto made = course::code::compile_for_page({.file = options.files.front(),
                                                  .name = task.file(),
                                                  .function = std::string(task.function),
                                                  .build = options.page,
@@ -185,7 +185,7 @@ Result<void> save_page_core(const GradeOptions& options, const Task& task,
 
 // -- a member
 
-std::string json_of_program(const GradeOptions& options, const lab::Lab& lab,
+std::string json_of_program(const GradeOptions& options, const course::Lab& lab,
                             const CodeGrade& grade) {
   std::string lost;
   for (std::size_t i = 0; i < grade.lost.size(); ++i) {
@@ -202,14 +202,14 @@ std::string json_of_program(const GradeOptions& options, const lab::Lab& lab,
 
 // Opens the console after the deciding step, with the student's program as the members from there on.
 int see_program(const GradeOptions& options, const std::string& file) {
-  auto run = lab::read_and_replay(file);
+  auto run = course::read_and_replay(file);
   if (!run) return stopped(run.error());
   const std::vector<std::string> start =
       options.program.empty() ? start_lines(options.files.front()) : std::vector{options.program};
   // The program is started in that directory from here on.
   std::error_code stays;
   if (options.program.empty()) std::filesystem::current_path(options.files.front(), stays);
-  lab::FileSession session;
+  course::FileSession session;
   session.interpreter().adopt(*std::move(run));
   const sim::Timeline& timeline = session.interpreter().timeline();
   // The saved runs belong to the most recently graded submission.
@@ -221,7 +221,7 @@ int see_program(const GradeOptions& options, const std::string& file) {
               "program's; first run `orrery grade {} -- {}`",
               options.what, whose, shell_word(options.what), shell_command(options.program))});
   }
-  const std::string story = lang::show_story(timeline, lab::code::presses_of(timeline));
+  const std::string story = script::show_story(timeline, course::code::presses_of(timeline));
   out(text("These events led to the failure:\n\n{}\n", story));
   Conversation conversation(session, terminal_style());
   // Naming the program or its folder on the command line approves it.
@@ -235,14 +235,14 @@ int see_program(const GradeOptions& options, const std::string& file) {
 
 }  // namespace
 
-int grade_code(const GradeOptions& options, const lab::Lab& lab) {
+int grade_code(const GradeOptions& options, const course::Lab& lab) {
   const std::string& file = options.files.front();
   const auto task = task_of(lab, file);
   if (!task) return stopped(task.error());
   const platform::TempDirectory scratch;
   const auto program = Executable::make(
       **task, file, scratch.folder(),
-      {.build = options.build, .given = lab::code::given_file(lab.folder, **task)});
+      {.build = options.build, .given = course::code::given_file(lab.folder, **task)});
   if (!program) return stopped(program.error());
   const LostRuns runs(options, lab, (*task)->name);
   if (options.see > 0) {
@@ -251,7 +251,7 @@ int grade_code(const GradeOptions& options, const lab::Lab& lab) {
     return status ? *status : stopped(status.error());
   }
   const CodeGrade grade = program->grade();
-  tell_origin(lab::origin_of_function(lab, (*task)->file(),
+  tell_origin(course::origin_of_function(lab, (*task)->file(),
                                       {file, platform::read_file(file).value_or("")}));
   if (const auto saved = runs.save(grade); !saved) return stopped(saved.error());
   const bool has_runs =
@@ -264,8 +264,8 @@ int grade_code(const GradeOptions& options, const lab::Lab& lab) {
   return grade.points == grade.most ? kHolds : kDoesNotHold;
 }
 
-int grade_program(const GradeOptions& options, const lab::Lab& lab) {
-  const auto* stage = lab::raft_grader::find_stage(lab.number);
+int grade_program(const GradeOptions& options, const course::Lab& lab) {
+  const auto* stage = course::raft_grader::find_stage(lab.number);
   if (stage == nullptr) {
     return stopped(
         {Errc::WrongUse, text("lab {} does not grade a program; only labs 21 to 28 do", lab.name)});
@@ -276,13 +276,13 @@ int grade_program(const GradeOptions& options, const lab::Lab& lab) {
     return platform::file_exists(run) ? see_program(options, run)
                                       : no_such_run(options, whose_program(options));
   }
-  lab::remember_own_program(options.program);
+  course::remember_own_program(options.program);
   const auto grade = options.program.empty()
                          ? grade_hand_in(*stage, options.files.front())
-                         : lab::raft_grader::grade_program(*stage, options.program);
+                         : course::raft_grader::grade_program(*stage, options.program);
   if (!grade) return stopped(grade.error());
   if (options.program.empty())
-    tell_origin(lab::origin_of_program({"start", options.files.front()}));
+    tell_origin(course::origin_of_program({"start", options.files.front()}));
   if (const auto saved = runs.save(*grade); !saved) return stopped(saved.error());
   out(options.json ? json_of_program(options, lab, *grade) : words_of(options, *grade));
   return grade->points == grade->most ? kHolds : kDoesNotHold;

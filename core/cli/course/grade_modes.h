@@ -9,13 +9,13 @@ namespace orrery::cli {
 
 // Grades a student's implementation of a core function.
 // requires: one file
-int grade_code(const GradeOptions& options, const lab::Lab& lab);
+int grade_code(const GradeOptions& options, const course::Lab& lab);
 // Grades a student's Raft node.
 // requires: a program, or one folder with a `start` file
-int grade_program(const GradeOptions& options, const lab::Lab& lab);
+int grade_program(const GradeOptions& options, const course::Lab& lab);
 // Grades the named files, folders or program as one student's submission, and writes --gradescope and --junit.
-int grade_whole_submission(const GradeOptions& options, const lab::Lab& lab);
+int grade_whole_submission(const GradeOptions& options, const course::Lab& lab);
 // Grades a class, and writes grade tables and feedback pages.
-int grade_class(const GradeOptions& options, const lab::Lab& lab);
+int grade_class(const GradeOptions& options, const course::Lab& lab);
 
 }  // namespace orrery::cli

@@ -26,13 +26,13 @@ namespace orrery::cli {
 namespace {
 
 int list_labs() {
-  const std::vector<lab::Lab> labs = lab::all_labs();
+  const std::vector<course::Lab> labs = course::all_labs();
   if (labs.empty()) {
     return stopped(
         {Errc::WrongUse, "cannot find the directory labs; give the path of a lab's directory"});
   }
-  for (const lab::Lab& one : labs) {
-    const auto course = lab::Course::open(one.folder);
+  for (const course::Lab& one : labs) {
+    const auto course = course::Course::open(one.folder);
     if (!course) return stopped(course.error());
     const std::string& title = course->title();  // "Lab 1: the first watch"
     const std::size_t colon = title.find(": ");
@@ -46,14 +46,14 @@ int list_labs() {
 class Lesson {
  public:
   // `grade` is the command that grades the work, or empty if there is none.
-  Lesson(lab::Course& course, lab::LabRecord& record, std::string grade)
+  Lesson(course::Course& course, course::LabRecord& record, std::string grade)
       : course_(course),
         record_(record),
         conversation_(course.session(), terminal_style()),
         grade_(std::move(grade)) {
     course_.set_look_up(goes_on);
-    conversation_.set_guide([this](lang::Guidance wish) { return guide(wish); },
-                            [this](const lang::Command& command) { follow(command); });
+    conversation_.set_guide([this](script::Guidance wish) { return guide(wish); },
+                            [this](const script::Command& command) { follow(command); });
   }
 
   // With `step` above 0, a recorded run is only viewed and nothing is added to the record.
@@ -80,7 +80,7 @@ class Lesson {
     was_done_ = false;
     leads_there_ = true;
     const auto begun =
-        course_.begin(part, [this](const lab::LabScene& scene) { set_the_scene(scene); });
+        course_.begin(part, [this](const course::LabScene& scene) { set_the_scene(scene); });
     if (!begun) return stopped(begun.error());
     if (conversation_.is_left()) return kHolds;
     course_.set_look_up(goes_on);
@@ -93,14 +93,14 @@ class Lesson {
 
   // Questions below the task are answered at the prompt. In a pipe, every question is, by a following line such as
   // `answer 2`.
-  void set_the_scene(const lab::LabScene& scene) {
+  void set_the_scene(const course::LabScene& scene) {
     if (conversation_.is_left()) return;
-    has_control_ = has_control_ || lang::arguments_of(scene.command.body, "task") != nullptr;
-    const auto* question = get_if<lang::Ask>(&scene.outcome.demand);
+    has_control_ = has_control_ || script::arguments_of(scene.command.body, "task") != nullptr;
+    const auto* question = get_if<script::Ask>(&scene.outcome.demand);
     if (question != nullptr) open_question_ = *question;
     if (question != nullptr && looks_back_) return;
     if (question != nullptr && (has_control_ || !conversation_.reader().is_interactive())) {
-      out(lab::question_text(*question, terminal_style()) +
+      out(course::question_text(*question, terminal_style()) +
           "  Type `answer` followed by your prediction when you are ready.\n");
       return;
     }
@@ -109,7 +109,7 @@ class Lesson {
     if (question == nullptr || heard.quits) return;
     if (!heard.answer) ++skipped_;
     if (!heard.answer) return;
-    keep_line(lab::answer_line(*question, *heard.answer));
+    keep_line(course::answer_line(*question, *heard.answer));
     keep_typed();
     course_.answer(*heard.answer);
   }
@@ -118,7 +118,7 @@ class Lesson {
   // too.
   void keep_line(const std::string& line) {
     if (looks_back_) return;
-    for (; skipped_ > 0; --skipped_) record_.add(text("answer {}", lab::kNoAnswer));
+    for (; skipped_ > 0; --skipped_) record_.add(text("answer {}", course::kNoAnswer));
     record_.add(line);
   }
 
@@ -131,7 +131,7 @@ class Lesson {
   void tell_answer() {
     const auto& asked = course_.session().interpreter().asked();
     if (!open_question_ || !asked || asked->ask.is_revealed()) return;
-    out("\n" + lab::answer_text(*open_question_, asked->answer, terminal_style()));
+    out("\n" + course::answer_text(*open_question_, asked->answer, terminal_style()));
     open_question_.reset();
   }
 
@@ -144,23 +144,23 @@ class Lesson {
 
   // Opens the step that a grade report refers to.
   int look_back(std::size_t step) {
-    lab::play_again(course_, record_.commands_of(course_.part(), attempt_));
+    course::play_again(course_, record_.commands_of(course_.part(), attempt_));
     course_.set_look_up(goes_on);
     return conversation_.take(text("jump {}", step)) ? kHolds : conversation_.status();
   }
 
-  int guide(lang::Guidance wish) {
-    if (wish == lang::Guidance::Again) {
-      out(lab::narrate(course_.again(), terminal_style()));
+  int guide(script::Guidance wish) {
+    if (wish == script::Guidance::Again) {
+      out(course::narrate(course_.again(), terminal_style()));
       is_done_ = course_.is_reached();
       return kHolds;
     }
-    if (wish == lang::Guidance::ShowMe && !course_.parts()[course_.part()].has_way) {
+    if (wish == script::Guidance::ShowMe && !course_.parts()[course_.part()].has_way) {
       out("This student copy of the lab contains no solution.\n");
       return kHolds;
     }
-    if (wish == lang::Guidance::ShowMe) {
-      const auto done = course_.show_way([this](const lab::LabScene& scene) {
+    if (wish == script::Guidance::ShowMe) {
+      const auto done = course_.show_way([this](const course::LabScene& scene) {
         if (conversation_.is_left()) return;
         const Heard heard = show_scene(scene, terminal_style(), &conversation_.reader());
         if (heard.quits) conversation_.leave();
@@ -182,15 +182,15 @@ class Lesson {
   }
 
   // Records the line, and announces when the task is done.
-  void follow(const lang::Command& command) {
+  void follow(const script::Command& command) {
     // With arguments, `continue` runs the cluster and belongs in the record.
-    const lang::Arguments* onward = lang::arguments_of(command.body, "continue");
-    const bool moves_on = lab::is_command(command.body, {"quit"}) ||
+    const script::Arguments* onward = script::arguments_of(command.body, "continue");
+    const bool moves_on = course::is_command(command.body, {"quit"}) ||
                           (onward != nullptr && onward->captures().empty());
     const auto body =
-        lang::without_passwords(command.body, course_.session().interpreter().world());
+        script::without_passwords(command.body, course_.session().interpreter().world());
     if (!moves_on && body) keep_line(line_of(*body));
-    if (!moves_on) note_end(command.body, body ? lang::to_text(*body) : "");
+    if (!moves_on) note_end(command.body, body ? script::to_text(*body) : "");
     keep_typed();
     const std::vector<std::string> over = course_.over_limits();
     for (std::size_t i = over_; i < over.size(); ++i) {
@@ -209,54 +209,54 @@ class Lesson {
     if (!course_.is_last()) return out(". `continue` goes to the next part.\n");
     out(". This was the last part.\n");
     const auto page = platform::read_file(platform::folder_of(course_.file()) + "lab.md");
-    say(lab::review_in(page.value_or("")));
+    say(course::review_in(page.value_or("")));
     if (!grade_.empty()) out(text("`{}` shows your score for the whole lab.\n", grade_));
   }
 
   // A replay can end elsewhere: an interrupted command runs on, files are not read, and a password changes the world.
-  void note_end(const lang::CommandBody& body, const std::string& kept) {
-    const lang::Arguments* show = lang::arguments_of(body, "show");
-    const bool is_other = platform::Interrupt::came() || kept != lang::to_text(body) ||
-                          lab::is_command(body, {"load", "open", "include"}) ||
+  void note_end(const script::CommandBody& body, const std::string& kept) {
+    const script::Arguments* show = script::arguments_of(body, "show");
+    const bool is_other = platform::Interrupt::came() || kept != script::to_text(body) ||
+                          course::is_command(body, {"load", "open", "include"}) ||
                           (show != nullptr && show->has("me"));
     leads_there_ = leads_there_ && !is_other;
     if (looks_back_) return;
-    record_.note_end(leads_there_ ? lab::end_of(course_.session().interpreter().timeline()) : "");
+    record_.note_end(leads_there_ ? course::end_of(course_.session().interpreter().timeline()) : "");
   }
 
   // Answers are recorded as text, not as numbers.
-  std::string line_of(const lang::CommandBody& body) const {
-    const lang::Arguments* answer = lang::arguments_of(body, "answer");
+  std::string line_of(const script::CommandBody& body) const {
+    const script::Arguments* answer = script::arguments_of(body, "answer");
     const auto& asked = course_.session().interpreter().asked();
-    if (answer == nullptr || !asked) return lang::to_text(body);
-    return lab::answer_line(asked->ask, answer->text("TEXT"));
+    if (answer == nullptr || !asked) return script::to_text(body);
+    return course::answer_line(asked->ask, answer->text("TEXT"));
   }
 
   void tell_undone() {
     const std::string undone = was_done_ ? "" : course_.left_undone();
-    if (!undone.empty()) out(lab::fitted(undone + "\n", terminal_style()));
+    if (!undone.empty()) out(course::fitted(undone + "\n", terminal_style()));
     tell_answer();
   }
 
   static void say(const std::vector<std::string>& paragraphs) {
-    lang::Outcome told;
-    for (const std::string& words : paragraphs) told.add(lang::Piece::Kind::Say, words + "\n");
-    out(lab::narrate(told, terminal_style()));
+    script::Outcome told;
+    for (const std::string& words : paragraphs) told.add(script::Piece::Kind::Say, words + "\n");
+    out(course::narrate(told, terminal_style()));
   }
 
   // If the task asks for invariants, prints the score after each new one.
-  void tell_score(const lang::Command& command) {
-    const bool is_invariant = lang::arguments_of(command.body, "always") != nullptr;
+  void tell_score(const script::Command& command) {
+    const bool is_invariant = script::arguments_of(command.body, "always") != nullptr;
     if (!is_invariant || course_.parts()[course_.part()].trials.empty()) return;
     const auto& verdicts = course_.verdicts();
-    out((verdicts ? lab::score_of(*verdicts) : verdicts.error().detail) + "\n");
+    out((verdicts ? course::score_of(*verdicts) : verdicts.error().detail) + "\n");
   }
 
-  lab::Course& course_;
-  lab::LabRecord& record_;
+  course::Course& course_;
+  course::LabRecord& record_;
   Conversation conversation_;
   std::string grade_;
-  std::optional<lang::Ask> open_question_;  // its answer has not been revealed yet
+  std::optional<script::Ask> open_question_;  // its answer has not been revealed yet
   std::size_t skipped_ = 0;                 // skipped questions that are not recorded yet
   bool looks_back_ = false;
   std::size_t attempt_ = 0;   // the attempt being viewed
@@ -269,30 +269,30 @@ class Lesson {
 };
 
 // A record is kept in a terminal session, or when the user names a file.
-Result<lab::LabRecord> record_of(const LabOptions& options) {
-  const auto lab = lab::find_lab(options.what);
+Result<course::LabRecord> record_of(const LabOptions& options) {
+  const auto lab = course::find_lab(options.what);
   const std::string name = lab ? lab->record_name() : "";
   std::string told;
   const bool is_typed = platform::is_terminal(platform::StandardStream::In) || options.step > 0;
-  const bool is_usual = options.record.empty() && lab && is_typed && !lab::usual_record().empty();
-  auto record = is_usual ? lab::LabRecord::open_usual(name, told)
-                         : lab::LabRecord::open_own(options.record, name, told);
+  const bool is_usual = options.record.empty() && lab && is_typed && !course::usual_record().empty();
+  auto record = is_usual ? course::LabRecord::open_usual(name, told)
+                         : course::LabRecord::open_own(options.record, name, told);
   if (!told.empty()) err(told);
-  const auto handed_to = lab ? lab::student_in(lab->scenario()) : std::nullopt;
+  const auto handed_to = lab ? course::student_in(lab->scenario()) : std::nullopt;
   const std::string student = options.student.empty() ? handed_to.value_or("") : options.student;
   if (record && !student.empty()) record->set_student(student);
   return record;
 }
 
-std::string grade_command(const LabOptions& options, const lab::LabRecord& record) {
-  const auto lab = lab::find_lab(options.what);
+std::string grade_command(const LabOptions& options, const course::LabRecord& record) {
+  const auto lab = course::find_lab(options.what);
   if (!lab || record.file().empty()) return {};
   const std::string own = options.record.empty() ? "" : " " + shell_word(record.file());
   return text("orrery grade {}{}", shell_word(options.what), own);
 }
 
 Result<void> check_lab_outputs(const LabOptions& options) {
-  const std::string script = lab::find_script(options.what).value_or("");
+  const std::string script = course::find_script(options.what).value_or("");
   const auto run = platform::check_destination(options.save, {script, options.record});
   // With --step the record may be a submission that is only viewed.
   if (!run || options.record.empty() || options.step > 0) return run;
@@ -312,7 +312,7 @@ int lab(const LabOptions& options) {
   if (options.step > 0) {
     worlds = record->attempt(options.part - 1, options.attempt).worlds.value_or(worlds);
   }
-  auto course = lab::Course::open(options.what, worlds);
+  auto course = course::Course::open(options.what, worlds);
   if (!course) return stopped(course.error());
   course->grant_script(user_capabilities());
   if (options.part > course->parts().size()) {

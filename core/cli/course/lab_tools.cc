@@ -25,8 +25,8 @@ std::string seconds_since(std::chrono::steady_clock::time_point begin) {
 
 // A teacher may write a lab's student copy again, but never over the lab. Starter code that was edited is a student's
 // work.
-Result<void> check_starter_output(const StarterOptions& options, const lab::Lab& lab,
-                                  const lab::NamedFiles& files) {
+Result<void> check_starter_output(const StarterOptions& options, const course::Lab& lab,
+                                  const course::NamedFiles& files) {
   if (platform::is_same_file(options.to, lab.folder)) {
     return fail(Errc::WrongUse, text("{}: writing the students' copy here would overwrite the "
                                      "original lab; name another directory",
@@ -47,10 +47,10 @@ Result<void> check_starter_output(const StarterOptions& options, const lab::Lab&
 }  // namespace
 
 int check_labs(const CheckLabOptions& options) {
-  std::vector<lab::Lab> labs;
-  if (options.all || options.labs.empty()) labs = lab::all_labs();
+  std::vector<course::Lab> labs;
+  if (options.all || options.labs.empty()) labs = course::all_labs();
   for (const std::string& one : options.labs) {
-    const auto lab = lab::find_lab(one);
+    const auto lab = course::find_lab(one);
     if (!lab) return stopped(lab.error());
     labs.push_back(*lab);
   }
@@ -61,9 +61,9 @@ int check_labs(const CheckLabOptions& options) {
   const auto begin = std::chrono::steady_clock::now();
   std::size_t points = 0;
   std::size_t bad = 0;
-  for (const lab::Lab& one : labs) {
+  for (const course::Lab& one : labs) {
     const auto start = std::chrono::steady_clock::now();
-    const lab::LabReport report = lab::check_lab(one);
+    const course::LabReport report = course::check_lab(one);
     out(text("{:>3}  {:<18} {} parts, {} points, {} wrong answers tried, {}\n", one.number,
              one.name, report.parts, report.points, report.wrong, seconds_since(start)));
     for (const std::string& mistake : report.mistakes) out("     " + mistake + "\n");
@@ -77,7 +77,7 @@ int check_labs(const CheckLabOptions& options) {
 }
 
 int new_lab(const std::string& name) {
-  const auto folder = lab::make_lab(name);
+  const auto folder = course::make_lab(name);
   if (!folder) return stopped(folder.error());
   out(
       text("{0} is a small working lab.\n"
@@ -88,14 +88,14 @@ int new_lab(const std::string& name) {
 }
 
 int hand_out(const StarterOptions& options) {
-  const auto lab = lab::find_lab(options.what);
+  const auto lab = course::find_lab(options.what);
   if (!lab) return stopped(lab.error());
   const bool is_program = !options.language.empty();
-  auto files = is_program ? lab::starter_for(*lab, options.language)
-                          : lab::starter_of(*lab, options.student);
+  auto files = is_program ? course::starter_for(*lab, options.language)
+                          : course::starter_of(*lab, options.student);
   if (!files) return stopped(files.error());
   if (!options.github.empty()) {
-    const auto more = lab::github_files(*lab, options.github, is_program);
+    const auto more = course::github_files(*lab, options.github, is_program);
     if (!more) return stopped(more.error());
     for (const auto& [name, bytes] : *more) {
       // The record in an existing repository is a student's work.
@@ -106,7 +106,7 @@ int hand_out(const StarterOptions& options) {
   }
   if (const auto writable = check_starter_output(options, *lab, *files); !writable)
     return stopped(writable.error());
-  if (const auto written = lab::write_files(options.to, *files); !written)
+  if (const auto written = course::write_files(options.to, *files); !written)
     return stopped(written.error());
   if (is_program) {
     out(text("{}: {} files. README.md explains the steps up to electing a leader.\n", options.to,

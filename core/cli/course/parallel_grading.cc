@@ -32,26 +32,26 @@ std::string why_stopped(const platform::WorkerPool::Done& done) {
 
 }  // namespace
 
-std::vector<lab::CohortRow> rows_apart(const std::vector<lab::Owner>& owners,
-                                       const std::function<lab::CohortRow(std::size_t)>& row_of) {
+std::vector<course::CohortRow> rows_apart(const std::vector<course::Owner>& owners,
+                                       const std::function<course::CohortRow(std::size_t)>& row_of) {
   const std::size_t most = platform::usable_cores();
   const bool is_watched = platform::is_terminal(platform::StandardStream::Err);
-  std::vector<lab::CohortRow> rows;
+  std::vector<course::CohortRow> rows;
   rows.reserve(owners.size());
-  for (const lab::Owner& one : owners) rows.push_back({.name = one.name});
+  for (const course::Owner& one : owners) rows.push_back({.name = one.name});
   platform::WorkerPool worker_pool;
   for (std::size_t next = 0; next < rows.size() || worker_pool.size() > 0;) {
     for (; next < rows.size() && worker_pool.size() < most; ++next) {
       const bool begun = worker_pool.begin(next, [&] {
         limit_itself();
-        return lab::to_line(row_of(next));
+        return course::to_line(row_of(next));
       });
       if (!begun) rows[next].trouble = "cannot start a process to grade this submission";
     }
     const auto done = worker_pool.size() > 0 ? worker_pool.wait(-1) : std::nullopt;
     if (!done) continue;
-    lab::CohortRow& row = rows[done->job];
-    if (done->trouble.empty()) row = lab::row_in(done->bytes).value_or(row);
+    course::CohortRow& row = rows[done->job];
+    if (done->trouble.empty()) row = course::row_in(done->bytes).value_or(row);
     if (!done->trouble.empty()) row.trouble = why_stopped(*done);
     if (is_watched) err(text("\r{} of {} ", next - worker_pool.size(), rows.size()));
   }

@@ -44,7 +44,7 @@ std::string home_of(const std::string& language) {
 class Languages {
  public:
   void need(const std::string& line) {
-    const std::vector<std::string> words = programs::words_of(line);
+    const std::vector<std::string> words = node_runner::words_of(line);
     // A program given with a path is the student's own, or is outside the student's control.
     if (words.empty() || words.front().find('/') != std::string::npos) return;
     const std::string found = platform::behind_shim(words.front(), "/");
@@ -79,7 +79,7 @@ std::string make_program(const std::string& line, const std::string& folder,
       .cpu_ms = 60'000, .idle_ms = 30'000, .memory = std::uint64_t{8} << 30U};
   const platform::SandboxPaths rooms{
       .own = folder, .readable = system_files(), .runnable = languages.runnable()};
-  const auto ended = platform::run_limited(programs::words_of(line), kLimits, rooms);
+  const auto ended = platform::run_limited(node_runner::words_of(line), kLimits, rooms);
   if (!ended) return text("{}: {}\n", line, ended.error().detail);
   if (ended->how == platform::ProcessEnd::Exited && ended->status == 0) return "";
   if (ended->how == platform::ProcessEnd::OutOfTime) {
@@ -108,7 +108,7 @@ void take_whole_limits() {
   ::setrlimit(RLIMIT_DATA, &kBytes);
 }
 
-Result<lab::code::CodeGrade> grade_here(const lab::raft_grader::Stage& stage,
+Result<course::code::CodeGrade> grade_here(const course::raft_grader::Stage& stage,
                                         const std::string& folder) {
   // Compilers need a writable location, such as Go's build cache.
   ::setenv("GOCACHE", (folder + "/.cache").c_str(), 1);
@@ -128,9 +128,9 @@ Result<lab::code::CodeGrade> grade_here(const lab::raft_grader::Stage& stage,
     if (!trouble.empty()) return fail(Errc::WrongUse, trouble);
   }
   take_whole_limits();
-  Result<lab::code::CodeGrade> out;
+  Result<course::code::CodeGrade> out;
   const auto confined = platform::do_within(rooms_of_member(folder, languages), [&] {
-    out = lab::raft_grader::grade_program(stage, program);
+    out = course::raft_grader::grade_program(stage, program);
   });
   return confined ? out : fail(confined.error());
 }
@@ -148,7 +148,7 @@ bool is_hand_in(const std::string& folder) {
   return platform::file_exists(folder + "/start");
 }
 
-Result<lab::code::CodeGrade> grade_hand_in(const lab::raft_grader::Stage& stage,
+Result<course::code::CodeGrade> grade_hand_in(const course::raft_grader::Stage& stage,
                                            const std::string& handed_in) {
   if (const auto confined = platform::check_confinement(); !confined) return fail(confined.error());
   std::error_code error;

@@ -17,24 +17,24 @@ namespace orrery::cli {
 namespace {
 
 // The lab's function that students write; null = it has none.
-const lab::code::Task* function_of(const lab::Lab& lab) {
-  const auto tasks = lab::code::tasks_in(lab.folder);
+const course::code::Task* function_of(const course::Lab& lab) {
+  const auto tasks = course::code::tasks_in(lab.folder);
   return tasks.empty() ? nullptr : tasks.front();
 }
 
 // All of one student's submitted records, merged.
 struct Recorded {
-  lab::LabRecord record = {};
+  course::LabRecord record = {};
   std::string trouble = {};  // empty = at least one was readable
   std::string notes = {};
 };
 
-Recorded recorded_in(const lab::StudentSubmission& one, const lab::Lab& lab) {
+Recorded recorded_in(const course::StudentSubmission& one, const course::Lab& lab) {
   Recorded out;
   bool is_read = one.records.empty();
   std::string instead;
-  for (const lab::SubmittedFile& file : one.records) {
-    auto record = lab::record_of(lab, file.path, file.bytes);
+  for (const course::SubmittedFile& file : one.records) {
+    auto record = course::record_of(lab, file.path, file.bytes);
     if (!record) {
       out.notes += record.error().detail + "\n";
       continue;
@@ -57,14 +57,14 @@ Recorded recorded_in(const lab::StudentSubmission& one, const lab::Lab& lab) {
 
 // `rules` are all rules with their full points, named as `key` finds them in a lost one.
 template <class Key>
-void take_code_grade(const lab::code::CodeGrade& grade, std::vector<lab::CohortCheck> rules,
-                     Key key, lab::CohortPart& out) {
+void take_code_grade(const course::code::CodeGrade& grade, std::vector<course::CohortCheck> rules,
+                     Key key, course::CohortPart& out) {
   out.points = grade.points;
   std::size_t kept = out.most;
-  for (const lab::code::LostRule& lost : grade.lost) {
+  for (const course::code::LostRule& lost : grade.lost) {
     const std::string worth = lost.name.empty() ? "" : text(" ({})", lost.points);
     out.lost += text("{}{}. {}\n", lost.title(), worth, lost.why);
-    const auto rule = std::ranges::find(rules, key(lost), &lab::CohortCheck::name);
+    const auto rule = std::ranges::find(rules, key(lost), &course::CohortCheck::name);
     if (rule == rules.end()) continue;
     kept -= std::exchange(rule->points, 0);
     rule->why = lost.why;
@@ -73,14 +73,14 @@ void take_code_grade(const lab::code::CodeGrade& grade, std::vector<lab::CohortC
   if (kept == out.points) out.checks = std::move(rules);
 }
 
-lab::CohortPart graded_version(const lab::Lab& lab, const lab::code::Task& task,
-                               const lab::SubmittedFile& version) {
-  lab::CohortPart out{.function = task.file(), .most = task.points.size()};
+course::CohortPart graded_version(const course::Lab& lab, const course::code::Task& task,
+                               const course::SubmittedFile& version) {
+  course::CohortPart out{.function = task.file(), .most = task.points.size()};
   const platform::TempDirectory scratch;
   const std::string file = text("{}/{}", scratch.folder(), task.file());
   const auto kept = platform::write_file(file, version.bytes);
-  const auto grade = kept ? lab::code::grade_submission(
-                                task, file, {.given = lab::code::given_file(lab.folder, task)})
+  const auto grade = kept ? course::code::grade_submission(
+                                task, file, {.given = course::code::given_file(lab.folder, task)})
                           : fail(kept.error());
   if (!grade) {
     // The compiler saw the file under a different name than the student gave it.
@@ -88,8 +88,8 @@ lab::CohortPart graded_version(const lab::Lab& lab, const lab::code::Task& task,
     out.lost = (why.starts_with(file) ? version.path + why.substr(file.size()) : why) + "\n";
     return out;
   }
-  std::vector<lab::CohortCheck> rules;
-  for (const lab::code::GradedPoint& one : task.points) {
+  std::vector<course::CohortCheck> rules;
+  for (const course::code::GradedPoint& one : task.points) {
     rules.push_back({std::string(one.says.empty() ? one.rule : one.says), 1, 1});
   }
   take_code_grade(*grade, std::move(rules), [](const auto& lost) { return lost.title(); }, out);
@@ -97,30 +97,30 @@ lab::CohortPart graded_version(const lab::Lab& lab, const lab::code::Task& task,
 }
 
 // Grading a Raft node is slow, so of several only the one in the outermost folder counts.
-const lab::SubmittedProgram& outermost(const std::vector<lab::SubmittedProgram>& programs) {
-  return *std::ranges::min_element(programs, {}, [](const lab::SubmittedProgram& one) {
+const course::SubmittedProgram& outermost(const std::vector<course::SubmittedProgram>& programs) {
+  return *std::ranges::min_element(programs, {}, [](const course::SubmittedProgram& one) {
     return std::ranges::count(one.path, '/');
   });
 }
 
 }  // namespace
 
-lab::ExpectedWork expected_work(const lab::Lab& lab) {
-  const lab::code::Task* task = function_of(lab);
-  lab::ExpectedWork out{.function = task == nullptr ? "" : task->file(),
-                        .has_program = lab::raft_grader::find_stage(lab.number) != nullptr};
-  for (const lab::Lab& one : lab::all_labs()) out.lab_names.push_back(one.name);
+course::ExpectedWork expected_work(const course::Lab& lab) {
+  const course::code::Task* task = function_of(lab);
+  course::ExpectedWork out{.function = task == nullptr ? "" : task->file(),
+                        .has_program = course::raft_grader::find_stage(lab.number) != nullptr};
+  for (const course::Lab& one : course::all_labs()) out.lab_names.push_back(one.name);
   return out;
 }
 
-SubmissionGrader::SubmissionGrader(const GradeOptions& options, const lab::Lab& lab)
+SubmissionGrader::SubmissionGrader(const GradeOptions& options, const course::Lab& lab)
     : options_(&options),
       lab_(&lab),
       task_(function_of(lab)),
-      stage_(lab::raft_grader::find_stage(lab.number)) {}
+      stage_(course::raft_grader::find_stage(lab.number)) {}
 
-Result<SubmissionGrader> SubmissionGrader::make(const GradeOptions& options, const lab::Lab& lab,
-                                                const std::vector<lab::StudentSubmission>& all) {
+Result<SubmissionGrader> SubmissionGrader::make(const GradeOptions& options, const course::Lab& lab,
+                                                const std::vector<course::StudentSubmission>& all) {
   SubmissionGrader out(options, lab);
   if (const auto read = out.read_code_scores(); !read) return fail(read.error());
   out.choose_what_counts(all);
@@ -134,7 +134,7 @@ Result<SubmissionGrader> SubmissionGrader::make(const GradeOptions& options, con
                      options.count, lab.name));
   }
   const bool runs_code =
-      out.counts_code_ && std::ranges::any_of(all, &lab::StudentSubmission::has_code);
+      out.counts_code_ && std::ranges::any_of(all, &course::StudentSubmission::has_code);
   // A refusal must not show up as zero points for everyone.
   const auto confined = runs_code ? platform::check_confinement() : Result<void>();
   if (!confined) return fail(confined.error());
@@ -146,17 +146,17 @@ std::string SubmissionGrader::code_name() const {
   return task_ == nullptr ? "" : task_->file();
 }
 
-void SubmissionGrader::choose_what_counts(const std::vector<lab::StudentSubmission>& all) {
+void SubmissionGrader::choose_what_counts(const std::vector<course::StudentSubmission>& all) {
   if (!options_->count.empty()) {
     counts_record_ = options_->count != "code";
     counts_code_ = options_->count != "record";
     return;
   }
   counts_code_ = !options_->program.empty() || !code_scores_.empty() ||
-                 std::ranges::any_of(all, &lab::StudentSubmission::has_code);
+                 std::ranges::any_of(all, &course::StudentSubmission::has_code);
   // A class's function lab always includes the record. The Raft labs can be assigned as programs alone.
   const bool is_required = !counts_code_ || (stage_ == nullptr && !options_->folder.empty());
-  counts_record_ = is_required || std::ranges::any_of(all, [&](const lab::StudentSubmission& one) {
+  counts_record_ = is_required || std::ranges::any_of(all, [&](const course::StudentSubmission& one) {
                      return !recorded_in(one, *lab_).record.is_empty();
                    });
 }
@@ -189,7 +189,7 @@ std::string SubmissionGrader::total_in_words() const {
               counts_code_ ? code : "the student's recorded lab commands");
 }
 
-GradedSubmission SubmissionGrader::grade_record(const lab::StudentSubmission& one) const {
+GradedSubmission SubmissionGrader::grade_record(const course::StudentSubmission& one) const {
   Recorded done = recorded_in(one, *lab_);
   GradedSubmission out{.row = {.name = one.owner.name, .student = done.record.student()},
                        .record = std::move(done.record)};
@@ -201,11 +201,11 @@ GradedSubmission SubmissionGrader::grade_record(const lab::StudentSubmission& on
   // A student whose record is unreadable has no parts to show.
   if (done.trouble.empty() || !out.record.file().empty()) {
     const std::string worlds = options_->student.empty() ? out.record.worlds() : options_->student;
-    const auto course = lab::Course::open(options_->what, worlds);
-    auto graded = course ? lab::grade(*course, out.record) : fail(course.error());
+    const auto course = course::Course::open(options_->what, worlds);
+    auto graded = course ? course::grade(*course, out.record) : fail(course.error());
     if (graded) {
       out.grade = std::move(*graded);
-      out.row = lab::row_of(one.owner.name, out.grade, out.record);
+      out.row = course::row_of(one.owner.name, out.grade, out.record);
     } else {
       done.trouble = graded.error().detail;
     }
@@ -216,21 +216,21 @@ GradedSubmission SubmissionGrader::grade_record(const lab::StudentSubmission& on
 }
 
 // The best of several versions counts.
-lab::CohortPart SubmissionGrader::grade_function(const lab::StudentSubmission& one) const {
-  lab::CohortPart best{.function = code_name(),
+course::CohortPart SubmissionGrader::grade_function(const course::StudentSubmission& one) const {
+  course::CohortPart best{.function = code_name(),
                        .most = task_->points.size(),
                        .lost = "No submission was received.\n"};
-  for (const lab::SubmittedFile& version : one.functions) {
-    lab::CohortPart next = graded_version(*lab_, *task_, version);
+  for (const course::SubmittedFile& version : one.functions) {
+    course::CohortPart next = graded_version(*lab_, *task_, version);
     if (&version == &one.functions.front() || next.points > best.points) best = std::move(next);
   }
   return best;
 }
 
-lab::CohortPart SubmissionGrader::grade_program(const lab::StudentSubmission& one) const {
-  lab::CohortPart out{.function = code_name()};
-  std::vector<lab::CohortCheck> rules;
-  for (const lab::raft_grader::StageRule& rule : stage_->rules) {
+course::CohortPart SubmissionGrader::grade_program(const course::StudentSubmission& one) const {
+  course::CohortPart out{.function = code_name()};
+  std::vector<course::CohortCheck> rules;
+  for (const course::raft_grader::StageRule& rule : stage_->rules) {
     out.most += rule.points;
     rules.push_back({std::string(rule.says), rule.points, rule.points});
   }
@@ -242,7 +242,7 @@ lab::CohortPart SubmissionGrader::grade_program(const lab::StudentSubmission& on
   }
   const auto graded = options_->program.empty()
                           ? grade_hand_in(*stage_, outermost(one.programs).folder)
-                          : lab::raft_grader::grade_program(*stage_, options_->program);
+                          : course::raft_grader::grade_program(*stage_, options_->program);
   if (!graded) {
     out.lost = graded.error().detail + "\n";
     return out;
@@ -251,17 +251,17 @@ lab::CohortPart SubmissionGrader::grade_program(const lab::StudentSubmission& on
   return out;
 }
 
-void SubmissionGrader::add_code(const lab::StudentSubmission& one, lab::CohortRow& row) const {
-  const auto note_origin = [&](const lab::CodeOrigin& origin) {
+void SubmissionGrader::add_code(const course::StudentSubmission& one, course::CohortRow& row) const {
+  const auto note_origin = [&](const course::CodeOrigin& origin) {
     if (!origin.remark.empty()) row.notes += origin.remark + "\n";
     if (row.code.empty()) row.code = origin.fingerprint;
   };
-  for (const lab::SubmittedFile& file : one.functions) {
-    note_origin(lab::origin_of_function(*lab_, code_name(), file));
+  for (const course::SubmittedFile& file : one.functions) {
+    note_origin(course::origin_of_function(*lab_, code_name(), file));
   }
-  for (const lab::SubmittedProgram& program : one.programs) {
+  for (const course::SubmittedProgram& program : one.programs) {
     if (&program == &outermost(one.programs)) {
-      note_origin(lab::origin_of_program(program));
+      note_origin(course::origin_of_program(program));
     } else {
       row.notes += text("{}: only {} was graded\n", program.path, outermost(one.programs).path);
     }
@@ -273,7 +273,7 @@ void SubmissionGrader::add_code(const lab::StudentSubmission& one, lab::CohortRo
   }
 }
 
-GradedSubmission SubmissionGrader::grade(const lab::StudentSubmission& one) const {
+GradedSubmission SubmissionGrader::grade(const course::StudentSubmission& one) const {
   GradedSubmission out{.row = {.name = one.owner.name}};
   if (one.is_empty() && options_->program.empty()) {
     out.row.trouble = "the submission contains nothing that can be graded";

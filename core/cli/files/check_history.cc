@@ -20,9 +20,9 @@
 namespace orrery::cli {
 namespace {
 
-using checks::HistoryVerdict;
-using checks::KeyVerdict;
-using checks::Order;
+using linearizability::HistoryVerdict;
+using linearizability::KeyVerdict;
+using linearizability::Order;
 
 using Clock = std::chrono::steady_clock;
 
@@ -37,7 +37,7 @@ std::string key_words(const KeyVerdict& one) {
 // Names the limit that was exhausted.
 std::string limit_of(const HistoryVerdict& verdict, const CheckHistoryOptions& options) {
   const auto lacks_memory = [](const KeyVerdict& one) {
-    return one.shortage == checks::ExhaustedLimit::Memory;
+    return one.shortage == linearizability::ExhaustedLimit::Memory;
   };
   return std::ranges::any_of(verdict.keys, lacks_memory)
              ? text("{} MB (--memory)", options.megabytes)
@@ -46,15 +46,15 @@ std::string limit_of(const HistoryVerdict& verdict, const CheckHistoryOptions& o
 
 // Summarizes the verdict in one sentence, followed by a line for each response that is not linearizable.
 std::string words_of(const HistoryVerdict& verdict, const CheckHistoryOptions& options) {
-  std::string out = checks::to_text(verdict);
+  std::string out = linearizability::to_text(verdict);
   if (verdict.order == Order::NotKnown) {
     out += text("; it could not be checked within {}", limit_of(verdict, options));
   }
   out += "\n";
   if (verdict.order == Order::Exists) return out;
   for (const KeyVerdict& one : verdict.keys) {
-    for (const checks::OrderViolation& order_violation : one.order_violations) {
-      out += "  " + checks::to_text(order_violation) + "\n";
+    for (const linearizability::OrderViolation& order_violation : one.order_violations) {
+      out += "  " + linearizability::to_text(order_violation) + "\n";
     }
     if (one.order != Order::NotKnown) continue;
     out += text("  {}{} of {} were linearized\n", key_words(one), one.ordered,
@@ -72,12 +72,12 @@ std::string json_of(const std::string& file, const HistoryVerdict& verdict) {
   std::string keys;
   for (const KeyVerdict& one : verdict.keys) {
     std::string order_violations;
-    for (const checks::OrderViolation& order_violation : one.order_violations) {
+    for (const linearizability::OrderViolation& order_violation : one.order_violations) {
       order_violations +=
           text(R"({}{{"process":{},"invoked":{},"returned":{},"why":{}}})",
                order_violations.empty() ? "" : ",", order_violation.operation.process,
                order_violation.operation.invoked, order_violation.operation.returned,
-               json_string(valid_utf8(checks::to_text(order_violation))));
+               json_string(valid_utf8(linearizability::to_text(order_violation))));
     }
     keys += text(R"({}{{"key":{},"verdict":"{}","operations":{},"ordered":{},"misfits":[{}]{}}})",
                  keys.empty() ? "" : ",", json_string(valid_utf8(one.key)), order_text(one.order),
@@ -89,14 +89,14 @@ std::string json_of(const std::string& file, const HistoryVerdict& verdict) {
 }
 
 // Accepts a recorded run, or a history written by another tool.
-Result<checks::History> history_in(const std::string& file, const std::string& bytes) {
-  if (!lang::names_saved_run(file) &&
-      !lang::utf8_text(bytes.substr(0, 64)).starts_with("orrery ")) {
-    return checks::read_history(file, lang::utf8_text(bytes));
+Result<linearizability::History> history_in(const std::string& file, const std::string& bytes) {
+  if (!script::names_saved_run(file) &&
+      !script::utf8_text(bytes.substr(0, 64)).starts_with("orrery ")) {
+    return linearizability::read_history(file, script::utf8_text(bytes));
   }
-  const auto run = lab::read_and_replay(file);
+  const auto run = course::read_and_replay(file);
   if (!run) return fail(run.error());
-  checks::History out = checks::history_of(*run);
+  linearizability::History out = linearizability::history_of(*run);
   if (!out.operations.empty()) return out;
   return fail(Errc::WrongUse, text("{}: this run contains no key requests from external clients, "
                                    "so there is no history to check",
@@ -112,16 +112,16 @@ std::uint64_t memory_of(const CheckHistoryOptions& options) {
   return std::min<std::uint64_t>(options.megabytes, 1'000'000) * 1'000'000;
 }
 
-Order judge_and_print(const std::string& file, const checks::History& history,
+Order judge_and_print(const std::string& file, const linearizability::History& history,
                       const CheckHistoryOptions& options) {
-  if (!checks::has_response(history)) {
+  if (!linearizability::has_response(history)) {
     out(options.json ? json_of(file, {.order = Order::NotKnown})
                      : text("{}: nothing was checked: no client operation completed\n", file));
     return Order::NotKnown;
   }
   Clock::time_point deadline = deadline_of(options);
   const HistoryVerdict verdict =
-      checks::judge(history, {.bytes = memory_of(options), .go_on = is_before, .whose = &deadline});
+      linearizability::judge(history, {.bytes = memory_of(options), .go_on = is_before, .whose = &deadline});
   out(options.json ? json_of(file, verdict) : text("{}: {}", file, words_of(verdict, options)));
   return verdict.order;
 }
@@ -172,12 +172,12 @@ Order print_report(const robustness::CheckedReport& report, const CheckHistoryOp
   return order;
 }
 
-Result<std::vector<Order>> check_reports(const std::vector<lab::ReportPlace>& places,
+Result<std::vector<Order>> check_reports(const std::vector<importer::ReportPlace>& places,
                                          const CheckHistoryOptions& options) {
   std::vector<Order> orders;
-  for (const lab::ReportPlace& place : places) {
+  for (const importer::ReportPlace& place : places) {
     Clock::time_point deadline = deadline_of(options);
-    const auto found = lab::read_report(place, report_limits(options, deadline));
+    const auto found = importer::read_report(place, report_limits(options, deadline));
     if (!found) return fail(found.error());
     orders.push_back(print_report(*found->report, options));
   }
@@ -199,11 +199,11 @@ Order check_operations(const std::string& file, std::string_view utf8,
 Result<std::vector<Order>> check_path(const std::string& file, const CheckHistoryOptions& options) {
   const auto bytes = platform::read_unpacked(file, platform::kMostRead);
   if (!bytes) {
-    const auto places = lab::places_of({file}, {});
+    const auto places = importer::places_of({file}, {});
     if (!places || places->reports.empty()) return fail(bytes.error());
     return check_reports(places->reports, options);
   }
-  if (const std::string utf8 = lang::utf8_text(*bytes); robustness::is_operations_file(utf8)) {
+  if (const std::string utf8 = script::utf8_text(*bytes); robustness::is_operations_file(utf8)) {
     return std::vector{check_operations(file, utf8, options)};
   }
   const auto history = history_in(file, *bytes);

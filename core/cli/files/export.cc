@@ -14,17 +14,17 @@
 namespace orrery::cli {
 
 Result<LoadedRun> run_of(const std::string& what, const std::string& destination, bool trust) {
-  const bool is_saved = lang::names_saved_run(what);
-  const auto file = is_saved ? Result<std::string>(what) : lab::find_script(what);
+  const bool is_saved = script::names_saved_run(what);
+  const auto file = is_saved ? Result<std::string>(what) : course::find_script(what);
   if (!file) return fail(file.error());
   if (const auto writable = platform::check_destination(destination, {*file}); !writable)
     return fail(writable.error());
   if (is_saved) {
-    auto timeline = lab::read_and_replay(what);
+    auto timeline = course::read_and_replay(what);
     if (!timeline) return fail(timeline.error());
     return LoadedRun{.timeline = std::move(*timeline)};
   }
-  auto play = lab::Play::open(*file);
+  auto play = course::Play::open(*file);
   if (!play) return fail(play.error());
   play->session().grant(input_capabilities(trust));
   const auto played = play->to_end();
@@ -60,7 +60,7 @@ int export_run(const ExportOptions& options) {
     return run->status;
   }
   const auto done =
-      platform::write_file(options.to, written, {.is_private = lab::holds_disks(run->timeline)});
+      platform::write_file(options.to, written, {.is_private = course::holds_disks(run->timeline)});
   return done ? run->status : stopped(done.error());
 }
 

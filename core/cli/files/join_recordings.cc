@@ -12,23 +12,23 @@
 namespace orrery::cli {
 namespace {
 
-Result<lang::RecordedMember> read_record(const std::string& file) {
+Result<script::RecordedMember> read_record(const std::string& file) {
   const auto bytes = platform::read_file(file);
   if (!bytes) return fail(bytes.error());
-  const auto run = lang::read_run(file, *bytes);
-  return run ? lang::read_member_record(file, *run) : fail(run.error());
+  const auto run = script::read_run(file, *bytes);
+  return run ? script::read_member_record(file, *run) : fail(run.error());
 }
 
-Result<lang::JoinedRuns> join_files(const JoinOptions& options) {
+Result<script::JoinedRuns> join_files(const JoinOptions& options) {
   if (const auto writable = platform::check_destination(options.to, options.files); !writable)
     return fail(writable.error());
-  std::vector<lang::RecordedMember> records;
+  std::vector<script::RecordedMember> records;
   for (const std::string& file : options.files) {
     auto record = read_record(file);
     if (!record) return fail(record.error());
     records.push_back(std::move(*record));
   }
-  return lang::join_runs(std::move(records));
+  return script::join_runs(std::move(records));
 }
 
 }  // namespace
@@ -36,8 +36,8 @@ Result<lang::JoinedRuns> join_files(const JoinOptions& options) {
 int join_records(const JoinOptions& options) {
   const auto joined = join_files(options);
   if (!joined) return stopped(joined.error());
-  const lang::SavedRun run = lang::record(joined->timeline);
-  const auto written = platform::write_file(options.to, lang::to_text(run), {.is_private = true});
+  const script::SavedRun run = script::record(joined->timeline);
+  const auto written = platform::write_file(options.to, script::to_text(run), {.is_private = true});
   if (!written) return stopped(written.error());
   for (std::size_t i = 0; i < joined->members.size(); ++i) {
     out(text("n{} is {}\n", i + 1, joined->members[i]));

@@ -9,13 +9,13 @@
 namespace orrery::cli {
 namespace {
 
-int open_reports(const std::vector<lab::ReportPlace>& places) {
+int open_reports(const std::vector<importer::ReportPlace>& places) {
   using robustness::CheckOutcome;
   std::map<CheckOutcome, std::size_t> counts;
-  for (const lab::ReportPlace& place : places) {
-    const auto found = lab::read_report(place);
+  for (const importer::ReportPlace& place : places) {
+    const auto found = importer::read_report(place);
     if (!found) return stopped(found.error());
-    out(lab::to_text(*found) + (places.size() > 1 ? "\n" : ""));
+    out(importer::to_text(*found) + (places.size() > 1 ? "\n" : ""));
     ++counts[found->report->outcome()];
   }
   if (places.size() > 1) {
@@ -30,12 +30,12 @@ int open_reports(const std::vector<lab::ReportPlace>& places) {
 }  // namespace
 
 int open_members(const std::vector<std::string>& paths) {
-  const auto places = lab::places_of(paths, {});
+  const auto places = importer::places_of(paths, {});
   if (!places) return stopped(places.error());
   if (!places->reports.empty()) return open_reports(places->reports);
-  const auto found = lab::read_members(places->members);
+  const auto found = importer::read_members(places->members);
   if (!found) return stopped(found.error());
-  out(lab::to_text(*found));
+  out(importer::to_text(*found));
   if (!found->refusal.empty()) return stopped({Errc::WrongUse, found->refusal});
   return found->account.findings.empty() ? kHolds : kDoesNotHold;
 }

@@ -26,9 +26,9 @@ Result<std::string> page_of(const std::string& title, const std::string& shell,
     err("The page shows the run as text only. To embed the simulator, run ./labs/page once in "
         "Orrery's checkout.\n");
   }
-  if (shell.empty()) return lab::shared_page(title, timeline);
-  return lab::living_page(shell, title, timeline,
-                          options.at.value_or(lab::moment_that_matters(timeline)));
+  if (shell.empty()) return course::shared_page(title, timeline);
+  return course::living_page(shell, title, timeline,
+                          options.at.value_or(course::moment_that_matters(timeline)));
 }
 
 Error not_without_values(const Error& error) {
@@ -56,10 +56,10 @@ int share(const ShareOptions& options) {
     return stopped({Errc::WrongUse,
                     text("--at {}: the run has only {} steps", *options.at, timeline->position())});
   }
-  const std::string data = lab::data_within(*timeline);
-  lab::Pseudonyms words;
+  const std::string data = course::data_within(*timeline);
+  anonymize::Pseudonyms words;
   if (options.without_values) {
-    timeline = lab::anonymized(*timeline, &words);
+    timeline = anonymize::anonymized(*timeline, &words);
     if (!timeline) return stopped(not_without_values(timeline.error()));
   } else if (!data.empty()) {
     err(data + " --anonymize replaces them with pseudonyms.\n");
@@ -69,10 +69,10 @@ int share(const ShareOptions& options) {
   const auto page = page_of(title, shell, *timeline, options);
   if (!page) return stopped(page.error());
   if (options.without_values) {
-    const auto clean = lab::check_no_leak({.html = *page, .title = title, .web_app = shell}, words);
+    const auto clean = anonymize::check_no_leak({.html = *page, .title = title, .web_app = shell}, words);
     if (!clean) return stopped(not_without_values(clean.error()));
   }
-  const bool is_private = !options.without_values && lab::holds_disks(*timeline);
+  const bool is_private = !options.without_values && course::holds_disks(*timeline);
   const auto written = platform::write_file(file, *page, {.is_private = is_private});
   if (!written) return stopped(written.error());
   out(text("{}: open it in any browser, or in Orrery: orrery console {}\n", file,

@@ -55,14 +55,14 @@ bool read_outcome_count(const Json& site, std::string_view name, OutcomeCount& t
 
 }  // namespace
 
-CoverageReport coverage_of(const lang::LineCounts& counts) {
+CoverageReport coverage_of(const script::LineCounts& counts) {
   CoverageReport report;
-  for (const lang::EmbeddedSource& source : lang::embedded_sources()) {
-    const lang::SourceFile& file = *lang::source_file(source.path);
-    for (const lang::SourceSite& site : file.sites()) {
+  for (const script::EmbeddedSource& source : script::embedded_sources()) {
+    const script::SourceFile& file = *script::source_file(source.path);
+    for (const script::SourceSite& site : file.sites()) {
       if (!site.is_condition) continue;
-      const lang::Executions ran = counts.of(site);
-      lang::SourceCondition condition = file.condition_at(site);
+      const script::Executions ran = counts.of(site);
+      script::SourceCondition condition = file.condition_at(site);
       ConditionCoverage one{site.file, site.first_line, std::move(condition.sentence)};
       if (condition.code != "false") one.times_true = ran.count - ran.false_count;
       if (condition.code != "true") one.times_false = ran.false_count;

@@ -24,7 +24,7 @@ struct ConditionCoverage {
 // By file and line. Empty if coverage was not measured.
 using CoverageReport = std::vector<ConditionCoverage>;
 
-CoverageReport coverage_of(const lang::LineCounts& counts);
+CoverageReport coverage_of(const script::LineCounts& counts);
 
 // Adds the counts of `more`. Returns false, and adds nothing, if the two list different conditions.
 [[nodiscard]] bool add_coverage(CoverageReport& sum, const CoverageReport& more);

@@ -67,16 +67,16 @@ Result<void> run_shell(const std::string& command, const std::string& endpoints,
   return {};
 }
 
-Result<lang::Condition> condition_in(const std::string& line) {
-  const auto command = lang::parse_command_text("when", line);
+Result<script::Condition> condition_in(const std::string& line) {
+  const auto command = script::parse_command_text("when", line);
   if (!command) return fail(command.error());
-  const auto* plain = get_if<lang::PlainCommand>(&command->body);
+  const auto* plain = get_if<script::PlainCommand>(&command->body);
   if (plain == nullptr || plain->row->name != "when") {
     return fail(
         Errc::WrongUse,
         text("expected a conditional fault (a line that begins with `when`), found {}", line));
   }
-  return lang::condition_of(plain->arguments);
+  return script::condition_of(plain->arguments);
 }
 
 std::vector<std::pair<std::string, std::string>> puts_in(const sim::World& world) {
@@ -110,7 +110,7 @@ net::LiveServerOptions server_options(const sim::WorldConfig& config) {
 
 Result<TriedClient> try_client(const std::string& program, const sim::WorldConfig& config,
                                const std::vector<std::string>& lines) {
-  std::vector<lang::Condition> conditions;
+  std::vector<script::Condition> conditions;
   for (const std::string& line : lines) {
     auto condition = condition_in(line);
     if (!condition) return fail(condition.error());
@@ -121,7 +121,7 @@ Result<TriedClient> try_client(const std::string& program, const sim::WorldConfi
   TriedClient out;
   (*api_server)->post([&](net::LiveWorld& live) {
     live.tell_faults([&](const std::string& said) { out.faults.push_back(said); });
-    for (lang::Condition& one : conditions) live.await(std::move(one));
+    for (script::Condition& one : conditions) live.await(std::move(one));
   });
   Result<void> served;
   std::thread world([&] { served = (*api_server)->run(); });

@@ -18,7 +18,7 @@ struct TriedClient {
   std::vector<std::string> faults = {};  // the injected faults, such as "now: partition n1"
   std::vector<std::pair<std::string, std::string>> puts =
       {};                   // keys and values, in the store's order
-  lang::SavedRun run = {};  // the cluster's run
+  script::SavedRun run = {};  // the cluster's run
   bool has_ended = true;    // false = killed after kMostSeconds
   int exit_status = 0;      // as a shell reports it: 128 + N for signal N
 };

@@ -316,7 +316,7 @@ Result<void> read_words(FuzzCommand& command) {
     command.options.only = *only;
   }
   for (const std::string& words : command.invariants) {
-    auto invariant = lang::parse_invariant(words);
+    auto invariant = script::parse_invariant(words);
     if (!invariant) return fail(Errc::WrongUse, text("--invariant: {}", invariant.error().detail));
     command.options.invariants.own.push_back(*std::move(invariant));
   }
@@ -343,7 +343,7 @@ int fuzz_seeds(const FuzzCommand& asked) {
                     "during ordinary fuzzing, so it cannot be used with --program or --client"});
   }
   if (!command.client.empty()) return fuzz_with_client(command);
-  const programs::NodeProcessPool node_pool;
+  const node_runner::NodeProcessPool node_pool;
   command.options.invariants.programs = node_pool.programs();
   auto seeds = seeds_of(command.seeds);
   if (!seeds) return stopped(seeds.error());
@@ -353,7 +353,7 @@ int fuzz_seeds(const FuzzCommand& asked) {
   if (!read) return stopped(read.error());
   seeds->first += shard->no - 1;
   seeds->stride = shard->of;
-  lab::remember_own_program(command.options.program);
+  course::remember_own_program(command.options.program);
   // Ctrl+C ends the campaign, and the findings so far are reported.
   const platform::Interrupt interrupt;
   Fuzz fuzz(command, *seeds);

@@ -75,52 +75,52 @@ std::vector<std::string> lines_to_try(const TriedClient& first, std::uint32_t me
 }
 
 struct Judged {
-  checks::Order order = checks::Order::NotKnown;
+  linearizability::Order order = linearizability::Order::NotKnown;
   std::size_t operations = 0;
   std::string words = {};
   std::string order_violation = {};  // the first response that is not linearizable
 };
 
 Result<Judged> judge_printed(const std::string& printed) {
-  const auto history = checks::read_history("the program's output", printed);
+  const auto history = linearizability::read_history("the program's output", printed);
   if (!history) return fail(history.error());
-  if (!checks::has_response(*history)) {
+  if (!linearizability::has_response(*history)) {
     return fail(Errc::WrongUse,
                 "the program printed no history: expected one line per invocation and per "
                 "response, such as {\"process\": 1, \"type\": \"invoke\", \"f\": \"read\"}");
   }
-  const checks::HistoryVerdict verdict = checks::judge(*history, {.tries = kMostTries});
+  const linearizability::HistoryVerdict verdict = linearizability::judge(*history, {.tries = kMostTries});
   Judged out{.order = verdict.order,
              .operations = history->operations.size(),
-             .words = checks::to_text(verdict) + "\n"};
-  for (const checks::KeyVerdict& one : verdict.keys) {
-    for (const checks::OrderViolation& order_violation : one.order_violations) {
-      out.words += text("  {}\n", checks::to_text(order_violation));
-      if (out.order_violation.empty()) out.order_violation = checks::to_text(order_violation);
+             .words = linearizability::to_text(verdict) + "\n"};
+  for (const linearizability::KeyVerdict& one : verdict.keys) {
+    for (const linearizability::OrderViolation& order_violation : one.order_violations) {
+      out.words += text("  {}\n", linearizability::to_text(order_violation));
+      if (out.order_violation.empty()) out.order_violation = linearizability::to_text(order_violation);
     }
   }
   return out;
 }
 
-bool is_fault(const lang::RecordedAction& action) {
+bool is_fault(const script::RecordedAction& action) {
   return action.text.starts_with("cut ") || action.text.starts_with("crash ");
 }
 
 // Adds two remarks to the run: where the fault is injected, and the final violation.
-lang::SavedRun explained(lang::SavedRun run, const std::string& line,
+script::SavedRun explained(script::SavedRun run, const std::string& line,
                          const std::string& order_violation) {
   if (run.commands.empty()) return run;
-  std::vector<lang::RecordedAction>& before = run.commands.back().actions;
+  std::vector<script::RecordedAction>& before = run.commands.back().actions;
   const auto fault = std::ranges::find_if(before, is_fault);
   if (fault != before.end()) {
-    lang::RecordedCommand rest{.text = "# The fault: " + line, .actions = {fault, before.end()}};
+    script::RecordedCommand rest{.text = "# The fault: " + line, .actions = {fault, before.end()}};
     before.erase(fault, before.end());
     run.commands.push_back(std::move(rest));
   }
   // A remark belongs to the step after it.
-  std::vector<lang::RecordedAction>& last = run.commands.back().actions;
+  std::vector<script::RecordedAction>& last = run.commands.back().actions;
   if (last.empty()) return run;
-  lang::RecordedCommand end{
+  script::RecordedCommand end{
       .text = "# The program's history is not linearizable: " + order_violation,
       .actions = {last.back()}};
   last.pop_back();
@@ -141,7 +141,7 @@ Result<void> keep(const FuzzCommand& command, const std::string& line, const Tri
   const std::array<std::pair<std::string, std::string>, 3> files{
       {{".crank", script},
        {".history", tried.printed},
-       {".orrery", lang::to_text(explained(tried.run, line, order_violation))}}};
+       {".orrery", script::to_text(explained(tried.run, line, order_violation))}}};
   for (const auto& [ending, bytes] : files) {
     const auto done = platform::write_file(base + ending, bytes, {.is_private = true});
     if (!done) return done;
@@ -161,7 +161,7 @@ std::string why_unchecked(const TriedClient& tried, const Result<Judged>& judged
   if (!tried.has_ended) return text("the program did not end within {} s", kMostSeconds);
   if (tried.exit_status != 0) return text("the program exited with status {}", tried.exit_status);
   if (!judged) return judged.error().detail;
-  return judged->order == checks::Order::NotKnown
+  return judged->order == linearizability::Order::NotKnown
              ? "the linearizability checker reached its limit before it could decide"
              : "";
 }
@@ -184,7 +184,7 @@ int try_faults(const FuzzCommand& command, const sim::WorldConfig& config,
     // A program that was killed in the middle of a line still produced a usable history.
     const auto judged =
         judge_printed(tried->printed.substr(0, tried->printed.find_last_of('\n') + 1));
-    if (judged && judged->order == checks::Order::None) {
+    if (judged && judged->order == linearizability::Order::None) {
       out(text("{}\n{}", tried->faults.empty() ? "without a fault:" : lines[i], judged->words));
       return report_finding(command, lines[i], *tried, *judged);
     }
@@ -227,7 +227,7 @@ int fuzz_with_client(const FuzzCommand& asked) {
   }
   const auto usual = judge_printed(first->printed);
   if (usual) out(text("without a fault: {}", usual->words));
-  if (usual && usual->order == checks::Order::None)
+  if (usual && usual->order == linearizability::Order::None)
     return report_finding(command, "", *first, *usual);
   if (first->exit_status != 0) {
     return stopped({Errc::WrongUse, text("the program exited with status {}, although no fault was "
@@ -235,7 +235,7 @@ int fuzz_with_client(const FuzzCommand& asked) {
                                          first->exit_status)});
   }
   if (!usual) return stopped(usual.error());
-  if (usual->order == checks::Order::NotKnown) return kInconclusive;
+  if (usual->order == linearizability::Order::NotKnown) return kInconclusive;
   return try_faults(command, config, lines_to_try(*first, config.members));
 }
 

@@ -75,7 +75,7 @@ Result<std::string> keep_run(const FuzzCommand& command, const fuzz::FuzzFind& f
   sim::Timeline run = fuzz::timeline_of(find);
   // Records the violation in the run, so that it is visible when the file is opened.
   run.mark_last(text("# {}: {}", find.violation.invariant, find.violation.sentence));
-  const auto written = platform::write_file(file, lang::to_text(lang::record(run)));
+  const auto written = platform::write_file(file, script::to_text(script::record(run)));
   if (!written) return fail(written.error());
   return file;
 }

@@ -108,7 +108,7 @@ tl::unexpected<Error> no_line(const std::string& file, std::size_t number, std::
 Result<void> take_file(Merge& merge, const std::string& file) {
   const auto read = platform::read_file(file);
   if (!read) return fail(read.error());
-  const std::string bytes = lang::utf8_text(*read);
+  const std::string bytes = script::utf8_text(*read);
   const std::vector<std::string_view> lines = lines_in(bytes);
   bool ends = false;
   for (std::size_t i = 0; i < lines.size(); ++i) {

@@ -16,7 +16,7 @@ SeedOutcome search_one_seed(const FuzzCommand& command, std::uint64_t seed, Seed
   FuzzCommand search = command;
   search.save.clear();
   search.shrink = false;
-  lang::LineCounts counts;
+  script::LineCounts counts;
   if (command.coverage) search.options.invariants.line_counts = &counts;
   SeedOutcome outcome{fuzz_seed(search, seed, progress, whose)};
   if (command.coverage) outcome.coverage = coverage_of(counts);
@@ -40,7 +40,7 @@ SeedReport finish_find(const FuzzCommand& command, std::uint64_t seed, const See
 // Each outcome takes two lines.
 std::string search_batch(FuzzCommand command, const std::vector<std::uint64_t>& seeds) noexcept {
   // Node processes cannot be shared with other workers.
-  const programs::NodeProcessPool node_pool;
+  const node_runner::NodeProcessPool node_pool;
   command.options.invariants.programs = node_pool.programs();
   std::string bytes;
   for (const std::uint64_t seed : seeds) {

@@ -40,8 +40,8 @@ constexpr Nanos kEventTimeout = seconds(3);
 constexpr Nanos kSurplusTimeout = millis(200);
 
 // Makes the call complete before the next command, even if the script runs it in the background.
-lang::Command in_foreground(lang::Command command) {
-  if (auto* plain = get_if<lang::PlainCommand>(&command.body)) {
+script::Command in_foreground(script::Command command) {
+  if (auto* plain = get_if<script::PlainCommand>(&command.body)) {
     plain->arguments.leave_out("--background");
   }
   return command;
@@ -70,8 +70,8 @@ class Mirror {
   Mirror(const MirrorOptions& options, MirroredCluster cluster)
       : options_(options), cluster_(std::move(cluster)) {}
 
-  int play(const std::vector<lang::Command>& commands) {
-    for (const lang::Command& command : commands) {
+  int play(const std::vector<script::Command>& commands) {
+    for (const script::Command& command : commands) {
       if (!has_stopped_) perform(command);
     }
     if (!has_stopped_) finish();
@@ -84,7 +84,7 @@ class Mirror {
  private:
   const sim::World& world() const { return model_.world(); }
 
-  void perform(const lang::Command& command) {
+  void perform(const script::Command& command) {
     line_ = command.place.line;
     switch (kind_of(command.body)) {
       case Kind::Call: return call(command);
@@ -98,15 +98,15 @@ class Mirror {
   }
 
   void tell_model(const std::string& line) {
-    const auto command = lang::parse_command_text("", line);
+    const auto command = script::parse_command_text("", line);
     if (command) (void)model_.execute(*command);
   }
 
   // -- what is no client's
 
-  void leave_out(const lang::Command& command, std::string_view why) {
+  void leave_out(const script::Command& command, std::string_view why) {
     ++left_out_;
-    out(text("{:>4} {}\n     left out: {}\n", command.place.line, lang::to_text(command.body),
+    out(text("{:>4} {}\n     left out: {}\n", command.place.line, script::to_text(command.body),
              why));
   }
 
@@ -123,8 +123,8 @@ class Mirror {
     return version.empty() || (wanted && here && *wanted == *here);
   }
 
-  void advance_steps(lang::Command command) {
-    if (auto* wanted = get_if<lang::Cluster>(&command.body)) {
+  void advance_steps(script::Command command) {
+    if (auto* wanted = get_if<script::Cluster>(&command.body)) {
       if (wanted->version.empty() && wanted->preset.empty()) {
         wanted->version = "v" + cluster_.version();
       } else if (!is_as_new(wanted->version)) {
@@ -133,7 +133,7 @@ class Mirror {
       }
       is_made_ = true;
     }
-    const lang::Outcome outcome = model_.execute(command);
+    const script::Outcome outcome = model_.execute(command);
     leave_out(command, outcome.error
                            ? "this command applies only to the simulator, which reports: " +
                                  outcome.error->detail
@@ -146,13 +146,13 @@ class Mirror {
   void begin() {
     if (began_) return;
     if (!is_made_) {
-      lang::Cluster usual;
+      script::Cluster usual;
       usual.version = "v" + cluster_.version();
-      lang::Command command;
+      script::Command command;
       command.body = usual;
       (void)model_.execute(command);
     }
-    if (lang::leader_number(world()) == 0) tell_model("until leader != none within 10s");
+    if (script::leader_number(world()) == 0) tell_model("until leader != none within 10s");
     tell_model("settle");
     std::vector<std::uint64_t> ids;
     for (std::uint32_t no = 1; no <= world().member_count(); ++no) {
@@ -184,10 +184,10 @@ class Mirror {
 
   // -- programs
 
-  void run_program(const lang::Command& command) {
+  void run_program(const script::Command& command) {
     begin();
     wait_for_model();
-    const lang::Outcome outcome = model_.execute(command);
+    const script::Outcome outcome = model_.execute(command);
     if (outcome.error) return stop(outcome.error->detail);
     follow_programs(world().now());
   }
@@ -209,12 +209,12 @@ class Mirror {
 
   // -- calls
 
-  void call(const lang::Command& command) {
+  void call(const script::Command& command) {
     begin();
     wait_for_model();
     if (has_stopped_) return;
-    const lang::Command foreground = in_foreground(command);
-    const auto submit = lang::submission_of(foreground.body, world());
+    const script::Command foreground = in_foreground(command);
+    const auto submit = script::submission_of(foreground.body, world());
     if (!submit) return stop(submit.error().detail);
     const auto* asked = get_if<client::BeginCall>(&submit->command);
     if (asked == nullptr || rpc::method_of(asked->request) == nullptr) {
@@ -222,7 +222,7 @@ class Mirror {
     }
     const client::Client* known = sim::find_client(world(), submit->client);
     const std::uint64_t number = known == nullptr ? 1 : known->next_call();
-    const lang::Outcome outcome = model_.execute(foreground);
+    const script::Outcome outcome = model_.execute(foreground);
     const client::Client* client = sim::find_client(world(), submit->client);
     const client::Call* done = client == nullptr ? nullptr : client->calls().find(number);
     if (done == nullptr) {
@@ -234,14 +234,14 @@ class Mirror {
     compare_call(command, *asked, *done);
   }
 
-  void compare_call(const lang::Command& command, const client::BeginCall& asked,
+  void compare_call(const script::Command& command, const client::BeginCall& asked,
                     const client::Call& done) {
     const auto compare_one = [&](std::uint32_t via,
                                  const std::optional<server::CallAnswer>& answer) {
       const bool is_good = answer && !answer->error;
       const Lines there =
           cluster_.ask(via, asked.login, asked.request, is_good ? &answer->response : nullptr);
-      compare(command.place.line, lang::to_text(command.body), model_lines(done.request, answer),
+      compare(command.place.line, script::to_text(command.body), model_lines(done.request, answer),
               there);
     };
     if (!asked.each) return compare_one(asked.via != 0 ? asked.via : 1, done.answer);
@@ -260,19 +260,19 @@ class Mirror {
 
   // -- watches
 
-  void watch(const lang::Command& command) {
+  void watch(const script::Command& command) {
     begin();
     wait_for_model();
     if (has_stopped_) return;
-    const lang::Command foreground = in_foreground(command);
-    const auto submit = lang::submission_of(foreground.body, world());
+    const script::Command foreground = in_foreground(command);
+    const auto submit = script::submission_of(foreground.body, world());
     if (!submit) return stop(submit.error().detail);
     const auto& asked = get<client::BeginWatch>(submit->command);
-    const lang::Outcome outcome = model_.execute(foreground);
+    const script::Outcome outcome = model_.execute(foreground);
     if (outcome.error) return stop(outcome.error->detail);
     auto opened = cluster_.watch(asked.via == 0 ? 1 : asked.via, asked.login, asked.request);
     Pair pair{.line = command.place.line,
-              .words = lang::to_text(command.body),
+              .words = script::to_text(command.body),
               .stream = std::move(opened.stream),
               .heard = {}};
     add_heard(pair.heard, opened.refusal);
@@ -281,7 +281,7 @@ class Mirror {
 
   Lines model_heard(const std::string& name) const {
     Lines out;
-    const client::Watch* found = lang::find_watch(world(), name).watch;
+    const client::Watch* found = script::find_watch(world(), name).watch;
     if (found == nullptr) return out;
     for (const auto* responses : {&found->responses, &found->unread}) {
       for (const rpc::WatchResponse& response : *responses) {
@@ -318,9 +318,9 @@ class Mirror {
     }
   }
 
-  void cancel(const lang::Command& command) {
-    const std::string name = lang::arguments_of(command.body, "cancel")->text("WATCH");
-    if (lang::find_program(world(), name).program != nullptr) return run_program(command);
+  void cancel(const script::Command& command) {
+    const std::string name = script::arguments_of(command.body, "cancel")->text("WATCH");
+    if (script::find_program(world(), name).program != nullptr) return run_program(command);
     if (!pairs_.contains(name))
       return stop("the script has no open watch with this name on the live cluster");
     tell_model("settle");
@@ -342,7 +342,7 @@ class Mirror {
 
   const MirrorOptions& options_;
   MirroredCluster cluster_;
-  lang::Interpreter model_;
+  script::Interpreter model_;
   bool is_made_ = false;  // the script has created its cluster
   bool has_stopped_ = false;
   bool began_ = false;  // a client has asked something
@@ -365,15 +365,15 @@ client::Login login_of(const std::string& user) {
 }  // namespace
 
 int mirror_script(const MirrorOptions& options) {
-  const auto script = lab::script_in(options.file);
+  const auto script = course::script_in(options.file);
   if (!script) return stopped(script.error());
   const auto commands = unrolled_commands(*script);
   if (!commands) return stopped(commands.error());
-  if (const lang::Command* command = first_unmapped(*commands)) {
+  if (const script::Command* command = first_unmapped(*commands)) {
     err(
         text("orrery: could not check: {}:{}: `{}` cannot be run on a live cluster, so nothing was "
              "sent. To inject faults into real etcd, use `orrery confirm`\n",
-             options.file, command->place.line, lang::to_text(command->body)));
+             options.file, command->place.line, script::to_text(command->body)));
     return kInconclusive;
   }
   auto cluster = MirroredCluster::reach(options.endpoints, login_of(options.user));

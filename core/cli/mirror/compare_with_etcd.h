@@ -27,6 +27,6 @@ struct MirrorOptions {
 
 int mirror_script(const MirrorOptions& options);
 // Whether a live cluster can follow every line of the script.
-bool is_of_clients_alone(const lang::Script& script);
+bool is_of_clients_alone(const script::Script& script);
 
 }  // namespace orrery::cli

@@ -27,15 +27,15 @@ MirrorKind kind_of_client(const client::ClientCommand& begun) {
   return calls ? MirrorKind::Program : MirrorKind::Unmapped;
 }
 
-MirrorKind kind_of_row(const lang::CommandRow& row) {
-  if (lab::is_one_of(row.name, {"until", "settle", "run", "step"})) return MirrorKind::OfTheModel;
-  const bool looks = row.group == lang::Group::Look || row.group == lang::Group::Invariant ||
-                     lab::is_one_of(row.name, {"next", "enabled", "mark", "branches", "save",
+MirrorKind kind_of_row(const script::CommandRow& row) {
+  if (course::is_one_of(row.name, {"until", "settle", "run", "step"})) return MirrorKind::OfTheModel;
+  const bool looks = row.group == script::Group::Look || row.group == script::Group::Invariant ||
+                     course::is_one_of(row.name, {"next", "enabled", "mark", "branches", "save",
                                                "answer", "help", "version", "quit"});
   return looks ? MirrorKind::Look : MirrorKind::Unmapped;
 }
 
-Result<void> unroll(const lang::Command& command, std::vector<lang::Command>& to) {
+Result<void> unroll(const script::Command& command, std::vector<script::Command>& to) {
   constexpr std::size_t kMostCommands = 100'000;
   const auto located = [&](const std::string& detail) {
     return fail(Errc::WrongUse, text("{}:{}: {}", command.place.file, command.place.line, detail));
@@ -46,8 +46,8 @@ Result<void> unroll(const lang::Command& command, std::vector<lang::Command>& to
              "real cluster",
              kMostCommands));
   }
-  const lang::Arguments* repeat = lang::arguments_of(command.body, "repeat");
-  const lang::Arguments* outer = repeat ? repeat : lang::arguments_of(command.body, "quietly");
+  const script::Arguments* repeat = script::arguments_of(command.body, "repeat");
+  const script::Arguments* outer = repeat ? repeat : script::arguments_of(command.body, "quietly");
   if (outer == nullptr) {
     to.push_back(command);
     return {};
@@ -57,7 +57,7 @@ Result<void> unroll(const lang::Command& command, std::vector<lang::Command>& to
     for (const char letter : outer->text("TEXT")) {
       line += letter == '%' && repeat != nullptr ? std::to_string(turn) : std::string(1, letter);
     }
-    auto inner = lang::parse_command_text(command.place.file, line);
+    auto inner = script::parse_command_text(command.place.file, line);
     if (!inner) return located(inner.error().detail);
     inner->place = command.place;
     auto done = unroll(*inner, to);
@@ -68,36 +68,36 @@ Result<void> unroll(const lang::Command& command, std::vector<lang::Command>& to
 
 }  // namespace
 
-Result<std::vector<lang::Command>> unrolled_commands(const lang::Script& script) {
-  std::vector<lang::Command> commands;
-  for (const lang::Command* command : lab::commands_of(script)) {
+Result<std::vector<script::Command>> unrolled_commands(const script::Script& script) {
+  std::vector<script::Command> commands;
+  for (const script::Command* command : course::commands_of(script)) {
     const auto done = unroll(*command, commands);
     if (!done) return fail(done.error());
   }
   return commands;
 }
 
-MirrorKind kind_of(const lang::CommandBody& body) {
-  if (holds_alternative<lang::Cluster>(body)) return MirrorKind::OfTheModel;
-  const auto* plain = get_if<lang::PlainCommand>(&body);
+MirrorKind kind_of(const script::CommandBody& body) {
+  if (holds_alternative<script::Cluster>(body)) return MirrorKind::OfTheModel;
+  const auto* plain = get_if<script::PlainCommand>(&body);
   if (plain == nullptr) return MirrorKind::Look;  // say, ask
   if (plain->row->begin == nullptr) return kind_of_row(*plain->row);
   const auto begun = plain->row->begin(plain->arguments);
   return begun ? kind_of_client(*begun) : MirrorKind::Unmapped;
 }
 
-const lang::Command* first_unmapped(const std::vector<lang::Command>& commands) {
+const script::Command* first_unmapped(const std::vector<script::Command>& commands) {
   bool has_begun = false;
-  for (const lang::Command& command : commands) {
+  for (const script::Command& command : commands) {
     const MirrorKind kind = kind_of(command.body);
     if (kind == MirrorKind::Unmapped) return &command;
-    if (has_begun && holds_alternative<lang::Cluster>(command.body)) return &command;
+    if (has_begun && holds_alternative<script::Cluster>(command.body)) return &command;
     has_begun = has_begun || (kind != MirrorKind::Look && kind != MirrorKind::OfTheModel);
   }
   return nullptr;
 }
 
-bool is_of_clients_alone(const lang::Script& script) {
+bool is_of_clients_alone(const script::Script& script) {
   const auto commands = unrolled_commands(script);
   return commands && first_unmapped(*commands) == nullptr;
 }

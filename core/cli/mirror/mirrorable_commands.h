@@ -12,10 +12,10 @@ namespace orrery::cli {
 enum class MirrorKind : std::uint8_t { Call, Watch, Cancel, OfTheModel, Look, Program, Unmapped };
 
 // The script's commands, with `repeat` and `quietly` replaced by the commands that they run.
-Result<std::vector<lang::Command>> unrolled_commands(const lang::Script& script);
+Result<std::vector<script::Command>> unrolled_commands(const script::Script& script);
 // requires: the command is unrolled
-MirrorKind kind_of(const lang::CommandBody& body);
+MirrorKind kind_of(const script::CommandBody& body);
 // The first command that a live cluster cannot follow (a fault or a second `cluster`), or null.
-const lang::Command* first_unmapped(const std::vector<lang::Command>& commands);
+const script::Command* first_unmapped(const std::vector<script::Command>& commands);
 
 }  // namespace orrery::cli

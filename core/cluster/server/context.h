@@ -166,7 +166,7 @@ void receive_reset(Context& context, const Address& client, const CallReset& res
 void close_stream(Context& context, std::uint64_t no);
 
 // -- lanes/watch/v2_watch.cc: the long polls of etcd 2
-void receive_old(Context& context, const Address& client, const legacy::OldRequest& request);
+void receive_old(Context& context, const Address& client, const v2watch::OldRequest& request);
 void tell_old_watches(Context& context, const std::vector<mvccpb::Event>& events);
 
 }  // namespace orrery::server

@@ -201,7 +201,7 @@ void receive(Context& context, const Packet& packet) {
     receive_snapshot(context, packet.from, *post);
   } else if (const auto* reply = get_if<SnapshotReply>(&packet.payload)) {
     receive_snapshot_reply(context, *reply);
-  } else if (const auto* poll = get_if<legacy::OldRequest>(&packet.payload)) {
+  } else if (const auto* poll = get_if<v2watch::OldRequest>(&packet.payload)) {
     receive_old(context, packet.from, *poll);
   } else if (const auto* notice = get_if<RemovedNotice>(&packet.payload)) {
     receive_removed(context, *notice);

@@ -148,7 +148,7 @@ struct VolatileState {
   OrderedMap<std::uint64_t, StreamLane> streams;  // by watch::StreamId
   OrderedMap<std::pair<Address, std::uint64_t>, std::uint64_t> stream_numbers;
   OrderedMap<std::uint32_t, Connection> connections;  // by client
-  legacy::Hub old_watches;                            // etcd 2's
+  v2watch::Hub old_watches;                            // etcd 2's
   OrderedMap<std::uint64_t, bool> waiting_streams;    // the streams whose inbox is not empty
   OrderedMap<std::uint64_t, std::uint64_t> waiters;   // request id -> handler
 

@@ -202,7 +202,7 @@ struct ProgramMessage {
 
 using PayloadKinds =
     Kinds<raftpb::Message, CallRequest, CallAnswer, WatchCall, WatchAnswer, ConnectionReset,
-          DataFrame, WindowUpdate, legacy::OldRequest, legacy::OldAnswer, Shared<SnapshotPost>,
+          DataFrame, WindowUpdate, v2watch::OldRequest, v2watch::OldAnswer, Shared<SnapshotPost>,
           SnapshotReply, SnapshotChunk, CallReset, RemovedNotice, ConnectionMade, ProgramMessage>;
 using Payload = Choice<PayloadKinds>;
 

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-namespace orrery::legacy {
+namespace orrery::v2watch {
 
 bool concerns(BytesView wanted, bool recursive, BytesView key) {
   if (wanted == key) return true;
@@ -42,4 +42,4 @@ Scan EventHistory::scan(BytesView key, bool recursive, std::int64_t index) const
   return {};
 }
 
-}  // namespace orrery::legacy
+}  // namespace orrery::v2watch

@@ -15,7 +15,7 @@
 #include "base/field_reflection.h"
 #include "proto/mvccpb.h"
 
-namespace orrery::legacy {
+namespace orrery::v2watch {
 
 // units: events
 inline constexpr std::uint64_t kCapacity = 1'000;
@@ -86,4 +86,4 @@ class EventHistory {
   std::int64_t first_index_ = 1;
 };
 
-}  // namespace orrery::legacy
+}  // namespace orrery::v2watch

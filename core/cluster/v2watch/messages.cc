@@ -3,7 +3,7 @@
 #include "base/json_string.h"
 #include "base/text.h"
 
-namespace orrery::legacy {
+namespace orrery::v2watch {
 
 namespace {
 
@@ -65,4 +65,4 @@ std::string http_text(const OldAnswer& answer) {
       answer.cleared ? "400 Bad Request" : "200 OK", answer.etcd_index, body.size() + 1, body);
 }
 
-}  // namespace orrery::legacy
+}  // namespace orrery::v2watch

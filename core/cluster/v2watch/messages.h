@@ -12,7 +12,7 @@
 #include "base/field_reflection.h"
 #include "v2watch/event_history.h"
 
-namespace orrery::legacy {
+namespace orrery::v2watch {
 
 enum class OldVerb : std::uint8_t {
   Wait,   // the first event at or behind an index
@@ -48,4 +48,4 @@ std::string http_text(const OldAnswer& answer);
 // The body alone, one line.
 std::string body_text(const OldAnswer& answer);
 
-}  // namespace orrery::legacy
+}  // namespace orrery::v2watch

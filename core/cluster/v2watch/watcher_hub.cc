@@ -4,7 +4,7 @@
 
 #include "base/assert.h"
 
-namespace orrery::legacy {
+namespace orrery::v2watch {
 
 std::optional<OldAnswer> Hub::poll(PollKey who, const OldRequest& request, std::int64_t revision) {
   check(request.verb == OldVerb::Wait, "a poll waits");
@@ -74,4 +74,4 @@ std::vector<PollAnswer> Hub::notify(const std::vector<mvccpb::Event>& events) {
   return out;
 }
 
-}  // namespace orrery::legacy
+}  // namespace orrery::v2watch

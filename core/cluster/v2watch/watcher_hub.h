@@ -15,7 +15,7 @@
 #include "base/field_reflection.h"
 #include "v2watch/messages.h"
 
-namespace orrery::legacy {
+namespace orrery::v2watch {
 
 // Identifies a long poll by its client and the client's number for the watcher.
 struct PollKey {
@@ -74,4 +74,4 @@ class Hub {
   HubCounters counters_;
 };
 
-}  // namespace orrery::legacy
+}  // namespace orrery::v2watch

@@ -10,21 +10,21 @@
 #include "course/student_variant.h"
 #include "platform/files.h"
 
-namespace orrery::lab {
+namespace orrery::course {
 
 namespace {
 
 constexpr std::size_t kMostWords = 120;  // of a part's text
 
 // Whether the command narrates, asks or checks, which a student would not type.
-bool is_told(const lang::CommandBody& body) {
-  return is_one_of(first_word(lang::to_text(body)),
+bool is_told(const script::CommandBody& body) {
+  return is_one_of(first_word(script::to_text(body)),
                    {"say", "ask", "reveal", "task", "goal", "aim", "expect", "limit", "blame",
                     "sweep", "vary", "focus"});
 }
 
 // The answer as a student would type it, or a wrong answer if `is_right` is false.
-std::string answer_to(const lang::Ask& ask, bool is_right) {
+std::string answer_to(const script::Ask& ask, bool is_right) {
   if (!ask.sought.empty()) return is_right ? ask.found : "nobody-knows";
   const std::size_t other = ask.right % ask.choices.size() + 1;
   return std::to_string(is_right ? ask.right : other);
@@ -74,11 +74,11 @@ class Checker {
     return std::move(report_);
   }
 
-  void mistake(const lang::TextPlace& place, std::string_view what) {
-    report_.mistakes.push_back(lang::fail_at(place, what).value().detail);
+  void mistake(const script::TextPlace& place, std::string_view what) {
+    report_.mistakes.push_back(script::fail_at(place, what).value().detail);
   }
 
-  const lang::TextPlace& place_of(const Part& part) const {
+  const script::TextPlace& place_of(const Part& part) const {
     return commands_[part.turn == 0 ? 0 : part.turn - 1]->place;
   }
 
@@ -90,7 +90,7 @@ class Checker {
     idle.begin(at);
     bool asks = false;
     const auto begun = course.begin(at, [&](const LabScene& scene) {
-      const auto* ask = get_if<lang::Ask>(&scene.outcome.demand);
+      const auto* ask = get_if<script::Ask>(&scene.outcome.demand);
       if (ask == nullptr) return;
       asks = true;
       if (!ask->is_revealed()) {
@@ -111,7 +111,7 @@ class Checker {
     for (std::size_t i = part.turn; i < part.end; ++i) {
       if (is_told(commands_[i]->body)) continue;
       ways_[at].operations.push_back(commands_[i]);
-      key.add(lang::to_text(commands_[i]->body));
+      key.add(script::to_text(commands_[i]->body));
     }
     idle.add("step 1");
     return {};
@@ -122,7 +122,7 @@ class Checker {
     for (std::size_t i = 0; i < best.parts.size(); ++i) {
       const PartGrade& good = best.parts[i];
       const PartGrade& bad = worst.parts[i];
-      const lang::TextPlace& place = place_of(course.parts()[i]);
+      const script::TextPlace& place = place_of(course.parts()[i]);
       for (const LostPoint& lost : good.lost) {
         mistake(place, text("part {}: the reference solution loses a point: {}", i + 1, lost.why));
       }
@@ -146,10 +146,10 @@ class Checker {
               one.part + 1, one.points, one.most));
       return;
     }
-    const lang::TextPlace& place = one.forgotten->place;
+    const script::TextPlace& place = one.forgotten->place;
     const std::string what =
         text("part {}: a student who omits this line still gets all points", one.part + 1);
-    report_.notes.push_back(lang::fail_at(place, what).value().detail);
+    report_.notes.push_back(script::fail_at(place, what).value().detail);
   }
 
   void look_at_students() {
@@ -190,7 +190,7 @@ class Checker {
   }
 
   const Lab& lab_;
-  std::vector<const lang::Command*> commands_;
+  std::vector<const script::Command*> commands_;
   std::vector<Way> ways_;  // by part
   LabReport report_;
 };
@@ -201,4 +201,4 @@ LabReport check_lab(const Lab& lab) {
   return Checker(lab).run();
 }
 
-}  // namespace orrery::lab
+}  // namespace orrery::course

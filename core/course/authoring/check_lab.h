@@ -11,7 +11,7 @@
 #include "base/result.h"
 #include "course/lab_catalog.h"
 
-namespace orrery::lab {
+namespace orrery::course {
 
 struct LabReport {
   std::size_t parts = 0;
@@ -23,4 +23,4 @@ struct LabReport {
 
 LabReport check_lab(const Lab& lab);
 
-}  // namespace orrery::lab
+}  // namespace orrery::course

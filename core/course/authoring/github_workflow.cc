@@ -7,7 +7,7 @@
 #include "course/function_grader/submission.h"
 #include "script/language/text/ascii.h"
 
-namespace orrery::lab {
+namespace orrery::course {
 
 namespace {
 
@@ -83,7 +83,7 @@ summary, under Actions. The first run compiles Orrery and takes much longer than
 // The words go into YAML and a shell command, so only harmless characters pass.
 bool is_plain_name(std::string_view name) {
   return !name.empty() && std::ranges::all_of(name, [](char c) {
-    return lang::is_letter(c) || lang::is_digit(c) || c == '-' || c == '_' || c == '.' || c == '/';
+    return script::is_letter(c) || script::is_digit(c) || c == '-' || c == '_' || c == '.' || c == '/';
   });
 }
 
@@ -129,4 +129,4 @@ Result<NamedFiles> github_files(const Lab& lab, const std::string& source, bool 
   return out;
 }
 
-}  // namespace orrery::lab
+}  // namespace orrery::course

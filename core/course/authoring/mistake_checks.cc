@@ -7,13 +7,13 @@
 #include "course/grade.h"
 #include "course/lab_record.h"
 
-namespace orrery::lab {
+namespace orrery::course {
 
 namespace {
 
 // Whether the command only inspects or lets time pass, so that omitting it changes nothing.
-bool is_idle(const lang::Command& command) {
-  return is_one_of(first_word(lang::to_text(command.body)),
+bool is_idle(const script::Command& command) {
+  return is_one_of(first_word(script::to_text(command.body)),
                    {"step", "run", "settle", "until", "print", "show", "why", "get", "watch", "log",
                     "mark", "jump", "back", "again", "always", "quietly"});
 }
@@ -22,10 +22,10 @@ void add_all(const std::vector<std::string>& lines, LabRecord& to) {
   for (const std::string& one : lines) to.add(one);
 }
 
-std::vector<const lang::Command*> forgettable(const Way& way) {
-  std::vector<const lang::Command*> out;
+std::vector<const script::Command*> forgettable(const Way& way) {
+  std::vector<const script::Command*> out;
   std::ranges::copy_if(way.operations, std::back_inserter(out),
-                       [](const lang::Command* one) { return !is_idle(*one); });
+                       [](const script::Command* one) { return !is_idle(*one); });
   return out;
 }
 
@@ -37,8 +37,8 @@ LabRecord record_with_omission(const std::vector<Way>& ways, std::size_t turn) {
     if (turn >= lines.size()) continue;
     record.begin(part);
     add_all(ways[part].right, record);
-    for (const lang::Command* one : ways[part].operations) {
-      if (one != lines[turn]) record.add(lang::to_text(one->body));
+    for (const script::Command* one : ways[part].operations) {
+      if (one != lines[turn]) record.add(script::to_text(one->body));
     }
   }
   return record;
@@ -78,4 +78,4 @@ Result<std::vector<Mistake>> mistakes_worth_points(const Course& course,
   return out;
 }
 
-}  // namespace orrery::lab
+}  // namespace orrery::course

@@ -11,18 +11,18 @@
 #include "course/lab_progress.h"
 #include "script/language/command.h"
 
-namespace orrery::lab {
+namespace orrery::course {
 
 // A part's reference solution, as a student would type it.
 struct Way {
   std::vector<std::string> right = {};  // answers
   std::vector<std::string> wrong = {};
-  std::vector<const lang::Command*> operations = {};
+  std::vector<const script::Command*> operations = {};
 };
 
 struct Mistake {
   std::size_t part = 0;
-  const lang::Command* forgotten = nullptr;  // null = the student only waited
+  const script::Command* forgotten = nullptr;  // null = the student only waited
   std::size_t points = 0;
   std::size_t most = 0;
 };
@@ -32,4 +32,4 @@ struct Mistake {
 Result<std::vector<Mistake>> mistakes_worth_points(const Course& course,
                                                    const std::vector<Way>& ways);
 
-}  // namespace orrery::lab
+}  // namespace orrery::course

@@ -8,7 +8,7 @@
 #include "platform/files.h"
 #include "platform/user_directories.h"
 
-namespace orrery::lab {
+namespace orrery::course {
 
 namespace {
 
@@ -101,4 +101,4 @@ Result<std::string> make_lab(const std::string& name) {
   return folder;
 }
 
-}  // namespace orrery::lab
+}  // namespace orrery::course

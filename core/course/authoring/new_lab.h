@@ -5,9 +5,9 @@
 
 #include "base/result.h"
 
-namespace orrery::lab {
+namespace orrery::course {
 
 // Creates the lab with the next free number in the nearest `labs` folder, or in a new ./labs. Returns its path.
 Result<std::string> make_lab(const std::string& name);
 
-}  // namespace orrery::lab
+}  // namespace orrery::course

@@ -12,7 +12,7 @@
 #include "platform/files.h"
 #include "platform/user_directories.h"
 
-namespace orrery::lab {
+namespace orrery::course {
 
 namespace {
 
@@ -23,19 +23,19 @@ std::string_view verb_of(std::string_view line) {
   return first_word(line);
 }
 
-using Commands = std::vector<const lang::Command*>;
+using Commands = std::vector<const script::Command*>;
 
 // Does a `reveal` follow before the student's turn?
 bool is_shown(const Commands& commands, std::size_t at, std::size_t turn) {
   for (++at; at < turn; ++at) {
-    if (holds_alternative<lang::Ask>(commands[at]->body)) return false;
-    if (lang::arguments_of(commands[at]->body, "reveal") != nullptr) return true;
+    if (holds_alternative<script::Ask>(commands[at]->body)) return false;
+    if (script::arguments_of(commands[at]->body, "reveal") != nullptr) return true;
   }
   return false;
 }
 
 // Shuffles the choices per student, so that copying a choice's number does not help.
-void shuffle_for(const std::string& student, lang::Ask& ask) {
+void shuffle_for(const std::string& student, script::Ask& ask) {
   const Digest whose = digest_bytes(student);
   for (std::size_t i = ask.choices.size(); i > 1; --i) {
     const auto other = below(draw(whose, Purpose::TestData, digest_bytes(ask.shuffle_key()), i), i);
@@ -43,14 +43,14 @@ void shuffle_for(const std::string& student, lang::Ask& ask) {
   }
 }
 
-std::string question_in(lang::Ask ask, bool is_shown, const std::string& student) {
+std::string question_in(script::Ask ask, bool is_shown, const std::string& student) {
   ask.explanation.clear();
   if (!is_shown && ask.sought.empty()) {
     ask.right = 0;
     ask.conditions.clear();
     if (!student.empty()) shuffle_for(student, ask);
   }
-  return lang::to_text(lang::CommandBody(ask)) + "\n\n";
+  return script::to_text(script::CommandBody(ask)) + "\n\n";
 }
 
 Result<std::string> part_of(const Part& part, const Commands& commands,
@@ -58,28 +58,28 @@ Result<std::string> part_of(const Part& part, const Commands& commands,
   std::string out;
   bool has_world = false;
   for (std::size_t at = part.first; at < part.turn; ++at) {
-    const lang::CommandBody& body = commands[at]->body;
-    const std::string line = lang::to_text(body);
+    const script::CommandBody& body = commands[at]->body;
+    const std::string line = script::to_text(body);
     const std::string_view verb = verb_of(line);
     has_world = has_world || is_one_of(verb, {"cluster", "include", "load"});
     if (!has_world && !is_one_of(verb, {"say", "ask", "task", "limit", "vary", "focus"})) {
-      return lang::fail_at(commands[at]->place,
+      return script::fail_at(commands[at]->place,
                            "expected `cluster` or `include` before this line: in the students' "
                            "copy of a lab, each part must start its own cluster, because "
                            "continuing with the previous cluster would reveal an earlier solution");
     }
-    const auto* ask = get_if<lang::Ask>(&body);
+    const auto* ask = get_if<script::Ask>(&body);
     out += ask == nullptr ? line + "\n"
                           : question_in(*ask, is_shown(commands, at, part.turn), student);
   }
   for (std::size_t at = part.turn; at < part.end; ++at) {
-    const lang::Arguments* goal = lang::arguments_of(commands[at]->body, "goal");
-    if (goal != nullptr) out += "aim " + lang::to_text(goal->expression("CONDITION")) + "\n";
+    const script::Arguments* goal = script::arguments_of(commands[at]->body, "goal");
+    if (goal != nullptr) out += "aim " + script::to_text(goal->expression("CONDITION")) + "\n";
   }
   return out;
 }
 
-Result<std::string> script_for(const Course& course, const lang::Script& script,
+Result<std::string> script_for(const Course& course, const script::Script& script,
                                const std::string& mark) {
   const Commands commands = commands_of(script);
   std::string out = mark;
@@ -174,4 +174,4 @@ Result<NamedFiles> starter_for(const Lab& lab, const std::string& language) {
   return out;
 }
 
-}  // namespace orrery::lab
+}  // namespace orrery::course

@@ -12,7 +12,7 @@
 #include "course/authoring/zip_writer.h"
 #include "course/lab_catalog.h"
 
-namespace orrery::lab {
+namespace orrery::course {
 
 // Builds this student's variant, or the unvaried lab for an empty ID. Errors name the line that prevents packaging.
 Result<NamedFiles> starter_of(const Lab& lab, const std::string& student);
@@ -21,4 +21,4 @@ Result<NamedFiles> starter_of(const Lab& lab, const std::string& student);
 // unknown language, listing the known ones.
 Result<NamedFiles> starter_for(const Lab& lab, const std::string& language);
 
-}  // namespace orrery::lab
+}  // namespace orrery::course

@@ -12,7 +12,7 @@
 #include "platform/files.h"
 #include "platform/user_directories.h"
 
-namespace orrery::lab {
+namespace orrery::course {
 
 std::string zip_of(const NamedFiles& files) {
   const platform::Utf8Locale locale;
@@ -55,4 +55,4 @@ Result<void> write_files(const std::string& to, const NamedFiles& files) {
   return {};
 }
 
-}  // namespace orrery::lab
+}  // namespace orrery::course

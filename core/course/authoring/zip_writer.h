@@ -7,7 +7,7 @@
 
 #include "base/result.h"
 
-namespace orrery::lab {
+namespace orrery::course {
 
 // Pairs of relative path and contents.
 using NamedFiles = std::vector<std::pair<std::string, std::string>>;
@@ -16,4 +16,4 @@ std::string zip_of(const NamedFiles& files);
 // Writes to a folder, or to an archive if `to` ends in .zip.
 Result<void> write_files(const std::string& to, const NamedFiles& files);
 
-}  // namespace orrery::lab
+}  // namespace orrery::course

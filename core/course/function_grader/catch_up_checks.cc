@@ -5,7 +5,7 @@
 #include "course/function_grader/task.h"
 #include "watch/store.h"
 
-namespace orrery::lab::code {
+namespace orrery::course::code {
 
 namespace {
 
@@ -266,4 +266,4 @@ std::span<const GradedPoint> catch_up_points() {
   return checks;
 }
 
-}  // namespace orrery::lab::code
+}  // namespace orrery::course::code

@@ -19,7 +19,7 @@
 #include "tools/fuzz/scenario_player.h"
 #include "tools/fuzz/shrink.h"
 
-namespace orrery::lab::code {
+namespace orrery::course::code {
 
 namespace {
 
@@ -30,7 +30,7 @@ constexpr std::uint64_t kShrinkBudget = 100'000;  // units: steps
 
 Verdict lost(std::string why, const sim::Timeline& run) {
   return {
-      .why = std::move(why), .run = lang::to_text(step_by_step(run)), .presses = presses_of(run)};
+      .why = std::move(why), .run = script::to_text(step_by_step(run)), .presses = presses_of(run)};
 }
 
 // The invariant's description, without the final period.
@@ -42,7 +42,7 @@ std::string words_of_invariant(const std::string& name) {
 
 std::string broken_at(const Violation& found, std::size_t step, const sim::World& world) {
   return text("\"{}\" was violated at step {}: {}.", words_of_invariant(found.invariant), step,
-              checks::with_member_names(found.sentence, world));
+              invariants::with_member_names(found.sentence, world));
 }
 
 // Shrinks the run to the shortest one that violates the same invariant.
@@ -58,21 +58,21 @@ Verdict shortest(const GradedPoint& point, const fuzz::FuzzFind& find) {
 // Members that keep rejecting each other would never let time advance, so limit the steps.
 bool goes_on(void* player) {
   constexpr std::size_t kMost = 20'000;  // steps; the longest scenario uses two thirds
-  return static_cast<lang::Interpreter*>(player)->timeline().position() < kMost;
+  return static_cast<script::Interpreter*>(player)->timeline().position() < kMost;
 }
 
 // Plays a scenario that depends on the rule. The point is earned if nothing fails.
 Verdict play(const GradedPoint& point) {
-  const auto script = lang::read_script(kStory, point.story);
+  const auto script = script::read_script(kStory, point.story);
   check(script.has_value(), "a story can be read");
-  lang::Interpreter player;
+  script::Interpreter player;
   player.set_look_up(goes_on, &player);
   std::string stopped_by;
   std::size_t begin = 0;
-  for (const lang::Command* command : commands_of(*script)) {
-    const std::string line = lang::to_text(command->body);
+  for (const script::Command* command : commands_of(*script)) {
+    const std::string line = script::to_text(command->body);
     if (line == kBegin) begin = player.timeline().position();
-    const lang::Outcome outcome = player.execute(*command, line);
+    const script::Outcome outcome = player.execute(*command, line);
     if (outcome.error) stopped_by = missed_words(*command, outcome.error->detail, player.world());
     if (!stopped_by.empty()) break;
   }
@@ -150,4 +150,4 @@ Verdict try_point(const GradedPoint& point) {
   }
 }
 
-}  // namespace orrery::lab::code
+}  // namespace orrery::course::code

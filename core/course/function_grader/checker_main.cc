@@ -18,7 +18,7 @@
 #include "script/language/completion.h"
 #include "script/language/parser.h"
 
-namespace orrery::lab::code {
+namespace orrery::course::code {
 
 namespace {
 
@@ -36,7 +36,7 @@ int tell_point(std::string_view task_name, std::size_t number) {
   ::_exit(0);
 }
 
-void show(const lang::Outcome& outcome, const Style& style) {
+void show(const script::Outcome& outcome, const Style& style) {
   write_all(STDOUT_FILENO, narrate(outcome, style));
   if (outcome.error) write_all(STDERR_FILENO, "orrery: " + outcome.error->detail + "\n");
 }
@@ -54,7 +54,7 @@ int open_run(const std::string& file) {
   session.interpreter().adopt(std::move(*run));
   session.interpreter().set_look_up([](void*) { return !platform::Interrupt::came(); }, nullptr);
   platform::Console reader("", [&](const std::string& line) {
-    lang::Completion found = lang::complete(line, session.interpreter().names());
+    script::Completion found = script::complete(line, session.interpreter().names());
     return platform::Candidates{
         .begin = found.begin, .words = std::move(found.words), .hint = std::move(found.hint)};
   });
@@ -65,30 +65,30 @@ int open_run(const std::string& file) {
            "at step {}, where the failure occurs. Inspect it with `why`, `show logs` and "
            "`history`;\n`jump "
            "N` goes to another step, `help` lists the commands, `quit` exits.\n",
-           lang::show_story(timeline, presses_of(timeline)), timeline.position()));
+           script::show_story(timeline, presses_of(timeline)), timeline.position()));
   while (true) {
     const std::size_t at = session.interpreter().timeline().position();
     const auto line = reader.read_line(text("{}> ", at));
     if (!line) return 0;
     if (line->empty()) continue;
-    const auto command = lang::parse_command_text("console", *line);
+    const auto command = script::parse_command_text("console", *line);
     if (!command) {
       write_all(STDERR_FILENO, "orrery: " + command.error().detail + "\n");
       continue;
     }
     const platform::Interrupt interrupt;
-    const lang::Outcome outcome = session.execute(*command, *line);
-    if (holds_alternative<lang::Quit>(outcome.demand)) return 0;
+    const script::Outcome outcome = session.execute(*command, *line);
+    if (holds_alternative<script::Quit>(outcome.demand)) return 0;
     show(outcome, style);
   }
 }
 
 }  // namespace
 
-}  // namespace orrery::lab::code
+}  // namespace orrery::course::code
 
 extern "C" int orrery_judge(int count, char** words) {
-  using namespace orrery::lab::code;
+  using namespace orrery::course::code;
   const std::span<char*> all(words, static_cast<std::size_t>(count));
   if (all.size() == 4 && std::string_view(all[1]) == "try") {
     return tell_point(all[2], static_cast<std::size_t>(std::stoul(all[3])));

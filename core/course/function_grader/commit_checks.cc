@@ -6,7 +6,7 @@
 #include "course/function_grader/task.h"
 #include "raft/replication.h"
 
-namespace orrery::lab::code {
+namespace orrery::course::code {
 
 namespace {
 
@@ -205,4 +205,4 @@ std::span<const GradedPoint> commit_points() {
   return checks;
 }
 
-}  // namespace orrery::lab::code
+}  // namespace orrery::course::code

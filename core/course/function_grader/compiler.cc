@@ -10,7 +10,7 @@
 #include "platform/sandbox/sandbox.h"
 #include "platform/user_directories.h"
 
-namespace orrery::lab::code {
+namespace orrery::course::code {
 
 namespace {
 
@@ -304,4 +304,4 @@ Result<void> compile(const Sources& sources) {
   return foreign.empty() ? Result<void>() : refuse_include(foreign);
 }
 
-}  // namespace orrery::lab::code
+}  // namespace orrery::course::code

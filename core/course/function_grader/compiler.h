@@ -6,7 +6,7 @@
 
 #include "base/result.h"
 
-namespace orrery::lab::code {
+namespace orrery::course::code {
 
 struct Sources {
   std::string file;      // the student's
@@ -27,4 +27,4 @@ Result<void> compile_for_page(const Sources& sources);
 // line.
 std::string first_error(std::string_view report, std::string_view name, std::string_view source);
 
-}  // namespace orrery::lab::code
+}  // namespace orrery::course::code

@@ -9,7 +9,7 @@
 #include "script/language/text/source_location.h"
 #include "sim/narration/narration.h"
 
-namespace orrery::lab::code {
+namespace orrery::course::code {
 
 namespace {
 
@@ -59,32 +59,32 @@ sim::Timeline shown_up_to(const sim::Timeline& run, std::size_t step, std::size_
   return out;
 }
 
-lang::SavedRun step_by_step(const sim::Timeline& run) {
-  lang::SavedRun out = lang::record(run);
+script::SavedRun step_by_step(const sim::Timeline& run) {
+  script::SavedRun out = script::record(run);
   sim::World world(run.config());
   std::size_t at = 0;
-  for (lang::RecordedCommand& command : out.commands) {
-    for (const lang::RecordedAction& some : std::exchange(command.actions, {})) {
+  for (script::RecordedCommand& command : out.commands) {
+    for (const script::RecordedAction& some : std::exchange(command.actions, {})) {
       for (std::uint64_t i = 0; i < some.times; ++i) {
         const sim::Action action = run.action_before(++at);
         if (!world.perform(action)) return out;
         command.actions.push_back(
-            {.text = sim::to_text(action), .digest = lang::low_digest(world.digest())});
+            {.text = sim::to_text(action), .digest = script::low_digest(world.digest())});
       }
     }
   }
   return out;
 }
 
-Result<lang::SavedRun> agreed_part(std::string_view file, std::string_view run) {
-  auto read = lang::read_run(file, run);
+Result<script::SavedRun> agreed_part(std::string_view file, std::string_view run) {
+  auto read = script::read_run(file, run);
   if (!read) return read;
-  const auto replayed = lang::replay(file, *read);
-  const auto place = replayed ? std::nullopt : lang::place_of(replayed.error());
+  const auto replayed = script::replay(file, *read);
+  const auto place = replayed ? std::nullopt : script::place_of(replayed.error());
   if (!place) return replayed ? std::move(read) : fail(replayed.error());
   for (std::size_t i = 0; i < read->commands.size(); ++i) {
-    std::vector<lang::RecordedAction>& actions = read->commands[i].actions;
-    const auto parts = std::ranges::find(actions, place->line, &lang::RecordedAction::line);
+    std::vector<script::RecordedAction>& actions = read->commands[i].actions;
+    const auto parts = std::ranges::find(actions, place->line, &script::RecordedAction::line);
     if (parts == actions.end()) continue;
     actions.erase(parts, actions.end());
     read->commands.resize(i + 1);
@@ -99,4 +99,4 @@ std::size_t presses_of(const sim::Timeline& shown) {
   return stops_between(shown, begin == lines.end() ? 0 : begin->at, shown.position()).size();
 }
 
-}  // namespace orrery::lab::code
+}  // namespace orrery::course::code

@@ -10,7 +10,7 @@
 #include "script/console/runs/saved_run.h"
 #include "sim/timeline.h"
 
-namespace orrery::lab::code {
+namespace orrery::course::code {
 
 // Ends the setup, both in a point's scenario and in the saved run.
 inline constexpr std::string_view kBegin = "mark begin";
@@ -26,10 +26,10 @@ sim::Timeline shown_up_to(const sim::Timeline& run, std::size_t step, std::size_
 std::size_t presses_of(const sim::Timeline& shown);
 
 // Records a digest after every step, so that a replay elsewhere shows exactly where it diverges.
-lang::SavedRun step_by_step(const sim::Timeline& run);
+script::SavedRun step_by_step(const sim::Timeline& run);
 
 // The prefix of the run on which the student's function agrees with the core's. `file` names the run in errors.
 // Errors: the run cannot be parsed.
-Result<lang::SavedRun> agreed_part(std::string_view file, std::string_view run);
+Result<script::SavedRun> agreed_part(std::string_view file, std::string_view run);
 
-}  // namespace orrery::lab::code
+}  // namespace orrery::course::code

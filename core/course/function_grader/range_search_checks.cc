@@ -12,7 +12,7 @@
 #include "sim/narration/list_format.h"
 #include "watch/explain_match.h"
 
-namespace orrery::lab::code {
+namespace orrery::course::code {
 
 namespace {
 
@@ -191,4 +191,4 @@ std::span<const GradedPoint> search_points() {
   return checks;
 }
 
-}  // namespace orrery::lab::code
+}  // namespace orrery::course::code

@@ -11,7 +11,7 @@
 #include "platform/sandbox/seccomp_filter.h"
 #include "platform/temp_directory.h"
 
-namespace orrery::lab::code {
+namespace orrery::course::code {
 
 namespace {
 
@@ -157,4 +157,4 @@ Result<CodeGrade> grade_submission(const Task& task, const std::string& file,
   return program->grade();
 }
 
-}  // namespace orrery::lab::code
+}  // namespace orrery::course::code

@@ -13,7 +13,7 @@
 
 #include "sim/timeline.h"
 
-namespace orrery::lab::code {
+namespace orrery::course::code {
 
 // What is wrong, and the step after which it can be seen.
 struct Seen {
@@ -62,4 +62,4 @@ std::span<const GradedPoint> survivors_points();
 std::span<const GradedPoint> catch_up_points();
 std::span<const GradedPoint> search_points();
 
-}  // namespace orrery::lab::code
+}  // namespace orrery::course::code

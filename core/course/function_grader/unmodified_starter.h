@@ -3,9 +3,9 @@
 
 #include <string_view>
 
-namespace orrery::lab::code {
+namespace orrery::course::code {
 
 // Ignores comments, whitespace and line endings.
 bool is_untouched(std::string_view source, std::string_view handed_out);
 
-}  // namespace orrery::lab::code
+}  // namespace orrery::course::code

@@ -8,7 +8,7 @@
 #include "course/function_grader/task.h"
 #include "raft/election.h"
 
-namespace orrery::lab::code {
+namespace orrery::course::code {
 
 namespace {
 
@@ -258,4 +258,4 @@ std::span<const GradedPoint> vote_points() {
   return checks;
 }
 
-}  // namespace orrery::lab::code
+}  // namespace orrery::course::code

@@ -13,15 +13,15 @@
 #include "sim/narration/key_and_entry_format.h"
 #include "tools/export/csv.h"
 
-namespace orrery::lab {
+namespace orrery::course {
 
 namespace {
 
-using lang::html_text;
+using script::html_text;
 
-std::string typed_in(const std::vector<lang::Command>& commands) {
+std::string typed_in(const std::vector<script::Command>& commands) {
   std::string out;
-  for (const lang::Command& one : commands) out += lang::to_text(one.body) + "\n";
+  for (const script::Command& one : commands) out += script::to_text(one.body) + "\n";
   return out;
 }
 
@@ -297,4 +297,4 @@ std::string table_of(const std::vector<CohortRow>& rows) {
   return out;
 }
 
-}  // namespace orrery::lab
+}  // namespace orrery::course

@@ -12,7 +12,7 @@
 #include "course/grade.h"
 #include "course/lab_record.h"
 
-namespace orrery::lab {
+namespace orrery::course {
 
 // One rule of a function or a Raft node.
 struct CohortCheck {
@@ -59,4 +59,4 @@ std::string html_of(const std::string& title, const std::vector<CohortRow>& rows
 // For a terminal.
 std::string table_of(const std::vector<CohortRow>& rows);
 
-}  // namespace orrery::lab
+}  // namespace orrery::course

@@ -11,11 +11,11 @@
 #include "script/console/runs/run_in_html.h"
 #include "script/console/runs/saved_run.h"
 
-namespace orrery::lab {
+namespace orrery::course {
 
 namespace {
 
-using lang::html_text;
+using script::html_text;
 
 constexpr std::string_view kFeedbackStyle =
     "li{white-space:pre-wrap}details li{white-space:normal}"
@@ -71,7 +71,7 @@ class Moments {
     return text(
         "<details id=\"{}\" data-at=\"{}\"><summary>See it, step {}</summary>\n{}{}</details>",
         name, step, step, told_run(*run, 4),
-        lang::embed_run(lang::to_text(lang::record(*run)), id));
+        script::embed_run(script::to_text(script::record(*run)), id));
   }
 
   bool has_some() const { return !told_.empty(); }
@@ -106,7 +106,7 @@ std::string living_in(const WebAppSource& living) {
   if (living.core.empty() && living.whole.empty()) return {};
   std::string frames(kFrames);
   frames.replace(frames.find("CORE"), 4, living.core);
-  return (living.whole.empty() ? "" : lang::embed_run(living.whole, "orrery-core")) + frames;
+  return (living.whole.empty() ? "" : script::embed_run(living.whole, "orrery-core")) + frames;
 }
 
 }  // namespace
@@ -141,4 +141,4 @@ std::string feedback_page(const Course& course, const CohortRow& row, const Grad
   return whole_page(course.title(), points + trouble + parts + end, kFeedbackStyle);
 }
 
-}  // namespace orrery::lab
+}  // namespace orrery::course

@@ -11,7 +11,7 @@
 #include "course/lab_progress.h"
 #include "course/lab_record.h"
 
-namespace orrery::lab {
+namespace orrery::course {
 
 // Where a feedback page gets the web app from. If both fields are empty, runs are shown as text only.
 struct WebAppSource {
@@ -23,4 +23,4 @@ struct WebAppSource {
 std::string feedback_page(const Course& course, const CohortRow& row, const Grade& grade,
                           const LabRecord& record, const WebAppSource& living = {});
 
-}  // namespace orrery::lab
+}  // namespace orrery::course

@@ -11,7 +11,7 @@
 #include "course/command_tokens.h"
 #include "script/language/text/ascii.h"
 
-namespace orrery::lab {
+namespace orrery::course {
 
 namespace {
 
@@ -24,7 +24,7 @@ constexpr std::string_view kNeutralWords =
 
 std::string in_lowercase(std::string_view words) {
   std::string out(words);
-  for (char& c : out) c = lang::lower_case(c);
+  for (char& c : out) c = script::lower_case(c);
   return out;
 }
 
@@ -44,10 +44,10 @@ std::vector<std::string> tokens_of(std::string_view name) {
   std::vector<std::string> out;
   int before = 0;
   for (const char c : name) {
-    const bool is_letter = lang::is_letter(c) || static_cast<unsigned char>(c) >= 0x80;
-    const int kind = is_letter ? 1 : 2 * static_cast<int>(lang::is_digit(c));
+    const bool is_letter = script::is_letter(c) || static_cast<unsigned char>(c) >= 0x80;
+    const int kind = is_letter ? 1 : 2 * static_cast<int>(script::is_digit(c));
     if (kind != 0 && kind != before) out.emplace_back();
-    if (kind != 0) out.back() += lang::lower_case(c);
+    if (kind != 0) out.back() += script::lower_case(c);
     before = kind;
   }
   return out;
@@ -93,7 +93,7 @@ std::vector<std::string> FolderLayout::personal_words(std::string_view name) con
   };
   has_neutral = std::erase_if(out, is_common) > 0 || has_neutral;
   const auto is_version = [](const std::string& one) {
-    return one.size() <= 2 && lang::is_digit(one.front());
+    return one.size() <= 2 && script::is_digit(one.front());
   };
   if (has_neutral && std::ranges::all_of(out, is_version)) out.clear();
   return out;
@@ -206,4 +206,4 @@ std::string ending_of(std::string_view name) {
   return in_lowercase(dot == std::string_view::npos ? "" : name.substr(dot + 1));
 }
 
-}  // namespace orrery::lab
+}  // namespace orrery::course

@@ -10,7 +10,7 @@
 
 #include "course/gradebook/lms_file_names.h"
 
-namespace orrery::lab {
+namespace orrery::course {
 
 enum class WorkKind : std::uint8_t { None, Record, Function, Program };
 
@@ -47,4 +47,4 @@ class FolderLayout {
 // The lowercase extension without its dot.
 std::string ending_of(std::string_view name);
 
-}  // namespace orrery::lab
+}  // namespace orrery::course

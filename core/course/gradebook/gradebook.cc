@@ -7,7 +7,7 @@
 #include "script/console/runs/run_in_html.h"
 #include "tools/export/csv.h"
 
-namespace orrery::lab {
+namespace orrery::course {
 
 namespace {
 
@@ -43,7 +43,7 @@ std::string comment_of(const CohortRow& row) {
   }
   if (lines.ends_with('\n')) lines.pop_back();
   std::string out;
-  for (const char c : lang::html_text(lines)) out += c == '\n' ? "<br>" : std::string(1, c);
+  for (const char c : script::html_text(lines)) out += c == '\n' ? "<br>" : std::string(1, c);
   return without_backslashes(out, "&#92;");
 }
 
@@ -141,4 +141,4 @@ Gradebook canvas_gradebook(const std::string& title, const std::vector<CohortRow
   return out;
 }
 
-}  // namespace orrery::lab
+}  // namespace orrery::course

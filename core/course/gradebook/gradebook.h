@@ -15,7 +15,7 @@
 #include "course/gradebook/class_table.h"
 #include "course/gradebook/lms_file_names.h"
 
-namespace orrery::lab {
+namespace orrery::course {
 
 struct Gradebook {
   std::string csv;
@@ -29,4 +29,4 @@ Gradebook moodle_gradebook(const std::vector<CohortRow>& rows, const std::vector
 Gradebook canvas_gradebook(const std::string& title, const std::vector<CohortRow>& rows,
                            const std::vector<Owner>& owners);
 
-}  // namespace orrery::lab
+}  // namespace orrery::course

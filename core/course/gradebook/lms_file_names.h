@@ -13,7 +13,7 @@
 #include <string_view>
 #include <vector>
 
-namespace orrery::lab {
+namespace orrery::course {
 
 enum class Platform : std::uint8_t { None, Moodle, Canvas, Ilias };
 
@@ -47,4 +47,4 @@ std::string_view platform_name(Platform platform);
 // Whether the name ends like that of an archive.
 bool is_archive_name(std::string_view name);
 
-}  // namespace orrery::lab
+}  // namespace orrery::course

@@ -11,11 +11,11 @@
 #include "base/text.h"
 #include "script/console/runs/run_in_html.h"
 
-namespace orrery::lab {
+namespace orrery::course {
 
 namespace {
 
-using lang::html_text;
+using script::html_text;
 
 constexpr std::size_t kFewest =
     5;  // smallest class in which common lines can be told from copied ones
@@ -195,4 +195,4 @@ std::string html_of(const std::vector<SimilarSubmissions>& groups,
                            out;
 }
 
-}  // namespace orrery::lab
+}  // namespace orrery::course

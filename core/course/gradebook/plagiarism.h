@@ -14,7 +14,7 @@
 
 #include "course/gradebook/class_table.h"
 
-namespace orrery::lab {
+namespace orrery::course {
 
 struct SimilarSubmissions {
   std::vector<std::size_t> members;   // at least two rows, in ascending order
@@ -32,4 +32,4 @@ std::string words_of(const std::vector<SimilarSubmissions>& groups,
 std::string html_of(const std::vector<SimilarSubmissions>& groups,
                     const std::vector<CohortRow>& rows);
 
-}  // namespace orrery::lab
+}  // namespace orrery::course

@@ -14,7 +14,7 @@
 #include "platform/files.h"
 #include "platform/user_directories.h"
 
-namespace orrery::lab {
+namespace orrery::course {
 
 namespace {
 
@@ -110,4 +110,4 @@ CodeOrigin origin_of_program(const SubmittedProgram& program) {
   return {.fingerprint = fingerprint_of(lines)};
 }
 
-}  // namespace orrery::lab
+}  // namespace orrery::course

@@ -7,7 +7,7 @@
 #include "course/gradebook/submissions.h"
 #include "course/lab_catalog.h"
 
-namespace orrery::lab {
+namespace orrery::course {
 
 struct CodeOrigin {
   std::string remark = {};       // a sentence if it is the reference solution
@@ -18,4 +18,4 @@ struct CodeOrigin {
 CodeOrigin origin_of_function(const Lab& lab, const std::string& name, const SubmittedFile& file);
 CodeOrigin origin_of_program(const SubmittedProgram& program);
 
-}  // namespace orrery::lab
+}  // namespace orrery::course

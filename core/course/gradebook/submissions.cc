@@ -19,7 +19,7 @@
 #include "platform/real_path.h"
 #include "script/language/text/encoding.h"
 
-namespace orrery::lab {
+namespace orrery::course {
 
 namespace {
 
@@ -263,7 +263,7 @@ std::string text_of_html(std::string_view page) {
 void classify(Found& one, const std::string& function) {
   if (!one.trouble.empty() || one.kind == WorkKind::Program) return;
   SubmittedFile& file = one.file;
-  std::string words = lang::utf8_text(file.bytes);
+  std::string words = script::utf8_text(file.bytes);
   const bool is_html = is_one_of(ending_of(file.path), {"html", "htm"});
   if (is_html) words = text_of_html(words);
   if (trimmed(words).empty()) {
@@ -502,4 +502,4 @@ Result<Download> read_submission(const std::vector<std::string>& places,
   return out;
 }
 
-}  // namespace orrery::lab
+}  // namespace orrery::course

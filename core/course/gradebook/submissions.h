@@ -12,7 +12,7 @@
 #include "course/gradebook/lms_file_names.h"
 #include "platform/temp_directory.h"
 
-namespace orrery::lab {
+namespace orrery::course {
 
 struct SubmittedFile {
   std::string path;  // in what was handed in: "anna.zip/course.json"
@@ -60,4 +60,4 @@ Result<Download> read_download(const std::string& place, const ExpectedWork& exp
 Result<Download> read_submission(const std::vector<std::string>& places,
                                  const ExpectedWork& expected);
 
-}  // namespace orrery::lab
+}  // namespace orrery::course

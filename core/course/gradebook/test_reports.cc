@@ -6,7 +6,7 @@
 #include "base/text.h"
 #include "base/utf8.h"
 
-namespace orrery::lab {
+namespace orrery::course {
 
 namespace {
 
@@ -113,4 +113,4 @@ std::string junit_report(const std::string& title, const std::vector<CohortRow>&
   return out + "</testsuites>\n";
 }
 
-}  // namespace orrery::lab
+}  // namespace orrery::course

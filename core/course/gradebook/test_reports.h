@@ -8,11 +8,11 @@
 
 #include "course/gradebook/class_table.h"
 
-namespace orrery::lab {
+namespace orrery::course {
 
 std::string gradescope_results(const CohortRow& row);
 
 // One test suite for each row. JUnit has no points, so they are the suite's properties.
 std::string junit_report(const std::string& title, const std::vector<CohortRow>& rows);
 
-}  // namespace orrery::lab
+}  // namespace orrery::course

@@ -4,7 +4,7 @@
 
 #include "course/raft_grader/scenarios.h"
 
-namespace orrery::lab::raft_grader::scenarios {
+namespace orrery::course::raft_grader::scenarios {
 
 namespace {
 
@@ -94,4 +94,4 @@ void crash_during_compaction(Scenario& s) {
                     [&] { return s.history(behind).snapshots_installed > 0; });
 }
 
-}  // namespace orrery::lab::raft_grader::scenarios
+}  // namespace orrery::course::raft_grader::scenarios

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-namespace orrery::lab::raft_grader {
+namespace orrery::course::raft_grader {
 
 void DelayedMessages::delay_copy(TestCluster& cluster, const sim::MessageId& message,
                                  Duration until) {
@@ -62,4 +62,4 @@ void DelayedMessages::arrange(TestCluster& cluster) {
   held_ = std::move(wanted);
 }
 
-}  // namespace orrery::lab::raft_grader
+}  // namespace orrery::course::raft_grader

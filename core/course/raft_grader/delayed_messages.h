@@ -10,7 +10,7 @@
 
 #include "course/raft_grader/test_cluster.h"
 
-namespace orrery::lab::raft_grader {
+namespace orrery::course::raft_grader {
 
 class DelayedMessages {
  public:
@@ -42,4 +42,4 @@ inline sim::ChannelId channel_of(const sim::MessageId& message) {
   return {message.from, message.to, message.channel};
 }
 
-}  // namespace orrery::lab::raft_grader
+}  // namespace orrery::course::raft_grader

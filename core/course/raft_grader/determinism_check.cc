@@ -5,7 +5,7 @@
 
 #include "tools/node_runner/node_process_pool.h"
 
-namespace orrery::lab::raft_grader {
+namespace orrery::course::raft_grader {
 
 namespace {
 
@@ -23,7 +23,7 @@ std::vector<std::size_t> answers_of(const sim::Timeline& run, std::uint32_t no, 
 // Describes what is wrong with the program's reply to this step's event. A process pool that has not seen this world
 // first sends the program all earlier events.
 std::string trouble_at(sim::Timeline& run, std::size_t step, std::uint32_t no,
-                       const orrery::programs::NodeProcessPool& node_pool) {
+                       const orrery::node_runner::NodeProcessPool& node_pool) {
   const auto reply = node_pool.programs().ask(run.world_at(step - 1), no);
   return reply ? reply->trouble : reply.error().detail;
 }
@@ -37,7 +37,7 @@ Said say_again(sim::Timeline run, std::size_t end) {
     const std::vector<std::size_t> answers = answers_of(run, no, end);
     if (answers.size() < 2) continue;
     for (int i = 0; i < kProcesses && out.in_new_process.empty(); ++i) {
-      const orrery::programs::NodeProcessPool fresh;
+      const orrery::node_runner::NodeProcessPool fresh;
       out.step = answers.back();
       out.in_new_process = trouble_at(run, answers.back(), no, fresh);
       if (!out.in_new_process.empty()) return out;
@@ -49,4 +49,4 @@ Said say_again(sim::Timeline run, std::size_t end) {
   return out;
 }
 
-}  // namespace orrery::lab::raft_grader
+}  // namespace orrery::course::raft_grader

@@ -6,7 +6,7 @@
 
 #include "sim/timeline.h"
 
-namespace orrery::lab::raft_grader {
+namespace orrery::course::raft_grader {
 
 struct Said {
   std::string in_new_process = {};  // the difference in a new process; empty = none
@@ -18,4 +18,4 @@ struct Said {
 // requires: the run's members are external programs
 Said say_again(sim::Timeline run, std::size_t end);
 
-}  // namespace orrery::lab::raft_grader
+}  // namespace orrery::course::raft_grader

@@ -5,7 +5,7 @@
 #include "base/text.h"
 #include "course/raft_grader/scenarios.h"
 
-namespace orrery::lab::raft_grader::scenarios {
+namespace orrery::course::raft_grader::scenarios {
 
 namespace {
 
@@ -245,4 +245,4 @@ void candidate_has_slow_disk(Scenario& s) {
   ask_for_second_vote(s, 1);
 }
 
-}  // namespace orrery::lab::raft_grader::scenarios
+}  // namespace orrery::course::raft_grader::scenarios

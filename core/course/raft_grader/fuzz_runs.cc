@@ -9,7 +9,7 @@
 #include "base/text.h"
 #include "course/raft_grader/shrink.h"
 
-namespace orrery::lab::raft_grader {
+namespace orrery::course::raft_grader {
 
 namespace {
 
@@ -247,4 +247,4 @@ FuzzResult fuzz_for(const FuzzPlan& plan, const std::string& program, sim::Progr
   return out;
 }
 
-}  // namespace orrery::lab::raft_grader
+}  // namespace orrery::course::raft_grader

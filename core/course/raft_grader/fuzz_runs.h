@@ -12,7 +12,7 @@
 
 #include "course/raft_grader/scenario.h"
 
-namespace orrery::lab::raft_grader {
+namespace orrery::course::raft_grader {
 
 // units: percent, unless stated otherwise
 struct FuzzPlan {
@@ -43,4 +43,4 @@ struct FuzzResult {
 FuzzResult fuzz_for(const FuzzPlan& plan, const std::string& program, sim::Programs programs,
                     Timing timing);
 
-}  // namespace orrery::lab::raft_grader
+}  // namespace orrery::course::raft_grader

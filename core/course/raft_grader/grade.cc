@@ -14,7 +14,7 @@
 #include "script/console/runs/run_file.h"
 #include "tools/node_runner/node_process_pool.h"
 
-namespace orrery::lab::raft_grader {
+namespace orrery::course::raft_grader {
 
 namespace {
 
@@ -53,7 +53,7 @@ class Grader {
   bool is_lost(std::string_view rule) const { return lost_.contains(std::string(rule)); }
 
   void restart_processes() {
-    node_pool_ = orrery::programs::NodeProcessPool();
+    node_pool_ = orrery::node_runner::NodeProcessPool();
     budget_ = TrafficBudget(node_pool_.programs());
   }
 
@@ -147,7 +147,7 @@ class Grader {
       const std::size_t end = std::min(found.step, run.position());
       sim::Timeline shown = code::shown_up_to(run, end, begin);
       if (code::presses_of(shown) > code::kMostPresses) shown = code::shown_up_to(run, end);
-      out.run = lang::to_text(lang::record(shown));
+      out.run = script::to_text(script::record(shown));
       out.presses = code::presses_of(shown);
     }
     lost_.emplace(rule, std::move(out));
@@ -180,7 +180,7 @@ class Grader {
 
   const Stage& stage_;
   std::string program_;
-  orrery::programs::NodeProcessPool node_pool_;
+  orrery::node_runner::NodeProcessPool node_pool_;
   TrafficBudget budget_{node_pool_.programs()};
   Timing timing_;
   bool has_stormed_ = false;
@@ -195,4 +195,4 @@ Result<CodeGrade> grade_program(const Stage& stage, const std::string& program) 
   return Grader(stage, program).grade();
 }
 
-}  // namespace orrery::lab::raft_grader
+}  // namespace orrery::course::raft_grader

@@ -8,10 +8,10 @@
 #include "course/function_grader/submission.h"
 #include "course/raft_grader/stages.h"
 
-namespace orrery::lab::raft_grader {
+namespace orrery::course::raft_grader {
 
 // `program` is the command that starts a node. Lost rules are worded as in the lab's text. Errors: the program
 // cannot be started.
 Result<code::CodeGrade> grade_program(const Stage& stage, const std::string& program);
 
-}  // namespace orrery::lab::raft_grader
+}  // namespace orrery::course::raft_grader

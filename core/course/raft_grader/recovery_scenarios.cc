@@ -3,7 +3,7 @@
 #include "base/text.h"
 #include "course/raft_grader/scenarios.h"
 
-namespace orrery::lab::raft_grader::scenarios {
+namespace orrery::course::raft_grader::scenarios {
 
 namespace {
 
@@ -109,4 +109,4 @@ void follower_forgets_term(Scenario& s) {
   s.recover();
 }
 
-}  // namespace orrery::lab::raft_grader::scenarios
+}  // namespace orrery::course::raft_grader::scenarios

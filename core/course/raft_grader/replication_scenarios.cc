@@ -6,7 +6,7 @@
 #include "base/text.h"
 #include "course/raft_grader/scenarios.h"
 
-namespace orrery::lab::raft_grader::scenarios {
+namespace orrery::course::raft_grader::scenarios {
 
 namespace {
 
@@ -381,4 +381,4 @@ void stale_append_entries(Scenario& s) {
   s.finish();
 }
 
-}  // namespace orrery::lab::raft_grader::scenarios
+}  // namespace orrery::course::raft_grader::scenarios

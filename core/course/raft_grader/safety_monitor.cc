@@ -6,7 +6,7 @@
 #include "base/json_string.h"
 #include "base/text.h"
 
-namespace orrery::lab::raft_grader {
+namespace orrery::course::raft_grader {
 
 namespace {
 
@@ -192,4 +192,4 @@ std::optional<SafetyEvent> SafetyMonitor::apply(const sim::World& world, std::ui
   return std::nullopt;
 }
 
-}  // namespace orrery::lab::raft_grader
+}  // namespace orrery::course::raft_grader

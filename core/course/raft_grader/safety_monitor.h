@@ -14,7 +14,7 @@
 
 #include "sim/world.h"
 
-namespace orrery::lab::raft_grader {
+namespace orrery::course::raft_grader {
 
 enum class SafetyEventKind : std::uint8_t {
   Stopped,        // it violated the node protocol or exited
@@ -95,4 +95,4 @@ class SafetyMonitor {
   std::map<std::uint64_t, Entry> entries_;  // by index
 };
 
-}  // namespace orrery::lab::raft_grader
+}  // namespace orrery::course::raft_grader

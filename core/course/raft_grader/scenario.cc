@@ -5,7 +5,7 @@
 
 #include "base/text.h"
 
-namespace orrery::lab::raft_grader {
+namespace orrery::course::raft_grader {
 
 namespace {
 
@@ -293,4 +293,4 @@ void Scenario::restore() {
   keep_only(all());
 }
 
-}  // namespace orrery::lab::raft_grader
+}  // namespace orrery::course::raft_grader

@@ -22,7 +22,7 @@
 #include "course/raft_grader/test_cluster.h"
 #include "course/raft_grader/timing.h"
 
-namespace orrery::lab::raft_grader {
+namespace orrery::course::raft_grader {
 
 using Node = std::uint32_t;  // a member's number, from 1
 using Group = std::vector<Node>;
@@ -189,4 +189,4 @@ std::string names_of(const Group& group);
 // "300 ms" or "10 s"
 std::string duration_words(Duration time);
 
-}  // namespace orrery::lab::raft_grader
+}  // namespace orrery::course::raft_grader

@@ -5,7 +5,7 @@
 #include "course/raft_grader/scenario.h"
 #include "sim/world_lookups.h"
 
-namespace orrery::lab::raft_grader {
+namespace orrery::course::raft_grader {
 
 namespace {
 
@@ -205,4 +205,4 @@ void Scenario::finish() {
   recover();
 }
 
-}  // namespace orrery::lab::raft_grader
+}  // namespace orrery::course::raft_grader

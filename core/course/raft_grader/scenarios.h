@@ -3,7 +3,7 @@
 
 #include "course/raft_grader/scenario.h"
 
-namespace orrery::lab::raft_grader::scenarios {
+namespace orrery::course::raft_grader::scenarios {
 
 // election_scenarios.cc
 void exchange_messages(Scenario& s);
@@ -78,4 +78,4 @@ void vote_after_compaction(Scenario& s);
 void stale_snapshot(Scenario& s);
 void snapshot_behind_log(Scenario& s);
 
-}  // namespace orrery::lab::raft_grader::scenarios
+}  // namespace orrery::course::raft_grader::scenarios

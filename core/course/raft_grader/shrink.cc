@@ -8,7 +8,7 @@
 #include "script/console/interpreter.h"
 #include "tools/fuzz/invariant_checked_run.h"
 
-namespace orrery::lab::raft_grader {
+namespace orrery::course::raft_grader {
 
 namespace {
 
@@ -80,7 +80,7 @@ class Shortener {
 
 sim::WorldConfig config_for(const std::string& program, std::uint32_t members, std::uint64_t seed,
                             std::int64_t room) {
-  sim::WorldConfig out = lang::Interpreter().timeline().config();
+  sim::WorldConfig out = script::Interpreter().timeline().config();
   out.members = members;
   out.seed = seed;
   out.program = program;
@@ -92,4 +92,4 @@ TestCluster shorter(const TestCluster& found, sim::Programs programs) {
   return Shortener(found, programs).shortest();
 }
 
-}  // namespace orrery::lab::raft_grader
+}  // namespace orrery::course::raft_grader

@@ -8,7 +8,7 @@
 
 #include "course/raft_grader/test_cluster.h"
 
-namespace orrery::lab::raft_grader {
+namespace orrery::course::raft_grader {
 
 // Configures a cluster of `members` copies of this program. `room` is each disk's size in bytes, or 0 for no limit.
 sim::WorldConfig config_for(const std::string& program, std::uint32_t members, std::uint64_t seed,
@@ -18,4 +18,4 @@ sim::WorldConfig config_for(const std::string& program, std::uint32_t members, s
 // requires: found.found()
 TestCluster shorter(const TestCluster& found, sim::Programs programs);
 
-}  // namespace orrery::lab::raft_grader
+}  // namespace orrery::course::raft_grader

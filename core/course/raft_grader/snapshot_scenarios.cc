@@ -5,7 +5,7 @@
 #include "base/text.h"
 #include "course/raft_grader/scenarios.h"
 
-namespace orrery::lab::raft_grader::scenarios {
+namespace orrery::course::raft_grader::scenarios {
 
 namespace {
 
@@ -221,4 +221,4 @@ void snapshot_behind_log(Scenario& s) {
   s.recover();
 }
 
-}  // namespace orrery::lab::raft_grader::scenarios
+}  // namespace orrery::course::raft_grader::scenarios

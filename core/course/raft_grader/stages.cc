@@ -5,7 +5,7 @@
 
 #include "course/raft_grader/scenarios.h"
 
-namespace orrery::lab::raft_grader {
+namespace orrery::course::raft_grader {
 
 namespace {
 
@@ -294,4 +294,4 @@ const Stage* find_stage(int lab) {
   return found == kStages.end() ? nullptr : &*found;
 }
 
-}  // namespace orrery::lab::raft_grader
+}  // namespace orrery::course::raft_grader

@@ -12,7 +12,7 @@
 #include "course/raft_grader/fuzz_runs.h"
 #include "course/raft_grader/safety_monitor.h"
 
-namespace orrery::lab::raft_grader {
+namespace orrery::course::raft_grader {
 
 struct StageRule {
   std::string_view name;  // its identifier in JSON output
@@ -57,4 +57,4 @@ struct Stage {
 // Null if the lab is not a Raft programming lab.
 const Stage* find_stage(int lab);
 
-}  // namespace orrery::lab::raft_grader
+}  // namespace orrery::course::raft_grader

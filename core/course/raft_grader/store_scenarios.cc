@@ -3,7 +3,7 @@
 #include "base/text.h"
 #include "course/raft_grader/scenarios.h"
 
-namespace orrery::lab::raft_grader::scenarios {
+namespace orrery::course::raft_grader::scenarios {
 
 namespace {
 
@@ -169,4 +169,4 @@ void clients_outlive_leader(Scenario& s) {
   s.read(s.all());
 }
 
-}  // namespace orrery::lab::raft_grader::scenarios
+}  // namespace orrery::course::raft_grader::scenarios

@@ -7,7 +7,7 @@
 #include "sim/world_lookups.h"
 #include "tools/fuzz/invariant_checked_run.h"
 
-namespace orrery::lab::raft_grader {
+namespace orrery::course::raft_grader {
 
 namespace {
 
@@ -65,7 +65,7 @@ bool TestCluster::take(const sim::Action& action) {
   answers_ += holds_alternative<sim::Reply>(action) ? 1U : 0U;
   found_ = monitor_.look(world_, action);
   if (found_ || !checks_history) return !found_;
-  const Violations violations = checks::order_of_answers(world_);
+  const Violations violations = invariants::order_of_answers(world_);
   if (violations.empty()) return true;
   find({.what = SafetyEventKind::NoOrder,
         .why = text("Expected a linearizable history, but found a violation on key {}.",
@@ -89,7 +89,7 @@ void TestCluster::hear() {
 }
 
 bool TestCluster::ask(std::string_view line) {
-  const auto action = lang::parse_any_action(line, world_);
+  const auto action = script::parse_any_action(line, world_);
   check(action.has_value(), "the grader's requests are well-formed");
   return perform(*action);
 }
@@ -112,4 +112,4 @@ sim::Timeline TestCluster::timeline() const {
   return out;
 }
 
-}  // namespace orrery::lab::raft_grader
+}  // namespace orrery::course::raft_grader

@@ -14,7 +14,7 @@
 #include "sim/external_node_interface.h"
 #include "sim/timeline.h"
 
-namespace orrery::lab::raft_grader {
+namespace orrery::course::raft_grader {
 
 using Duration = std::int64_t;  // units: ns of simulated time
 inline constexpr Duration kMillisecond = 1'000'000;
@@ -54,4 +54,4 @@ class TestCluster {
   std::optional<SafetyEvent> found_;
 };
 
-}  // namespace orrery::lab::raft_grader
+}  // namespace orrery::course::raft_grader

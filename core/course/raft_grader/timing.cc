@@ -4,7 +4,7 @@
 
 #include "course/raft_grader/scenario.h"
 
-namespace orrery::lab::raft_grader {
+namespace orrery::course::raft_grader {
 
 namespace {
 
@@ -55,4 +55,4 @@ Timing measure_timing(Scenario& s) {
   return Timing{.election = election, .heartbeat = std::min(heartbeat, election)};
 }
 
-}  // namespace orrery::lab::raft_grader
+}  // namespace orrery::course::raft_grader

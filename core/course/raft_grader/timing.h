@@ -6,7 +6,7 @@
 
 #include "course/raft_grader/test_cluster.h"
 
-namespace orrery::lab::raft_grader {
+namespace orrery::course::raft_grader {
 
 // The defaults are the paper's, and apply to a program that cannot be measured because it elects no leader.
 struct Timing {
@@ -22,4 +22,4 @@ class Scenario;
 // requires: the scenario is new and has at least three members
 Timing measure_timing(Scenario& s);
 
-}  // namespace orrery::lab::raft_grader
+}  // namespace orrery::course::raft_grader

@@ -2,7 +2,7 @@
 
 #include "base/text.h"
 
-namespace orrery::lab::raft_grader {
+namespace orrery::course::raft_grader {
 
 sim::Programs TrafficBudget::programs() {
   const auto answer = [](void* budget, const sim::World& world, std::uint32_t member) {
@@ -44,4 +44,4 @@ Result<sim::Reply> TrafficBudget::answer(const sim::World& world, std::uint32_t 
   return reply;
 }
 
-}  // namespace orrery::lab::raft_grader
+}  // namespace orrery::course::raft_grader

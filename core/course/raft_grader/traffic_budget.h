@@ -9,7 +9,7 @@
 
 #include "sim/external_node_interface.h"
 
-namespace orrery::lab::raft_grader {
+namespace orrery::course::raft_grader {
 
 struct TrafficLimits {
   // Per member and run. A leader of five that sends a heartbeat every 10 ms handles 500 events a second.
@@ -49,4 +49,4 @@ class TrafficBudget {
   std::uint64_t stops_ = 0;
 };
 
-}  // namespace orrery::lab::raft_grader
+}  // namespace orrery::course::raft_grader

@@ -8,7 +8,7 @@
 #include "script/console/show/world_terms.h"
 #include "script/language/expression/evaluate.h"
 
-namespace orrery::lab {
+namespace orrery::course {
 
 namespace {
 
@@ -20,27 +20,27 @@ std::string without_place(const std::string& detail, const std::string& file) {
 }
 
 // The line's condition, without any "eventually within 3s:" prefix.
-lang::Expression condition_of(const lang::Command& command) {
-  if (const auto* until = lang::arguments_of(command.body, "until")) {
+script::Expression condition_of(const script::Command& command) {
+  if (const auto* until = script::arguments_of(command.body, "until")) {
     return until->expression("CONDITION");
   }
-  const auto* expect = lang::arguments_of(command.body, "expect");
+  const auto* expect = script::arguments_of(command.body, "expect");
   if (expect == nullptr || expect->has("output")) return {};
-  lang::Expression invariant = expect->expression("ASSERTION");
-  if (lang::eventually_within(invariant)) invariant.nodes.pop_back();
+  script::Expression invariant = expect->expression("ASSERTION");
+  if (script::eventually_within(invariant)) invariant.nodes.pop_back();
   return invariant;
 }
 
 }  // namespace
 
-std::string missed_words(const lang::Command& command, const std::string& error,
+std::string missed_words(const script::Command& command, const std::string& error,
                          const sim::World& world) {
-  const lang::Expression wanted = condition_of(command);
+  const script::Expression wanted = condition_of(command);
   if (wanted.empty()) return without_place(error, command.place.file) + ".";
   std::vector<std::string> goal_texts;
   std::vector<std::string> facts;
-  for (const lang::Expression& one : conditions_in(wanted)) {
-    const auto is_so = lang::holds(one, lang::WorldTerms(world));
+  for (const script::Expression& one : conditions_in(wanted)) {
+    const auto is_so = script::holds(one, script::WorldTerms(world));
     if (is_so && *is_so) continue;
     goal_texts.push_back(wish_of(one));
     facts.push_back(facts_behind(one, world));
@@ -49,4 +49,4 @@ std::string missed_words(const lang::Command& command, const std::string& error,
               joined(facts, " "));
 }
 
-}  // namespace orrery::lab
+}  // namespace orrery::course

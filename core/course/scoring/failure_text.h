@@ -6,11 +6,11 @@
 #include "script/language/command.h"
 #include "sim/world.h"
 
-namespace orrery::lab {
+namespace orrery::course {
 
 // Says which condition the line waited for or expected, and what was true instead. For any other line, returns the
 // error itself. `world` is the state in which the line stopped.
-std::string missed_words(const lang::Command& command, const std::string& error,
+std::string missed_words(const script::Command& command, const std::string& error,
                          const sim::World& world);
 
-}  // namespace orrery::lab
+}  // namespace orrery::course

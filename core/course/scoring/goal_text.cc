@@ -12,13 +12,13 @@
 #include "script/language/text/duration.h"
 #include "sim/narration/list_format.h"
 
-namespace orrery::lab {
+namespace orrery::course {
 
 namespace {
 
-using lang::BinaryOp;
-using lang::NodeIndex;
-using lang::Quantity;
+using script::BinaryOp;
+using script::NodeIndex;
+using script::Quantity;
 
 // The wording of a term. {s} is its subject, {p} the subject's possessive ("n1's"), {k} the second argument, {v} the
 // value, and (s) a plural ending.
@@ -99,13 +99,13 @@ std::string replaced(std::string_view words, std::string_view mark, const std::s
 }
 
 // A one-word string is written without quotes.
-std::string unquoted(const lang::Value& value) {
+std::string unquoted(const script::Value& value) {
   const auto* word = get_if<std::string>(&value.held);
   if (word != nullptr && !word->empty() && word->find(' ') == std::string::npos) return *word;
-  const auto* items = get_if<std::vector<lang::Value>>(&value.held);
-  if (items == nullptr) return lang::to_text(value);
+  const auto* items = get_if<std::vector<script::Value>>(&value.held);
+  if (items == nullptr) return script::to_text(value);
   std::vector<std::string> all;
-  for (const lang::Value& one : *items) all.push_back(unquoted(one));
+  for (const script::Value& one : *items) all.push_back(unquoted(one));
   return narration::list_words(all);
 }
 
@@ -119,15 +119,15 @@ std::string_view relation(BinaryOp op) {
 
 class Teller {
  public:
-  explicit Teller(const lang::Expression& wish) : wish_(wish) {}
+  explicit Teller(const script::Expression& wish) : wish_(wish) {}
 
   // "n3 is the leader"
   std::string clause(NodeIndex at, bool is_so = true) {
     const auto& what = wish_.nodes[at].what;
-    if (const auto* one = get_if<lang::Unary>(&what)) return clause(one->operand, !is_so);
-    if (const auto* both = get_if<lang::Binary>(&what)) return compared(*both, is_so);
-    if (const auto* many = get_if<lang::Quantified>(&what)) return of_many(*many, is_so);
-    const auto* fact = get_if<lang::StateTerm>(&what);
+    if (const auto* one = get_if<script::Unary>(&what)) return clause(one->operand, !is_so);
+    if (const auto* both = get_if<script::Binary>(&what)) return compared(*both, is_so);
+    if (const auto* many = get_if<script::Quantified>(&what)) return of_many(*many, is_so);
+    const auto* fact = get_if<script::StateTerm>(&what);
     const FactWords* words = fact == nullptr ? nullptr : words_of(*fact);
     if (words == nullptr || words->equals.empty()) return denied(is_so) + name(at);
     const bool has_both = is_so || !words->differs.empty();
@@ -138,12 +138,12 @@ class Teller {
  private:
   static std::string denied(bool is_so) { return is_so ? "" : "it is not true that "; }
 
-  static const FactWords* words_of(const lang::StateTerm& fact) {
+  static const FactWords* words_of(const script::StateTerm& fact) {
     const auto row = std::ranges::find(kFactWords, fact.name, &FactWords::term);
     return row == kFactWords.end() ? nullptr : &*row;
   }
 
-  std::string filled(std::string_view words, const lang::StateTerm& fact,
+  std::string filled(std::string_view words, const script::StateTerm& fact,
                      const std::string& value) {
     const auto argument = [&](std::size_t i) {
       return i < fact.arguments.size() ? name(fact.arguments[i]) : std::string();
@@ -165,40 +165,40 @@ class Teller {
   // "n1's revision", "hello", "3"
   std::string name(NodeIndex at) {
     const auto& what = wish_.nodes[at].what;
-    if (const auto* word = get_if<lang::Literal>(&what)) return literal(*word);
-    if (const auto* variable = get_if<lang::Variable>(&what)) return bound(variable->name);
-    if (const auto* start = get_if<lang::AtStart>(&what)) return name(start->of) + " at first";
-    if (const auto* list = get_if<lang::ListOf>(&what)) {
+    if (const auto* word = get_if<script::Literal>(&what)) return literal(*word);
+    if (const auto* variable = get_if<script::Variable>(&what)) return bound(variable->name);
+    if (const auto* start = get_if<script::AtStart>(&what)) return name(start->of) + " at first";
+    if (const auto* list = get_if<script::ListOf>(&what)) {
       std::vector<std::string> all;
       all.reserve(list->items.size());
       for (const NodeIndex one : list->items) all.push_back(name(one));
       return all.empty() ? "nothing" : narration::list_words(all);
     }
-    if (const auto* both = get_if<lang::Binary>(&what)) {
+    if (const auto* both = get_if<script::Binary>(&what)) {
       const bool is_less = both->op == BinaryOp::Subtract;
       const bool is_sum = is_less || both->op == BinaryOp::Add;
       if (is_sum) return name(both->left) + (is_less ? " less " : " plus ") + name(both->right);
     }
-    if (const auto* many = get_if<lang::Quantified>(&what)) return quantified_name(*many);
-    const auto* fact = get_if<lang::StateTerm>(&what);
+    if (const auto* many = get_if<script::Quantified>(&what)) return quantified_name(*many);
+    const auto* fact = get_if<script::StateTerm>(&what);
     return fact == nullptr ? "this" : term_name(*fact);
   }
 
-  std::string quantified_name(const lang::Quantified& many) {
+  std::string quantified_name(const script::Quantified& many) {
     const std::string body = of_subject(many, "the member");
     const bool is_count = many.quantity == Quantity::Count;
     return text("the {} for which {}", is_count ? "number of members" : "member", body);
   }
 
-  std::string term_name(const lang::StateTerm& fact) {
+  std::string term_name(const script::StateTerm& fact) {
     if (fact.name == "count") return "the number of " + name(fact.arguments[0]);
     const FactWords* words = words_of(fact);
     return words == nullptr ? "this" : filled(words->name, fact, "");
   }
 
-  static std::string literal(const lang::Literal& word) {
+  static std::string literal(const script::Literal& word) {
     if (const auto* number = get_if<std::int64_t>(&word.value.held); word.is_duration) {
-      return lang::duration_text(Nanos(*number));
+      return script::duration_text(Nanos(*number));
     }
     const auto* words = get_if<std::string>(&word.value.held);
     return words != nullptr && words->empty() && word.is_word ? "nobody" : unquoted(word.value);
@@ -212,7 +212,7 @@ class Teller {
   }
 
   // "every member has hello = world1", "no member has the key ticket"
-  std::string of_many(const lang::Quantified& many, bool is_so) {
+  std::string of_many(const script::Quantified& many, bool is_so) {
     if (const auto one = only_one(many)) return denied(is_so) + of_subject(many, name(*one));
     const bool is_all = many.quantity == Quantity::All;
     const std::string which =
@@ -223,13 +223,13 @@ class Teller {
   }
 
   // "all m in [n3]" speaks of n3.
-  std::optional<NodeIndex> only_one(const lang::Quantified& many) const {
-    const auto* list = many.over ? get_if<lang::ListOf>(&wish_.nodes[*many.over].what) : nullptr;
+  std::optional<NodeIndex> only_one(const script::Quantified& many) const {
+    const auto* list = many.over ? get_if<script::ListOf>(&wish_.nodes[*many.over].what) : nullptr;
     return list != nullptr && list->items.size() == 1 ? std::optional(list->items[0])
                                                       : std::nullopt;
   }
 
-  std::string of_subject(const lang::Quantified& many, std::string subject) {
+  std::string of_subject(const script::Quantified& many, std::string subject) {
     variables_.emplace_back(many.variable, std::move(subject));
     std::string out = clause(many.body);
     variables_.pop_back();
@@ -237,7 +237,7 @@ class Teller {
   }
 
   // "2 members are down"
-  std::string of_so_many(const lang::Quantified& many, const std::string& count) {
+  std::string of_so_many(const script::Quantified& many, const std::string& count) {
     const std::string subject = count + (count == "1" ? " member" : " members");
     const std::string out = of_subject(many, subject);
     const std::string rest = out.starts_with(subject) ? out.substr(subject.size()) : "";
@@ -246,16 +246,16 @@ class Teller {
     return rest.starts_with(" has ") ? subject + " have " + rest.substr(5) : out;
   }
 
-  std::string kind_of(const lang::Quantified& many) {
+  std::string kind_of(const script::Quantified& many) {
     if (!many.over) return "member";
     const auto& what = wish_.nodes[*many.over].what;
-    if (holds_alternative<lang::ListOf>(what)) return "one of " + name(*many.over);
-    const auto* list = get_if<lang::StateTerm>(&what);
+    if (holds_alternative<script::ListOf>(what)) return "one of " + name(*many.over);
+    const auto* list = get_if<script::StateTerm>(&what);
     const std::string plural = list == nullptr ? "members" : list->name;
     return plural == "watches" ? "watch" : plural.substr(0, plural.size() - 1);
   }
 
-  std::string compared(const lang::Binary& both, bool is_so) {
+  std::string compared(const script::Binary& both, bool is_so) {
     if (both.op == BinaryOp::And || both.op == BinaryOp::Or) {
       const std::string left = clause(both.left);
       return denied(is_so) + left + (both.op == BinaryOp::And ? " and " : " or ") +
@@ -271,10 +271,10 @@ class Teller {
     return text("{}{} {} {}", denied(is_so), left, relation(both.op), name(both.right));
   }
 
-  std::string equal(const lang::Binary& both, bool is_so) {
-    const auto* fact = get_if<lang::StateTerm>(&wish_.nodes[both.left].what);
-    const auto* value = get_if<lang::Literal>(&wish_.nodes[both.right].what);
-    const auto* many = get_if<lang::Quantified>(&wish_.nodes[both.left].what);
+  std::string equal(const script::Binary& both, bool is_so) {
+    const auto* fact = get_if<script::StateTerm>(&wish_.nodes[both.left].what);
+    const auto* value = get_if<script::Literal>(&wish_.nodes[both.right].what);
+    const auto* many = get_if<script::Quantified>(&wish_.nodes[both.left].what);
     const bool is_count = many != nullptr && many->quantity == Quantity::Count;
     if (is_count && value != nullptr && is_so) return of_so_many(*many, unquoted(value->value));
     if (fact != nullptr && value != nullptr) {
@@ -293,7 +293,7 @@ class Teller {
     }
     const std::string out = filled(form, *fact, "{v}");
     const std::string other = name(both.right);
-    const auto* items = get_if<lang::ListOf>(&wish_.nodes[both.right].what);
+    const auto* items = get_if<script::ListOf>(&wish_.nodes[both.right].what);
     const bool is_one = items == nullptr ? other == "1" : items->items.size() == 1;
     const std::string all = replaced(out, "(s)", is_one ? "" : "s");
     return replaced(all, "{v}", other == "it" ? "itself" : other);
@@ -302,14 +302,14 @@ class Teller {
   // A computed value does not fit into a sentence ("entry the last entry of n1's log"), whereas a name does.
   bool is_worked_out(NodeIndex at, std::string_view fact) const {
     const auto& what = wish_.nodes[at].what;
-    const bool is_plain = holds_alternative<lang::Literal>(what) ||
-                          holds_alternative<lang::ListOf>(what) ||
-                          holds_alternative<lang::Variable>(what);
+    const bool is_plain = holds_alternative<script::Literal>(what) ||
+                          holds_alternative<script::ListOf>(what) ||
+                          holds_alternative<script::Variable>(what);
     return !is_plain && fact != "lead" && fact != "vote";
   }
 
   // Special wording for particular values, or an empty string if there is none.
-  std::string special_wording(const lang::StateTerm& fact, const std::string& value, bool is_so) {
+  std::string special_wording(const script::StateTerm& fact, const std::string& value, bool is_so) {
     const std::string is = is_so ? " is " : " isn't ";
     if (fact.name == "role") {
       const std::string who = name(fact.arguments[0]);
@@ -326,7 +326,7 @@ class Teller {
   }
 
   // Special wording for a comparison with the empty string, or an empty string if there is none.
-  std::string empty_value_wording(const lang::StateTerm& fact, bool is_so) {
+  std::string empty_value_wording(const script::StateTerm& fact, bool is_so) {
     if (fact.name == "leader") return is_so ? "there is no leader" : "there is a leader";
     if (fact.name == "error") {
       const std::string who = name(fact.arguments[0]);
@@ -339,13 +339,13 @@ class Teller {
     return {};
   }
 
-  const lang::Expression& wish_;
+  const script::Expression& wish_;
   std::vector<std::pair<std::string, std::string>> variables_;  // and how each is called next
 };
 
 }  // namespace
 
-std::string wish_of(const lang::Expression& condition) {
+std::string wish_of(const script::Expression& condition) {
   std::string out = Teller(condition).clause(condition.root());
   // Removes the doubled noun that a computed value produces: "entry the last entry".
   for (const auto& [twice, once] : {std::pair("entry the last entry", "the last entry"),
@@ -355,4 +355,4 @@ std::string wish_of(const lang::Expression& condition) {
   return out;
 }
 
-}  // namespace orrery::lab
+}  // namespace orrery::course

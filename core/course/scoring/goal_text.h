@@ -7,9 +7,9 @@
 
 #include "script/language/expression/expression.h"
 
-namespace orrery::lab {
+namespace orrery::course {
 
 // "every member has hello = world1"
-std::string wish_of(const lang::Expression& condition);
+std::string wish_of(const script::Expression& condition);
 
-}  // namespace orrery::lab
+}  // namespace orrery::course

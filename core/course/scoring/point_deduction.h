@@ -6,7 +6,7 @@
 #include <string>
 #include <string_view>
 
-namespace orrery::lab {
+namespace orrery::course {
 
 // The argument of `answer` for a question that was skipped.
 inline constexpr std::string_view kNoAnswer = "?";
@@ -16,4 +16,4 @@ struct LostPoint {
   std::size_t step = 0;  // in the student's run; 0 = no step to show
 };
 
-}  // namespace orrery::lab
+}  // namespace orrery::course

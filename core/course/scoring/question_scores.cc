@@ -5,26 +5,26 @@
 
 #include "base/text.h"
 
-namespace orrery::lab {
+namespace orrery::course {
 
 namespace {
 
 // Converts a choice number from an old starter package, such as "2", to the words that records store.
 std::string in_words(const SeenQuestion& question, const std::string& answer) {
-  const std::size_t choice = lang::choice_of(question.ask, answer);
+  const std::size_t choice = script::choice_of(question.ask, answer);
   const bool is_number = answer.find(')') == std::string::npos;
   if (!is_number || choice == 0 || choice > question.as_written.size()) return answer;
   return text("{}) {}", choice, question.as_written[choice - 1]);
 }
 
-bool is_choice_of(const lang::Ask& ask, std::string_view answer) {
+bool is_choice_of(const script::Ask& ask, std::string_view answer) {
   const std::size_t between = answer.find(") ");
   return between != std::string_view::npos && ask.choice_with(answer.substr(between + 2)) != 0;
 }
 
 // Whether the question accepted the answer. One that is not a choice was rejected.
-bool is_taken(const lang::Ask& ask, std::string_view answer) {
-  return !ask.sought.empty() || answer == kNoAnswer || lang::choice_of(ask, answer) != 0;
+bool is_taken(const script::Ask& ask, std::string_view answer) {
+  return !ask.sought.empty() || answer == kNoAnswer || script::choice_of(ask, answer) != 0;
 }
 
 // Answers are stored in question order. Answering a question again in words does not answer the next one.
@@ -43,16 +43,16 @@ std::vector<const std::string*> by_question(const std::vector<SeenQuestion>& que
   return out;
 }
 
-std::vector<std::string> answers_in(const std::vector<lang::Command>& commands) {
+std::vector<std::string> answers_in(const std::vector<script::Command>& commands) {
   std::vector<std::string> out;
-  for (const lang::Command& one : commands) {
-    const lang::Arguments* answer = lang::arguments_of(one.body, "answer");
+  for (const script::Command& one : commands) {
+    const script::Arguments* answer = script::arguments_of(one.body, "answer");
     if (answer != nullptr) out.push_back(answer->text("TEXT"));
   }
   return out;
 }
 
-AskedGrade grade_answer(const lang::Ask& ask, const std::string* answer) {
+AskedGrade grade_answer(const script::Ask& ask, const std::string* answer) {
   AskedGrade out;
   if (!ask.is_revealed()) return out;  // a starter package does not contain the answer
   out.most = ask.points;
@@ -61,9 +61,9 @@ AskedGrade grade_answer(const lang::Ask& ask, const std::string* answer) {
     out.lost.push_back({text("\"{}\" was not answered.", question), 0});
     return out;
   }
-  out.points = lang::points_for(ask, *answer);
+  out.points = script::points_for(ask, *answer);
   if (out.points == out.most) return out;
-  const std::uint32_t choice = lang::choice_of(ask, *answer);
+  const std::uint32_t choice = script::choice_of(ask, *answer);
   const bool is_choice = ask.sought.empty();
   const std::string said = !is_choice || choice == 0 ? *answer : ask.choices[choice - 1];
   const std::string right = is_choice ? ask.choices[ask.right - 1] : ask.found;
@@ -75,10 +75,10 @@ AskedGrade grade_answer(const lang::Ask& ask, const std::string* answer) {
 
 }  // namespace
 
-SeenQuestion seen_question(const lang::Ask& ask, const lang::CommandBody& body,
-                           lang::Interpreter& run) {
+SeenQuestion seen_question(const script::Ask& ask, const script::CommandBody& body,
+                           script::Interpreter& run) {
   SeenQuestion out{.ask = ask, .as_written = {}};
-  const auto* written = get_if<lang::Ask>(&body);
+  const auto* written = get_if<script::Ask>(&body);
   if (written == nullptr) return out;
   for (const std::string& choice : written->choices) {
     out.as_written.push_back(run.filled(choice).value_or(choice));
@@ -87,7 +87,7 @@ SeenQuestion seen_question(const lang::Ask& ask, const lang::CommandBody& body,
 }
 
 std::vector<AskedGrade> grade_answers(const std::vector<SeenQuestion>& questions,
-                                      const std::vector<lang::Command>& commands, bool as_written) {
+                                      const std::vector<script::Command>& commands, bool as_written) {
   std::vector<std::string> answers = answers_in(commands);
   for (std::size_t i = 0; as_written && i < std::min(answers.size(), questions.size()); ++i) {
     answers[i] = in_words(questions[i], answers[i]);
@@ -101,8 +101,8 @@ std::vector<AskedGrade> grade_answers(const std::vector<SeenQuestion>& questions
   return out;
 }
 
-bool has_answers(const std::vector<lang::Command>& commands) {
+bool has_answers(const std::vector<script::Command>& commands) {
   return !answers_in(commands).empty();
 }
 
-}  // namespace orrery::lab
+}  // namespace orrery::course

@@ -11,18 +11,18 @@
 #include "script/console/interpreter.h"
 #include "script/language/command.h"
 
-namespace orrery::lab {
+namespace orrery::course {
 
 // A question as it was shown, with its choices in script order. Starter packages used that order up to the first
 // record format, whose answers are numbers.
 struct SeenQuestion {
-  lang::Ask ask;
+  script::Ask ask;
   std::vector<std::string> as_written;
 };
 
 // `body` is the command as written, before values from the world were filled in.
-SeenQuestion seen_question(const lang::Ask& ask, const lang::CommandBody& body,
-                           lang::Interpreter& run);
+SeenQuestion seen_question(const script::Ask& ask, const script::CommandBody& body,
+                           script::Interpreter& run);
 
 struct AskedGrade {
   std::size_t points = 0;
@@ -32,8 +32,8 @@ struct AskedGrade {
 
 // Returns one grade per question. `as_written` means that answers are choice numbers in script order.
 std::vector<AskedGrade> grade_answers(const std::vector<SeenQuestion>& questions,
-                                      const std::vector<lang::Command>& commands, bool as_written);
+                                      const std::vector<script::Command>& commands, bool as_written);
 
-bool has_answers(const std::vector<lang::Command>& commands);
+bool has_answers(const std::vector<script::Command>& commands);
 
-}  // namespace orrery::lab
+}  // namespace orrery::course

@@ -11,17 +11,17 @@
 #include "script/language/expression/expression_terms.h"
 #include "sim/narration/list_format.h"
 
-namespace orrery::lab {
+namespace orrery::course {
 
 namespace {
 
-using lang::Expression;
-using lang::Value;
+using script::Expression;
+using script::Value;
 
 // Children precede their parents, so truncating the node list leaves a complete expression.
-void add_conditions(const Expression& goal, lang::NodeIndex root, std::vector<Expression>& out) {
-  const auto* both = get_if<lang::Binary>(&goal.nodes[root].what);
-  if (both != nullptr && both->op == lang::BinaryOp::And) {
+void add_conditions(const Expression& goal, script::NodeIndex root, std::vector<Expression>& out) {
+  const auto* both = get_if<script::Binary>(&goal.nodes[root].what);
+  if (both != nullptr && both->op == script::BinaryOp::And) {
     add_conditions(goal, both->left, out);
     add_conditions(goal, both->right, out);
     return;
@@ -65,12 +65,12 @@ struct Fact {
 
 // One-word strings are written without quotes, like names.
 std::string words_of(std::string_view term, const Value& value) {
-  const lang::TermRow* row = lang::find_term(term);
+  const script::TermRow* row = script::find_term(term);
   if (const auto* truth = get_if<bool>(&value.held)) return *truth ? "yes" : "no";
   const auto* word = get_if<std::string>(&value.held);
-  const bool is_name = word != nullptr && row != nullptr && row->result.kind != lang::Kind::Text;
+  const bool is_name = word != nullptr && row != nullptr && row->result.kind != script::Kind::Text;
   const bool is_plain = word != nullptr && !word->empty() && word->find(' ') == std::string::npos;
-  if (!is_name) return is_plain ? *word : lang::to_text(value);
+  if (!is_name) return is_plain ? *word : script::to_text(value);
   return word->empty() ? "none" : *word;
 }
 
@@ -90,15 +90,15 @@ std::string of_members(const Fact& fact, const sim::World& world) {
   std::vector<std::pair<std::string, std::vector<std::string>>> values;
   for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
     std::vector<Value> arguments = fact.arguments;
-    arguments.front() = Value(lang::member_text(no));
-    const auto value = lang::WorldTerms(world)(fact.term, arguments);
+    arguments.front() = Value(script::member_text(no));
+    const auto value = script::WorldTerms(world)(fact.term, arguments);
     std::string words = value ? words_of(fact.term, *value) : "unknown";
     auto at = std::ranges::find(values, words, [](const auto& one) { return one.first; });
     if (at == values.end()) {
       values.emplace_back(std::move(words), std::vector<std::string>());
       at = values.end() - 1;
     }
-    at->second.push_back(lang::member_text(no));
+    at->second.push_back(script::member_text(no));
   }
   const auto known = std::ranges::find(kWords, fact.term, &Words::term);
   const bool is_known = known != kWords.end() && fact.arguments.size() == 1;
@@ -112,11 +112,11 @@ std::string of_members(const Fact& fact, const sim::World& world) {
 }
 
 std::string told(const Fact& fact, const sim::World& world) {
-  const lang::TermRow* row = lang::find_term(fact.term);
-  const lang::Kind of = row == nullptr ? lang::Kind::None : row->parameters.front();
-  if (of == lang::Kind::Member && !fact.arguments.empty()) return of_members(fact, world);
-  const auto value = lang::WorldTerms(world)(fact.term, fact.arguments);
-  const bool has_subject = of == lang::Kind::Client || of == lang::Kind::Watch;
+  const script::TermRow* row = script::find_term(fact.term);
+  const script::Kind of = row == nullptr ? script::Kind::None : row->parameters.front();
+  if (of == script::Kind::Member && !fact.arguments.empty()) return of_members(fact, world);
+  const auto value = script::WorldTerms(world)(fact.term, fact.arguments);
+  const bool has_subject = of == script::Kind::Client || of == script::Kind::Watch;
   const auto* subject = has_subject ? get_if<std::string>(&fact.arguments.front().held) : nullptr;
   const std::string what =
       subject == nullptr ? asked_of(fact, 0) : *subject + "." + asked_of(fact, 1);
@@ -134,7 +134,7 @@ std::vector<Expression> conditions_in(const Expression& goal) {
 std::string facts_behind(const Expression& condition, const sim::World& world) {
   constexpr std::size_t kMost = 4;
   std::vector<std::string> facts;
-  const lang::WorldTerms terms(world);
+  const script::WorldTerms terms(world);
   const auto listen = [&](std::string_view name, const std::vector<Value>& arguments) {
     if (name != "members" && name != "watches" && name != "clients") {
       std::string fact = told({.term = std::string(name), .arguments = arguments}, world);
@@ -142,7 +142,7 @@ std::string facts_behind(const Expression& condition, const sim::World& world) {
     }
     return terms(name, arguments);
   };
-  (void)lang::evaluate(condition, listen);
+  (void)script::evaluate(condition, listen);
   if (facts.size() > kMost) facts.erase(facts.begin(), facts.end() - kMost);
   std::string out = joined(facts, "; ");
   // Do not capitalize a name.
@@ -153,4 +153,4 @@ std::string facts_behind(const Expression& condition, const sim::World& world) {
   return out.empty() ? out : out + ".";
 }
 
-}  // namespace orrery::lab
+}  // namespace orrery::course

@@ -8,12 +8,12 @@
 #include "script/language/expression/expression.h"
 #include "sim/world.h"
 
-namespace orrery::lab {
+namespace orrery::course {
 
 // "a and b and c" is three conditions.
-std::vector<lang::Expression> conditions_in(const lang::Expression& goal);
+std::vector<script::Expression> conditions_in(const script::Expression& goal);
 
 // "Entries on disk: up to 5 at n1 and n3, up to 6 at n2."
-std::string facts_behind(const lang::Expression& condition, const sim::World& world);
+std::string facts_behind(const script::Expression& condition, const sim::World& world);
 
-}  // namespace orrery::lab
+}  // namespace orrery::course

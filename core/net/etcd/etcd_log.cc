@@ -30,7 +30,7 @@ constexpr std::array kLevels{
 std::optional<ZapLevel> level_of(std::string_view word) {
   if (word.empty()) return ZapLevel::Info;
   for (const LevelRow& row : kLevels) {
-    if (std::ranges::equal(row.name, word, {}, {}, lang::lower_case)) return row.level;
+    if (std::ranges::equal(row.name, word, {}, {}, script::lower_case)) return row.level;
   }
   return std::nullopt;
 }

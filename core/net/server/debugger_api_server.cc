@@ -52,11 +52,11 @@ std::string line_of(const sim::Action& action) {
               external_client_words(get<client::ExternalClientCommand>(submit.command)));
 }
 
-void let_in(lang::Interpreter& interpreter, const sim::Action& action,
+void let_in(script::Interpreter& interpreter, const sim::Action& action,
             std::vector<std::string>& lines) {
   const std::string line = line_of(action);
   if (is_worth_a_line(action)) lines.push_back(line);
-  const lang::Outcome outcome = interpreter.let_in(action, line);
+  const script::Outcome outcome = interpreter.let_in(action, line);
   if (outcome.error) lines.push_back(outcome.error->detail);
 }
 
@@ -90,7 +90,7 @@ Result<std::unique_ptr<SteppedServer>> SteppedServer::listen(
   return api_server;
 }
 
-Result<void> SteppedServer::open(lang::Interpreter& interpreter) {
+Result<void> SteppedServer::open(script::Interpreter& interpreter) {
   const auto begun = interpreter.begin_live_line();
   if (begun) {
     endpoints_.read_by_thread();
@@ -104,7 +104,7 @@ Nanos SteppedServer::now() const {
   return Nanos(std::chrono::duration_cast<std::chrono::nanoseconds>(passed).count());
 }
 
-std::vector<std::string> SteppedServer::poll(lang::Interpreter& interpreter) {
+std::vector<std::string> SteppedServer::poll(script::Interpreter& interpreter) {
   std::vector<std::string> lines;
   wake_pipe_.clear();
   std::vector<Incoming> incoming = endpoints_.mailbox().take(Nanos(0));
@@ -124,7 +124,7 @@ std::vector<std::string> SteppedServer::poll(lang::Interpreter& interpreter) {
   return lines;
 }
 
-void SteppedServer::submit(lang::Interpreter& interpreter, const RpcEvent& event,
+void SteppedServer::submit(script::Interpreter& interpreter, const RpcEvent& event,
                            std::vector<std::string>& lines) {
   const auto action = calls_.action_for(event, interpreter.live_world());
   if (!action) {
@@ -135,7 +135,7 @@ void SteppedServer::submit(lang::Interpreter& interpreter, const RpcEvent& event
   if (*action) let_in(interpreter, **action, lines);
 }
 
-void SteppedServer::send_responses(lang::Interpreter& interpreter,
+void SteppedServer::send_responses(script::Interpreter& interpreter,
                                    std::vector<std::string>& lines) {
   const std::vector<client::ExternalClientResponse> told = interpreter.take_told();
   if (told.empty()) return dispatcher_.send();
@@ -167,8 +167,8 @@ void SteppedServer::drop_callers() {
 
 namespace {
 
-Result<std::string> open_at(const lang::Listen& command, std::unique_ptr<SteppedServer>& api_server,
-                            lang::Interpreter& interpreter) {
+Result<std::string> open_at(const script::Listen& command, std::unique_ptr<SteppedServer>& api_server,
+                            script::Interpreter& interpreter) {
   if (api_server) {
     return fail(Errc::WrongUse,
                 "an earlier `listen` has already started the etcd API server. To let its clients "
@@ -193,12 +193,12 @@ std::string environment_of(const std::vector<std::string>& endpoints) {
   return "export ETCDCTL_API=3 ETCDCTL_ENDPOINTS=" + joined(endpoints, ",");
 }
 
-Result<std::string> run_listen_command(const lang::Listen& command,
+Result<std::string> run_listen_command(const script::Listen& command,
                                        std::unique_ptr<SteppedServer>& api_server,
-                                       lang::Interpreter& interpreter) {
-  if (command.kind == lang::Listen::Kind::Open) return open_at(command, api_server, interpreter);
+                                       script::Interpreter& interpreter) {
+  if (command.kind == script::Listen::Kind::Open) return open_at(command, api_server, interpreter);
   if (!api_server) return fail(Errc::WrongUse, "the API server is not running: `listen` starts it");
-  if (command.kind == lang::Listen::Kind::Close) {
+  if (command.kind == script::Listen::Kind::Close) {
     api_server->end(interpreter);
     api_server.reset();
     return "the API server has stopped";
@@ -210,7 +210,7 @@ Result<std::string> run_listen_command(const lang::Listen& command,
 }
 
 std::vector<std::string> poll(std::unique_ptr<SteppedServer>& api_server,
-                              lang::Interpreter& interpreter) {
+                              script::Interpreter& interpreter) {
   if (!api_server) return {};
   if (interpreter.live_line()) return api_server->poll(interpreter);
   api_server->end(interpreter);
@@ -218,14 +218,14 @@ std::vector<std::string> poll(std::unique_ptr<SteppedServer>& api_server,
   return {"the API server has stopped, because the simulated cluster that it served was replaced"};
 }
 
-Result<void> SteppedServer::move_here(lang::Interpreter& interpreter) {
+Result<void> SteppedServer::move_here(script::Interpreter& interpreter) {
   const auto begun = interpreter.begin_live_line();
   if (!begun) return begun;
   drop_callers();
   return {};
 }
 
-void SteppedServer::end(lang::Interpreter& interpreter) {
+void SteppedServer::end(script::Interpreter& interpreter) {
   drop_callers();
   interpreter.end_live_line();
 }

@@ -27,7 +27,7 @@ class SteppedServer {
       const sim::WorldConfig& config, const std::vector<MemberAddresses>& addresses,
       std::shared_ptr<const TokenKey> token_key = nullptr);
   // The line at the cursor is the live one.
-  Result<void> open(lang::Interpreter& interpreter);
+  Result<void> open(script::Interpreter& interpreter);
   // The interpreter's live line ends with the server only if end() is called.
   ~SteppedServer() = default;
   SteppedServer(const SteppedServer&) = delete;
@@ -37,11 +37,11 @@ class SteppedServer {
   int descriptor() const { return wake_pipe_.descriptor(); }
   // Takes what has come and sends responses. To be called when the descriptor says so, after each command, and now
   // and then. What happened, a line each. requires: the interpreter has its live line
-  std::vector<std::string> poll(lang::Interpreter& interpreter);
+  std::vector<std::string> poll(script::Interpreter& interpreter);
   // Calls that wait fail; from here on the line at the cursor is the live one.
-  Result<void> move_here(lang::Interpreter& interpreter);
+  Result<void> move_here(script::Interpreter& interpreter);
   // Calls that wait fail.
-  void end(lang::Interpreter& interpreter);
+  void end(script::Interpreter& interpreter);
 
   // "127.0.0.1:2379", n1 first.
   std::vector<std::string> endpoints() const { return endpoints_.client_addresses(); }
@@ -51,9 +51,9 @@ class SteppedServer {
 
   Dispatcher new_dispatcher();
   void drop_callers();
-  void submit(lang::Interpreter& interpreter, const RpcEvent& event,
+  void submit(script::Interpreter& interpreter, const RpcEvent& event,
               std::vector<std::string>& lines);
-  void send_responses(lang::Interpreter& interpreter, std::vector<std::string>& lines);
+  void send_responses(script::Interpreter& interpreter, std::vector<std::string>& lines);
   Nanos now() const;
 
   platform::WakePipe wake_pipe_;  // before the endpoints, whose threads write to it
@@ -66,12 +66,12 @@ class SteppedServer {
 
 // Executes the `listen` command and returns its output. Fails with WrongUse if the server is already open or closed,
 // or Unavailable for an address.
-Result<std::string> run_listen_command(const lang::Listen& command,
+Result<std::string> run_listen_command(const script::Listen& command,
                                        std::unique_ptr<SteppedServer>& api_server,
-                                       lang::Interpreter& interpreter);
+                                       script::Interpreter& interpreter);
 // poll(), if there is a server. With a new world it closes.
 std::vector<std::string> poll(std::unique_ptr<SteppedServer>& api_server,
-                              lang::Interpreter& interpreter);
+                              script::Interpreter& interpreter);
 // For a shell: "export ETCDCTL_API=3 ETCDCTL_ENDPOINTS=127.0.0.1:2379"
 std::string environment_of(const std::vector<std::string>& endpoints);
 

@@ -166,7 +166,7 @@ bool LiveWorld::run_until(Nanos now, std::size_t most_told) {
 }
 
 void LiveWorld::carry_out_conditions() {
-  for (const lang::DueFault& one : conditions_.due(world_)) {
+  for (const script::DueFault& one : conditions_.due(world_)) {
     std::string said = one.actions ? text("now: {}", one.line) : one.actions.error().detail;
     if (one.actions) {
       for (const sim::Action& action : one.actions->all) {
@@ -181,12 +181,12 @@ std::vector<client::ExternalClientResponse> LiveWorld::take_told() {
   return std::exchange(told_, {});
 }
 
-Result<lang::SavedRun> LiveWorld::saved() const {
+Result<script::SavedRun> LiveWorld::saved() const {
   if (!recording_) {
     return fail(Errc::WrongUse,
                 "this session cannot be saved, because the server was started without --record");
   }
-  lang::RunRecorder recorder(lang::run_head(world_.config()));
+  script::RunRecorder recorder(script::run_head(world_.config()));
   sim::World world(world_.config());
   recorder.command(kCommand);
   const auto default_steps = [&](std::uint64_t count) {

@@ -53,11 +53,11 @@ class LiveWorld {
 
   // Arms a conditional fault. It is injected in the same step that satisfies the condition, before any response
   // leaves. `tell` receives the outcome.
-  void await(lang::Condition condition) { conditions_.add(std::move(condition)); }
+  void await(script::Condition condition) { conditions_.add(std::move(condition)); }
   void tell_faults(std::function<void(const std::string&)> tell) { tell_fault_ = std::move(tell); }
 
   // The armed faults, for a script that runs ahead on a copy of the world and evaluates them there.
-  lang::Conditions& conditions() { return conditions_; }
+  script::Conditions& conditions() { return conditions_; }
   // Performs an action that such a script has performed on its copy.
   void retrace(const sim::Action& action);
 
@@ -80,7 +80,7 @@ class LiveWorld {
 
   // Returns the run so far, replayed to compute its digests. Fails with Expectation if the replay ends in a different
   // world.
-  Result<lang::SavedRun> saved() const;
+  Result<script::SavedRun> saved() const;
 
  private:
   struct Entry {
@@ -98,12 +98,12 @@ class LiveWorld {
   CallTable calls_;
   std::vector<client::ExternalClientResponse> told_;
   std::function<void(const sim::World&)> watcher_;
-  lang::Conditions conditions_;
+  script::Conditions conditions_;
   std::function<void(const std::string&)> tell_fault_;
   bool recording_;
   std::vector<Entry> entries_;
   std::uint64_t defaults_ = 0;  // since the last entry
-  std::optional<lang::RunWriter> said_;
+  std::optional<script::RunWriter> said_;
 };
 
 }  // namespace orrery::net

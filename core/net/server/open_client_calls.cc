@@ -38,7 +38,7 @@ CallTable::MaybeAction CallTable::on(const RpcRequest& call, const sim::World& w
                        .channel = server::Channel::Calls,
                        .payload = Shared<server::Payload>(std::move(request))};
   }
-  auto request = lang::without_passwords(call.request, world);
+  auto request = script::without_passwords(call.request, world);
   if (!request) return fail(request.error());
   const std::uint32_t client = client_for(call.ticket, call.caller, world);
   client::ExternalClientRequest ask{.ticket = call.ticket,

@@ -56,7 +56,7 @@ Result<LostLog> replace_lost_log(const platform::DiskMirror& mirror, const serve
   if (bytes->empty()) return LostLog{.is_new = true, .told = {}};
   disk::Disk left;
   left.install(datadir::kDbPath, *bytes);
-  const datadir::StoreScan found = datadir::directory_scan("", left).store;
+  const diagnose::StoreScan found = diagnose::directory_scan("", left).store;
   if (!found.is_readable) return refused(store, "the file cannot be read: " + found.fault);
   // The member has applied nothing, not even the bootstrap entries.
   if (found.applied == Index(0)) return LostLog{.is_new = true, .told = {}};

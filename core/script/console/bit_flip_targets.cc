@@ -8,7 +8,7 @@
 #include "proto/codec.h"
 #include "proto/mvccpb.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 namespace {
 
 // Returns the key's newest record in the backend file, which may be a tombstone, or nothing.
@@ -88,4 +88,4 @@ Result<sim::FlipBit> flip_in_file(const server::Member& member, std::string_view
   return sim::FlipBit{.path = std::move(path), .offset = *offset, .bit = bit};
 }
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

@@ -11,7 +11,7 @@
 #include "server/member.h"
 #include "sim/fault_kinds.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 // A key's newest record in the backend file, and the position of its value's last byte in that record.
 struct StoredValue {
@@ -27,4 +27,4 @@ Result<sim::FlipBit> flip_in_value(const server::Member& member, BytesView key);
 Result<sim::FlipBit> flip_in_file(const server::Member& member, std::string_view file,
                                   std::optional<std::uint64_t> offset, std::uint32_t bit);
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

@@ -14,7 +14,7 @@
 #include "script/language/shell/shell_command_translation.h"
 #include "server/membership.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 namespace {
 
@@ -297,4 +297,4 @@ Result<sim::Action> parse_any_action(std::string_view text_form, const sim::Worl
   return sim::Action(std::move(*submit));
 }
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

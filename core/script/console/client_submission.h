@@ -11,7 +11,7 @@
 #include "script/language/command.h"
 #include "sim/world.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 // Whether this is a client command (put, watch, poll, cancel, pause, ...).
 bool is_submission(const CommandBody& body);
@@ -27,4 +27,4 @@ Result<sim::Submit> parse_submission(std::string_view text, const sim::World& wo
 // Any action's line, submissions included.
 Result<sim::Action> parse_any_action(std::string_view text, const sim::World& world);
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

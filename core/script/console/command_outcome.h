@@ -16,7 +16,7 @@
 #include "script/language/command.h"
 #include "sim/client/print_style.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 struct Piece {
   enum class Kind : std::uint8_t { Output, Error, Note, Say };
@@ -130,4 +130,4 @@ struct Outcome {
 // What a pipe gets, and what golden tests compare: Output and Error, in order.
 std::string output_of(const Outcome& outcome);
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

@@ -13,7 +13,7 @@
 #include "script/language/parser.h"
 #include "script/language/text/duration.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 namespace {
 
 // Maps each fault to the command that undoes it.
@@ -109,4 +109,4 @@ std::vector<DueFault> Conditions::due(const sim::World& world) {
   return out;
 }
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

@@ -15,7 +15,7 @@
 #include "script/language/expression/expression.h"
 #include "sim/world.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 struct Condition {
   Expression when = {};
@@ -51,4 +51,4 @@ class Conditions {
   std::vector<Ending> ending_;
 };
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

@@ -8,7 +8,7 @@
 #include "base/text.h"
 #include "compat/panic_text.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 namespace {
 
 using Wording = Piece::Wording;
@@ -80,4 +80,4 @@ Result<void> compare_except_prose(std::string_view file, const ScriptBlock& bloc
   return output_mismatch(file, block, *matched.rbegin(), nullptr);
 }
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

@@ -11,10 +11,10 @@
 #include "script/console/command_outcome.h"
 #include "script/language/script.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 // Returns an Expectation error that names the first line of data that differs.
 Result<void> compare_except_prose(std::string_view file, const ScriptBlock& block,
                                   const std::vector<Piece>& pieces);
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

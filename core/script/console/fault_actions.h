@@ -8,7 +8,7 @@
 
 #include "sim/world.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 // The actions in execution order. Empty if the world is already in the requested state.
 struct Actions {
@@ -20,4 +20,4 @@ struct Actions {
 // Returns the command that performs a MemberFault or a SetLink, or an empty string for any other action.
 std::string fault_command_of(const sim::Action& action);
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

@@ -9,7 +9,7 @@
 #include "script/console/debugger/step_trace.h"
 #include "script/console/interpreter.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 namespace {
 
@@ -56,4 +56,4 @@ std::string with_rules_hidden(std::string_view line) {
   return text("{}{} (hidden){}", line.substr(0, flag), kFlag, line.substr(end));
 }
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

@@ -9,7 +9,7 @@ namespace orrery::sim {
 struct Explanation;
 }
 
-namespace orrery::lang {
+namespace orrery::script {
 
 class Interpreter;
 struct StepTrace;
@@ -24,4 +24,4 @@ StepTrace as_shown(const Interpreter& run, StepTrace trace);
 // A line of a lab's script as a console may echo it: `quietly cluster` loses the value of `--without`.
 std::string with_rules_hidden(std::string_view line);
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

@@ -7,7 +7,7 @@
 #include "script/etcdctl/etcdctl.h"
 #include "sim/world_lookups.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 namespace {
 
@@ -112,4 +112,4 @@ std::string Interpreter::last_output(std::string_view watch) const {
                last_);
 }
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

@@ -21,7 +21,7 @@
 #include "sim/invariants/member_status.h"
 #include "sim/world_lookups.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 namespace {
 
@@ -176,7 +176,7 @@ void Interpreter::print_panics(const std::vector<server::Status>& before) {
   for (std::uint32_t no = 1; no <= world().member_count(); ++no) {
     const server::Member& member = world().member(no);
     if (member.status() != server::Status::Panicked || before[no - 1] == member.status()) continue;
-    if (checks::has_exited(member)) {
+    if (invariants::has_exited(member)) {
       outcome_.add(Piece::Kind::Output, text("n{} stopped: {}\n", no, member.panic_text()),
                    Piece::Wording::Free);
       continue;
@@ -225,7 +225,7 @@ void Interpreter::print_arrivals(const client::Client& before, const client::Cli
   difference(before.polls(), after.polls(), [&](std::uint64_t, const Poll* old, const Poll* poll) {
     if (poll == nullptr) return;
     for (std::size_t i = old == nullptr ? 0 : old->answers.size(); i < poll->answers.size(); ++i) {
-      print(legacy::body_text(poll->answers[i]));
+      print(v2watch::body_text(poll->answers[i]));
     }
   });
 }
@@ -362,7 +362,7 @@ Result<Expression> Interpreter::as_begun(const Expression& expression) const {
                 "an expression in braces can be used only during a lab task, because it stands for "
                 "a value at the task's start");
   }
-  return lang::as_begun(expression, WorldTerms(*task_));
+  return script::as_begun(expression, WorldTerms(*task_));
 }
 
 Result<Arguments> Interpreter::as_begun(const Arguments& arguments) const {
@@ -440,4 +440,4 @@ Result<void> Interpreter::start_from(const LoadMember& load, const disk::Disk& d
   return {};
 }
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

@@ -30,7 +30,7 @@
 #include "sim/external_node_interface.h"
 #include "sim/timeline.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 struct Printed;  // script/etcdctl/etcdctl.h
 
@@ -386,4 +386,4 @@ class Interpreter {
   bool line_marked_ = false;
 };
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

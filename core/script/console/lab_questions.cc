@@ -13,7 +13,7 @@
 #include "script/language/text/duration.h"
 #include "script/language/text/source_location.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 namespace {
 
@@ -139,7 +139,7 @@ Result<void> Interpreter::act(const Ask& written) {
   std::vector<Expression*> judges{&ask.sought};
   for (Expression& condition : ask.conditions) judges.push_back(&condition);
   for (Expression* one : judges) {
-    auto begun = lang::as_begun(*one, WorldTerms(world()));
+    auto begun = script::as_begun(*one, WorldTerms(world()));
     if (!begun) return fail(begun.error());
     *one = std::move(*begun);
   }
@@ -232,4 +232,4 @@ Result<void> Interpreter::reveal_choice(Ask& ask) {
               "current state");
 }
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

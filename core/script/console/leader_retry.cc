@@ -5,7 +5,7 @@
 #include "script/console/show/quiescence_check.h"
 #include "script/console/show/world_terms.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 namespace {
 
@@ -35,4 +35,4 @@ std::optional<LeaderRetry> once_more(const Interpreter& on, const CommandBody& d
   return LeaderRetry{.lines = {"settle", to_text(done)}, .instead_of = on.last_output({})};
 }
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

@@ -9,7 +9,7 @@
 
 #include "script/console/interpreter.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 struct LeaderRetry {
   std::vector<std::string> lines;
@@ -19,4 +19,4 @@ struct LeaderRetry {
 // The command to run after this one, or nothing if no retry is needed.
 std::optional<LeaderRetry> once_more(const Interpreter& on, const CommandBody& done);
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

@@ -4,7 +4,7 @@
 #include "base/assert.h"
 #include "script/console/interpreter.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 Result<void> Interpreter::begin_live_line() {
   if (!timeline_.at_tip()) {
@@ -56,4 +56,4 @@ std::vector<client::ExternalClientResponse> Interpreter::take_told() {
   return std::exchange(told_, {});
 }
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

@@ -10,7 +10,7 @@
 #include "script/language/expression/evaluate.h"
 #include "script/language/text/placeholders.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 namespace {
 
@@ -89,4 +89,4 @@ Result<PlainCommand> resolved(const PlainCommand& command, const sim::World& wor
   return changed->value_or(command);
 }
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

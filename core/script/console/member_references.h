@@ -8,7 +8,7 @@
 #include "script/language/command.h"
 #include "sim/world.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 // Returns the command with each such expression replaced by the member's name, or nothing if it has none.
 // Errors: an expression is invalid, or is no member in this world.
@@ -17,4 +17,4 @@ Result<std::optional<PlainCommand>> with_members_resolved(const PlainCommand& co
 // The same, but a command without such expressions is returned as it is.
 Result<PlainCommand> resolved(const PlainCommand& command, const sim::World& world);
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

@@ -9,7 +9,7 @@
 #include "script/language/command_table.h"
 #include "sim/world_lookups.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 namespace {
 
@@ -153,4 +153,4 @@ bool names_a_password(std::string_view line) {
   return false;
 }
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

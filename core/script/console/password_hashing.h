@@ -11,7 +11,7 @@
 #include "script/language/command.h"
 #include "sim/world.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 // False if without_passwords() would not change the command.
 bool may_hold_password(const CommandBody& body);
@@ -22,4 +22,4 @@ Result<rpc::Request> without_passwords(const rpc::Request& request, const sim::W
 // Whether the line contains a password. Callers check this before writing it to a file.
 bool names_a_password(std::string_view line);
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

@@ -7,7 +7,7 @@
 #include "base/text.h"
 #include "script/language/text/scanner.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 namespace {
 
 constexpr std::string_view kUserFlag = "--user";
@@ -83,4 +83,4 @@ std::string answered_line(const std::string& line, const PasswordPrompt& prompt,
               word_text(prompt.owner + password), line.substr(prompt.end));
 }
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

@@ -10,7 +10,7 @@
 
 #include "script/language/text/source_location.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 struct PasswordPrompt {
   std::string ask;    // "Password of bob: "
@@ -27,4 +27,4 @@ std::optional<PasswordPrompt> missing_password(const SourceLine& line);
 std::string answered_line(const std::string& line, const PasswordPrompt& prompt,
                           const std::string& password);
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

@@ -8,7 +8,7 @@
 #include "script/console/expected_output_comparison.h"
 #include "script/language/shell/shell_operators.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 namespace {
 
@@ -70,4 +70,4 @@ Outcome play_lines(Interpreter& on, const Script& script) {
   return out;
 }
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

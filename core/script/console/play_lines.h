@@ -8,7 +8,7 @@
 #include "script/console/interpreter.h"
 #include "script/language/script.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 // Errors: Syntax, with `name` in the place of a file name.
 Result<Script> parse_lines(std::string_view name, std::string_view lines);
@@ -17,4 +17,4 @@ Result<Script> parse_lines(std::string_view name, std::string_view lines);
 // `expect` follows it or its block has expected output, because a test would otherwise overlook the failure.
 Outcome play_lines(Interpreter& on, const Script& script);
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

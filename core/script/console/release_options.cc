@@ -7,7 +7,7 @@
 #include "script/language/text/scanner.h"
 #include "server/server_flags.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 using server::BugSet;
 using server::NamedRelease;
@@ -109,4 +109,4 @@ std::string bugs_text(const std::vector<BugSet>& bugs) {
   return out;
 }
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

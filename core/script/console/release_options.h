@@ -12,7 +12,7 @@
 #include "compat/bug_switches.h"
 #include "sim/config.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 struct ReleaseOptions {
   server::Release release;
@@ -32,4 +32,4 @@ std::string bugs_text(const std::vector<server::BugSet>& bugs);
 // Returns the `cluster` command that creates this world, with its release, bugs, omitted rules and flags.
 std::string cluster_line(const sim::WorldConfig& config);
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

@@ -12,7 +12,7 @@
 #include "script/language/expression/evaluate.h"
 #include "sim/fault_repairs.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 namespace {
 
@@ -173,4 +173,4 @@ Result<std::vector<FaultOutcome>> outcomes_of(sim::Timeline timeline, const Expr
   }
 }
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

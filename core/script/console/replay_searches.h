@@ -15,7 +15,7 @@
 #include "script/language/expression/expression.h"
 #include "sim/timeline.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 // Heals all links and releases everything that is held.
 void set_free(sim::World& world);
@@ -50,4 +50,4 @@ Result<std::vector<FaultOutcome>> outcomes_of(sim::Timeline timeline, const Expr
                                               std::size_t places, std::uint64_t count,
                                               const ProgressCallback& progress_callback = {});
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

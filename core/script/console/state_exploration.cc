@@ -13,7 +13,7 @@
 #include "sim/invariants/world_checks.h"
 #include "sim/state_fingerprint.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 namespace {
 
 // The parent state and the action that led to a state.
@@ -26,7 +26,7 @@ struct Frontier {
   std::size_t no = 0;
   sim::World world;
   sim::WorldContent content;
-  checks::WorldChecks checks;       // only where the condition asks for violations
+  invariants::WorldChecks checks;       // only where the condition asks for violations
   std::vector<std::string> broken;  // invariants violated on the path to this state
   std::uint32_t crashes = 0;
 };
@@ -109,7 +109,7 @@ class Explorer {
     for (const Violation& one : now.checks.observe(before.world, now.world)) {
       now.broken.push_back(one.invariant);
     }
-    for (const Violation& one : checks::panic_violations(now.world)) {
+    for (const Violation& one : invariants::panic_violations(now.world)) {
       if (std::ranges::find(now.broken, one.invariant) == now.broken.end())
         now.broken.push_back(one.invariant);
     }
@@ -138,4 +138,4 @@ Result<Explored> explore(const sim::World& from, const Expression& wanted, const
   return Explorer(wanted, reach, progress_callback).from(from);
 }
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

@@ -14,7 +14,7 @@
 #include "script/language/expression/expression.h"
 #include "sim/world.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 struct Reach {
   std::uint64_t states = 20'000;  // maximum number of distinct states
@@ -33,4 +33,4 @@ struct Explored {
 Result<Explored> explore(const sim::World& from, const Expression& wanted, const Reach& reach,
                          const ProgressCallback& progress_callback = {});
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

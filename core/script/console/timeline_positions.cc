@@ -5,7 +5,7 @@
 #include "script/console/show/world_terms.h"
 #include "script/language/text/duration.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 Result<void> Interpreter::go_to(std::size_t position) {
   const auto gone = timeline_.jump(position);
@@ -118,4 +118,4 @@ CompletionNames Interpreter::names() const {
   return out;
 }
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

@@ -5,7 +5,7 @@
 #include "script/console/interpreter.h"
 #include "script/language/expression/evaluate.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 namespace {
 
@@ -113,4 +113,4 @@ void Interpreter::relight() {
   }
 }
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

@@ -10,7 +10,7 @@
 #include "sim/invariants/run_invariants.h"
 #include "sim/replay.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 namespace {
 
@@ -94,7 +94,7 @@ Report ViolationLog::report(const sim::Timeline& timeline, bool at_rest) {
   Report out{.steps = state.found, .standing = state.checks.standing(state.world), .at_rest = {}};
   out.settled = at_rest && are_all_up(state.world) && !why_unsettled(state.world);
   if (!out.settled) return out;
-  out.at_rest = checks::state_violations(state.world);
+  out.at_rest = invariants::state_violations(state.world);
   for (Violation& one : state.checks.run_violations(state.world, judged_from(state.world))) {
     out.at_rest.push_back(std::move(one));
   }
@@ -106,10 +106,10 @@ Violations ViolationLog::violations(const sim::Timeline& timeline) {
   Violations out;
   for (const Finding& one : found.steps) out.push_back(one.what);
   out.insert(out.end(), found.at_rest.begin(), found.at_rest.end());
-  for (const auto judge : {checks::panic_violations, checks::progress_violations}) {
+  for (const auto judge : {invariants::panic_violations, invariants::progress_violations}) {
     for (Violation& one : judge(timeline.world())) out.push_back(std::move(one));
   }
   return out;
 }
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

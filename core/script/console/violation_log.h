@@ -14,7 +14,7 @@
 #include "sim/invariants/world_checks.h"
 #include "sim/timeline.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 // An invariant violated by the step that led to this position.
 struct Finding {
@@ -48,7 +48,7 @@ class ViolationLog {
  private:
   struct State {
     sim::World world;
-    checks::WorldChecks checks;
+    invariants::WorldChecks checks;
     Sequence<Finding> found;
   };
 
@@ -63,4 +63,4 @@ class ViolationLog {
   std::size_t asked_ = 0;                // the place last walked to
 };
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

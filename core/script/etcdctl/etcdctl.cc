@@ -5,7 +5,7 @@
 #include "script/etcdctl/formats.h"
 #include "script/language/text/scanner.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 namespace {
 
@@ -111,4 +111,4 @@ Printed print_response(const client::Watch& watch, const rpc::WatchResponse& res
   return printed;
 }
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

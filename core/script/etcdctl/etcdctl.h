@@ -11,7 +11,7 @@
 #include "proto/rpc/rpc.h"
 #include "sim/client/client.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 using client::PrintStyle;
 using client::WriteOut;
@@ -31,4 +31,4 @@ Printed print_response(const client::Watch& watch, const rpc::WatchResponse& res
 // What `snapshot status` prints for a file's bytes.
 Printed print_snapshot_status(BytesView bytes, const PrintStyle& style);
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

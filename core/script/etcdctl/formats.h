@@ -11,7 +11,7 @@
 #include "script/etcdctl/etcdctl.h"
 #include "script/etcdctl/text_table.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 // Whether the call is this request type of this service.
 template <class Service, class Request>
@@ -42,4 +42,4 @@ bool is_refused_create(const rpc::WatchResponse& response);
 // "127.0.0.1:2379": where clients reach n1.
 std::string endpoint_text(std::uint32_t member);
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

@@ -6,7 +6,7 @@
 
 #include "script/etcdctl/go_text.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 namespace {
 
@@ -172,4 +172,4 @@ bool is_go_printable(char32_t rune) {
   return after != kPrintable.begin() && rune <= std::prev(after)->second;
 }
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

@@ -6,7 +6,7 @@
 #include "base/text.h"
 #include "base/utf8.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 // Escapes single bytes as quoted() does, and uses Go's table of printable characters beyond ASCII.
 std::string go_quoted(std::string_view bytes) {
@@ -33,4 +33,4 @@ std::string hex_escaped(std::string_view bytes) {
   return out;
 }
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

@@ -5,7 +5,7 @@
 #include <string>
 #include <string_view>
 
-namespace orrery::lang {
+namespace orrery::script {
 
 // %q: printable Unicode as it is, control characters by letter or number, bytes that are not UTF-8 as \xNN.
 std::string go_quoted(std::string_view bytes);
@@ -13,4 +13,4 @@ std::string go_quoted(std::string_view bytes);
 std::string hex_escaped(std::string_view bytes);
 bool is_go_printable(char32_t rune);
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

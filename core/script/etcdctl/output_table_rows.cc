@@ -3,7 +3,7 @@
 #include "base/text.h"
 #include "script/etcdctl/formats.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 namespace {
 
@@ -59,4 +59,4 @@ std::vector<TableRow> table_rows(const client::Call& call, const rpc::Response& 
   return out;
 }
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

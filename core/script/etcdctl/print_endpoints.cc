@@ -9,7 +9,7 @@
 #include "datadir/snapshot_file.h"
 #include "script/etcdctl/formats.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 namespace {
 
@@ -131,4 +131,4 @@ Printed print_snapshot_status(BytesView bytes, const PrintStyle& style) {
   return {.out = std::move(out)};
 }
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

@@ -8,7 +8,7 @@
 #include "script/etcdctl/formats.h"
 #include "script/etcdctl/go_text.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 namespace {
 
@@ -207,4 +207,4 @@ std::string fields_text(const rpc::WatchResponse& response) {
   return out;
 }
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

@@ -8,7 +8,7 @@
 #include "base/text.h"
 #include "script/etcdctl/formats.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 namespace {
 
@@ -140,4 +140,4 @@ std::string json_text(const rpc::WatchResponse& response) {
       .object();
 }
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

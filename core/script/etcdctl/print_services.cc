@@ -9,7 +9,7 @@
 #include "server/alarms.h"
 #include "server/membership.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 namespace {
 
@@ -264,4 +264,4 @@ std::string simple_text(const client::Call& call, const rpc::Response& response)
       response);
 }
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

@@ -4,7 +4,7 @@
 #include "script/etcdctl/formats.h"
 #include "script/etcdctl/go_text.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 namespace {
 
@@ -78,4 +78,4 @@ std::string simple_text(const rpc::WatchResponse& response, const PrintStyle& st
   return Simple(style)(response);
 }
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

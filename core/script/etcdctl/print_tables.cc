@@ -7,7 +7,7 @@
 #include "base/utf8.h"
 #include "script/etcdctl/text_table.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 namespace {
 
@@ -93,4 +93,4 @@ std::string size_text(std::int64_t bytes) {
   return text("{} {}", tenths / 10 + (up ? 1 : 0), kUnits.at(unit));
 }
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

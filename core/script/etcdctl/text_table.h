@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-namespace orrery::lang {
+namespace orrery::script {
 
 using TableRow = std::vector<std::string>;
 
@@ -15,4 +15,4 @@ std::string table_text(const TableRow& headings, const std::vector<TableRow>& ro
 // Formats a size in decimal units, with one decimal place below ten: "20 kB".
 std::string size_text(std::int64_t bytes);
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

@@ -9,7 +9,7 @@
 #include "base/strings/split.h"
 #include "script/language/text/duration.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 std::vector<SourceLine> Arguments::lines_below() const {
   return {block_.begin(), std::ranges::find_if(block_, &SourceLine::is_blank)};
@@ -90,4 +90,4 @@ void Arguments::leave_out(std::string_view name) {
   std::erase_if(captures_, [&](const Capture& one) { return one.name == name; });
 }
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

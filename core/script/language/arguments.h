@@ -13,7 +13,7 @@
 #include "script/language/expression/expression.h"
 #include "script/language/text/source_location.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 struct Capture {
   std::string name;  // the placeholder, keyword or flag ("--prefix")
@@ -72,4 +72,4 @@ class Arguments {
   std::vector<SourceLine> block_;  // the lines after the command's own, see Block
 };
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

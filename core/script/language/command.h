@@ -17,7 +17,7 @@
 #include "script/language/text/source_location.h"
 #include "server/server_flags.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 struct CommandRow;
 
@@ -110,6 +110,6 @@ std::string to_text(const CommandBody& body);
 // Normalizes each argument ("007" becomes 7, "1000ms" becomes 1s), orders flags as the row does, and omits defaults.
 std::string to_text(const PlainCommand& command);
 
-}  // namespace orrery::lang
+}  // namespace orrery::script
 
-extern template class orrery::Choice<orrery::lang::CommandKinds, false>;
+extern template class orrery::Choice<orrery::script::CommandKinds, false>;

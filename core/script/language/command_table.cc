@@ -3,7 +3,7 @@
 
 #include <array>
 
-namespace orrery::lang {
+namespace orrery::script {
 namespace {
 
 constexpr std::array kClientFlags{
@@ -56,4 +56,4 @@ std::vector<FlagRow> flags_of(const CommandRow& row) {
   return out;
 }
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

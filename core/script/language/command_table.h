@@ -20,7 +20,7 @@ namespace orrery::sim {
 class World;
 }  // namespace orrery::sim
 
-namespace orrery::lang {
+namespace orrery::script {
 
 class Interpreter;  // script/console/interpreter.h
 struct Actions;     // script/console/fault_actions.h
@@ -103,4 +103,4 @@ std::span<const FlagRow> client_flags();
 // All flags of a command: its own, followed by the common ones.
 std::vector<FlagRow> flags_of(const CommandRow& row);
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

@@ -9,7 +9,7 @@
 #include "script/language/text/placeholders.h"
 #include "script/language/txn_text.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 namespace {
 
@@ -188,6 +188,6 @@ const Arguments* arguments_of(const CommandBody& body, std::string_view name) {
   return plain != nullptr && plain->row->name == name ? &plain->arguments : nullptr;
 }
 
-}  // namespace orrery::lang
+}  // namespace orrery::script
 
-template class orrery::Choice<orrery::lang::CommandKinds, false>;
+template class orrery::Choice<orrery::script::CommandKinds, false>;

@@ -9,7 +9,7 @@
 #include "script/language/expression/expression_terms.h"
 #include "script/language/matcher.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 namespace {
 
@@ -149,4 +149,4 @@ Completion complete(std::string_view line, const CompletionNames& names) {
   return complete_arguments(line, *row, at + name.size(), names);
 }
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

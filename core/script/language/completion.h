@@ -5,7 +5,7 @@
 #include <string_view>
 #include <vector>
 
-namespace orrery::lang {
+namespace orrery::script {
 
 // The names that only the session knows.
 struct CompletionNames {
@@ -32,4 +32,4 @@ struct Completion {
 // Completes the line up to the cursor.
 Completion complete(std::string_view line, const CompletionNames& names);
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

@@ -4,7 +4,7 @@
 
 #include "base/assert.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 namespace {
 
@@ -79,4 +79,4 @@ Pattern parse_usage(std::string_view usage) {
   return out;
 }
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

@@ -11,7 +11,7 @@
 #include <string_view>
 #include <vector>
 
-namespace orrery::lang {
+namespace orrery::script {
 
 enum class ElementKind : std::uint8_t { Word, Placeholder, Optional, Choice, Repeat };
 
@@ -26,4 +26,4 @@ using Pattern = std::vector<UsageElement>;
 // requires: a well-formed usage line. A malformed one is a bug in the table, and check() throws.
 Pattern parse_usage(std::string_view usage);
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

@@ -8,7 +8,7 @@
 #include "script/language/grammar.h"
 #include "script/language/text/placeholders.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 namespace {
 
@@ -76,4 +76,4 @@ std::string terms_text() {
   return out;
 }
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

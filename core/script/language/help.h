@@ -5,7 +5,7 @@
 
 #include "script/language/command_table.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 // "watch KEY [RANGE_END]", with "[flags]" when it has any.
 std::string usage_line(const CommandRow& row);
@@ -16,4 +16,4 @@ std::string help_text(const CommandRow& row);
 // Every term of the expression language, a line each.
 std::string terms_text();
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

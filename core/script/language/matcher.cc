@@ -11,7 +11,7 @@
 #include "script/language/text/ascii.h"
 #include "script/language/text/placeholders.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 namespace {
 
@@ -319,4 +319,4 @@ tl::unexpected<Error> Matcher::unexpected_here() const {
                                         to_text(stale ? Expected{} : expected_), scanner_.found()));
 }
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

@@ -15,7 +15,7 @@
 #include "script/language/grammar.h"
 #include "script/language/text/scanner.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 // What would have been accepted at the furthest position that the matcher reached.
 struct Expected {
@@ -69,4 +69,4 @@ bool is_expression(std::string_view name);
 // "a, b or c"; placeholders by their explanation.
 std::string to_text(const Expected& expected);
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

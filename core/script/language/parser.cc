@@ -12,7 +12,7 @@
 #include "script/language/text/shell_commands.h"
 #include "script/language/txn_text.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 namespace {
 
@@ -202,4 +202,4 @@ Result<Command> parse_command_text(std::string_view file, std::string_view text)
   return parse_command(*first, block == Block::None ? std::vector<SourceLine>{} : rest);
 }
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

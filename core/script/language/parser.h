@@ -10,7 +10,7 @@
 #include "script/language/command_table.h"
 #include "script/language/text/source_location.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 // Whether the line has only whitespace or a comment.
 bool is_empty_line(const SourceLine& line);
@@ -41,4 +41,4 @@ Result<Command> parse_command(const SourceLine& line, const std::vector<SourceLi
 // Parses a string that holds one command and its block, as buttons and labs supply.
 Result<Command> parse_command_text(std::string_view file, std::string_view text);
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

@@ -8,7 +8,7 @@
 #include "script/language/text/encoding.h"
 #include "script/language/unicode_lookalikes.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 namespace {
 
@@ -213,4 +213,4 @@ tl::unexpected<Error> output_mismatch(std::string_view file, const ScriptBlock& 
                  Errc::Expectation);
 }
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

@@ -16,7 +16,7 @@
 #include "script/language/command.h"
 #include "script/language/text/source_location.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 // Commands whose output is compared as one text.
 struct ScriptBlock {
@@ -84,4 +84,4 @@ Result<Script> play_script(Script script, PlayMode mode, Perform&& perform,
   return script;
 }
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

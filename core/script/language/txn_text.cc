@@ -12,7 +12,7 @@
 #include "script/language/parser.h"
 #include "script/language/text/scanner.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 namespace {
 
@@ -289,4 +289,4 @@ std::string to_text(const TxnParts& parts) {
   return parts.failure.empty() ? out : out + " else" + ops_text(parts.failure);
 }
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

@@ -20,7 +20,7 @@
 #include "script/language/command.h"
 #include "script/language/text/source_location.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 struct TxnParts {
   std::vector<rpc::Compare> compares;
@@ -39,4 +39,4 @@ std::string to_text(const TxnParts& parts);
 // value("k") = "v"
 std::string to_text(const rpc::Compare& compare);
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

@@ -10,7 +10,7 @@
 #include "script/language/text/ascii.h"
 #include "script/language/text/scanner.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 namespace {
 
@@ -298,4 +298,4 @@ bool has_joined_dashes(std::string_view line) {
   return false;
 }
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

@@ -6,7 +6,7 @@
 #include <string>
 #include <string_view>
 
-namespace orrery::lang {
+namespace orrery::script {
 
 struct Looks {
   std::string text;
@@ -17,4 +17,4 @@ Looks as_it_looks(std::string_view line);
 // "——", which was "----".
 bool has_joined_dashes(std::string_view line);
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <cstdint>
 
-namespace orrery::checks {
+namespace orrery::invariants {
 namespace {
 
 using Events = std::vector<mvccpb::Event>;
@@ -54,4 +54,4 @@ Events events_told_of(const rpc::Request& request, const rpc::Response& response
   return out;
 }
 
-}  // namespace orrery::checks
+}  // namespace orrery::invariants

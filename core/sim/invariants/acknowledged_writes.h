@@ -9,10 +9,10 @@
 #include "proto/mvccpb.h"
 #include "proto/rpc/rpc.h"
 
-namespace orrery::checks {
+namespace orrery::invariants {
 
 // Empty: the request wrote nothing, or nothing that it names.
 std::vector<mvccpb::Event> events_told_of(const rpc::Request& request,
                                           const rpc::Response& response);
 
-}  // namespace orrery::checks
+}  // namespace orrery::invariants

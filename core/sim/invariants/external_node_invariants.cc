@@ -10,28 +10,28 @@
 #include "sim/invariants/world_checks.h"
 #include "tools/linearizability/checker.h"
 
-namespace orrery::checks {
+namespace orrery::invariants {
 namespace {
 
-using Kind = Operation::Kind;
+using Kind = linearizability::Operation::Kind;
 
 // Converts a request for the linearizability checker. Returns nothing if it does not concern keys.
-std::optional<Operation> asked_in(const rpc::Request& request) {
+std::optional<linearizability::Operation> asked_in(const rpc::Request& request) {
   const auto words = [](const Blob& bytes) { return std::string(bytes.view()); };
   if (const auto* put = get_if<rpc::PutRequest>(&request)) {
-    return Operation{.kind = Kind::Write, .key = words(put->key), .value = words(put->value)};
+    return linearizability::Operation{.kind = Kind::Write, .key = words(put->key), .value = words(put->value)};
   }
   if (const auto* get = get_if<rpc::RangeRequest>(&request)) {
-    return Operation{.kind = Kind::Read, .key = words(get->key)};
+    return linearizability::Operation{.kind = Kind::Read, .key = words(get->key)};
   }
   if (const auto* gone = get_if<rpc::DeleteRangeRequest>(&request)) {
-    return Operation{.kind = Kind::Write, .key = words(gone->key)};
+    return linearizability::Operation{.kind = Kind::Write, .key = words(gone->key)};
   }
   const auto* txn = get_if<rpc::TxnRequest>(&request);
   if (txn == nullptr || txn->compare.size() != 1 || txn->success.size() != 1) return std::nullopt;
   const auto* put = get_if<rpc::PutRequest>(&txn->success.front().request);
   if (put == nullptr) return std::nullopt;
-  Operation out{.kind = Kind::Swap, .key = words(put->key), .value = words(put->value)};
+  linearizability::Operation out{.kind = Kind::Swap, .key = words(put->key), .value = words(put->value)};
   const rpc::Compare& compare = txn->compare.front();
   if (compare.target == rpc::CompareTarget::Value) out.expected = words(compare.value);
   return out;
@@ -42,7 +42,7 @@ bool is_refused(const client::Call& call) {
   return call.answer && call.answer->error && call.answer->error->code == Errc::Unmapped;
 }
 
-void take_answer(Operation& out, const rpc::Response& response) {
+void take_answer(linearizability::Operation& out, const rpc::Response& response) {
   if (const auto* found = get_if<rpc::RangeResponse>(&response)) {
     if (!found->kvs.empty()) out.value = std::string(found->kvs.front().value.view());
   }
@@ -50,7 +50,7 @@ void take_answer(Operation& out, const rpc::Response& response) {
 }
 
 // Only their order counts; what was asked at the moment of an answer was asked before it.
-void number_moments(std::vector<Operation>& operations,
+void number_moments(std::vector<linearizability::Operation>& operations,
                     const std::vector<const client::Call*>& calls) {
   struct Moment {
     Nanos time;
@@ -66,7 +66,7 @@ void number_moments(std::vector<Operation>& operations,
   std::ranges::stable_sort(all, {},
                            [](const Moment& one) { return std::pair(one.time, one.is_return); });
   for (std::size_t at = 0; at < all.size(); ++at) {
-    Operation& one = operations[all[at].operation];
+    linearizability::Operation& one = operations[all[at].operation];
     (all[at].is_return ? one.returned : one.invoked) = at + 1;
   }
 }
@@ -77,14 +77,14 @@ void name_members(Violations& all, const sim::World& world) {
 }
 
 // Reports only the first violation in the verdict.
-Violations first_order_violation(const HistoryVerdict& verdict) {
+Violations first_order_violation(const linearizability::HistoryVerdict& verdict) {
   Violations out;
-  if (verdict.order != Order::None) return out;
-  for (const KeyVerdict& key : verdict.keys) {
+  if (verdict.order != linearizability::Order::None) return out;
+  for (const linearizability::KeyVerdict& key : verdict.keys) {
     if (key.order_violations.empty()) continue;
-    const OrderViolation& first = key.order_violations.front();
+    const linearizability::OrderViolation& first = key.order_violations.front();
     out.push_back({"LinearizableReads", text("{}: c{} {}: {}", key.key, first.operation.process,
-                                             what_text(first.operation), reason_text(first))});
+                                             linearizability::what_text(first.operation), linearizability::reason_text(first))});
     break;
   }
   return out;
@@ -132,7 +132,7 @@ Violations ProgramRecord::observe(const server::Member& now) {
 }
 
 Violations order_of_answers(const sim::World& world) {
-  History history;
+  linearizability::History history;
   std::vector<const client::Call*> calls;
   for (const auto& [no, client] : world.clients()) {
     for (const auto& [number, call] : client->calls()) {
@@ -141,16 +141,16 @@ Violations order_of_answers(const sim::World& world) {
       // A question without an answer has changed nothing.
       if (!operation || (!is_known && operation->kind == Kind::Read)) continue;
       operation->process = no;
-      operation->moments = Moments::Events;
+      operation->moments = linearizability::Moments::Events;
       if (is_known) take_answer(*operation, call.answer->response);
       history.operations.push_back(std::move(*operation));
       calls.push_back(&call);
     }
   }
   number_moments(history.operations, calls);
-  std::ranges::sort(history.operations, {}, &Operation::invoked);
+  std::ranges::sort(history.operations, {}, &linearizability::Operation::invoked);
   return first_order_violation(
-      judge(history, {.bytes = std::size_t{1} << 26U, .tries = 2'000'000}));
+      linearizability::judge(history, {.bytes = std::size_t{1} << 26U, .tries = 2'000'000}));
 }
 
-}  // namespace orrery::checks
+}  // namespace orrery::invariants

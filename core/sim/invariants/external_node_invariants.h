@@ -13,7 +13,7 @@
 #include "base/violation.h"
 #include "sim/world.h"
 
-namespace orrery::checks {
+namespace orrery::invariants {
 
 class ProgramRecord {
  public:
@@ -33,4 +33,4 @@ class ProgramRecord {
 // Checks that the history of all clients is linearizable.
 Violations order_of_answers(const sim::World& world);
 
-}  // namespace orrery::checks
+}  // namespace orrery::invariants

@@ -2,7 +2,7 @@
 
 #include "base/text.h"
 
-namespace orrery::checks {
+namespace orrery::invariants {
 
 Violations order_violations(const sim::World& world) {
   Violations out;
@@ -23,4 +23,4 @@ Violations order_violations(const sim::World& world) {
   return out;
 }
 
-}  // namespace orrery::checks
+}  // namespace orrery::invariants

@@ -5,9 +5,9 @@
 #include "base/violation.h"
 #include "sim/world.h"
 
-namespace orrery::checks {
+namespace orrery::invariants {
 
 // OrderOfProgress, of every member that is up.
 Violations order_violations(const sim::World& world);
 
-}  // namespace orrery::checks
+}  // namespace orrery::invariants

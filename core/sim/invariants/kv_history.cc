@@ -9,7 +9,7 @@
 #include "base/assert.h"
 #include "base/text.h"
 
-namespace orrery::checks {
+namespace orrery::invariants {
 
 namespace {
 
@@ -146,4 +146,4 @@ Violations durability_violations(std::span<const AcknowledgedWrite> writes,
   return out;
 }
 
-}  // namespace orrery::checks
+}  // namespace orrery::invariants

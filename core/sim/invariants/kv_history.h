@@ -16,7 +16,7 @@
 #include "base/violation.h"
 #include "proto/mvccpb.h"
 
-namespace orrery::checks {
+namespace orrery::invariants {
 
 // -- numbers of one member that only rise
 
@@ -103,4 +103,4 @@ struct FinalHistory {
 Violations durability_violations(std::span<const AcknowledgedWrite> writes,
                                  std::span<const FinalHistory> histories);
 
-}  // namespace orrery::checks
+}  // namespace orrery::invariants

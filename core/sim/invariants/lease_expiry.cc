@@ -6,7 +6,7 @@
 #include "sim/invariants/service_invariants.h"
 #include "sim/world_lookups.h"
 
-namespace orrery::checks {
+namespace orrery::invariants {
 namespace {
 
 using server::Member;
@@ -124,4 +124,4 @@ void LeaseEnds::observe(const Past& before, const World& after, Violations& out)
   }
 }
 
-}  // namespace orrery::checks
+}  // namespace orrery::invariants

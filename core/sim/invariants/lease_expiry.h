@@ -10,7 +10,7 @@
 #include "sim/invariants/previous_state.h"
 #include "sim/world.h"
 
-namespace orrery::checks {
+namespace orrery::invariants {
 
 // Checks a renewal that this step answered: a lease still within its TTL must be found, and a revoked one must not be
 // renewed.
@@ -32,4 +32,4 @@ class LeaseEnds {
   Nanos counted_;                    // when a leader was last seen that counts the leases' time
 };
 
-}  // namespace orrery::checks
+}  // namespace orrery::invariants

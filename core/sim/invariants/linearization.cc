@@ -6,7 +6,7 @@
 
 #include "base/overloaded.h"
 
-namespace orrery::checks {
+namespace orrery::invariants {
 namespace {
 
 // Of a response, or of a part of a transaction's.
@@ -67,4 +67,4 @@ std::vector<std::optional<Nanos>> linearization_points(std::span<const AnsweredC
   return out;
 }
 
-}  // namespace orrery::checks
+}  // namespace orrery::invariants

@@ -13,7 +13,7 @@
 #include "base/strong_types.h"
 #include "proto/rpc/rpc.h"
 
-namespace orrery::checks {
+namespace orrery::invariants {
 
 // A call that was answered.
 struct AnsweredCall {
@@ -31,4 +31,4 @@ std::optional<AnsweredCall> effect_of(const rpc::Request& request, const rpc::Re
 // A moment for each, in the order given; nothing where none fits between invocation and return.
 std::vector<std::optional<Nanos>> linearization_points(std::span<const AnsweredCall> effects);
 
-}  // namespace orrery::checks
+}  // namespace orrery::invariants

@@ -6,7 +6,7 @@
 #include "base/text.h"
 #include "mvcc/revision.h"
 
-namespace orrery::checks {
+namespace orrery::invariants {
 namespace {
 
 using server::ApplyLane;
@@ -180,4 +180,4 @@ Violations MemberRecord::standing(const sim::World& world) const {
   return out;
 }
 
-}  // namespace orrery::checks
+}  // namespace orrery::invariants

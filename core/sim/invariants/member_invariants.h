@@ -19,7 +19,7 @@
 #include "sim/invariants/previous_state.h"
 #include "sim/world.h"
 
-namespace orrery::checks {
+namespace orrery::invariants {
 
 // Reports whether the member learned of its removal and exited, after which no invariant applies to it.
 bool was_removed(const server::Member& member);
@@ -95,4 +95,4 @@ class MemberRecord {
   OrderedMap<std::pair<std::uint32_t, std::string>, Lasting> lasting_;  // by member and invariant
 };
 
-}  // namespace orrery::checks
+}  // namespace orrery::invariants

@@ -2,7 +2,7 @@
 
 #include "base/text.h"
 
-namespace orrery::checks {
+namespace orrery::invariants {
 
 std::string with_member_names(std::string sentence, const sim::World& world) {
   for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
@@ -22,4 +22,4 @@ std::string with_member_names(std::string sentence, const sim::World& world) {
   return sentence;
 }
 
-}  // namespace orrery::checks
+}  // namespace orrery::invariants

@@ -6,9 +6,9 @@
 
 #include "sim/world.h"
 
-namespace orrery::checks {
+namespace orrery::invariants {
 
 // Replaces each member's ID by its name, and drops a leading "n1: " if the sentence then starts with n1 anyway.
 std::string with_member_names(std::string sentence, const sim::World& world);
 
-}  // namespace orrery::checks
+}  // namespace orrery::invariants

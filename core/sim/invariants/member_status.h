@@ -5,7 +5,7 @@
 #include "server/member.h"
 #include "sim/invariants/member_invariants.h"
 
-namespace orrery::checks {
+namespace orrery::invariants {
 
 // Reports whether the process ended by itself without a Go panic. etcd logs a fatal error and exits when it cannot
 // write, cannot read its WAL, or may not bootstrap.
@@ -21,4 +21,4 @@ inline server::Status visible_status(const server::Member& member) {
   return has_exited(member) ? server::Status::Down : member.status();
 }
 
-}  // namespace orrery::checks
+}  // namespace orrery::invariants

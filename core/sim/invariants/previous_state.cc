@@ -5,7 +5,7 @@
 #include "base/text.h"
 #include "sim/world_lookups.h"
 
-namespace orrery::checks {
+namespace orrery::invariants {
 namespace {
 
 using server::CompactLane;
@@ -61,7 +61,7 @@ PreviousMemberState::PreviousMemberState(const Member& member, bool compacts)
 // A member's step changes no other member, apart from connections that break when it crashes, which no invariant
 // checks. A client changes members only when its program restarts them.
 Past::Past(const sim::World& before, const sim::Action& action)
-    : member_count_(before.member_count()), is_alarmed_(checks::is_alarmed(before)) {
+    : member_count_(before.member_count()), is_alarmed_(invariants::is_alarmed(before)) {
   const auto* lane = get_if<sim::RunLane>(&action);
   const auto* deliver = get_if<sim::Deliver>(&action);
   if (lane != nullptr) {
@@ -94,7 +94,7 @@ Past::Past(const sim::World& before, const sim::Action& action)
 }
 
 Past::Past(const sim::World& before, const sim::World& after)
-    : member_count_(before.member_count()), is_alarmed_(checks::is_alarmed(before)) {
+    : member_count_(before.member_count()), is_alarmed_(invariants::is_alarmed(before)) {
   for (std::uint32_t no = 1; no <= member_count_; ++no) {
     if (!after.shares_member(before, no)) members_.emplace_back(before.member(no));
   }
@@ -127,4 +127,4 @@ bool has_compared_no_keys(const sim::World& world) {
   return false;
 }
 
-}  // namespace orrery::checks
+}  // namespace orrery::invariants

@@ -14,7 +14,7 @@
 #include "sim/invariants/kv_history.h"
 #include "sim/world.h"
 
-namespace orrery::checks {
+namespace orrery::invariants {
 
 // Term, commit, applied, consistent index, revisions of a member that is up.
 Gauges gauges_of(const server::Member& member);
@@ -94,4 +94,4 @@ bool is_alarmed(const sim::World& world);
 // (tests/golden/alarm-without-keys.crank).
 bool has_compared_no_keys(const sim::World& world);
 
-}  // namespace orrery::checks
+}  // namespace orrery::invariants

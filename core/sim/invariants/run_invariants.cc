@@ -8,7 +8,7 @@
 #include "sim/invariants/member_invariants.h"
 #include "sim/world_lookups.h"
 
-namespace orrery::checks {
+namespace orrery::invariants {
 namespace {
 
 using server::Member;
@@ -142,4 +142,4 @@ Violations stability_violations(const World& world) {
                             kTimeLimit * timeout / 1'000'000'000)}};
 }
 
-}  // namespace orrery::checks
+}  // namespace orrery::invariants

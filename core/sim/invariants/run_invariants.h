@@ -6,7 +6,7 @@
 #include "base/violation.h"
 #include "sim/world.h"
 
-namespace orrery::checks {
+namespace orrery::invariants {
 
 // Members that exited because they were removed are ignored.
 Violations panic_violations(const sim::World& world);
@@ -20,4 +20,4 @@ Violations progress_violations(const sim::World& world);
 // uses it only after a rule that protects liveness was omitted.
 Violations stability_violations(const sim::World& world);
 
-}  // namespace orrery::checks
+}  // namespace orrery::invariants

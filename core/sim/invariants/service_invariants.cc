@@ -8,7 +8,7 @@
 #include "proto/codec.h"
 #include "proto/rpc/rpc.h"
 
-namespace orrery::checks {
+namespace orrery::invariants {
 namespace {
 
 using server::Member;
@@ -403,4 +403,4 @@ Violations ServiceRecord::observe(const Past& before, const World& after) {
   return out;
 }
 
-}  // namespace orrery::checks
+}  // namespace orrery::invariants

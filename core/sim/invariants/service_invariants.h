@@ -19,7 +19,7 @@
 #include "sim/invariants/previous_state.h"
 #include "sim/world.h"
 
-namespace orrery::checks {
+namespace orrery::invariants {
 
 // -- leases
 
@@ -104,4 +104,4 @@ class ServiceRecord {
 // Checks one state: every lease's keys exist, and no key refers to a missing lease.
 Violations lease_violations(const server::Member& member);
 
-}  // namespace orrery::checks
+}  // namespace orrery::invariants

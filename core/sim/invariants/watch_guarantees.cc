@@ -9,7 +9,7 @@
 
 #include "base/text.h"
 
-namespace orrery::checks {
+namespace orrery::invariants {
 
 namespace {
 
@@ -294,4 +294,4 @@ Violations watch_violations(const WatchRecord& watch, const WatchHistory& histor
   return out;
 }
 
-}  // namespace orrery::checks
+}  // namespace orrery::invariants

@@ -16,7 +16,7 @@
 #include "base/violation.h"
 #include "proto/rpc/rpc.h"
 
-namespace orrery::checks {
+namespace orrery::invariants {
 
 // Everything that happened to the keys, as the cluster's log says.
 struct WatchHistory {
@@ -92,4 +92,4 @@ Violations watch_complete(const WatchRecord& watch, const WatchHistory& history,
 // Checks all guarantees above except the last.
 Violations watch_violations(const WatchRecord& watch, const WatchHistory& history);
 
-}  // namespace orrery::checks
+}  // namespace orrery::invariants

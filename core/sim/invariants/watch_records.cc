@@ -9,7 +9,7 @@
 #include "base/text.h"
 #include "sim/invariants/watch_guarantees.h"
 
-namespace orrery::checks {
+namespace orrery::invariants {
 
 namespace {
 
@@ -138,4 +138,4 @@ std::vector<mvccpb::Event> expected_events(const WatchRecord& watch, const Watch
   return out;
 }
 
-}  // namespace orrery::checks
+}  // namespace orrery::invariants

@@ -14,7 +14,7 @@
 #include "sim/invariants/lease_expiry.h"
 #include "watch/invariants.h"
 
-namespace orrery::checks {
+namespace orrery::invariants {
 namespace {
 
 using server::Member;
@@ -419,4 +419,4 @@ Violations WorldChecks::run_violations(const World& world, Index least) const {
   return out;
 }
 
-}  // namespace orrery::checks
+}  // namespace orrery::invariants

@@ -22,7 +22,7 @@
 #include "sim/invariants/watch_guarantees.h"
 #include "sim/world.h"
 
-namespace orrery::checks {
+namespace orrery::invariants {
 
 class WorldChecks {
  public:
@@ -66,4 +66,4 @@ class WorldChecks {
 // the store, watch store, event queue and backend.
 Violations state_violations(const sim::World& world);
 
-}  // namespace orrery::checks
+}  // namespace orrery::invariants

@@ -87,8 +87,8 @@ std::string carries(const sim::World& world, const server::Payload& payload) {
           [](const server::ConnectionReset&) { return std::string("connection reset"); },
           [](const server::DataFrame&) { return std::string("data frame"); },
           [](const server::WindowUpdate&) { return std::string("window update"); },
-          [](const legacy::OldRequest& request) { return "v2 watch " + shown_key(request.key); },
-          [](const legacy::OldAnswer&) { return std::string("v2 response"); },
+          [](const v2watch::OldRequest& request) { return "v2 watch " + shown_key(request.key); },
+          [](const v2watch::OldAnswer&) { return std::string("v2 response"); },
           [](const Shared<server::SnapshotPost>&) { return std::string("InstallSnapshot"); },
           [](const server::SnapshotReply& reply) {
             return std::string(reply.ok ? "snapshot received" : "snapshot rejected");

@@ -13,11 +13,11 @@
 #include "script/language/txn_text.h"
 #include "tools/anonymize/message_fields.h"
 
-namespace orrery::lab {
+namespace orrery::anonymize {
 namespace {
 
 // Returns the kind of data at this position of a client command.
-std::optional<Datum> datum_at(const lang::CommandRow& row, std::string_view place) {
+std::optional<Datum> datum_at(const script::CommandRow& row, std::string_view place) {
   if (place == "KEY" || place == "RANGE_END") return Datum::Key;
   if (place == "VALUE") return row.name == "user" ? Datum::Secret : Datum::Value;
   if (place == "USER" || place == "ROLE" || place == "--user") return Datum::Name;
@@ -29,8 +29,8 @@ class Line {
  public:
   explicit Line(Pseudonyms& words) : words_(words) {}
 
-  void change(lang::PlainCommand& command) {
-    lang::Arguments& said = command.arguments;
+  void change(script::PlainCommand& command) {
+    script::Arguments& said = command.arguments;
     // Also register the range end that the prefix implies, so that an explicit use of it selects the same keys.
     if (said.is_on("--prefix")) (void)words_(Datum::Key, rpc::prefix_end(said.text("KEY")));
     said.change([&](std::string_view place, const std::string& word) {
@@ -39,18 +39,18 @@ class Line {
       if (!datum) return word;
       return datum == Datum::Name ? login(word) : words_(*datum, word);
     });
-    if (command.row->block == lang::Block::Txn) change_txn(said);
+    if (command.row->block == script::Block::Txn) change_txn(said);
   }
 
  private:
-  void change_txn(lang::Arguments& said) {
-    auto parts = lang::parse_txn(said);
+  void change_txn(script::Arguments& said) {
+    auto parts = script::parse_txn(said);
     if (!parts) return;
     for (rpc::Compare& compare : parts->compares) MessageTexts(words_).replace(compare);
     for (auto* ops : {&parts->success, &parts->failure}) {
-      for (lang::PlainCommand& op : *ops) change(op);
+      for (script::PlainCommand& op : *ops) change(op);
     }
-    said.set("TXN", lang::to_text(*parts));
+    said.set("TXN", script::to_text(*parts));
   }
 
   // "name" or "name:password"
@@ -83,19 +83,19 @@ std::string literal_pseudonym(Pseudonyms& words, const std::string& literal) {
 
 // Quoted strings are decoded first, because escapes make them differ from the data that they stand for.
 std::string in_free_text(Pseudonyms& words, const std::string& line) {
-  const lang::SourceLine source{.file = {}, .number = 0, .text = line};
+  const script::SourceLine source{.file = {}, .number = 0, .text = line};
   std::string out;
   std::size_t done = 0;
   for (std::size_t at = 0; at < line.size(); ++at) {
-    if (!lang::is_quote(line[at])) continue;
+    if (!script::is_quote(line[at])) continue;
     const bool is_apostrophe =
         line[at] == '\'' && at > 0 && std::isalnum(static_cast<unsigned char>(line[at - 1])) != 0;
     if (is_apostrophe) continue;
-    const auto literal = lang::quoted_part(source, at);
+    const auto literal = script::quoted_part(source, at);
     if (!literal) continue;
     out +=
         words.in_words(line.substr(done, at - done)) + quoted(literal_pseudonym(words, *literal));
-    done = lang::behind_quotes(line, at);
+    done = script::behind_quotes(line, at);
     at = done - 1;
   }
   return out + words.in_words(line.substr(done));
@@ -104,21 +104,21 @@ std::string in_free_text(Pseudonyms& words, const std::string& line) {
 }  // namespace
 
 Result<std::string> anonymized_call(Pseudonyms& words, const std::string& line) {
-  const auto command = lang::parse_command_text("", line);
+  const auto command = script::parse_command_text("", line);
   if (!command) return fail(command.error());
-  if (lang::arguments_of(command->body, "transfer") != nullptr) {
+  if (script::arguments_of(command->body, "transfer") != nullptr) {
     return fail(Errc::WrongUse,
                 "the run cannot be anonymized, because its `transfer` command (a bank transfer "
                 "between two keys) needs the stored values to remain numbers");
   }
-  auto out = get<lang::PlainCommand>(command->body);
+  auto out = get<script::PlainCommand>(command->body);
   Line(words).change(out);
-  return lang::to_text(lang::CommandBody(std::move(out)));
+  return script::to_text(script::CommandBody(std::move(out)));
 }
 
 Result<std::string> anonymized_line(Pseudonyms& words, const std::string& line) {
-  const auto command = lang::parse_command_text("", line);
-  if (command && lang::is_submission(command->body)) return anonymized_call(words, line);
+  const auto command = script::parse_command_text("", line);
+  if (command && script::is_submission(command->body)) return anonymized_call(words, line);
   const std::size_t name = std::min(line.find_first_of(" \n"), line.size());
   const std::string verb = line.substr(0, name);
   std::string rest = in_free_text(words, line.substr(name));
@@ -126,4 +126,4 @@ Result<std::string> anonymized_line(Pseudonyms& words, const std::string& line) 
   return verb + rest;
 }
 
-}  // namespace orrery::lab
+}  // namespace orrery::anonymize

@@ -7,7 +7,7 @@
 #include "base/result.h"
 #include "tools/anonymize/pseudonyms.h"
 
-namespace orrery::lab {
+namespace orrery::anonymize {
 
 // Anonymizes a call such as "put KEY VALUE", without its client. Fails if the call does arithmetic on values, which
 // would no longer be numbers.
@@ -15,4 +15,4 @@ Result<std::string> anonymized_call(Pseudonyms& words, const std::string& line);
 // Any line of a script or a console.
 Result<std::string> anonymized_line(Pseudonyms& words, const std::string& line);
 
-}  // namespace orrery::lab
+}  // namespace orrery::anonymize

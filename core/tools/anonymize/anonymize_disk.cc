@@ -14,7 +14,7 @@
 #include "tools/anonymize/message_fields.h"
 #include "wal/record.h"
 
-namespace orrery::lab {
+namespace orrery::anonymize {
 namespace {
 
 Result<void> change_entry(Pseudonyms& words, raftpb::Entry& entry) {
@@ -222,4 +222,4 @@ Result<server::Payload> anonymized(Pseudonyms& words, const server::Payload& pay
   return out;
 }
 
-}  // namespace orrery::lab
+}  // namespace orrery::anonymize

@@ -10,9 +10,9 @@
 #include "server/packet.h"
 #include "tools/anonymize/pseudonyms.h"
 
-namespace orrery::lab {
+namespace orrery::anonymize {
 
 Result<disk::Disk> anonymized(Pseudonyms& words, const disk::Disk& disk);
 Result<server::Payload> anonymized(Pseudonyms& words, const server::Payload& payload);
 
-}  // namespace orrery::lab
+}  // namespace orrery::anonymize

@@ -11,7 +11,7 @@
 #include "tools/anonymize/anonymize_disk.h"
 #include "tools/anonymize/message_fields.h"
 
-namespace orrery::lab {
+namespace orrery::anonymize {
 namespace {
 
 // Anonymizes a user's token, or the certificate name used in place of one.
@@ -73,7 +73,7 @@ Result<sim::Action> changed(Pseudonyms& words, const sim::Action& action, const 
   const auto line = anonymized_call(words, client::line_of(submit->command));
   if (!line) return fail(line.error());
   if (world == nullptr) return action;
-  auto out = lang::parse_submission(text("c{} {}", submit->client, *line), *world);
+  auto out = script::parse_submission(text("c{} {}", submit->client, *line), *world);
   if (!out) return fail(out.error());
   return sim::Action(std::move(*out));
 }
@@ -103,19 +103,19 @@ Result<sim::Timeline> anonymized(const sim::Timeline& timeline, Pseudonyms* used
                 "the run cannot be anonymized, because its members are an external program "
                 "(cluster --program) that stores keys and values in its own format");
   }
-  const lang::SavedRun run = lang::record(timeline);
+  const script::SavedRun run = script::record(timeline);
   // Lines that became no action may name more.
-  for (const lang::RecordedCommand& command : run.commands) {
+  for (const script::RecordedCommand& command : run.commands) {
     (void)anonymized_line(*words, command.text);
   }
   words->settle();
   sim::Timeline out(timeline.config());
-  for (const lang::RecordedCommand& command : run.commands) {
+  for (const script::RecordedCommand& command : run.commands) {
     const auto line = anonymized_line(*words, command.text);
     if (!line) return fail(line.error());
     out.begin_command(*line);
     std::uint64_t steps = 0;
-    for (const lang::RecordedAction& action : command.actions) steps += action.times;
+    for (const script::RecordedAction& action : command.actions) steps += action.times;
     for (; steps > 0; --steps) {
       const std::size_t at = out.position() + 1;
       const auto action = changed(*words, timeline.action_before(at), &out.world());
@@ -130,4 +130,4 @@ Result<sim::Timeline> anonymized(const sim::Timeline& timeline, Pseudonyms* used
   return out;
 }
 
-}  // namespace orrery::lab
+}  // namespace orrery::anonymize

@@ -9,11 +9,11 @@
 #include "sim/timeline.h"
 #include "tools/anonymize/pseudonyms.h"
 
-namespace orrery::lab {
+namespace orrery::anonymize {
 
 // Collects the user data in the run, without assigning pseudonyms yet. Fails with the name of an unreadable file.
 Result<Pseudonyms> data_of(const sim::Timeline& timeline);
 // The current branch, with the cursor where it was. `used` receives the pseudonyms, for check_no_leak().
 Result<sim::Timeline> anonymized(const sim::Timeline& timeline, Pseudonyms* used = nullptr);
 
-}  // namespace orrery::lab
+}  // namespace orrery::anonymize

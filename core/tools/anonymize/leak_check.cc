@@ -15,7 +15,7 @@
 #include "script/language/command_table.h"
 #include "script/language/help.h"
 
-namespace orrery::lab {
+namespace orrery::anonymize {
 namespace {
 
 // The shortest string that is searched for in commands, in binary data and in generated prose.
@@ -71,8 +71,8 @@ std::string decoded_words(std::string_view words) {
 }
 
 std::string console_vocabulary() {
-  std::string out = lang::terms_text();
-  for (const lang::CommandRow& row : lang::command_table()) out += lang::help_text(row);
+  std::string out = script::terms_text();
+  for (const script::CommandRow& row : script::command_table()) out += script::help_text(row);
   return out;
 }
 
@@ -167,15 +167,15 @@ bool carries_data(std::string_view action) {
          action.starts_with("reply ");
 }
 
-Result<void> check_run(const LeakSearch& search, const lang::SavedRun& run) {
+Result<void> check_run(const LeakSearch& search, const script::SavedRun& run) {
   Result<void> clean;
-  for (const lang::Setting& setting : run.configuration) {
+  for (const script::Setting& setting : run.configuration) {
     if (clean) clean = search.check(setting.value, kLeastInData, "the setting " + setting.name);
   }
-  for (const lang::RecordedCommand& command : run.commands) {
+  for (const script::RecordedCommand& command : run.commands) {
     const std::string place = "the command " + excerpt(command.text);
     if (clean) clean = search.check(command.text, kLeastInCommands, place);
-    for (const lang::RecordedAction& action : command.actions) {
+    for (const script::RecordedAction& action : command.actions) {
       if (!clean || !carries_data(action.text)) continue;
       clean = search.check(action.text, kLeastInData, "a step of " + place);
     }
@@ -186,7 +186,7 @@ Result<void> check_run(const LeakSearch& search, const lang::SavedRun& run) {
 }  // namespace
 
 Result<void> check_no_leak(const SharedPage& page, const Pseudonyms& words) {
-  const auto run = lang::read_run("the page", page.html);
+  const auto run = script::read_run("the page", page.html);
   if (!run) return fail(run.error());
   const LeakSearch search(words);
   Result<void> clean = search.check(page.title, kLeastInData, "the title");
@@ -195,4 +195,4 @@ Result<void> check_no_leak(const SharedPage& page, const Pseudonyms& words) {
   return clean;
 }
 
-}  // namespace orrery::lab
+}  // namespace orrery::anonymize

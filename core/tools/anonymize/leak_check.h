@@ -10,7 +10,7 @@
 #include "base/result.h"
 #include "tools/anonymize/pseudonyms.h"
 
-namespace orrery::lab {
+namespace orrery::anonymize {
 
 struct SharedPage {
   std::string_view html;
@@ -22,4 +22,4 @@ struct SharedPage {
 // requires: the pseudonyms are settled
 Result<void> check_no_leak(const SharedPage& page, const Pseudonyms& words);
 
-}  // namespace orrery::lab
+}  // namespace orrery::anonymize

@@ -14,7 +14,7 @@
 #include "proto/rpc/rpc.h"
 #include "tools/anonymize/pseudonyms.h"
 
-namespace orrery::lab {
+namespace orrery::anonymize {
 
 // Returns the kind of user data that a field with this name holds, if any.
 inline std::optional<Datum> datum_in(std::string_view field) {
@@ -97,4 +97,4 @@ Result<Bytes> anonymized_bytes(Pseudonyms& words, BytesView bytes) {
   return wire::encode(*message);
 }
 
-}  // namespace orrery::lab
+}  // namespace orrery::anonymize

@@ -9,7 +9,7 @@
 #include "auth/bcrypt.h"
 #include "base/digest.h"
 
-namespace orrery::lab {
+namespace orrery::anonymize {
 namespace {
 
 // "$2a$10$": what a bcrypt hash says of itself.
@@ -210,4 +210,4 @@ std::string Pseudonyms::in_words(std::string_view words) const {
   return out;
 }
 
-}  // namespace orrery::lab
+}  // namespace orrery::anonymize

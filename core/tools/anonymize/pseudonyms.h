@@ -15,7 +15,7 @@
 
 #include "base/blob.h"
 
-namespace orrery::lab {
+namespace orrery::anonymize {
 
 enum class Datum : std::uint8_t { Key, Value, Name, Secret };
 inline constexpr std::size_t kDatumKinds = 4;
@@ -36,4 +36,4 @@ class Pseudonyms {
   bool is_settled_ = false;
 };
 
-}  // namespace orrery::lab
+}  // namespace orrery::anonymize

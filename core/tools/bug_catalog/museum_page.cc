@@ -9,7 +9,7 @@
 #include "compat/bug_switches.h"
 #include "platform/files.h"
 
-namespace orrery::lab {
+namespace orrery::bug_catalog {
 namespace {
 
 using server::BugRow;
@@ -189,4 +189,4 @@ Result<std::string> museum_page(const std::string& folder) {
   return out;
 }
 
-}  // namespace orrery::lab
+}  // namespace orrery::bug_catalog

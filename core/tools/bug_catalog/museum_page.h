@@ -8,9 +8,9 @@
 
 #include "base/result.h"
 
-namespace orrery::lab {
+namespace orrery::bug_catalog {
 
 // `folder` holds the museum's scripts. Fails if a script has no title or no "Look at:" line.
 Result<std::string> museum_page(const std::string& folder);
 
-}  // namespace orrery::lab
+}  // namespace orrery::bug_catalog

@@ -8,7 +8,7 @@
 #include "platform/user_directories.h"
 #include "script/language/text/ascii.h"
 
-namespace orrery::lab {
+namespace orrery::bug_catalog {
 namespace {
 
 using server::Bug;
@@ -123,7 +123,7 @@ std::string script_for(const BugRow& row, const std::string& folder) {
   std::string first;
   for (const std::string& name : platform::names_in(folder)) {
     const bool is_of_card = name.starts_with(row.card) && name.size() > row.card.size() &&
-                            !lang::is_digit(name[row.card.size()]);
+                            !script::is_digit(name[row.card.size()]);
     if (!is_of_card || !name.ends_with(".crank") || name.ends_with("-fixed.crank")) continue;
     const std::string file = text("{}/{}", folder, name);
     const auto bytes = platform::read_file(file);
@@ -179,4 +179,4 @@ Result<std::vector<SuspectedBug>> suspects_of(const SymptomAnswers& complaint) {
   return out;
 }
 
-}  // namespace orrery::lab
+}  // namespace orrery::bug_catalog

@@ -14,7 +14,7 @@
 #include "base/result.h"
 #include "compat/bug_switches.h"
 
-namespace orrery::lab {
+namespace orrery::bug_catalog {
 
 enum class Symptom : std::uint8_t {
   Differ,
@@ -69,4 +69,4 @@ Result<std::vector<SuspectedBug>> suspects_of(const SymptomAnswers& complaint);
 // The museum's scripts beside the labs.
 std::string museum_folder();
 
-}  // namespace orrery::lab
+}  // namespace orrery::bug_catalog

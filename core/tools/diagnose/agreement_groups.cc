@@ -7,7 +7,7 @@
 
 #include "tools/diagnose/differing_key_scan.h"
 
-namespace orrery::datadir {
+namespace orrery::diagnose {
 namespace {
 
 // An index and term identify an entry uniquely, whether or not it is committed.
@@ -112,4 +112,4 @@ AgreementGroups agreement_groups_of(std::span<const DirectoryScan> members) {
   return out;
 }
 
-}  // namespace orrery::datadir
+}  // namespace orrery::diagnose

@@ -12,7 +12,7 @@
 
 #include "tools/diagnose/directory_scan.h"
 
-namespace orrery::datadir {
+namespace orrery::diagnose {
 
 struct DivergencePoint {
   Index entry = {};             // the first that isn't the same; 0 = the logs don't show it
@@ -37,4 +37,4 @@ struct AgreementGroups {
 // requires: the stores are readable
 AgreementGroups agreement_groups_of(std::span<const DirectoryScan> members);
 
-}  // namespace orrery::datadir
+}  // namespace orrery::diagnose

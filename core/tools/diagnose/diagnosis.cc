@@ -13,7 +13,7 @@
 #include "tools/diagnose/record_differences.h"
 #include "tools/diagnose/zombie_members.h"
 
-namespace orrery::datadir {
+namespace orrery::diagnose {
 namespace {
 
 class Finder {
@@ -391,4 +391,4 @@ Account account_of(std::span<const DirectoryScan> members) {
   return out;
 }
 
-}  // namespace orrery::datadir
+}  // namespace orrery::diagnose

@@ -13,7 +13,7 @@
 #include "tools/diagnose/log_comparison.h"
 #include "tools/diagnose/repair_advice.h"
 
-namespace orrery::datadir {
+namespace orrery::diagnose {
 
 struct ScanFinding {
   std::string words;  // a summary, naming the members and the entry
@@ -36,4 +36,4 @@ struct Account {
 
 Account account_of(std::span<const DirectoryScan> members);
 
-}  // namespace orrery::datadir
+}  // namespace orrery::diagnose

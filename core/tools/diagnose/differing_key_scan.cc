@@ -8,7 +8,7 @@
 #include "proto/codec.h"
 #include "proto/mvccpb.h"
 
-namespace orrery::datadir {
+namespace orrery::diagnose {
 namespace {
 
 backend::TreeCursor first_row(const DirectoryScan& member) {
@@ -85,4 +85,4 @@ KeyStates states_of(const DirectoryScan& member, const std::set<Bytes, std::less
   return out;
 }
 
-}  // namespace orrery::datadir
+}  // namespace orrery::diagnose

@@ -11,7 +11,7 @@
 
 #include "tools/diagnose/directory_scan.h"
 
-namespace orrery::datadir {
+namespace orrery::diagnose {
 
 struct KeyState {
   std::int64_t revision = 0;  // at which it was written; 0 = there is no row of it
@@ -34,4 +34,4 @@ DifferingRecords unlike_rows(std::span<const DirectoryScan* const> members, std:
 KeyStates states_of(const DirectoryScan& member, const std::set<Bytes, std::less<>>& keys,
                     std::int64_t up_to);
 
-}  // namespace orrery::datadir
+}  // namespace orrery::diagnose

@@ -17,7 +17,7 @@
 #include "proto/raftpb.h"
 #include "wal/log_reader.h"
 
-namespace orrery::datadir {
+namespace orrery::diagnose {
 namespace {
 
 // Recognizes the member removals that --force-new-cluster appends, which no client requested.
@@ -79,7 +79,7 @@ void say_end(const wal::LogReader& log, LogScan& out) {
 
 LogScan scan_log(const disk::Disk& disk) {
   LogScan out;
-  for (wal::LogReader log(disk, kWalDir); log.next_segment();) {
+  for (wal::LogReader log(disk, datadir::kWalDir); log.next_segment();) {
     while (const wal::Located* const at = log.next()) follow_log(at->record, out);
     if (log.segment().ends_well()) continue;
     say_end(log, out);
@@ -90,9 +90,9 @@ LogScan scan_log(const disk::Disk& disk) {
 
 Sequence<Blob> db_blocks(const disk::Disk& disk) {
   Sequence<Blob> out;
-  const std::uint64_t size = disk.size(kDbPath).value_or(0);
+  const std::uint64_t size = disk.size(datadir::kDbPath).value_or(0);
   for (std::uint64_t number = 0; number * disk::kBlockBytes < size; ++number) {
-    out.push_back(disk.block(kDbPath, number).value_or(Blob()));
+    out.push_back(disk.block(datadir::kDbPath, number).value_or(Blob()));
   }
   return out;
 }
@@ -122,9 +122,9 @@ std::int64_t last_revision(const backend::PageFile& file, std::int64_t compacted
 
 void read_alarms(const backend::PageFile& file, StoreScan& out) {
   for (auto at = backend::TreeCursor::seek(file, backend::Bucket::Alarm); at.valid(); at.next()) {
-    const Tree row = describe_row("alarm", at.key(), at.value());
-    const Tree* const whose = row.find("memberID");
-    const Tree* const kind = row.find("alarm");
+    const datadir::Tree row = datadir::describe_row("alarm", at.key(), at.value());
+    const datadir::Tree* const whose = row.find("memberID");
+    const datadir::Tree* const kind = row.find("alarm");
     if (whose == nullptr || kind == nullptr) continue;
     out.alarms.push_back({.member = NodeId(whose->number), .kind = kind->bytes});
   }
@@ -154,12 +154,12 @@ void count_faults(const backend::Inspection& found, StoreScan& out) {
 
 StoreScan scan_store(const disk::Disk& disk) {
   StoreScan out;
-  if (!disk.exists(kDbPath)) {
+  if (!disk.exists(datadir::kDbPath)) {
     out.fault = "there is no member/snap/db";
     out.faults = 1;
     return out;
   }
-  out.bytes = disk.size(kDbPath).value_or(0);
+  out.bytes = disk.size(datadir::kDbPath).value_or(0);
   backend::Inspection found = backend::inspect(db_blocks(disk));
   count_faults(found, out);
   if (!out.is_readable) return out;
@@ -186,7 +186,7 @@ Index committed(const DirectoryScan& one) {
 
 std::vector<raftpb::Entry> entries_between(const disk::Disk& disk, Index from, Index to) {
   std::vector<raftpb::Entry> out;
-  for (wal::LogReader log(disk, kWalDir); log.next_segment();) {
+  for (wal::LogReader log(disk, datadir::kWalDir); log.next_segment();) {
     while (const wal::Located* const at = log.next()) {
       if (at->record.type != walpb::RecordType::Entry) continue;
       auto entry = raftpb::decode<raftpb::Entry>(at->record.data);
@@ -200,13 +200,13 @@ std::vector<raftpb::Entry> entries_between(const disk::Disk& disk, Index from, I
 
 StoreScan scan_pages(BytesView db) {
   StoreScan out;
-  count_faults(backend::inspect(blocks_of(db)), out);
+  count_faults(backend::inspect(datadir::blocks_of(db)), out);
   return out;
 }
 
 DirectoryScan directory_scan(std::string name, const disk::Disk& disk) {
   DirectoryScan out{.name = std::move(name)};
-  auto identity = read_identity(disk);
+  auto identity = datadir::read_identity(disk);
   if (identity) {
     out.identity = std::move(*identity);
   } else {
@@ -218,4 +218,4 @@ DirectoryScan directory_scan(std::string name, const disk::Disk& disk) {
   return out;
 }
 
-}  // namespace orrery::datadir
+}  // namespace orrery::diagnose

@@ -12,7 +12,7 @@
 #include "disk/disk.h"
 #include "proto/raftpb.h"
 
-namespace orrery::datadir {
+namespace orrery::diagnose {
 
 // Enough of an entry to tell it from another.
 struct EntryMark {
@@ -68,7 +68,7 @@ struct DirectoryScan {
   std::string name = {};      // what the member is called here: "n3"
   std::string path = {};      // as given by the user; may be empty
   std::string stranger = {};  // why it is no member's directory; empty = it is one
-  Identity identity = {};
+  datadir::Identity identity = {};
   LogScan log = {};
   StoreScan store = {};
   disk::Disk disk = {};  // the scanned disk
@@ -95,4 +95,4 @@ StoreScan scan_pages(BytesView db);
 
 DirectoryScan directory_scan(std::string name, const disk::Disk& disk);
 
-}  // namespace orrery::datadir
+}  // namespace orrery::diagnose

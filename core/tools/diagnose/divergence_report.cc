@@ -7,7 +7,7 @@
 #include "tools/diagnose/log_entry_key_changes.h"
 #include "tools/diagnose/repair_advice.h"
 
-namespace orrery::datadir {
+namespace orrery::diagnose {
 namespace {
 
 std::string sides_words(std::span<const DirectoryScan> members,
@@ -123,4 +123,4 @@ Story story_of(std::span<const DirectoryScan> members, const AgreementGroups& ag
   return out;
 }
 
-}  // namespace orrery::datadir
+}  // namespace orrery::diagnose

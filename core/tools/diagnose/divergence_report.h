@@ -9,7 +9,7 @@
 #include "tools/diagnose/directory_scan.h"
 #include "tools/diagnose/key_differences.h"
 
-namespace orrery::datadir {
+namespace orrery::diagnose {
 
 struct Story {
   std::string words = {};  // a summary of who has diverged and who is behind
@@ -20,4 +20,4 @@ struct Story {
 Story story_of(std::span<const DirectoryScan> members, const AgreementGroups& agreement_groups,
                const std::optional<InconsistentGroup>& witness);
 
-}  // namespace orrery::datadir
+}  // namespace orrery::diagnose

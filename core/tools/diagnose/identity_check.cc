@@ -7,7 +7,7 @@
 #include "datadir/entry_payload.h"
 #include "proto/rpc/rpc.h"
 
-namespace orrery::datadir {
+namespace orrery::diagnose {
 namespace {
 
 // The one that is in the others' list and has no directory here; 0 = several could be it.
@@ -15,7 +15,7 @@ NodeId missing_member(std::span<const DirectoryScan> others) {
   NodeId out;
   for (const DirectoryScan& one : others) {
     if (has_anothers_log(one)) continue;
-    for (const MemberInfo& info : one.identity.members) {
+    for (const datadir::MemberInfo& info : one.identity.members) {
       const bool is_here = std::ranges::any_of(
           others, [&](const DirectoryScan& other) { return other.identity.node == info.id; });
       if (is_here || info.id == out) continue;
@@ -119,7 +119,7 @@ std::int64_t sure_changes(const DirectoryScan& one, Index from, Index to) {
   std::int64_t out = 0;
   for (const raftpb::Entry& entry : entries_between(one.disk, from, to)) {
     if (entry.type != raftpb::EntryType::Normal || entry.data.view().empty()) continue;
-    const auto payload = decode_payload(entry.data.view());
+    const auto payload = datadir::decode_payload(entry.data.view());
     const auto* put = payload ? get_if<rpc::PutRequest>(&payload->request) : nullptr;
     if (put != nullptr && put->lease == LeaseId(0) && !put->ignore_lease && !put->ignore_value)
       ++out;
@@ -134,7 +134,7 @@ bool has_anothers_log(const DirectoryScan& one) {
   if (!one.stranger.empty() || one.store.members.empty() || known.empty()) return false;
   // etcdctl 3.4 restores a snapshot with a new log, and leaves the old cluster's members in the store.
   if (one.log.last_term == Term(1) && one.log.last == one.store.applied) return false;
-  return std::ranges::none_of(known, [&](const MemberInfo& info) {
+  return std::ranges::none_of(known, [&](const datadir::MemberInfo& info) {
     return is_among(one.store.members, info.id) || is_among(one.store.removed, info.id);
   });
 }
@@ -165,8 +165,8 @@ std::optional<IdentityMismatch> strangers_in(std::span<const DirectoryScan> memb
     if (!members[b].stranger.empty()) continue;
     for (std::size_t a = 0; a < b; ++a) {
       if (!members[a].stranger.empty()) continue;
-      const Identity& one = members[a].identity;
-      const Identity& other = members[b].identity;
+      const datadir::Identity& one = members[a].identity;
+      const datadir::Identity& other = members[b].identity;
       if (one.cluster != other.cluster) return clusters(members, a, b);
       if (one.node == other.node) return copies(members, a, b);
     }
@@ -174,4 +174,4 @@ std::optional<IdentityMismatch> strangers_in(std::span<const DirectoryScan> memb
   return std::nullopt;
 }
 
-}  // namespace orrery::datadir
+}  // namespace orrery::diagnose

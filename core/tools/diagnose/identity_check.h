@@ -12,7 +12,7 @@
 #include "tools/diagnose/directory_scan.h"
 #include "tools/diagnose/repair_advice.h"
 
-namespace orrery::datadir {
+namespace orrery::diagnose {
 
 // Reports whether the WAL belongs to another cluster, because it shares no member with the store.
 bool has_anothers_log(const DirectoryScan& one);
@@ -34,4 +34,4 @@ struct IdentityMismatch {
 // Returns nothing if all directories are distinct members of one cluster.
 std::optional<IdentityMismatch> strangers_in(std::span<const DirectoryScan> members);
 
-}  // namespace orrery::datadir
+}  // namespace orrery::diagnose

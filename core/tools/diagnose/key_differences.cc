@@ -12,7 +12,7 @@
 #include "tools/diagnose/differing_key_scan.h"
 #include "tools/diagnose/log_entry_key_changes.h"
 
-namespace orrery::datadir {
+namespace orrery::diagnose {
 namespace {
 
 constexpr std::size_t kShownRows = 20;
@@ -184,4 +184,4 @@ std::optional<InconsistentGroup> witness_of(std::span<const DirectoryScan> membe
   return out;
 }
 
-}  // namespace orrery::datadir
+}  // namespace orrery::diagnose

@@ -11,7 +11,7 @@
 #include "tools/diagnose/agreement_groups.h"
 #include "tools/diagnose/directory_scan.h"
 
-namespace orrery::datadir {
+namespace orrery::diagnose {
 
 struct KeyRow {
   Bytes key = {};
@@ -37,4 +37,4 @@ struct InconsistentGroup {
 std::optional<InconsistentGroup> witness_of(std::span<const DirectoryScan> members,
                                             const AgreementGroups& agreement_groups);
 
-}  // namespace orrery::datadir
+}  // namespace orrery::diagnose

@@ -5,7 +5,7 @@
 #include "base/text.h"
 #include "tools/diagnose/log_entry_key_changes.h"
 
-namespace orrery::datadir {
+namespace orrery::diagnose {
 namespace {
 
 constexpr std::uint64_t kBefore = 3;
@@ -41,4 +41,4 @@ Strips strips_of(std::span<const DirectoryScan> members, const AgreementGroups& 
   return out;
 }
 
-}  // namespace orrery::datadir
+}  // namespace orrery::diagnose

@@ -8,7 +8,7 @@
 #include "tools/diagnose/agreement_groups.h"
 #include "tools/diagnose/directory_scan.h"
 
-namespace orrery::datadir {
+namespace orrery::diagnose {
 
 struct StripCell {
   Index entry = {};
@@ -31,4 +31,4 @@ struct Strips {
 // requires: at least two agreement groups
 Strips strips_of(std::span<const DirectoryScan> members, const AgreementGroups& agreement_groups);
 
-}  // namespace orrery::datadir
+}  // namespace orrery::diagnose

@@ -7,7 +7,7 @@
 #include "proto/codec.h"
 #include "proto/rpc/rpc.h"
 
-namespace orrery::datadir {
+namespace orrery::diagnose {
 namespace {
 
 using Kind = LogChange::Kind;
@@ -53,7 +53,7 @@ std::vector<LogChange> changes_in(std::span<const raftpb::Entry> entries) {
   std::vector<LogChange> out;
   for (const raftpb::Entry& entry : entries) {
     if (entry.type != raftpb::EntryType::Normal || entry.data.view().empty()) continue;
-    const auto payload = decode_payload(entry.data.view());
+    const auto payload = datadir::decode_payload(entry.data.view());
     if (payload) collect(payload->request, entry.index, true, out);
   }
   return out;
@@ -62,7 +62,7 @@ std::vector<LogChange> changes_in(std::span<const raftpb::Entry> entries) {
 std::string words_of(const raftpb::Entry& entry) {
   if (entry.type != raftpb::EntryType::Normal) return change_words(entry);
   if (entry.data.view().empty()) return "is a new leader's no-op";
-  const auto payload = decode_payload(entry.data.view());
+  const auto payload = datadir::decode_payload(entry.data.view());
   if (!payload) return "can't be read";
   if (const auto* put = get_if<rpc::PutRequest>(&payload->request))
     return text("puts {}", excerpt(put->key.view()));
@@ -83,4 +83,4 @@ std::string entry_words(const DirectoryScan& one, Index at) {
   return found.empty() ? "" : words_of(found.front());
 }
 
-}  // namespace orrery::datadir
+}  // namespace orrery::diagnose

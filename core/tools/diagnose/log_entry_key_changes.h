@@ -8,7 +8,7 @@
 
 #include "tools/diagnose/directory_scan.h"
 
-namespace orrery::datadir {
+namespace orrery::diagnose {
 
 struct LogChange {
   enum class Kind : std::uint8_t { Put, Delete, Perhaps };  // Perhaps: by a transaction
@@ -30,4 +30,4 @@ std::string words_of(const raftpb::Entry& entry);
 // The same of an entry in a member's log; empty = it has none there.
 std::string entry_words(const DirectoryScan& one, Index at);
 
-}  // namespace orrery::datadir
+}  // namespace orrery::diagnose

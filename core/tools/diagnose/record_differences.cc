@@ -12,7 +12,7 @@
 #include "proto/codec.h"
 #include "proto/rpc/rpc.h"
 
-namespace orrery::datadir {
+namespace orrery::diagnose {
 namespace {
 
 using BucketRecords = std::map<Bytes, Bytes>;
@@ -69,7 +69,7 @@ std::string role_record_text(BytesView value) {
 }
 
 std::string member_record_text(BytesView value) {
-  const auto info = parse_member(value);
+  const auto info = datadir::parse_member(value);
   if (!info) return undecodable_text(value);
   return text("the {} {} with peer URLs {} and client URLs {}",
               info->is_learner ? "learner" : "voter", quoted(info->name),
@@ -136,4 +136,4 @@ std::vector<RecordDifference> record_differences(const DirectoryScan& one,
   return out;
 }
 
-}  // namespace orrery::datadir
+}  // namespace orrery::diagnose

@@ -7,7 +7,7 @@
 
 #include "tools/diagnose/directory_scan.h"
 
-namespace orrery::datadir {
+namespace orrery::diagnose {
 
 struct RecordDifference {
   std::string kind = {};     // "roles"
@@ -19,4 +19,4 @@ struct RecordDifference {
 std::vector<RecordDifference> record_differences(const DirectoryScan& one,
                                                  const DirectoryScan& other);
 
-}  // namespace orrery::datadir
+}  // namespace orrery::diagnose

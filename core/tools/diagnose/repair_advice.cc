@@ -6,7 +6,7 @@
 #include "base/strings/shell_quote.h"
 #include "base/text.h"
 
-namespace orrery::datadir {
+namespace orrery::diagnose {
 namespace {
 
 // Without a slash at its end: other names are made from it.
@@ -59,7 +59,7 @@ class Adviser {
     for (std::size_t i = 0; i < members_.size(); ++i) {
       if (!side.empty() && !is_among(side, i)) continue;
       const auto& known = members_[i].identity.members;
-      const auto count = std::ranges::count(known, false, &MemberInfo::is_learner);
+      const auto count = std::ranges::count(known, false, &datadir::MemberInfo::is_learner);
       out = std::max(out, static_cast<std::size_t>(count));
     }
     return std::max(out, members_.size());
@@ -67,9 +67,9 @@ class Adviser {
 
   bool has_majority(const Which& side) const { return side.size() > voters(side) / 2; }
 
-  const MemberInfo* known(std::size_t who) const {
+  const datadir::MemberInfo* known(std::size_t who) const {
     for (const DirectoryScan& one : members_) {
-      for (const MemberInfo& info : one.identity.members) {
+      for (const datadir::MemberInfo& info : one.identity.members) {
         if (info.id == members_[who].identity.node) return &info;
       }
     }
@@ -77,7 +77,7 @@ class Adviser {
   }
 
   std::string endpoint_of(const Which& side) const {
-    const MemberInfo* const info = known(side.front());
+    const datadir::MemberInfo* const info = known(side.front());
     return info == nullptr || info->client_urls.empty() ? "ENDPOINT" : info->client_urls.front();
   }
 
@@ -89,7 +89,7 @@ class Adviser {
   }
 
   void add_again(Advice& out, std::size_t who, const Which& side) const {
-    const MemberInfo* const info = known(who);
+    const datadir::MemberInfo* const info = known(who);
     const std::string name = info == nullptr || info->name.empty() ? "NAME" : info->name;
     const std::string url =
         info == nullptr || info->peer_urls.empty() ? "URL" : joined(info->peer_urls, ",");
@@ -276,4 +276,4 @@ std::string to_text(const Advice& advice) {
   return out + text("  To undo it: {}\n", advice.undo);
 }
 
-}  // namespace orrery::datadir
+}  // namespace orrery::diagnose

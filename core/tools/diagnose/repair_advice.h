@@ -11,7 +11,7 @@
 #include "tools/diagnose/agreement_groups.h"
 #include "tools/diagnose/directory_scan.h"
 
-namespace orrery::datadir {
+namespace orrery::diagnose {
 
 struct Advice {
   std::string what = {};  // empty = nothing has to be done
@@ -41,4 +41,4 @@ std::string names_of(std::span<const DirectoryScan> members, const Which& which)
 
 std::string to_text(const Advice& advice);
 
-}  // namespace orrery::datadir
+}  // namespace orrery::diagnose

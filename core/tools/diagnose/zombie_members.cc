@@ -9,13 +9,13 @@
 #include "proto/codec.h"
 #include "wal/snap.h"
 
-namespace orrery::datadir {
+namespace orrery::diagnose {
 namespace {
 
 // The newest snapshot from which the log continues without a gap, or an empty one.
 raftpb::Snapshot snapshot_before_log(const DirectoryScan& one) {
-  for (const std::string& name : wal::snaps_newest_first(one.disk, kSnapDir)) {
-    const auto snapshot = wal::read_snap(one.disk, kSnapDir, name);
+  for (const std::string& name : wal::snaps_newest_first(one.disk, datadir::kSnapDir)) {
+    const auto snapshot = wal::read_snap(one.disk, datadir::kSnapDir, name);
     if (snapshot && snapshot->index <= one.log.last) return *snapshot;
   }
   return {};
@@ -67,7 +67,7 @@ std::vector<NodeId> zombies_of(const DirectoryScan& one) {
 std::string zombie_text(const DirectoryScan& one, NodeId zombie) {
   std::string id = text("{:x}", zombie.value());
   const auto row = backend::find_row(one.store.file, backend::Bucket::Members, id);
-  const auto info = parse_member(row ? Bytes(*row) : Bytes());
+  const auto info = datadir::parse_member(row ? Bytes(*row) : Bytes());
   if (!info) return id;
   return text("{} ({} at {})", id, excerpt(info->name), excerpt(joined(info->peer_urls, ",")));
 }
@@ -91,4 +91,4 @@ Advice zombie_advice(std::span<const DirectoryScan> members, const std::vector<N
   return out;
 }
 
-}  // namespace orrery::datadir
+}  // namespace orrery::diagnose

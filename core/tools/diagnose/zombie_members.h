@@ -11,7 +11,7 @@
 #include "tools/diagnose/directory_scan.h"
 #include "tools/diagnose/repair_advice.h"
 
-namespace orrery::datadir {
+namespace orrery::diagnose {
 
 // Returns none if the snapshot and the log do not show what the configuration was at the store's applied index.
 std::vector<NodeId> zombies_of(const DirectoryScan& one);
@@ -21,4 +21,4 @@ std::string zombie_text(const DirectoryScan& one, NodeId zombie);
 
 Advice zombie_advice(std::span<const DirectoryScan> members, const std::vector<NodeId>& zombies);
 
-}  // namespace orrery::datadir
+}  // namespace orrery::diagnose

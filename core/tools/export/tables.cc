@@ -62,7 +62,7 @@ std::string members_table(const sim::Timeline& timeline, const ProgressCallback&
   const sim::World& world = timeline.world();
   for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
     const server::Member& member = world.member(no);
-    Cells row{text("n{}", no), std::string(server::to_text(checks::visible_status(member)))};
+    Cells row{text("n{}", no), std::string(server::to_text(invariants::visible_status(member)))};
     if (member.up()) {
       const server::VolatileState& run = member.running();
       row.emplace_back(role_text(run.raft.role()));

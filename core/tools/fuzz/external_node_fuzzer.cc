@@ -81,7 +81,7 @@ std::uint32_t ExternalNodeFuzzer::some_member() {
 }
 
 void ExternalNodeFuzzer::ask(const std::string& line) {
-  const auto action = lang::parse_any_action(line, world());
+  const auto action = script::parse_any_action(line, world());
   check(action.has_value(), "the fuzzer's lines are commands");
   perform(*action);
 }

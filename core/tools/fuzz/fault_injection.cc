@@ -143,7 +143,7 @@ std::string ScenarioGenerator::crash_command(std::uint32_t member) {
 // A removed member exits, and would exit again if restarted.
 bool ScenarioGenerator::is_missing(std::uint32_t member) const {
   const server::Member& one = world().member(member);
-  if (one.up() || checks::was_removed(one)) return false;
+  if (one.up() || invariants::was_removed(one)) return false;
   return std::ranges::none_of(sim::all_running(world()), [&](const server::VolatileState* other) {
     return other->membership.removed().contains(one.id());
   });
@@ -331,7 +331,7 @@ void ScenarioGenerator::repair_all() {
   const auto clocks = world().clocks();
   for (const auto& [no, clock] : clocks) command(text("clock n{} 100", no));
   for (const sim::Action& repair : sim::repairs_of(world()))
-    command(lang::fault_command_of(repair));
+    command(script::fault_command_of(repair));
   resume_watches();
 }
 

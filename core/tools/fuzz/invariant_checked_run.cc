@@ -18,7 +18,7 @@
 namespace orrery::fuzz {
 namespace {
 
-bool perform_and_count(sim::World& world, const sim::Action& action, lang::LineCounts* counts) {
+bool perform_and_count(sim::World& world, const sim::Action& action, script::LineCounts* counts) {
   if (counts == nullptr) return world.perform(action).has_value();
   const auto position = static_cast<std::size_t>(world.steps() + 1);
   if (!counts->perform(world, action, position)) return false;
@@ -27,12 +27,12 @@ bool perform_and_count(sim::World& world, const sim::Action& action, lang::LineC
 }
 
 // The member that has just ended itself, and not because it was removed; 0 = none.
-std::uint32_t newly_panicked(const checks::Past& before, const sim::World& after) {
+std::uint32_t newly_panicked(const invariants::Past& before, const sim::World& after) {
   for (std::uint32_t no = 1; no <= after.member_count(); ++no) {
     if (after.member(no).status() != server::Status::Panicked) continue;
-    const checks::PreviousMemberState* then = before.find(no);
+    const invariants::PreviousMemberState* then = before.find(no);
     const bool is_new = then == nullptr ? before.has_joined_since(no) : !then->panicked;
-    if (is_new && checks::has_panicked(after.member(no))) return no;
+    if (is_new && invariants::has_panicked(after.member(no))) return no;
   }
   return 0;
 }
@@ -91,7 +91,7 @@ bool has_quorum(const sim::World& world) {
     has_voter = true;
   }
   // Before the first entry is applied, no member knows that it votes.
-  return has_voter || (world.now() == Nanos(0) && lang::are_all_up(world));
+  return has_voter || (world.now() == Nanos(0) && script::are_all_up(world));
 }
 
 bool CheckedRun::perform(const sim::Action& action) {
@@ -109,7 +109,7 @@ void CheckedRun::hear_programs() {
 }
 
 bool CheckedRun::perform_one(const sim::Action& action) {
-  const checks::Past before(world_, action);
+  const invariants::Past before(world_, action);
   if (!perform_and_count(world_, action, invariants_.line_counts)) return false;
   if (recorder_ != nullptr) check(recorder_->perform(action).has_value(), "a run can be recorded");
   judge(checks_.observe(before, world_));
@@ -122,11 +122,11 @@ bool CheckedRun::perform_one(const sim::Action& action) {
 }
 
 void CheckedRun::judge_own_invariants() {
-  const lang::WorldTerms terms(world_);
-  for (const lang::Expression& invariant : invariants_.own) {
-    const auto truth = lang::holds(invariant, terms);
+  const script::WorldTerms terms(world_);
+  for (const script::Expression& invariant : invariants_.own) {
+    const auto truth = script::holds(invariant, terms);
     if (truth && !*truth)
-      judge({{kOwnInvariant, text("{} does not hold", lang::to_text(invariant))}});
+      judge({{kOwnInvariant, text("{} does not hold", script::to_text(invariant))}});
   }
 }
 
@@ -134,21 +134,21 @@ void CheckedRun::check_at_rest() {
   if (found_) return;
   // An external node's pending work is not visible to the simulator.
   if (!world_.config().program.empty()) return judge(checks_.run_violations(world_));
-  if (!lang::are_all_up(world_) || lang::why_unsettled(world_)) return;
-  judge(checks::state_violations(world_));
-  if (!found_) judge(checks_.run_violations(world_, lang::judged_from(world_)));
+  if (!script::are_all_up(world_) || script::why_unsettled(world_)) return;
+  judge(invariants::state_violations(world_));
+  if (!found_) judge(checks_.run_violations(world_, script::judged_from(world_)));
 }
 
 void CheckedRun::check_progress() {
-  if (!found_ && is_fault_free(world_)) judge(checks::progress_violations(world_));
+  if (!found_ && is_fault_free(world_)) judge(invariants::progress_violations(world_));
 }
 
 void CheckedRun::report_unsettled(Nanos waited) {
   check_progress();
-  const auto why = found_ || !is_fault_free(world_) ? std::nullopt : lang::why_unsettled(world_);
+  const auto why = found_ || !is_fault_free(world_) ? std::nullopt : script::why_unsettled(world_);
   if (!why) return;
   judge({{"Progress",
-          text("the cluster has not settled within {}: {}", lang::duration_text(waited), *why)}});
+          text("the cluster has not settled within {}: {}", script::duration_text(waited), *why)}});
 }
 
 void CheckedRun::judge(Violations violations) {

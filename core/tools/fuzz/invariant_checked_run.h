@@ -14,7 +14,7 @@
 #include "sim/invariants/world_checks.h"
 #include "sim/timeline.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 class LineCounts;
 }
 
@@ -23,12 +23,12 @@ namespace orrery::fuzz {
 // Selects the invariants to check: additional ones, or one of the built-in ones.
 struct InvariantFilter {
   // User-defined conditions that must hold after every step. One that cannot be evaluated is not violated.
-  std::vector<lang::Expression> own;
+  std::vector<script::Expression> own;
   std::string alone;  // check only this one; empty means any
   // Runs the external nodes, which are then the system under test.
   sim::Programs programs = {};
   // If set, every step is traced and counted there. not state: the copies of a run share it.
-  lang::LineCounts* line_counts = nullptr;
+  script::LineCounts* line_counts = nullptr;
 };
 // The name of a violation of one of them.
 inline constexpr const char* kOwnInvariant = "always";
@@ -65,7 +65,7 @@ class CheckedRun {
   InvariantFilter invariants_;
   sim::Timeline* recorder_;
   sim::World world_;
-  checks::WorldChecks checks_;
+  invariants::WorldChecks checks_;
   std::optional<Violation> found_;
 };
 

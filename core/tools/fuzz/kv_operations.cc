@@ -173,7 +173,7 @@ void ScenarioGenerator::congest_watch() {
 
 void ScenarioGenerator::resume_watches() {
   for (std::uint32_t number = 1; number <= watches_; ++number) {
-    const client::Watch* one = lang::find_watch(world(), text("w{}", number)).watch;
+    const client::Watch* one = script::find_watch(world(), text("w{}", number)).watch;
     if (one != nullptr && one->paused) command(text("resume w{}", number));
   }
 }

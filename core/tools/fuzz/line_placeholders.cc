@@ -72,8 +72,8 @@ std::vector<LeaseId> granted_leases(const sim::World& world) {
 
 std::string with_members_renamed(std::string command, const std::vector<std::uint32_t>& names) {
   for (std::size_t at = 1; at + 1 < command.size(); ++at) {
-    if (command[at] != 'n' || lang::is_letter(command[at - 1])) continue;
-    if (!lang::is_digit(command[at + 1])) continue;
+    if (command[at] != 'n' || script::is_letter(command[at - 1])) continue;
+    if (!script::is_digit(command[at + 1])) continue;
     const auto no = static_cast<std::size_t>(command[at + 1] - '0');
     if (no < names.size()) command[at + 1] = static_cast<char>('0' + names[no]);
   }

@@ -40,7 +40,7 @@ std::string likely_command(const sim::World& world, const sim::Action& action) {
     return "duplicate " + queue_position(world, one->message);
   }
   if (const auto* one = get_if<sim::Delay>(&action)) {
-    return text("delay {} {}", queue_position(world, one->message), lang::duration_text(one->by));
+    return text("delay {} {}", queue_position(world, one->message), script::duration_text(one->by));
   }
   std::string line = sim::to_text(action);
   if (line.starts_with("mend ")) return "heal " + line.substr(5);
@@ -51,8 +51,8 @@ std::string likely_command(const sim::World& world, const sim::Action& action) {
 }
 
 bool performs_exactly(const std::string& line, const sim::World& world, const sim::Action& action) {
-  const auto command = lang::parse_command_text("", line);
-  const auto* plain = command ? get_if<lang::PlainCommand>(&command->body) : nullptr;
+  const auto command = script::parse_command_text("", line);
+  const auto* plain = command ? get_if<script::PlainCommand>(&command->body) : nullptr;
   if (plain == nullptr || plain->row->actions == nullptr) return false;
   const auto actions = plain->row->actions(world, plain->arguments);
   return actions && actions->all.size() == 1 && actions->all.front() == action;

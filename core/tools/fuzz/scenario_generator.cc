@@ -139,7 +139,7 @@ std::size_t ScenarioGenerator::pick_weighted(std::span<const std::uint64_t> weig
 }
 
 std::uint32_t ScenarioGenerator::leader() const {
-  return lang::leader_number(world());
+  return script::leader_number(world());
 }
 
 ScenarioGenerator::Members ScenarioGenerator::running(std::uint32_t except) const {

@@ -25,7 +25,7 @@ std::uint64_t most_steps_within(Nanos time) {
 }
 
 bool is_watch_in(const sim::World& world, const std::string& name, client::Watch::State state) {
-  const client::Watch* watch = lang::find_watch(world, name).watch;
+  const client::Watch* watch = script::find_watch(world, name).watch;
   return watch != nullptr && watch->state == state;
 }
 
@@ -33,14 +33,14 @@ bool is_watch_in(const sim::World& world, const std::string& name, client::Watch
 void cut_short(ScenarioLine& line, Nanos took) {
   const Nanos time = millis(took.value() / kOneMillisecond + 1);
   line = {.wait = {WaitKind::Time}, .limit = time, .leader = line.leader};
-  line.text = "run " + lang::duration_text(time);
+  line.text = "run " + script::duration_text(time);
 }
 
 }  // namespace
 
 std::optional<ScenarioLine> ScenarioPlayer::play(CheckedRun& run, ScenarioLine line) {
   CheckedRun before = run;
-  line.leader = lang::leader_number(run.world());
+  line.leader = script::leader_number(run.world());
   const bool has_waited = line.wait.kind == WaitKind::None || play_wait(run, line);
   const bool is_played = has_waited && (line.command.empty() || play_command(run, line));
   if (run.found() || (is_played && run.world().steps() > before.world().steps())) return line;
@@ -92,7 +92,7 @@ bool ScenarioPlayer::play_wait(CheckedRun& run, ScenarioLine& line) {
   if (kind == WaitKind::Settled && is_met) run.check_at_rest();
   if (kind == WaitKind::Settled && !is_met && line.limit >= kSettleLimit && storms == storms_) {
     run.report_unsettled(line.limit);
-    line.text = "run " + lang::duration_text(line.limit);
+    line.text = "run " + script::duration_text(line.limit);
   }
   if (!is_met && !is_time) return false;
   if (kind != WaitKind::Point) line.text = test.text_at(run.world(), line.limit);
@@ -117,7 +117,7 @@ bool ScenarioPlayer::play_command(CheckedRun& run, ScenarioLine& line) {
   if (line.times > 1) return play_repeated(run, line, *filled);
   line.text = *filled;
   if (filled->starts_with(kPerform)) {
-    const auto action = lang::parse_any_action(filled->substr(kPerform.size()), run.world());
+    const auto action = script::parse_any_action(filled->substr(kPerform.size()), run.world());
     return action && perform(run, *action);
   }
   const auto command = parsed(*filled, run.world());
@@ -136,7 +136,7 @@ bool ScenarioPlayer::play_repeated(CheckedRun& run, ScenarioLine& line,
                                    const std::string& command) {
   const auto request = parsed(command, run.world());
   if (!request || request->row->begin == nullptr) return false;
-  const auto submit = lang::submission_of(*request, run.world());
+  const auto submit = script::submission_of(*request, run.world());
   if (!submit) return false;
   for (std::uint32_t turn = 1; turn <= line.times; ++turn) {
     const bool is_answered = perform(run, *submit) && await_response(run, *submit, line.limit);
@@ -149,8 +149,8 @@ bool ScenarioPlayer::play_repeated(CheckedRun& run, ScenarioLine& line,
 
 // A request that is not answered within the line's limit becomes one that does not wait.
 bool ScenarioPlayer::play_request(CheckedRun& run, ScenarioLine& line,
-                                  const lang::PlainCommand& command) {
-  const auto submit = lang::submission_of(command, run.world());
+                                  const script::PlainCommand& command) {
+  const auto submit = script::submission_of(command, run.world());
   if (!submit || !perform(run, *submit)) return false;
   if (holds_alternative<client::CancelWatch>(submit->command)) {
     return await_response(run, *submit, seconds(1));
@@ -184,22 +184,22 @@ bool ScenarioPlayer::await_response(CheckedRun& run, const sim::Submit& submit, 
                  });
 }
 
-std::optional<lang::PlainCommand> ScenarioPlayer::parsed(const std::string& command,
+std::optional<script::PlainCommand> ScenarioPlayer::parsed(const std::string& command,
                                                          const sim::World& world) {
-  const auto read = lang::parse_command_text("", command);
-  const auto* plain = read ? get_if<lang::PlainCommand>(&read->body) : nullptr;
+  const auto read = script::parse_command_text("", command);
+  const auto* plain = read ? get_if<script::PlainCommand>(&read->body) : nullptr;
   if (plain == nullptr || (plain->row->begin == nullptr && plain->row->actions == nullptr)) {
     return std::nullopt;
   }
-  if (!lang::may_hold_password(read->body)) return *plain;
-  lang::PlainCommand out = *plain;
+  if (!script::may_hold_password(read->body)) return *plain;
+  script::PlainCommand out = *plain;
   const std::string login = out.arguments.text("--user");
   const std::string key = text("{} {}", world.config().seed, login);
   const auto known = hashed_logins_.find(key);
   if (known != hashed_logins_.end()) out.arguments.set("--user", known->second);
-  const auto hidden = lang::without_passwords(out, world);
+  const auto hidden = script::without_passwords(out, world);
   if (!hidden) return std::nullopt;
-  out = get<lang::PlainCommand>(*hidden);
+  out = get<script::PlainCommand>(*hidden);
   if (out.arguments.text("--user") != login) hashed_logins_[key] = out.arguments.text("--user");
   return out;
 }

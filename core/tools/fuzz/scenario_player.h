@@ -37,9 +37,9 @@ class ScenarioPlayer {
   bool play_steps(CheckedRun& run, ScenarioLine& line);
   bool play_command(CheckedRun& run, ScenarioLine& line);
   bool play_repeated(CheckedRun& run, ScenarioLine& line, const std::string& command);
-  bool play_request(CheckedRun& run, ScenarioLine& line, const lang::PlainCommand& command);
+  bool play_request(CheckedRun& run, ScenarioLine& line, const script::PlainCommand& command);
   bool await_response(CheckedRun& run, const sim::Submit& submit, Nanos limit);
-  std::optional<lang::PlainCommand> parsed(const std::string& command, const sim::World& world);
+  std::optional<script::PlainCommand> parsed(const std::string& command, const sim::World& world);
 
   std::uint64_t work_ = 0;
   std::uint64_t storms_ = 0;

@@ -16,7 +16,7 @@ namespace {
 
 // Leaves out the seed and the release if they are the defaults.
 std::string short_cluster_line(const sim::WorldConfig& config) {
-  std::string line = lang::cluster_line(config);
+  std::string line = script::cluster_line(config);
   const auto leave_out = [&](const std::string& flag) {
     const std::size_t at = (line + " ").find(flag + " ");
     if (at != std::string::npos) line.erase(at, flag.size());
@@ -33,8 +33,8 @@ std::vector<std::string> expectations_of(const FuzzFind& find) {
   const auto& [invariant, sentence] = find.violation;
   if (invariant == kOwnInvariant) {
     std::string out;
-    for (const lang::Expression& own : find.invariants.own) {
-      out += text("{}not ({})", out.empty() ? "expect " : " or ", lang::to_text(own));
+    for (const script::Expression& own : find.invariants.own) {
+      out += text("{}not ({})", out.empty() ? "expect " : " or ", script::to_text(own));
     }
     return {out + "\n"};
   }
@@ -53,7 +53,7 @@ std::vector<std::string> expectations_of(const FuzzFind& find) {
 std::string roles_text(const sim::World& world) {
   if (world.member_count() == 1) return {};
   std::string out;
-  const std::uint32_t leader = lang::leader_number(world);
+  const std::uint32_t leader = script::leader_number(world);
   for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
     const bool is_up = world.member(no).up();
     if (is_up && no != leader) continue;
@@ -64,10 +64,10 @@ std::string roles_text(const sim::World& world) {
 
 // Returns the world at the end, or nothing if a command fails.
 std::optional<sim::World> world_after(const std::string& words, const FuzzFind& find) {
-  const auto script = lang::read_script("", words);
+  const auto script = script::read_script("", words);
   if (!script) return std::nullopt;
   struct Guarded {
-    lang::Interpreter console;
+    script::Interpreter console;
     std::uint64_t most_steps;
   } guarded{{}, 2 * find.steps + 20'000};
   guarded.console.set_programs(find.invariants.programs);
@@ -78,8 +78,8 @@ std::optional<sim::World> world_after(const std::string& words, const FuzzFind& 
         return console.world().steps() < most_steps;
       },
       &guarded);
-  for (const lang::ScriptBlock& block : script->blocks) {
-    for (const lang::Command& command : block.commands) {
+  for (const script::ScriptBlock& block : script->blocks) {
+    for (const script::Command& command : block.commands) {
       if (guarded.console.execute(command).error) return std::nullopt;
     }
   }
@@ -118,7 +118,7 @@ WrittenScript write_script(const FuzzFind& find) {
       const std::string body = text("{}\n{}{}", cluster_line, lines_text(lines), expectation);
       const auto world = world_after(body, find);
       if (!world) continue;
-      std::string head = text("# {}: {}\n", invariant, checks::with_member_names(sentence, *world));
+      std::string head = text("# {}: {}\n", invariant, invariants::with_member_names(sentence, *world));
       const std::string roles = roles_text(*world);
       if (!roles.empty()) head += text("# At the end {}.\n", roles);
       return {head + body, lines.size(), find.steps, true};

@@ -96,7 +96,7 @@ class Shrinker {
     CheckedRun run = same == 0 ? CheckedRun(config, best_.invariants) : checkpoints_[same];
     MemberRenaming renaming;
     for (std::size_t at = same; at < candidate.size() && !run.found() && goes_on(); ++at) {
-      const std::uint32_t leader = lang::leader_number(run.world());
+      const std::uint32_t leader = script::leader_number(run.world());
       out.has_other_leader = renaming.follow(candidate[at], leader) || out.has_other_leader;
       ScenarioLine line = renames ? renaming.renamed(candidate[at]) : candidate[at];
       // Without the line that waited for a leader, a request has to wait for one itself.

@@ -40,7 +40,7 @@ bool is_in_flight(const sim::World& world, const WaitCondition& message) {
         server::member_address(message.member), server::member_address(message.peer), kind});
     if (channel == nullptr) continue;
     for (const sim::InFlight& one : channel->queue) {
-      if (lang::has_type(one.payload, message.name)) return true;
+      if (script::has_type(one.payload, message.name)) return true;
     }
   }
   return false;
@@ -135,7 +135,7 @@ class MomentCollector {
 }  // namespace
 
 WaitTest::WaitTest(WaitCondition condition, const sim::World& start)
-    : condition_(std::move(condition)), leader_(lang::leader_number(start)) {
+    : condition_(std::move(condition)), leader_(script::leader_number(start)) {
   const WaitKind kind = condition_.kind;
   is_possible_ = std::max(condition_.member, condition_.peer) <= start.member_count() &&
                  (condition_.member == 0 || start.member(condition_.member).up());
@@ -155,9 +155,9 @@ bool WaitTest::is_met(const sim::World& world) const {
     case WaitKind::None: return true;
     case WaitKind::Time:
     case WaitKind::Steps: return false;
-    case WaitKind::Settled: return lang::is_settled(world);
+    case WaitKind::Settled: return script::is_settled(world);
     case WaitKind::Elected:
-      return gauge_of(world, lang::leader_number(world), WaitKind::Term) > before_;
+      return gauge_of(world, script::leader_number(world), WaitKind::Term) > before_;
     case WaitKind::Message: return is_in_flight(world, condition_);
     case WaitKind::Point: return is_next_at(world, condition_.member, point_);
     case WaitKind::Candidate:
@@ -171,18 +171,18 @@ bool WaitTest::is_met(const sim::World& world) const {
 
 std::string WaitTest::text_at(const sim::World& world, Nanos limit) const {
   const auto& [kind, member, peer, name, count] = condition_;
-  if (kind == WaitKind::Time) return "run " + lang::duration_text(limit);
+  if (kind == WaitKind::Time) return "run " + script::duration_text(limit);
   if (kind == WaitKind::Steps) return text("step {}", count);
   if (kind == WaitKind::Settled) return "settle";
   std::string condition = text("n{}.{} > {}", member, gauge_name(kind), before_);
   if (kind == WaitKind::Candidate) condition = text("n{}.role == candidate", member);
   if (kind == WaitKind::Message) condition = text("messages(n{}->n{}, {}) > 0", member, peer, name);
   if (kind == WaitKind::Elected) {
-    const std::uint32_t leader = lang::leader_number(world);
+    const std::uint32_t leader = script::leader_number(world);
     condition = text("leader == n{}", leader);
     if (leader == leader_) condition += text(" and n{}.term > {}", leader, before_);
   }
-  return text("until {} within {}", condition, lang::duration_text(limit));
+  return text("until {} within {}", condition, script::duration_text(limit));
 }
 
 std::vector<UpcomingMoment> upcoming_moments(sim::World world, Nanos horizon, std::uint64_t& work) {

@@ -15,7 +15,7 @@
 #include "platform/file_descriptor.h"
 #include "platform/files.h"
 
-namespace orrery::lab {
+namespace orrery::importer {
 namespace {
 
 // A backup may have a folder for the day, one for the host, and the host's own /var/lib/etcd.
@@ -218,4 +218,4 @@ Result<MemberPlaces> places_of(const std::vector<std::string>& paths,
   return out;
 }
 
-}  // namespace orrery::lab
+}  // namespace orrery::importer

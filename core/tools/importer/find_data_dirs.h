@@ -12,7 +12,7 @@
 #include "base/result.h"
 #include "platform/temp_directory.h"
 
-namespace orrery::lab {
+namespace orrery::importer {
 
 struct MemberPlace {
   std::string path = {};   // a data directory, or a database's file
@@ -45,4 +45,4 @@ bool holds_members(const std::string& path);
 Result<MemberPlaces> places_of(const std::vector<std::string>& paths,
                                const ProgressCallback& progress_callback);
 
-}  // namespace orrery::lab
+}  // namespace orrery::importer

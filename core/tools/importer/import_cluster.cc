@@ -15,21 +15,21 @@
 #include "tools/importer/import_report.h"
 #include "tools/robustness/report_text.h"
 
-namespace orrery::lab {
+namespace orrery::importer {
 namespace {
 
 constexpr std::size_t kMostMembers = 9;
 
 // The store alone: it becomes a cluster of one.
 // Restoring rewrites the freelist and the meta pages, so `original` receives the faults of the file as it was.
-Result<disk::Disk> disk_of_store(const MemberPlace& place, datadir::StoreScan& original) {
+Result<disk::Disk> disk_of_store(const MemberPlace& place, diagnose::StoreScan& original) {
   std::string path = place.path;
   for (const char* const inner : {"/member/snap/db", "/snap/db"}) {
     if (!place.is_database && platform::file_exists(place.path + inner)) path = place.path + inner;
   }
   const auto bytes = platform::read_file(path, platform::kMostStored);
   if (!bytes) return fail(bytes.error());
-  original = datadir::scan_pages(datadir::checked_db(*bytes, false).value_or(BytesView()));
+  original = diagnose::scan_pages(datadir::checked_db(*bytes, false).value_or(BytesView()));
   datadir::RestoreOptions options;
   options.name = "n1";
   options.cluster = {{.name = "n1", .url = "http://127.0.0.1:2380"}};
@@ -44,7 +44,7 @@ bool is_read_whole(const MemberPlace& place) {
   return place.is_database || place.lacks_log;
 }
 
-const datadir::MemberInfo* self_of(const datadir::DirectoryScan& directory_scan) {
+const datadir::MemberInfo* self_of(const diagnose::DirectoryScan& directory_scan) {
   const auto& members = directory_scan.identity.members;
   const auto found =
       std::ranges::find(members, directory_scan.identity.node, &datadir::MemberInfo::id);
@@ -91,40 +91,40 @@ sim::WorldConfig config_of(const std::vector<FoundMember>& members) {
 }
 
 std::string said_size(std::uint64_t bytes) {
-  return lang::size_text(static_cast<std::int64_t>(bytes));
+  return script::size_text(static_cast<std::int64_t>(bytes));
 }
 
 // Omits `folder` from the paths.
 std::string table_of(const std::vector<FoundMember>& members, std::string_view folder = {}) {
-  std::vector<lang::TableRow> rows;
+  std::vector<script::TableRow> rows;
   for (const FoundMember& one : members) {
-    const datadir::StoreScan& store = one.directory_scan.store;
-    const datadir::LogScan& log = one.directory_scan.log;
+    const diagnose::StoreScan& store = one.directory_scan.store;
+    const diagnose::LogScan& log = one.directory_scan.log;
     rows.push_back({one.directory_scan.name, one.path.substr(folder.size()), own_name(one),
                     store.is_readable ? std::to_string(store.revision) : "?",
                     store.is_readable ? std::to_string(store.applied.value()) : "?",
                     std::to_string(log.last.value()), std::to_string(log.last_term.value()),
                     std::to_string(store.auth_revision), said_size(store.bytes)});
   }
-  return lang::table_text({"member", "path", "name", "revision", "applied", "last entry", "term",
+  return script::table_text({"member", "path", "name", "revision", "applied", "last entry", "term",
                            "auth revision", "db size"},
                           rows);
 }
 
-std::string keys_text(const datadir::KeyTable& keys) {
+std::string keys_text(const diagnose::KeyTable& keys) {
   std::string out;
   if (keys.differing > 0) {
-    std::vector<lang::TableRow> rows;
-    for (const datadir::KeyRow& one : keys.rows) {
-      lang::TableRow row{quoted(one.key)};
+    std::vector<script::TableRow> rows;
+    for (const diagnose::KeyRow& one : keys.rows) {
+      script::TableRow row{quoted(one.key)};
       row.insert(row.end(), one.cells.begin(), one.cells.end());
       rows.push_back(std::move(row));
     }
-    lang::TableRow heads{"key"};
+    script::TableRow heads{"key"};
     heads.insert(heads.end(), keys.members.begin(), keys.members.end());
     const bool is_all = rows.size() == keys.differing;
     out = text("Keys that differ: {}{}\n{}", keys.differing,
-               is_all ? "" : text("; the first {}", rows.size()), lang::table_text(heads, rows));
+               is_all ? "" : text("; the first {}", rows.size()), script::table_text(heads, rows));
   }
   if (keys.rewritten == 0) return out;
   return out + text("{} key{} the same value, written at another revision or with another lease\n",
@@ -133,13 +133,13 @@ std::string keys_text(const datadir::KeyTable& keys) {
 
 Result<FoundMember> read_member(const MemberPlace& place,
                                 const ProgressCallback& progress_callback) {
-  datadir::StoreScan original;
+  diagnose::StoreScan original;
   auto disk = is_read_whole(place) ? disk_of_store(place, original)
                                    : platform::read_dir(place.path, platform::Kept::InCopies,
                                                         progress_callback, place.log);
   if (!disk) return fail(disk.error());
   FoundMember out{.path = place.shown, .disk = std::move(*disk), .directory_scan = {}};
-  out.directory_scan = datadir::directory_scan("", out.disk);
+  out.directory_scan = diagnose::directory_scan("", out.disk);
   out.directory_scan.path = place.shown;
   if (original.faults > 0) {
     out.directory_scan.store.faults = original.faults;
@@ -156,7 +156,7 @@ Result<void> are_few(const std::vector<MemberPlace>& members) {
                    members.size(), kMostMembers));
 }
 
-datadir::ScanFinding lacks_log(const MemberPlace& place) {
+diagnose::ScanFinding lacks_log(const MemberPlace& place) {
   return {.words = place.shown + " has no log",
           .why = text("{} has no log (member/wal), so only its store is loaded. If etcd ran with "
                       "--wal-dir, open that folder too.",
@@ -190,7 +190,7 @@ Result<void> fits_into_memory(const std::vector<MemberPlace>& members, std::uint
                       "no room for them, so set TMPDIR to a disk with more free space"));
 }
 
-std::uint64_t revisions_in(const datadir::StoreScan& store) {
+std::uint64_t revisions_in(const diagnose::StoreScan& store) {
   std::uint64_t out = 0;
   const auto& root = store.file.root_of(backend::Bucket::Key);
   if (!root) return out;
@@ -209,8 +209,8 @@ Result<void> index_fits(const std::vector<FoundMember>& members, std::uint64_t f
                    revisions, said_size(revisions * kBytesOfOne), said_size(free_memory)));
 }
 
-std::vector<datadir::DirectoryScan> scans_of(const std::vector<FoundMember>& members) {
-  std::vector<datadir::DirectoryScan> out;
+std::vector<diagnose::DirectoryScan> scans_of(const std::vector<FoundMember>& members) {
+  std::vector<diagnose::DirectoryScan> out;
   out.reserve(members.size());
   for (const FoundMember& one : members) out.push_back(one.directory_scan);
   return out;
@@ -229,7 +229,7 @@ Result<FoundCluster> diagnose_members(const std::vector<MemberPlace>& places,
   }
   if (const auto fits = index_fits(out.members, free_memory); !fits) return fail(fits.error());
   put_in_order(out.members);
-  out.account = datadir::account_of(scans_of(out.members));
+  out.account = diagnose::account_of(scans_of(out.members));
   for (const MemberPlace& place : places) {
     if (place.lacks_log) out.account.findings.push_back(lacks_log(place));
   }
@@ -311,15 +311,15 @@ Result<FoundCluster> find_members(const std::vector<std::string>& paths,
 }
 
 std::string to_text(const FoundCluster& found) {
-  const datadir::Account& account = found.account;
+  const diagnose::Account& account = found.account;
   std::string out = found.report ? robustness::to_text(*found.report) : std::string();
   if (found.members.empty() && account.findings.empty()) return out;
   out += (found.report ? "Data directories: " : "") + account.headline + "\n";
-  for (const datadir::ScanFinding& one : account.findings) {
+  for (const diagnose::ScanFinding& one : account.findings) {
     const bool is_only = account.findings.size() == 1;
     out += is_only ? text("  {}\n", one.why) : text("  {}. {}\n", one.words, one.why);
   }
-  return out + keys_text(account.keys) + datadir::to_text(account.advice) + found.table;
+  return out + keys_text(account.keys) + diagnose::to_text(account.advice) + found.table;
 }
 
-}  // namespace orrery::lab
+}  // namespace orrery::importer

@@ -16,17 +16,17 @@
 #include "tools/importer/find_data_dirs.h"
 #include "tools/robustness/report_check.h"
 
-namespace orrery::lab {
+namespace orrery::importer {
 
 struct FoundMember {
   std::string path = {};
   disk::Disk disk = {};
-  datadir::DirectoryScan directory_scan = {};
+  diagnose::DirectoryScan directory_scan = {};
 };
 
 struct FoundCluster {
   std::vector<FoundMember> members = {};  // n1 first; only those that can be started, or tried
-  datadir::Account account = {};
+  diagnose::Account account = {};
   std::string table = {};    // one row per directory
   std::string refusal = {};  // why they can't be started beside each other; empty = they can
   sim::WorldConfig config = {};
@@ -52,4 +52,4 @@ Result<FoundCluster> read_report(const ReportPlace& place,
 // All of it as text: the headline, the story, the keys, what to do, the table.
 std::string to_text(const FoundCluster& found);
 
-}  // namespace orrery::lab
+}  // namespace orrery::importer

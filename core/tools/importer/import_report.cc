@@ -8,7 +8,7 @@
 #include "script/language/text/encoding.h"
 #include "tools/robustness/client_files.h"
 
-namespace orrery::lab {
+namespace orrery::importer {
 namespace {
 
 // Returns nothing for a file that is absent, which is normal, or unreadable, which is added to `unread`.
@@ -17,7 +17,7 @@ std::optional<std::string> client_file(const ReportPlace& place, const std::stri
   const std::string path = text("{}/{}", place.path, name);
   if (!platform::file_exists(path)) return std::nullopt;
   const auto bytes = platform::read_file(path);
-  if (bytes) return lang::utf8_text(*bytes);
+  if (bytes) return script::utf8_text(*bytes);
   unread.push_back(text("{} ({})", name, bytes.error().detail));
   return std::nullopt;
 }
@@ -45,4 +45,4 @@ Result<robustness::RecordedHistory> read_clients(const ReportPlace& place,
   return out;
 }
 
-}  // namespace orrery::lab
+}  // namespace orrery::importer

@@ -6,10 +6,10 @@
 #include "tools/importer/find_data_dirs.h"
 #include "tools/robustness/recorded_history.h"
 
-namespace orrery::lab {
+namespace orrery::importer {
 
 // A file that cannot be read is noted in the history. Fails only with Budget, if it is canceled.
 Result<robustness::RecordedHistory> read_clients(const ReportPlace& place,
                                                  const ProgressCallback& progress_callback);
 
-}  // namespace orrery::lab
+}  // namespace orrery::importer

@@ -10,10 +10,10 @@
 #include "script/language/command.h"
 #include "script/language/shell/shell_operators.h"
 
-namespace orrery::lab {
+namespace orrery::importer {
 namespace {
 
-bool is_load(const lang::RecordedCommand& command) {
+bool is_load(const script::RecordedCommand& command) {
   return command.text.starts_with("load n") && !command.actions.empty();
 }
 
@@ -32,8 +32,8 @@ std::vector<sim::Install> installs_of(const sim::Timeline& timeline) {
 
 Result<void> write_script(const sim::Timeline& timeline, const std::string& file,
                           const ProgressCallback& progress_callback) {
-  const std::vector<lang::RecordedCommand> commands =
-      lang::record(timeline, progress_callback).commands;
+  const std::vector<script::RecordedCommand> commands =
+      script::record(timeline, progress_callback).commands;
   if (!progress_callback.lasts(0, 0))
     return fail(Errc::Budget, text("{}: saving the run as a script was canceled", file));
   std::vector<sim::Install> installs = installs_of(timeline);
@@ -60,17 +60,17 @@ Result<void> write_script(const sim::Timeline& timeline, const std::string& file
   while (opened < commands.size() && opened < installs.size() && is_load(commands[opened]))
     ++opened;
   std::string out;
-  for (std::size_t i = 0; i < opened; ++i) out += " " + lang::word_text(folders[i]);
-  out = opened == 0 ? lang::cluster_line(timeline.config()) + "\n\n" : text("open{}\n\n", out);
+  for (std::size_t i = 0; i < opened; ++i) out += " " + script::word_text(folders[i]);
+  out = opened == 0 ? script::cluster_line(timeline.config()) + "\n\n" : text("open{}\n\n", out);
   std::size_t next = opened;
   for (std::size_t i = opened; i < commands.size(); ++i) {
     const bool is_another = is_load(commands[i]) && next < installs.size();
-    out += is_another ? text("load n{} {}", installs[next].member, lang::word_text(folders[next]))
-                      : lang::with_shell_syntax_quoted(commands[i].text);
+    out += is_another ? text("load n{} {}", installs[next].member, script::word_text(folders[next]))
+                      : script::with_shell_syntax_quoted(commands[i].text);
     out += "\n";
     if (is_another) ++next;
   }
   return platform::write_file(file, out, {.is_private = !installs.empty()});
 }
 
-}  // namespace orrery::lab
+}  // namespace orrery::importer

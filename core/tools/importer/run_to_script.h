@@ -9,7 +9,7 @@
 #include "base/result.h"
 #include "sim/timeline.h"
 
-namespace orrery::lab {
+namespace orrery::importer {
 
 // Returns the actions of the current branch that install a disk.
 std::vector<sim::Install> installs_of(const sim::Timeline& timeline);
@@ -18,4 +18,4 @@ std::vector<sim::Install> installs_of(const sim::Timeline& timeline);
 Result<void> write_script(const sim::Timeline& timeline, const std::string& file,
                           const ProgressCallback& progress_callback = {});
 
-}  // namespace orrery::lab
+}  // namespace orrery::importer

@@ -7,7 +7,7 @@
 #include "base/text.h"
 #include "tools/linearizability/order_search.h"
 
-namespace orrery::checks {
+namespace orrery::linearizability {
 namespace {
 
 constexpr std::size_t kMostViolations = 5;
@@ -252,4 +252,4 @@ std::string to_text(const OrderViolation& order_violation) {
   return text("{}: {}", to_text(order_violation.operation), reason_text(order_violation));
 }
 
-}  // namespace orrery::checks
+}  // namespace orrery::linearizability

@@ -14,7 +14,7 @@
 
 #include "tools/linearizability/history.h"
 
-namespace orrery::checks {
+namespace orrery::linearizability {
 
 // The limits of the search. go_on is called every few thousand attempts, so the caller can enforce a time limit
 // there.
@@ -71,4 +71,4 @@ std::string reason_text(const OrderViolation& order_violation);
 // "process 3 reads 4 (lines 12 to 15): only 1 or 2 could have been there"
 std::string to_text(const OrderViolation& order_violation);
 
-}  // namespace orrery::checks
+}  // namespace orrery::linearizability

@@ -7,7 +7,7 @@
 #include "base/text.h"
 #include "base/utf8.h"
 
-namespace orrery::checks {
+namespace orrery::linearizability {
 namespace {
 
 // Deeper than any history; a text of a million brackets must not use up the stack.
@@ -237,4 +237,4 @@ std::string to_text(const Edn& value) {
   return (value.kind == Kind::Set ? "#{" : "{") + joined(parts, " ") + "}";
 }
 
-}  // namespace orrery::checks
+}  // namespace orrery::linearizability

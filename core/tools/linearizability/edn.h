@@ -12,7 +12,7 @@
 
 #include "base/result.h"
 
-namespace orrery::checks {
+namespace orrery::linearizability {
 
 struct Edn {
   enum class Kind : std::uint8_t { Nil, Word, Text, Keyword, List, Set, Map };
@@ -67,4 +67,4 @@ class EdnReader {
 // Formats a value canonically, with sets and maps sorted.
 std::string to_text(const Edn& value);
 
-}  // namespace orrery::checks
+}  // namespace orrery::linearizability

@@ -9,7 +9,7 @@
 #include "base/text.h"
 #include "tools/linearizability/porcupine.h"
 
-namespace orrery::checks {
+namespace orrery::linearizability {
 namespace {
 
 constexpr std::string_view kBlanks = " \t\r";
@@ -205,4 +205,4 @@ Result<std::optional<ClientEvent>> EventReader::read_next() {
   return with_line(std::move(out));
 }
 
-}  // namespace orrery::checks
+}  // namespace orrery::linearizability

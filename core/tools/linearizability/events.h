@@ -15,7 +15,7 @@
 #include "base/result.h"
 #include "tools/linearizability/edn.h"
 
-namespace orrery::checks {
+namespace orrery::linearizability {
 
 struct ClientEvent {
   enum class Type : std::uint8_t { Invoke, Ok, Fail, Info };
@@ -59,4 +59,4 @@ class EventReader {
   std::set<std::string> ignored_fields_;
 };
 
-}  // namespace orrery::checks
+}  // namespace orrery::linearizability

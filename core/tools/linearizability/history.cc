@@ -9,7 +9,7 @@
 #include "tools/linearizability/events.h"
 #include "tools/linearizability/value_types.h"
 
-namespace orrery::checks {
+namespace orrery::linearizability {
 namespace {
 
 using Kind = Operation::Kind;
@@ -320,4 +320,4 @@ std::string to_text(const Operation& one) {
   return text("{}{} {} ({})", is_run ? "c" : "process ", one.process, what_text(one), place);
 }
 
-}  // namespace orrery::checks
+}  // namespace orrery::linearizability

@@ -14,7 +14,7 @@
 
 #include "base/result.h"
 
-namespace orrery::checks {
+namespace orrery::linearizability {
 
 inline constexpr char kItem = '\x1f';
 
@@ -66,4 +66,4 @@ std::string what_text(const Operation& operation);
 // "process 3 reads 4 (lines 12 to 15)"; of a run "c101 reads 4 (steps 812 to 840)"
 std::string to_text(const Operation& operation);
 
-}  // namespace orrery::checks
+}  // namespace orrery::linearizability

@@ -8,7 +8,7 @@
 
 #include "base/digest.h"
 
-namespace orrery::checks {
+namespace orrery::linearizability {
 namespace {
 
 using Kind = Operation::Kind;
@@ -301,4 +301,4 @@ std::optional<HeldValue> OrderSearch::met(std::size_t operation) const {
   return values_.text_of(there_[key]);
 }
 
-}  // namespace orrery::checks
+}  // namespace orrery::linearizability

@@ -14,7 +14,7 @@
 #include "tools/linearizability/values.h"
 #include "tools/linearizability/visited_states.h"
 
-namespace orrery::checks {
+namespace orrery::linearizability {
 
 // Overrides the recorded result of one operation.
 struct Reading {
@@ -99,4 +99,4 @@ class OrderSearch {
   std::size_t returns_left_ = 0;
 };
 
-}  // namespace orrery::checks
+}  // namespace orrery::linearizability

@@ -9,7 +9,7 @@
 #include "base/strings/split.h"
 #include "base/text.h"
 
-namespace orrery::checks {
+namespace orrery::linearizability {
 namespace {
 
 const Edn& field_of(const Edn& map, std::string_view name) {
@@ -165,4 +165,4 @@ Result<void> append_porcupine_events(std::vector<TimedEvent>& all, const Edn& op
   return {};
 }
 
-}  // namespace orrery::checks
+}  // namespace orrery::linearizability

@@ -11,7 +11,7 @@
 #include "tools/linearizability/edn.h"
 #include "tools/linearizability/events.h"
 
-namespace orrery::checks {
+namespace orrery::linearizability {
 
 struct TimedEvent {
   std::int64_t time = 0;
@@ -23,4 +23,4 @@ bool is_porcupine_operation(const Edn& form);
 // Appends the operation's call and, if it has one, its return. Errors: a field that is unknown or of the wrong type.
 Result<void> append_porcupine_events(std::vector<TimedEvent>& all, const Edn& operation);
 
-}  // namespace orrery::checks
+}  // namespace orrery::linearizability

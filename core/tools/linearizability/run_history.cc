@@ -10,7 +10,7 @@
 #include "proto/rpc/rpc.h"
 #include "sim/world_lookups.h"
 
-namespace orrery::checks {
+namespace orrery::linearizability {
 namespace {
 
 using Kind = Operation::Kind;
@@ -208,4 +208,4 @@ History history_of(const sim::Timeline& timeline, const ProgressCallback& progre
   return std::move(listener).finish();
 }
 
-}  // namespace orrery::checks
+}  // namespace orrery::linearizability

@@ -8,8 +8,8 @@
 #include "sim/timeline.h"
 #include "tools/linearizability/history.h"
 
-namespace orrery::checks {
+namespace orrery::linearizability {
 
 History history_of(const sim::Timeline& timeline, const ProgressCallback& progress_callback = {});
 
-}  // namespace orrery::checks
+}  // namespace orrery::linearizability

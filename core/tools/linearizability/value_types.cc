@@ -4,7 +4,7 @@
 
 #include "base/strings/split.h"
 
-namespace orrery::checks {
+namespace orrery::linearizability {
 namespace {
 
 using Form = Edn::Kind;
@@ -104,4 +104,4 @@ HistoryShape ShapeFinder::shape() const {
   return out;
 }
 
-}  // namespace orrery::checks
+}  // namespace orrery::linearizability

@@ -12,7 +12,7 @@
 
 #include "tools/linearizability/events.h"
 
-namespace orrery::checks {
+namespace orrery::linearizability {
 
 struct HistoryShape {
   bool has_keys = false;
@@ -59,4 +59,4 @@ class ShapeFinder {
   bool has_list_appends_ = false;
 };
 
-}  // namespace orrery::checks
+}  // namespace orrery::linearizability

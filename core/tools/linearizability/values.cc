@@ -1,6 +1,6 @@
 #include "tools/linearizability/values.h"
 
-namespace orrery::checks {
+namespace orrery::linearizability {
 
 std::size_t HistoryValues::number(const One& one) {
   const auto [at, is_new] = numbers_.emplace(one, all_.size());
@@ -46,4 +46,4 @@ HeldValue HistoryValues::text_of(std::size_t number) const {
   return out;
 }
 
-}  // namespace orrery::checks
+}  // namespace orrery::linearizability

@@ -11,7 +11,7 @@
 #include <string_view>
 #include <vector>
 
-namespace orrery::checks {
+namespace orrery::linearizability {
 
 using HeldValue = std::optional<std::string>;
 
@@ -46,4 +46,4 @@ class HistoryValues {
   std::map<One, std::size_t> numbers_;
 };
 
-}  // namespace orrery::checks
+}  // namespace orrery::linearizability

@@ -7,7 +7,7 @@
 #include <utility>
 #include <vector>
 
-namespace orrery::checks {
+namespace orrery::linearizability {
 
 struct Print {
   std::uint64_t a = 0;
@@ -59,4 +59,4 @@ class Tried {
   std::size_t size_ = 0;
 };
 
-}  // namespace orrery::checks
+}  // namespace orrery::linearizability

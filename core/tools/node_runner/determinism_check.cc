@@ -6,7 +6,7 @@
 #include "base/json_string.h"
 #include "base/text.h"
 
-namespace orrery::programs {
+namespace orrery::node_runner {
 namespace {
 
 bool is_send(const Json& effect) {
@@ -107,4 +107,4 @@ std::string difference(const std::string& before, const std::string& now) {
   return {};
 }
 
-}  // namespace orrery::programs
+}  // namespace orrery::node_runner

@@ -13,7 +13,7 @@
 #include "server/external_node_state.h"
 #include "tools/node_runner/determinism_check.h"
 
-namespace orrery::programs {
+namespace orrery::node_runner {
 namespace {
 
 using platform::Coprocess;
@@ -173,4 +173,4 @@ Result<sim::Reply> NodeProcessPool::Players::answer(const sim::World& world, std
   return reply;
 }
 
-}  // namespace orrery::programs
+}  // namespace orrery::node_runner

@@ -11,7 +11,7 @@
 
 #include "sim/external_node_interface.h"
 
-namespace orrery::programs {
+namespace orrery::node_runner {
 
 // "python3 'my node.py'" as a shell takes it apart, without anything else that a shell does.
 std::vector<std::string> words_of(const std::string& program);
@@ -29,4 +29,4 @@ class NodeProcessPool {
   std::shared_ptr<Players> players_;  // copies share them
 };
 
-}  // namespace orrery::programs
+}  // namespace orrery::node_runner

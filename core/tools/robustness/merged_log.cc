@@ -17,7 +17,7 @@
 namespace orrery::robustness {
 namespace {
 
-using datadir::DirectoryScan;
+using diagnose::DirectoryScan;
 
 // Returns nothing for an operation that the tests never send, and that the model therefore lacks.
 template <class Request>
@@ -107,7 +107,7 @@ std::map<Index, raftpb::Entry> best_entries(std::span<const DirectoryScan> membe
   std::map<Index, Rank> ranks;
   std::map<Index, raftpb::Entry> out;
   for (const DirectoryScan& one : members) {
-    for (raftpb::Entry& entry : datadir::entries_between(one.disk, Index(1), last)) {
+    for (raftpb::Entry& entry : diagnose::entries_between(one.disk, Index(1), last)) {
       const Index at = entry.index;
       const bool is_current = one.log.first != Index(0) && at >= one.log.first;
       const Rank rank{is_current && at <= committed(one), is_current,
@@ -171,7 +171,7 @@ void replay(const std::map<Index, raftpb::Entry>& entries, Index last, MergedLog
     }
     if (entry.type != raftpb::EntryType::Normal && term > Term(1)) {
       out.milestones.push_back(
-          {.entry = at, .revision = out.revision, .words = datadir::words_of(entry)});
+          {.entry = at, .revision = out.revision, .words = diagnose::words_of(entry)});
     }
     for (std::string& put : puts_of(*request)) out.puts.insert(std::move(put));
     if (request->kind != RecordedRequest::Kind::Txn) out.others.insert(other_identity(*request));

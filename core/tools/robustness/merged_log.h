@@ -47,6 +47,6 @@ std::vector<std::string> puts_of(const RecordedRequest& request);
 std::string other_identity(const RecordedRequest& request);
 
 // requires: the members belong to one cluster
-MergedLog merge_logs(std::span<const datadir::DirectoryScan> members);
+MergedLog merge_logs(std::span<const diagnose::DirectoryScan> members);
 
 }  // namespace orrery::robustness

@@ -116,11 +116,11 @@ ReportCheck check_durable(const RecordedHistory& history, const MergedLog& log) 
 
 // The tests copy the directories of members that are running or were just killed, so a member that is behind or has a
 // half-written record is normal.
-ReportCheck check_directories(std::span<const datadir::DirectoryScan> members,
-                              const datadir::Account& diagnosis) {
+ReportCheck check_directories(std::span<const diagnose::DirectoryScan> members,
+                              const diagnose::Account& diagnosis) {
   ReportCheck out{.name = "data directories", .outcome = CheckOutcome::Incomplete};
   const auto serious =
-      std::ranges::find(diagnosis.findings, false, &datadir::ScanFinding::is_harmless);
+      std::ranges::find(diagnosis.findings, false, &diagnose::ScanFinding::is_harmless);
   if (serious != diagnosis.findings.end()) {
     out.outcome = CheckOutcome::Violated;
     out.failure = out.detail = serious->words;
@@ -140,7 +140,7 @@ ReportCheck check_directories(std::span<const datadir::DirectoryScan> members,
 }
 
 // Replaces the IDs in responses with the names that the diagnosis uses.
-void name_members(RecordedHistory& history, std::span<const datadir::DirectoryScan> members) {
+void name_members(RecordedHistory& history, std::span<const diagnose::DirectoryScan> members) {
   std::map<std::string, std::string> names;
   for (const auto& one : members) names[text("{:x}", one.identity.node.value())] = one.name;
   for (RecordedOperation& one : history.operations) {
@@ -157,8 +157,8 @@ CheckOutcome CheckedReport::outcome() const {
 }
 
 CheckedReport check_report(std::string name, RecordedHistory history,
-                           std::span<const datadir::DirectoryScan> members,
-                           const datadir::Account& diagnosis, const LinearizationLimits& limits) {
+                           std::span<const diagnose::DirectoryScan> members,
+                           const diagnose::Account& diagnosis, const LinearizationLimits& limits) {
   std::ranges::stable_sort(history.operations, {}, &RecordedOperation::called);
   name_members(history, members);
   const MergedLog log = diagnosis.refusal

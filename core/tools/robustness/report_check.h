@@ -29,7 +29,7 @@ struct CheckedReport {
 
 // `diagnosis` is that of `members`, which may be empty.
 CheckedReport check_report(std::string name, RecordedHistory history,
-                           std::span<const datadir::DirectoryScan> members,
-                           const datadir::Account& diagnosis, const LinearizationLimits& limits);
+                           std::span<const diagnose::DirectoryScan> members,
+                           const diagnose::Account& diagnosis, const LinearizationLimits& limits);
 
 }  // namespace orrery::robustness

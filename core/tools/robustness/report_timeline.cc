@@ -93,7 +93,7 @@ void add_outages(const RecordedHistory& history, ReportTimeline& out) {
 }  // namespace
 
 ReportTimeline timeline_of(const RecordedHistory& history, const MergedLog& log,
-                           std::span<const datadir::DirectoryScan> members) {
+                           std::span<const diagnose::DirectoryScan> members) {
   ReportTimeline out{.end = end_of(history)};
   for (const LogMilestone& one : log.milestones) {
     out.events.push_back(milestone_event(history, one, out.end));
@@ -108,7 +108,7 @@ ReportTimeline timeline_of(const RecordedHistory& history, const MergedLog& log,
                                         one.error.empty() ? "" : ", which fails")});
   }
   std::ranges::stable_sort(out.events, {}, &ReportEvent::from);
-  for (const datadir::DirectoryScan& one : members) {
+  for (const diagnose::DirectoryScan& one : members) {
     const bool is_readable = one.store.is_readable;
     out.events.push_back(
         {.kind = ReportEvent::Kind::DataDirectory,

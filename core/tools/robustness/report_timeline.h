@@ -32,6 +32,6 @@ struct ReportTimeline {
 
 // requires: the operations are sorted by call
 ReportTimeline timeline_of(const RecordedHistory& history, const MergedLog& log,
-                           std::span<const datadir::DirectoryScan> members);
+                           std::span<const diagnose::DirectoryScan> members);
 
 }  // namespace orrery::robustness

@@ -7,7 +7,7 @@
 
 #include "tools/rule_catalog/rule_catalog.h"
 
-namespace orrery::rules {
+namespace orrery::rule_catalog {
 
 struct EmbeddedLine {
   SafetyRule rule = {};
@@ -22,4 +22,4 @@ struct EmbeddedScript {
 std::span<const EmbeddedLine> embedded_lines();
 std::span<const EmbeddedScript> embedded_scripts();
 
-}  // namespace orrery::rules
+}  // namespace orrery::rule_catalog

@@ -6,7 +6,7 @@
 #include "base/text.h"
 #include "tools/rule_catalog/embedded_rules.h"
 
-namespace orrery::rules {
+namespace orrery::rule_catalog {
 namespace {
 
 std::string_view script_of(SafetyRule rule) {
@@ -67,4 +67,4 @@ std::vector<StoryStep> story_of(SafetyRule rule) {
   return out;
 }
 
-}  // namespace orrery::rules
+}  // namespace orrery::rule_catalog

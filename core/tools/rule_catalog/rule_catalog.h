@@ -14,7 +14,7 @@
 #include "base/safety_rule_set.h"
 #include "compat/safety_rule_table.h"
 
-namespace orrery::rules {
+namespace orrery::rule_catalog {
 
 inline constexpr std::string_view kCounterexampleFolder = "core/tools/rule_catalog/counterexamples";
 
@@ -44,4 +44,4 @@ std::vector<StoryStep> story_of(SafetyRule rule);
 // Returns the contents of docs/safety-rules.md.
 std::string rules_page();
 
-}  // namespace orrery::rules
+}  // namespace orrery::rule_catalog

@@ -2,7 +2,7 @@
 #include "base/text.h"
 #include "tools/rule_catalog/rule_catalog.h"
 
-namespace orrery::rules {
+namespace orrery::rule_catalog {
 namespace {
 
 constexpr std::string_view kIntroduction = R"(# Safety rules
@@ -55,4 +55,4 @@ std::string rules_page() {
   return out;
 }
 
-}  // namespace orrery::rules
+}  // namespace orrery::rule_catalog

@@ -15,11 +15,11 @@
 namespace orrery::browser {
 namespace {
 
-Json breakpoints_json(const lang::Interpreter& run) {
+Json breakpoints_json(const script::Interpreter& run) {
   Json out = Json::array();
-  for (const lang::Breakpoint& one : run.breakpoints()) {
+  for (const script::Breakpoint& one : run.breakpoints()) {
     out.push_back({{"number", one.number},
-                   {"text", lang::to_text(one.trigger)},
+                   {"text", script::to_text(one.trigger)},
                    {"hits", one.hits},
                    {"stopped", std::ranges::count(run.stopped_by(), one.number) > 0}});
   }
@@ -28,7 +28,7 @@ Json breakpoints_json(const lang::Interpreter& run) {
 
 Json pins_json(const PageSession& session) {
   Json out = Json::array();
-  for (const lang::PinnedValue& one : session.interpreter().pinned_values(session.base())) {
+  for (const script::PinnedValue& one : session.interpreter().pinned_values(session.base())) {
     out.push_back({{"number", one.number},
                    {"expression", one.expression},
                    {"before", one.before},
@@ -74,16 +74,16 @@ Json panels(PageSession& session, const Json& question) {
 Json server_log(PageSession& session, const Json& question) {
   constexpr std::size_t kMostLines = 300;
   // The log replays only the steps that it has not seen, so it is kept until another run begins.
-  static lang::ServerLog log;
+  static script::ServerLog log;
   static std::uint64_t run = 0;
   if (std::exchange(run, session.runs()) != session.runs()) log = {};
   const auto lines = log.lines(session.timeline(), question.value("member", 0U));
   Json out = Json::array();
-  for (const lang::ServerLogLine& one : std::span(lines).last(std::min(kMostLines, lines.size()))) {
+  for (const script::ServerLogLine& one : std::span(lines).last(std::min(kMostLines, lines.size()))) {
     out.push_back({{"step", one.position},
-                   {"clock", lang::clock_text(one.when)},
+                   {"clock", script::clock_text(one.when)},
                    {"member", one.member},
-                   {"level", lang::to_text(one.level)},
+                   {"level", script::to_text(one.level)},
                    {"text", one.text}});
   }
   return {{"lines", std::move(out)}, {"total", lines.size()}};
@@ -91,11 +91,11 @@ Json server_log(PageSession& session, const Json& question) {
 
 Json search(PageSession& session, const Json& question) {
   constexpr std::size_t kMostMatches = 12;
-  const lang::SearchResult found =
-      lang::search_steps(session.timeline(), question.at("words").get<std::string>(), kMostMatches);
+  const script::SearchResult found =
+      script::search_steps(session.timeline(), question.at("words").get<std::string>(), kMostMatches);
   Json out = Json::array();
-  for (const lang::SearchMatch& one : found.matches) {
-    out.push_back({{"step", one.position}, {"kind", lang::to_text(one.kind)}, {"text", one.text}});
+  for (const script::SearchMatch& one : found.matches) {
+    out.push_back({{"step", one.position}, {"kind", script::to_text(one.kind)}, {"text", one.text}});
   }
   return {{"matches", std::move(out)}, {"total", found.total}};
 }

@@ -17,7 +17,7 @@ namespace {
 constexpr const char* kRecordFile = "course.json";
 
 std::string answer_given(const gui::LabState& lab) {
-  if (*lab.answer == 0) return std::string(lab::kNoAnswer);
+  if (*lab.answer == 0) return std::string(course::kNoAnswer);
   return lab.typed.empty() ? std::to_string(*lab.answer) : lab.typed;
 }
 
@@ -29,11 +29,11 @@ Json question_json(const PageSession& session) {
   const auto& asked = session.interpreter().asked();
   const bool is_revealed_since =
       asked && asked->ask.question == lab.question->question && asked->ask.is_revealed();
-  const lang::Ask& ask = is_revealed_since ? asked->ask : *lab.question;
+  const script::Ask& ask = is_revealed_since ? asked->ask : *lab.question;
   Json out{{"text", ask.question}, {"choices", ask.choices}};
   if (!lab.answer) return out;
   out["answered"] = answer_given(lab);
-  if (ask.is_revealed()) out["right"] = lang::is_right(ask, answer_given(lab));
+  if (ask.is_revealed()) out["right"] = script::is_right(ask, answer_given(lab));
   if (ask.is_revealed()) out["answer"] = ask.choices.empty() ? Json(ask.found) : Json(ask.right);
   out["why"] = ask.explanation;
   return out;
@@ -42,7 +42,7 @@ Json question_json(const PageSession& session) {
 Json parts_json(const gui::Lesson& lesson) {
   Json out = Json::array();
   for (std::size_t i = 0; i < lesson.course.parts().size(); ++i) {
-    const lab::Part& part = lesson.course.parts()[i];
+    const course::Part& part = lesson.course.parts()[i];
     out.push_back({{"name", part.name},
                    {"told", part.told},
                    {"reached", lesson.record.part(i).is_reached()},
@@ -85,9 +85,9 @@ Json grade_json(PageSession& session) {
   const auto grade = session.grade_lab();
   if (!grade) return {{"error", grade.error().detail}};
   Json parts = Json::array();
-  for (const lab::PartGrade& one : grade->parts) {
+  for (const course::PartGrade& one : grade->parts) {
     Json lost = Json::array();
-    for (const lab::LostPoint& point : one.lost) {
+    for (const course::LostPoint& point : one.lost) {
       lost.push_back({{"why", point.why}, {"step", point.step}});
     }
     parts.push_back({{"name", one.name},
@@ -99,7 +99,7 @@ Json grade_json(PageSession& session) {
 }
 
 Json open(PageSession& session, const Json& question) {
-  const auto found = lab::find_lab(question.at("lab").get<std::string>());
+  const auto found = course::find_lab(question.at("lab").get<std::string>());
   if (!found) return {{"error", found.error().detail}};
   const auto record = question.value("record", std::string());
   if (!record.empty()) page_files()[kRecordFile] = record;
@@ -112,8 +112,8 @@ Json open(PageSession& session, const Json& question) {
 void answer_question(PageSession& session, const std::string& words) {
   const auto& ask = session.lab().question;
   if (!ask) return;
-  if (words == lab::kNoAnswer || !ask->choices.empty()) {
-    session.answer_lab(lang::choice_of(*ask, words));
+  if (words == course::kNoAnswer || !ask->choices.empty()) {
+    session.answer_lab(script::choice_of(*ask, words));
   } else {
     session.answer_lab_in_words(words);
   }
@@ -144,7 +144,7 @@ Json lab_answer(PageSession& session, const Json& question) {
 
 Json labs_json() {
   Json out = Json::array();
-  for (const lab::Lab& one : lab::all_labs()) {
+  for (const course::Lab& one : course::all_labs()) {
     out.push_back({{"number", one.number}, {"name", one.name}});
   }
   return out;

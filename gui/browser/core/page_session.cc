@@ -55,8 +55,8 @@ void PageSession::report_progress(std::uint64_t done, std::uint64_t all) {
   if (page_goes_on(static_cast<double>(done), static_cast<double>(all)) == 0) stop();
 }
 
-Result<std::string> PageSession::listen(const lang::Listen& /*command*/,
-                                        lang::Interpreter& /*run*/) {
+Result<std::string> PageSession::listen(const script::Listen& /*command*/,
+                                        script::Interpreter& /*run*/) {
   return fail(Errc::WrongUse,
               "the web app cannot listen for etcd clients; use orrery-gui or orrery serve");
 }

@@ -47,8 +47,8 @@ class PageSession : public gui::Controller {
   void defer(std::function<void()> task) override { deferred_.push_back(std::move(task)); }
   void report_progress(std::uint64_t done, std::uint64_t all) override;
   // The browser is the sandbox: files exist only in the page's memory, and no program can be started.
-  orrery::lab::Capabilities capabilities() override { return orrery::lab::Capabilities::all(); }
-  Result<std::string> listen(const lang::Listen& command, lang::Interpreter& run) override;
+  orrery::course::Capabilities capabilities() override { return orrery::course::Capabilities::all(); }
+  Result<std::string> listen(const script::Listen& command, script::Interpreter& run) override;
 
   std::deque<std::function<void()>> deferred_;
   std::deque<PageLine> lines_;

@@ -134,7 +134,7 @@ std::uint64_t free_memory() {
 
 }  // namespace platform
 
-namespace programs {
+namespace node_runner {
 
 struct NodeProcessPool::Players {};
 
@@ -145,9 +145,9 @@ sim::Programs NodeProcessPool::programs() const {
   return {};
 }
 
-}  // namespace programs
+}  // namespace node_runner
 
-namespace lab {
+namespace course {
 
 bool holds_members(const std::string& /*path*/) {
   return false;
@@ -164,5 +164,5 @@ std::string to_text(const FoundCluster& /*found*/) {
   return {};
 }
 
-}  // namespace lab
+}  // namespace course
 }  // namespace orrery

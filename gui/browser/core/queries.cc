@@ -56,8 +56,8 @@ Json choices(PageSession& session, const Json& question) {
 }
 
 Json complete(PageSession& session, const Json& question) {
-  const lang::Completion found =
-      lang::complete(question.at("line").get<std::string>(), session.names());
+  const script::Completion found =
+      script::complete(question.at("line").get<std::string>(), session.names());
   return {{"begin", found.begin}, {"words", found.words}, {"hint", found.hint}};
 }
 
@@ -113,7 +113,7 @@ Json invariants(PageSession& session, const Json&) {
     if (one.state == scene::CheckLight::State::Broken && !one.invariant.empty()) {
       row["promise"] = sentence_json(narration::violated_invariant(
           {.invariant = one.invariant,
-           .sentence = checks::with_member_names(one.sentence, session.world())}));
+           .sentence = invariants::with_member_names(one.sentence, session.world())}));
     }
     out.push_back(std::move(row));
   }

@@ -50,7 +50,7 @@ Json stand_json(PageSession& session) {
   return {{"step", timeline.position()},
           {"steps", session.branch().length()},
           {"branch", gui::branch_of(timeline).name},
-          {"clock", lang::clock_text(timeline.world().now())},
+          {"clock", script::clock_text(timeline.world().now())},
           {"told", told_json(session)},
           {"lines", std::move(lines)},
           {"refused", session.complaint()}};
@@ -151,23 +151,23 @@ Json file(PageSession&, const Json& question) {
 }
 
 Json run(PageSession& session, const Json&) {
-  return {{"text", lang::to_text(lang::record(session.timeline()))},
+  return {{"text", script::to_text(script::record(session.timeline()))},
           {"digest", text("{:016x}", session.world().digest())}};
 }
 
 // Plays a whole script and checks its expectations. If "holds" is false, "why" has the reason.
 Json play(PageSession&, const Json& question) {
-  auto play = orrery::lab::Play::open(question.at("path").get<std::string>());
+  auto play = orrery::course::Play::open(question.at("path").get<std::string>());
   if (!play) return {{"error", play.error().detail}};
-  play->session().grant(orrery::lab::Capabilities::all());
+  play->session().grant(orrery::course::Capabilities::all());
   while (!play->done()) {
-    const orrery::lab::LabScene scene = play->next();
+    const orrery::course::LabScene scene = play->next();
     if (scene.outcome.error) return {{"holds", false}, {"why", scene.outcome.error->detail}};
   }
   const sim::Timeline& timeline = play->session().interpreter().timeline();
   return {{"holds", true},
           {"steps", timeline.position()},
-          {"run", lang::to_text(lang::record(timeline))}};
+          {"run", script::to_text(script::record(timeline))}};
 }
 
 constexpr std::array kActs{

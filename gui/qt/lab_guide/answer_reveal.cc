@@ -25,7 +25,7 @@ constexpr std::size_t kMostWatchedStops = 24;
 }  // namespace
 
 bool Answered::is_right() const {
-  return ask.choices.empty() ? lang::is_right(ask, typed) : answer == ask.right;
+  return ask.choices.empty() ? script::is_right(ask, typed) : answer == ask.right;
 }
 
 QString Answered::right_words() const {

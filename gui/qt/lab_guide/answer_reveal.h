@@ -16,7 +16,7 @@
 namespace orrery::gui {
 
 struct Answered {
-  lang::Ask ask;
+  script::Ask ask;
   std::uint32_t answer = 0;  // the student's choice, from 1; 0 = none
   std::string typed = {};    // the answer to a question without choices
 

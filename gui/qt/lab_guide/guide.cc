@@ -194,7 +194,7 @@ void Guide::show_review(const OpenLab& lab) {
   const bool is_done = lab.task && lab.task->state == TaskState::State::Done;
   QStringList lines;
   if (lab.is_over() || (is_done && lab.is_last_part())) {
-    for (const std::string& line : lab::review_in(lab.text.toStdString())) lines << q(line);
+    for (const std::string& line : course::review_in(lab.text.toStdString())) lines << q(line);
   }
   review_->say(lines.join(u'\n'));
   review_->setVisible(!lines.isEmpty());

@@ -11,7 +11,7 @@ namespace {
 using namespace Qt::Literals::StringLiterals;
 
 // "Lab 17: the lost delete", and the first paragraph below it on one line.
-std::pair<QString, QString> head_of(const lab::Lab& lab) {
+std::pair<QString, QString> head_of(const course::Lab& lab) {
   const QString text = q(platform::read_file(lab.text()).value_or(""));
   const QStringList parts = text.split(u"\n\n"_s);
   QString title = parts.value(0).trimmed();
@@ -49,8 +49,8 @@ LabList::LabList(Session* session, QWidget* parent)
 }
 
 void LabList::fill() {
-  labs_ = lab::all_labs();
-  for (const lab::Lab& one : labs_) {
+  labs_ = course::all_labs();
+  for (const course::Lab& one : labs_) {
     const auto [title, about] = head_of(one);
     auto* item = new QListWidgetItem(title, list_);
     item->setToolTip(about);

@@ -25,7 +25,7 @@ class LabList : public QWidget {
   void open_chosen();
 
   Session* session_;
-  std::vector<lab::Lab> labs_;  // as listed
+  std::vector<course::Lab> labs_;  // as listed
   QLabel* words_;
   QListWidget* list_;
   QPushButton* open_;

@@ -127,7 +127,7 @@ void QuestionCard::show_skip(bool is_open) {
   skip_->setVisible(is_open);
 }
 
-void QuestionCard::make_choices(const lang::Ask& ask) {
+void QuestionCard::make_choices(const script::Ask& ask) {
   discard_all(choices_);
   for (std::size_t i = 0; i < ask.choices.size(); ++i) {
     auto* one = new Choosable(theme_, static_cast<int>(i), q(ask.choices[i]), this);
@@ -138,7 +138,7 @@ void QuestionCard::make_choices(const lang::Ask& ask) {
   }
 }
 
-void QuestionCard::show_ask(const lang::Ask& ask) {
+void QuestionCard::show_ask(const script::Ask& ask) {
   words_->say(q(ask.question));
   if (asked_ != ask) {
     make_choices(ask);
@@ -158,7 +158,7 @@ void QuestionCard::refresh(const AnswerReveal& proof) {
     asked_.reset();
     return;
   }
-  const lang::Ask ask = is_proven_now ? proof.answered()->ask : *lab.question;
+  const script::Ask ask = is_proven_now ? proof.answered()->ask : *lab.question;
   const std::uint32_t taken = is_proven_now ? proof.answered()->answer : lab.answer.value_or(0);
   show_ask(ask);
   const bool is_open = lab.waits_for_answer() && !is_proven_now;
@@ -169,7 +169,7 @@ void QuestionCard::refresh(const AnswerReveal& proof) {
   show_prompts(ask, is_open, is_proven_now);
 }
 
-void QuestionCard::show_prompts(const lang::Ask& ask, bool is_open, bool is_revealing) {
+void QuestionCard::show_prompts(const script::Ask& ask, bool is_open, bool is_revealing) {
   head_->setText(is_open        ? phrase("What do you expect?")
                  : is_revealing ? phrase("Watch what happens")
                                 : phrase("Answer"));

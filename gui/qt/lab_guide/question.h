@@ -57,9 +57,9 @@ class QuestionCard : public QWidget {
   void paintEvent(QPaintEvent* event) override;
 
  private:
-  void show_ask(const lang::Ask& ask);
-  void make_choices(const lang::Ask& ask);
-  void show_prompts(const lang::Ask& ask, bool is_open, bool is_revealing);
+  void show_ask(const script::Ask& ask);
+  void make_choices(const script::Ask& ask);
+  void show_prompts(const script::Ask& ask, bool is_open, bool is_revealing);
   void show_skip(bool is_open);
 
   Session* session_;
@@ -71,7 +71,7 @@ class QuestionCard : public QWidget {
   std::vector<Choosable*> choices_;
   QLineEdit* typed_;  // where there are none
   Button* skip_;
-  std::optional<lang::Ask> asked_;  // the question shown
+  std::optional<script::Ask> asked_;  // the question shown
 };
 
 // Shows whether the answer was correct, and why.

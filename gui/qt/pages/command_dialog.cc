@@ -15,9 +15,9 @@ namespace {
 
 // Whether the request is made for its response. A write's effect is visible behind the dialog.
 bool asks_member(const QString& line) {
-  const auto command = lang::parse_command_text("", line.toStdString());
+  const auto command = script::parse_command_text("", line.toStdString());
   if (!command) return false;
-  const auto* plain = get_if<lang::PlainCommand>(&command->body);
+  const auto* plain = get_if<script::PlainCommand>(&command->body);
   if (plain == nullptr || plain->row->begin == nullptr) return false;
   const std::string_view name = plain->row->name;
   if (name == "put" || name == "del") return plain->arguments.is_on("--prev-kv");

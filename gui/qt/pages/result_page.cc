@@ -24,7 +24,7 @@ constexpr int kSignRoom = 60;
 // Shows the fraction of the points earned.
 class PointsBar : public QWidget {
  public:
-  PointsBar(const Theme* theme, const lab::Grade* grade, QWidget* parent)
+  PointsBar(const Theme* theme, const course::Grade* grade, QWidget* parent)
       : QWidget(parent), theme_(theme), grade_(grade) {
     setFixedHeight(10);
   }
@@ -42,14 +42,14 @@ class PointsBar : public QWidget {
 
  private:
   const Theme* theme_;
-  const lab::Grade* grade_;
+  const course::Grade* grade_;
 };
 
 }  // namespace
 
 // -- PartResult
 
-PartResult::PartResult(const Theme* theme, std::size_t part, const lab::PartGrade& grade,
+PartResult::PartResult(const Theme* theme, std::size_t part, const course::PartGrade& grade,
                        QWidget* parent)
     : Surface(theme, kBoard, parent),
       is_whole_(grade.points == grade.most),
@@ -65,10 +65,10 @@ PartResult::PartResult(const Theme* theme, std::size_t part, const lab::PartGrad
   column->addLayout(row);
   const QString begin =
       grade.points == 0 ? phrase("Begin this part") : phrase("Begin this part again");
-  for (const lab::LostPoint& lost : grade.lost) add_reason(part, lost, begin, column);
+  for (const course::LostPoint& lost : grade.lost) add_reason(part, lost, begin, column);
 }
 
-void PartResult::add_reason(std::size_t part, const lab::LostPoint& lost, const QString& begin,
+void PartResult::add_reason(std::size_t part, const course::LostPoint& lost, const QString& begin,
                             QVBoxLayout* column) {
   auto* why = new MarkedLabel(theme_, Face::Body, Color::Muted, this);
   why->say(q(lost.why));
@@ -148,7 +148,7 @@ void ResultPage::look() {
   headline_->setText(phrase("Grading your work"));
   discard_all(parts_);
   const auto grade = session_->grade_lab();
-  show_grade(grade.value_or(lab::Grade()));
+  show_grade(grade.value_or(course::Grade()));
   if (!grade) headline_->setText(q(grade.error().detail));
   show_code(lab);
 }
@@ -167,7 +167,7 @@ void ResultPage::show_code(const OpenLab& lab) {
   for (CodeCard* one : code_) cards_->addWidget(one);  // below the parts
 }
 
-void ResultPage::show_grade(const lab::Grade& grade) {
+void ResultPage::show_grade(const course::Grade& grade) {
   grade_ = grade;
   headline_->setText(points_words(grade.points(), grade.most()));
   for (std::size_t i = 0; i < grade.parts.size(); ++i) {

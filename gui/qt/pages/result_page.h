@@ -19,7 +19,7 @@ class PartResult : public Surface {
   Q_OBJECT
 
  public:
-  PartResult(const Theme* theme, std::size_t part, const lab::PartGrade& grade, QWidget* parent);
+  PartResult(const Theme* theme, std::size_t part, const course::PartGrade& grade, QWidget* parent);
 
   QString points() const { return points_->text(); }
   const QStringList& reasons() const { return reasons_; }
@@ -34,7 +34,7 @@ class PartResult : public Surface {
   void paintEvent(QPaintEvent* event) override;
 
  private:
-  void add_reason(std::size_t part, const lab::LostPoint& lost, const QString& begin,
+  void add_reason(std::size_t part, const course::LostPoint& lost, const QString& begin,
                   QVBoxLayout* column);
 
   bool is_whole_;
@@ -72,7 +72,7 @@ class ResultPage : public ScrollPage {
 
  private:
   void lay_out();
-  void show_grade(const lab::Grade& grade);
+  void show_grade(const course::Grade& grade);
   void show_code(const OpenLab& lab);
   void open_at(std::size_t part, std::size_t step);
   std::vector<std::size_t> missing() const;
@@ -90,7 +90,7 @@ class ResultPage : public ScrollPage {
   std::vector<PartResult*> parts_;
   std::vector<CodeCard*> code_;
   QString shown_lab_;  // the lab whose results are shown
-  lab::Grade grade_;
+  course::Grade grade_;
 };
 
 }  // namespace orrery::gui

@@ -10,6 +10,6 @@ namespace orrery::gui {
 QString lab_words(const OpenLab& lab);
 QString points_words(std::size_t points, std::size_t most);
 // HTML.
-QString result_as_page(const OpenLab& lab, const lab::Grade& grade);
+QString result_as_page(const OpenLab& lab, const course::Grade& grade);
 
 }  // namespace orrery::gui

@@ -134,7 +134,7 @@ void SearchBox::offer_history(const QString& wanted) {
   if (wanted.isEmpty()) return;
   if (session_->branch().length() <= kStepsSearchedAtOnce) {
     return add_matches(
-        lang::search_steps(session_->timeline(), wanted.toStdString(), kShownAtOnce));
+        script::search_steps(session_->timeline(), wanted.toStdString(), kShownAtOnce));
   }
   history_row_ = static_cast<int>(found_.size());
   found_.push_back({phrase("Search all %1 steps for faults, messages and errors")
@@ -143,10 +143,10 @@ void SearchBox::offer_history(const QString& wanted) {
                     {}});
 }
 
-void SearchBox::add_matches(const lang::SearchResult& result) {
-  for (const lang::SearchMatch& match : result.matches) {
+void SearchBox::add_matches(const script::SearchResult& result) {
+  for (const script::SearchMatch& match : result.matches) {
     found_.push_back(
-        {text("step {}, {}: {}", match.position, lang::to_text(match.kind), match.text),
+        {text("step {}, {}: {}", match.position, script::to_text(match.kind), match.text),
          {.kind = Ref::Kind::Step, .number = match.position}});
   }
   unlisted_ = result.total - result.matches.size();
@@ -155,9 +155,9 @@ void SearchBox::add_matches(const lang::SearchResult& result) {
 void SearchBox::search_history() {
   if (session_->is_busy()) return;
   const std::string wanted = line_->text().trimmed().toStdString();
-  lang::SearchResult result;
+  script::SearchResult result;
   session_->work(phrase("Searching the run."), [&](const ProgressCallback& progress) {
-    result = lang::search_steps(session_->timeline(), wanted, kMostMatches, progress);
+    result = script::search_steps(session_->timeline(), wanted, kMostMatches, progress);
   });
   history_row_ = -1;
   found_.clear();

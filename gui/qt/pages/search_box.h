@@ -47,7 +47,7 @@ class SearchBox : public QWidget {
   void look();
   void offer_step(const QString& wanted);
   void offer_history(const QString& wanted);
-  void add_matches(const lang::SearchResult& result);
+  void add_matches(const script::SearchResult& result);
   void search_history();
   void show_results();
   void take(int row);

@@ -89,7 +89,7 @@ void ViolationBanner::show_light(const CheckLight& light) {
   const bool is_new = !isVisible() || promise_->text() != q(said.text);
   since_ = light.since.value_or(session_->position());
   promise_->setText(q(said.text));
-  witness_->setText(q(checks::with_member_names(said.why, session_->world())));
+  witness_->setText(q(invariants::with_member_names(said.why, session_->world())));
   to_moment_->setVisible(since_ != session_->position());
   show();
   if (is_new) announce(promise_);

@@ -72,7 +72,7 @@ bool CommandLine::event(QEvent* event) {
 
 void CommandLine::complete() {
   const std::string before = text().left(cursorPosition()).toStdString();
-  const lang::Completion found = lang::complete(before, session_->names());
+  const script::Completion found = script::complete(before, session_->names());
   if (found.words.empty()) {
     if (!found.hint.empty()) Q_EMIT candidates(q(found.hint));
     return;

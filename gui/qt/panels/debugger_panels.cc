@@ -10,7 +10,7 @@ namespace {
 
 // Adding a breakpoint or a pin changes no world, so only the console signals it.
 PicturePanel* make_interpreter_panel(Session* session, const Theme* theme, QWidget* parent,
-                                     Picture (*draw)(const lang::Interpreter&, const Scene&)) {
+                                     Picture (*draw)(const script::Interpreter&, const Scene&)) {
   auto* panel = new PicturePanel(
       session, theme,
       [draw](const Session& shown, const Scene& scene) { return draw(shown.interpreter(), scene); },
@@ -30,7 +30,7 @@ PicturePanel* make_pinned_values_panel(Session* session, const Theme* theme, QWi
 }
 
 PicturePanel* make_server_log_panel(Session* session, const Theme* theme, QWidget* parent) {
-  const auto draw = [log = lang::ServerLog(), run = std::uint64_t{0}](const Session& shown,
+  const auto draw = [log = script::ServerLog(), run = std::uint64_t{0}](const Session& shown,
                                                                       const Scene& scene) mutable {
     if (std::exchange(run, shown.runs()) != shown.runs()) log = {};
     return draw_server_log(log.lines(shown.timeline(), scene.member), scene);

@@ -66,7 +66,7 @@ Label* DivergencePage::say(QVBoxLayout* column, Face face, Color color, const QS
   return label;
 }
 
-void DivergencePage::show_account(const datadir::Account& account) {
+void DivergencePage::show_account(const diagnose::Account& account) {
   strips_ = account.logs;
   headline_->setText(q(account.headline));
   why_->setText(account.findings.empty() ? QString() : q(account.findings.front().why));
@@ -77,7 +77,7 @@ void DivergencePage::show_account(const datadir::Account& account) {
   logs_->stale();
 }
 
-void DivergencePage::show_keys(const datadir::KeyTable& keys) {
+void DivergencePage::show_keys(const diagnose::KeyTable& keys) {
   delete keys_;
   keys_ = new QWidget(page_);
   auto* grid = new QGridLayout(keys_);
@@ -104,11 +104,11 @@ void DivergencePage::show_keys(const datadir::KeyTable& keys) {
   left_->insertWidget(4, keys_);
 }
 
-void DivergencePage::show_advice(const datadir::Account& account) {
+void DivergencePage::show_advice(const diagnose::Account& account) {
   delete told_;
   told_ = new QWidget(beside_);
   auto* column = new_column(told_, 10);
-  const datadir::Advice& advice = account.advice;
+  const diagnose::Advice& advice = account.advice;
   commands_.clear();
   for (const std::string& one : advice.commands) commands_ += q(one) + u'\n';
   if (!advice.what.empty()) {

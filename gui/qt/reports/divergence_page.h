@@ -18,7 +18,7 @@ class DivergencePage : public QScrollArea {
  public:
   DivergencePage(Session* session, const Theme* theme, QWidget* parent);
 
-  void show_account(const datadir::Account& account);
+  void show_account(const diagnose::Account& account);
 
   PicturePanel* logs() { return logs_; }
   Button* cluster() { return cluster_; }
@@ -38,11 +38,11 @@ class DivergencePage : public QScrollArea {
  private:
   void lay_out();
   Label* say(QVBoxLayout* column, Face face, Color color, const QString& words);
-  void show_keys(const datadir::KeyTable& keys);
-  void show_advice(const datadir::Account& account);
+  void show_keys(const diagnose::KeyTable& keys);
+  void show_advice(const diagnose::Account& account);
 
   const Theme* theme_;
-  datadir::Strips strips_;
+  diagnose::Strips strips_;
   QString commands_;
   QWidget* page_;
   QBoxLayout* sides_;

@@ -73,7 +73,7 @@ void HistoryPage::lay_out() {
 Result<void> HistoryPage::open(const QString& file) {
   const auto bytes = platform::read_file(file.toStdString());
   if (!bytes) return fail(bytes.error());
-  auto history = checks::read_history(file.toStdString(), lang::utf8_text(*bytes));
+  auto history = linearizability::read_history(file.toStdString(), script::utf8_text(*bytes));
   if (!history) return fail(history.error());
   history_ = std::move(*history);
   name_ = QFileInfo(file).fileName();
@@ -85,20 +85,20 @@ Result<void> HistoryPage::open(const QString& file) {
 }
 
 void HistoryPage::judge() {
-  checks::HistoryVerdict verdict;
+  linearizability::HistoryVerdict verdict;
   session_->work(phrase("Checking the history for linearizability."),
                  [&](ProgressCallback progress_callback) {
                    const auto go_on = [](void* whose) {
                      return static_cast<const ProgressCallback*>(whose)->lasts(0, 0);
                    };
-                   verdict = checks::judge(history_, {.go_on = go_on, .whose = &progress_callback});
+                   verdict = linearizability::judge(history_, {.go_on = go_on, .whose = &progress_callback});
                  });
   show_plan(std::move(verdict));
-  verdict_->setText(q(checks::to_text(plan_.verdict)));
+  verdict_->setText(q(linearizability::to_text(plan_.verdict)));
   if (!plan_.order_violations.empty()) show_next();
 }
 
-void HistoryPage::show_plan(checks::HistoryVerdict verdict) {
+void HistoryPage::show_plan(linearizability::HistoryVerdict verdict) {
   plan_ = plan_history(history_, std::move(verdict));
   shown_ = -1;
   next_->setVisible(!plan_.order_violations.empty());

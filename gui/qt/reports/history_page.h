@@ -46,13 +46,13 @@ class HistoryPage : public Surface {
 
  private:
   void lay_out();
-  void show_plan(checks::HistoryVerdict verdict);
+  void show_plan(linearizability::HistoryVerdict verdict);
   void zoom(double by);
   void look_at(int item);
 
   Session* session_;
   QString name_;
-  checks::History history_;
+  linearizability::History history_;
   HistoryLayout plan_;
   double moment_ = 0;  // HistoryFrame's
   int shown_ = -1;     // the operation that was shown last

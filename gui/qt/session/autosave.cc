@@ -64,7 +64,7 @@ void Autosave::end() {
 void Autosave::begin_again() {
   if (runs_ == session_->runs()) return;
   runs_ = session_->runs();
-  follower_ = lang::RunFollower(kMaxAutosaveBytes);
+  follower_ = script::RunFollower(kMaxAutosaveBytes);
 }
 
 void Autosave::follow() {
@@ -87,7 +87,7 @@ void Autosave::write_now() {
 // A crash during the write leaves the previous file intact.
 void Autosave::write() {
   if (follower_.has_given_up()) return;
-  const std::string text = lang::to_text(follower_.run());
+  const std::string text = script::to_text(follower_.run());
   if (text.size() > kMaxAutosaveBytes || !QDir().mkpath(folder_)) return;
   const QString place = QDir(folder_).filePath(q(::getpid()) + autosave_extension);
   // Ignore errors, so that an unwritable location does not prompt the user every second.

@@ -40,13 +40,13 @@ Result<void> Session::open(const QStringList& paths, Stepping stepping) {
   return Controller::open(names, stepping);
 }
 
-lab::Capabilities Session::capabilities() {
+course::Capabilities Session::capabilities() {
   const auto approves = [](void* session, const std::string& program) {
     const auto& prompt = static_cast<Session*>(session)->program_prompt_;
     // Escapes keep line breaks and control characters from disguising the command.
     return prompt && prompt(q(json_string(program)));
   };
-  return lab::Capabilities::of_user({.approves = approves, .whose = this});
+  return course::Capabilities::of_user({.approves = approves, .whose = this});
 }
 
 LeftLab Session::left_lab() const {
@@ -88,7 +88,7 @@ const Why& Session::why() const {
   why_->exact = q(exact_words(before, action));
   // Explaining performs the step again and would record a guard for each of a million records.
   if (sim::reads_large_store(before, action)) return *why_;
-  sim::Explanation found = lang::as_shown(interpreter(), before.explain(action));
+  sim::Explanation found = script::as_shown(interpreter(), before.explain(action));
   why_->deciding = deciding_of(found.guards);
   why_->guards = std::move(found.guards);
   why_->notes = std::move(found.notes);

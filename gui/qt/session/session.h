@@ -110,14 +110,14 @@ class Session : public QObject, public Controller {
   void report_progress(std::uint64_t done, std::uint64_t all) override;
   void add_to_history(const std::string& line) override;
   void saved_to(const std::string& file) override;
-  lab::Capabilities capabilities() override;
-  Result<std::string> listen(const lang::Listen& command, lang::Interpreter& run) override {
+  course::Capabilities capabilities() override;
+  Result<std::string> listen(const script::Listen& command, script::Interpreter& run) override {
     return server_.run_listen_command(command, run);
   }
-  std::vector<std::string> poll_clients(lang::Interpreter& run) override {
+  std::vector<std::string> poll_clients(script::Interpreter& run) override {
     return server_.poll(run);
   }
-  void stop_listening(lang::Interpreter& run) override { server_.close(run); }
+  void stop_listening(script::Interpreter& run) override { server_.close(run); }
 
   WorldServer server_{nullptr};
   std::vector<ConsoleLine> console_;

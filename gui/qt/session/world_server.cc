@@ -29,16 +29,16 @@ void WorldServer::listen() {
   clock_.start();
 }
 
-Result<std::string> WorldServer::run_listen_command(const lang::Listen& command,
-                                                    lang::Interpreter& interpreter) {
-  if (command.kind == lang::Listen::Kind::Close) notifier_.reset();
+Result<std::string> WorldServer::run_listen_command(const script::Listen& command,
+                                                    script::Interpreter& interpreter) {
+  if (command.kind == script::Listen::Kind::Close) notifier_.reset();
   auto done = net::run_listen_command(command, server_, interpreter);
   listen();
   Q_EMIT changed();
   return done;
 }
 
-std::vector<std::string> WorldServer::poll(lang::Interpreter& interpreter) {
+std::vector<std::string> WorldServer::poll(script::Interpreter& interpreter) {
   if (server_ == nullptr) return {};
   if (!interpreter.live_line()) notifier_.reset();
   std::vector<std::string> lines = net::poll(server_, interpreter);
@@ -49,7 +49,7 @@ std::vector<std::string> WorldServer::poll(lang::Interpreter& interpreter) {
   return lines;
 }
 
-void WorldServer::close(lang::Interpreter& interpreter) {
+void WorldServer::close(script::Interpreter& interpreter) {
   if (server_ == nullptr) return;
   notifier_.reset();
   server_->end(interpreter);

@@ -28,12 +28,12 @@ class WorldServer : public QObject {
   ~WorldServer() override;
 
   // Carries out `listen` and returns what to print.
-  Result<std::string> run_listen_command(const lang::Listen& command,
-                                         lang::Interpreter& interpreter);
+  Result<std::string> run_listen_command(const script::Listen& command,
+                                         script::Interpreter& interpreter);
   // Accepts waiting requests and sends responses. Returns a console line for each.
-  std::vector<std::string> poll(lang::Interpreter& interpreter);
+  std::vector<std::string> poll(script::Interpreter& interpreter);
   // Pending calls fail.
-  void close(lang::Interpreter& interpreter);
+  void close(script::Interpreter& interpreter);
   // "127.0.0.1:2379", n1 first; empty if it is not listening.
   QStringList endpoints() const;
 

@@ -44,7 +44,7 @@ QString duration_of(const QString& text) {
   return about.match(text).captured(1);
 }
 
-LabSummary read_shelf_lab(const lab::Lab& lab) {
+LabSummary read_shelf_lab(const course::Lab& lab) {
   const QString folder = q(lab.folder).section(u'/', -1);
   const OpenLab head = lab_head(folder, q(platform::read_file(lab.text()).value_or("")));
   return {.path = q(lab.folder),
@@ -57,7 +57,7 @@ LabSummary read_shelf_lab(const lab::Lab& lab) {
 
 std::vector<LabSummary> read_shelf() {
   std::vector<LabSummary> out;
-  for (const lab::Lab& one : lab::all_labs()) out.push_back(read_shelf_lab(one));
+  for (const course::Lab& one : course::all_labs()) out.push_back(read_shelf_lab(one));
   return out;
 }
 

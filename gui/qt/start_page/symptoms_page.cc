@@ -80,7 +80,7 @@ void AnswerCard::paintEvent(QPaintEvent*) {
 
 // -- KnownBugCard
 
-KnownBugCard::KnownBugCard(const Theme* theme, const lab::SuspectedBug& known_bug, QWidget* parent)
+KnownBugCard::KnownBugCard(const Theme* theme, const bug_catalog::SuspectedBug& known_bug, QWidget* parent)
     : Surface(theme, kBoard, parent),
       bug_(known_bug.row->bug),
       play_(new Button(theme, Button::Kind::Link, Icon::Play, phrase("Play it"), this)) {
@@ -134,8 +134,8 @@ QWidget* SymptomsPage::make_questions() {
   auto* place = new QWidget(page_);
   auto* column = new_column(place, 2);
   column->addWidget(new WrappedLabel(theme_, Face::BodyStrong, Color::Text, place,
-                                     phrase(lab::kComplaintQuestions[0])));
-  for (const lab::SymptomRow& row : lab::symptom_table()) {
+                                     phrase(bug_catalog::kComplaintQuestions[0])));
+  for (const bug_catalog::SymptomRow& row : bug_catalog::symptom_table()) {
     auto* one = new AnswerCard(theme_, q(row.words), place);
     connect(one, &QAbstractButton::clicked, this, [this, one] {
       for (AnswerCard* other : seen_) other->setChecked(other == one && one->isChecked());
@@ -147,17 +147,17 @@ QWidget* SymptomsPage::make_questions() {
   column->addSpacing(8);
   auto* line = new QHBoxLayout;
   line->addWidget(new WrappedLabel(theme_, Face::BodyStrong, Color::Text, place,
-                                   phrase(lab::kComplaintQuestions[1])),
+                                   phrase(bug_catalog::kComplaintQuestions[1])),
                   1);
   release_->setPlaceholderText(u"v3.5.9"_s);
-  release_->setAccessibleName(phrase(lab::kComplaintQuestions[1]));
+  release_->setAccessibleName(phrase(bug_catalog::kComplaintQuestions[1]));
   line->addWidget(release_);
   column->addLayout(line);
   column->addWidget(trouble_);
   connect(release_, &QLineEdit::textChanged, this, &SymptomsPage::look);
   const QStringList yes_no{phrase("Yes"), phrase("No"), phrase("Unknown")};
   add_fact(column, 2, {phrase("One"), phrase("Several"), phrase("Unknown")});
-  for (std::size_t question = 3; question < lab::kComplaintQuestions.size(); ++question) {
+  for (std::size_t question = 3; question < bug_catalog::kComplaintQuestions.size(); ++question) {
     add_fact(column, question, yes_no);
   }
   column->addStretch();
@@ -166,7 +166,7 @@ QWidget* SymptomsPage::make_questions() {
 
 void SymptomsPage::add_fact(QVBoxLayout* column, std::size_t question, const QStringList& answers) {
   QWidget* place = column->parentWidget();
-  const QString asked = phrase(lab::kComplaintQuestions.at(question));
+  const QString asked = phrase(bug_catalog::kComplaintQuestions.at(question));
   auto* line = new QHBoxLayout;
   auto* fact = new Switch(theme_, answers, place);
   fact->setAccessibleName(asked);
@@ -183,8 +183,8 @@ QWidget* SymptomsPage::make_known_bugs() {
   auto* place = new QWidget(page_);
   auto* column = new_column(place, 10);
   column->addWidget(headline_);
-  const auto all = lab::suspects_of({});
-  for (const lab::SuspectedBug& one : all.value_or(std::vector<lab::SuspectedBug>())) {
+  const auto all = bug_catalog::suspects_of({});
+  for (const bug_catalog::SuspectedBug& one : all.value_or(std::vector<bug_catalog::SuspectedBug>())) {
     auto* card = new KnownBugCard(theme_, one, place);
     connect(card->play(), &QAbstractButton::clicked, this,
             [this, script = q(one.script)] { Q_EMIT script_chosen(script); });
@@ -195,10 +195,10 @@ QWidget* SymptomsPage::make_known_bugs() {
   return place;
 }
 
-lab::SymptomAnswers SymptomsPage::complaint() const {
-  lab::SymptomAnswers out;
+bug_catalog::SymptomAnswers SymptomsPage::complaint() const {
+  bug_catalog::SymptomAnswers out;
   for (std::size_t i = 0; i < seen_.size(); ++i) {
-    if (seen_[i]->isChecked()) out.seen = lab::symptom_table()[i].symptom;
+    if (seen_[i]->isChecked()) out.seen = bug_catalog::symptom_table()[i].symptom;
   }
   out.release = release_->text().trimmed().toStdString();
   out.alone = answer_of(*facts_[0]);
@@ -210,15 +210,15 @@ lab::SymptomAnswers SymptomsPage::complaint() const {
 
 // An invalid or partly typed release is ignored.
 void SymptomsPage::look() {
-  lab::SymptomAnswers known = complaint();
-  auto fitting = lab::suspects_of(known);
+  bug_catalog::SymptomAnswers known = complaint();
+  auto fitting = bug_catalog::suspects_of(known);
   trouble_->setText(fitting ? QString() : q(fitting.error().detail));
   trouble_->setVisible(!fitting);
   known.release.clear();
-  if (!fitting) fitting = lab::suspects_of(known);
+  if (!fitting) fitting = bug_catalog::suspects_of(known);
   for (KnownBugCard* card : known_bugs_) {
     card->setVisible(std::ranges::any_of(
-        *fitting, [card](const lab::SuspectedBug& one) { return one.row->bug == card->bug(); }));
+        *fitting, [card](const bug_catalog::SuspectedBug& one) { return one.row->bug == card->bug(); }));
   }
   const std::size_t count = fitting->size();
   headline_->setText(

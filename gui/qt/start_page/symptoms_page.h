@@ -35,7 +35,7 @@ class AnswerCard : public Card {
 // Shows one bug: its effect, the affected releases and its script.
 class KnownBugCard : public Surface {
  public:
-  KnownBugCard(const Theme* theme, const lab::SuspectedBug& known_bug, QWidget* parent);
+  KnownBugCard(const Theme* theme, const bug_catalog::SuspectedBug& known_bug, QWidget* parent);
 
   server::Bug bug() const { return bug_; }
   Button* play() { return play_; }
@@ -51,7 +51,7 @@ class SymptomsPage : public ScrollPage {
  public:
   SymptomsPage(const Theme* theme, QWidget* parent);
 
-  // "What do you see?", in the order of lab::symptom_table().
+  // "What do you see?", in the order of course::symptom_table().
   const std::vector<AnswerCard*>& seen() const { return seen_; }
   QLineEdit* release() { return release_; }
   // The cluster size, and whether a member was restarted, auth is enabled and the store is compacted.
@@ -71,7 +71,7 @@ class SymptomsPage : public ScrollPage {
   QWidget* make_questions();
   QWidget* make_known_bugs();
   void add_fact(QVBoxLayout* column, std::size_t question, const QStringList& answers);
-  lab::SymptomAnswers complaint() const;
+  bug_catalog::SymptomAnswers complaint() const;
   void look();
   void fit() override;
 

@@ -115,7 +115,7 @@ std::optional<watch::WatcherKey> parse_watcher_key(std::string_view name) {
   return watch::WatcherKey{.stream = watch::StreamId(*stream), .id = *id};
 }
 
-lang::FoundWatch find_watch(const sim::World& world, const Ref& ref) {
+script::FoundWatch find_watch(const sim::World& world, const Ref& ref) {
   const server::VolatileState* run = sim::find_running(world, ref.member);
   const auto who = parse_watcher_key(ref.text);
   const server::StreamLane* lane =

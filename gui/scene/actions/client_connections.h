@@ -20,7 +20,7 @@ std::vector<std::uint32_t> peers_of(const client::Client& client);
 // Reads "s3/0", the text of a Ref::Kind::Watcher.
 std::optional<watch::WatcherKey> parse_watcher_key(std::string_view name);
 // The watch behind a Ref::Kind::Watcher.
-lang::FoundWatch find_watch(const sim::World& world, const Ref& ref);
+script::FoundWatch find_watch(const sim::World& world, const Ref& ref);
 // The number of events that the client has received but not yet read.
 std::uint64_t unread_events(const client::Watch& watch);
 // The number of events that the member has queued or sent and the client has not yet received.

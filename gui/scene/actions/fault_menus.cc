@@ -41,7 +41,7 @@ std::vector<Choice> member_fault_rows(const sim::World& world, std::uint32_t no)
     const auto* own = get_if<sim::MemberFault>(&fault);
     if (own == nullptr || own->member != no) continue;
     out.push_back(fault_row(Icon::Hand, "End: " + narration::fault_words(fault),
-                            lang::fault_command_of(sim::repair_of(fault))));
+                            script::fault_command_of(sim::repair_of(fault))));
   }
   if (member.up() && !member.faults().paused) {
     out.push_back(fault_row(Icon::Hold, "Pause the process (SIGSTOP)", "freeze " + n));

@@ -50,7 +50,7 @@ class FormReader {
 
   std::string required_word(std::string_view name) {
     if (raw(name).empty()) reject(name, "enter a value");
-    return lang::argument_word(raw(name));
+    return script::argument_word(raw(name));
   }
 
   // Empty if an optional number was left out.
@@ -131,11 +131,11 @@ enum class MemberState : std::uint8_t { Any, Up, Down };
 
 std::vector<FormOption> member_options(const sim::World& world, MemberState wanted) {
   std::vector<FormOption> out;
-  const std::uint32_t leader = lang::leader_number(world);
+  const std::uint32_t leader = script::leader_number(world);
   for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
     const bool is_up = world.member(no).up();
     if (wanted != MemberState::Any && is_up != (wanted == MemberState::Up)) continue;
-    const std::string name = lang::member_text(no);
+    const std::string name = script::member_text(no);
     const char* state = is_up ? "" : " (down)";
     out.push_back({name, name + (no == leader ? " (leader)" : state)});
   }
@@ -147,7 +147,7 @@ FormField member_field(const FormContext& context, MemberState wanted) {
   FormField out{.name = "member", .label = "Member", .kind = FieldKind::One};
   out.options = member_options(context.world, wanted);
   if (!out.options.empty()) out.value = out.options.front().value;
-  for (const std::uint32_t no : {lang::leader_number(context.world), context.selected.member}) {
+  for (const std::uint32_t no : {script::leader_number(context.world), context.selected.member}) {
     const std::string name = text("n{}", no);
     if (std::ranges::find(out.options, name, &FormOption::value) != out.options.end()) {
       out.value = name;
@@ -183,7 +183,7 @@ void add_key_range(const FormContext& context, Form& form) {
 std::string key_range_text(FormReader& read) {
   const std::string scope = read.one("scope");
   // An empty prefix is how etcdctl names all keys.
-  if (scope == "prefix") return lang::argument_word(read.raw("key")) + " --prefix";
+  if (scope == "prefix") return script::argument_word(read.raw("key")) + " --prefix";
   const std::string key = read.required_word("key");
   if (scope != "range") return key;
   const std::string end = read.required_word("end");
@@ -217,7 +217,7 @@ std::string request_flags(FormReader& read) {
   if (credentials.empty()) return out;
   // Without a password the command would prompt for one.
   if (credentials.find(':') == std::string::npos) read.reject("credentials", "enter user:password");
-  return out + " --user=" + lang::argument_word(credentials);
+  return out + " --user=" + script::argument_word(credentials);
 }
 
 std::string request_text(FormReader& read, const std::string& command) {
@@ -250,15 +250,15 @@ FormField etcd_flags_field() {
 // Only etcd's own flags are taken, so that the field cannot add another one, such as --program.
 std::string etcd_flags_text(FormReader& read) {
   const std::string typed = read.raw("flags");
-  const auto command = lang::parse_command_text("", "cluster 1 " + typed);
+  const auto command = script::parse_command_text("", "cluster 1 " + typed);
   if (!command) {
     read.reject("flags", command.error().detail);
     return {};
   }
-  lang::Cluster expected;
+  script::Cluster expected;
   expected.members = 1;
-  expected.flags = get<lang::Cluster>(command->body).flags;
-  if (get<lang::Cluster>(command->body) != expected)
+  expected.flags = get<script::Cluster>(command->body).flags;
+  if (get<script::Cluster>(command->body) != expected)
     read.reject("flags", "enter only etcd server flags, such as --snapshot-count=5");
   return server::to_text(expected.flags);
 }
@@ -302,7 +302,7 @@ FormLines cluster_lines(FormReader& read) {
   const std::string size = read.number("size", 1, kLargestCluster);
   const std::string release = read.one("release");
   const std::string bugs = joined_by(read.many("bugs"), ",");
-  if (const auto fits = lang::binaries_of(release, "", bugs, 1); !fits) {
+  if (const auto fits = script::binaries_of(release, "", bugs, 1); !fits) {
     read.reject("bugs", fits.error().detail);
   }
   FormLines out{"cluster " + size + optional_flag("as", release) + optional_flag("bug", bugs) +
@@ -333,7 +333,7 @@ void put_fields(const FormContext& context, Form& form) {
 
 FormLines put_lines(FormReader& read) {
   const std::string key = read.required_word("key");
-  return {request_text(read, text("put {} {}", key, lang::argument_word(read.raw("value"))))};
+  return {request_text(read, text("put {} {}", key, script::argument_word(read.raw("value"))))};
 }
 
 void get_fields(const FormContext& context, Form& form) {

@@ -38,7 +38,7 @@ void set_ends(Chosen& out, const Address& a, const Address& b) {
 
 bool choose_member(Chosen& out, const Ref& ref) {
   set_member(out, ref.member);
-  if (out.member == nullptr || checks::was_removed(*out.member)) return false;
+  if (out.member == nullptr || invariants::was_removed(*out.member)) return false;
   out.title = to_text(server::member_address(ref.member));
   if (!out.member->up()) return true;
   const raft::State& state = out.member->running().raft.state();
@@ -100,7 +100,7 @@ bool choose_client(Chosen& out, std::uint32_t no) {
 }
 
 bool choose_watch(Chosen& out, const Ref& ref) {
-  const lang::FoundWatch found = find_watch(out.world, ref);
+  const script::FoundWatch found = find_watch(out.world, ref);
   if (found.watch == nullptr || found.watch->name.empty()) return false;
   out.watch = found.watch;
   set_member(out, ref.member);
@@ -126,7 +126,7 @@ bool choose_entry(Chosen& out, const Ref& ref) {
 bool choose_revision(Chosen& out, const Ref& ref) {
   set_member(out, ref.member);
   if (out.member == nullptr || !out.member->up() || ref.text.empty()) return false;
-  out.names.emplace_back("{k}", lang::argument_word(ref.text));
+  out.names.emplace_back("{k}", script::argument_word(ref.text));
   out.names.emplace_back("{r}", std::to_string(ref.number));
   out.title = text("{} at revision {}", ref.text, ref.number);
   return true;

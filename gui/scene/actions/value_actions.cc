@@ -32,7 +32,7 @@ std::vector<Choice> choices_for_terms(const std::string& subject,
 // A put of the same value is a change of the key too, which comparing the value would miss.
 std::vector<Choice> choices_for_key(const Ref& ref) {
   std::vector<Choice> rows = value_choices(text("n{}.value({})", ref.member, quoted(ref.text)));
-  const std::string key = text("key {} on n{}", lang::word_text(ref.text), ref.member);
+  const std::string key = text("key {} on n{}", script::word_text(ref.text), ref.member);
   rows[0].command = "break " + key;
   rows[1].command = "last-change " + key;
   return rows;
@@ -61,7 +61,7 @@ std::vector<Choice> value_choices(const sim::World& world, const Ref& ref) {
     return value_choices(text("n{}.log_term({})", ref.member, ref.number));
   if (ref.kind == Ref::Kind::Revision && !ref.text.empty()) return choices_for_key(ref);
   if (ref.kind != Ref::Kind::Watcher) return {};
-  const lang::FoundWatch found = find_watch(world, ref);
+  const script::FoundWatch found = find_watch(world, ref);
   if (found.watch == nullptr || found.watch->name.empty()) return {};
   return choices_for_terms(found.watch->name, kWatchTerms);
 }

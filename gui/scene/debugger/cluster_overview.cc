@@ -56,13 +56,13 @@ std::vector<FaultLine> fault_lines(const Scene& scene) {
   add_network_faults(world, out);
   for (const sim::Action& fault : sim::lasting_faults(world)) {
     out.push_back(
-        {narration::fault_words(fault), "End", lang::fault_command_of(sim::repair_of(fault))});
+        {narration::fault_words(fault), "End", script::fault_command_of(sim::repair_of(fault))});
   }
   for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
     const server::Member& member = world.member(no);
     if (!divergence_of(world, no).empty()) out.push_back({text("n{} has diverged", no), "", ""});
-    if (member.up() || checks::was_removed(member)) continue;
-    const bool panicked = checks::visible_status(member) == server::Status::Panicked;
+    if (member.up() || invariants::was_removed(member)) continue;
+    const bool panicked = invariants::visible_status(member) == server::Status::Panicked;
     FaultLine line{text("n{} {}", no, panicked ? "panicked" : "is down"), "Restart",
                    text("restart n{}", no)};
     const auto step =

@@ -69,7 +69,7 @@ std::vector<AcknowledgedWriteStatus> recent_acknowledged_writes(const sim::World
     for (; at != calls.end(); ++at) {
       const client::Call& call = at->second;
       if (!call.answer || call.answer->error) continue;
-      for (auto& event : checks::events_told_of(call.request, call.answer->response)) {
+      for (auto& event : invariants::events_told_of(call.request, call.answer->response)) {
         out.push_back({std::move(event), call.via, no});
       }
     }

@@ -62,7 +62,7 @@ std::vector<AcknowledgedWriteStatus> newest_writes(const sim::World& world, std:
   for (const auto& [no, client] : world.clients()) {
     for (const auto& [number, call] : client->calls()) {
       if (!call.answer || call.answer->error) continue;
-      for (auto& event : checks::events_told_of(call.request, call.answer->response)) {
+      for (auto& event : invariants::events_told_of(call.request, call.answer->response)) {
         out.push_back({std::move(event), call.via, no});
       }
     }

@@ -106,7 +106,7 @@ CheckLight panic_light(const sim::World& world) {
   Violations found;
   for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
     const auto& member = world.member(no);
-    if (!checks::has_panicked(member)) continue;
+    if (!invariants::has_panicked(member)) continue;
     found.push_back({"NobodyPanics"_invariant, text("{}: {}", member.name(), member.panic_text())});
   }
   return light("NobodyPanics"_invariant, found);
@@ -130,9 +130,9 @@ std::optional<std::uint32_t> HashCache::hash(const sim::World& world, std::uint3
   return known_.emplace(key, hash->hash).first->second;
 }
 
-CheckLight invariant_light(const lang::WatchedInvariant& invariant) {
+CheckLight invariant_light(const script::WatchedInvariant& invariant) {
   using State = CheckLight::State;
-  CheckLight out{.name = "always " + invariant.name + ": " + lang::to_text(invariant.invariant),
+  CheckLight out{.name = "always " + invariant.name + ": " + script::to_text(invariant.invariant),
                  .meaning = "Your own invariant, checked after every step.",
                  .state = !invariant.light   ? State::Unknown
                           : *invariant.light ? State::Holds
@@ -152,7 +152,7 @@ std::vector<CheckLight> check_lights(const sim::World& world, HashCache& hashes)
   out.push_back(log_light(all, "Log Matching"_invariant, raft::log_matching));
   out.push_back(log_light(all, "Leader Completeness"_invariant, raft::leader_completeness));
   out.push_back(log_light(all, "State Machine Safety"_invariant, raft::state_machine_safety));
-  out.push_back(light("OrderOfProgress"_invariant, checks::order_violations(world)));
+  out.push_back(light("OrderOfProgress"_invariant, invariants::order_violations(world)));
   out.push_back(agreement_light(world, hashes));
   out.push_back(panic_light(world));
   out.push_back(event_queue_light(world));

@@ -45,7 +45,7 @@ class HashCache {
 };
 
 // The light for an invariant that the user stated with `always`.
-CheckLight invariant_light(const lang::WatchedInvariant& invariant);
+CheckLight invariant_light(const script::WatchedInvariant& invariant);
 
 std::vector<CheckLight> check_lights(const sim::World& world, HashCache& hashes);
 

@@ -42,7 +42,7 @@ std::string members_of(const datadir::Tree& tree) {
   for (const datadir::Tree& child : tree.children) {
     datadir::Tree one = datadir::object("");
     one.add(child);
-    out.append(out.empty() ? "" : " ").append(trimmed(datadir::to_text(one)));
+    out.append(out.empty() ? "" : " ").append(trimmed(diagnose::to_text(one)));
   }
   return out;
 }
@@ -241,7 +241,7 @@ std::string restart_words(const sim::World& world, std::uint32_t no) {
                                               member.running().store.compact_revision() >
                                           kToldRevisions;
   if (is_long) return {};
-  const std::string all = lang::show_member(world, no, "bucket");
+  const std::string all = script::show_member(world, no, "bucket");
   constexpr std::string_view kSign = "disk  ";
   const std::size_t at = all.find(kSign);
   if (at == std::string::npos) return {};

@@ -56,7 +56,7 @@ InspectorNode inspect_member(const sim::World& world, const Ref& ref) {
   InspectorNode out{.name = "n" + std::to_string(ref.member)};
   if (ref.member < 1 || ref.member > world.member_count()) return out;
   const server::Member& member = world.member(ref.member);
-  out.value = std::string(server::to_text(checks::visible_status(member)));
+  out.value = std::string(server::to_text(invariants::visible_status(member)));
   out.expression = out.name + ".status";
   out.children.push_back({"id", text("{:x}", member.id().value())});
   // The counter includes the first start, and is part of the digest.
@@ -64,7 +64,7 @@ InspectorNode inspect_member(const sim::World& world, const Ref& ref) {
   out.children.push_back({"restarts", std::to_string(restarts)});
   if (!member.panic_text().empty()) {
     out.children.push_back(
-        {checks::has_exited(member) ? "stopped" : "panic", std::string(member.panic_text())});
+        {invariants::has_exited(member) ? "stopped" : "panic", std::string(member.panic_text())});
   }
   for (const sim::Action& fault : sim::lasting_faults(world)) {
     const auto* own = get_if<sim::MemberFault>(&fault);

@@ -58,17 +58,17 @@ constexpr std::array<std::string_view, 7> kSaidElsewhere{
 // The findings for one invariant.
 struct FoundOf {
   std::vector<const Violation*> now;
-  std::vector<const lang::Finding*> steps;
+  std::vector<const script::Finding*> steps;
 };
 
-FoundOf gather_invariant(const lang::Report& report, std::string_view invariant) {
+FoundOf gather_invariant(const script::Report& report, std::string_view invariant) {
   FoundOf out;
   for (const Violations* some : {&report.standing, &report.at_rest}) {
     for (const Violation& one : *some) {
       if (one.invariant == invariant) out.now.push_back(&one);
     }
   }
-  for (const lang::Finding& one : report.steps) {
+  for (const script::Finding& one : report.steps) {
     if (one.what.invariant == invariant) out.steps.push_back(&one);
   }
   return out;
@@ -101,7 +101,7 @@ CheckLight light_named(std::string_view invariant) {
   return out;
 }
 
-CheckLight light_of(const InvariantStatus& invariant, const lang::Report& report,
+CheckLight light_of(const InvariantStatus& invariant, const script::Report& report,
                     const sim::World& world) {
   CheckLight out = light_named(invariant.name);
   judge(out, gather_invariant(report, invariant.name), invariant.repairable);
@@ -126,7 +126,7 @@ std::string unchecked_steps_text(std::size_t steps) {
 }
 
 // Invariants that are rarely violated are listed only when they are.
-void add_others(const lang::Report& report, std::vector<CheckLight>& out) {
+void add_others(const script::Report& report, std::vector<CheckLight>& out) {
   const auto add = [&](const std::string& invariant) {
     const auto known =
         std::ranges::any_of(out, [&](const CheckLight& one) { return one.invariant == invariant; });
@@ -135,7 +135,7 @@ void add_others(const lang::Report& report, std::vector<CheckLight>& out) {
     judge(light, gather_invariant(report, invariant), false);
     out.push_back(std::move(light));
   };
-  for (const lang::Finding& one : report.steps) add(one.what.invariant);
+  for (const script::Finding& one : report.steps) add(one.what.invariant);
   for (const Violation& one : report.at_rest) add(one.invariant);
 }
 
@@ -149,7 +149,7 @@ CheckLight unlit(std::string_view invariant) {
           .sentence = {}};
 }
 
-std::vector<CheckLight> invariant_lights(const std::optional<lang::Report>& report,
+std::vector<CheckLight> invariant_lights(const std::optional<script::Report>& report,
                                          std::size_t unseen, const sim::World& world) {
   std::vector<CheckLight> out;
   for (const InvariantStatus& invariant : kLit) {
@@ -167,7 +167,7 @@ std::vector<CheckLight> invariant_lights(const std::optional<lang::Report>& repo
   return out;
 }
 
-void add_earlier_violations(std::vector<CheckLight>& lights, const lang::Report& report) {
+void add_earlier_violations(std::vector<CheckLight>& lights, const script::Report& report) {
   for (const std::string_view invariant : kSaidElsewhere) {
     const auto light = std::ranges::find(lights, unlit(invariant).name, &CheckLight::name);
     const FoundOf found = gather_invariant(report, invariant);
@@ -177,11 +177,11 @@ void add_earlier_violations(std::vector<CheckLight>& lights, const lang::Report&
   }
 }
 
-std::vector<CheckLight> lights_of(lang::Interpreter& run, HashCache& hashes) {
+std::vector<CheckLight> lights_of(script::Interpreter& run, HashCache& hashes) {
   const sim::World& world = run.timeline().world();
   std::vector<CheckLight> out = check_lights(world, hashes);
   const std::size_t unseen = run.steps_to_look_at();
-  std::optional<lang::Report> report;
+  std::optional<script::Report> report;
   if (unseen <= kLookedAtAtOnce) report = run.report(is_small(world));
   if (report) add_earlier_violations(out, *report);
   // Without the report, nothing at all is known about external nodes.
@@ -192,7 +192,7 @@ std::vector<CheckLight> lights_of(lang::Interpreter& run, HashCache& hashes) {
     light.check_command = "show violations";
   }
   std::ranges::move(invariant_lights(report, unseen, world), std::back_inserter(out));
-  for (const lang::WatchedInvariant& invariant : run.invariants())
+  for (const script::WatchedInvariant& invariant : run.invariants())
     out.push_back(invariant_light(invariant));
   return out;
 }

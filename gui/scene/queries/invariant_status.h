@@ -17,14 +17,14 @@ namespace orrery::scene {
 CheckLight unlit(std::string_view invariant);
 
 // `report` is empty if too many steps remain to be checked, and their number is shown instead.
-std::vector<CheckLight> invariant_lights(const std::optional<lang::Report>& report,
+std::vector<CheckLight> invariant_lights(const std::optional<script::Report>& report,
                                          std::size_t unseen, const sim::World& world);
 
 // check_lights() sees only the current state of Orrery's own members. A violation at an earlier step, or by an
 // external node, is known only to the report; this function marks it in `lights`.
-void add_earlier_violations(std::vector<CheckLight>& lights, const lang::Report& report);
+void add_earlier_violations(std::vector<CheckLight>& lights, const script::Report& report);
 
 // All lights: for the current world, for the whole run, and for the user's own invariants.
-std::vector<CheckLight> lights_of(lang::Interpreter& run, HashCache& hashes);
+std::vector<CheckLight> lights_of(script::Interpreter& run, HashCache& hashes);
 
 }  // namespace orrery::scene

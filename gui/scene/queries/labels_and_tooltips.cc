@@ -144,8 +144,8 @@ std::string chip_words(const server::Payload& payload) {
           [](const server::ConnectionReset&) { return "reset"; },
           [](const server::DataFrame& m) { return server::describe(server::Payload(m)); },
           [](const server::WindowUpdate& m) { return server::describe(server::Payload(m)); },
-          [](const legacy::OldRequest& m) { return server::describe(server::Payload(m)); },
-          [](const legacy::OldAnswer& m) { return server::describe(server::Payload(m)); },
+          [](const v2watch::OldRequest& m) { return server::describe(server::Payload(m)); },
+          [](const v2watch::OldAnswer& m) { return server::describe(server::Payload(m)); },
           [](const Shared<server::SnapshotPost>&) { return "snapshot"; },
           [](const server::SnapshotReply& m) { return m.ok ? "snap ok" : "snap no"; },
           [](const server::SnapshotChunk&) { return "chunk"; },
@@ -281,8 +281,8 @@ std::string command_words(std::string_view line) {
 }
 
 std::string role_words(const server::Member& member) {
-  if (checks::was_removed(member)) return "removed";
-  if (checks::visible_status(member) == server::Status::Panicked) return "panicked";
+  if (invariants::was_removed(member)) return "removed";
+  if (invariants::visible_status(member) == server::Status::Panicked) return "panicked";
   if (!member.up()) return "down";
   if (member.faults().paused) return "paused";
   switch (member.running().raft.role()) {

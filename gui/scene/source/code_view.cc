@@ -9,7 +9,7 @@
 namespace orrery::scene {
 namespace {
 
-using lang::SourceSite;
+using script::SourceSite;
 
 // units: pixels at 100 %
 constexpr double kCodeRowHeight = 20;
@@ -34,8 +34,8 @@ struct CodeRow {
   bool has_executions = false;           // Outcome: the links fit on the same row
 };
 
-Color token_color(lang::SourceToken::Kind kind) {
-  using Kind = lang::SourceToken::Kind;
+Color token_color(script::SourceToken::Kind kind) {
+  using Kind = script::SourceToken::Kind;
   if (kind == Kind::Keyword) return Color::Accent;
   if (kind == Kind::Literal) return Color::Warn;
   return kind == Kind::Comment ? Color::Muted : Color::Text;
@@ -43,12 +43,12 @@ Color token_color(lang::SourceToken::Kind kind) {
 
 std::string break_command(const SourceSite& site, std::optional<bool> outcome,
                           std::uint32_t member) {
-  return text("break {}{}{}", lang::to_text(site), outcome ? text(" {}", *outcome) : "",
+  return text("break {}{}{}", script::to_text(site), outcome ? text(" {}", *outcome) : "",
               member == 0 ? "" : text(" on n{}", member));
 }
 
 std::string pill_text(const CodeRow& row) {
-  return lang::outcome_text(*row.outcome) +
+  return script::outcome_text(*row.outcome) +
          (row.more_outcomes == 0 ? "" : text(" (and {} more)", row.more_outcomes));
 }
 
@@ -59,7 +59,7 @@ class CodePainter {
         scene_(scene),
         canvas_(canvas),
         file_(*model.shown.file),
-        name_(lang::short_file_name(file_.path())),
+        name_(script::short_file_name(file_.path())),
         letter_(canvas.text_width(std::string(100, '0'), Face::MonoDense) / 100) {}
 
   void draw(const Rect& area) {
@@ -80,9 +80,9 @@ class CodePainter {
     return canvas_.px(kCodeGutter) + letter_ * static_cast<double>(column);
   }
 
-  const lang::Breakpoint* breakpoint_at(const SourceSite* site) const {
-    const std::vector<lang::Breakpoint>& all = model_.run.breakpoints();
-    const auto found = std::ranges::find_if(all, [&](const lang::Breakpoint& one) {
+  const script::Breakpoint* breakpoint_at(const SourceSite* site) const {
+    const std::vector<script::Breakpoint>& all = model_.run.breakpoints();
+    const auto found = std::ranges::find_if(all, [&](const script::Breakpoint& one) {
       return site != nullptr && one.trigger.site == *site;
     });
     return found == all.end() ? nullptr : &*found;
@@ -123,7 +123,7 @@ class CodePainter {
 
   void add_outcome_rows(const SourceSite& site, std::size_t indent) {
     std::size_t count = 0;
-    for (const lang::TracedLine& one : model_.trace.lines) {
+    for (const script::TracedLine& one : model_.trace.lines) {
       if (!one.condition || !site.contains(one.file, one.line)) continue;
       if (++count > kMostOutcomesShown) {
         ++rows_.back().more_outcomes;
@@ -150,7 +150,7 @@ class CodePainter {
       return std::ranges::find(rows_, line, &CodeRow::line) - rows_.begin();
     };
     const unsigned line = model_.shown.line;
-    const lang::SourceFunction* function = file_.function_at(line);
+    const script::SourceFunction* function = file_.function_at(line);
     const std::int64_t top = row_of(function == nullptr ? line : function->comment_line) - 1;
     return std::max(top, row_of(line) - static_cast<std::int64_t>(visible * 2 / 3));
   }
@@ -178,7 +178,7 @@ class CodePainter {
     const char* const end = row.code.data() + row.code.size();
     // Neighbors of one color are drawn together, which keeps the picture small.
     std::vector<std::pair<std::string_view, Color>> runs;
-    for (const lang::SourceToken& token : lang::tokens_of(file_.line(row.line))) {
+    for (const script::SourceToken& token : script::tokens_of(file_.line(row.line))) {
       const char* const from = std::max(token.text.data(), row.code.data());
       const char* const to = std::min(token.text.data() + token.text.size(), end);
       if (from >= to) continue;
@@ -199,7 +199,7 @@ class CodePainter {
   void draw_gutter(unsigned line, const Rect& at, const SourceSite* site, bool is_shown) {
     const Rect gutter(0, at.top(), canvas_.px(kCodeGutter - 10), at.height());
     canvas_.write(gutter, text("{}", line), Color::Muted, Face::MonoDense, Align::Right);
-    const lang::Breakpoint* set = breakpoint_at(site);
+    const script::Breakpoint* set = breakpoint_at(site);
     if (site != nullptr && site->first_line == line) {
       canvas_.picture().circle({canvas_.px(13), at.centre().y()}, canvas_.px(4.5),
                                set != nullptr ? Color::Bad : Color::None,
@@ -210,7 +210,7 @@ class CodePainter {
     if (set != nullptr) {
       item.name += text("; breakpoint {}, a click removes it", set->number);
       item.command = text("delete {}", set->number);
-    } else if (lang::find_site(place)) {
+    } else if (script::find_site(place)) {
       item.name += "; a click sets a breakpoint";
       item.command = "break " + place;
     }
@@ -244,11 +244,11 @@ class CodePainter {
   }
 
   void draw_executions(Rect line, const SourceSite& site) {
-    const lang::Executions ran = model_.counts.of(site);
+    const script::Executions ran = model_.counts.of(site);
     const sim::Timeline& timeline = model_.run.timeline();
     const bool is_partial =
         model_.counts.counted_steps() < timeline.branches()[timeline.branch()].length();
-    const std::string place = lang::to_text(site);
+    const std::string place = script::to_text(site);
     const auto jump = [&](const char* label, const char* direction, bool exists) {
       if (!exists && !is_partial) return draw_link(line, label, Color::Frame, {});
       draw_link(line, label, Color::Accent,
@@ -260,7 +260,7 @@ class CodePainter {
       jump("next \u203a", "next", ran.last > timeline.position());
     }
     const std::string count =
-        lang::to_text(ran, site) +
+        script::to_text(ran, site) +
         (is_partial ? text(" in the first {}", counted(model_.counts.counted_steps(), "step"))
                     : "");
     draw_link(line, count, Color::Muted, {.name = text("{} {}", place, count)});
@@ -282,7 +282,7 @@ class CodePainter {
   }
 
   void draw_outcome_choices(Rect line, const SourceSite& site) {
-    const lang::Trigger& set = breakpoint_at(&site)->trigger;
+    const script::Trigger& set = breakpoint_at(&site)->trigger;
     const auto choice = [&](const char* label, std::optional<bool> outcome) {
       draw_choice(line, label, set.outcome == outcome, break_command(site, outcome, set.member));
     };
@@ -293,7 +293,7 @@ class CodePainter {
   }
 
   void draw_member_choices(Rect line, const SourceSite& site) {
-    const lang::Trigger& set = breakpoint_at(&site)->trigger;
+    const script::Trigger& set = breakpoint_at(&site)->trigger;
     draw_link(line, "stop", Color::Muted, {});
     for (std::uint32_t no = 0; no <= scene_.now.member_count(); ++no) {
       draw_choice(line, no == 0 ? "on any member" : text("on n{}", no), set.member == no,
@@ -304,7 +304,7 @@ class CodePainter {
   const CodeModel& model_;
   const Scene& scene_;
   Canvas& canvas_;
-  const lang::SourceFile& file_;
+  const script::SourceFile& file_;
   std::string name_;
   double letter_;  // the width of a character
   std::vector<CodeRow> rows_;

@@ -13,11 +13,11 @@
 namespace orrery::scene {
 
 struct CodeModel {
-  const lang::Interpreter& run;
-  const lang::StepTrace& trace;  // of the step that led to the cursor
-  const lang::ExecutionCounts& counts;
+  const script::Interpreter& run;
+  const script::StepTrace& trace;  // of the step that led to the cursor
+  const script::ExecutionCounts& counts;
   const sim::World& before_step;
-  lang::SourcePlace shown;  // its file is null if there is nothing to show
+  script::SourcePlace shown;  // its file is null if there is nothing to show
   std::string lookup_error = {};
 };
 
@@ -26,7 +26,7 @@ Picture draw_code(const CodeModel& model, const Scene& scene);
 Picture draw_step_functions(const CodeModel& model, const Scene& scene);
 
 // For example "commit.cc:19".
-std::string place_text(const lang::SourcePlace& place);
+std::string place_text(const script::SourcePlace& place);
 
 // Sets up the gestures of a list that scrolls by rows, three for each notch of the wheel, and draws its scroll bar.
 // Returns the first row to show: `wanted`, within the limits.

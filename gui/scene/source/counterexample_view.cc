@@ -121,7 +121,7 @@ class StoryPainter {
   }
 
   void add_verdict() {
-    const std::optional<lang::Finding>& found = shown_.violation;
+    const std::optional<script::Finding>& found = shown_.violation;
     const std::string heading =
         found ? found->what.invariant + " is violated" : "No invariant is violated";
     const std::string detail =
@@ -164,7 +164,7 @@ class StoryPainter {
   }
 
   void add_moment(std::size_t i) {
-    const lang::StoryMoment& moment = shown_.story[i];
+    const script::StoryMoment& moment = shown_.story[i];
     const bool is_current = model_.loaded != nullptr && i == current_moment();
     // Always wrapped for the bold face, so that the story does not move while it plays.
     const auto lines = lines_of(moment.sentence, Face::DenseStrong, width_ - canvas_.px(20));
@@ -249,7 +249,7 @@ class StoryPainter {
   const RuleModel& model_;
   const Scene& scene_;
   Canvas& canvas_;
-  const lang::CounterexampleRun& shown_;
+  const script::CounterexampleRun& shown_;
   double width_;
   std::vector<StoryBlock> blocks_;
 };
@@ -295,7 +295,7 @@ double draw_story_buttons(Canvas& canvas, const RuleModel& model) {
 Picture draw_counterexample(const RuleModel& model, const Scene& scene) {
   Canvas canvas(scene);
   const Rect whole(0, 0, canvas.width(), canvas.height());
-  if (lang::hides_rules(model.run)) {
+  if (script::hides_rules(model.run)) {
     canvas.empty_state(whole, std::string(model.chosen.title),
                        std::string(model.chosen.consequence));
   } else if (!model.counterexample) {

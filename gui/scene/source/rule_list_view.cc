@@ -72,7 +72,7 @@ void draw_rule_row(Canvas& canvas, const RuleModel& model, const server::SafetyR
   if (is_chosen) {
     canvas.picture().round(line.adjusted(-canvas.px(7), 1, canvas.px(3), -1), kTouchedTint);
   }
-  const bool is_hidden = lang::hides_rules(model.run);
+  const bool is_hidden = script::hides_rules(model.run);
   if (!is_hidden) draw_rule_switch(canvas, model, row, line);
   const Rect label = is_hidden ? line : from_x(line, line.left() + canvas.px(34));
   const sim::World& world = model.run.world();
@@ -112,7 +112,7 @@ std::string switch_command(const RuleModel& model, const server::SafetyRuleRow& 
 Picture draw_rule_list(const RuleModel& model, const Scene& scene) {
   Canvas canvas(scene);
   const Rect heading = canvas.line_at(canvas.px(6), canvas.px(20));
-  if (lang::hides_rules(model.run)) {
+  if (script::hides_rules(model.run)) {
     canvas.write(heading, "This lab hides which rule is off.", Color::Muted);
   } else {
     draw_switch_targets(canvas, model, heading);

@@ -14,14 +14,14 @@
 namespace orrery::scene {
 
 struct RuleModel {
-  const lang::Interpreter& run;
+  const script::Interpreter& run;
   const server::SafetyRuleRow& chosen;
   std::uint32_t member = 0;  // whom the switches are for; 0 means all
   // The chosen rule's counterexample with the rule off.
-  const Result<lang::CounterexampleRun>& counterexample;
+  const Result<script::CounterexampleRun>& counterexample;
   // If the current run is that counterexample: the state of the rule in it, and the run with its story.
-  std::optional<rules::RuleState> loaded_state = {};
-  const lang::CounterexampleRun* loaded = nullptr;
+  std::optional<rule_catalog::RuleState> loaded_state = {};
+  const script::CounterexampleRun* loaded = nullptr;
   bool is_playing = false;
 };
 

@@ -17,29 +17,29 @@
 namespace orrery::scene {
 namespace {
 
-using rules::RuleState;
+using rule_catalog::RuleState;
 
 // A longer run is counted over several frames.
 constexpr std::size_t kStepsCountedAtOnce = 10'000;
 
 // The breakpoint on a source line that stopped the run at the cursor, or null.
-const lang::Trigger* stopping_line(const lang::Interpreter& run) {
-  for (const lang::Breakpoint& one : run.breakpoints()) {
+const script::Trigger* stopping_line(const script::Interpreter& run) {
+  for (const script::Breakpoint& one : run.breakpoints()) {
     const bool has_stopped = std::ranges::count(run.stopped_by(), one.number) > 0;
-    if (has_stopped && one.trigger.kind == lang::Trigger::Kind::Line) return &one.trigger;
+    if (has_stopped && one.trigger.kind == script::Trigger::Kind::Line) return &one.trigger;
   }
   return nullptr;
 }
 
-const lang::TracedLine* stopped_line(const lang::Interpreter& run, const lang::StepTrace& trace) {
-  const lang::Trigger* trigger = stopping_line(run);
-  return trigger == nullptr ? nullptr : lang::line_matching(*trigger, trace);
+const script::TracedLine* stopped_line(const script::Interpreter& run, const script::StepTrace& trace) {
+  const script::Trigger* trigger = stopping_line(run);
+  return trigger == nullptr ? nullptr : script::line_matching(*trigger, trace);
 }
 
 // Compilers name different lines of a call that spans several, so the first one stands for it.
-lang::SourcePlace place_of_line(std::string_view path, unsigned line) {
-  const lang::SourceFile* file = lang::source_file(path);
-  const lang::SourceSite* site = file == nullptr ? nullptr : file->site_at(line);
+script::SourcePlace place_of_line(std::string_view path, unsigned line) {
+  const script::SourceFile* file = script::source_file(path);
+  const script::SourceSite* site = file == nullptr ? nullptr : file->site_at(line);
   return {file, site == nullptr ? line : site->first_line};
 }
 
@@ -57,24 +57,24 @@ bool continues_run(const sim::Timeline& timeline, const sim::Timeline& recorded)
 
 class SourceWorkspace::State {
  public:
-  void follow(const lang::Interpreter& run, std::uint64_t run_number);
-  Picture draw(std::string_view panel, const lang::Interpreter& run, Scene& scene);
-  std::string apply(std::string_view panel, std::string_view action, const lang::Interpreter& run);
+  void follow(const script::Interpreter& run, std::uint64_t run_number);
+  Picture draw(std::string_view panel, const script::Interpreter& run, Scene& scene);
+  std::string apply(std::string_view panel, std::string_view action, const script::Interpreter& run);
 
   bool is_playing() const { return playing_to_.has_value(); }
   bool is_counting() const { return is_counting_; }
 
  private:
-  void begin_run(const lang::Interpreter& run);
-  void show(const lang::SourcePlace& place);
+  void begin_run(const script::Interpreter& run);
+  void show(const script::SourcePlace& place);
   void look_up(std::string_view name);
   void choose(SafetyRule rule);
   void open_rule(std::string_view name);
-  const Result<lang::CounterexampleRun>& counterexample(RuleState state);
-  RuleModel rule_model(const lang::Interpreter& run);
-  std::string play(RuleState state, const lang::Interpreter& run);
-  std::string play_next_moment(const lang::Interpreter& run);
-  std::string search(const lang::Interpreter& run);
+  const Result<script::CounterexampleRun>& counterexample(RuleState state);
+  RuleModel rule_model(const script::Interpreter& run);
+  std::string play(RuleState state, const script::Interpreter& run);
+  std::string play_next_moment(const script::Interpreter& run);
+  std::string search(const script::Interpreter& run);
   ViewState& view_of(std::string_view panel) { return views_[std::string(panel)]; }
 
   // The run, branch, position and stopping breakpoints that the fields below describe.
@@ -82,22 +82,22 @@ class SourceWorkspace::State {
   using Cursor = std::tuple<RunId, sim::BranchNo, std::size_t, std::vector<std::uint64_t>>;
   std::optional<Cursor> cursor_;
   sim::World before_step_;
-  lang::StepTrace trace_;
-  lang::ExecutionCounts counts_;
+  script::StepTrace trace_;
+  script::ExecutionCounts counts_;
   bool is_counting_ = false;
 
-  lang::SourcePlace shown_;
+  script::SourcePlace shown_;
   std::string lookup_error_;
   std::map<std::string, ViewState> views_;
 
   SafetyRule rule_ = SafetyRule::CommitOwnTerm;
   std::uint32_t member_ = 0;
-  std::map<RuleState, Result<lang::CounterexampleRun>> counterexamples_;  // of rule_
+  std::map<RuleState, Result<script::CounterexampleRun>> counterexamples_;  // of rule_
   std::optional<std::size_t> playing_to_;  // where the last command of the playback should end
   std::uint64_t next_seed_ = 1;
 };
 
-void SourceWorkspace::State::follow(const lang::Interpreter& run, std::uint64_t run_number) {
+void SourceWorkspace::State::follow(const script::Interpreter& run, std::uint64_t run_number) {
   const sim::Timeline& timeline = run.timeline();
   const std::size_t position = timeline.position();
   if (member_ > run.world().member_count()) member_ = 0;
@@ -109,10 +109,10 @@ void SourceWorkspace::State::follow(const lang::Interpreter& run, std::uint64_t 
   trace_ = {};
   if (position > 0) {
     before_step_ = sim::Timeline(timeline).world_at(position - 1);
-    trace_ = lang::as_shown(run, lang::trace_step(before_step_, timeline.action_before(position)));
+    trace_ = script::as_shown(run, script::trace_step(before_step_, timeline.action_before(position)));
   }
-  const lang::TracedLine* stopped = stopped_line(run, trace_);
-  const lang::TracedLine* line = stopped != nullptr ? stopped : lang::work_line(trace_);
+  const script::TracedLine* stopped = stopped_line(run, trace_);
+  const script::TracedLine* line = stopped != nullptr ? stopped : script::work_line(trace_);
   // Without code of its own, a step leaves the reader where they were.
   if (line != nullptr) show(place_of_line(line->file, line->line));
   const bool is_at_rule = stopped != nullptr && stopped->condition && stopped->condition->rule;
@@ -121,16 +121,16 @@ void SourceWorkspace::State::follow(const lang::Interpreter& run, std::uint64_t 
   view_of("counterexample").row.reset();
 }
 
-void SourceWorkspace::State::begin_run(const lang::Interpreter& run) {
+void SourceWorkspace::State::begin_run(const script::Interpreter& run) {
   counts_ = {};
   const SafetyRuleSet omitted = run.world().ever_omitted_rules();
-  if (lang::hides_rules(run) || omitted.has(rule_)) return;
+  if (script::hides_rules(run) || omitted.has(rule_)) return;
   for (const server::SafetyRuleRow& row : server::safety_rule_table()) {
     if (omitted.has(row.rule)) return choose(row.rule);
   }
 }
 
-void SourceWorkspace::State::show(const lang::SourcePlace& place) {
+void SourceWorkspace::State::show(const script::SourcePlace& place) {
   shown_ = place;
   lookup_error_.clear();
   view_of("source").row.reset();
@@ -139,7 +139,7 @@ void SourceWorkspace::State::show(const lang::SourcePlace& place) {
 void SourceWorkspace::State::look_up(std::string_view name) {
   lookup_error_.clear();
   if (name.empty()) return;
-  const auto place = lang::find_place(name);
+  const auto place = script::find_place(name);
   if (place) return show(*place);
   lookup_error_ = place.error().detail;
 }
@@ -157,24 +157,24 @@ void SourceWorkspace::State::open_rule(std::string_view name) {
   const auto rule = server::parse_safety_rule(name);
   if (!rule) return;
   choose(*rule);
-  const rules::RuleLocation line = rules::source_lines_of(*rule).front();
+  const rule_catalog::RuleLocation line = rule_catalog::source_lines_of(*rule).front();
   show(place_of_line(line.file, line.line));
 }
 
-const Result<lang::CounterexampleRun>& SourceWorkspace::State::counterexample(RuleState state) {
+const Result<script::CounterexampleRun>& SourceWorkspace::State::counterexample(RuleState state) {
   const auto known = counterexamples_.find(state);
   if (known != counterexamples_.end()) return known->second;
-  return counterexamples_.emplace(state, lang::run_counterexample(rule_, state)).first->second;
+  return counterexamples_.emplace(state, script::run_counterexample(rule_, state)).first->second;
 }
 
-RuleModel SourceWorkspace::State::rule_model(const lang::Interpreter& run) {
+RuleModel SourceWorkspace::State::rule_model(const script::Interpreter& run) {
   RuleModel model{.run = run,
                   .chosen = server::row_of(rule_),
                   .member = member_,
                   .counterexample = counterexample(RuleState::Off),
                   .is_playing = is_playing()};
   for (const RuleState state : {RuleState::Off, RuleState::On}) {
-    const Result<lang::CounterexampleRun>& candidate = counterexample(state);
+    const Result<script::CounterexampleRun>& candidate = counterexample(state);
     if (!candidate || !continues_run(run.timeline(), candidate->timeline)) continue;
     model.loaded_state = state;
     model.loaded = &*candidate;
@@ -182,7 +182,7 @@ RuleModel SourceWorkspace::State::rule_model(const lang::Interpreter& run) {
   return model;
 }
 
-std::string SourceWorkspace::State::play(RuleState state, const lang::Interpreter& run) {
+std::string SourceWorkspace::State::play(RuleState state, const script::Interpreter& run) {
   const RuleModel model = rule_model(run);
   const bool resumes =
       model.loaded_state == state && run.timeline().position() < model.loaded->timeline.position();
@@ -191,28 +191,28 @@ std::string SourceWorkspace::State::play(RuleState state, const lang::Interprete
   return text("counterexample {}{} at 0", model.chosen.name, state == RuleState::On ? " on" : "");
 }
 
-std::string SourceWorkspace::State::play_next_moment(const lang::Interpreter& run) {
+std::string SourceWorkspace::State::play_next_moment(const script::Interpreter& run) {
   playing_to_.reset();
-  const lang::CounterexampleRun* loaded = rule_model(run).loaded;
+  const script::CounterexampleRun* loaded = rule_model(run).loaded;
   if (loaded == nullptr) return {};
   const std::size_t position = run.timeline().position();
   const auto next =
-      std::ranges::upper_bound(loaded->story, position, {}, &lang::StoryMoment::position);
+      std::ranges::upper_bound(loaded->story, position, {}, &script::StoryMoment::position);
   if (next == loaded->story.end()) return {};
   playing_to_ = next->position;
   return text("continue steps {}", next->position - position);
 }
 
 // A search that finds nothing leaves the run as it is, so the next one must start after all of its seeds.
-std::string SourceWorkspace::State::search(const lang::Interpreter& run) {
+std::string SourceWorkspace::State::search(const script::Interpreter& run) {
   playing_to_.reset();
   const std::uint64_t seed = next_seed_;
-  next_seed_ += lang::kSeedsPerSearch;
+  next_seed_ += script::kSeedsPerSearch;
   return text("find-counterexample {} {}", rule_model(run).chosen.name, seed);
 }
 
 std::string SourceWorkspace::State::apply(std::string_view panel, std::string_view action,
-                                          const lang::Interpreter& run) {
+                                          const script::Interpreter& run) {
   const std::vector<std::string_view> words = words_in(action);
   const auto word = [&](std::size_t i) { return i < words.size() ? words[i] : std::string_view(); };
   const std::string_view verb = word(0);
@@ -234,7 +234,7 @@ std::string SourceWorkspace::State::apply(std::string_view panel, std::string_vi
   return {};
 }
 
-Picture SourceWorkspace::State::draw(std::string_view panel, const lang::Interpreter& run,
+Picture SourceWorkspace::State::draw(std::string_view panel, const script::Interpreter& run,
                                      Scene& scene) {
   scene.view = view_of(panel);
   if (panel == "safety-rules") return draw_rule_list(rule_model(run), scene);
@@ -248,14 +248,14 @@ Picture SourceWorkspace::State::draw(std::string_view panel, const lang::Interpr
 SourceWorkspace::SourceWorkspace() : state_(std::make_unique<State>()) {}
 SourceWorkspace::~SourceWorkspace() = default;
 
-Picture SourceWorkspace::draw(std::string_view panel, const lang::Interpreter& run,
+Picture SourceWorkspace::draw(std::string_view panel, const script::Interpreter& run,
                               std::uint64_t run_number, Scene scene) {
   state_->follow(run, run_number);
   return state_->draw(panel, run, scene);
 }
 
 std::string SourceWorkspace::apply(std::string_view panel, std::string_view action,
-                                   const lang::Interpreter& run, std::uint64_t run_number) {
+                                   const script::Interpreter& run, std::uint64_t run_number) {
   state_->follow(run, run_number);
   return state_->apply(panel, action, run);
 }
@@ -268,14 +268,14 @@ bool SourceWorkspace::is_counting() const {
   return state_->is_counting();
 }
 
-SourceLink source_link(const lang::Interpreter& run) {
-  const lang::StepTrace trace = lang::as_shown(run, lang::trace_last_step(run.timeline()));
-  const lang::TracedLine* stopped = stopped_line(run, trace);
-  const lang::TracedLine* line = stopped != nullptr ? stopped : lang::work_line(trace);
-  const lang::SourcePlace place =
-      line == nullptr ? lang::SourcePlace() : place_of_line(line->file, line->line);
+SourceLink source_link(const script::Interpreter& run) {
+  const script::StepTrace trace = script::as_shown(run, script::trace_last_step(run.timeline()));
+  const script::TracedLine* stopped = stopped_line(run, trace);
+  const script::TracedLine* line = stopped != nullptr ? stopped : script::work_line(trace);
+  const script::SourcePlace place =
+      line == nullptr ? script::SourcePlace() : place_of_line(line->file, line->line);
   if (place.file == nullptr) return {};
-  const lang::SourceFunction* function = place.file->function_at(place.line);
+  const script::SourceFunction* function = place.file->function_at(place.line);
   SourceLink out{place_text(place), function == nullptr ? "" : function->name};
   if (line->condition) out.tooltip += ": " + guard_words(*line->condition);
   if (stopped == nullptr) return out;

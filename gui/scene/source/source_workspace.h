@@ -34,10 +34,10 @@ class SourceWorkspace {
 
   // `run_number` changes whenever another run replaces this one.
   // requires: the panel is one of kSourcePanels
-  Picture draw(std::string_view panel, const lang::Interpreter& run, std::uint64_t run_number,
+  Picture draw(std::string_view panel, const script::Interpreter& run, std::uint64_t run_number,
                Scene scene);
   // Returns a console command to run, or nothing. Unknown actions change nothing.
-  std::string apply(std::string_view panel, std::string_view action, const lang::Interpreter& run,
+  std::string apply(std::string_view panel, std::string_view action, const script::Interpreter& run,
                     std::uint64_t run_number);
 
   bool is_playing() const;
@@ -55,6 +55,6 @@ struct SourceLink {
   std::string tooltip = {};
 };
 
-SourceLink source_link(const lang::Interpreter& run);
+SourceLink source_link(const script::Interpreter& run);
 
 }  // namespace orrery::scene

@@ -6,8 +6,8 @@
 
 namespace orrery::scene {
 
-std::string place_text(const lang::SourcePlace& place) {
-  return text("{}:{}", lang::short_file_name(place.file->path()), place.line);
+std::string place_text(const script::SourcePlace& place) {
+  return text("{}:{}", script::short_file_name(place.file->path()), place.line);
 }
 
 std::size_t scroll_list(Canvas& canvas, const Rect& area, std::int64_t wanted, std::size_t visible,
@@ -41,15 +41,15 @@ std::size_t scroll_list(Canvas& canvas, const Rect& area, std::int64_t wanted, s
 
 Picture draw_step_functions(const CodeModel& model, const Scene& scene) {
   Canvas canvas(scene);
-  const std::vector<lang::FunctionVisit> visits = lang::functions_of(model.trace);
+  const std::vector<script::FunctionVisit> visits = script::functions_of(model.trace);
   const Rect area(0, canvas.px(5), canvas.width(), canvas.height() - canvas.px(8));
   if (visits.empty()) {
     canvas.empty_state(area, "No code has run here.", "Take a step to see its functions.");
     return canvas.finish({});
   }
-  const lang::SourceFunction* shown =
+  const script::SourceFunction* shown =
       model.shown.file == nullptr ? nullptr : model.shown.file->function_at(model.shown.line);
-  const auto is_shown = [&](const lang::FunctionVisit& one) {
+  const auto is_shown = [&](const script::FunctionVisit& one) {
     return one.place.file->function_at(one.place.line) == shown;
   };
   const double pitch = canvas.px(24);
@@ -60,14 +60,14 @@ Picture draw_step_functions(const CodeModel& model, const Scene& scene) {
       scroll_list(canvas, area, scene.view.row.value_or(following), visible, visits.size());
   Rect line = canvas.line_at(area.top(), pitch);
   for (std::size_t i = first; i < std::min(visits.size(), first + visible); ++i) {
-    const lang::FunctionVisit& one = visits[i];
+    const script::FunctionVisit& one = visits[i];
     const bool is_marked = is_shown(one);
     if (is_marked) {
       canvas.picture().round(line.adjusted(-canvas.px(7), 1, canvas.px(3), -1), kTouchedTint);
     }
     const double end =
         canvas.write(line, one.name, Color::Text, is_marked ? Face::MonoStrong : Face::MonoDense);
-    canvas.write(from_x(line, end + canvas.px(8)), lang::short_file_name(one.place.file->path()),
+    canvas.write(from_x(line, end + canvas.px(8)), script::short_file_name(one.place.file->path()),
                  Color::Muted, Face::Small, Align::Right);
     canvas.picture().item(
         {.area = line,

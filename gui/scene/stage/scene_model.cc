@@ -22,7 +22,7 @@ constexpr std::size_t kCellsRead = 8;
 
 // Uses the newest leader's configuration, because a member that has just joined does not know its own status yet.
 std::vector<std::uint32_t> learners_in(const sim::World& world) {
-  std::uint32_t speaker = lang::leader_number(world);
+  std::uint32_t speaker = script::leader_number(world);
   for (std::uint32_t no = 1; speaker == 0 && no <= world.member_count(); ++no) {
     if (world.member(no).up()) speaker = no;
   }
@@ -51,7 +51,7 @@ std::string role_says(const sim::World& world, const raft::Raft& raft, Role role
     return asks_first ? "pre-candidate" : "candidate";
   }
   if (role == Role::Leader) {
-    const Term newest = world.member(lang::leader_number(world)).running().raft.term();
+    const Term newest = world.member(script::leader_number(world)).running().raft.term();
     return newest > raft.term() ? "stale leader" : "leader";
   }
   const std::uint32_t leader = world.number_of(raft.leader());
@@ -176,7 +176,7 @@ StageMember member_on_stage(const sim::World& world, std::uint32_t no, bool is_l
   if (!member.up()) {
     out.role = Role::Down;
     const bool panicked = member.status() == server::Status::Panicked &&
-                          !(member.faults().stopped_by_fault && checks::has_exited(member));
+                          !(member.faults().stopped_by_fault && invariants::has_exited(member));
     out.words = panicked ? "panicked" : sim::is_wiped(member) ? "wiped" : "down";
     return out;
   }
@@ -225,7 +225,7 @@ std::size_t StageMember::yes() const {
 std::vector<StageMember> members_on_stage(const sim::World& world) {
   std::vector<StageMember> out = every_member(world);
   std::erase_if(out,
-                [&](const StageMember& one) { return checks::was_removed(world.member(one.no)); });
+                [&](const StageMember& one) { return invariants::was_removed(world.member(one.no)); });
   return out;
 }
 

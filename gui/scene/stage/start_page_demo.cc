@@ -94,7 +94,7 @@ bool Show::any_member_votes() const {
 void Show::go_on(int millis) {
   lasted_ += millis;
   if (lasted_ >= kShowLasts) return begin();
-  const std::uint32_t leader = lang::leader_number(world_);
+  const std::uint32_t leader = script::leader_number(world_);
   led_ = leader == 0 ? 0 : led_ + millis;
   if (led_ >= kLeads && !has_crashed_) {
     has_crashed_ = true;

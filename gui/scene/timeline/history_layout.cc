@@ -20,22 +20,22 @@ std::size_t place_of(const std::vector<Value>& sorted, const Value& value) {
 
 }  // namespace
 
-HistoryLayout plan_history(const checks::History& history, checks::HistoryVerdict verdict) {
+HistoryLayout plan_history(const linearizability::History& history, linearizability::HistoryVerdict verdict) {
   HistoryLayout out;
-  for (const checks::KeyVerdict& key : verdict.keys) {
+  for (const linearizability::KeyVerdict& key : verdict.keys) {
     out.order_violations.insert(out.order_violations.end(), key.order_violations.begin(),
                                 key.order_violations.end());
   }
-  const auto call_of = [](const checks::OrderViolation& one) { return one.operation.invoked; };
+  const auto call_of = [](const linearizability::OrderViolation& one) { return one.operation.invoked; };
   std::ranges::sort(out.order_violations, {}, call_of);
-  for (const checks::Operation& one : history.operations) {
+  for (const linearizability::Operation& one : history.operations) {
     out.clients.push_back(one.process);
     out.lines.push_back(one.invoked);
     if (one.returned != 0) out.lines.push_back(one.returned);
   }
   sort_once(out.clients);
   sort_once(out.lines);
-  for (const checks::Operation& one : history.operations) {
+  for (const linearizability::Operation& one : history.operations) {
     // A line has one call.
     const auto order_violation =
         std::ranges::lower_bound(out.order_violations, one.invoked, {}, call_of);

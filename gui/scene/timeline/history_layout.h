@@ -12,7 +12,7 @@
 namespace orrery::scene {
 
 struct PlacedOperation {
-  checks::Operation operation = {};
+  linearizability::Operation operation = {};
   std::size_t lane = 0;  // an index into HistoryLayout::clients
   std::size_t from = 0;  // the moment of its call, from 0
   std::size_t to = 0;    // of its response; past the end if there was none
@@ -26,11 +26,11 @@ struct HistoryLayout {
   std::vector<std::int64_t> clients = {};                     // their numbers, rising
   std::vector<std::size_t> lines = {};                        // the file's line for each moment
   std::vector<PlacedOperation> operations = {};               // by call
-  std::vector<checks::OrderViolation> order_violations = {};  // by call
-  checks::HistoryVerdict verdict = {};
+  std::vector<linearizability::OrderViolation> order_violations = {};  // by call
+  linearizability::HistoryVerdict verdict = {};
 };
 
-HistoryLayout plan_history(const checks::History& history, checks::HistoryVerdict verdict);
+HistoryLayout plan_history(const linearizability::History& history, linearizability::HistoryVerdict verdict);
 
 // Whether the first bytes of a file look like a client history, as opposed to a log or a script.
 bool looks_like_history(std::string_view bytes);

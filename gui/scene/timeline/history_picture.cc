@@ -8,7 +8,7 @@
 namespace orrery::scene {
 namespace {
 
-using checks::Operation;
+using linearizability::Operation;
 
 // units: pixels at 100 %
 constexpr double kLaneHeight = 32;
@@ -25,7 +25,7 @@ struct Words {
 };
 
 Words words_on(const Operation& one) {
-  const std::string value = checks::value_text(one.value);
+  const std::string value = linearizability::value_text(one.value);
   const std::string key = one.key.empty() ? std::string() : one.key + ": ";
   switch (one.kind) {
     case Operation::Kind::Read: return {key + text("read {}", value), "r " + value};
@@ -33,10 +33,10 @@ Words words_on(const Operation& one) {
       if (!one.swapped) return {key + text("write {} refused", value), "\u2260 " + value};
       return {key + text("write {}", value), "w " + value};
     case Operation::Kind::Append: return {key + text("append {}", value), "+ " + value};
-    case Operation::Kind::Transaction: return {checks::what_text(one), "\u2026"};
+    case Operation::Kind::Transaction: return {linearizability::what_text(one), "\u2026"};
     case Operation::Kind::Swap: break;
   }
-  const std::string change = checks::value_text(one.expected) + "\u2192" + value;
+  const std::string change = linearizability::value_text(one.expected) + "\u2192" + value;
   if (!one.swapped) return {key + text("{} refused", change), "\u2260 " + change};
   return {key + change, change};
 }
@@ -99,7 +99,7 @@ class HistoryArtist {
       const PlacedOperation& one = plan_.operations[i];
       if (one.order_violation < 0) continue;
       Reason reason{.operation = i,
-                    .words = checks::reason_text(
+                    .words = linearizability::reason_text(
                         plan_.order_violations[static_cast<std::size_t>(one.order_violation)])};
       const double whole = measurer_.width(reason.words, Face::Label) + 16 * factor_;
       reason.width = std::min({whole, kMostReason * factor_, right_ - names_});
@@ -208,7 +208,7 @@ class HistoryArtist {
   }
 
   std::string title_words(const std::string& title) const {
-    return title + ": " + checks::to_text(plan_.verdict);
+    return title + ": " + linearizability::to_text(plan_.verdict);
   }
 
   void draw_title(const std::string& title) {
@@ -248,8 +248,8 @@ std::string history_legend() {
 }
 
 std::string operation_words(const HistoryLayout& plan, const PlacedOperation& one) {
-  if (one.order_violation < 0) return checks::to_text(one.operation);
-  return checks::to_text(plan.order_violations[static_cast<std::size_t>(one.order_violation)]);
+  if (one.order_violation < 0) return linearizability::to_text(one.operation);
+  return linearizability::to_text(plan.order_violations[static_cast<std::size_t>(one.order_violation)]);
 }
 
 }  // namespace orrery::scene

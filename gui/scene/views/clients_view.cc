@@ -39,18 +39,18 @@ using Moments = std::map<std::pair<std::uint32_t, std::uint64_t>, std::optional<
 
 Moments moments_of(const sim::World& world) {
   std::vector<std::pair<std::uint32_t, std::uint64_t>> whose;
-  std::vector<checks::AnsweredCall> effects;
+  std::vector<invariants::AnsweredCall> effects;
   for (const auto& [no, client] : world.clients()) {
     for (const auto& [number, call] : client->calls()) {
       if (!call.returned || !call.answer || call.answer->error) continue;
       const auto effect =
-          checks::effect_of(call.request, call.answer->response, call.invoked, *call.returned);
+          invariants::effect_of(call.request, call.answer->response, call.invoked, *call.returned);
       if (!effect) continue;
       whose.emplace_back(no, number);
       effects.push_back(*effect);
     }
   }
-  const auto points = checks::linearization_points(effects);
+  const auto points = invariants::linearization_points(effects);
   Moments out;
   for (std::size_t i = 0; i < whose.size(); ++i) out.emplace(whose[i], points[i]);
   return out;

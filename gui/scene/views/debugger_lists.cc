@@ -106,10 +106,10 @@ std::string server_log_time(Nanos when) {
 
 }  // namespace
 
-Picture draw_breakpoints(const lang::Interpreter& interpreter, const Scene& scene) {
+Picture draw_breakpoints(const script::Interpreter& interpreter, const Scene& scene) {
   std::vector<DebuggerListRow> rows;
-  for (const lang::Breakpoint& breakpoint : interpreter.breakpoints()) {
-    const std::string trigger = lang::to_text(breakpoint.trigger);
+  for (const script::Breakpoint& breakpoint : interpreter.breakpoints()) {
+    const std::string trigger = script::to_text(breakpoint.trigger);
     const bool stopped = std::ranges::count(interpreter.stopped_by(), breakpoint.number) > 0;
     rows.push_back({.label = trigger,
                     .value = text("{}{}", stopped ? "stopped, " : "", breakpoint.hits),
@@ -124,9 +124,9 @@ Picture draw_breakpoints(const lang::Interpreter& interpreter, const Scene& scen
   return draw_debugger_list(scene, rows);
 }
 
-Picture draw_pinned_values(const lang::Interpreter& interpreter, const Scene& scene) {
+Picture draw_pinned_values(const script::Interpreter& interpreter, const Scene& scene) {
   std::vector<DebuggerListRow> rows;
-  for (const lang::PinnedValue& pin : interpreter.pinned_values(scene.before)) {
+  for (const script::PinnedValue& pin : interpreter.pinned_values(scene.before)) {
     const std::string value = pin.changed() ? pin.before + " \u2192 " + pin.after : pin.after;
     rows.push_back({.label = pin.expression,
                     .value = value,
@@ -140,14 +140,14 @@ Picture draw_pinned_values(const lang::Interpreter& interpreter, const Scene& sc
   return draw_debugger_list(scene, rows);
 }
 
-Picture draw_server_log(const std::vector<lang::ServerLogLine>& lines, const Scene& scene) {
+Picture draw_server_log(const std::vector<script::ServerLogLine>& lines, const Scene& scene) {
   if (lines.empty())
     return draw_empty_list(scene, {"This member has logged nothing up to this step."});
   const double height = scene.metrics.line + 1;
   const double letter = scene.metrics.measurer->width("0", Face::MonoDense);
   const double text_left = 17 * letter;
   const auto longest = std::ranges::max_element(
-      lines, {}, [](const lang::ServerLogLine& line) { return line.text.size(); });
+      lines, {}, [](const script::ServerLogLine& line) { return line.text.size(); });
   const double width = std::max(scene.room.width(),
                                 text_left + letter * static_cast<double>(longest->text.size() + 1));
   Picture picture{.size = Size(width, height * static_cast<double>(lines.size()) + 4)};
@@ -156,12 +156,12 @@ Picture draw_server_log(const std::vector<lang::ServerLogLine>& lines, const Sce
   const auto first = static_cast<std::size_t>(std::max(0.0, scene.visible.top()) / height);
   const auto end = static_cast<std::size_t>(std::max(0.0, scene.visible.bottom()) / height) + 1;
   for (std::size_t i = first; i < std::min(end, lines.size()); ++i) {
-    const lang::ServerLogLine& line = lines[i];
+    const script::ServerLogLine& line = lines[i];
     const Rect row(0, height * static_cast<double>(i), width, height);
     if (line.position > scene.before.steps()) picture.box(row, Color::SelectedTint);
-    const bool is_info = line.level == lang::ServerLogLine::Level::Info;
+    const bool is_info = line.level == script::ServerLogLine::Level::Info;
     const std::string time = server_log_time(line.when);
-    const std::string level(lang::to_text(line.level));
+    const std::string level(script::to_text(line.level));
     picture.words(Rect(0, row.top(), 10 * letter, height), time, Color::Muted, Face::MonoDense,
                   Align::Right);
     picture.words(Rect(11 * letter, row.top(), 6 * letter, height), level,

@@ -73,7 +73,7 @@ std::vector<Cell> cells_of(const Scene& scene, std::uint32_t no, const VolatileS
 }
 
 std::string down_words(const server::Member& member) {
-  if (checks::was_removed(member)) return "removed";
+  if (invariants::was_removed(member)) return "removed";
   return member.status() == server::Status::Panicked ? "panicked: " + member.panic_text() : "down";
 }
 
@@ -96,7 +96,7 @@ Picture draw_members_table(const Scene& scene, const Series& series) {
     }
     sheet.row({{.words = text("n{}", no), .face = Face::Bold},
                {.words = down_words(scene.now.member(no)),
-                .color = checks::was_removed(scene.now.member(no)) ? Color::Muted : Color::Bad}},
+                .color = invariants::was_removed(scene.now.member(no)) ? Color::Muted : Color::Bad}},
               {.ref = ref});
   }
   sheet.gap();

@@ -11,13 +11,13 @@
 namespace orrery::scene {
 namespace {
 
-using legacy::EventHistory;
-using legacy::OldEvent;
+using v2watch::EventHistory;
+using v2watch::OldEvent;
 
 constexpr std::uint64_t kColumns = 50;  // slots of the ring in a row of the drawing
 
 void draw_slot(const EventHistory& ring, std::uint64_t slot, const Rect& at, Picture& picture) {
-  const std::uint64_t offset = (slot + legacy::kCapacity - ring.front()) % legacy::kCapacity;
+  const std::uint64_t offset = (slot + v2watch::kCapacity - ring.front()) % v2watch::kCapacity;
   const bool used = offset < ring.size();
   const bool front = slot == ring.front() && used;
   const bool back = slot == ring.back();
@@ -37,18 +37,18 @@ void draw_slot(const EventHistory& ring, std::uint64_t slot, const Rect& at, Pic
 void draw_ring(const Scene& scene, const EventHistory& ring, TableLayout& sheet) {
   const Metrics& m = scene.metrics;
   sheet.line(text("n{}: events {}/{}, Front {}, Back {}, StartIndex {}, LastIndex {}", scene.member,
-                  ring.size(), legacy::kCapacity, ring.front(), ring.back(), ring.start_index(),
+                  ring.size(), v2watch::kCapacity, ring.front(), ring.back(), ring.start_index(),
                   ring.last_index()),
              Color::Text, Face::Bold);
   const double pace = sheet.room() / static_cast<double>(kColumns);
   const double high = std::max(6.0, m.small * 0.8);
-  for (std::uint64_t slot = 0; slot < legacy::kCapacity; ++slot) {
+  for (std::uint64_t slot = 0; slot < v2watch::kCapacity; ++slot) {
     const std::uint64_t row = slot / kColumns;
     const Rect at(m.gap + pace * static_cast<double>(slot % kColumns),
                   sheet.y() + high * static_cast<double>(row), pace - 1, high - 1);
     if (at.intersects(scene.visible)) draw_slot(ring, slot, at, sheet.picture());
   }
-  const std::uint64_t row_count = legacy::kCapacity / kColumns;
+  const std::uint64_t row_count = v2watch::kCapacity / kColumns;
   sheet.skip(high * static_cast<double>(row_count) + 4);
   sheet.hint(
       "Filled: an event. Thick: Front, the oldest event. Dashed: Back, the next free slot. When "

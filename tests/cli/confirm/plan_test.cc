@@ -13,7 +13,7 @@ using ::testing::ElementsAre;
 using ::testing::HasSubstr;
 
 Result<ConfirmPlan> planned(const std::string& lines) {
-  const auto script = lang::read_script("s.crank", lines);
+  const auto script = script::read_script("s.crank", lines);
   return script ? plan_of(*script) : fail(script.error());
 }
 

@@ -66,7 +66,7 @@ TEST(OldWatch, WhoComesTooLateReadsEverythingAgain) {
 
   const client::Poll& late = poll_of(world, "p1");
   ASSERT_EQ(late.answers.size(), 2U);
-  EXPECT_EQ(late.answers[0].cleared, (legacy::Cleared{.asked = 2, .start = 3}));
+  EXPECT_EQ(late.answers[0].cleared, (v2watch::Cleared{.asked = 2, .start = 3}));
   EXPECT_EQ(late.answers[1].nodes.size(), 1U);
   EXPECT_EQ(late.lost, 1U);
   EXPECT_EQ(late.next_index, 1'003);

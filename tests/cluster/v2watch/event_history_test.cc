@@ -5,7 +5,7 @@
 
 #include "base/text.h"
 
-namespace orrery::legacy {
+namespace orrery::v2watch {
 namespace {
 
 mvccpb::Event put_at(std::int64_t revision, std::string_view key = "k") {
@@ -86,4 +86,4 @@ TEST(EventHistory, BelowIsWhatHasTheSameDirectories) {
 }
 
 }  // namespace
-}  // namespace orrery::legacy
+}  // namespace orrery::v2watch

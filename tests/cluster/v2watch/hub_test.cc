@@ -4,7 +4,7 @@
 #include "base/text.h"
 #include "v2watch/watcher_hub.h"
 
-namespace orrery::legacy {
+namespace orrery::v2watch {
 namespace {
 
 mvccpb::Event created_at(std::int64_t revision, std::string_view key) {
@@ -165,4 +165,4 @@ TEST(OldMessages, AReadIsAListOfAllThatIsThere) {
 }
 
 }  // namespace
-}  // namespace orrery::legacy
+}  // namespace orrery::v2watch

@@ -14,11 +14,11 @@ std::set<std::string> violated_invariants(Member& member, std::uint64_t client) 
   member.settle();
   std::set<std::string> out;
   const auto& history = member.history.values();
-  for (const auto& watch : checks::watches_of(member.clients[client].transcript, "s")) {
-    for (const Violation& violation : checks::watch_violations(watch, history)) {
+  for (const auto& watch : invariants::watches_of(member.clients[client].transcript, "s")) {
+    for (const Violation& violation : invariants::watch_violations(watch, history)) {
       out.insert(violation.invariant);
     }
-    for (const Violation& violation : checks::watch_complete(watch, history, member.revision)) {
+    for (const Violation& violation : invariants::watch_complete(watch, history, member.revision)) {
       out.insert(violation.invariant);
     }
   }

@@ -63,7 +63,7 @@ class History {
 
   std::int64_t revision() const { return revision_; }
 
-  const checks::WatchHistory& values() const { return values_; }
+  const invariants::WatchHistory& values() const { return values_; }
 
  private:
   Event event_of(const Change& change) {
@@ -85,20 +85,20 @@ class History {
     return out;
   }
 
-  checks::WatchHistory values_;
+  invariants::WatchHistory values_;
   std::map<std::string, mvccpb::KeyValue> live_;
   std::int64_t revision_ = 1;
 };
 
 struct Client {
   Stream stream;
-  checks::Transcript transcript;
+  invariants::Transcript transcript;
   std::vector<rpc::WatchRequest> unread;  // sent, not yet read by the receive loop
 
   // What it received, in order.
   std::vector<rpc::WatchResponse> responses() const {
     std::vector<rpc::WatchResponse> out;
-    for (const checks::Exchange& exchange : transcript) {
+    for (const invariants::Exchange& exchange : transcript) {
       if (const auto* response = get_if<rpc::WatchResponse>(&exchange)) {
         out.push_back(*response);
       }

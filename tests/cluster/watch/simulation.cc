@@ -20,8 +20,8 @@ bool is_progress(const rpc::WatchResponse& response) {
 }
 
 // Where a client that has received this much of a watch takes it up again.
-std::int64_t resume_revision(const checks::WatchRecord& watch) {
-  std::int64_t out = checks::first_revision(watch);
+std::int64_t resume_revision(const invariants::WatchRecord& watch) {
+  std::int64_t out = invariants::first_revision(watch);
   for (const rpc::WatchResponse& response : watch.responses) {
     if (is_progress(response)) out = std::max(out, response.header.revision + 1);
     if (!response.events.empty() && !response.fragment) {
@@ -227,7 +227,7 @@ void Simulation::reconnect(std::uint64_t client) {
   open_.push_back(successor);
   Client& its = member_.open(successor);
   its.stream.control = ControlChannel(2);
-  for (const auto& watch : checks::watches_of(member_.clients[client].transcript, "")) {
+  for (const auto& watch : invariants::watches_of(member_.clients[client].transcript, "")) {
     const bool ended = watch.canceled || std::ranges::any_of(watch.responses, [](const auto& r) {
                          return r.canceled;
                        });
@@ -273,14 +273,14 @@ void Simulation::drain() {
 void Simulation::check_promises() {
   for (const auto& [number, client] : member_.clients) {
     const bool in_use = std::ranges::find(open_, number) != open_.end();
-    for (const auto& watch : checks::watches_of(client.transcript, "s" + std::to_string(number))) {
+    for (const auto& watch : invariants::watches_of(client.transcript, "s" + std::to_string(number))) {
       for (const rpc::WatchResponse& response : watch.responses) {
         result_.events_received += response.events.size();
         if (is_progress(response)) ++result_.progress;
       }
-      Violations broken = checks::watch_violations(watch, member_.history.values());
+      Violations broken = invariants::watch_violations(watch, member_.history.values());
       const Violations late =
-          checks::watch_complete(watch, member_.history.values(), member_.revision);
+          invariants::watch_complete(watch, member_.history.values(), member_.revision);
       if (in_use) broken.insert(broken.end(), late.begin(), late.end());
       result_.violations.insert(result_.violations.end(), broken.begin(), broken.end());
     }

@@ -3,7 +3,7 @@
 
 #include <gtest/gtest.h>
 
-namespace orrery::lab::code {
+namespace orrery::course::code {
 namespace {
 
 constexpr std::string_view kSource = "int one() {\n  return 1\n}\n";
@@ -28,4 +28,4 @@ TEST(FirstError, InAHeaderIsToldAtTheLineThatLedThere) {
 }
 
 }  // namespace
-}  // namespace orrery::lab::code
+}  // namespace orrery::course::code

@@ -12,7 +12,7 @@
 #include "platform/temp_directory.h"
 #include "source_dir.h"
 
-namespace orrery::lab::code {
+namespace orrery::course::code {
 namespace {
 
 namespace fs = std::filesystem;
@@ -270,4 +270,4 @@ TEST(Submission, IsGradedAlikeEachTime) {
 }
 
 }  // namespace
-}  // namespace orrery::lab::code
+}  // namespace orrery::course::code

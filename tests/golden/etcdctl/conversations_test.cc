@@ -29,7 +29,7 @@ const std::string kFolder = std::string(ORRERY_SOURCE_DIR) + "/../shared/etcdctl
 
 std::vector<std::string> cut(const std::string& lines) {
   std::vector<std::string> out;
-  for (const lang::SourceLine& line : lang::lines_of("", lines)) out.push_back(line.text);
+  for (const script::SourceLine& line : script::lines_of("", lines)) out.push_back(line.text);
   return out;
 }
 
@@ -56,7 +56,7 @@ class Player {
     }
     tokens_.cluster = world().member(1).plan().cluster_id;
     tokens_.base = world().member(1).running().store.current_revision();
-    leader_ = lang::leader_number(world());
+    leader_ = script::leader_number(world());
   }
 
   std::vector<std::string> answer(const CaseStep& step) {
@@ -77,24 +77,24 @@ class Player {
  private:
   const sim::World& world() const { return session_.interpreter().world(); }
 
-  lang::Outcome run(const std::string& lines) {
-    const auto command = lang::parse_command_text("case", lines);
+  script::Outcome run(const std::string& lines) {
+    const auto command = script::parse_command_text("case", lines);
     EXPECT_TRUE(command) << command.error().detail;
     if (!command) return {};
-    session_.grant(lab::Capabilities::of_user());
-    return session_.execute(*command, lang::to_text(command->body));
+    session_.grant(course::Capabilities::of_user());
+    return session_.execute(*command, script::to_text(command->body));
   }
 
   Heard ask(const std::string& line, const std::vector<std::string>& input) {
     std::string lines = line;
     for (const std::string& one : input) lines += "\n" + one;
-    const lang::Outcome outcome = run(lines);
+    const script::Outcome outcome = run(lines);
     EXPECT_FALSE(outcome.error) << line << ": " << outcome.error->detail;
     Heard heard{.out = {}, .err = {}, .status = outcome.exit_status};
-    for (const lang::Piece& piece : outcome.pieces) {
-      auto& into = piece.kind == lang::Piece::Kind::Output ? heard.out : heard.err;
+    for (const script::Piece& piece : outcome.pieces) {
+      auto& into = piece.kind == script::Piece::Kind::Output ? heard.out : heard.err;
       const bool told =
-          piece.kind == lang::Piece::Kind::Output || piece.kind == lang::Piece::Kind::Error;
+          piece.kind == script::Piece::Kind::Output || piece.kind == script::Piece::Kind::Error;
       if (!told) continue;
       for (std::string& one : cut(piece.text)) {
         // What a watch in the background is told stands on its own terminal.
@@ -140,10 +140,10 @@ class Player {
     run(text("until events({}) >= {} or {}.canceled within {}s", name, options.at("watch"), name,
              wait));
     run("run 150ms");
-    const lang::FoundWatch found = lang::find_watch(world(), name);
+    const script::FoundWatch found = script::find_watch(world(), name);
     Heard heard;
     for (const rpc::WatchResponse& response : found.watch->responses) {
-      const lang::Printed printed = lang::print_response(*found.watch, response);
+      const script::Printed printed = script::print_response(*found.watch, response);
       for (std::string& line : cut(printed.out)) heard.out.push_back(std::move(line));
       for (std::string& line : cut(printed.err)) heard.err.push_back(std::move(line));
       if (printed.exit_status != 0) heard.status = printed.exit_status;
@@ -214,7 +214,7 @@ class Player {
     return name == "EPS" ? all : "{" + name + "}";
   }
 
-  lab::FileSession session_;
+  course::FileSession session_;
   Tokens tokens_;
   std::uint32_t leader_ = 1;
   int watches_ = 0;

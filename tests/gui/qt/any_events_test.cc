@@ -96,7 +96,7 @@ class AnyEvents {
     window_.set_motion(Motion::Moves);
     window_.show();
     window_.activateWindow();
-    for (const lang::CommandRow& row : lang::command_table()) {
+    for (const script::CommandRow& row : script::command_table()) {
       lines_.append(q(row.example).section(u'\n', 0, 0));
     }
   }

@@ -95,14 +95,14 @@ TEST(ClassroomClient, ALabIsFoundAgainWhereItWasLeft) {
     ASSERT_TRUE(at.session().execute(u"put mine 1"_s));
     ASSERT_TRUE(at.session().execute(u"crash n2"_s));
     let_look();
-    digest = lang::to_text(lang::record(at.session().timeline()));
+    digest = script::to_text(script::record(at.session().timeline()));
     at.seat().keep();
   }
   Sitting again(folder.path());
 
   EXPECT_EQ(again.session().lab().number, 1);
   EXPECT_TRUE(again.session().lab().task);
-  EXPECT_EQ(lang::to_text(lang::record(again.session().timeline())), digest);
+  EXPECT_EQ(script::to_text(script::record(again.session().timeline())), digest);
   EXPECT_FALSE(again.session().world().member(2).up());
   EXPECT_EQ(again.window().view(), WindowView::Story);
 }

@@ -249,8 +249,8 @@ TEST(Files, WhatDoesNotFitIntoTheMemoryIsRefusedUnread) {
   ASSERT_GT(bytes, 1'000U);
 
   // The index alone counts while there's a disk for copies.
-  EXPECT_TRUE(lab::find_members({member}, {}, bytes));
-  const auto full = lab::find_members({member}, {}, 499);
+  EXPECT_TRUE(importer::find_members({member}, {}, bytes));
+  const auto full = importer::find_members({member}, {}, 499);
   ASSERT_FALSE(full);
   EXPECT_NE(full.error().detail.find(" revisions needs about "), std::string::npos)
       << full.error().detail;
@@ -261,7 +261,7 @@ TEST(Files, WhatDoesNotFitIntoTheMemoryIsRefusedUnread) {
     ADD_FAILURE() << "it was read";
     return false;
   }};
-  const auto refused = lab::find_members({member}, nobody, bytes - 1);
+  const auto refused = importer::find_members({member}, nobody, bytes - 1);
   before.isNull() ? qunsetenv("TMPDIR") : qputenv("TMPDIR", before);
   ASSERT_FALSE(refused);
   EXPECT_TRUE(refused.error().detail.starts_with(member + ": opening it needs "))
@@ -275,11 +275,11 @@ TEST(Files, ARunIsKeptUpToADiskThatIsTooLarge) {
   Session session;
   ASSERT_TRUE(session.open(members));
 
-  lang::RunFollower small(1'000);
+  script::RunFollower small(1'000);
   EXPECT_TRUE(small.follow(session.timeline(), 1'000));
   EXPECT_TRUE(small.has_given_up());
   EXPECT_EQ(small.position(), 0U);
-  lang::RunFollower large(100'000'000);
+  script::RunFollower large(100'000'000);
   EXPECT_TRUE(large.follow(session.timeline(), 1'000));
   EXPECT_FALSE(large.has_given_up());
   EXPECT_EQ(large.position(), session.position());

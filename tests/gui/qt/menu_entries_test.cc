@@ -224,7 +224,7 @@ class EveryControl : public MenuEntries, public ::testing::WithParamInterface<Se
     }
     ProgramApi::settle();
     const Session& session = hands_->session();
-    const auto command = lang::parse_command_text("", session.typed().back().toStdString());
+    const auto command = script::parse_command_text("", session.typed().back().toStdString());
     EXPECT_TRUE(command) << control.toStdString() << ": " << command.error().detail;
     // A control may fail because of the cluster's state, but never because its command is malformed.
     EXPECT_FALSE(

@@ -44,7 +44,7 @@ TEST(Menus, HoldEveryCommandOfTheLanguage) {
   ProgramApi hands;
   QStringList entries;
   gather(*menu_of(hands.window(), u"Run"_s), entries);
-  for (const lang::CommandRow& row : lang::command_table()) {
+  for (const script::CommandRow& row : script::command_table()) {
     EXPECT_TRUE(entries.contains(q(row.name))) << row.name;
   }
 }

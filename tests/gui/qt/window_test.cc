@@ -299,7 +299,7 @@ TEST_F(WindowTest, ABreakpointIsListedWithItsHits) {
   session_->execute(u"run 5s"_s);
   const auto& breakpoints = session_->breakpoints();
   ASSERT_EQ(breakpoints.size(), 1U);
-  EXPECT_EQ(lang::to_text(breakpoints[0].trigger), "leader != none");
+  EXPECT_EQ(script::to_text(breakpoints[0].trigger), "leader != none");
   EXPECT_EQ(breakpoints[0].hits, 1U);
 }
 

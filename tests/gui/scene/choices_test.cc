@@ -12,13 +12,13 @@
 namespace orrery::scene {
 namespace {
 
-using lang::Interpreter;
+using script::Interpreter;
 
 // Empty = it was done.
 std::string error_of(Interpreter& interpreter, const std::string& line) {
-  const auto command = lang::parse_command_text("test", line);
+  const auto command = script::parse_command_text("test", line);
   if (!command) return command.error().detail;
-  const lang::Outcome outcome = interpreter.execute(*command, line);
+  const script::Outcome outcome = interpreter.execute(*command, line);
   return outcome.error ? outcome.error->detail : std::string();
 }
 

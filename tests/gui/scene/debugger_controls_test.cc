@@ -18,7 +18,7 @@ namespace {
 
 const sim::World& workload_world() {
   static const sim::World world = [] {
-    lang::Stepping stepping = lang::elected();
+    script::Stepping stepping = script::elected();
     stepping.run("workload --keys 60 --watchers 210 --via n1\nput /registry/pods/web-3 x\nsettle");
     return stepping.interpreter.world();
   }();
@@ -46,7 +46,7 @@ class OperatedView {
 
   bool click(std::string_view words) {
     for (const Item& item : picture().items) {
-      if (item.view_action.empty() || !lang::has(item.name, words)) continue;
+      if (item.view_action.empty() || !script::has(item.name, words)) continue;
       apply(item.view_action);
       return true;
     }
@@ -83,11 +83,11 @@ TEST(DebuggerControls, AFilterLeavesExactlyWhatMatches) {
   revisions.apply("filter SECRETS");
   const auto keys = revisions.names_on_all_pages("Key ");
   EXPECT_EQ(keys.size(), 6U);
-  for (const std::string& name : keys) EXPECT_TRUE(lang::has(name, "/secrets/")) << name;
+  for (const std::string& name : keys) EXPECT_TRUE(script::has(name, "/secrets/")) << name;
 
   OperatedView watchers(draw_watchers);
   std::set<std::string> expected = OperatedView(draw_watchers).names_on_all_pages("n1 s");
-  std::erase_if(expected, [](const std::string& name) { return !lang::has(name, "/pods/"); });
+  std::erase_if(expected, [](const std::string& name) { return !script::has(name, "/pods/"); });
   watchers.apply("filter /pods/");
   EXPECT_EQ(watchers.names_on_all_pages("n1 s"), expected);
   watchers.apply("filter w207");
@@ -97,14 +97,14 @@ TEST(DebuggerControls, AFilterLeavesExactlyWhatMatches) {
   logs.apply("filter secrets");
   EXPECT_GE(logs.names("n1 index").size(), 6U);
   for (const std::string& name : logs.names("n1 index"))
-    EXPECT_TRUE(lang::has(name, "/secrets/")) << name;
+    EXPECT_TRUE(script::has(name, "/secrets/")) << name;
 }
 
 TEST(DebuggerControls, AFilterWithoutAMatchSaysSo) {
   for (const auto draw : {draw_raft_logs, draw_revisions, draw_watchers}) {
     OperatedView view(draw);
     view.apply("filter nowhere");
-    EXPECT_TRUE(lang::has(view.picture().text_twin(), "matches")) << view.picture().text_twin();
+    EXPECT_TRUE(script::has(view.picture().text_twin(), "matches")) << view.picture().text_twin();
   }
 }
 
@@ -170,7 +170,7 @@ TEST(KeyLabels, ARangeNamesItsDirectoryOnceAndKeepsBothBounds) {
   EXPECT_EQ(range_label({Blob("pods/db-6"), Blob("pods/db-9")}), "pods/[db-6, db-9)");
   EXPECT_NE(range_label(Interval::of_key(Blob("pods/[db-6, db-9)"))), "pods/[db-6, db-9)");
   const std::string wide = range_label({Blob(std::string(40, 'a')), Blob(std::string(40, 'z'))});
-  EXPECT_TRUE(lang::has(elide_middle(wide, {rough_measurer(), Face::MonoDense, 170}), "a, z"));
+  EXPECT_TRUE(script::has(elide_middle(wide, {rough_measurer(), Face::MonoDense, 170}), "a, z"));
 }
 
 }  // namespace

@@ -47,7 +47,7 @@ class DebuggerHistory : public ::testing::Test {
     return follower_.member_for(topic, world(), choice);
   }
 
-  lang::Stepping stepping_ = lang::elected();
+  script::Stepping stepping_ = script::elected();
   StepIndex steps_;
   narration::BranchSummary summary_;
   MemberFollower follower_;
@@ -61,7 +61,7 @@ TEST_F(DebuggerHistory, TheTimelineFoldsAWorkloadAndLabelsTheFaults) {
   for (const Shape& shape : picture.shapes) written += shape.words + "|";
   for (const char* label :
        {"40 requests, 30 watchers|", "w1 paused|", "compacted 20|", "n2 crashes|", "/web-7|"}) {
-    EXPECT_TRUE(lang::has(written, label)) << label << " is not in " << written;
+    EXPECT_TRUE(script::has(written, label)) << label << " is not in " << written;
   }
   EXPECT_LT(picture.shapes.size(), 50U);
 }
@@ -80,10 +80,10 @@ TEST_F(DebuggerHistory, AFaultNamesTheStepAtWhichItBegan) {
   const std::size_t crash = timeline().position();
   run("step 5\nrestart n2\nstep 5\ncrash n2");
   const auto overview = [&] { return draw_cluster_overview(scene()).text_twin(); };
-  EXPECT_TRUE(lang::has(overview(), "n2 crashed at step " + with_commas(timeline().position())));
+  EXPECT_TRUE(script::has(overview(), "n2 crashed at step " + with_commas(timeline().position())));
   run(text("jump {}", crash + 2));
-  EXPECT_TRUE(lang::has(overview(), "n2 crashed at step " + with_commas(crash))) << overview();
-  EXPECT_TRUE(lang::has(draw_watchers(scene()).text_twin(), paused));
+  EXPECT_TRUE(script::has(overview(), "n2 crashed at step " + with_commas(crash))) << overview();
+  EXPECT_TRUE(script::has(draw_watchers(scene()).text_twin(), paused));
 }
 
 TEST_F(DebuggerHistory, TheStoreViewFollowsEachApplyAndTheWatcherViewsStayWithTheWatchers) {
@@ -117,7 +117,7 @@ TEST_F(DebuggerHistory, APinnedMemberStaysAndASelectedEntryLeavesTheWatchersInSi
 // A store that was never compacted has the compact revision -1.
 TEST_F(DebuggerHistory, RunToTheNextCompactionWorksOnAFreshCluster) {
   const auto goal = std::ranges::find_if(
-      goals(), [](const Goal& one) { return lang::has(one.words, "compaction"); });
+      goals(), [](const Goal& one) { return script::has(one.words, "compaction"); });
   ASSERT_NE(goal, goals().end());
   const std::string line = goal->line(world(), 1);
   run("put a 1\ncompact 2 &");
@@ -129,9 +129,9 @@ TEST_F(DebuggerHistory, ACompactedVersionIsNotCalledDeleted) {
   run("put cat 1\nput cat 2\nput cat 3\ndel cat\ncompact 4\nsettle");
   Scene shown = scene();
   shown.selected = {Ref::Kind::Revision, 1, 2, "cat"};
-  EXPECT_TRUE(lang::has(draw_revisions(shown).text_twin(), "cat: revision 2 is compacted"));
+  EXPECT_TRUE(script::has(draw_revisions(shown).text_twin(), "cat: revision 2 is compacted"));
   shown.selected.number = 5;
-  EXPECT_TRUE(lang::has(draw_revisions(shown).text_twin(), "cat: deleted as of revision 5"));
+  EXPECT_TRUE(script::has(draw_revisions(shown).text_twin(), "cat: deleted as of revision 5"));
 }
 
 TEST_F(DebuggerHistory, AWatcherThatCaughtUpNamesItsEarlierGroupAndItsEventsInOrder) {
@@ -143,7 +143,7 @@ TEST_F(DebuggerHistory, AWatcherThatCaughtUpNamesItsEarlierGroupAndItsEventsInOr
   for (const Shape& shape : picture.shapes) written += shape.words + "|";
   for (const char* words : {"was in victims|", "received \u2026, 197, 198, 199, 200, 201;",
                             "gets events as writes are applied|"}) {
-    EXPECT_TRUE(lang::has(written, words)) << words << " is not in " << written;
+    EXPECT_TRUE(script::has(written, words)) << words << " is not in " << written;
   }
 }
 
@@ -174,16 +174,16 @@ TEST_F(DebuggerHistory, AWatchersStatusNamesTheLastThingThatHappenedToIt) {
     run(lines);
     return words_in(draw_watchers({.now = world(), .before = before, .room = {900, 400}}));
   };
-  EXPECT_TRUE(lang::has(after("watch k --rev=1 --via n1 --name w1\nuntil w1.events == 1 within 1s"),
+  EXPECT_TRUE(script::has(after("watch k --rev=1 --via n1 --name w1\nuntil w1.events == 1 within 1s"),
                         "client received event|"));
-  EXPECT_TRUE(lang::has(after("put k 2\nsettle"), "client received event|"));
+  EXPECT_TRUE(script::has(after("put k 2\nsettle"), "client received event|"));
 }
 
 TEST_F(DebuggerHistory, ADifferentEntryAtTheSameIndexIsNotCalledRefused) {
   run("rule commit_quorum off\npartition n3\nput x new --endpoints=n3\nrun 4s");
   const std::string logs = draw_raft_logs(scene({900, 400})).text_twin();
-  EXPECT_TRUE(lang::has(logs, "conflicts with the leader's log")) << logs;
-  EXPECT_FALSE(lang::has(logs, "refused")) << logs;
+  EXPECT_TRUE(script::has(logs, "conflicts with the leader's log")) << logs;
+  EXPECT_FALSE(script::has(logs, "refused")) << logs;
 }
 
 TEST_F(DebuggerHistory, TheLogsUseThePapersNamesAndLabelTheCommitIndexOfACrashedMember) {
@@ -191,7 +191,7 @@ TEST_F(DebuggerHistory, TheLogsUseThePapersNamesAndLabelTheCommitIndexOfACrashed
   const std::string written = words_in(draw_raft_logs(scene({900, 400})));
   for (const char* words :
        {"|stored commitIndex 4|", "|matchIndex 5, nextIndex 6|", "|commitIndex 5|"}) {
-    EXPECT_TRUE(lang::has(written, words)) << words << " is not in " << written;
+    EXPECT_TRUE(script::has(written, words)) << words << " is not in " << written;
   }
 }
 
@@ -200,7 +200,7 @@ TEST_F(DebuggerHistory, TheLogsNameEveryMemberThatAppliedAnEntry) {
   run("put a 1\nsettle");
   const std::string written =
       words_in(draw_raft_logs({.now = world(), .before = before, .room = {900, 400}}));
-  EXPECT_TRUE(lang::has(written, "|just applied on n1, n2, n3; ")) << written;
+  EXPECT_TRUE(script::has(written, "|just applied on n1, n2, n3; ")) << written;
 }
 
 TEST_F(DebuggerHistory, ACrashOrARestartTouchesNoEntry) {
@@ -216,33 +216,33 @@ TEST_F(DebuggerHistory, ACrashOrARestartTouchesNoEntry) {
 TEST_F(DebuggerHistory, ATombstoneIsSolidBecauseDashesMeanNotStored) {
   run("put cat 1\ndel cat\nput dog 1\nsettle");
   const Picture picture = draw_revisions(scene({900, 400}));
-  EXPECT_TRUE(lang::has(words_in(picture), "|del|"));
+  EXPECT_TRUE(script::has(words_in(picture), "|del|"));
   EXPECT_TRUE(std::ranges::none_of(picture.shapes, &Shape::dashed));
 }
 
 TEST_F(DebuggerHistory, TheLogsMarkAFollowerWhoseAppendEntriesAreBlocked) {
   run("cluster 3 --seed 1\nrun 200ms\ncampaign n1\nsettle\nhold n1->n2 MsgApp\nhold n2->n3 MsgApp");
   const Picture picture = draw_raft_logs(scene({900, 400}));
-  EXPECT_TRUE(lang::has(picture.text_twin(), "AppendEntries from n1 to n2 are blocked"));
-  EXPECT_FALSE(lang::has(picture.text_twin(), "to n3 are blocked")) << "n2 is not the leader";
-  EXPECT_TRUE(lang::has(words_in(picture), "|AppendEntries blocked|"));
+  EXPECT_TRUE(script::has(picture.text_twin(), "AppendEntries from n1 to n2 are blocked"));
+  EXPECT_FALSE(script::has(picture.text_twin(), "to n3 are blocked")) << "n2 is not the leader";
+  EXPECT_TRUE(script::has(words_in(picture), "|AppendEntries blocked|"));
 
   run("release");
   const Picture released = draw_raft_logs(scene({900, 400}));
-  EXPECT_FALSE(lang::has(released.text_twin() + words_in(released), "blocked"));
+  EXPECT_FALSE(script::has(released.text_twin() + words_in(released), "blocked"));
 }
 
 TEST_F(DebuggerHistory, ANarrowLogFooterKeepsTheDiskCount) {
   run("put /registry/pods/kube-system/coredns-5d78c9869d Running\nsettle");
   const std::string written = words_in(draw_raft_logs(scene({500, 305})));
-  EXPECT_TRUE(lang::has(written, "|on 3 of 3 disks|")) << written;
+  EXPECT_TRUE(script::has(written, "|on 3 of 3 disks|")) << written;
 }
 
 TEST_F(DebuggerHistory, ANarrowRevisionColumnShowsAValueThatFits) {
   run("repeat 6 put cat %\nput dog a-long-value\nsettle");
   const std::string written = words_in(draw_revisions(scene({900, 400})));
-  EXPECT_TRUE(lang::has(written, "|v2: 2|")) << written;
-  EXPECT_TRUE(lang::has(written, "|dog|") && lang::has(written, "|v1|")) << written;
+  EXPECT_TRUE(script::has(written, "|v2: 2|")) << written;
+  EXPECT_TRUE(script::has(written, "|dog|") && script::has(written, "|v1|")) << written;
 }
 
 TEST_F(DebuggerHistory, EveryChangedKeyOfASmallStoreIsTinted) {
@@ -258,7 +258,7 @@ TEST_F(DebuggerHistory, EveryChangedKeyOfASmallStoreIsTinted) {
 TEST_F(DebuggerHistory, AnElectionDuringARequestKeepsItsMarkOnTheTimeline) {
   run("cluster 3 --seed 1 --as v3.6.0\nrun 200ms\ncampaign n3\nput hello world1\nsettle");
   const std::string timeline = timeline_picture().text_twin();
-  EXPECT_TRUE(lang::has(timeline, "n3 becomes leader of term 2")) << timeline;
+  EXPECT_TRUE(script::has(timeline, "n3 becomes leader of term 2")) << timeline;
 }
 
 TEST_F(DebuggerHistory, TheCursorShowsTheCheckMarkThatItCovers) {
@@ -300,16 +300,16 @@ TEST_F(DebuggerHistory, CrowdedFaultsKeepTheirMembersNameAndGetALegend) {
   const std::string written =
       words_in(draw_landmarks(timeline(), summary_, steps_, scene({640, 88})));
   for (const char* words : {"|n2|", "|crash|", "|restart|"}) {
-    EXPECT_TRUE(lang::has(written, words)) << words << " is not in " << written;
+    EXPECT_TRUE(script::has(written, words)) << words << " is not in " << written;
   }
 }
 
 TEST_F(DebuggerHistory, AWatchThatCatchesUpShowsItsSendQueueAndIsNotAWorkload) {
   run("watch k --name slow --window=100\npause slow\nrepeat 20 put k %\nrun 10ms");
   const std::string watchers = draw_watchers(scene()).text_twin();
-  EXPECT_TRUE(lang::has(watchers, "(full at 100 B or more)")) << watchers;
+  EXPECT_TRUE(script::has(watchers, "(full at 100 B or more)")) << watchers;
   run("resume slow\nsettle");
-  EXPECT_TRUE(lang::has(timeline_picture().text_twin(), "clients receive watch events"));
+  EXPECT_TRUE(script::has(timeline_picture().text_twin(), "clients receive watch events"));
 }
 
 TEST_F(DebuggerHistory, AQuestionAboutCommitIndexHidesItsAnswer) {
@@ -319,7 +319,7 @@ TEST_F(DebuggerHistory, AQuestionAboutCommitIndexHidesItsAnswer) {
       draw_raft_logs({.now = world(), .before = before, .room = {900, 400}, .hides_commit = true});
   for (const char* answer :
        {"committed", "commit 5", "commitIndex 5", "applied 5", "applied on", "revision 2"}) {
-    EXPECT_FALSE(lang::has(picture.text_twin() + words_in(picture), answer)) << answer;
+    EXPECT_FALSE(script::has(picture.text_twin() + words_in(picture), answer)) << answer;
   }
   EXPECT_EQ(std::ranges::count(picture.shapes, Color::Good, &Shape::fill), 1)
       << "only the legend's line";
@@ -347,9 +347,9 @@ TEST_F(DebuggerHistory, ARecordThatSurvivesACompactionIsNotDrawnAsNew) {
   run("compact 3\nsettle");
   const std::string records =
       draw_revisions({.now = world(), .before = before, .room = {900, 400}}).text_twin();
-  EXPECT_TRUE(lang::has(records, "cat at revision 2, put 1; gone")) << records;
-  EXPECT_TRUE(lang::has(records, "cat at revision 3, put 2")) << records;
-  EXPECT_FALSE(lang::has(records, std::string("put 2") + kTouchedSuffix)) << records;
+  EXPECT_TRUE(script::has(records, "cat at revision 2, put 1; gone")) << records;
+  EXPECT_TRUE(script::has(records, "cat at revision 3, put 2")) << records;
+  EXPECT_FALSE(script::has(records, std::string("put 2") + kTouchedSuffix)) << records;
 }
 
 TEST_F(DebuggerHistory, TheFirstStartIsNotARestart) {

@@ -17,7 +17,7 @@
 namespace orrery::scene {
 namespace {
 
-using lang::Stepping;
+using script::Stepping;
 
 constexpr int kKeyShapes = 7;
 
@@ -92,18 +92,18 @@ void check_cluster(int members, std::uint64_t count, int shape) {
   Stepping stepping;
   stepping.run(text("cluster {} --seed 1\nuntil leader != none within 10s\nsettle", members));
   for (std::uint64_t n = 0; n < count; ++n) {
-    const std::string key = lang::word_text(shaped_key(shape, n));
+    const std::string key = script::word_text(shaped_key(shape, n));
     stepping.run(text("put {} old &", key));
     if (n % 100 == 99 || n + 1 == count) stepping.run("settle");
   }
   for (std::uint64_t n = 0; n < count; ++n) {
-    stepping.run(text("watch {} --prefix --via n1 &", lang::word_text(shaped_key(shape, n))));
+    stepping.run(text("watch {} --prefix --via n1 &", script::word_text(shaped_key(shape, n))));
     if (n % 100 == 99 || n + 1 == count) stepping.run("settle");
   }
   for (int round = 0; round < 3; ++round) {
     const std::string key = shaped_key(shape, random() % count);
     const sim::World before = stepping.interpreter.world();
-    stepping.run(text("put {} new\nsettle", lang::word_text(key)));
+    stepping.run(text("put {} new\nsettle", script::word_text(key)));
     const Size any(240 + static_cast<double>(random() % 1200),
                    120 + static_cast<double>(random() % 600));
     for (const Size room : {kSmallestPanel, Size(500, 255), Size(580, 305), Size(1400, 700), any}) {
@@ -192,7 +192,7 @@ TEST(DebuggerViews, TheAuthRevisionBugIsAnEntryThatOneMemberRefused) {
 }
 
 TEST(DebuggerViews, SelectingAnEntryHighlightsItsRevisionWatcherAndRange) {
-  Stepping stepping = lang::elected();
+  Stepping stepping = script::elected();
   stepping.run("watch a --prefix --via n1 &\nwatch b --prefix --via n1 &\nsettle");
   stepping.run("put a1 x\nput b1 y\nsettle");
   const sim::World& world = stepping.interpreter.world();

@@ -12,7 +12,7 @@
 namespace orrery::scene {
 namespace {
 
-using lang::Stepping;
+using script::Stepping;
 
 Scene seen_in(const Stepping& stepping, Size room) {
   const sim::World& world = stepping.interpreter.world();
@@ -31,14 +31,14 @@ Stepping with_clients(std::size_t members, std::size_t clients) {
 std::vector<Rect> areas_of(const Picture& picture, Ref::Kind kind, std::string_view words = {}) {
   std::vector<Rect> out;
   for (const Item& item : picture.items) {
-    if (item.ref.kind == kind && lang::has(item.name, words)) out.push_back(item.area);
+    if (item.ref.kind == kind && script::has(item.name, words)) out.push_back(item.area);
   }
   return out;
 }
 
 bool is_written(const Picture& picture, std::string_view words) {
   return std::ranges::any_of(picture.shapes,
-                             [&](const Shape& shape) { return lang::has(shape.words, words); });
+                             [&](const Shape& shape) { return script::has(shape.words, words); });
 }
 
 void expect_apart_inside(const std::vector<Rect>& areas, Size size) {
@@ -132,7 +132,7 @@ TEST(ClusterInDetail, NobodyIsLeftOut) {
   const Picture picture = draw_cluster(seen_in(stepping, Size(900, 600)));
   EXPECT_EQ(areas_of(picture, Ref::Kind::Client).size(), 10U);
   for (const char* words : {"n2, removed", "one: ", "two: "}) {
-    EXPECT_TRUE(lang::has(picture.text_twin(), words)) << words << picture.text_twin();
+    EXPECT_TRUE(script::has(picture.text_twin(), words)) << words << picture.text_twin();
   }
 }
 
@@ -145,7 +145,7 @@ TEST(ClusterInDetail, TheTwoDirectionsOfALinkDoNotMeet) {
     const Picture picture = draw_cluster(seen_in(stepping, Size(900, 500)));
     expect_apart_inside(areas_of(picture, Ref::Kind::Message), picture.size);
     const std::string said = picture.text_twin();
-    both_ways = both_ways || (lang::has(said, "n1->n3") && lang::has(said, "n3->n1"));
+    both_ways = both_ways || (script::has(said, "n1->n3") && script::has(said, "n3->n1"));
   }
   EXPECT_TRUE(both_ways);
 }

@@ -17,12 +17,12 @@ namespace orrery::scene {
 namespace {
 
 // Three members with a leader, and a put under way.
-const lang::Interpreter& played() {
-  static const lang::Interpreter* const out = [] {
-    auto* interpreter = new lang::Interpreter;
+const script::Interpreter& played() {
+  static const script::Interpreter* const out = [] {
+    auto* interpreter = new script::Interpreter;
     for (const char* line : {"cluster 3 --seed 1", "until leader != none", "settle",
                              "put hello world", "put <b>bold</b> 1 &", "step 4"}) {
-      const auto command = lang::parse_command_text("test", line);
+      const auto command = script::parse_command_text("test", line);
       EXPECT_TRUE(command) << line;
       EXPECT_FALSE(interpreter->execute(*command, line).error) << line;
     }

@@ -16,11 +16,11 @@ class Forms : public testing::Test {
   void SetUp() override { submit("cluster"); }
 
   std::string run(const std::string& line) {
-    const auto command = lang::parse_command_text("test", line);
+    const auto command = script::parse_command_text("test", line);
     if (!command) return ADD_FAILURE() << line << ": " << command.error().detail, "";
-    const lang::Outcome outcome = interpreter_.execute(*command, line);
+    const script::Outcome outcome = interpreter_.execute(*command, line);
     if (outcome.error) ADD_FAILURE() << line << ": " << outcome.error->detail;
-    return lang::output_of(outcome);
+    return script::output_of(outcome);
   }
 
   Result<CommandLines> commands(std::string_view id, const FormValues& values = {},
@@ -44,7 +44,7 @@ class Forms : public testing::Test {
   }
 
  private:
-  lang::Interpreter interpreter_;
+  script::Interpreter interpreter_;
 };
 
 TEST_F(Forms, EveryFormRunsWithItsDefaults) {

@@ -95,7 +95,7 @@ void look_at_groups(const Picture& watchers, std::uint32_t no, Statements& said)
 
 void hear_clients(const sim::World& world, Statements& said) {
   for (const Item& item : draw_clients(whole_scene(world)).items) hear_panel(item.name, said);
-  for (const auto& [name, value] : lang::state_lines(world)) {
+  for (const auto& [name, value] : script::state_lines(world)) {
     if (name.starts_with('c') && name != "clock") hear_state_of_client(name, value, said);
   }
   for (const Item& item : draw_stage(whole_scene(world)).items) {

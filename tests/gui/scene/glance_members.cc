@@ -232,7 +232,7 @@ void hear_members(const sim::World& world, Statements& said) {
   for (const Item& item : draw_raft_logs(scene).items) hear_logs(item.name, said);
   for (const Item& item : draw_members_table(scene, {}).items) hear_table(item, said);
   for (const Item& item : draw_cluster(scene).items) hear_card(item, said);
-  for (const auto& [name, value] : lang::state_lines(world)) hear_state(name, value, said);
+  for (const auto& [name, value] : script::state_lines(world)) hear_state(name, value, said);
   for (const Item& item : draw_partition(scene).items) {
     if (item.ref.kind != Ref::Kind::Link) continue;
     said.say("partition", item.ref.text + " open", item.name.find(" is open") != std::string::npos);

@@ -58,13 +58,13 @@ void try_menus(const sim::Timeline& run, std::size_t turn, Statements& said) {
   if (offers.empty()) return;
   for (std::size_t i = 0; i < kTriedAtOnce; ++i) {
     const Offer& one = offers[(turn * kTriedAtOnce + i * 7) % offers.size()];
-    const auto command = lang::parse_command_text("menu", one.command);
+    const auto command = script::parse_command_text("menu", one.command);
     if (!command) {
       said.object(text("{}: {}: {}", one.title, one.command, command.error().detail));
       continue;
     }
-    lang::Interpreter hand(run);
-    const lang::Outcome outcome = hand.execute(*command);
+    script::Interpreter hand(run);
+    const script::Outcome outcome = hand.execute(*command);
     said.say("menus", "what is offered can be done", true);
     if (outcome.error && !is_failed_write(one, outcome.error->detail)) {
       said.object(

@@ -9,18 +9,18 @@ namespace orrery::scene {
 namespace {
 
 std::vector<CheckLight> invariants_after(std::initializer_list<const char*> lines) {
-  lang::Interpreter interpreter;
-  for (const char* line : lines) interpreter.execute(*lang::parse_command_text("test", line), line);
+  script::Interpreter interpreter;
+  for (const char* line : lines) interpreter.execute(*script::parse_command_text("test", line), line);
   HashCache hashes;
   return lights_of(interpreter, hashes);
 }
 
 TEST(InvariantStatus, ARaftInvariantViolatedAtAnEarlierStepIsNotShownAsHolding) {
-  lang::Report report;
+  script::Report report;
   report.steps.push_back(
       {391, {.invariant = "Leader Completeness", .sentence = "n5 lacks entry 1"}});
   HashCache hashes;
-  std::vector<CheckLight> lights = check_lights(lang::Interpreter().timeline().world(), hashes);
+  std::vector<CheckLight> lights = check_lights(script::Interpreter().timeline().world(), hashes);
 
   add_earlier_violations(lights, report);
 

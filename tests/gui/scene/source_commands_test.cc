@@ -17,7 +17,7 @@
 #include "source_dir.h"
 #include "tests/script/console/console_fixture.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 namespace {
 
 // Lines are looked up by their text, so that edits to the files do not break the tests.
@@ -192,13 +192,13 @@ TEST(Executions, FollowASwitchToAShorterBranch) {
 TEST(Counterexample, EachRuleHasAStoryThatEndsInItsViolation) {
   for (const server::SafetyRuleRow& row : server::safety_rule_table()) {
     SCOPED_TRACE(row.name);
-    const auto run = run_counterexample(row.rule, rules::RuleState::Off);
+    const auto run = run_counterexample(row.rule, rule_catalog::RuleState::Off);
     ASSERT_TRUE(run) << run.error().detail;
     ASSERT_TRUE(run->violation && !run->story.empty());
     EXPECT_EQ(run->violation->what.invariant, row.invariant);
     EXPECT_TRUE(std::ranges::is_sorted(run->story, {}, &StoryMoment::position));
     EXPECT_EQ(run->story.back().position, run->timeline.position());
-    EXPECT_NE(source_file(rules::source_lines_of(row.rule).front().file), nullptr);
+    EXPECT_NE(source_file(rule_catalog::source_lines_of(row.rule).front().file), nullptr);
   }
 }
 
@@ -218,7 +218,7 @@ TEST(Counterexample, KeepsLineBreakpointsAndIsSafeWithTheRuleOn) {
 }
 
 TEST(Counterexample, TheFuzzerFindsAnother) {
-  lab::FileSession session;
+  course::FileSession session;
   const std::string line = "find-counterexample commit_own_term";
   const Outcome outcome = session.execute(*parse_command_text("", line), line);
   ASSERT_FALSE(outcome.error) << outcome.error->detail;
@@ -227,4 +227,4 @@ TEST(Counterexample, TheFuzzerFindsAnother) {
 }
 
 }  // namespace
-}  // namespace orrery::lang
+}  // namespace orrery::script

@@ -120,27 +120,27 @@ std::string expected_functions(const sim::World& before, const sim::Action& acti
 }
 
 // Every cluster that the lab's script runs.
-std::vector<lang::Interpreter> runs_of_lab(const std::string& scenario) {
-  std::vector<lang::Interpreter> runs;
-  auto play = lab::Play::open(scenario);
+std::vector<script::Interpreter> runs_of_lab(const std::string& scenario) {
+  std::vector<script::Interpreter> runs;
+  auto play = course::Play::open(scenario);
   EXPECT_TRUE(play) << play.error().detail;
   if (!play) return runs;
-  play->session().grant(lab::Capabilities::of_user());
+  play->session().grant(course::Capabilities::of_user());
   sim::Timeline last;
   for (std::uint64_t number = 0; !play->done();) {
-    const lab::LabScene scene = play->next();
+    const course::LabScene scene = play->next();
     EXPECT_FALSE(scene.outcome.error) << scene.outcome.error->detail;
-    const lang::Interpreter& now = play->session().interpreter();
+    const script::Interpreter& now = play->session().interpreter();
     if (std::exchange(number, now.timelines()) != now.timelines()) runs.emplace_back(last);
     last = now.timeline();
   }
   runs.emplace_back(last);
-  std::erase_if(runs, [](const lang::Interpreter& one) { return one.timeline().position() == 0; });
+  std::erase_if(runs, [](const script::Interpreter& one) { return one.timeline().position() == 0; });
   return runs;
 }
 
 // The function that the workspace marks as shown.
-std::string opened_function(const lang::Interpreter& run, const sim::World& before) {
+std::string opened_function(const script::Interpreter& run, const sim::World& before) {
   const Picture picture = SourceWorkspace().draw(
       "step-functions", run, 0, {.now = run.world(), .before = before, .room = {260, 600}});
   for (const Item& item : picture.items) {
@@ -151,8 +151,8 @@ std::string opened_function(const lang::Interpreter& run, const sim::World& befo
 
 TEST(SourceFocus, OpensOnTheFunctionThatDidTheWorkInRandomStepsOfTheLabs) {
   constexpr std::uint64_t kSamples = 200;
-  std::vector<std::vector<lang::Interpreter>> labs;
-  for (const auto& one : lab::labs_in(std::string(ORRERY_SOURCE_DIR) + "/labs")) {
+  std::vector<std::vector<script::Interpreter>> labs;
+  for (const auto& one : course::labs_in(std::string(ORRERY_SOURCE_DIR) + "/labs")) {
     if (auto runs = runs_of_lab(one.scenario()); !runs.empty()) labs.push_back(std::move(runs));
   }
   ASSERT_GE(labs.size(), 15U);
@@ -162,8 +162,8 @@ TEST(SourceFocus, OpensOnTheFunctionThatDidTheWorkInRandomStepsOfTheLabs) {
     const auto pick = [&](std::uint64_t what, std::size_t bound) {
       return static_cast<std::size_t>(below(draw(1, Purpose::TestData, what, sample), bound));
     };
-    const std::vector<lang::Interpreter>& runs = labs[pick(0, labs.size())];
-    lang::Interpreter run = runs[pick(1, runs.size())];
+    const std::vector<script::Interpreter>& runs = labs[pick(0, labs.size())];
+    script::Interpreter run = runs[pick(1, runs.size())];
     const std::size_t step = 1 + pick(2, run.timeline().position());
     ASSERT_TRUE(run.go_to(step));
     const sim::World before = run.world_at(step - 1);

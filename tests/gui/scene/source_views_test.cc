@@ -12,7 +12,7 @@
 namespace orrery::scene {
 namespace {
 
-using lang::has;
+using script::has;
 
 class SourceViews : public testing::Test {
  protected:
@@ -45,7 +45,7 @@ class SourceViews : public testing::Test {
         SafetyRule::CommitOwnTerm);
   }
 
-  lang::Stepping console_ = lang::elected();
+  script::Stepping console_ = script::elected();
   SourceWorkspace workspace_;
 };
 

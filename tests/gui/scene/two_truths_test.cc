@@ -17,7 +17,7 @@
 namespace orrery::scene {
 namespace {
 
-using lang::Stepping;
+using script::Stepping;
 
 std::uint32_t leader_of(const sim::World& world) {
   for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
@@ -54,7 +54,7 @@ std::string outlooks(const sim::World& world, std::uint32_t to) {
 
 // The leader's put waits before a follower that has four entries.
 struct Waiting {
-  Stepping stepping = lang::elected();
+  Stepping stepping = script::elected();
   std::uint32_t leader = leader_of(stepping.interpreter.world());
   std::uint32_t follower = leader % 3 + 1;
 
@@ -114,7 +114,7 @@ Picture groups(const Stepping& stepping, std::uint32_t member) {
 }
 
 TEST(TwoTruths, ACancelledWatchHasNoFullQueue) {
-  Stepping stepping = lang::elected();
+  Stepping stepping = script::elected();
   stepping.run("watch hello --via n1 --name w1 &\nsettle\nput hello world1\ncancel w1");
   for (int i = 0; i < 60; ++i) {
     EXPECT_FALSE(is_said(groups(stepping, 1), "channel 128/128"))
@@ -126,7 +126,7 @@ TEST(TwoTruths, ACancelledWatchHasNoFullQueue) {
 
 // Whatever comes next is what it waits for: no revision is named in one place and another one beside it.
 TEST(TwoTruths, ANewWatchWaitsForOneThing) {
-  Stepping stepping = lang::elected();
+  Stepping stepping = script::elected();
   stepping.run("put a 1\nput a 2\nput a 3\nwatch hello --via n1 --name w1 &\nsettle");
   const Picture stage = draw_stage(whole_scene(stepping.interpreter.world()));
   EXPECT_TRUE(is_said(stage, "awaits new events")) << stage.text_twin();
@@ -135,7 +135,7 @@ TEST(TwoTruths, ANewWatchWaitsForOneThing) {
 }
 
 TEST(TwoTruths, WhatAClientHasntReadIsSaidWhereItsMemberIsDone) {
-  Stepping stepping = lang::elected();
+  Stepping stepping = script::elected();
   stepping.run("watch hello --via n1 --name w1 &\nsettle\npause w1");
   for (int i = 0; i < 12; ++i) stepping.run(text("put hello {}", i));
   stepping.run("settle");
@@ -145,7 +145,7 @@ TEST(TwoTruths, WhatAClientHasntReadIsSaidWhereItsMemberIsDone) {
 
 // The headline, the stage and the logs, from a put to its end.
 TEST(TwoTruths, TheHeadlineHasAnEntryOnDiskWhenTheLogsDo) {
-  Stepping stepping = lang::elected();
+  Stepping stepping = script::elected();
   stepping.run("put hello world1 &");
   std::size_t told = 0;
   for (int i = 0; i < 120; ++i) {
@@ -164,7 +164,7 @@ TEST(TwoTruths, TheHeadlineHasAnEntryOnDiskWhenTheLogsDo) {
 }
 
 TEST(TwoTruths, WhoHasEntriesNeverSendsThatItHasNone) {
-  Stepping stepping = lang::elected();
+  Stepping stepping = script::elected();
   stepping.run("put a 1\nput a 2");
   const std::uint32_t old = leader_of(stepping.interpreter.world());
   stepping.run(text("partition n{}\nput a 3 --endpoints=n{} &\nuntil leader != n{} within 9s", old,
@@ -178,7 +178,7 @@ TEST(TwoTruths, WhoHasEntriesNeverSendsThatItHasNone) {
 }
 
 TEST(TwoTruths, ARequestThatIsLostIsTold) {
-  Stepping stepping = lang::elected();
+  Stepping stepping = script::elected();
   stepping.run("cut c1<->n1");
   const sim::World before = stepping.interpreter.world();
   stepping.run("put hello world1 --via n1 &");
@@ -191,7 +191,7 @@ TEST(TwoTruths, ARequestThatIsLostIsTold) {
 
 // One way, the other, both: the stage and the table of links say the same.
 TEST(TwoTruths, ALinkIsCutInEachPicture) {
-  Stepping stepping = lang::elected();
+  Stepping stepping = script::elected();
   for (const char* line : {"cut n1->n2", "cut n2->n1", "heal n1->n2", "heal"}) {
     stepping.run(line);
     Statements said;
@@ -206,7 +206,7 @@ TEST(TwoTruths, ALinkIsCutInEachPicture) {
 }
 
 TEST(TwoTruths, WhatComesIsOnItsWay) {
-  Stepping stepping = lang::elected();
+  Stepping stepping = script::elected();
   stepping.run("watch hello --via n1 --name w1 --client c5 &\nsettle\nput hello world1 &");
   bool was_under_way = false;
   for (int i = 0; i < 80; ++i) {
@@ -224,7 +224,7 @@ TEST(TwoTruths, WhatComesIsOnItsWay) {
 }
 
 TEST(TwoTruths, AWatchThatHasEndedIsOnItsClientsCard) {
-  Stepping stepping = lang::elected();
+  Stepping stepping = script::elected();
   stepping.run("watch hello --via n1 --name w1 --client c5 &\nsettle\ncancel w1");
   const Picture stage = draw_stage(whole_scene(stepping.interpreter.world()));
   EXPECT_TRUE(is_said(stage, "c5, client of n1, watched hello, has ended")) << stage.text_twin();
@@ -232,10 +232,10 @@ TEST(TwoTruths, AWatchThatHasEndedIsOnItsClientsCard) {
 
 // Who joins hears first of its cluster, and then whether it has a vote there.
 TEST(TwoTruths, AnElectionIsOfferedToWhoCanStand) {
-  const auto campaign = lang::parse_command_text("menu", "campaign n4");
+  const auto campaign = script::parse_command_text("menu", "campaign n4");
   ASSERT_TRUE(campaign);
   for (const char* as : {"", " --learner"}) {
-    Stepping stepping = lang::elected();
+    Stepping stepping = script::elected();
     stepping.run(text("member add n4{} --peer-urls=http://127.0.0.1:42380\njoin n4", as));
     for (int i = 0; i < 150; ++i) {
       stepping.run("step");
@@ -243,7 +243,7 @@ TEST(TwoTruths, AnElectionIsOfferedToWhoCanStand) {
           choices_for(stepping.interpreter.world(), {.kind = Ref::Kind::Member, .member = 4});
       const bool is_offered = std::ranges::any_of(
           found.rows, [](const Choice& one) { return one.command == "campaign n4"; });
-      lang::Interpreter hand(stepping.interpreter.timeline());
+      script::Interpreter hand(stepping.interpreter.timeline());
       EXPECT_EQ(is_offered, !hand.execute(*campaign).error) << "step " << i << as;
     }
   }

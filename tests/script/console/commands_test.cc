@@ -5,7 +5,7 @@
 
 #include "tests/script/console/console_fixture.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 namespace {
 
 TEST(Commands, WhyNamesTheHigherTermThatMadeALeaderStepDown) {
@@ -159,4 +159,4 @@ TEST(Commands, AFlagThatTheSimulatorCannotHonorIsNamed) {
 }
 
 }  // namespace
-}  // namespace orrery::lang
+}  // namespace orrery::script

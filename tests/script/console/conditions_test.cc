@@ -5,7 +5,7 @@
 
 #include "tests/script/console/console_fixture.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 namespace {
 
 TEST(Conditions, AFaultComesWithTheStepThatMakesItsConditionTrue) {
@@ -46,4 +46,4 @@ TEST(Conditions, WhatIsNoFaultOrHasNoEndIsRefusedInItsPlace) {
 }
 
 }  // namespace
-}  // namespace orrery::lang
+}  // namespace orrery::script

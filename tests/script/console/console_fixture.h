@@ -10,7 +10,7 @@
 #include "script/console/interpreter.h"
 #include "script/language/parser.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 inline bool has(const std::string& text, std::string_view part) {
   return text.find(part) != std::string::npos;
@@ -63,4 +63,4 @@ inline Stepping elected() {
   return stepping;
 }
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

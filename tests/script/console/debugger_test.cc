@@ -10,7 +10,7 @@
 #include "sim/narration/step_granularity.h"
 #include "tests/script/console/console_fixture.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 namespace {
 
 std::size_t cursor_of(const Stepping& console) {
@@ -211,4 +211,4 @@ TEST(Spellings, OldAndNewOnesDoTheSameAndAreEchoedAsTyped) {
 }
 
 }  // namespace
-}  // namespace orrery::lang
+}  // namespace orrery::script

@@ -8,7 +8,7 @@
 
 #include "tests/script/console/console_fixture.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 namespace {
 
 // Returns the error of comparing what the commands print with `expected`, or "" if they match.
@@ -53,4 +53,4 @@ TEST(ProseMatch, ACommandThatWasExpectedToFailMustFail) {
 }
 
 }  // namespace
-}  // namespace orrery::lang
+}  // namespace orrery::script

@@ -9,7 +9,7 @@
 #include "tests/script/console/console_fixture.h"
 #include "tests/sim/invariants/inside.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 namespace {
 
 TEST(Interpreter, AKnownBugIsSwitchedOnWithAFittingReleaseOrRefused) {
@@ -439,7 +439,7 @@ TEST(Violations, WhatNoRoleAllowsAnyMoreIsNamed) {
     inside<OrderedMap<std::string, rpc::RoleRow>>(users, "roles").clear();
   }
 
-  checks::WorldChecks checks;
+  invariants::WorldChecks checks;
   Violations found;
   for (int i = 0; i < 20'000 && found.empty(); ++i) {
     const sim::World before = world;
@@ -452,4 +452,4 @@ TEST(Violations, WhatNoRoleAllowsAnyMoreIsNamed) {
 }
 
 }  // namespace
-}  // namespace orrery::lang
+}  // namespace orrery::script

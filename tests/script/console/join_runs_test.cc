@@ -8,7 +8,7 @@
 #include "script/console/runs/run_file.h"
 #include "tests/script/console/processes.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 namespace {
 
 using testing::HasSubstr;
@@ -195,4 +195,4 @@ TEST(JoinRuns, WhatIsMissingIsSaidAndTheRestIsJoined) {
 }
 
 }  // namespace
-}  // namespace orrery::lang
+}  // namespace orrery::script

@@ -5,7 +5,7 @@
 
 #include "tests/script/console/console_fixture.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 namespace {
 
 std::string said(const Outcome& outcome) {
@@ -74,4 +74,4 @@ TEST(Labs, TheStepThatDecidedIsTheRequest) {
 }
 
 }  // namespace
-}  // namespace orrery::lang
+}  // namespace orrery::script

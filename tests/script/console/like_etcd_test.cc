@@ -7,7 +7,7 @@
 #include "script/console/show/world_terms.h"
 #include "tests/script/console/console_fixture.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 namespace {
 
 std::uint32_t leader_of(const Stepping& stepping) {
@@ -126,4 +126,4 @@ TEST(WatchNames, ContinueInOrderBeyondTheOnesThatAreTriedInTurn) {
 }
 
 }  // namespace
-}  // namespace orrery::lang
+}  // namespace orrery::script

@@ -4,7 +4,7 @@
 #include "script/console/runs/message_matching.h"
 #include "tests/script/console/processes.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 namespace {
 
 // A member's record with nothing in it but messages.
@@ -58,4 +58,4 @@ TEST(MatchedMessages, AlikeMessagesArriveInTheOrderOfTheirSending) {
 }
 
 }  // namespace
-}  // namespace orrery::lang
+}  // namespace orrery::script

@@ -6,7 +6,7 @@
 
 #include "script/language/parser.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 namespace {
 
 // The questions, and the line with "pw 1" for an answer to each.
@@ -54,4 +54,4 @@ TEST(PasswordPrompt, ALineThatCannotBeReadIsTheParsersToRefuse) {
 }
 
 }  // namespace
-}  // namespace orrery::lang
+}  // namespace orrery::script

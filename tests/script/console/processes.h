@@ -13,7 +13,7 @@
 #include "script/console/runs/join_runs.h"
 #include "script/console/runs/run_writer.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 class Process {
  public:
@@ -134,4 +134,4 @@ inline RecordedMember read(const std::string& file, const std::string& text) {
   return std::move(*record);
 }
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

@@ -5,7 +5,7 @@
 #include "script/console/interpreter.h"
 #include "script/language/parser.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 namespace {
 
 sim::Timeline played(std::string_view lines) {
@@ -182,4 +182,4 @@ TEST(RunFile, RefusesSettingsItDoesNotKnow) {
 }
 
 }  // namespace
-}  // namespace orrery::lang
+}  // namespace orrery::script

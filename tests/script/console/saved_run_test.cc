@@ -8,7 +8,7 @@
 #include "base/text.h"
 #include "script/console/runs/run_in_html.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 namespace {
 
 SavedRun head() {
@@ -175,4 +175,4 @@ TEST(SavedRun, WhatStandsBehindTheEndIsNotCutOff) {
 }
 
 }  // namespace
-}  // namespace orrery::lang
+}  // namespace orrery::script

@@ -7,7 +7,7 @@
 #include "sim/state_fingerprint.h"
 #include "tests/script/console/console_fixture.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 namespace {
 
 bool says(const std::string& words, std::string_view part) {
@@ -121,4 +121,4 @@ TEST(Futures, TheCurveRisesWhereItWasDecided) {
 }
 
 }  // namespace
-}  // namespace orrery::lang
+}  // namespace orrery::script

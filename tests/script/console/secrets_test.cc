@@ -7,7 +7,7 @@
 #include "script/console/runs/run_file.h"
 #include "script/language/parser.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 namespace {
 
 class Talk {
@@ -144,4 +144,4 @@ TEST(Secrets, LinesThatNameAPasswordAreKnown) {
 }
 
 }  // namespace
-}  // namespace orrery::lang
+}  // namespace orrery::script

@@ -6,7 +6,7 @@
 #include "script/console/leader_retry.h"
 #include "tests/script/console/console_fixture.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 namespace {
 
 // Its snapshot is held, so it cannot catch up until that is released.
@@ -103,4 +103,4 @@ TEST(LiveLine, WhoeverIsLetInMovesNobodysCursor) {
 }
 
 }  // namespace
-}  // namespace orrery::lang
+}  // namespace orrery::script

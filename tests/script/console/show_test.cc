@@ -6,7 +6,7 @@
 #include "base/text.h"
 #include "tests/script/console/console_fixture.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 namespace {
 
 TEST(Show, AStoreHasItsKeysWithTheirRevisions) {
@@ -68,4 +68,4 @@ TEST(Show, CountersSetPollsBesideStreams) {
 }
 
 }  // namespace
-}  // namespace orrery::lang
+}  // namespace orrery::script

@@ -6,7 +6,7 @@
 #include "script/console/runs/run_file.h"
 #include "tests/script/console/console_fixture.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 namespace {
 
 void expect_replays(const Stepping& console) {
@@ -102,4 +102,4 @@ TEST(Partitions, OneWayDropsOnlyWhatTheFirstGroupSends) {
 }
 
 }  // namespace
-}  // namespace orrery::lang
+}  // namespace orrery::script

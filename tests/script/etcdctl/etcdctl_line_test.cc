@@ -7,7 +7,7 @@
 #include "script/language/parser.h"
 #include "script/language/txn_text.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 namespace {
 
 TEST(EtcdctlLine, FlagsMayStandBeforeTheCommand) {
@@ -127,4 +127,4 @@ TEST(ProgramLine, EveryProgramReadsBackAsItIsWritten) {
 }
 
 }  // namespace
-}  // namespace orrery::lang
+}  // namespace orrery::script

@@ -9,7 +9,7 @@
 #include "script/etcdctl/go_text.h"
 #include "script/language/parser.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 namespace {
 
 rpc::ResponseHeader header(std::int64_t revision) {
@@ -410,4 +410,4 @@ TEST(GoText, QuotesAsGoDoes) {
 }
 
 }  // namespace
-}  // namespace orrery::lang
+}  // namespace orrery::script

@@ -5,7 +5,7 @@
 
 #include "script/language/parser.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 namespace {
 
 client::ClientCommand command_of(std::string_view line) {
@@ -85,4 +85,4 @@ TEST(Requests, ATransactionKeepsItsOrder) {
 }
 
 }  // namespace
-}  // namespace orrery::lang
+}  // namespace orrery::script

@@ -11,7 +11,7 @@
 #include "script/etcdctl/go_text.h"
 #include "script/etcdctl/text_table.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 namespace {
 
 Printed printed(client::Call call, const rpc::Response& response,
@@ -266,4 +266,4 @@ TEST(EtcdctlServices, ASnapshotFileIsALineOrFields) {
 }
 
 }  // namespace
-}  // namespace orrery::lang
+}  // namespace orrery::script

@@ -8,7 +8,7 @@
 
 #include "script/language/help.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 namespace {
 
 using Words = std::vector<std::string>;
@@ -83,4 +83,4 @@ TEST(Help, ShowsEachCommandWithItsExample) {
 }
 
 }  // namespace
-}  // namespace orrery::lang
+}  // namespace orrery::script

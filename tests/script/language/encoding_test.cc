@@ -5,7 +5,7 @@
 
 #include <gtest/gtest.h>
 
-namespace orrery::lang {
+namespace orrery::script {
 namespace {
 
 // The last letter of each length in UTF-8, and the first of the next.
@@ -33,4 +33,4 @@ TEST(Encoding, WhatIsNoLetterIsFoundWhereItStands) {
 }
 
 }  // namespace
-}  // namespace orrery::lang
+}  // namespace orrery::script

@@ -10,7 +10,7 @@
 #include "script/language/expression/evaluate.h"
 #include "script/language/expression/expression_terms.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 namespace {
 
 using Values = std::vector<Value>;
@@ -244,4 +244,4 @@ TEST(Expression, TextKeepsTheShape) {
 }
 
 }  // namespace
-}  // namespace orrery::lang
+}  // namespace orrery::script

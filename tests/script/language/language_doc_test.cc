@@ -15,7 +15,7 @@
 #include "script/language/text/placeholders.h"
 #include "source_dir.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 namespace {
 
 std::string manual() {
@@ -130,4 +130,4 @@ TEST(LanguageManual, ItsScriptsParse) {
 }
 
 }  // namespace
-}  // namespace orrery::lang
+}  // namespace orrery::script

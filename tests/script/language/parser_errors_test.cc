@@ -5,7 +5,7 @@
 
 #include "script/language/parser.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 namespace {
 
 struct ErrorRow {
@@ -131,4 +131,4 @@ TEST(ParserErrors, APlaceCanBeReadBackOffTheError) {
 }
 
 }  // namespace
-}  // namespace orrery::lang
+}  // namespace orrery::script

@@ -9,7 +9,7 @@
 #include "base/seeded_random.h"
 #include "base/text.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 namespace {
 
 Result<Command> parsed(std::string_view text) {
@@ -281,4 +281,4 @@ TEST(Parser, RandomChangesOfExamplesGiveACommandOrAPlace) {
 }
 
 }  // namespace
-}  // namespace orrery::lang
+}  // namespace orrery::script

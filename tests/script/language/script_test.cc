@@ -7,7 +7,7 @@
 
 #include "script/language/txn_text.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 namespace {
 
 constexpr std::string_view kStory =
@@ -176,4 +176,4 @@ TEST(Script, ABytesMeaningIsNotGuessed) {
 }
 
 }  // namespace
-}  // namespace orrery::lang
+}  // namespace orrery::script

@@ -9,7 +9,7 @@
 #include "script/language/shell/shell.h"
 #include "script/language/unicode_lookalikes.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 namespace {
 
 struct Row {
@@ -163,4 +163,4 @@ TEST(Shell, ALineGoesOnBehindABackslashOrInQuotes) {
 }
 
 }  // namespace
-}  // namespace orrery::lang
+}  // namespace orrery::script

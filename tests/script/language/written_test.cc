@@ -14,7 +14,7 @@
 #include "script/language/text/scanner.h"
 #include "script/language/txn_text.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 namespace {
 
 constexpr std::uint64_t kRounds = 4'000;
@@ -165,4 +165,4 @@ TEST(Written, Base64AndHexAreReadAsTheirBytes) {
 }
 
 }  // namespace
-}  // namespace orrery::lang
+}  // namespace orrery::script

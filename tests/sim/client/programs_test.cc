@@ -22,20 +22,20 @@ class Stepping {
   // What the lines printed; a failure of the test when one of them stops with an error.
   std::string run(std::string_view lines) {
     std::string out;
-    for (const lang::SourceLine& line : lang::lines_of("t", lines)) {
+    for (const script::SourceLine& line : script::lines_of("t", lines)) {
       if (line.text.empty()) continue;
-      const auto command = lang::parse_command_text("t", line.text);
+      const auto command = script::parse_command_text("t", line.text);
       EXPECT_TRUE(command) << command.error().detail;
       if (!command) return out;
-      const lang::Outcome outcome = interpreter.execute(*command);
+      const script::Outcome outcome = interpreter.execute(*command);
       EXPECT_FALSE(outcome.error) << line.text << ": " << outcome.error->detail;
-      out += lang::output_of(outcome);
+      out += script::output_of(outcome);
     }
     return out;
   }
 
   const Program& program(std::string_view name) const {
-    return *lang::find_program(interpreter.world(), name).program;
+    return *script::find_program(interpreter.world(), name).program;
   }
 
   template <class W>
@@ -56,7 +56,7 @@ class Stepping {
         all, [](const auto& one) { return one.second.state != Watch::State::Canceled; });
   }
 
-  lang::Interpreter interpreter;
+  script::Interpreter interpreter;
 };
 
 TEST(Lock, TheSecondWaitsUntilTheFirstIsGone) {

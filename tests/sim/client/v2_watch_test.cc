@@ -7,9 +7,9 @@
 namespace orrery::client {
 namespace {
 
-using legacy::OldAnswer;
-using legacy::OldRequest;
-using legacy::OldVerb;
+using v2watch::OldAnswer;
+using v2watch::OldRequest;
+using v2watch::OldVerb;
 using server::Packet;
 
 class PollFixture {
@@ -51,7 +51,7 @@ class PollFixture {
 
 OldAnswer event(std::int64_t index) {
   OldAnswer out{.poll = 1, .etcd_index = index, .event = {}, .cleared = {}, .nodes = {}};
-  out.event = legacy::OldEvent{
+  out.event = v2watch::OldEvent{
       .deleted = false, .key = Blob("a"), .value = Blob("v"), .index = index, .created_index = 2};
   return out;
 }
@@ -71,7 +71,7 @@ TEST(OldClient, AsksForTheIndexBehindTheEvent) {
 TEST(OldClient, ReadsEverythingWhenTheRingHasForgotten) {
   PollFixture fixture;
   OldAnswer cleared{.poll = 1, .etcd_index = 1'010, .event = {}, .cleared = {}, .nodes = {}};
-  cleared.cleared = legacy::Cleared{.asked = 8, .start = 11};
+  cleared.cleared = v2watch::Cleared{.asked = 8, .start = 11};
 
   fixture.from(1, cleared);
   EXPECT_EQ(fixture.asked().verb, OldVerb::Read);

@@ -3,7 +3,7 @@
 
 #include "sim/invariants/acknowledged_writes.h"
 
-namespace orrery::checks {
+namespace orrery::invariants {
 namespace {
 
 rpc::ResponseHeader at(std::int64_t revision) {
@@ -83,4 +83,4 @@ TEST(Acknowledged, OfATransactionTheBranchTakenCounts) {
 }
 
 }  // namespace
-}  // namespace orrery::checks
+}  // namespace orrery::invariants

@@ -5,7 +5,7 @@
 
 #include "sim/invariants/world_checks.h"
 
-namespace orrery::checks {
+namespace orrery::invariants {
 namespace {
 
 class ShowingPrograms : public ::testing::Test {
@@ -61,4 +61,4 @@ TEST_F(ShowingPrograms, AreNamedAsTheirAuthorsKnowThem) {
 }
 
 }  // namespace
-}  // namespace orrery::checks
+}  // namespace orrery::invariants

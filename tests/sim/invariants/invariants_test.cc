@@ -22,7 +22,7 @@
 #include "tests/sim/invariants/inside.h"
 #include "tests/sim/invariants/observed_run.h"
 
-namespace orrery::checks {
+namespace orrery::invariants {
 namespace {
 
 using ::testing::Contains;
@@ -398,4 +398,4 @@ TEST(BrokenByHand, AMemberThatAppliesWhatIsNotCommitted) {
 }
 
 }  // namespace
-}  // namespace orrery::checks
+}  // namespace orrery::invariants

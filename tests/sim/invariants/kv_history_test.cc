@@ -7,7 +7,7 @@
 
 #include "base/assert.h"
 
-namespace orrery::checks {
+namespace orrery::invariants {
 namespace {
 
 Gauges gauges() {
@@ -177,4 +177,4 @@ TEST(Durability, WhatIsCompactedCannotBeAskedFor) {
 }
 
 }  // namespace
-}  // namespace orrery::checks
+}  // namespace orrery::invariants

@@ -5,7 +5,7 @@
 #include "sim/invariants/lease_expiry.h"
 #include "tests/sim/invariants/observed_run.h"
 
-namespace orrery::checks {
+namespace orrery::invariants {
 namespace {
 
 using ::testing::HasSubstr;
@@ -83,4 +83,4 @@ TEST(LeaseEnds, WhereNothingIsWrittenDownTimeMayBeginAgain) {
 }
 
 }  // namespace
-}  // namespace orrery::checks
+}  // namespace orrery::invariants

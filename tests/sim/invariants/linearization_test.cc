@@ -3,7 +3,7 @@
 
 #include <gtest/gtest.h>
 
-namespace orrery::checks {
+namespace orrery::invariants {
 namespace {
 
 AnsweredCall write_of(std::int64_t revision, std::int64_t invoked, std::int64_t returned) {
@@ -87,4 +87,4 @@ TEST(Linearization, WhatChangedNothingIsARead) {
 }
 
 }  // namespace
-}  // namespace orrery::checks
+}  // namespace orrery::invariants

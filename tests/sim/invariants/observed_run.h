@@ -12,7 +12,7 @@
 #include "tests/sim/cluster.h"
 #include "tests/sim/invariants/inside.h"
 
-namespace orrery::checks {
+namespace orrery::invariants {
 
 // Returns a member's volatile state, so that a test can corrupt it.
 // requires: the member is up
@@ -60,4 +60,4 @@ struct ObservedRun {
   Violations found;  // by steps
 };
 
-}  // namespace orrery::checks
+}  // namespace orrery::invariants

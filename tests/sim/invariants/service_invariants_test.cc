@@ -8,7 +8,7 @@
 
 #include "base/text.h"
 
-namespace orrery::checks {
+namespace orrery::invariants {
 namespace {
 
 constexpr LeaseId kLease(0x70cc);
@@ -166,4 +166,4 @@ TEST(OneHolder, ASleeperWhoseKeyIsGoneIsNoHolder) {
 }
 
 }  // namespace
-}  // namespace orrery::checks
+}  // namespace orrery::invariants

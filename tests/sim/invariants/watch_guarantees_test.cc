@@ -6,7 +6,7 @@
 
 #include <gtest/gtest.h>
 
-namespace orrery::checks {
+namespace orrery::invariants {
 namespace {
 
 using mvccpb::Event;
@@ -274,4 +274,4 @@ TEST(WatchRecords, ACancelStandsBetweenTheResponsesWhereItWasSent) {
 }
 
 }  // namespace
-}  // namespace orrery::checks
+}  // namespace orrery::invariants

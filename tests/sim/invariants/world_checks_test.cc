@@ -6,7 +6,7 @@
 
 #include "tests/sim/invariants/observed_run.h"
 
-namespace orrery::checks {
+namespace orrery::invariants {
 namespace {
 
 using server::Bug;
@@ -99,4 +99,4 @@ TEST(WorldChecks, TwoWhoHoldOneLockAreNamed) {
 }
 
 }  // namespace
-}  // namespace orrery::checks
+}  // namespace orrery::invariants

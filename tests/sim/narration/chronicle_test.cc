@@ -10,7 +10,7 @@ namespace orrery::narration {
 namespace {
 
 void act(sim::Timeline& timeline, std::string_view line) {
-  const auto action = lang::parse_any_action(line, timeline.world());
+  const auto action = script::parse_any_action(line, timeline.world());
   ASSERT_TRUE(action) << action.error().detail;
   ASSERT_TRUE(timeline.perform(*action));
 }
@@ -214,14 +214,14 @@ TEST(Lately, FindsTheLastLandmarksBehindAPlace) {
 // `orrery play` says below each command what became true by it; why that matters only the first two times.
 TEST(Lately, IsToldWithALab) {
   auto script =
-      lang::read_script("t.crank", "cluster 3\nuntil leader != none\nput a 1\nput b 2\nput c 3\n");
+      script::read_script("t.crank", "cluster 3\nuntil leader != none\nput a 1\nput b 2\nput c 3\n");
   ASSERT_TRUE(script) << script.error().detail;
-  lab::Play play(std::move(*script));
+  course::Play play(std::move(*script));
   Reasons reasons;
   std::string told;
   while (!play.done()) {
-    const lab::LabScene scene = play.next();
-    told += lab::narrate(play.landmarks(scene, 6), reasons, {.colour = false, .width = 80});
+    const course::LabScene scene = play.next();
+    told += course::narrate(play.landmarks(scene, 6), reasons, {.colour = false, .width = 80});
   }
 
   const auto count = [&](std::string_view words) {

@@ -36,15 +36,15 @@ void go_to_a_fresh_folder() {
 
 std::string retime(const std::string& file, const Look& look) {
   go_to_a_fresh_folder();
-  auto play = lab::Play::open(file);
+  auto play = course::Play::open(file);
   if (!play) return play.error().detail;
-  play->session().grant(lab::Capabilities::of_user());
+  play->session().grant(course::Capabilities::of_user());
   sim::Timeline last;
   while (!play->done()) {
-    const lab::LabScene scene = play->next();
+    const course::LabScene scene = play->next();
     if (scene.outcome.error) return scene.outcome.error->detail;
     // Another run begins: the one before is over.
-    if (holds_alternative<lang::Cluster>(scene.command.body)) walk(last, look);
+    if (holds_alternative<script::Cluster>(scene.command.body)) walk(last, look);
     last = play->session().interpreter().timeline();
   }
   walk(last, look);

@@ -96,7 +96,7 @@ void tell_login(const Look& look) {
   tale.say("c1 user add root:secret");
   tale.say("c1 user grant-role root root");
   tale.say("c1 auth enable");
-  const auto login = lang::parse_any_action("c2 get k --user=root:secret", tale.world());
+  const auto login = script::parse_any_action("c2 get k --user=root:secret", tale.world());
   ASSERT_TRUE(login) << login.error().detail;
   tale.perform(*login);
   std::optional<sim::RunLane> lane;

@@ -27,7 +27,7 @@ class Tale {
 
   // An action or a client's command, and a second for what comes of it.
   void say(std::string_view line) {
-    const auto action = lang::parse_any_action(line, world_);
+    const auto action = script::parse_any_action(line, world_);
     ASSERT_TRUE(action) << line << ": " << action.error().detail;
     perform(*action);
     run(seconds(1));

@@ -81,7 +81,7 @@ TEST(StepNarration, EntriesThatAreCommittedAtOnceAreToldAtOnce) {
   const auto links = [&](std::string_view what) {
     for (std::uint32_t no = 1; no <= 3; ++no) {
       const auto line = text("{} n{}->n{}", what, no, leader);
-      if (no != leader) tale.perform(*lang::parse_any_action(line, tale.world()));
+      if (no != leader) tale.perform(*script::parse_any_action(line, tale.world()));
     }
   };
   links("cut");

@@ -57,9 +57,9 @@ std::string without_names(std::string words) {
 }
 
 // All that can be compared, but for what the fault itself is.
-std::vector<lang::StateLine> moment_of(const sim::World& world) {
-  std::vector<lang::StateLine> out = lang::state_lines(world);
-  std::erase_if(out, [](const lang::StateLine& line) {
+std::vector<script::StateLine> moment_of(const sim::World& world) {
+  std::vector<script::StateLine> out = script::state_lines(world);
+  std::erase_if(out, [](const script::StateLine& line) {
     return line.first.starts_with("cut ") || line.first.starts_with("held ") ||
            line.first.ends_with("clock");
   });
@@ -202,12 +202,12 @@ TEST(Why, AnswersEachSentenceWhereItIsTold) {
   }
 }
 
-std::uint32_t leader_in(const lang::Stepping& stepping) {
+std::uint32_t leader_in(const script::Stepping& stepping) {
   return sim::testing::leader_of(stepping.interpreter.world());
 }
 
 // One step after the other, until one of these is told.
-Answer why_at_next(lang::Stepping& stepping, const std::set<std::string_view>& kinds) {
+Answer why_at_next(script::Stepping& stepping, const std::set<std::string_view>& kinds) {
   const sim::Timeline& run = stepping.interpreter.timeline();
   for (int steps = 0; steps < 5'000; ++steps) {
     const sim::World before = run.world();
@@ -221,7 +221,7 @@ Answer why_at_next(lang::Stepping& stepping, const std::set<std::string_view>& k
 
 // A leader whose clock is very slow sends heartbeats too rarely, although no link is cut and no member is down.
 TEST(Why, ASlowClockEndsALeadership) {
-  lang::Stepping stepping = lang::elected();
+  script::Stepping stepping = script::elected();
   const std::uint32_t leader = leader_in(stepping);
   stepping.run(text("clock n{} 5", leader));
 
@@ -239,7 +239,7 @@ TEST(Why, ASlowClockEndsALeadership) {
 
 // Half as fast as the others, a leader is still heard in time: its clock is no reason.
 TEST(Why, AClockThatIsALittleSlowIsNoReason) {
-  lang::Stepping stepping = lang::elected();
+  script::Stepping stepping = script::elected();
   const std::uint32_t leader = leader_in(stepping);
   stepping.run(text("clock n{} 50\ncrash n{}", leader, leader));
 
@@ -250,7 +250,7 @@ TEST(Why, AClockThatIsALittleSlowIsNoReason) {
 
 // The leader dies before its disk has written what a client wants.
 TEST(Why, ALostWriteLeadsBackToTheCrash) {
-  lang::Stepping stepping;
+  script::Stepping stepping;
   stepping.run("cluster 3 --seed 7\nuntil leader != none within 5s\nsettle\nput hello world1");
   const std::uint32_t leader = leader_in(stepping);
   stepping.run(text("as c1: put hello world2 --endpoints=n{} &", leader));
@@ -278,7 +278,7 @@ TEST(Why, ALostWriteLeadsBackToTheCrash) {
 
 // A partitioned leader accepts a write, and the leader that replaces it overwrites the entry.
 TEST(Why, AnOverwrittenWriteLeadsBackToTheElection) {
-  lang::Stepping stepping = lang::elected();
+  script::Stepping stepping = script::elected();
   const std::uint32_t old = leader_in(stepping);
   stepping.run(text("settle\npartition n{}\nas c1: put hello world --endpoints=n{} &", old, old));
   stepping.run("run 4s\nheal");
@@ -295,7 +295,7 @@ TEST(Why, AnOverwrittenWriteLeadsBackToTheElection) {
 
 // Figure 8 of the Raft paper: the old entries are on a quorum long before they commit.
 TEST(Why, EntriesOfAnEarlierTermCommitThroughAnEntryOfTheCurrentTerm) {
-  lang::Stepping stepping = lang::elected();
+  script::Stepping stepping = script::elected();
   const std::uint32_t old = leader_in(stepping);
   stepping.run("settle");
   for (std::uint32_t no = 1; no <= 3; ++no) {

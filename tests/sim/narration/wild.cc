@@ -90,7 +90,7 @@ sim::Action Wild::follow() {
 
 // What can't be said now (a watch that is over, a member that isn't there) gives way to time.
 sim::Action Wild::line(const std::string& words) {
-  const auto action = lang::parse_any_action(words, world_);
+  const auto action = script::parse_any_action(words, world_);
   if (action) return *action;
   EXPECT_NE(action.error().code, Errc::Syntax) << words << ": " << action.error().detail;
   return sim::Wait{world_.now()};

@@ -16,7 +16,7 @@
 #include "tools/anonymize/leak_check.h"
 #include "tools/anonymize/pseudonyms.h"
 
-namespace orrery::lab {
+namespace orrery::anonymize {
 namespace {
 
 std::string prefix_after(std::string text) {
@@ -114,7 +114,7 @@ const std::vector<std::string> kSecrets{"/private/wages/anna", "/private/wages/b
                                         "bigsecretpassword",   "janitor"};
 
 sim::Timeline with_data() {
-  return played({"cluster 3", "settle", "put /private/wages/anna fortythousand",
+  return course::played({"cluster 3", "settle", "put /private/wages/anna fortythousand",
                  "put /private/wages/bert thirtythousand", "user add janitor --no-password",
                  "user add root:bigsecretpassword", "user grant-role root root",
                  "user add accountant:bigsecretpassword", "role add payroll",
@@ -128,17 +128,17 @@ void expect_anonymized(const sim::Timeline& timeline) {
   const auto other = anonymized(timeline, &words);
   ASSERT_TRUE(other) << other.error().detail;
   expect_same_story(timeline, *other);
-  const std::string page = shared_page("a run", *other);
-  EXPECT_TRUE(is_in(shared_page("a run", timeline), kSecrets[0]))
+  const std::string page = course::shared_page("a run", *other);
+  EXPECT_TRUE(is_in(course::shared_page("a run", timeline), kSecrets[0]))
       << "the search finds what is there";
   expect_nothing_of(kSecrets, page);
   const auto clean = check_no_leak({.html = page, .title = "a run", .web_app = {}}, words);
   EXPECT_TRUE(clean) << clean.error().detail;
   EXPECT_FALSE(check_no_leak(
-      {.html = shared_page("a run", timeline), .title = "a run", .web_app = {}}, words));
-  const auto run = lang::read_run("page.html", page);
+      {.html = course::shared_page("a run", timeline), .title = "a run", .web_app = {}}, words));
+  const auto run = script::read_run("page.html", page);
   ASSERT_TRUE(run) << run.error().detail;
-  const auto again = lang::replay("page.html", *run);
+  const auto again = script::replay("page.html", *run);
   ASSERT_TRUE(again) << again.error().detail;
   EXPECT_EQ(again->world().digest(), other->world().digest());
 }
@@ -149,7 +149,7 @@ TEST(Anonymizer, WhatWasTyped) {
 
 TEST(Anonymizer, WhatATypedLineSaysBesideItsCall) {
   expect_anonymized(
-      played({"cluster 3", "settle", "watch /private/wages/ --prefix &",
+      course::played({"cluster 3", "settle", "watch /private/wages/ --prefix &",
               "put /private/wages/anna fortythousand",
               ("txn if value(\"/private/wages/anna\") = \"fortythousand\" then put "
                "/private/wages/bert thirtythousand"),
@@ -161,7 +161,7 @@ TEST(Anonymizer, WhatATypedLineSaysBesideItsCall) {
 
 TEST(Anonymizer, EscapedStringsAndThoseThatWereNeverStored) {
   expect_anonymized(
-      played({"cluster 3", "settle", R"(put /private/wages/anna '{"pay":"fortythousand"}' &)",
+      course::played({"cluster 3", "settle", R"(put /private/wages/anna '{"pay":"fortythousand"}' &)",
               R"(until leader.value("/private/wages/anna") == '{"pay":"fortythousand"}' within 5s)",
               R"(put /private/wages/bert "pay\nthirtythousand\xff" &)",
               (R"(until leader.value("/private/wages/bert") == "pay\nthirtythousand\xff" )"
@@ -171,8 +171,8 @@ TEST(Anonymizer, EscapedStringsAndThoseThatWereNeverStored) {
 TEST(Anonymizer, RefusesTheDataOfAnExternalNode) {
   const std::string cluster =
       R"(cluster 1 --program "/bin/sh -c 'while read -r a; do echo []; done'")";
-  EXPECT_TRUE(anonymized(played({cluster})));
-  const auto refused = anonymized(played({cluster, "put a fortythousand &", "run 100ms"}));
+  EXPECT_TRUE(anonymized(course::played({cluster})));
+  const auto refused = anonymized(course::played({cluster, "put a fortythousand &", "run 100ms"}));
   ASSERT_FALSE(refused);
   EXPECT_NE(refused.error().detail.find("cluster --program"), std::string::npos);
 }
@@ -182,10 +182,10 @@ bool is_found_in(const std::string& value, const std::string& remark) {
   Pseudonyms words;
   words(Datum::Value, value);
   words.settle();
-  sim::Timeline timeline = played({"cluster 1", "step"});
+  sim::Timeline timeline = course::played({"cluster 1", "step"});
   timeline.begin_command("# " + remark);
   EXPECT_TRUE(timeline.perform(*timeline.world().next()));
-  return !check_no_leak({.html = shared_page("a run", timeline), .title = "a run", .web_app = {}},
+  return !check_no_leak({.html = course::shared_page("a run", timeline), .title = "a run", .web_app = {}},
                         words);
 }
 
@@ -209,26 +209,26 @@ TEST(Anonymizer, AnOpenedDirectory) {
   const std::filesystem::path folder =
       std::filesystem::temp_directory_path() / text("orrery-disguise-{}", ::getpid());
   const std::string disk = (folder / "one").string();
-  played({"cluster 1", "settle", "put /private/wages/anna fortythousand",
+  course::played({"cluster 1", "settle", "put /private/wages/anna fortythousand",
           "put /private/wages/bert thirtythousand", "user add root:bigsecretpassword",
           "user grant-role root root", "user add accountant:bigsecretpassword", "role add payroll",
           "role grant-permission payroll readwrite /private/wages/ --prefix",
           "user grant-role accountant payroll", "auth enable", "run 500ms", "eject n1 " + disk});
-  const sim::Timeline opened_one = played(
+  const sim::Timeline opened_one = course::played(
       {"open " + disk, "settle", "get /private/wages/ --prefix --user=accountant:bigsecretpassword",
        "put /private/wages/bert thirtythousand --user=accountant:bigsecretpassword",
        "get other --user=accountant:bigsecretpassword", "run 1s"});
   std::filesystem::remove_all(folder);
-  EXPECT_NE(data_within(opened_one)
+  EXPECT_NE(course::data_within(opened_one)
                 .find("2 keys with their values, \"/private/wages/anna\" among them, and 2 users"),
             std::string::npos)
-      << data_within(opened_one);
+      << course::data_within(opened_one);
   expect_anonymized(opened_one);
 }
 
 // A program that talked to the cluster: its requests are bytes.
 TEST(Anonymizer, ARecordedProgram) {
-  sim::Timeline timeline = played({"cluster 3", "settle"});
+  sim::Timeline timeline = course::played({"cluster 3", "settle"});
   std::uint64_t ticket = 0;
   const auto ask = [&](rpc::Request request) {
     const client::ExternalClientRequest asked{
@@ -244,9 +244,9 @@ TEST(Anonymizer, ARecordedProgram) {
       .key = Blob("/private/wages/anna"), .value = Blob("fortythousand"), .lease = {}});
   ask(rpc::RangeRequest{.key = Blob("/private/wages/"), .range_end = Blob("/private/wages0")});
   ask(rpc::AuthRequest(rpc::AuthRoleAddRequest{"payroll"}));
-  EXPECT_FALSE(data_within(timeline).empty());
+  EXPECT_FALSE(course::data_within(timeline).empty());
   expect_anonymized(timeline);
 }
 
 }  // namespace
-}  // namespace orrery::lab
+}  // namespace orrery::anonymize

@@ -5,7 +5,7 @@
 #include "platform/temp_directory.h"
 #include "tools/bug_catalog/museum_page.h"
 
-namespace orrery::lab {
+namespace orrery::bug_catalog {
 namespace {
 
 class Museum : public testing::Test {
@@ -58,4 +58,4 @@ TEST_F(Museum, AScriptThatDoesNotSayWhatToLookAtIsAMistake) {
 }
 
 }  // namespace
-}  // namespace orrery::lab
+}  // namespace orrery::bug_catalog

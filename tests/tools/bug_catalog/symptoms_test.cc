@@ -7,7 +7,7 @@
 
 #include "platform/files.h"
 
-namespace orrery::lab {
+namespace orrery::bug_catalog {
 namespace {
 
 std::vector<std::string> cards_of(const SymptomAnswers& complaint) {
@@ -71,4 +71,4 @@ TEST(Symptoms, WrongWordsAreAnsweredWithTheRightOnes) {
 }
 
 }  // namespace
-}  // namespace orrery::lab
+}  // namespace orrery::bug_catalog

@@ -14,7 +14,7 @@
 #include "tools/diagnose/diagnosis.h"
 #include "tools/diagnose/identity_check.h"
 
-namespace orrery::datadir {
+namespace orrery::diagnose {
 namespace {
 
 // The value of key "k" at each revision.
@@ -249,8 +249,8 @@ TEST(IdentityCheck, ClustersThatWereMadeOfOneSnapshotSayUpToWhereTheyAreAlike) {
   EXPECT_EQ(account_of(members).refusal->why.find("the same keys"), std::string::npos);
 }
 
-MemberInfo known_as(std::uint64_t id) {
-  MemberInfo out;
+datadir::MemberInfo known_as(std::uint64_t id) {
+  datadir::MemberInfo out;
   out.id = NodeId(id);
   out.name = text("infra{}", id);
   return out;
@@ -300,4 +300,4 @@ TEST(Advice, DeletesNothing) {
 }
 
 }  // namespace
-}  // namespace orrery::datadir
+}  // namespace orrery::diagnose

@@ -18,7 +18,7 @@ sim::Timeline written() {
     for (std::size_t i = 0; i < steps; ++i) EXPECT_TRUE(out.perform(*out.world().next()));
   };
   walk(150);
-  EXPECT_TRUE(out.perform(*lang::parse_any_action("c1 put hello world2", out.world())));
+  EXPECT_TRUE(out.perform(*script::parse_any_action("c1 put hello world2", out.world())));
   walk(150);
   return out;
 }
@@ -69,7 +69,7 @@ TEST(Mermaid, TellsInTheOrderOfTheRun) {
 
 TEST(Svg, ShowsWhatIsToldInsideOfThePicture) {
   sim::Timeline timeline = written();
-  const auto crash = lang::parse_any_action("crash n2 keep none", timeline.world());
+  const auto crash = script::parse_any_action("crash n2 keep none", timeline.world());
   ASSERT_TRUE(crash && timeline.perform(*crash));
   const std::string picture = to_svg(trace_of(timeline), {});
   const auto number_behind = [&](std::size_t at) {

@@ -37,7 +37,7 @@ inline FuzzOptions without_rule(const char* rules) {
 
 inline InvariantFilter own_invariant(const char* words) {
   InvariantFilter out;
-  out.own.push_back(*lang::parse_invariant(words));
+  out.own.push_back(*script::parse_invariant(words));
   return out;
 }
 
@@ -63,7 +63,7 @@ inline ScenarioRecorder recorded(const sim::WorldConfig& config, const std::vect
   };
   for (const Act& act : acts) {
     go_on(act.steps);
-    recorder.perform(lang::parse_any_action(act.line, run.world()).value());
+    recorder.perform(script::parse_any_action(act.line, run.world()).value());
   }
   go_on(500);
   return recorder;

@@ -58,14 +58,14 @@ TEST(Fuzz, ASavedRunReplaysToTheViolation) {
   const FuzzFind find = first_find(with_bug("auth_ops_skip_ci_save"), 20).value();
   const sim::Timeline timeline = timeline_of(find);
   EXPECT_EQ(timeline.position(), find.steps);
-  const auto run = lang::read_run("found.orrery", lang::to_text(lang::record(timeline)));
+  const auto run = script::read_run("found.orrery", script::to_text(script::record(timeline)));
   ASSERT_TRUE(run) << run.error().detail;
 
-  const auto again = lang::replay("found.orrery", *run);
+  const auto again = script::replay("found.orrery", *run);
 
   ASSERT_TRUE(again) << again.error().detail;
   EXPECT_EQ(again->world().digest(), timeline.world().digest());
-  lang::ViolationLog ledger;
+  script::ViolationLog ledger;
   const Violations broken = ledger.violations(*again);
   ASSERT_FALSE(broken.empty());
   EXPECT_EQ(broken.front().invariant, find.violation.invariant);

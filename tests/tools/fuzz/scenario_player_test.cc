@@ -73,10 +73,10 @@ TEST(ScenarioPlayer, ReachesTheSameWorldAsTheConsole) {
     find->scenario.lines.pop_back();
     lines += find->scenario.lines.size();
     const std::string script =
-        lang::cluster_line(find->scenario.config) + "\n" + text_of(find->scenario);
-    lang::Interpreter console;
+        script::cluster_line(find->scenario.config) + "\n" + text_of(find->scenario);
+    script::Interpreter console;
     for (const std::string_view line : lines_in(script)) {
-      ASSERT_FALSE(console.execute(lang::parse_command_text("", line).value()).error)
+      ASSERT_FALSE(console.execute(script::parse_command_text("", line).value()).error)
           << line << " in\n"
           << script;
     }

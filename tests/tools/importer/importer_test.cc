@@ -12,7 +12,7 @@
 #include "tests/course/played.h"
 #include "tools/importer/import_cluster.h"
 
-namespace orrery::lab {
+namespace orrery::importer {
 namespace {
 
 class FoundMembers : public testing::Test {
@@ -23,7 +23,7 @@ class FoundMembers : public testing::Test {
 };
 
 TEST_F(FoundMembers, OfOneClusterGoOnWithTheirNamesAndAddresses) {
-  played({"cluster 3", "until leader != none within 5s", "put a 1", "run 300ms",
+  course::played({"cluster 3", "until leader != none within 5s", "put a 1", "run 300ms",
           "eject n2 " + in("b"), "eject n1 " + in("c"), "eject n3 " + in("a")});
 
   const auto found = find_members({scratch_.folder()});
@@ -37,15 +37,15 @@ TEST_F(FoundMembers, OfOneClusterGoOnWithTheirNamesAndAddresses) {
 }
 
 TEST_F(FoundMembers, AStoredMemberOutsideTheConfigurationIsAZombie) {
-  played({"cluster 3", "until leader != none within 5s", "run 6s", "member remove b71f75320dc06a6c",
+  course::played({"cluster 3", "until leader != none within 5s", "run 6s", "member remove b71f75320dc06a6c",
           "run 1s", "eject n3 " + in("a")});
   const auto found = find_members({in("a")});
   ASSERT_TRUE(found) << found.error().detail;
   EXPECT_TRUE(found->account.findings.empty()) << found->account.headline;
 
-  datadir::DirectoryScan scan = datadir::directory_scan("n1", found->members.front().disk);
+  diagnose::DirectoryScan scan = diagnose::directory_scan("n1", found->members.front().disk);
   scan.store.members.emplace_back(0xdead);
-  const datadir::Account account = datadir::account_of(std::vector{scan});
+  const diagnose::Account account = diagnose::account_of(std::vector{scan});
 
   EXPECT_EQ(account.headline, "n1's store has 1 zombie member.");
   EXPECT_EQ(account.advice.commands.back(), "etcdctl --endpoints=ENDPOINT member remove dead");
@@ -55,19 +55,19 @@ TEST_F(FoundMembers, AStoredMemberOutsideTheConfigurationIsAZombie) {
 class FoundMember1 : public FoundMembers {
  protected:
   FoundMember1() {
-    played({"cluster 1", "until leader != none within 5s", "put key treasure", "run 300ms",
+    course::played({"cluster 1", "until leader != none within 5s", "put key treasure", "run 300ms",
             "eject n1 " + in("data")});
   }
 
   // Does the member that is opened so have the key?
   bool has_key(const std::string& paths) const {
-    FileSession session;
-    session.grant(Capabilities::of_user());
+    course::FileSession session;
+    session.grant(course::Capabilities::of_user());
     for (const std::string& line : {"open " + paths, std::string("get key")}) {
-      const auto command = lang::parse_command_text("", line);
-      const lang::Outcome outcome = session.execute(*command, line);
+      const auto command = script::parse_command_text("", line);
+      const script::Outcome outcome = session.execute(*command, line);
       EXPECT_FALSE(outcome.error) << line << ": " << outcome.error->detail;
-      if (line == "get key") return lang::output_of(outcome).find("treasure") != std::string::npos;
+      if (line == "get key") return script::output_of(outcome).find("treasure") != std::string::npos;
     }
     return false;
   }
@@ -105,7 +105,7 @@ TEST_F(FoundMember1, ItsLogMayLieElsewhere) {
 }
 
 TEST_F(FoundMember1, IsFoundInAnArchive) {
-  NamedFiles files;
+  course::NamedFiles files;
   for (const auto& one : std::filesystem::recursive_directory_iterator(in("data"))) {
     if (!one.is_regular_file() || one.path().extension() == ".tmp") continue;
     // A log is made long before it's written.
@@ -113,8 +113,8 @@ TEST_F(FoundMember1, IsFoundInAnArchive) {
     files.emplace_back(std::filesystem::relative(one, in("")).string(),
                        *platform::read_file(one.path().string()));
   }
-  ASSERT_TRUE(platform::write_file(in("member.zip"), zip_of(files)));
-  ASSERT_TRUE(platform::write_file(in("other.zip"), zip_of({{"notes.txt", "x"}})));
+  ASSERT_TRUE(platform::write_file(in("member.zip"), course::zip_of(files)));
+  ASSERT_TRUE(platform::write_file(in("other.zip"), course::zip_of({{"notes.txt", "x"}})));
 
   EXPECT_TRUE(has_key(in("member.zip")));
   const auto found = find_members({in("member.zip")});
@@ -127,8 +127,8 @@ TEST_F(FoundMember1, IsFoundInAnArchive) {
 }
 
 TEST_F(FoundMembers, OfTwoClustersAreOpenedOneAtATime) {
-  played({"cluster 1", "until leader != none within 5s", "settle", "eject n1 " + in("alone")});
-  played({"cluster 3", "until leader != none within 5s", "settle", "eject n2 " + in("of-three")});
+  course::played({"cluster 1", "until leader != none within 5s", "settle", "eject n1 " + in("alone")});
+  course::played({"cluster 3", "until leader != none within 5s", "settle", "eject n2 " + in("of-three")});
 
   const auto found = find_members({in("alone"), in("of-three")});
 
@@ -137,4 +137,4 @@ TEST_F(FoundMembers, OfTwoClustersAreOpenedOneAtATime) {
 }
 
 }  // namespace
-}  // namespace orrery::lab
+}  // namespace orrery::importer

@@ -9,7 +9,7 @@
 #include "tools/linearizability/checker.h"
 #include "tools/linearizability/history.h"
 
-namespace orrery::checks {
+namespace orrery::linearizability {
 namespace {
 
 using ::testing::HasSubstr;
@@ -276,4 +276,4 @@ TEST(HistoryFiles, WhatCouldChangeTheVerdictIsNeverIgnoredSilently) {
 }
 
 }  // namespace
-}  // namespace orrery::checks
+}  // namespace orrery::linearizability

@@ -12,7 +12,7 @@
 #include "tools/linearizability/checker.h"
 #include "tools/linearizability/edn.h"
 
-namespace orrery::checks {
+namespace orrery::linearizability {
 namespace {
 
 // Everything in the text, one behind the other.
@@ -330,4 +330,4 @@ TEST(Judge, SaysWhatTryingEveryOrderSays) {
 }
 
 }  // namespace
-}  // namespace orrery::checks
+}  // namespace orrery::linearizability

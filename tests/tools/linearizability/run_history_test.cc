@@ -9,7 +9,7 @@
 #include "sim/timeline.h"
 #include "tools/linearizability/checker.h"
 
-namespace orrery::checks {
+namespace orrery::linearizability {
 namespace {
 
 // Connections ask one after the other, and everything that is due happens between.
@@ -103,4 +103,4 @@ TEST(RunHistory, ATransactionIsWhatItComparedAndWhatItDid) {
 }
 
 }  // namespace
-}  // namespace orrery::checks
+}  // namespace orrery::linearizability

@@ -11,7 +11,7 @@
 #include "platform/sandbox/seccomp_filter.h"
 #include "tools/node_runner/determinism_check.h"
 
-namespace orrery::programs {
+namespace orrery::node_runner {
 namespace {
 
 sim::World world_of(const std::string& script, std::uint32_t members = 1) {
@@ -140,4 +140,4 @@ TEST(Answers, ComeFromWordsAsAShellHasThem) {
 }
 
 }  // namespace
-}  // namespace orrery::programs
+}  // namespace orrery::node_runner

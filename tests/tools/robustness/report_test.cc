@@ -217,7 +217,7 @@ TEST(ReportFiles, AListAndBracesInValuesAreRead) {
 class ReportFolder : public testing::Test {
  protected:
   ReportFolder() {
-    lab::played({"cluster 3", "campaign n1", "until leader == n1 within 5s", "put k1 1", "put k2 2",
+    course::played({"cluster 3", "campaign n1", "until leader == n1 within 5s", "put k1 1", "put k2 2",
                  "crash n1", "until leader != none within 9s", "put k1 3 --endpoints=n2",
                  "restart n1", "run 2s", "eject n1 " + in("server-0"), "eject n2 " + in("server-1"),
                  "eject n3 " + in("server-2")});
@@ -234,7 +234,7 @@ class ReportFolder : public testing::Test {
   }
 
   CheckedReport opened(const std::string& path = {}) const {
-    const auto cluster = lab::find_members({path.empty() ? scratch_.folder() : path});
+    const auto cluster = importer::find_members({path.empty() ? scratch_.folder() : path});
     EXPECT_TRUE(cluster && cluster->report);
     return cluster && cluster->report ? *cluster->report : checked_alone("");
   }
@@ -346,7 +346,7 @@ TEST_F(ReportFolder, WithoutClientsItIsNotJustSoundDirectories) {
 }
 
 TEST_F(ReportFolder, OneClientsFolderPointsToItsParent) {
-  const auto cluster = lab::find_members({in("client-1")});
+  const auto cluster = importer::find_members({in("client-1")});
 
   ASSERT_FALSE(cluster);
   EXPECT_THAT(cluster.error().detail, HasSubstr("only part of a robustness test report"));
@@ -355,7 +355,7 @@ TEST_F(ReportFolder, OneClientsFolderPointsToItsParent) {
 TEST_F(ReportFolder, OfSeveralInAnArchiveTheFailingOneIsOpened) {
   const std::string put = operation(1, 2, put_request("a", "1"), written(2));
   write("results.zip",
-        lab::zip_of({{"results/A/1/client-1/operations.json", put},
+        course::zip_of({{"results/A/1/client-1/operations.json", put},
                      {"results/B/2/client-1/operations.json",
                       "\xef\xbb\xbf" + put + operation(3, 4, get_request("a"), absent(1))}}));
 

@@ -19,10 +19,10 @@
 #include "tools/fuzz/script_writer.h"
 #include "tools/rule_catalog/rule_catalog.h"
 
-namespace orrery::rules {
+namespace orrery::rule_catalog {
 namespace {
 
-using lang::Stepping;
+using script::Stepping;
 using testing::HasSubstr;
 
 std::string in_source_tree(std::string_view path) {
@@ -72,7 +72,7 @@ TEST_P(Counterexample, IsSafeWithTheRule) {
   }
   stepping.run("run 3s\nsettle election\nexpect violations == 0");
   EXPECT_TRUE(stepping.interpreter.world().ever_omitted_rules().empty());
-  EXPECT_EQ(checks::stability_violations(stepping.interpreter.world()), Violations{});
+  EXPECT_EQ(invariants::stability_violations(stepping.interpreter.world()), Violations{});
 }
 
 TEST_P(Counterexample, IsAShortNumberedStory) {
@@ -195,9 +195,9 @@ TEST(SafetyRules, OmissionsAreSavedAndReplayed) {
   stepping.run("cluster 3 --without persist_vote,persist_term@n3 --max-append-entries 2\nsettle");
   stepping.run("rule commit_quorum off n2\nrule persist_vote on\nput x 1");
 
-  const auto saved = lang::read_run("t", to_text(lang::record(stepping.interpreter.timeline())));
+  const auto saved = script::read_run("t", to_text(script::record(stepping.interpreter.timeline())));
   ASSERT_TRUE(saved) << saved.error().detail;
-  const auto replayed = lang::replay("t", *saved);
+  const auto replayed = script::replay("t", *saved);
 
   ASSERT_TRUE(replayed) << replayed.error().detail;
   EXPECT_EQ(replayed->world().digest(), stepping.interpreter.world().digest());
@@ -249,4 +249,4 @@ TEST(SafetyRules, TheFuzzerFindsACounterexample) {
 }
 
 }  // namespace
-}  // namespace orrery::rules
+}  // namespace orrery::rule_catalog

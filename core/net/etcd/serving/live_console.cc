@@ -23,21 +23,21 @@ namespace {
 constexpr int kLookMillis = 200;  // units: milliseconds between two looks at whether it is over
 
 // Reports whether the command is available here: those that produce actions, now or later, and two that only inspect.
-bool is_understood(const lang::CommandRow& row) {
+bool is_understood(const script::CommandRow& row) {
   return row.actions != nullptr || row.name == "show" || row.name == "print" || row.name == "when";
 }
 
 std::string help() {
   std::string out = "Commands for a running server:\n";
-  for (const lang::CommandRow& row : lang::command_table()) {
+  for (const script::CommandRow& row : script::command_table()) {
     if (!is_understood(row) && row.name != "quit") continue;
-    out += text("  {:<52} {}\n", lang::usage_line(row), row.help);
+    out += text("  {:<52} {}\n", script::usage_line(row), row.help);
   }
   return out;
 }
 
-Result<std::string> show(const sim::World& world, const lang::Arguments& arguments) {
-  const lang::ShowTarget wanted = lang::what_to_show(arguments);
+Result<std::string> show(const sim::World& world, const script::Arguments& arguments) {
+  const script::ShowTarget wanted = script::what_to_show(arguments);
   if (wanted.party.empty() && wanted.aspect == "violations") {
     return fail(Errc::WrongUse,
                 "`show violations` is not available on a running server; save the run with "
@@ -48,13 +48,13 @@ Result<std::string> show(const sim::World& world, const lang::Arguments& argumen
                 "`show story` is not available on a running server; save the run with --record and "
                 "`load` it in `orrery console`");
   }
-  return lang::shown(world, wanted);
+  return script::shown(world, wanted);
 }
 
-Result<std::string> print(const sim::World& world, const lang::Arguments& arguments) {
-  const auto value = lang::evaluate(arguments.expression("EXPR"), lang::WorldTerms(world));
+Result<std::string> print(const sim::World& world, const script::Arguments& arguments) {
+  const auto value = script::evaluate(arguments.expression("EXPR"), script::WorldTerms(world));
   if (!value) return fail(value.error());
-  return lang::to_text(*value) + "\n";
+  return script::to_text(*value) + "\n";
 }
 
 // Returns a warning about the consequences of stalling a member, to show beforehand, or an empty string.
@@ -77,7 +77,7 @@ std::string cost_of(const sim::World& world, const std::vector<sim::Action>& act
 }
 
 // What happened, a line each: the words of a saved run.
-Result<std::string> inflict(net::LiveWorld& live, const lang::PlainCommand& command) {
+Result<std::string> inflict(net::LiveWorld& live, const script::PlainCommand& command) {
   const auto actions = command.row->actions(live.world(), command.arguments);
   if (!actions) return fail(actions.error());
   if (!actions->told.empty()) platform::out(actions->told + "\n");
@@ -90,18 +90,18 @@ Result<std::string> inflict(net::LiveWorld& live, const lang::PlainCommand& comm
   return done;
 }
 
-Result<std::string> await_moment(net::LiveWorld& live, const lang::Arguments& arguments) {
-  auto condition = lang::condition_of(arguments);
+Result<std::string> await_moment(net::LiveWorld& live, const script::Arguments& arguments) {
+  auto condition = script::condition_of(arguments);
   if (!condition) return fail(condition.error());
   live.await(std::move(*condition));
   live.tell_faults([](const std::string& said) { platform::out(said + "\n"); });
   return std::string();
 }
 
-void carry_out(net::LiveWorld& live, const lang::PlainCommand& typed) {
-  const auto named = lang::resolved(typed, live.world());
+void carry_out(net::LiveWorld& live, const script::PlainCommand& typed) {
+  const auto named = script::resolved(typed, live.world());
   if (!named) return (void)platform::stopped(named.error());
-  const lang::PlainCommand& command = *named;
+  const script::PlainCommand& command = *named;
   const std::string_view name = command.row->name;
   const auto said = name == "show"    ? show(live.world(), command.arguments)
                     : name == "print" ? print(live.world(), command.arguments)
@@ -148,14 +148,14 @@ void LiveConsole::read() {
 }
 
 void LiveConsole::take(const std::string& line) {
-  const lang::SourceLine source{.file = "console", .number = 1, .text = line};
-  if (lang::is_empty_line(source)) return;
-  const auto command = lang::parse_command(source);
+  const script::SourceLine source{.file = "console", .number = 1, .text = line};
+  if (script::is_empty_line(source)) return;
+  const auto command = script::parse_command(source);
   if (!command) {
     (void)platform::stopped(command.error());
     return;
   }
-  const auto* plain = get_if<lang::PlainCommand>(&command->body);
+  const auto* plain = get_if<script::PlainCommand>(&command->body);
   if (plain != nullptr && plain->row->name == "quit") {
     api_server_->stop();
   } else if (plain != nullptr && plain->row->name == "help") {

@@ -6,7 +6,7 @@
 
 #include "base/text.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 namespace {
 
 // Whether the member is campaigning or has already won.
@@ -205,4 +205,4 @@ Result<Actions> campaign_of(const sim::World& world, std::uint32_t member, bool 
                    name));
 }
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

@@ -1,6 +1,6 @@
 #include "script/console/commands/client.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 KeyRange range_of(const Arguments& arguments) {
   const std::string key = arguments.text("KEY");
@@ -27,4 +27,4 @@ Result<KeyRange> keys_of(const Arguments& arguments) {
   return range_of(arguments);
 }
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

@@ -13,7 +13,7 @@
 #include "script/console/commands/command_groups.h"
 #include "script/language/command_table.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 inline client::ClientCommand asks(rpc::Request request) {
   return client::BeginCall{.line = {}, .via = 0, .request = std::move(request)};
@@ -29,4 +29,4 @@ KeyRange range_of(const Arguments& arguments);
 // The same, but rejects a combination of those options. Errors: Syntax.
 Result<KeyRange> keys_of(const Arguments& arguments);
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

@@ -6,7 +6,7 @@
 #include "script/console/commands/client.h"
 #include "script/language/txn_text.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 namespace {
 
@@ -188,4 +188,4 @@ std::span<const CommandRow> key_commands() {
   return kKeyCommands;
 }
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

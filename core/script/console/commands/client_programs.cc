@@ -9,7 +9,7 @@
 #include "script/console/commands/name_lookup.h"
 #include "script/console/interpreter.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 namespace {
 
@@ -274,4 +274,4 @@ std::span<const CommandRow> program_commands() {
   return kProgramCommands;
 }
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

@@ -7,7 +7,7 @@
 #include "script/console/client_submission.h"
 #include "script/console/commands/client.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 namespace {
 
@@ -281,4 +281,4 @@ std::span<const CommandRow> service_commands() {
   return kServiceCommands;
 }
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

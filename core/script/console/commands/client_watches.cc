@@ -5,7 +5,7 @@
 #include "script/console/commands/client.h"
 #include "script/console/interpreter.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 namespace {
 
@@ -149,4 +149,4 @@ std::span<const CommandRow> watch_commands() {
   return kWatchCommands;
 }
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

@@ -8,7 +8,7 @@
 
 #include "script/language/command_table.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 std::span<const CommandRow> key_commands();
 std::span<const CommandRow> compaction_commands();
@@ -45,4 +45,4 @@ inline constexpr std::array kBinaryFlags{
             "simulate the exact patch release given to --as or --preset (3.4.23 rather than 3.4)"},
 };
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

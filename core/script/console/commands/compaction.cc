@@ -8,7 +8,7 @@
 #include "script/console/interpreter.h"
 #include "script/language/parser.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 namespace {
 
 // Every compaction passes this point. With several batches, some of its records are already deleted there.
@@ -126,4 +126,4 @@ std::span<const CommandRow> compaction_commands() {
   return kCompactionCommands;
 }
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

@@ -7,7 +7,7 @@
 #include "script/console/commands/command_groups.h"
 #include "script/console/interpreter.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 namespace {
 
@@ -39,4 +39,4 @@ std::span<const CommandRow> moment_commands() {
   return kMomentCommands;
 }
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

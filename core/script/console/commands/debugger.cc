@@ -14,7 +14,7 @@
 #include "script/language/text/duration.h"
 #include "sim/narration/key_and_entry_format.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 namespace {
 
 // Long enough for several elections and for a client's deadline.
@@ -264,4 +264,4 @@ std::span<const CommandRow> debugger_commands() {
   return kDebuggerCommands;
 }
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

@@ -17,7 +17,7 @@
 #include "script/console/interpreter.h"
 #include "script/console/release_options.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 namespace {
 
 using server::Address;
@@ -403,4 +403,4 @@ std::span<const CommandRow> fault_commands() {
   return kFaultCommands;
 }
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

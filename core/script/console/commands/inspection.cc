@@ -17,7 +17,7 @@
 #include "script/language/text/duration.h"
 #include "sim/narration/why/why.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 namespace {
 
@@ -264,4 +264,4 @@ std::span<const CommandRow> look_commands() {
   return kLookCommands;
 }
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

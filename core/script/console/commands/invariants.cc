@@ -9,7 +9,7 @@
 #include "script/language/text/duration.h"
 #include "sim/narration/key_and_entry_format.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 namespace {
 
@@ -130,4 +130,4 @@ std::span<const CommandRow> invariant_commands() {
   return kInvariantCommands;
 }
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

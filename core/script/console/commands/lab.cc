@@ -11,7 +11,7 @@
 #include "script/console/show/describe.h"
 #include "script/language/text/scanner.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 namespace {
 
@@ -352,4 +352,4 @@ std::span<const CommandRow> lab_commands() {
   return kLabCommands;
 }
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

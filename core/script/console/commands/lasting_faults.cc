@@ -15,7 +15,7 @@
 #include "script/language/text/scanner.h"
 #include "server/crash_points.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 namespace {
 
 using FaultKinds = Result<std::vector<sim::MemberFaultKind>>;
@@ -263,4 +263,4 @@ std::string fault_command_of(const sim::Action& action) {
       fault->what);
 }
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

@@ -13,7 +13,7 @@
 #include "script/console/show/world_terms.h"
 #include "sim/external_node/dispatch.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 namespace {
 
@@ -202,4 +202,4 @@ std::span<const CommandRow> message_commands() {
   return kMessageCommands;
 }
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

@@ -4,7 +4,7 @@
 #include "base/text.h"
 #include "script/console/show/world_terms.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 Link link_of(std::string_view word) {
   const std::size_t arrow = word.find("->");
@@ -39,4 +39,4 @@ Result<Ends> ends_of(const sim::World& world, const Link& link) {
   return Ends{*from, *to};
 }
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

@@ -7,7 +7,7 @@
 #include "base/result.h"
 #include "sim/world.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 // "n1->n2", "n1<->n2"
 struct Link {
@@ -29,4 +29,4 @@ Result<server::Address> address_of(const sim::World& world, std::string_view nam
 Result<std::uint32_t> member_of(const sim::World& world, std::string_view name);
 Result<Ends> ends_of(const sim::World& world, const Link& link);
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

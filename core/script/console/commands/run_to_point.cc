@@ -4,7 +4,7 @@
 #include "script/console/commands/name_lookup.h"
 #include "script/console/interpreter.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 Result<bool> run_to_point(Interpreter& on, const Arguments& arguments) {
   if (!arguments.has("POINT")) return true;
@@ -26,4 +26,4 @@ Result<bool> run_to_point(Interpreter& on, const Arguments& arguments) {
               text("{} did not reach the crash point (failpoint) {} within 30s", name, wanted));
 }
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

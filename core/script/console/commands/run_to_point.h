@@ -4,11 +4,11 @@
 #include "base/result.h"
 #include "script/language/arguments.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 class Interpreter;
 
 // Runs until MEMBER is about to pass POINT, if the arguments have one. Returns false if a breakpoint came first.
 Result<bool> run_to_point(Interpreter& on, const Arguments& arguments);
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

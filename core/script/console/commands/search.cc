@@ -14,7 +14,7 @@
 #include "sim/narration/step_granularity.h"
 #include "sim/narration/why/why.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 namespace {
 
@@ -189,4 +189,4 @@ std::span<const CommandRow> search_commands() {
   return kSearchCommands;
 }
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

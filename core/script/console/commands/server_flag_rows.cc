@@ -7,7 +7,7 @@
 #include "base/strings/split.h"
 #include "base/text.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 Result<server::ServerFlags> server_flags_in(const Arguments& arguments) {
   std::vector<std::string> gates = split_list(arguments.text("--feature-gates"));
@@ -31,4 +31,4 @@ Result<server::ServerFlags> server_flags_in(const Arguments& arguments) {
                       excerpt(gates.front()), joined(known, ", ")));
 }
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

@@ -9,7 +9,7 @@
 #include "script/console/commands/command_groups.h"
 #include "server/server_flags.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 consteval std::size_t count_server_flags() {
   std::size_t count = 0;
@@ -48,4 +48,4 @@ consteval auto with_member_flags(const std::array<FlagRow, N>& own) {
 // Returns them in the table's order, with each feature gate as its flag. Errors: a gate that the simulator lacks.
 Result<server::ServerFlags> server_flags_in(const Arguments& arguments);
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

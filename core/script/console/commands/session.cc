@@ -14,7 +14,7 @@
 #include "script/language/help.h"
 #include "sim/narration/key_and_entry_format.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 void Interpreter::use_model(const std::optional<server::LegacyModel>& legacy) {
   legacy_ = legacy;
@@ -241,4 +241,4 @@ std::span<const CommandRow> session_commands() {
   return kSessionCommands;
 }
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

@@ -5,7 +5,7 @@
 #include "datadir/restore.h"
 #include "script/console/interpreter.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 namespace {
 
 // All disks are made first, so that a bad file changes nothing.
@@ -44,4 +44,4 @@ Outcome Interpreter::restore(const RestoreSnapshot& wish, BytesView file) {
   return take_outcome(done);
 }
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

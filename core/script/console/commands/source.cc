@@ -15,7 +15,7 @@
 #include "script/console/interpreter.h"
 #include "sim/replay.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 namespace {
 
 Result<ExecutionCounts> count_executions(Interpreter& on) {
@@ -143,9 +143,9 @@ Result<SafetyRule> rule_for_new_run(const Interpreter& on, const Arguments& argu
               "a new cluster outside the lab first");
 }
 
-std::string story_text(const CounterexampleRun& run, rules::RuleState state) {
+std::string story_text(const CounterexampleRun& run, rule_catalog::RuleState state) {
   std::string out;
-  for (std::size_t i = 0; i < run.story.size() && state == rules::RuleState::Off; ++i) {
+  for (std::size_t i = 0; i < run.story.size() && state == rule_catalog::RuleState::Off; ++i) {
     out += text("{}. {} (step {})\n", i + 1, run.story[i].sentence, run.story[i].position);
   }
   if (!run.violation) return out + "no invariant is violated\n";
@@ -156,7 +156,7 @@ std::string story_text(const CounterexampleRun& run, rules::RuleState state) {
 Result<void> load_counterexample(Interpreter& on, const Arguments& arguments) {
   const auto rule = rule_for_new_run(on, arguments);
   if (!rule) return fail(rule.error());
-  const auto state = arguments.has("on") ? rules::RuleState::On : rules::RuleState::Off;
+  const auto state = arguments.has("on") ? rule_catalog::RuleState::On : rule_catalog::RuleState::Off;
   auto run = run_counterexample(*rule, state);
   if (!run) return fail(run.error());
   on.say_prose(Piece::Wording::Free, story_text(*run, state));
@@ -241,4 +241,4 @@ std::span<const CommandRow> source_commands() {
   return kSourceCommands;
 }
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

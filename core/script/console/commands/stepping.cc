@@ -17,7 +17,7 @@
 #include "sim/narration/key_and_entry_format.h"
 #include "sim/narration/step_granularity.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 namespace {
 
@@ -325,4 +325,4 @@ std::span<const CommandRow> stepping_commands() {
   return kSteppingCommands;
 }
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

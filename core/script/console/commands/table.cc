@@ -3,7 +3,7 @@
 
 #include "script/console/commands/command_groups.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 namespace {
 
@@ -40,4 +40,4 @@ std::span<const CommandRow> legacy_command_table() {
   return legacy_rows;
 }
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

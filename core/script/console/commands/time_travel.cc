@@ -6,7 +6,7 @@
 #include "script/console/commands/command_groups.h"
 #include "script/console/interpreter.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 namespace {
 
@@ -110,4 +110,4 @@ std::span<const CommandRow> time_commands() {
   return kTimeCommands;
 }
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

@@ -11,7 +11,7 @@
 #include "script/console/show/world_terms.h"
 #include "script/language/text/scanner.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 namespace {
 
 // Runs a client command, and turns an error response into a failure so that a generator does not go on blindly.
@@ -268,4 +268,4 @@ std::span<const CommandRow> workload_commands() {
   return kWorkloadCommands;
 }
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

@@ -9,7 +9,7 @@
 #include "script/language/expression/evaluate.h"
 #include "script/language/text/scanner.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 namespace {
 
 using KeyStates = std::vector<TriggerSample::KeyState>;
@@ -105,4 +105,4 @@ bool fires(const Trigger& trigger, const TriggerSample& before, const TriggerSam
   return false;
 }
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

@@ -15,7 +15,7 @@
 #include "script/language/expression/value.h"
 #include "sim/world.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 // A traced condition or function entry in the reference implementation. It may span several lines.
 struct SourceSite {
@@ -98,4 +98,4 @@ struct PinnedValue {
   bool changed() const { return before != after; }
 };
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

@@ -8,7 +8,7 @@
 #include "script/language/script.h"
 #include "sim/invariants/member_names.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 namespace {
 
 std::optional<Finding> violation_in(Interpreter& played, std::string_view invariant) {
@@ -24,9 +24,9 @@ std::optional<Finding> violation_in(Interpreter& played, std::string_view invari
   return all.empty() ? std::nullopt : std::optional(all.front());
 }
 
-Result<std::vector<Command>> counterexample_commands(SafetyRule rule, rules::RuleState state) {
+Result<std::vector<Command>> counterexample_commands(SafetyRule rule, rule_catalog::RuleState state) {
   const auto script = read_script(text("{}.crank", server::row_of(rule).name),
-                                  rules::counterexample_of(rule, state));
+                                  rule_catalog::counterexample_of(rule, state));
   if (!script) return fail(script.error());
   std::vector<Command> out;
   for (const ScriptBlock& block : script->blocks) {
@@ -37,20 +37,20 @@ Result<std::vector<Command>> counterexample_commands(SafetyRule rule, rules::Rul
 
 }  // namespace
 
-Result<CounterexampleRun> run_counterexample(SafetyRule rule, rules::RuleState state) {
+Result<CounterexampleRun> run_counterexample(SafetyRule rule, rule_catalog::RuleState state) {
   const auto commands = counterexample_commands(rule, state);
   if (!commands) return fail(commands.error());
   // The story refers to lines of the script with the rule off. The other one has the same commands, except for `rule`.
-  auto numbered = counterexample_commands(rule, rules::RuleState::Off);
+  auto numbered = counterexample_commands(rule, rule_catalog::RuleState::Off);
   if (!numbered) return fail(numbered.error());
   if (numbered->size() != commands->size()) {
     std::erase_if(*numbered,
                   [](const Command& one) { return arguments_of(one.body, "rule") != nullptr; });
   }
-  const std::vector<rules::StoryStep> steps = rules::story_of(rule);
+  const std::vector<rule_catalog::StoryStep> steps = rule_catalog::story_of(rule);
   std::vector<StoryMoment> story;
   story.reserve(steps.size());
-  for (const rules::StoryStep& step : steps) story.push_back({step.sentence});
+  for (const rule_catalog::StoryStep& step : steps) story.push_back({step.sentence});
   Interpreter played;
   for (std::size_t at = 0; at < commands->size(); ++at) {
     const Outcome outcome = played.execute((*commands)[at]);
@@ -61,7 +61,7 @@ Result<CounterexampleRun> run_counterexample(SafetyRule rule, rules::RuleState s
     }
   }
   std::optional<Finding> found = violation_in(played, server::row_of(rule).invariant);
-  if (found) found->what.sentence = checks::with_member_names(found->what.sentence, played.world());
+  if (found) found->what.sentence = invariants::with_member_names(found->what.sentence, played.world());
   return CounterexampleRun{played.timeline(), std::move(story), std::move(found)};
 }
 
@@ -75,4 +75,4 @@ void adopt_keeping_line_breakpoints(Interpreter& on, sim::Timeline timeline) {
   }
 }
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

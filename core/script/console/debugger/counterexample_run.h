@@ -10,7 +10,7 @@
 #include "script/console/interpreter.h"
 #include "tools/rule_catalog/rule_catalog.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 // How many seeds one `find-counterexample` tries.
 inline constexpr std::uint64_t kSeedsPerSearch = 200;
@@ -26,9 +26,9 @@ struct CounterexampleRun {
   std::optional<Finding> violation;  // of the rule's own invariant if possible, or else the first
 };
 
-Result<CounterexampleRun> run_counterexample(SafetyRule rule, rules::RuleState state);
+Result<CounterexampleRun> run_counterexample(SafetyRule rule, rule_catalog::RuleState state);
 
 // Replaces the interpreter's run, but keeps its breakpoints on source lines, which mean the same in any run.
 void adopt_keeping_line_breakpoints(Interpreter& on, sim::Timeline timeline);
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

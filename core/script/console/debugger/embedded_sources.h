@@ -6,7 +6,7 @@
 #include <span>
 #include <string_view>
 
-namespace orrery::lang {
+namespace orrery::script {
 
 struct EmbeddedSource {
   std::string_view path;  // from core/ on
@@ -17,4 +17,4 @@ struct EmbeddedSource {
 // Sorted by path.
 std::span<const EmbeddedSource> embedded_sources();
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

@@ -5,7 +5,7 @@
 #include "sim/branches.h"
 #include "sim/replay.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 std::string to_text(const Executions& executions, const SourceSite& site) {
   if (executions.count == 0) return "never ran";
@@ -32,4 +32,4 @@ void ExecutionCounts::count_next_step(const sim::Timeline& timeline) {
   check(done.has_value(), "a recorded action can be performed again");
 }
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

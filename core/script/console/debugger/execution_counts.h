@@ -11,7 +11,7 @@
 #include "script/console/debugger/line_counts.h"
 #include "sim/timeline.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 // For example "ran 12 times, 1 false".
 std::string to_text(const Executions& executions, const SourceSite& site);
@@ -36,4 +36,4 @@ class ExecutionCounts {
   LineCounts lines_;
 };
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

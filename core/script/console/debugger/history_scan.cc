@@ -11,7 +11,7 @@
 #include "sim/invariants/run_invariants.h"
 #include "sim/replay.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 namespace {
 
 // The timeline keeps a checkpoint at every multiple of this many steps.
@@ -37,7 +37,7 @@ std::vector<std::string> Interpreter::violated_at(const sim::World& world, std::
   for (const Finding& one : findings) {
     if (one.position <= position) out.push_back(one.what.invariant);
   }
-  for (const Violation& one : checks::panic_violations(world)) out.push_back(one.invariant);
+  for (const Violation& one : invariants::panic_violations(world)) out.push_back(one.invariant);
   for (const WatchedInvariant& one : invariants_) {
     if (!holds(one.invariant, WorldTerms(world)).value_or(true)) out.emplace_back("always");
   }
@@ -181,4 +181,4 @@ Result<std::size_t> Interpreter::last_firing(const Trigger& trigger, std::size_t
   return 0;
 }
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

@@ -5,7 +5,7 @@
 
 #include "script/console/debugger/step_trace.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 namespace {
 
 void add_executions(Executions& sum, const Executions& more) {
@@ -56,4 +56,4 @@ Executions LineCounts::of(const SourceSite& site, std::uint32_t member) const {
   return sum;
 }
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

@@ -13,7 +13,7 @@
 #include "script/console/debugger/breakpoints.h"
 #include "sim/world.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 struct Executions {
   std::uint64_t count = 0;
@@ -42,4 +42,4 @@ class LineCounts {
       files_;
 };
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

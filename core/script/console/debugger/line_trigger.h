@@ -5,8 +5,8 @@
 #include "script/console/debugger/breakpoints.h"
 #include "script/language/arguments.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 Result<Trigger> line_trigger(const sim::World& world, const Arguments& arguments);
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

@@ -6,7 +6,7 @@
 #include "script/language/expression/evaluate.h"
 #include "script/language/text/placeholders.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 namespace {
 
 // A member's name or a role reads better without the quotes that `print` puts around every string.
@@ -56,4 +56,4 @@ std::vector<PinnedValue> Interpreter::pinned_values(const sim::World& before) co
   return out;
 }
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

@@ -8,7 +8,7 @@
 #include "sim/invariants/member_invariants.h"
 #include "sim/replay.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 namespace {
 
 using LogLevel = ServerLogLine::Level;
@@ -53,7 +53,7 @@ class StepLogger {
   void log(const LoggedState& was, const LoggedState& is, bool runs_snapshot_lane) {
     if (is.status == server::Status::Panicked &&
         (was.status != is.status || was.starts != is.starts)) {
-      add(checks::was_removed(member_) ? LogLevel::Warn : LogLevel::Panic, member_.panic_text());
+      add(invariants::was_removed(member_) ? LogLevel::Warn : LogLevel::Panic, member_.panic_text());
     }
     if (!member_.up()) return;
     if (was.starts != is.starts || was.status != is.status) {
@@ -217,4 +217,4 @@ std::vector<ServerLogLine> ServerLog::lines(const sim::Timeline& timeline, std::
   return out;
 }
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

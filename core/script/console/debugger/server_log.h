@@ -15,7 +15,7 @@
 
 #include "sim/timeline.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 struct ServerLogLine {
   enum class Level : std::uint8_t { Info, Warn, Panic };
@@ -61,4 +61,4 @@ class ServerLog {
   std::vector<ServerLogLine> lines_;
 };
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

@@ -10,7 +10,7 @@
 #include "script/console/debugger/embedded_sources.h"
 #include "script/language/text/ascii.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 namespace {
 
 using TokenKind = SourceToken::Kind;
@@ -375,4 +375,4 @@ Result<SourceSite> find_site(std::string_view file_and_line) {
                    short_file_name(place->file->path()), place->line, traced_lines_near(*place)));
 }
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

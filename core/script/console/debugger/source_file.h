@@ -13,7 +13,7 @@
 #include "base/result.h"
 #include "script/console/debugger/breakpoints.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 struct SourceToken {
   enum class Kind : std::uint8_t { Word, Keyword, Literal, Comment, Punctuation };
@@ -88,4 +88,4 @@ Result<SourcePlace> find_place(std::string_view name);
 // function that can, or else for the last one before it.
 Result<SourceSite> find_site(std::string_view file_and_line);
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

@@ -11,7 +11,7 @@
 #include "sim/narration/narration.h"
 #include "sim/world_lookups.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 namespace {
 
 using MatchKind = SearchMatch::Kind;
@@ -119,4 +119,4 @@ SearchResult search_steps(const sim::Timeline& timeline, std::string_view wanted
   return search.take_result();
 }
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

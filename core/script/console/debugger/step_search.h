@@ -10,7 +10,7 @@
 #include "base/progress_callback.h"
 #include "sim/timeline.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 struct SearchMatch {
   enum class Kind : std::uint8_t { Step, Message, Fault, Error, Log };
@@ -32,4 +32,4 @@ struct SearchResult {
 SearchResult search_steps(const sim::Timeline& timeline, std::string_view wanted,
                           std::size_t most = 200, const ProgressCallback& progress = {});
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

@@ -9,7 +9,7 @@
 #include "script/console/show/describe.h"
 #include "sim/replay.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 namespace {
 
 const SourceFunction* function_of(const TracedLine& traced) {
@@ -113,4 +113,4 @@ std::string outcome_text(const GuardRecord& condition) {
               operands.empty() ? condition.description : joined(operands, ", "));
 }
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

@@ -12,7 +12,7 @@
 #include "script/console/debugger/source_file.h"
 #include "sim/timeline.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 struct TracedLine {
   std::string file;  // from core/ on
@@ -53,4 +53,4 @@ std::vector<FunctionVisit> functions_of(const StepTrace& trace);
 // For example "false: index 5, term 4", or the condition in words if it has no operands.
 std::string outcome_text(const GuardRecord& condition);
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

@@ -5,7 +5,7 @@
 #include "base/assert.h"
 #include "script/console/runs/run_file.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 namespace {
 
 // The branch that owns the step after this position: the current branch or one of its ancestors.
@@ -63,4 +63,4 @@ SavedRun RunFollower::run() const {
   return copy.take();
 }
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

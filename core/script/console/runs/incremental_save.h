@@ -11,7 +11,7 @@
 #include "script/console/runs/saved_run.h"
 #include "sim/timeline.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 class RunFollower {
  public:
@@ -38,4 +38,4 @@ class RunFollower {
   RunRecorder recorder_;
 };
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

@@ -9,7 +9,7 @@
 #include "script/console/runs/message_matching.h"
 #include "sim/merged_cluster.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 namespace {
 
@@ -305,4 +305,4 @@ Result<JoinedRuns> join_runs(std::vector<RecordedMember> records) {
   return Joiner(in_order(std::move(records))).join();
 }
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

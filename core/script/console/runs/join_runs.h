@@ -12,7 +12,7 @@
 #include "script/console/runs/member_recording.h"
 #include "sim/timeline.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 struct JoinedRuns {
   sim::Timeline timeline;
@@ -27,4 +27,4 @@ struct JoinedRuns {
 // Errors: WrongUse, when the records do not belong together.
 Result<JoinedRuns> join_runs(std::vector<RecordedMember> records);
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

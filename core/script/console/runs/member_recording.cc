@@ -7,7 +7,7 @@
 #include "script/console/runs/run_file.h"
 #include "script/language/text/source_location.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 // Ignores the fields that a transport omits because its connection implies them.
 Digest words_of(const server::Payload& payload) {
@@ -130,4 +130,4 @@ Result<RecordedMember> read_member_record(const std::string& file, const SavedRu
   return record;
 }
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

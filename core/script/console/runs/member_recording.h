@@ -14,7 +14,7 @@
 #include "script/console/runs/saved_run.h"
 #include "sim/world.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 // A peer message, with the step in which it was sent or received.
 struct Passage {
@@ -49,4 +49,4 @@ Digest words_of(const server::Payload& payload);
 // Errors: the run is not a member's recording, or it diverges at its first line.
 Result<RecordedMember> read_member_record(const std::string& file, const SavedRun& run);
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

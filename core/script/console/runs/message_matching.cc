@@ -4,7 +4,7 @@
 #include <optional>
 #include <tuple>
 
-namespace orrery::lang {
+namespace orrery::script {
 
 namespace {
 
@@ -130,4 +130,4 @@ MatchedMessages match(const std::vector<RecordedMember>& records, const std::vec
   return out;
 }
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

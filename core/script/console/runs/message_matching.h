@@ -11,7 +11,7 @@
 
 #include "script/console/runs/member_recording.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 // A step of one of the records.
 struct RecordStep {
@@ -35,4 +35,4 @@ std::vector<Nanos> clock_differences(const std::vector<RecordedMember>& records)
 
 MatchedMessages match(const std::vector<RecordedMember>& records, const std::vector<Nanos>& ahead);
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

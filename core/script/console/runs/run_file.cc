@@ -10,7 +10,7 @@
 #include "script/language/command.h"
 #include "sim/world_lookups.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 namespace {
 
@@ -103,4 +103,4 @@ Result<sim::Timeline> replay(std::string_view file, const SavedRun& run,
   return timeline;
 }
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

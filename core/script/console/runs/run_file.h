@@ -12,7 +12,7 @@
 #include "script/console/runs/saved_run.h"
 #include "sim/timeline.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 // The version of the default schedule's order. Runs of other versions still replay, since every action is named or
 // checked.
@@ -29,4 +29,4 @@ SavedRun record(const sim::Timeline& timeline, const ProgressCallback& progress_
 Result<sim::Timeline> replay(std::string_view file, const SavedRun& run,
                              const ProgressCallback& progress_callback = {});
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

@@ -10,7 +10,7 @@
 #include "base/utf8.h"
 #include "script/language/text/ascii.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 namespace {
 
 constexpr std::string_view kBegin = "<script type=\"text/plain\" id=\"orrery-run\">\n";
@@ -107,4 +107,4 @@ bool names_saved_run(std::string_view file) {
   return name.ends_with(".orrery") || name.ends_with(".html") || name.ends_with(".htm");
 }
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

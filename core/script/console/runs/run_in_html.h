@@ -6,7 +6,7 @@
 #include <string>
 #include <string_view>
 
-namespace orrery::lang {
+namespace orrery::script {
 
 // Escapes text for HTML. A byte that is not text becomes a character reference, so the page stays valid UTF-8.
 std::string html_text(std::string_view words);
@@ -17,4 +17,4 @@ std::string run_within(std::string_view bytes);
 // Whether the name is that of a saved run or a page: *.orrery, *.html or *.htm, in any letter case.
 bool names_saved_run(std::string_view file);
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

@@ -12,7 +12,7 @@
 #include "script/language/text/scanner.h"
 #include "script/language/text/source_location.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 namespace {
 
@@ -315,4 +315,4 @@ Result<sim::WorldConfig> config_of(std::string_view file, const SavedRun& run) {
   return config;
 }
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

@@ -8,10 +8,10 @@
 #include "script/console/runs/saved_run.h"
 #include "sim/world.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 std::vector<Setting> settings_of(const sim::WorldConfig& config);
 // Errors: Syntax.
 Result<sim::WorldConfig> config_of(std::string_view file, const SavedRun& run);
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

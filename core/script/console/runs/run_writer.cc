@@ -6,7 +6,7 @@
 #include "base/text.h"
 #include "script/console/runs/run_file.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 RunWriter::RunWriter(const sim::WorldConfig& config, const std::string& command) {
   SavedRun head = run_head(config);
@@ -41,4 +41,4 @@ std::string RunWriter::end() const {
   return text("\nend {}\n", actions_);
 }
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

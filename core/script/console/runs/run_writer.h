@@ -8,7 +8,7 @@
 
 #include "sim/world.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 class RunWriter {
  public:
@@ -32,4 +32,4 @@ class RunWriter {
   std::uint64_t steps_ = 0;  // steps not yet written
 };
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

@@ -4,7 +4,7 @@
 #include "base/text.h"
 #include "script/language/text/source_location.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 namespace {
 
@@ -90,4 +90,4 @@ SavedRun RunRecorder::take() {
   return std::move(run_);
 }
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

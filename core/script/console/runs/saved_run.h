@@ -25,7 +25,7 @@
 #include "base/digest.h"
 #include "base/result.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 // The format that this release writes, and the newest it reads.
 constexpr std::uint32_t kRunFormat = 1;
@@ -101,4 +101,4 @@ class RunRecorder {
   std::vector<RecordedAction> pending_;  // default actions not yet folded
 };
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

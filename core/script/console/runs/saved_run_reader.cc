@@ -10,7 +10,7 @@
 #include "script/language/text/encoding.h"
 #include "script/language/text/source_location.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 namespace {
 
@@ -215,4 +215,4 @@ Result<SavedRun> read_run(std::string_view file, std::string_view bytes) {
   return RunReader(file, run).read();
 }
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

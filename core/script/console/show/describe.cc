@@ -17,7 +17,7 @@
 #include "sim/world_lookups.h"
 #include "watch/explain_match.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 namespace {
 
@@ -48,7 +48,7 @@ std::string name_or_none(std::uint32_t member) {
 
 void add_member(const sim::World& world, const Member& member, std::vector<StateLine>& out) {
   const std::string n = member_text(member.no());
-  out.emplace_back(n + " status", server::to_text(checks::visible_status(member)));
+  out.emplace_back(n + " status", server::to_text(invariants::visible_status(member)));
   const server::BugSet& bugs = member.plan().bugs;
   if (!bugs.empty()) out.emplace_back(n + " quirks", server::to_text(bugs));
   const SafetyRuleSet& omitted = member.plan().omitted_rules;
@@ -217,7 +217,7 @@ std::string member_row(const sim::World& world, const Member& member) {
   if (!member.up()) {
     const std::string why = member.panic_text().empty() ? "" : ": " + member.panic_text();
     return text("{:<4} {}{}\n", member_text(member.no()),
-                server::to_text(checks::visible_status(member)), why);
+                server::to_text(invariants::visible_status(member)), why);
   }
   const VolatileState& run = member.running();
   const std::string lead = name_or_none(world.number_of(run.raft.leader()));
@@ -368,4 +368,4 @@ std::string show_client(const sim::World& world, std::uint32_t client) {
   return lines_of_state(lines);
 }
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

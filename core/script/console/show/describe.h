@@ -10,7 +10,7 @@
 
 #include "sim/world.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 // "deliver n1->n2 append#3 (MsgApp term 2 ...)", "run n1 raft (wal-sync)". The world is the one before.
 std::string describe(const sim::World& world, const sim::Action& action);
@@ -33,4 +33,4 @@ std::string show_cluster(const sim::World& world, std::string_view aspect);
 std::string show_member(const sim::World& world, std::uint32_t member, std::string_view aspect);
 std::string show_client(const sim::World& world, std::uint32_t client);
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

@@ -7,7 +7,7 @@
 #include "sim/invariants/member_invariants.h"
 #include "sim/world_lookups.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 namespace {
 
@@ -193,7 +193,7 @@ bool is_left_behind(const sim::World& world, const server::Member& member) {
 bool are_all_up(const sim::World& world) {
   for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
     const server::Member& member = world.member(no);
-    if (!member.up() && !checks::was_removed(member) && !is_left_behind(world, member)) {
+    if (!member.up() && !invariants::was_removed(member) && !is_left_behind(world, member)) {
       return false;
     }
     if (member.faults().paused) return false;
@@ -268,4 +268,4 @@ std::optional<std::string> why_unsettled(const sim::World& world) {
   return std::nullopt;
 }
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

@@ -9,7 +9,7 @@
 
 #include "sim/world.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 // Channels and lanes, as Hold and ReleaseHold name them.
 using HeldParts = std::vector<OneOf<sim::ChannelId, sim::RunLane>>;
@@ -33,4 +33,4 @@ Index judged_from(const sim::World& world);
 // Ignores removed members. A paused member does not count as up.
 bool are_all_up(const sim::World& world);
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

@@ -10,7 +10,7 @@
 #include "script/console/show/world_terms.h"
 #include "sim/world.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 namespace {
 
 // A listed member may never have started, or may be a zombie whose ID no member has any more.
@@ -114,4 +114,4 @@ Result<LeaseId> lease_id_in(const Value& argument) {
               text("expected a lease ID in hexadecimal, found {}", excerpt(digits)));
 }
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

@@ -15,7 +15,7 @@ namespace orrery::sim {
 class World;
 }  // namespace orrery::sim
 
-namespace orrery::lang {
+namespace orrery::script {
 
 // Returns nothing for any other term. requires: the member is up, and the arguments are type-checked
 std::optional<Result<Value>> service_term(const sim::World& world, std::string_view name,
@@ -28,4 +28,4 @@ Value sorted_list(std::vector<std::string> items);
 std::string lease_id_text(LeaseId id);
 Result<LeaseId> lease_id_in(const Value& argument);
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

@@ -12,7 +12,7 @@
 #include "script/language/text/placeholders.h"
 #include "script/language/text/source_location.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 namespace {
 
@@ -49,4 +49,4 @@ Result<std::string> shown(const sim::World& world, const ShowTarget& wanted) {
   return show_client(world, client);
 }
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

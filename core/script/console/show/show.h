@@ -7,7 +7,7 @@
 #include "script/language/arguments.h"
 #include "sim/world.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 struct ShowTarget {
   std::string party;   // empty = the cluster
@@ -21,4 +21,4 @@ ShowTarget what_to_show(const Arguments& arguments);
 // requires: the aspect is not `violations`, which needs a timeline
 Result<std::string> shown(const sim::World& world, const ShowTarget& wanted);
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

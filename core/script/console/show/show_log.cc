@@ -12,7 +12,7 @@
 #include "script/console/show/world_terms.h"
 #include "sim/narration/key_and_entry_format.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 namespace {
 
@@ -172,4 +172,4 @@ std::string show_logs(const sim::World& world) {
   return out + unreadable;
 }
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

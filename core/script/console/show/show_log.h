@@ -7,9 +7,9 @@
 
 #include "sim/world.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 std::string show_log(const sim::World& world, const server::Member& member);
 std::string show_logs(const sim::World& world);
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

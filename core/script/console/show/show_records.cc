@@ -9,7 +9,7 @@
 #include "mvcc/key_index.h"
 #include "mvcc/revision.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 namespace {
 
@@ -124,4 +124,4 @@ std::string show_leases(const server::VolatileState& run, Nanos now) {
   return out.empty() ? "no leases\n" : out;
 }
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

@@ -10,11 +10,11 @@
 
 #include "server/member.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 std::string show_bucket(const server::Member& member);
 std::string show_auth(const server::VolatileState& run);
 // `now`: what the member's clock shows.
 std::string show_leases(const server::VolatileState& run, Nanos now);
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

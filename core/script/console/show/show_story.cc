@@ -4,7 +4,7 @@
 #include "script/language/text/duration.h"
 #include "sim/narration/recent_sentences.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 std::string story_lines(const narration::Told& told) {
   std::string out =
@@ -21,4 +21,4 @@ std::string show_story(const sim::Timeline& timeline, std::size_t count) {
   return out.empty() ? "nothing has happened yet\n" : out;
 }
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

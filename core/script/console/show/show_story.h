@@ -7,7 +7,7 @@
 #include "sim/narration/branch_summary.h"
 #include "sim/timeline.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 // Formats a narrated step with its number and time, followed by its consequences.
 std::string story_lines(const narration::Told& told);
@@ -15,4 +15,4 @@ std::string story_lines(const narration::Told& told);
 // The last `count` notable events up to the cursor.
 std::string show_story(const sim::Timeline& timeline, std::size_t count);
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

@@ -7,7 +7,7 @@
 #include "wal/snap.h"
 #include "wal/wal.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 Result<raft::Storage> stored_log(const server::Member& member) {
   const auto unreadable = [&](std::string_view why) {
@@ -32,4 +32,4 @@ Result<raft::Storage> stored_log(const server::Member& member) {
   return out;
 }
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

@@ -5,10 +5,10 @@
 #include "raft/storage.h"
 #include "server/member.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 // The log that the member would recover if it restarted now. Errors: the WAL cannot be opened, or the member is an
 // external node, whose disk has a format of its own.
 Result<raft::Storage> stored_log(const server::Member& member);
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

@@ -11,7 +11,7 @@
 #include "script/console/show/world_terms.h"
 #include "sim/world_lookups.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 namespace {
 
@@ -33,7 +33,7 @@ std::vector<Heard> heard_by(const client::Watch& watch) {
 
 std::vector<Heard> heard_by(const client::Poll& poll) {
   std::vector<Heard> out;
-  for (const legacy::OldAnswer& answer : poll.answers) {
+  for (const v2watch::OldAnswer& answer : poll.answers) {
     if (answer.event) out.push_back({answer.event->index, std::string(answer.event->value.view())});
   }
   return out;
@@ -177,4 +177,4 @@ Result<Value> watch_term(const sim::World& world, std::string_view name, std::st
   return name == "revision" ? Value(highest) : Value(std::move(out));
 }
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

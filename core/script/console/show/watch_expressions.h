@@ -9,7 +9,7 @@
 #include "script/language/expression/value.h"
 #include "sim/world.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 // calls, answers, error, told: of a client, and for the last one a key
 Result<Value> client_term(const sim::World& world, std::string_view name,
@@ -18,4 +18,4 @@ Result<Value> client_term(const sim::World& world, std::string_view name,
 // candidacy
 Result<Value> watch_term(const sim::World& world, std::string_view name, std::string_view which);
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

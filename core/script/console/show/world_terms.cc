@@ -16,7 +16,7 @@
 #include "script/language/expression/expression_terms.h"
 #include "sim/invariants/member_status.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 namespace {
 
@@ -190,7 +190,7 @@ Result<Value> member_term(const sim::World& world, std::string_view name, const 
   const Member& member = **found;
   if (name == "status") {
     static constexpr std::array<std::string_view, 3> kNames{"down", "up", "panicked"};
-    return Value(std::string(kNames[static_cast<std::size_t>(checks::visible_status(member))]));
+    return Value(std::string(kNames[static_cast<std::size_t>(invariants::visible_status(member))]));
   }
   if (name == "durable" && !member.up()) {
     const auto log = stored_log(member);
@@ -364,4 +364,4 @@ Result<Value> WorldTerms::operator()(std::string_view name, const Values& argume
   return member_term(world_, name, arguments);
 }
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

@@ -13,7 +13,7 @@
 #include "script/language/expression/value.h"
 #include "sim/world.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 class WorldTerms {
  public:
@@ -64,4 +64,4 @@ std::uint32_t client_of_watch(const sim::World& world, std::string_view name);
 // The watch's group on the server ("synced", "unsynced", "victim", ...), or empty if the server does not know it.
 std::string pool_of(const sim::World& world, std::string_view watch);
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

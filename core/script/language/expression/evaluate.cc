@@ -1,6 +1,6 @@
 #include "script/language/expression/evaluate.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 namespace {
 
@@ -77,4 +77,4 @@ Result<Value> apply_binary(BinaryOp op, const Value& left, const Value& right) {
   return Value();
 }
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

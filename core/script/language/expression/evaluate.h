@@ -16,7 +16,7 @@
 #include "base/text.h"
 #include "script/language/expression/expression.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 // Is it one of the functions that need no world? (count, min, max)
 bool is_list_function(std::string_view name);
@@ -156,4 +156,4 @@ Result<bool> holds(const Expression& expression, const Lookup& lookup) {
   return truth(*value);
 }
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

@@ -18,7 +18,7 @@
 #include "script/language/expression/value.h"
 #include "script/language/text/scanner.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 using NodeIndex = std::uint32_t;
 
@@ -157,4 +157,4 @@ bool has_term(const Expression& expression, std::string_view name);
 // The time limit of "eventually within 3s: ..."; none for other expressions.
 std::optional<Nanos> eventually_within(const Expression& expression);
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

@@ -9,7 +9,7 @@
 #include "base/strings/excerpt.h"
 #include "base/text.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 namespace {
 
@@ -320,4 +320,4 @@ Result<Type> check_expression(Expression& expression, const SourceLine& line,
   return Checker(expression, line).check(expression.root(), wanted);
 }
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

@@ -8,10 +8,10 @@
 #include "script/language/expression/expression.h"
 #include "script/language/expression/expression_terms.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 // Resolves bare words to literals and variables. `line` is used for error locations.
 Result<Type> check_expression(Expression& expression, const SourceLine& line,
                               std::optional<Type> wanted, Temporal temporal);
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

@@ -6,7 +6,7 @@
 #include "base/utf8.h"
 #include "script/language/text/ascii.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 namespace {
 
@@ -85,4 +85,4 @@ Token next_token(const SourceLine& line, std::size_t offset) {
   return symbol_at(line.text, at);
 }
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

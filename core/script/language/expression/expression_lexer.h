@@ -7,7 +7,7 @@
 
 #include "script/language/text/scanner.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 enum class TokenKind : std::uint8_t { End, Name, Number, Duration, Text, Link, Symbol, Bad };
 
@@ -22,4 +22,4 @@ struct Token {
 // or the error message for an unclosed string.
 Token next_token(const SourceLine& line, std::size_t offset);
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

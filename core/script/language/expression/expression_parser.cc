@@ -12,7 +12,7 @@
 #include "script/language/expression/expression_terms.h"
 #include "script/language/text/duration.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 namespace {
 
@@ -392,4 +392,4 @@ std::optional<Nanos> eventually_within(const Expression& expression) {
   return node == nullptr ? std::nullopt : std::optional(node->within);
 }
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

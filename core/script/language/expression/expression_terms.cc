@@ -4,7 +4,7 @@
 
 #include "script/language/text/placeholders.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 namespace {
 
@@ -330,4 +330,4 @@ bool is_reserved(std::string_view word) {
   return is_one_of(kReserved, word);
 }
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

@@ -10,7 +10,7 @@
 #include <string>
 #include <string_view>
 
-namespace orrery::lang {
+namespace orrery::script {
 
 enum class Kind : std::uint8_t {
   None,  // no such parameter
@@ -62,4 +62,4 @@ bool is_word_of(Kind kind, std::string_view word);
 // Reports whether the word is a keyword, such as "and", "or" or "not".
 bool is_reserved(std::string_view word);
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

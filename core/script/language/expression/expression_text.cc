@@ -6,7 +6,7 @@
 #include "script/language/expression/expression_terms.h"
 #include "script/language/text/duration.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 namespace {
 
@@ -146,4 +146,4 @@ std::string to_text(const Expression& expression) {
   return expression.empty() ? "" : Writer(expression).at(expression.root(), Strength::Or);
 }
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

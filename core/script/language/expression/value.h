@@ -10,7 +10,7 @@
 
 #include "base/containers/tagged_union.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 struct Value {
   OneOf<std::int64_t, bool, std::string, std::vector<Value>> held;
@@ -33,4 +33,4 @@ struct Value {
 // Formats the value as an expression literal: 5, true, "text", [1, 2].
 std::string to_text(const Value& value);
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

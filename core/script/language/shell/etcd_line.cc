@@ -12,7 +12,7 @@
 #include "script/language/text/placeholders.h"
 #include "server/server_flags.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 namespace {
 
@@ -122,4 +122,4 @@ void EtcdLines::take(const SourceLine& line, const Variables& flags, std::uint32
                            joined(ignored, ", ")));
 }
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

@@ -7,7 +7,7 @@
 
 #include "script/language/shell/shell_command_translation.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 class EtcdLines {
  public:
@@ -27,4 +27,4 @@ class EtcdLines {
 // The flags of a line that starts with the program's name, and those that ETCD_* variables stand for.
 Variables etcd_flags_of(const SourceLine& line, const Variables& environment);
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

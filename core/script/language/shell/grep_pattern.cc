@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-namespace orrery::lang {
+namespace orrery::script {
 
 namespace {
 
@@ -93,4 +93,4 @@ std::optional<std::pair<std::size_t, std::size_t>> LinePattern::find(std::string
   return std::nullopt;
 }
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

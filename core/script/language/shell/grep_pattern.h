@@ -10,7 +10,7 @@
 #include <utility>
 #include <vector>
 
-namespace orrery::lang {
+namespace orrery::script {
 
 class LinePattern {
  public:
@@ -42,4 +42,4 @@ class LinePattern {
   bool to_end_ = false;
 };
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

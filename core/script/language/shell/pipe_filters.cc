@@ -9,7 +9,7 @@
 #include "script/language/shell/grep_pattern.h"
 #include "script/language/text/scanner.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 namespace {
 
@@ -183,4 +183,4 @@ Result<std::string> filtered(const std::string& answer, const SourceLine& source
   return out;
 }
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

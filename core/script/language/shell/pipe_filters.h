@@ -10,7 +10,7 @@
 
 #include "script/language/text/source_location.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 // A command substitution: a nested command that is replaced by its output.
 struct Inner {
@@ -25,4 +25,4 @@ std::optional<Inner> inner_command(const SourceLine& line);
 // Applies one filter: grep (-o, -v), cut (-d, -f), head or tail (-n), or awk '{print $2}'.
 Result<std::string> filtered(const std::string& answer, const SourceLine& program);
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

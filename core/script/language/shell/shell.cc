@@ -17,7 +17,7 @@
 #include "script/language/text/shell_commands.h"
 #include "script/language/unicode_lookalikes.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 namespace {
 
@@ -341,4 +341,4 @@ Result<SourceLine> Shell::expanded(const SourceLine& line) const {
   return out;
 }
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

@@ -16,7 +16,7 @@
 #include "script/language/shell/shell_pipeline.h"
 #include "script/language/text/source_location.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 // One pipeline: a command of the command language, with what the shell does around it.
 struct ShellCommand {
@@ -68,4 +68,4 @@ class Shell {
   bool after_prompt_ = false;  // the last command followed "$ ", so sample output may come next
 };
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

@@ -10,7 +10,7 @@
 #include "script/language/text/placeholders.h"
 #include "script/language/text/scanner.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 namespace {
 
@@ -334,4 +334,4 @@ Result<void> take_program(const SourceLine& line, const Variables& environment,
   return {};
 }
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

@@ -13,7 +13,7 @@
 #include "base/result.h"
 #include "script/language/text/source_location.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 using Variables = std::map<std::string, std::string, std::less<>>;
 
@@ -50,4 +50,4 @@ bool starts_etcd(const SourceLine& line);
 Result<void> take_program(const SourceLine& line, const Variables& environment,
                           ExampleHosts& machines, TranslatedCommand& out);
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

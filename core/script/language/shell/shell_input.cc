@@ -11,7 +11,7 @@
 #include "script/language/shell/shell_operators.h"
 #include "script/language/text/scanner.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 namespace {
 
@@ -152,4 +152,4 @@ std::string unescaped(std::string_view text) {
   return out;
 }
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

@@ -6,7 +6,7 @@
 #include "base/result.h"
 #include "script/language/text/source_location.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 // Rewrites "<<EOF" and the lines up to EOF as the equivalent here-string, so that the result is one logical line.
 // Errors: the document has no last line yet.
@@ -21,4 +21,4 @@ Result<std::string> text_printed_by(const SourceLine& line, const std::string& i
 // Decodes the escapes of printf, `echo -e` and $'...'.
 std::string unescaped(std::string_view text);
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

@@ -16,7 +16,7 @@
 #include "script/language/text/placeholders.h"
 #include "script/language/text/scanner.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 namespace {
 
@@ -219,4 +219,4 @@ std::string argument_word(std::string_view raw) {
   return is_meant_for_shell(raw, true) ? quoted(raw) : word_text(raw);
 }
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

@@ -13,7 +13,7 @@
 #include "base/result.h"
 #include "script/language/text/source_location.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 struct Script;
 
@@ -40,4 +40,4 @@ std::string with_shell_syntax_quoted(std::string line);
 // Like word_text(), and also quotes a word that would be taken for shell syntax.
 std::string argument_word(std::string_view raw);
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

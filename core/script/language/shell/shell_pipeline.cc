@@ -8,7 +8,7 @@
 #include "script/language/shell/shell_operators.h"
 #include "script/language/text/scanner.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 namespace {
 
@@ -144,4 +144,4 @@ Result<std::vector<Pipeline>> pipelines_of(const SourceLine& line) {
   return PipelineReader(line).read();
 }
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

@@ -9,7 +9,7 @@
 #include "base/result.h"
 #include "script/language/text/source_location.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 // Where an output stream goes. Next is the next command of the pipeline, or else the terminal.
 enum class Destination : std::uint8_t { Next, Terminal, Nowhere };
@@ -33,4 +33,4 @@ struct Pipeline {
 // requires: here-documents are inlined (shell_input.h), and command substitutions are replaced
 Result<std::vector<Pipeline>> pipelines_of(const SourceLine& line);
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

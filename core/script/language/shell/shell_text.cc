@@ -3,7 +3,7 @@
 #include "script/language/text/ascii.h"
 #include "script/language/text/scanner.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 namespace {
 
@@ -86,4 +86,4 @@ std::string without_quotes(std::string_view value) {
   return out;
 }
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

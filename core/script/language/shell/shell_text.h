@@ -5,7 +5,7 @@
 #include <string>
 #include <string_view>
 
-namespace orrery::lang {
+namespace orrery::script {
 
 // Whether the line continues, because of an open quote or a trailing "\", "|" or "&&".
 bool goes_on(std::string_view line);
@@ -19,4 +19,4 @@ std::string without_quotes(std::string_view value);
 // The same, for a line that has yet to be parsed as shell syntax.
 std::string for_shell(std::string_view value, bool in_quotes);
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

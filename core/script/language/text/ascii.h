@@ -4,7 +4,7 @@
 #include <cstddef>
 #include <string_view>
 
-namespace orrery::lang {
+namespace orrery::script {
 
 constexpr bool is_digit(char c) {
   return c >= '0' && c <= '9';
@@ -27,4 +27,4 @@ constexpr std::size_t name_length(std::string_view text) {
   return end;
 }
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

@@ -6,7 +6,7 @@
 
 #include "base/text.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 namespace {
 
@@ -69,4 +69,4 @@ std::string clock_text(Nanos moment) {
   return text("{}.{:06}s", micros / 1'000'000, micros % 1'000'000);
 }
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

@@ -8,7 +8,7 @@
 
 #include "base/strong_types.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 // Returns nothing if the text is not a duration or overflows 64 bits of nanoseconds.
 std::optional<Nanos> parse_duration(std::string_view text);
@@ -17,4 +17,4 @@ std::string duration_text(Nanos duration);
 // Formats a simulated time since the start of the run: "1.054208s".
 std::string clock_text(Nanos moment);
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

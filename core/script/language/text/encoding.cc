@@ -5,7 +5,7 @@
 
 #include "base/utf8.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 namespace {
 
@@ -75,4 +75,4 @@ std::optional<std::size_t> foreign_byte(std::string_view text) {
   return std::nullopt;
 }
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

@@ -8,11 +8,11 @@
 #include <string>
 #include <string_view>
 
-namespace orrery::lang {
+namespace orrery::script {
 
 // Strips the byte-order mark and converts lone carriage returns to \n.
 std::string utf8_text(std::string_view bytes);
 // The offset of the first byte that is not valid UTF-8 text, if any.
 std::optional<std::size_t> foreign_byte(std::string_view text);
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

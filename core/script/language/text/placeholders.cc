@@ -11,7 +11,7 @@
 #include "script/language/text/duration.h"
 #include "script/language/text/scanner.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 namespace {
 
@@ -236,4 +236,4 @@ bool is_link(std::string_view word) {
   return is_party(word.substr(0, from)) && is_party(word.substr(arrow + 2));
 }
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

@@ -6,7 +6,7 @@
 #include <string>
 #include <string_view>
 
-namespace orrery::lang {
+namespace orrery::script {
 
 struct Placeholder {
   std::string_view name;      // as written in usage lines
@@ -31,4 +31,4 @@ bool is_name(std::string_view word);
 bool is_count(std::string_view word);
 bool is_link(std::string_view word);
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

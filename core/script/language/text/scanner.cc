@@ -11,7 +11,7 @@
 #include "base/utf8.h"
 #include "script/language/text/encoding.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 namespace {
 
@@ -178,4 +178,4 @@ Result<std::string> quoted_part(const SourceLine& line, std::size_t at) {
   return out;
 }
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

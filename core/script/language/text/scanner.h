@@ -11,7 +11,7 @@
 
 #include "script/language/text/source_location.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 struct Word {
   std::string text;        // without its quotes
@@ -72,4 +72,4 @@ std::size_t closing_quote(std::string_view text, std::size_t from, char quote);
 std::size_t behind_quotes(std::string_view text, std::size_t at);
 Result<std::string> quoted_part(const SourceLine& line, std::size_t at);
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

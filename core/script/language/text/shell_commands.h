@@ -12,7 +12,7 @@
 #include "base/strings/split.h"
 #include "base/text.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 // For a shell keyword or utility such as `for` or `sleep`, says which command to use instead.
 inline std::optional<std::string> instead_of_shell_command(std::string_view name) {
@@ -33,4 +33,4 @@ inline std::optional<std::string> instead_of_shell_command(std::string_view name
   return std::nullopt;
 }
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

@@ -5,7 +5,7 @@
 #include "base/strings/split.h"
 #include "base/text.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 namespace {
 
@@ -73,4 +73,4 @@ int exit_status(const Error& error) {
   return error.code == Errc::Expectation ? 1 : 2;
 }
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

@@ -10,7 +10,7 @@
 
 #include "base/result.h"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 // A spot in a text. line and column count from 1; column 0 = the line as a whole.
 struct TextPlace {
@@ -54,4 +54,4 @@ std::optional<TextPlace> place_of(const Error& error);
 // if the budget ran out.
 int exit_status(const Error& error);
 
-}  // namespace orrery::lang
+}  // namespace orrery::script

@@ -188,9 +188,9 @@ bool hears_progress(const StepScene& s, Values& v) {
 }
 
 bool old_watch_event(const StepScene& s, Values& v) {
-  const auto* answer = s.arrived<legacy::OldAnswer>();
+  const auto* answer = s.arrived<v2watch::OldAnswer>();
   if (answer == nullptr || !answer->event) return false;
-  const legacy::OldEvent& event = *answer->event;
+  const v2watch::OldEvent& event = *answer->event;
   v.set("what", event.deleted ? shown_key(event.key) + " is deleted"
                               : text("{} = {}", shown_key(event.key), shown(event.value)));
   v.set("rev", event.index);
@@ -198,14 +198,14 @@ bool old_watch_event(const StepScene& s, Values& v) {
 }
 
 bool old_watch_missed(const StepScene& s, Values& v) {
-  const auto* answer = s.arrived<legacy::OldAnswer>();
+  const auto* answer = s.arrived<v2watch::OldAnswer>();
   if (answer == nullptr || !answer->cleared) return false;
   v.set("rev", answer->cleared->start);
   return true;
 }
 
 bool old_watch_all(const StepScene& s, Values& v) {
-  const auto* answer = s.arrived<legacy::OldAnswer>();
+  const auto* answer = s.arrived<v2watch::OldAnswer>();
   if (answer == nullptr) return false;
   v.set("count", count_words(answer->nodes.size(), "key"));
   return true;

@@ -84,14 +84,14 @@ bool asked_for_watch(const StepScene& s, Values& v) {
 }
 
 bool asked_old_way(const StepScene& s, Values& v) {
-  if (!comes<legacy::OldRequest>(s, v)) return false;
-  v.set("key", shown_key(s.arrived<legacy::OldRequest>()->key));
+  if (!comes<v2watch::OldRequest>(s, v)) return false;
+  v.set("key", shown_key(s.arrived<v2watch::OldRequest>()->key));
   return true;
 }
 
 bool hears_end(const StepScene& s, Values& v) {
   return comes<server::CallReset>(s, v) ||
-         (asked_old_way(s, v) && s.arrived<legacy::OldRequest>()->verb == legacy::OldVerb::Close);
+         (asked_old_way(s, v) && s.arrived<v2watch::OldRequest>()->verb == v2watch::OldVerb::Close);
 }
 
 }  // namespace

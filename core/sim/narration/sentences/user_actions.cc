@@ -109,7 +109,7 @@ bool panics(const StepScene& s, Values& v) {
 }
 
 bool learns_removal(const StepScene& s, Values& v) {
-  return panics(s, v) && checks::was_removed(s.after.member(s.member));
+  return panics(s, v) && invariants::was_removed(s.after.member(s.member));
 }
 
 bool stops_on_fault(const StepScene& s, Values& v) {

@@ -136,7 +136,7 @@ bool has_read_old_state(const StepScene& s, Values& v) {
 bool has_forgotten_at_start(const StepScene& s, Values& v) {
   const server::VolatileState* sender = sim::find_running(s.before, s.message->from.no);
   v.set_member("m", s.message->from.no);
-  return sender != nullptr && sender->old_watches.history().size() < legacy::kCapacity;
+  return sender != nullptr && sender->old_watches.history().size() < v2watch::kCapacity;
 }
 
 bool had_given_up(const StepScene& s, Values& /*v*/) {

@@ -6,12 +6,12 @@
 namespace orrery::server {
 namespace {
 
-void answer_old(Context& context, std::uint32_t client, legacy::OldAnswer answer) {
+void answer_old(Context& context, std::uint32_t client, v2watch::OldAnswer answer) {
   context.send(client_address(client), Channel::Calls, std::move(answer));
 }
 
 // Reads the key and everything below it from the v3 store, since there is no separate v2 store.
-legacy::OldAnswer read_all(const Context& context, const legacy::OldRequest& request) {
+v2watch::OldAnswer read_all(const Context& context, const v2watch::OldRequest& request) {
   const VolatileState& run = context.run;
   rpc::RangeRequest range;
   range.key = request.key;
@@ -19,7 +19,7 @@ legacy::OldAnswer read_all(const Context& context, const legacy::OldRequest& req
     range.key = request.key.empty() ? Blob(BytesView("\0", 1)) : request.key;
     range.range_end = Blob(BytesView("\0", 1));
   }
-  legacy::OldAnswer out{.poll = request.poll,
+  v2watch::OldAnswer out{.poll = request.poll,
                         .etcd_index = run.old_watches.open()
                                           ? run.old_watches.history().last_index()
                                           : run.store.current_revision(),
@@ -29,22 +29,22 @@ legacy::OldAnswer read_all(const Context& context, const legacy::OldRequest& req
   const auto found = run.store.range(run.backend, range);
   if (!found) return out;
   for (const mvccpb::KeyValue& kv : found->kvs) {
-    if (legacy::concerns(request.key, request.recursive, kv.key)) out.nodes.push_back(kv);
+    if (v2watch::concerns(request.key, request.recursive, kv.key)) out.nodes.push_back(kv);
   }
   return out;
 }
 
 }  // namespace
 
-void receive_old(Context& context, const Address& client, const legacy::OldRequest& request) {
+void receive_old(Context& context, const Address& client, const v2watch::OldRequest& request) {
   context.trace_call();
-  legacy::Hub& hub = context.run.old_watches;
+  v2watch::Hub& hub = context.run.old_watches;
   switch (request.verb) {
-    case legacy::OldVerb::Close: return hub.forget({client.no, request.poll});
-    case legacy::OldVerb::Read:
+    case v2watch::OldVerb::Close: return hub.forget({client.no, request.poll});
+    case v2watch::OldVerb::Read:
       hub.count_read();
       return answer_old(context, client.no, read_all(context, request));
-    case legacy::OldVerb::Wait: break;
+    case v2watch::OldVerb::Wait: break;
   }
   auto answer = hub.poll({client.no, request.poll}, request, context.run.store.current_revision());
   if (answer) answer_old(context, client.no, *std::move(answer));

@@ -269,7 +269,8 @@ std::string Cluster::watch(std::string_view key, std::int64_t revision) {
 }
 
 std::string Cluster::watch_prefix(std::string_view prefix, std::int64_t revision) {
-  return impl_->start_watch("watch --prefix " + script::word_text(prefix) + revision_flag(revision));
+  return impl_->start_watch("watch --prefix " + script::word_text(prefix) +
+                            revision_flag(revision));
 }
 
 Cluster::Received Cluster::received(std::string_view watch) const {

@@ -1,4 +1,4 @@
-// BytesHead packs the prefix of a byte string into two integers that compare in the same order as the bytes. Trees
+// PackedKeyPrefix packs the prefix of a byte string into two integers that compare in the same order as the bytes. Trees
 // store it next to each key to avoid a cache miss per comparison: the full bytes are needed only when two strings of
 // 16 bytes or more have equal heads. The layout is 15 bytes, zero-padded, then the string's length, capped at 16.
 //   invariant: a's head < b's head implies a < b.
@@ -15,11 +15,11 @@
 
 namespace orrery {
 
-class BytesHead {
+class PackedKeyPrefix {
  public:
-  BytesHead() = default;
+  PackedKeyPrefix() = default;
 
-  explicit BytesHead(BytesView bytes) {
+  explicit PackedKeyPrefix(BytesView bytes) {
     const std::size_t length = std::min(bytes.size(), kBytes);
     first_ = word_at_front(bytes.data(), bytes.size());
     if (length > kWord) second_ = word_behind(bytes.data(), length) & ~kLengthMask;
@@ -40,14 +40,14 @@ class BytesHead {
   }
 
   // Returns a head greater than that of any string, for an unbounded end.
-  static BytesHead greatest() {
-    BytesHead out;
+  static PackedKeyPrefix greatest() {
+    PackedKeyPrefix out;
     out.first_ = out.second_ = std::numeric_limits<std::uint64_t>::max();
     return out;
   }
 
-  friend bool operator==(const BytesHead&, const BytesHead&) = default;
-  friend auto operator<=>(const BytesHead&, const BytesHead&) = default;
+  friend bool operator==(const PackedKeyPrefix&, const PackedKeyPrefix&) = default;
+  friend auto operator<=>(const PackedKeyPrefix&, const PackedKeyPrefix&) = default;
 
  private:
   static constexpr std::size_t kBytes = 16;

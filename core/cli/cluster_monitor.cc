@@ -109,7 +109,7 @@ void ask_hash(Asking& asking, MemberSample& sample, std::int64_t revision) {
 
 // Members with the same applied index must have the same revision, or they applied the entries differently. A hash at
 // the lower revision would miss that. A member may advance between two requests, so both are queried twice.
-void judge_applied(std::vector<Asking>& callers, Round& round) {
+void judge_applied(std::vector<Asking>& callers, MonitorPoll& round) {
   const auto again = [&](std::size_t i) {
     const auto status = ask<rpc::StatusResponse>(callers[i], "/etcdserverpb.Maintenance/Status");
     const MemberSample& one = round.samples[i];
@@ -134,7 +134,7 @@ void judge_applied(std::vector<Asking>& callers, Round& round) {
 
 // These requests go through the log, so a later one never returns a lower auth revision, on any member. If the
 // revisions differ, the first member is queried again.
-void judge_auth_revisions(std::vector<Asking>& callers, Round& round) {
+void judge_auth_revisions(std::vector<Asking>& callers, MonitorPoll& round) {
   std::vector<std::size_t> told;
   for (std::size_t i = 0; i < callers.size(); ++i) {
     if (round.samples[i].auth_revision) told.push_back(i);
@@ -156,8 +156,9 @@ void judge_auth_revisions(std::vector<Asking>& callers, Round& round) {
   }
 }
 
-Round ask_round(std::vector<Asking>& callers, const MonitorOptions& options, const Round& last) {
-  Round round;
+MonitorPoll ask_round(std::vector<Asking>& callers, const MonitorOptions& options,
+                      const MonitorPoll& last) {
+  MonitorPoll round;
   std::int64_t lowest = 0;
   for (std::size_t i = 0; i < callers.size(); ++i) {
     MemberSample sample;
@@ -191,7 +192,7 @@ class MetricsPort {
   std::uint16_t port() const { return acceptor_->port(); }
 
   // Answers requests until the time is up.
-  void serve(const Round& round, Nanos time) {
+  void serve(const MonitorPoll& round, Nanos time) {
     const auto end = std::chrono::steady_clock::now() + std::chrono::nanoseconds(time.value());
     while (std::chrono::steady_clock::now() < end) {
       const auto left = end - std::chrono::steady_clock::now();
@@ -232,13 +233,13 @@ Result<std::optional<net::ClientTls>> tls_of(const MonitorOptions& options) {
 }
 
 // Members compact at slightly different times, so their hashes may be comparable a moment later.
-Round ask_until_comparable(std::vector<Asking>& callers, const MonitorOptions& options) {
+MonitorPoll ask_until_comparable(std::vector<Asking>& callers, const MonitorOptions& options) {
   constexpr int kTries = 4;
   constexpr useconds_t kPause = 300'000;
-  Round out;
+  MonitorPoll out;
   for (int i = 0; i < kTries; ++i) {
     if (i > 0) ::usleep(kPause);
-    out = ask_round(callers, options, Round());
+    out = ask_round(callers, options, MonitorPoll());
     const bool has_answers = std::ranges::all_of(
         out.samples, [](const MemberSample& one) { return one.trouble.empty(); });
     if (out.diverged || is_whole(out) || !has_answers) break;
@@ -263,7 +264,7 @@ int monitor(const MonitorOptions& options) {
     metrics.emplace(std::move(*opened));
     err(text("orrery: http://127.0.0.1:{}/metrics\n", metrics->port()));
   }
-  Round round;
+  MonitorPoll round;
   for (;;) {
     round =
         options.once ? ask_until_comparable(callers, options) : ask_round(callers, options, round);

@@ -26,12 +26,12 @@ void add_gauge(std::string& out, std::string_view name, std::string_view help) {
 
 }  // namespace
 
-bool is_whole(const Round& round) {
+bool is_whole(const MonitorPoll& round) {
   return round.compared == round.samples.size();
 }
 
 // Counts the largest group of mutually comparable responses.
-void count_compared(Round& round) {
+void count_compared(MonitorPoll& round) {
   for (const MemberSample& one : round.samples) {
     if (!one.trouble.empty()) continue;
     const auto fits = [&](const MemberSample& other) {
@@ -42,7 +42,7 @@ void count_compared(Round& round) {
   }
 }
 
-void judge(Round& round, const MonitorOptions& options) {
+void judge(MonitorPoll& round, const MonitorOptions& options) {
   std::uint64_t newest = 0;
   for (const MemberSample& one : round.samples) newest = std::max(newest, one.applied);
   for (std::size_t i = 0; i < round.samples.size(); ++i) {
@@ -70,7 +70,7 @@ void judge(Round& round, const MonitorOptions& options) {
 }
 
 // A gRPC connection error is too long for a column, so it appears in the alert instead.
-std::string table_of(const Round& round) {
+std::string table_of(const MonitorPoll& round) {
   std::vector<std::vector<std::string>> rows;
   for (const MemberSample& one : round.samples) {
     const bool answered = one.trouble.empty();
@@ -88,7 +88,7 @@ std::string table_of(const Round& round) {
       rows);
 }
 
-std::string metrics_of(const Round& round) {
+std::string metrics_of(const MonitorPoll& round) {
   std::string out;
   add_gauge(out, "orrery_monitor_up", "Whether the endpoint responded.");
   for (const MemberSample& one : round.samples) {
@@ -114,7 +114,7 @@ std::string metrics_of(const Round& round) {
   return out;
 }
 
-int status_of_round(const Round& round) {
+int status_of_round(const MonitorPoll& round) {
   const bool nobody = std::ranges::all_of(
       round.samples, [](const MemberSample& one) { return !one.trouble.empty(); });
   if (nobody) return kWrongUse;
@@ -122,7 +122,7 @@ int status_of_round(const Round& round) {
   return is_whole(round) ? kHolds : kInconclusive;
 }
 
-std::string verdict_of(const Round& round) {
+std::string verdict_of(const MonitorPoll& round) {
   const std::size_t all = round.samples.size();
   if (round.diverged) return "They differ.\n";
   if (is_whole(round)) {

@@ -27,7 +27,7 @@ struct MemberSample {
   std::int64_t late_rounds = 0;
 };
 
-struct Round {
+struct MonitorPoll {
   std::vector<MemberSample> samples;
   std::vector<std::string> alerts;
   bool diverged = false;
@@ -36,17 +36,17 @@ struct Round {
 };
 
 // Whether all members could be compared.
-bool is_whole(const Round& round);
+bool is_whole(const MonitorPoll& round);
 // Determines which members lag and whose hashes differ.
 // requires: `late_rounds` is carried over from the previous round
-void judge(Round& round, const MonitorOptions& options);
-void count_compared(Round& round);
+void judge(MonitorPoll& round, const MonitorOptions& options);
+void count_compared(MonitorPoll& round);
 
-std::string table_of(const Round& round);
+std::string table_of(const MonitorPoll& round);
 // Formats the round in Prometheus's text format.
-std::string metrics_of(const Round& round);
+std::string metrics_of(const MonitorPoll& round);
 // Summarizes the round in one sentence.
-std::string verdict_of(const Round& round);
-int status_of_round(const Round& round);
+std::string verdict_of(const MonitorPoll& round);
+int status_of_round(const MonitorPoll& round);
 
 }  // namespace orrery::cli

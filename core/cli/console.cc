@@ -64,7 +64,7 @@ int console(const ConsoleOptions& options) {
   const auto script = beginning(options.what);
   if (!script) return stopped(script.error());
   course::FileSession session;
-  Conversation conversation(session, terminal_style());
+  Repl conversation(session, terminal_style());
   const course::Capabilities of_user = user_capabilities(options.trust);
   // For a saved run, the only command is the user's own `load`.
   session.grant(script::names_saved_run(options.what) ? of_user : of_user.for_opened_file());

@@ -28,7 +28,7 @@ void show(const course::SweepFinding& finding, bool json) {
 int sweep(const SweepCommand& options) {
   if (options.every == 0) return stopped({Errc::WrongUse, "--every must be at least 1"});
   const auto file = course::find_script(options.what);
-  auto play = file ? course::Play::open(*file) : fail(file.error());
+  auto play = file ? course::ScriptPlayer::open(*file) : fail(file.error());
   if (!play) return stopped(play.error());
   play->session().grant(input_capabilities(options.trust));
   const auto played = play->to_end();
@@ -39,7 +39,7 @@ int sweep(const SweepCommand& options) {
     progress = [](std::size_t step, std::size_t steps) { err(text("\r{} of {}", step, steps)); };
   }
   const auto report = course::sweep(play->session().interpreter().timeline(),
-                                 {.from = options.from, .every = options.every}, progress);
+                                    {.from = options.from, .every = options.every}, progress);
   if (progress) err("\r");
   if (!report) return stopped(report.error());
   for (const course::SweepFinding& finding : report->findings) show(finding, options.json);

@@ -19,12 +19,12 @@ namespace orrery::cli {
 namespace {
 
 using course::LabScene;
-using course::Play;
-using course::Style;
+using course::OutputFormat;
+using course::ScriptPlayer;
 
 // Prints a scene in full for a person, or as plain output or JSON for a program. Returns false if the user quits.
-bool show(const LabScene& scene, Play& play, const PlayOptions& options, const Style& style,
-          narration::Reasons& reasons) {
+bool show(const LabScene& scene, ScriptPlayer& play, const PlayOptions& options,
+          const OutputFormat& style, narration::ShownGlosses& reasons) {
   if (options.json) {
     out(course::json_line(scene, play.session().interpreter().world()));
     return true;
@@ -71,7 +71,7 @@ std::string json_of(const std::vector<course::ViolatedInvariant>& broken) {
   return names.empty() ? "" : ",\"broken\":" + json_list(names);
 }
 
-int finish(Play& play, const std::optional<Error>& error, const PlayOptions& options) {
+int finish(ScriptPlayer& play, const std::optional<Error>& error, const PlayOptions& options) {
   const sim::World& world = play.session().interpreter().world();
   for (const script::TextPlace& place : play.session().prose_differences()) {
     err(
@@ -127,14 +127,14 @@ int play(const PlayOptions& options) {
                                         : platform::check_destination(options.save, {*file});
   if (!writable) return stopped(writable.error());
   if (options.rewrite) return rewrite(*file, user_capabilities(options.trust));
-  auto play = Play::open(*file);
+  auto play = ScriptPlayer::open(*file);
   if (!play) return stopped(play.error());
   play->session().grant(user_capabilities(options.trust));
   play->session().set_strict(options.strict);
   if (!options.quiet) play->look_at_invariants();
-  const Style style = terminal_style();
+  const OutputFormat style = terminal_style();
   std::optional<Error> error;
-  narration::Reasons reasons;
+  narration::ShownGlosses reasons;
   tell_who_controls(options);
   for (bool stays = true; stays && !play->done();) {
     const LabScene scene = play->next();

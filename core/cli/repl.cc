@@ -33,9 +33,9 @@ constexpr int kTurns = 20;
 constexpr int kLinesMost = 1000;
 
 // Reads the lines of a multi-line command until its block is complete or the input ends.
-std::vector<script::SourceLine> own_lines(platform::Console& reader, script::Block block,
-                                        std::uint32_t& number) {
-  script::OwnLines out(block);
+std::vector<script::SourceLine> own_lines(platform::LineEditor& reader, script::Block block,
+                                          std::uint32_t& number) {
+  script::BlockParser out(block);
   while (!out.is_whole()) {
     const auto more = reader.read_line(std::string(kMore));
     if (!more) break;
@@ -95,7 +95,7 @@ script::Outcome noted(const std::string& words) {
 Result<script::Command> with_input(script::SourceLine source, const std::string& input) {
   const std::vector<script::SourceLine> lines = script::lines_of("standard input", input);
   if (script::block_of(source) == script::Block::Txn) {
-    script::OwnLines block(script::Block::Txn);
+    script::BlockParser block(script::Block::Txn);
     for (const script::SourceLine& line : lines) {
       if (!block.is_whole()) block.take(line);
     }
@@ -156,7 +156,8 @@ script::Outcome redirected(script::Outcome outcome, const script::ShellCommand& 
     outcome.exit_status = is_grep && printed && printed->empty() ? 1 : 0;
   }
   if (!printed) outcome.error = printed.error();
-  if (printed && command.output != script::Destination::Nowhere) outcome.add(Kind::Output, *printed);
+  if (printed && command.output != script::Destination::Nowhere)
+    outcome.add(Kind::Output, *printed);
   return outcome;
 }
 
@@ -171,7 +172,7 @@ bool goes_on(void* /*whose*/) {
   return !platform::Interrupt::came();
 }
 
-Conversation::Conversation(course::FileSession& session, course::Style style)
+Repl::Repl(course::FileSession& session, course::OutputFormat style)
     : session_(session),
       reader_(
           platform::is_terminal(platform::StandardStream::In) ? history_file() : "",
@@ -182,25 +183,25 @@ Conversation::Conversation(course::FileSession& session, course::Style style)
   session_.grant(user_capabilities());
 }
 
-void Conversation::set_guide(std::function<int(script::Guidance)> guide,
-                             std::function<void(const script::Command&)> after) {
+void Repl::set_guide(std::function<int(script::Guidance)> guide,
+                     std::function<void(const script::Command&)> after) {
   guide_ = std::move(guide);
   after_ = std::move(after);
 }
 
-Result<void> Conversation::open(std::unique_ptr<net::SteppedServer> api_server) {
+Result<void> Repl::open(std::unique_ptr<net::SteppedServer> api_server) {
   api_server_ = std::move(api_server);
   return api_server_->open(session_.interpreter());
 }
 
-std::string Conversation::poll_server() {
+std::string Repl::poll_server() {
   std::string out;
   for (const std::string& line : net::poll(api_server_, session_.interpreter())) out += line + "\n";
   return out;
 }
 
 // Returns false if the user quits.
-bool Conversation::take_typed(const std::string& line) {
+bool Repl::take_typed(const std::string& line) {
   if (line.size() > platform::kLongestLine) {
     status_ = stopped(Error{.code = Errc::WrongUse,
                             .detail = text("line {} is longer than the limit of {} bytes",
@@ -233,7 +234,7 @@ bool Conversation::take_typed(const std::string& line) {
   return stays;
 }
 
-Result<script::ShellLine> Conversation::read(const script::SourceLine& line) {
+Result<script::ShellLine> Repl::read(const script::SourceLine& line) {
   const script::Interpreter& interpreter = session_.interpreter();
   const auto& branches = interpreter.timeline().branches();
   const bool is_empty = branches.size() == 1 && branches[0].length() == 0 && !interpreter.in_lab();
@@ -242,7 +243,7 @@ Result<script::ShellLine> Conversation::read(const script::SourceLine& line) {
 }
 
 // Expands command substitutions such as rev=$(etcdctl ...).
-Result<script::SourceLine> Conversation::answered(script::SourceLine line) {
+Result<script::SourceLine> Repl::answered(script::SourceLine line) {
   if (!script::Shell::is_for_shell(line)) return line;
   auto inlined = script::with_here_document_inlined(line);
   if (!inlined) return inlined;
@@ -257,7 +258,7 @@ Result<script::SourceLine> Conversation::answered(script::SourceLine line) {
 }
 
 // What a command substitution is replaced by. Its errors go to the terminal, as in a shell.
-Result<std::string> Conversation::answer_of(const script::SourceLine& line) {
+Result<std::string> Repl::answer_of(const script::SourceLine& line) {
   shell_.expect_command();
   const auto understood = read(line);
   if (!understood) return fail(understood.error());
@@ -274,7 +275,7 @@ Result<std::string> Conversation::answer_of(const script::SourceLine& line) {
   return answer;
 }
 
-std::optional<Result<script::Command>> Conversation::parsed(const script::ShellCommand& command) {
+std::optional<Result<script::Command>> Repl::parsed(const script::ShellCommand& command) {
   script::SourceLine source = *command.line;
   if (command.input) return with_input(std::move(source), *command.input);
   if (reader_.is_interactive() && !ask_passwords(source)) return std::nullopt;
@@ -284,7 +285,7 @@ std::optional<Result<script::Command>> Conversation::parsed(const script::ShellC
   return out;
 }
 
-bool Conversation::take_command(const script::ShellCommand& command) {
+bool Repl::take_command(const script::ShellCommand& command) {
   has_succeeded_ = !command.line;
   if (!command.line) {
     out(course::narrate(redirected(echo_of(command), command), style_));
@@ -304,7 +305,7 @@ bool Conversation::take_command(const script::ShellCommand& command) {
 }
 
 // Retries across a leader election, as a user would, and hides the premature response.
-script::Outcome Conversation::execute(const script::Command& command) {
+script::Outcome Repl::execute(const script::Command& command) {
   script::Outcome outcome = session_.execute(command, script::to_text(command.body));
   for (int turn = 0; turn < kTurns && !outcome.error; ++turn) {
     const auto again = script::once_more(session_.interpreter(), command.body);
@@ -325,14 +326,14 @@ script::Outcome Conversation::execute(const script::Command& command) {
   return outcome;
 }
 
-bool Conversation::take(const std::string& line) {
+bool Repl::take(const std::string& line) {
   const auto command = script::parse_command_text("console", line);
   if (!command) status_ = stopped(command.error());
   if (command) show(*command, session_.execute(*command, line));
   return status_ == kHolds;
 }
 
-bool Conversation::take(const script::Script& script) {
+bool Repl::take(const script::Script& script) {
   for (const script::Command* command : course::commands_of(script)) {
     show(*command, session_.execute(*command, script::to_text(command->body)));
     if (status_ != kHolds) return false;
@@ -340,7 +341,7 @@ bool Conversation::take(const script::Script& script) {
   return true;
 }
 
-bool Conversation::show(const script::Command& command, const script::Outcome& outcome) {
+bool Repl::show(const script::Command& command, const script::Outcome& outcome) {
   out(course::narrate(command.body, outcome, style_));
   shell_.take_printed(script::output_of(outcome));
   if (const auto* ask = get_if<script::Ask>(&outcome.demand)) {
@@ -354,13 +355,13 @@ bool Conversation::show(const script::Command& command, const script::Outcome& o
   return !holds_alternative<script::Quit>(outcome.demand);
 }
 
-void Conversation::run_listen_command(const script::Listen& command) {
+void Repl::run_listen_command(const script::Listen& command) {
   const auto done = net::run_listen_command(command, api_server_, session_.interpreter());
   if (done) out(*done + "\n");
   if (!done) status_ = stopped(done.error());
 }
 
-int Conversation::converse(const std::string& greeting) {
+int Repl::converse(const std::string& greeting) {
   // Only a prompt resets the flag, so a Ctrl-C between Enter and the start of a command still stops that command.
   std::optional<platform::Interrupt> interrupt;
   if (reader_.is_interactive()) interrupt.emplace();

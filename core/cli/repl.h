@@ -1,4 +1,4 @@
-// Conversation is the read-eval-print loop of the command language. Piped input is treated as a script and ends at
+// Repl is the read-eval-print loop of the command language. Piped input is treated as a script and ends at
 // the first error. An interactive session continues after errors, and Ctrl-C stops only the running command.
 #pragma once
 
@@ -20,10 +20,10 @@ namespace orrery::cli {
 // An Interpreter::LookUp that returns false once Ctrl-C has been pressed.
 bool goes_on(void* whose);
 
-class Conversation {
+class Repl {
  public:
   // requires: the session lives longer
-  Conversation(course::FileSession& session, course::Style style);
+  Repl(course::FileSession& session, course::OutputFormat style);
 
   // Sets a lab's callbacks. `guide` handles `again`, `show me` and `continue` and returns their exit status. The
   // other runs after each typed line that parses.
@@ -48,7 +48,7 @@ class Conversation {
   bool is_left() const { return is_left_; }
 
   // The console. Only one may exist.
-  platform::Console& reader() { return reader_; }
+  platform::LineEditor& reader() { return reader_; }
 
  private:
   bool take_typed(const std::string& line);
@@ -66,10 +66,10 @@ class Conversation {
   std::string poll_server();
 
   course::FileSession& session_;
-  platform::Console reader_;
+  platform::LineEditor reader_;
   script::Shell shell_;
   std::unique_ptr<net::SteppedServer> api_server_;  // null = none is open
-  course::Style style_;
+  course::OutputFormat style_;
   std::function<int(script::Guidance)> guide_;
   std::function<void(const script::Command&)> after_;
   std::uint32_t number_ = 0;

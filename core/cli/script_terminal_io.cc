@@ -21,7 +21,7 @@ bool is_answer(const script::Ask& ask, const std::string& line) {
 }
 
 // Returns no answer at the end of input or on an empty line.
-Heard hear(platform::Console& reader, const script::Ask& ask) {
+TerminalAnswer hear(platform::LineEditor& reader, const script::Ask& ask) {
   const std::string prompt =
       ask.sought.empty()
           ? text("  your choice (1-{}, or Enter to see the answer): ", ask.choices.size())
@@ -42,15 +42,15 @@ Heard hear(platform::Console& reader, const script::Ask& ask) {
 }
 
 // `is_shown` means that the simulation will show the answer, which `reveal` then reports.
-Heard ask(const script::Ask& question, bool is_shown, const course::Style& style,
-          platform::Console* reader) {
+TerminalAnswer ask(const script::Ask& question, bool is_shown, const course::OutputFormat& style,
+                   platform::LineEditor* reader) {
   out(course::question_text(question, style));
-  Heard heard;
+  TerminalAnswer heard;
   if (reader != nullptr) {
     if (reader->is_interactive()) heard = hear(*reader, question);
   } else if (platform::is_terminal(platform::StandardStream::In) &&
              platform::is_terminal(platform::StandardStream::Out)) {
-    platform::Console own("", {});
+    platform::LineEditor own("", {});
     heard = hear(own, question);
   }
   if (!is_shown && !heard.quits) out(course::answer_text(question, heard.answer, style));
@@ -59,14 +59,14 @@ Heard ask(const script::Ask& question, bool is_shown, const course::Style& style
 
 }  // namespace
 
-course::Style terminal_style() {
+course::OutputFormat terminal_style() {
   return {.colour = platform::wants_colour(platform::StandardStream::Out),
           .width = platform::terminal_width(platform::StandardStream::Out),
           .is_terminal = platform::is_terminal(platform::StandardStream::Out)};
 }
 
-Heard show_scene(const course::LabScene& scene, const course::Style& style, platform::Console* reader,
-                 const std::string& became) {
+TerminalAnswer show_scene(const course::LabScene& scene, const course::OutputFormat& style,
+                          platform::LineEditor* reader, const std::string& became) {
   out(course::narrate(scene, style) + became);
   const auto* question = get_if<script::Ask>(&scene.outcome.demand);
   if (question == nullptr) return {};
@@ -75,13 +75,13 @@ Heard show_scene(const course::LabScene& scene, const course::Style& style, plat
   return ask(*question, written != nullptr && !written->is_revealed(), style, reader);
 }
 
-bool tell_scene(const course::LabScene& scene, course::Play& play, const course::Style& style,
-                narration::Reasons& reasons) {
+bool tell_scene(const course::LabScene& scene, course::ScriptPlayer& play,
+                const course::OutputFormat& style, narration::ShownGlosses& reasons) {
   constexpr std::size_t kMostLandmarks = 6;
   const std::string became =
       scene.outcome.quiet ? ""
                           : course::narrate(play.landmarks(scene, kMostLandmarks), reasons, style);
-  const Heard heard = show_scene(scene, style, nullptr, became);
+  const TerminalAnswer heard = show_scene(scene, style, nullptr, became);
   if (heard.answer) (void)play.session().interpreter().answer(*heard.answer);
   return !heard.quits;
 }

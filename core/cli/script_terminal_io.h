@@ -12,10 +12,10 @@
 namespace orrery::cli {
 
 // The color support and width of the terminal on stdout, or a plain style if there is none.
-course::Style terminal_style();
+course::OutputFormat terminal_style();
 
 // The user's response to a question.
-struct Heard {
+struct TerminalAnswer {
   // none = the user skipped it, or the session is not interactive
   std::optional<std::string> answer;
   bool quits = false;
@@ -24,12 +24,12 @@ struct Heard {
 // Prints a scene. In an interactive session a question waits for an answer, which is judged at once if the script
 // knows the result, and otherwise at `reveal`. `reader` is the existing console, or null. `became` is printed between
 // the scene and its question.
-Heard show_scene(const course::LabScene& scene, const course::Style& style,
-                 platform::Console* reader = nullptr, const std::string& became = {});
+TerminalAnswer show_scene(const course::LabScene& scene, const course::OutputFormat& style,
+                          platform::LineEditor* reader = nullptr, const std::string& became = {});
 
 // Prints the script's latest scene and narrates its effects. An answer is passed to `play`, which checks it. Returns
 // false if the user quits.
-bool tell_scene(const course::LabScene& scene, course::Play& play, const course::Style& style,
-                narration::Reasons& reasons);
+bool tell_scene(const course::LabScene& scene, course::ScriptPlayer& play,
+                const course::OutputFormat& style, narration::ShownGlosses& reasons);
 
 }  // namespace orrery::cli

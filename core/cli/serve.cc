@@ -121,7 +121,7 @@ int serve_paused(const ServeOptions& options, const net::LiveServerOptions& want
   }
   course::FileSession session;
   session.interpreter().adopt(sim::Timeline(config));
-  Conversation conversation(session, terminal_style());
+  Repl conversation(session, terminal_style());
   if (options.console) conversation.survive_errors();
   if (!conversation.take("settle")) return conversation.status();
   const auto opened = conversation.open(std::move(*api_server));

@@ -37,7 +37,7 @@ struct Watched {
 };
 
 // `member` 0 = every one.
-std::string crash_members(Watched& run, std::uint32_t member, const disk::Survivors& survivors) {
+std::string crash_members(Watched& run, std::uint32_t member, const disk::CrashOutcome& survivors) {
   for (std::uint32_t no = 1; no <= run.world.member_count(); ++no) {
     if (!run.world.member(no).up() || (member != 0 && member != no)) continue;
     std::string broken = run.trouble_with(sim::Crash{.member = no, .survivors = survivors});
@@ -70,7 +70,7 @@ std::string settle(Watched& run, std::uint64_t budget) {
 }
 
 // Describes what is wrong with the recovery from this crash, or returns an empty string.
-std::string recover(Watched run, std::uint32_t member, const disk::Survivors& survivors,
+std::string recover(Watched run, std::uint32_t member, const disk::CrashOutcome& survivors,
                     std::uint64_t budget) {
   if (auto broken = crash_members(run, member, survivors); !broken.empty()) return broken;
   script::set_free(run.world);  // undo any cuts and holds that the script left
@@ -92,7 +92,7 @@ std::vector<std::uint32_t> whom(const sim::World& world, bool each_alone) {
 
 void crash_with_every_policy(const Watched& run, SweepFinding finding, const SweepOptions& options,
                              SweepReport& report) {
-  for (const disk::Survivors& survivors : sweep_policies(run.world)) {
+  for (const disk::CrashOutcome& survivors : sweep_policies(run.world)) {
     ++report.crashes;
     finding.what = recover(run, finding.member, survivors, options.budget_steps);
     if (finding.what.empty()) continue;
@@ -103,14 +103,14 @@ void crash_with_every_policy(const Watched& run, SweepFinding finding, const Swe
 
 }  // namespace
 
-std::vector<disk::Survivors> sweep_policies(const sim::World& world) {
+std::vector<disk::CrashOutcome> sweep_policies(const sim::World& world) {
   std::uint32_t most = 0;
   for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
     for (const auto& [path, pieces] : world.member(no).disk().unsynced()) {
       most = std::max(most, pieces);
     }
   }
-  std::vector<disk::Survivors> out(2);
+  std::vector<disk::CrashOutcome> out(2);
   out[1].writes = disk::KeepAll{};
   std::vector<std::uint32_t> torn = {1, most / 2, most - std::min(most, 1U)};
   std::ranges::sort(torn);

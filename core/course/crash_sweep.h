@@ -51,6 +51,6 @@ Result<SweepReport> sweep(const sim::Timeline& timeline, const SweepOptions& opt
 
 // The policies for unsynced writes: lose all, keep all, or tear the file with the most of them after its first piece,
 // in the middle or before its last.
-std::vector<disk::Survivors> sweep_policies(const sim::World& world);
+std::vector<disk::CrashOutcome> sweep_policies(const sim::World& world);
 
 }  // namespace orrery::course

@@ -151,7 +151,8 @@ Result<void> FileSession::compare(std::string_view file, const script::ScriptBlo
   auto exact = script::compare_output(file, block, script::output_of(printed));
   if (exact || is_strict_) return exact;
   auto data = script::compare_except_prose(file, block, printed.pieces);
-  if (data) prose_differences_.push_back(script::place_of(exact.error()).value_or(script::TextPlace()));
+  if (data)
+    prose_differences_.push_back(script::place_of(exact.error()).value_or(script::TextPlace()));
   return data;
 }
 
@@ -163,8 +164,8 @@ Result<void> FileSession::write(const std::string& name, script::Outcome& outcom
   files_.note_written(name, *path);
   if (*path == name) return {};
   outcome.add(script::Piece::Kind::Note, text("{} was written to a temporary directory, because an "
-                                            "untrusted script may not write files elsewhere\n",
-                                            name));
+                                              "untrusted script may not write files elsewhere\n",
+                                              name));
   return {};
 }
 
@@ -257,7 +258,8 @@ Result<void> FileSession::snapshot_status(const script::InspectSnapshot& asked,
 
 Result<void> FileSession::load_member(const script::LoadMember& load, const std::string& folder,
                                       script::Outcome& outcome) {
-  const auto disk = platform::read_dir(folder, platform::Kept::InCopies, progress_callback_);
+  const auto disk =
+      platform::read_dir(folder, platform::DataDirStorage::InCopies, progress_callback_);
   if (!disk) return fail(disk.error());
   outcome = interpreter_.install(load, *disk);
   if (outcome.error) return fail(*outcome.error);
@@ -337,7 +339,8 @@ Result<void> FileSession::include(const script::Script& script, script::Outcome&
     return compare(file, block, std::exchange(of_block, {}));
   };
   ++depth_;
-  const auto played = script::play_script(script, script::PlayMode::Compare, perform, compare_block);
+  const auto played =
+      script::play_script(script, script::PlayMode::Compare, perform, compare_block);
   --depth_;
   return played ? Result<void>() : fail(played.error());
 }

@@ -43,7 +43,7 @@ struct Wanted {
   std::vector<Expression> open;  // those that did not hold yet when the task began
 };
 
-Wanted wanted_of(Course& course) {
+Wanted wanted_of(LabProgress& course) {
   Wanted out{.all = course.conditions(), .open = {}};
   for (const Expression& one : out.all) {
     if (!course.holds(one)) out.open.push_back(one);
@@ -59,7 +59,7 @@ struct Done {
   std::size_t step = 0;
 };
 
-void look_whether_done(Course& course, bool is_end, std::optional<Done>& best) {
+void look_whether_done(LabProgress& course, bool is_end, std::optional<Done>& best) {
   // The student's invariants are evaluated only at the end, because trying them is slow.
   const bool is_later = !course.parts()[course.part()].trials.empty() && !is_end;
   const bool is_perfect = best && best->over.empty();
@@ -70,7 +70,7 @@ void look_whether_done(Course& course, bool is_end, std::optional<Done>& best) {
 }
 
 // A point for each condition that was to be brought about; who has broken another one on the way loses one again.
-void grade_goals(Course& course, std::size_t from, const Wanted& wanted, bool is_done,
+void grade_goals(LabProgress& course, std::size_t from, const Wanted& wanted, bool is_done,
                  PartGrade& out) {
   out.most += wanted.open.size();
   if (is_done) {
@@ -97,7 +97,7 @@ void grade_goals(Course& course, std::size_t from, const Wanted& wanted, bool is
   }
 }
 
-void grade_limits(const Course& course, const std::optional<Done>& done, PartGrade& out) {
+void grade_limits(const LabProgress& course, const std::optional<Done>& done, PartGrade& out) {
   const std::size_t limits = course.parts()[course.part()].limits.size();
   out.most += limits;
   if (limits == 0) return;
@@ -118,7 +118,7 @@ bool has_budget(void* whose) {
 }
 
 // One point for each bad run that the student's invariants catch, minus one for each good run that they flag.
-Result<void> grade_trials(Course& course, PartGrade& out) {
+Result<void> grade_trials(LabProgress& course, PartGrade& out) {
   const auto& verdicts = course.verdicts();
   if (!verdicts) return fail(verdicts.error());
   std::size_t accused = 0;
@@ -169,7 +169,7 @@ struct AttemptGrade {
 };
 
 // `as_written`: its answers are numbers, of choices in the script's order.
-Result<AttemptGrade> grade_lines(Course& course, std::size_t part,
+Result<AttemptGrade> grade_lines(LabProgress& course, std::size_t part,
                                  const std::vector<script::Command>& commands, bool as_written) {
   AttemptGrade out;
   std::vector<SeenQuestion> questions;
@@ -211,24 +211,24 @@ Result<AttemptGrade> grade_lines(Course& course, std::size_t part,
 // The lab as each attempt saw it: in a student's variant, and with the server of the release that recorded it.
 class Courses {
  public:
-  explicit Courses(Course first) { current_.push_back(std::move(first)); }
+  explicit Courses(LabProgress first) { current_.push_back(std::move(first)); }
 
-  Course& usual() { return current_.front(); }
+  LabProgress& usual() { return current_.front(); }
 
-  Result<Course*> of(const std::string& worlds, const std::string& recorded_by) {
-    std::deque<Course>& opened = server::legacy_model_of(recorded_by) ? legacy_ : current_;
-    for (Course& one : opened) {
+  Result<LabProgress*> of(const std::string& worlds, const std::string& recorded_by) {
+    std::deque<LabProgress>& opened = server::legacy_model_of(recorded_by) ? legacy_ : current_;
+    for (LabProgress& one : opened) {
       if (one.worlds() == worlds) return &one;
     }
-    auto other = Course::open_as_in(recorded_by, usual().file(), worlds);
+    auto other = LabProgress::open_as_in(recorded_by, usual().file(), worlds);
     if (!other) return fail(other.error());
     opened.push_back(std::move(*other));
     return &opened.back();
   }
 
  private:
-  std::deque<Course> current_;
-  std::deque<Course> legacy_;
+  std::deque<LabProgress> current_;
+  std::deque<LabProgress> legacy_;
 };
 
 void refuse_edited(std::string why, AttemptGrade& out) {
@@ -238,7 +238,8 @@ void refuse_edited(std::string why, AttemptGrade& out) {
 
 // Grades with the choices shuffled. If the record does not say in which order they were shown, also tries the order in
 // which they are written, and returns the better grade.
-Result<AttemptGrade> grade_in_best_order(Course& course, std::size_t part, const Attempt& attempt) {
+Result<AttemptGrade> grade_in_best_order(LabProgress& course, std::size_t part,
+                                         const Attempt& attempt) {
   auto shuffled = grade_lines(course, part, attempt.commands, false);
   if (!shuffled || shuffled->is_perfect()) return shuffled;
   if (attempt.worlds || !has_answers(attempt.commands)) return shuffled;
@@ -327,7 +328,7 @@ std::size_t Grade::most() const {
   return out;
 }
 
-bool play_again(Course& course, const std::vector<script::Command>& commands,
+bool play_again(LabProgress& course, const std::vector<script::Command>& commands,
                 script::Interpreter::LookUp look_up, void* whose) {
   bool alone = true;
   for (const script::Command& command : commands) {
@@ -340,7 +341,7 @@ bool play_again(Course& course, const std::vector<script::Command>& commands,
       alone = false;
     } else {
       // A record is data: it starts no program, and its demands for files, the API server or input are ignored.
-      const sim::Programs launcher = run.programs();
+      const sim::ExternalNodeInterface launcher = run.programs();
       run.set_programs({});
       run.execute(command);
       run.set_programs(launcher);
@@ -351,13 +352,13 @@ bool play_again(Course& course, const std::vector<script::Command>& commands,
   return alone;
 }
 
-std::size_t task_worth(Course& course) {
+std::size_t task_worth(LabProgress& course) {
   const Part& part = course.parts()[course.part()];
   const auto bad = std::ranges::count_if(part.trials, &KeyTrial::is_bad);
   return wanted_of(course).open.size() + part.limits.size() + static_cast<std::size_t>(bad);
 }
 
-Result<Grade> grade(Course course, const LabRecord& record) {
+Result<Grade> grade(LabProgress course, const LabRecord& record) {
   Grade out;
   const std::size_t parts = course.parts().size();
   Courses courses(std::move(course));

@@ -39,14 +39,14 @@ struct Grade {
 };
 
 // Replays each attempt in the variant that the record names, or else in the course's. Errors: the lab's script fails.
-Result<Grade> grade(Course course, const LabRecord& record);
+Result<Grade> grade(LabProgress course, const LabRecord& record);
 
 // The points available for the current part's task at the moment that the student takes control.
-std::size_t task_worth(Course& course);
+std::size_t task_worth(LabProgress& course);
 
 // Replays a part's commands from its start until `look_up` cancels (Interpreter::set_look_up). Returns false if they
 // include `show me`.
-bool play_again(Course& course, const std::vector<script::Command>& commands,
+bool play_again(LabProgress& course, const std::vector<script::Command>& commands,
                 script::Interpreter::LookUp look_up = nullptr, void* whose = nullptr);
 
 }  // namespace orrery::course

@@ -7,7 +7,7 @@
 
 namespace orrery::course {
 
-struct Focus {
+struct LabInitialView {
   std::string view = {};       // a panel name such as "raft-logs"; empty = the cluster stage
   std::uint32_t member = 0;    // whose state the view shows, from 1; 0 = select nothing
   std::uint64_t entry = 0;     // a log index of that member; 0 = none
@@ -17,7 +17,7 @@ struct Focus {
   // The part asks for commitIndex, so the Raft logs view must not give it away.
   bool hides_commit = false;
 
-  friend bool operator==(const Focus&, const Focus&) = default;
+  friend bool operator==(const LabInitialView&, const LabInitialView&) = default;
 };
 
 }  // namespace orrery::course

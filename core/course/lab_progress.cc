@@ -71,7 +71,7 @@ void add_to_task(const script::CommandBody& body, Part& part) {
   part.asks = part.asks || asks(body);
 }
 
-Focus focus_of(const script::Arguments& arguments) {
+LabInitialView focus_of(const script::Arguments& arguments) {
   // The view is a fixed word of the usage line, so it is captured under its own name.
   const auto view = std::ranges::find_if(arguments.captures(), [](const script::Capture& one) {
     return one.name != "MEMBER" && !one.name.starts_with("--");
@@ -87,7 +87,8 @@ Focus focus_of(const script::Arguments& arguments) {
 }
 
 // Its task and its goals are among the commands up to `behind`.
-void find_turn(Part& part, std::size_t behind, const std::vector<const script::Command*>& commands) {
+void find_turn(Part& part, std::size_t behind,
+               const std::vector<const script::Command*>& commands) {
   const bool has_world =
       part.first < behind && holds_alternative<script::Cluster>(commands[part.first]->body);
   part.turn = part.first + (has_world ? 1 : 0);
@@ -168,11 +169,11 @@ std::string_view without_announcement(std::string_view words) {
 
 }  // namespace
 
-Result<Course> Course::open(std::string_view what, std::string_view student) {
+Result<LabProgress> LabProgress::open(std::string_view what, std::string_view student) {
   const auto file = find_script(what);
   if (!file) return fail(file.error());
   const Variation variation = variation_for(*file, student);
-  auto play = Play::open(*file, variation);
+  auto play = ScriptPlayer::open(*file, variation);
   if (!play) return fail(play.error());
   std::vector<Part> parts = parts_of(play->script());
   const auto commands = commands_of(play->script());
@@ -188,15 +189,15 @@ Result<Course> Course::open(std::string_view what, std::string_view student) {
   }
   std::string title = read_page(platform::folder_of(*file), variation, parts);
   if (title.empty()) title = *file;
-  Course out(std::move(*play), std::move(title), std::move(parts));
+  LabProgress out(std::move(*play), std::move(title), std::move(parts));
   out.variation_ = variation;
   out.file_ = *file;
   out.worlds_ = student_in(*file).value_or(std::string(student));
   return out;
 }
 
-Result<Course> Course::open_as_in(std::string_view release, std::string_view what,
-                                  std::string_view student) {
+Result<LabProgress> LabProgress::open_as_in(std::string_view release, std::string_view what,
+                                            std::string_view student) {
   auto course = open(what, student);
   const auto legacy = server::legacy_model_of(release);
   if (!course || !legacy) return course;
@@ -205,13 +206,13 @@ Result<Course> Course::open_as_in(std::string_view release, std::string_view wha
   return course;
 }
 
-Result<void> Course::begin(std::size_t part, const ShowScene& show) {
+Result<void> LabProgress::begin(std::size_t part, const ShowScene& show) {
   const auto there = approach(part);
   if (!there) return there;
   return show_all(show);
 }
 
-Result<void> Course::show_all(const ShowScene& show) {
+Result<void> LabProgress::show_all(const ShowScene& show) {
   while (true) {
     const auto scene = next_scene();
     if (!scene) return fail(scene.error());
@@ -220,11 +221,11 @@ Result<void> Course::show_all(const ShowScene& show) {
   }
 }
 
-Result<void> Course::approach(std::size_t part) {
+Result<void> LabProgress::approach(std::size_t part) {
   check(part < parts_.size(), "the lab has the part");
-  const Play& farthest = way_ ? *way_ : stage_;
+  const ScriptPlayer& farthest = way_ ? *way_ : stage_;
   // A script that stopped at an error restarts, so that it reports the error again.
-  Play stage = part > part_ && !farthest.done() ? farthest : script_;
+  ScriptPlayer stage = part > part_ && !farthest.done() ? farthest : script_;
   while (stage.position() < parts_[part].first && !stage.done()) {
     const LabScene scene = stage.next();
     if (scene.outcome.error) return fail(*scene.outcome.error);
@@ -236,44 +237,44 @@ Result<void> Course::approach(std::size_t part) {
   return {};
 }
 
-bool Course::has_next_scene() const {
-  const Play& shown = way_ ? *way_ : stage_;
+bool LabProgress::has_next_scene() const {
+  const ScriptPlayer& shown = way_ ? *way_ : stage_;
   return !shown.done() && shown.position() < (way_ ? way_end_ : parts_[part_].turn);
 }
 
-void Course::begin_way(std::size_t until) {
+void LabProgress::begin_way(std::size_t until) {
   way_ = stage_;
   way_end_ = until;
 }
 
-Result<std::optional<LabScene>> Course::next_scene() {
+Result<std::optional<LabScene>> LabProgress::next_scene() {
   if (!has_next_scene()) return std::optional<LabScene>();
-  Play& shown = way_ ? *way_ : stage_;
+  ScriptPlayer& shown = way_ ? *way_ : stage_;
   LabScene scene = shown.next();
   if (scene.outcome.error) return fail(*scene.outcome.error);
   hand_over(shown);
   return std::optional(std::move(scene));
 }
 
-void Course::hand_over(const Play& play) {
+void LabProgress::hand_over(const ScriptPlayer& play) {
   const Capabilities of_student = student_.capabilities();
   student_ = play.session();
   student_.grant(of_student);
   student_.let_guide();
 }
 
-void Course::grant_script(const Capabilities& capabilities) {
+void LabProgress::grant_script(const Capabilities& capabilities) {
   script_.session().grant(capabilities);
   stage_.session().grant(capabilities);
 }
 
-void Course::set_look_up(script::Interpreter::LookUp look_up, void* whose) {
+void LabProgress::set_look_up(script::Interpreter::LookUp look_up, void* whose) {
   script_.session().interpreter().set_look_up(look_up, whose);
   stage_.session().interpreter().set_look_up(look_up, whose);
   student_.interpreter().set_look_up(look_up, whose);
 }
 
-script::Outcome Course::again() {
+script::Outcome LabProgress::again() {
   const sim::Timeline& there = stage_.session().interpreter().timeline();
   const std::string branch = there.branches()[there.branch()].name;
   script::Outcome outcome;
@@ -291,18 +292,18 @@ script::Outcome Course::again() {
   return {};
 }
 
-Result<void> Course::show_way(const ShowScene& show) {
+Result<void> LabProgress::show_way(const ShowScene& show) {
   begin_way(parts_[part_].end);
   return show_all(show);
 }
 
-void Course::answer(const std::string& words) {
+void LabProgress::answer(const std::string& words) {
   for (FileSession* one : {&(way_ ? *way_ : stage_).session(), &student_}) {
     (void)one->interpreter().answer(words);
   }
 }
 
-std::vector<std::string> Course::closing_words() const {
+std::vector<std::string> LabProgress::closing_words() const {
   const auto commands = commands_of(script_.script());
   script::Interpreter run = student_.interpreter();
   std::vector<std::string> out;
@@ -316,7 +317,7 @@ std::vector<std::string> Course::closing_words() const {
   return out;
 }
 
-std::vector<std::string> Course::over_limits() const {
+std::vector<std::string> LabProgress::over_limits() const {
   const std::size_t from = stage_.session().interpreter().timeline().position();
   std::vector<std::string> out;
   for (const Limit& limit : parts_[part_].limits) {
@@ -326,16 +327,17 @@ std::vector<std::string> Course::over_limits() const {
   return out;
 }
 
-const Result<std::vector<TrialResult>>& Course::verdicts() {
+const Result<std::vector<TrialResult>>& LabProgress::verdicts() {
   const auto& invariants = student_.interpreter().invariants();
   std::string words = text("{}", part_);
-  for (const script::WatchedInvariant& one : invariants) words += " " + script::to_text(one.invariant);
+  for (const script::WatchedInvariant& one : invariants)
+    words += " " + script::to_text(one.invariant);
   if (std::exchange(tried_, words) != words)
     verdicts_ = try_invariants(parts_[part_].trials, invariants);
   return verdicts_;
 }
 
-std::vector<script::Expression> Course::conditions() {
+std::vector<script::Expression> LabProgress::conditions() {
   std::vector<script::Expression> out;
   for (const script::Expression& written : parts_[part_].goals) {
     const auto goal = student_.interpreter().as_begun(written);
@@ -345,11 +347,11 @@ std::vector<script::Expression> Course::conditions() {
   return out;
 }
 
-bool Course::holds(const script::Expression& condition) {
+bool LabProgress::holds(const script::Expression& condition) {
   return script::holds(condition, student_.interpreter().terms(condition)).value_or(false);
 }
 
-std::string Course::left_undone() {
+std::string LabProgress::left_undone() {
   if (is_reached()) return {};
   const Part& part = parts_[part_];
   if (!part.trials.empty()) return verdicts() ? score_of(*verdicts()) : verdicts().error().detail;
@@ -362,7 +364,7 @@ std::string Course::left_undone() {
 }
 
 // What held there was the script's doing, as long as the student does nothing else in its place.
-bool Course::stands_before_turn() const {
+bool LabProgress::stands_before_turn() const {
   const script::Interpreter& stage = stage_.session().interpreter();
   const script::Interpreter& run = student_.interpreter();
   return run.timelines() == stage.timelines() &&
@@ -370,7 +372,7 @@ bool Course::stands_before_turn() const {
          run.timeline().position() < stage.timeline().position();
 }
 
-bool Course::is_reached() {
+bool LabProgress::is_reached() {
   script::Interpreter& run = student_.interpreter();
   if (!parts_[part_].trials.empty()) {
     return verdicts() && std::ranges::all_of(*verdicts(), &TrialResult::is_just);

@@ -1,4 +1,4 @@
-// Course takes a student through a lab, part by part. The lab's script runs in a private session to build each part's
+// LabProgress takes a student through a lab, part by part. The lab's script runs in a private session to build each part's
 // starting world, and the student works on a copy. Restarting a part or showing its solution is therefore cheap, and
 // nothing that the student does affects the next part.
 //
@@ -34,22 +34,22 @@ struct Part {
   std::vector<Limit> limits;
   // test runs for the invariants that the task asks for, instead of goals
   std::vector<KeyTrial> trials;
-  bool asks = false;                // has a question that the student answers while in control
-  bool has_way = false;             // has a reference solution; starter packages do not
-  std::optional<Focus> focus = {};  // none = leave the front end's view as it is
+  bool asks = false;     // has a question that the student answers while in control
+  bool has_way = false;  // has a reference solution; starter packages do not
+  std::optional<LabInitialView> focus = {};  // none = leave the front end's view as it is
 };
 
 // Callback that displays a scene. Passed down, never a member.
 using ShowScene = std::function<void(const LabScene& scene)>;
 
-class Course {
+class LabProgress {
  public:
   // Opens a lab (by number, name or folder) or a script, in this student's variant. Errors: WrongUse, Syntax.
-  static Result<Course> open(std::string_view what, std::string_view student = {});
+  static Result<LabProgress> open(std::string_view what, std::string_view student = {});
 
   // Opens the lab with the server that the given Orrery release had, so that an attempt recorded there replays exactly.
-  static Result<Course> open_as_in(std::string_view release, std::string_view what,
-                                   std::string_view student);
+  static Result<LabProgress> open_as_in(std::string_view release, std::string_view what,
+                                        std::string_view student);
 
   // "Lab 1: the first watch"; of a script its file
   const std::string& title() const { return title_; }
@@ -116,7 +116,7 @@ class Course {
   void set_look_up(script::Interpreter::LookUp look_up, void* whose = nullptr);
 
  private:
-  Course(Play script, std::string title, std::vector<Part> parts)
+  LabProgress(ScriptPlayer script, std::string title, std::vector<Part> parts)
       : script_(script),
         stage_(std::move(script)),
         title_(std::move(title)),
@@ -124,11 +124,11 @@ class Course {
 
   Result<void> show_all(const ShowScene& show);
   bool stands_before_turn() const;
-  void hand_over(const Play& play);
+  void hand_over(const ScriptPlayer& play);
 
-  Play script_;              // before its first line
-  Play stage_;               // paused at the start of the current part
-  std::optional<Play> way_;  // the reference solution, as far as shown
+  ScriptPlayer script_;              // before its first line
+  ScriptPlayer stage_;               // paused at the start of the current part
+  std::optional<ScriptPlayer> way_;  // the reference solution, as far as shown
   std::size_t way_end_ = 0;
   FileSession student_;
   Variation variation_;

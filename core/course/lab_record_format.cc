@@ -96,7 +96,8 @@ std::string end_in(std::string_view words) {
   return is_one ? out : "";
 }
 
-Result<std::vector<script::Command>> commands_in(const std::string& place, const std::string& lines) {
+Result<std::vector<script::Command>> commands_in(const std::string& place,
+                                                 const std::string& lines) {
   auto script = script::read_script(place, lines);
   if (!script) return fail(script.error());
   std::vector<script::Command> out;

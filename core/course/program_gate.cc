@@ -50,7 +50,7 @@ void remember_own_program(const std::string& program) {
                              {.is_private = true, .is_synced = false});
 }
 
-sim::Programs ProgramGate::programs() {
+sim::ExternalNodeInterface ProgramGate::programs() {
   const auto answer = [](void* whose, const sim::World& world,
                          std::uint32_t member) -> Result<sim::Reply> {
     auto& gate = *static_cast<ProgramGate*>(whose);

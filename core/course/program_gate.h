@@ -14,7 +14,7 @@ namespace orrery::course {
 class ProgramGate {
  public:
   // Valid as long as the gate is.
-  sim::Programs programs();
+  sim::ExternalNodeInterface programs();
 
   void approve(const std::string& program) { admitted_.insert(program); }
 

@@ -29,7 +29,8 @@ bool is_show_me(const script::Command& command) {
 
 }  // namespace
 
-std::string checksum_with(std::size_t part, const Attempt& attempt, const script::Command& command) {
+std::string checksum_with(std::size_t part, const Attempt& attempt,
+                          const script::Command& command) {
   const std::string input = text("{}|{}|{}|{}", attempt.checksum, part, attempt.worlds.value_or(""),
                                  script::to_text(command.body));
   return text("{:016x}", digest_bytes(without_spaces(input)));

@@ -16,12 +16,12 @@ constexpr std::string_view kBold = "1";
 constexpr std::string_view kGreen = "32";
 constexpr std::string_view kRed = "31";
 
-std::string painted(const Style& style, std::string_view code, std::string_view words) {
+std::string painted(const OutputFormat& style, std::string_view code, std::string_view words) {
   return style.colour ? text("\x1b[{}m{}\x1b[0m", code, words) : std::string(words);
 }
 
 // Cut at blanks to the width, every line indented.
-std::string wrapped(std::string_view words, std::size_t indent, const Style& style) {
+std::string wrapped(std::string_view words, std::size_t indent, const OutputFormat& style) {
   const std::size_t room =
       std::max<std::size_t>(std::min<std::size_t>(style.width, 100), 40) - indent;
   std::string out;
@@ -38,7 +38,7 @@ std::string wrapped(std::string_view words, std::size_t indent, const Style& sty
 }
 
 std::string lines_painted(std::string_view lines, std::string_view code, std::string_view indent,
-                          const Style& style) {
+                          const OutputFormat& style) {
   std::string out;
   for (const script::SourceLine& line : script::lines_of("", lines)) {
     out += std::string(indent) + painted(style, code, line.text) + "\n";
@@ -73,7 +73,7 @@ std::size_t text_column(std::string_view line, std::size_t room) {
 
 }  // namespace
 
-std::string fitted(std::string_view lines, const Style& style) {
+std::string fitted(std::string_view lines, const OutputFormat& style) {
   constexpr std::size_t kLeast = 20;
   if (!style.is_terminal) return std::string(lines);
   const std::size_t room = std::max<std::size_t>(style.width, kLeast);
@@ -95,7 +95,7 @@ std::string fitted(std::string_view lines, const Style& style) {
 }
 
 std::string narrate(const script::CommandBody& command, const script::Outcome& outcome,
-                    const Style& style) {
+                    const OutputFormat& style) {
   // These commands print prose, not client output.
   if (!style.is_terminal || !is_command(command, {"why", "help"})) return narrate(outcome, style);
   script::Outcome explained = outcome;
@@ -105,7 +105,7 @@ std::string narrate(const script::CommandBody& command, const script::Outcome& o
   return narrate(explained, style);
 }
 
-std::string narrate(const script::Outcome& outcome, const Style& style) {
+std::string narrate(const script::Outcome& outcome, const OutputFormat& style) {
   std::string out;
   for (const script::Piece& piece : outcome.pieces) {
     switch (piece.kind) {
@@ -118,7 +118,7 @@ std::string narrate(const script::Outcome& outcome, const Style& style) {
   return out;
 }
 
-std::string narrate(const LabScene& scene, const Style& style) {
+std::string narrate(const LabScene& scene, const OutputFormat& style) {
   std::string out;
   if (!is_silent(scene.command.body)) {
     out = painted(style, kBold, "> " + scene.line.substr(0, scene.line.find('\n'))) + "\n";
@@ -126,8 +126,8 @@ std::string narrate(const LabScene& scene, const Style& style) {
   return out + narrate(scene.command.body, scene.outcome, style);
 }
 
-std::string narrate(const std::vector<narration::Told>& landmarks, narration::Reasons& reasons,
-                    const Style& style) {
+std::string narrate(const std::vector<narration::Told>& landmarks, narration::ShownGlosses& reasons,
+                    const OutputFormat& style) {
   std::string out;
   const auto tell = [&](const narration::Sentence& one) {
     if (one.rank != narration::Rank::Landmark) return;
@@ -145,7 +145,7 @@ std::string narrate(const std::vector<narration::Told>& landmarks, narration::Re
   return out;
 }
 
-std::string question_text(const script::Ask& ask, const Style& style) {
+std::string question_text(const script::Ask& ask, const OutputFormat& style) {
   std::string out =
       "\n" + painted(style, kBold, "Predict:") + "\n" + wrapped(ask.question, 2, style);
   for (std::size_t i = 0; i < ask.choices.size(); ++i) {
@@ -155,7 +155,7 @@ std::string question_text(const script::Ask& ask, const Style& style) {
 }
 
 std::string answer_text(const script::Ask& ask, const std::optional<std::string>& answer,
-                        const Style& style) {
+                        const OutputFormat& style) {
   if (!ask.is_revealed()) return "  The answer is only in the teacher's copy of the lab.\n";
   const std::string right =
       ask.sought.empty() ? text("{}) {}", ask.right, ask.choices[ask.right - 1]) : ask.found;

@@ -13,26 +13,26 @@
 
 namespace orrery::course {
 
-struct Style {
+struct OutputFormat {
   bool colour = false;
   std::uint32_t width = 80;
   bool is_terminal = false;  // a terminal would break long lines mid-word
 };
 
 // Formats the command and its result.
-std::string narrate(const LabScene& scene, const Style& style);
-std::string narrate(const script::Outcome& outcome, const Style& style);
+std::string narrate(const LabScene& scene, const OutputFormat& style);
+std::string narrate(const script::Outcome& outcome, const OutputFormat& style);
 std::string narrate(const script::CommandBody& command, const script::Outcome& outcome,
-                    const Style& style);
+                    const OutputFormat& style);
 // Narrates a scene's last notable events. Each kind of event is explained the first two times that it occurs.
-std::string narrate(const std::vector<narration::Told>& landmarks, narration::Reasons& reasons,
-                    const Style& style);
+std::string narrate(const std::vector<narration::Told>& landmarks, narration::ShownGlosses& reasons,
+                    const OutputFormat& style);
 // On a terminal, wraps long lines at word boundaries with a hanging indent.
-std::string fitted(std::string_view lines, const Style& style);
+std::string fitted(std::string_view lines, const OutputFormat& style);
 // Formats a question with its choices, and the correct answer compared with the reader's, if one was given.
-std::string question_text(const script::Ask& ask, const Style& style);
+std::string question_text(const script::Ask& ask, const OutputFormat& style);
 std::string answer_text(const script::Ask& ask, const std::optional<std::string>& answer,
-                        const Style& style);
+                        const OutputFormat& style);
 
 // One object, one line: command, line number, output, events of a JSON watch, error, step and clock.
 std::string json_line(const LabScene& scene, const sim::World& world);

@@ -20,17 +20,17 @@ bool begins_again(const script::CommandBody& body) {
 
 }  // namespace
 
-Result<Play> Play::open(const std::string& file, const Variation& variation) {
+Result<ScriptPlayer> ScriptPlayer::open(const std::string& file, const Variation& variation) {
   auto script = script_in(file, variation);
   if (!script) return fail(script.error());
-  Play play(std::move(*script));
+  ScriptPlayer play(std::move(*script));
   play.session_.vary(variation);
   play.session_.prepare_for(play.script_);
   play.skip_empty_blocks();
   return play;
 }
 
-void Play::skip_empty_blocks() {
+void ScriptPlayer::skip_empty_blocks() {
   while (block_ < script_.blocks.size() && command_ == script_.blocks[block_].commands.size()) {
     ++block_;
     command_ = 0;
@@ -38,7 +38,7 @@ void Play::skip_empty_blocks() {
   }
 }
 
-LabScene Play::next() {
+LabScene ScriptPlayer::next() {
   skip_empty_blocks();
   check(!done(), "the play has another scene");
   const script::ScriptBlock& block = script_.blocks[block_];
@@ -54,9 +54,10 @@ LabScene Play::next() {
   if (begins_again(scene.command.body)) scene.from = timeline.position();
   if (holds_alternative<script::Listen>(scene.outcome.demand)) {
     scene.outcome.error =
-        script::fail_at(scene.command.place,
-                      "a script cannot start the API server for external clients; use `listen` in "
-                      "`orrery console` or in the debugger")
+        script::fail_at(
+            scene.command.place,
+            "a script cannot start the API server for external clients; use `listen` in "
+            "`orrery console` or in the debugger")
             .value();
   }
   std::ranges::copy(scene.outcome.pieces, std::back_inserter(output_.pieces));
@@ -72,7 +73,7 @@ LabScene Play::next() {
   return scene;
 }
 
-Result<void> Play::to_end() {
+Result<void> ScriptPlayer::to_end() {
   while (!done()) {
     const LabScene scene = next();
     if (scene.outcome.error) return fail(*scene.outcome.error);
@@ -81,10 +82,10 @@ Result<void> Play::to_end() {
 }
 
 // Finds the question's answer by playing ahead to where the simulation reveals it. A starter package cannot do this.
-void Play::foresee(LabScene& scene) const {
+void ScriptPlayer::foresee(LabScene& scene) const {
   auto* asked = get_if<script::Ask>(&scene.outcome.demand);
   if (asked == nullptr || asked->is_revealed()) return;
-  Play ahead = *this;
+  ScriptPlayer ahead = *this;
   ahead.is_ahead_ = true;
   ahead.looks_at_invariants_ = false;
   ahead.skip_empty_blocks();
@@ -99,7 +100,7 @@ void Play::foresee(LabScene& scene) const {
   }
 }
 
-void Play::find_broken(std::vector<ViolatedInvariant>& found, std::uint32_t ended_by) {
+void ScriptPlayer::find_broken(std::vector<ViolatedInvariant>& found, std::uint32_t ended_by) {
   const auto add = [&](const Violation& what, std::size_t step) {
     const bool is_known = std::ranges::any_of(found, [&](const ViolatedInvariant& one) {
       return one.ended_by == ended_by && one.what.invariant == what.invariant;
@@ -117,13 +118,14 @@ void Play::find_broken(std::vector<ViolatedInvariant>& found, std::uint32_t ende
   }
 }
 
-std::vector<ViolatedInvariant> Play::violated_invariants() {
+std::vector<ViolatedInvariant> ScriptPlayer::violated_invariants() {
   std::vector<ViolatedInvariant> out = broken_;
   find_broken(out, 0);
   return out;
 }
 
-std::vector<narration::Told> Play::landmarks(const LabScene& scene, std::size_t most) const {
+std::vector<narration::Told> ScriptPlayer::landmarks(const LabScene& scene,
+                                                     std::size_t most) const {
   return narration::told_lately(
       session_.interpreter().timeline(),
       {.from = scene.from, .most = most, .limit = narration::Rank::Landmark});
@@ -134,12 +136,12 @@ Result<script::Script> rewrite(script::Script script, const Capabilities& capabi
   session.prepare_for(script);
   session.grant(capabilities);
   return script::play_script(std::move(script), script::PlayMode::Rewrite,
-                           [&](const script::Command& command) -> Result<std::string> {
-                             const script::Outcome outcome =
-                                 session.execute(command, script::to_text(command.body));
-                             if (outcome.error) return fail(*outcome.error);
-                             return script::output_of(outcome);
-                           });
+                             [&](const script::Command& command) -> Result<std::string> {
+                               const script::Outcome outcome =
+                                   session.execute(command, script::to_text(command.body));
+                               if (outcome.error) return fail(*outcome.error);
+                               return script::output_of(outcome);
+                             });
 }
 
 }  // namespace orrery::course

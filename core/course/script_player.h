@@ -1,4 +1,4 @@
-// Play runs a script one scene at a time, where a scene is a command and its result. The caller decides how to
+// ScriptPlayer runs a script one scene at a time, where a scene is a command and its result. The caller decides how to
 // present the scenes: on a terminal, in a pipe or as JSON. The first error ends the script, and its code tells what
 // kind of failure it was.
 #pragma once
@@ -30,12 +30,12 @@ struct ViolatedInvariant {
   std::uint32_t ended_by = 0;  // the line that replaced this world; 0 = the last world
 };
 
-class Play {
+class ScriptPlayer {
  public:
-  explicit Play(script::Script script) : script_(std::move(script)) {}
+  explicit ScriptPlayer(script::Script script) : script_(std::move(script)) {}
 
   // Reads the script. Errors name file, line and column.
-  static Result<Play> open(const std::string& file, const Variation& variation = {});
+  static Result<ScriptPlayer> open(const std::string& file, const Variation& variation = {});
 
   bool done() const { return ended_ || block_ == script_.blocks.size(); }
 

@@ -124,8 +124,8 @@ std::string story_of(const script::SavedRun& run, const sim::Timeline& timeline)
   auto next = told.begin();
   const auto tell_until = [&](std::size_t position) {
     for (; next != told.end() && next->position <= position; ++next) {
-      out += text("<li><time>{} {}</time> {}</li>\n", next->position, script::clock_text(next->when),
-                  html_text(next->telling.said.text));
+      out += text("<li><time>{} {}</time> {}</li>\n", next->position,
+                  script::clock_text(next->when), html_text(next->telling.said.text));
       for (const narration::Sentence& one : next->telling.more) {
         out += text("<li><time></time> {}</li>\n", html_text(one.text));
       }

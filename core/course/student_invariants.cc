@@ -32,7 +32,7 @@ Result<KeyTrial> trial_in(const std::string& file) {
 }
 
 // The first of the student's invariants that was violated.
-const script::WatchedInvariant* broken_in(const Play& play) {
+const script::WatchedInvariant* broken_in(const ScriptPlayer& play) {
   const auto& invariants = play.session().interpreter().invariants();
   const auto broken = std::ranges::find_if(
       invariants, [](const script::WatchedInvariant& one) { return one.broken_at.has_value(); });
@@ -41,7 +41,7 @@ const script::WatchedInvariant* broken_in(const Play& play) {
 
 Result<TrialResult> try_on(const KeyTrial& trial,
                            const std::vector<script::WatchedInvariant>& invariants) {
-  auto play = Play::open(trial.file);
+  auto play = ScriptPlayer::open(trial.file);
   if (!play) return fail(play.error());
   TrialResult out{.trial = trial, .invariant = {}};
   bool is_stated = false;

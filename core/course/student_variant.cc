@@ -185,7 +185,7 @@ Variation variation_for(const std::string& file, std::string_view student, std::
     choose_words(lines, dice, out);
     // The last attempts keep the members' names, which may appear in IDs and addresses.
     if (attempt + 2 < kMostTries) exchange_members(lines, dice, out);
-    auto play = Play::open(file, out);
+    auto play = ScriptPlayer::open(file, out);
     const auto played = play ? play->to_end() : fail(play.error());
     if (played) return out;
     if (why != nullptr && attempt == 0) *why = played.error().detail;

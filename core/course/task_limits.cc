@@ -25,7 +25,8 @@ const script::CommandRow* command_in(std::string_view line) {
 }
 
 bool is_operation(const script::CommandRow& row) {
-  return row.group == script::Group::Fault || (row.group == script::Group::Client && row.name != "get");
+  return row.group == script::Group::Fault ||
+         (row.group == script::Group::Client && row.name != "get");
 }
 
 bool limits_all(const std::string& what) {

@@ -66,7 +66,8 @@ Result<std::string> read_file(const std::string& path, std::uint64_t most) {
   }
 }
 
-Result<void> write_file(const std::string& path, std::string_view bytes, const Writing& how) {
+Result<void> write_file(const std::string& path, std::string_view bytes,
+                        const FileWriteOptions& how) {
   if (const auto room = room_for(path, bytes.size()); !room) return room;
   if (is_stream(path)) return write_stream(path, bytes);
   // A rename ignores the permissions of the file that it replaces.

@@ -12,7 +12,7 @@
 
 namespace orrery::platform {
 
-struct Writing {
+struct FileWriteOptions {
   // The file holds user data, so only its owner may read it, whatever the mode of the file that it replaces.
   bool is_private = false;
   // Sync the file, so that it survives a power failure and not only a crash of the program.
@@ -27,7 +27,8 @@ inline constexpr std::uint64_t kMostStored = 20'000'000'000;
 
 // An error's text names the path, and the system's reason or what there's too much of.
 Result<std::string> read_file(const std::string& path, std::uint64_t most = kMostRead);
-Result<void> write_file(const std::string& path, std::string_view bytes, const Writing& how = {});
+Result<void> write_file(const std::string& path, std::string_view bytes,
+                        const FileWriteOptions& how = {});
 bool file_exists(const std::string& path);
 bool folder_exists(const std::string& path);
 // The names of the files and folders in a folder, sorted; none when it cannot be read.

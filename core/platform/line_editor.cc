@@ -22,7 +22,7 @@ namespace {
 
 constexpr int kHistoryMax = 1000;
 
-// libedit's callbacks take no user data, so they reach the single Console through this state.
+// libedit's callbacks take no user data, so they reach the single LineEditor through this state.
 struct Session {
   CompleteLine complete;
   KeepLine keep;
@@ -116,7 +116,7 @@ int wait_for_key() {
 
 }  // namespace
 
-Console::Console(std::string history, CompleteLine complete, KeepLine keep)
+LineEditor::LineEditor(std::string history, CompleteLine complete, KeepLine keep)
     : interactive_(is_terminal(StandardStream::In) && is_terminal(StandardStream::Out)),
       history_(std::move(history)) {
   if (!interactive_) return;
@@ -130,14 +130,14 @@ Console::Console(std::string history, CompleteLine complete, KeepLine keep)
   if (!history_.empty() && file_exists(history_)) read_history(history_.c_str());
 }
 
-Console::~Console() {
+LineEditor::~LineEditor() {
   if (!interactive_) return;
   if (!history_.empty()) write_history(history_.c_str());
   session() = Session{};
   rl_event_hook = nullptr;
 }
 
-void Console::watch(std::optional<EventSource> events) {
+void LineEditor::watch(std::optional<EventSource> events) {
   events_ = std::move(events);
   if (!interactive_) return;
   session().events = events_.value_or(EventSource{});
@@ -145,7 +145,7 @@ void Console::watch(std::optional<EventSource> events) {
 }
 
 // False = the input is over.
-bool Console::wait_for_input() {
+bool LineEditor::wait_for_input() {
   constexpr int kTimeout = 200;  // units: milliseconds
   (void)std::fflush(stdout);
   while (true) {
@@ -166,7 +166,7 @@ bool Console::wait_for_input() {
   return true;
 }
 
-std::optional<std::string> Console::piped_line() {
+std::optional<std::string> LineEditor::piped_line() {
   std::size_t end = piped_.find('\n');
   for (std::size_t seen = piped_.size();
        end == std::string::npos && seen <= kLongestLine && wait_for_input();) {
@@ -179,7 +179,7 @@ std::optional<std::string> Console::piped_line() {
   return line;
 }
 
-std::optional<std::string> Console::read_line(const std::string& prompt) {
+std::optional<std::string> LineEditor::read_line(const std::string& prompt) {
   if (DeferredHangup::came()) return std::nullopt;
   return interactive_ ? edited_line(prompt) : piped_line();
 }

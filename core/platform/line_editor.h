@@ -1,6 +1,6 @@
-// Console reads input lines with editing, history and tab completion on a terminal, or without prompt and editing
+// LineEditor reads input lines with editing, history and tab completion on a terminal, or without prompt and editing
 // from a pipe. The caller supplies the completions (script/language/completion.h). libedit has one global state, so
-// only one Console may exist at a time.
+// only one LineEditor may exist at a time.
 #pragma once
 
 #include <functional>
@@ -34,14 +34,14 @@ struct EventSource {
 // The longest line read from a pipe, in bytes, which equals the limit for a script. Longer lines are truncated.
 inline constexpr std::size_t kLongestLine = 10'000'000;
 
-class Console {
+class LineEditor {
  public:
   // `history` is a file to keep lines in between sessions; empty = none. A missing one is fine.
-  Console(std::string history, CompleteLine complete, KeepLine keep = {});
-  Console(const Console&) = delete;
-  Console& operator=(const Console&) = delete;
+  LineEditor(std::string history, CompleteLine complete, KeepLine keep = {});
+  LineEditor(const LineEditor&) = delete;
+  LineEditor& operator=(const LineEditor&) = delete;
   // Writes the history back.
-  ~Console();
+  ~LineEditor();
 
   // The next line without its newline; none at the end of input (Ctrl-D). Ctrl-C gives an empty line.
   std::optional<std::string> read_line(const std::string& prompt);

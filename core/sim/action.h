@@ -111,7 +111,7 @@ struct ClientWake {
 // The member's process dies: memory is gone; of unsynced writes, per file, `survivors` says what stays.
 struct Crash {
   std::uint32_t member = 0;
-  disk::Survivors survivors;
+  disk::CrashOutcome survivors;
 
   ORRERY_FIELDS(member, survivors);
   friend bool operator==(const Crash&, const Crash&) = default;
@@ -215,7 +215,7 @@ struct Arrive {
   NodeId sender;             // 0 = the sender does not identify itself
   std::uint32_t member = 1;  // to whom
   server::Channel channel = server::Channel::General;
-  Shared<server::Payload> payload;
+  CopyOnWrite<server::Payload> payload;
 
   ORRERY_FIELDS(sender, member, channel, payload);
   friend bool operator==(const Arrive&, const Arrive&) = default;

@@ -1,4 +1,4 @@
-// Programs is the interface through which a simulation gets replies from external nodes (user-written Raft programs).
+// ExternalNodeInterface is the interface through which a simulation gets replies from external nodes (user-written Raft programs).
 // A world never calls out. The code that steps it asks these callbacks between actions and performs each reply as an
 // ordinary action (Reply in action.h).
 //   in: external_node_reply.cc
@@ -11,7 +11,7 @@
 
 namespace orrery::sim {
 
-struct Programs {
+struct ExternalNodeInterface {
   // Returns the reply of the member's program to its pending event. Fails if the program cannot be started.
   using Answer = Result<Reply> (*)(void* whose, const World& world, std::uint32_t member);
 

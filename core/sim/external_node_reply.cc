@@ -18,14 +18,14 @@ tl::unexpected<Error> no_reply(std::string_view why) {
 
 }  // namespace
 
-Result<Reply> Programs::ask(const World& world, std::uint32_t member) const {
+Result<Reply> ExternalNodeInterface::ask(const World& world, std::uint32_t member) const {
   if (answer != nullptr) return answer(whose, world, member);
   return fail(Errc::WrongUse, text("n{} is implemented by the external program `{}`, but this "
                                    "Orrery command or view cannot start external programs",
                                    member, world.config().program));
 }
 
-Result<void> Programs::settle(World& world) const {
+Result<void> ExternalNodeInterface::settle(World& world) const {
   while (const std::uint32_t no = world.awaited_program()) {
     const auto reply = ask(world, no);
     if (!reply) return fail(reply.error());

@@ -132,7 +132,7 @@ Result<void> MergedCluster::deliver(World& common, const Deliver& action, const 
     const Arrive arrival{.sender = id_of(id.from.no),
                          .member = holder,
                          .channel = id.channel,
-                         .payload = Shared<server::Payload>(shown->payload)};
+                         .payload = CopyOnWrite<server::Payload>(shown->payload)};
     wake_up(common, holder, guards);
     if (const auto done = arrive(common, arrival, guards, notes); !done) return done;
   }

@@ -22,8 +22,8 @@
 namespace orrery::sim {
 
 struct MergedCluster {
-  std::vector<Shared<World>> worlds;  // as the configuration has them
-  std::vector<std::size_t> current;   // each member's current index in `worlds`, n1 first
+  std::vector<CopyOnWrite<World>> worlds;  // as the configuration has them
+  std::vector<std::size_t> current;        // each member's current index in `worlds`, n1 first
   OrderedMap<ChannelId, Sequence<InFlight>> on_way;  // sent, and not arrived; common numbers
   std::vector<NodeId> strangers;  // members that no world has: numbered behind the others
 
@@ -50,7 +50,7 @@ struct MergedCluster {
 
     OrderedMap<ChannelId, ChannelState> channels;
     OrderedMap<EventQueueKey, bool> event_queue;
-    OrderedMap<std::uint32_t, Shared<client::Client>> clients;
+    OrderedMap<std::uint32_t, CopyOnWrite<client::Client>> clients;
     std::size_t peers;
     std::uint64_t installs;
     std::uint64_t restarts;

@@ -194,9 +194,9 @@ void MergedCluster::show(World& common, std::uint32_t no, const Before& before) 
                show_row(common, no, key, is != nullptr);
              });
   difference(before.clients, world.clients(),
-             [&](std::uint32_t client, const auto* /*was*/, const Shared<client::Client>* is) {
+             [&](std::uint32_t client, const auto* /*was*/, const CopyOnWrite<client::Client>* is) {
                if (is == nullptr) return (void)common.clients_.erase(client);
-               Shared<client::Client> shown = *is;
+               CopyOnWrite<client::Client> shown = *is;
                shown.edit().stand_at(no);
                common.clients_.put(client, std::move(shown));
              });
@@ -209,7 +209,8 @@ void MergedCluster::show(World& common, std::uint32_t no, const Before& before) 
 
 // Raft's own messages are in flight before they arrive.
 const raftpb::Message* MergedCluster::message_in(const server::Payload& payload) {
-  if (const auto* post = get_if<Shared<server::SnapshotPost>>(&payload)) return &(*post)->message;
+  if (const auto* post = get_if<CopyOnWrite<server::SnapshotPost>>(&payload))
+    return &(*post)->message;
   return get_if<raftpb::Message>(&payload);
 }
 

@@ -89,7 +89,7 @@ std::string text_of(const server::CallRequest& request) {
   return text("ask {} {} {}", request.call, method->path, coded(method->encode(request.request)));
 }
 
-std::string text_of(const Shared<server::SnapshotPost>& post) {
+std::string text_of(const CopyOnWrite<server::SnapshotPost>& post) {
   Bytes db;
   for (const Blob& block : post->db) {
     db.append(block.view());
@@ -99,22 +99,23 @@ std::string text_of(const Shared<server::SnapshotPost>& post) {
 }
 
 std::string text_of(const Payload& payload) {
-  return visit(Overloaded{[](const raftpb::Message& message) {
-                            return "message " + coded(raftpb::encode(message));
-                          },
-                          [](const server::ConnectionReset&) { return std::string("lost"); },
-                          [](const server::ConnectionMade&) { return std::string("connected"); },
-                          [](const server::RemovedNotice& notice) {
-                            return text("removed {:x}", notice.member.value());
-                          },
-                          [](const server::SnapshotReply& reply) {
-                            return text("got {} {}", reply.transfer, reply.ok ? "ok" : "failed");
-                          },
-                          [](const Shared<server::SnapshotPost>& post) { return text_of(post); },
-                          [](const server::CallRequest& request) { return text_of(request); },
-                          [](const server::CallAnswer& answer) { return text_of(answer); },
-                          [](const auto&) { return std::string("nothing"); }},
-               payload);
+  return visit(
+      Overloaded{[](const raftpb::Message& message) {
+                   return "message " + coded(raftpb::encode(message));
+                 },
+                 [](const server::ConnectionReset&) { return std::string("lost"); },
+                 [](const server::ConnectionMade&) { return std::string("connected"); },
+                 [](const server::RemovedNotice& notice) {
+                   return text("removed {:x}", notice.member.value());
+                 },
+                 [](const server::SnapshotReply& reply) {
+                   return text("got {} {}", reply.transfer, reply.ok ? "ok" : "failed");
+                 },
+                 [](const CopyOnWrite<server::SnapshotPost>& post) { return text_of(post); },
+                 [](const server::CallRequest& request) { return text_of(request); },
+                 [](const server::CallAnswer& answer) { return text_of(answer); },
+                 [](const auto&) { return std::string("nothing"); }},
+      payload);
 }
 
 // -- and back
@@ -158,7 +159,7 @@ Result<Payload> read_snapshot(std::uint64_t transfer, const Words& words) {
   if (!message || !db) return unreadable("the snapshot is not valid base64");
   auto read = raftpb::decode<raftpb::Message>(*message);
   if (!read) return fail(read.error());
-  return Payload(Shared<server::SnapshotPost>(server::SnapshotPost{
+  return Payload(CopyOnWrite<server::SnapshotPost>(server::SnapshotPost{
       .transfer = transfer, .message = std::move(*read), .db = datadir::blocks_of(*db)}));
 }
 
@@ -218,7 +219,7 @@ Result<Action> parse_arrival(std::string_view line) {
   }
   auto payload = read_payload(words);
   if (!payload) return fail(payload.error());
-  out.payload = Shared<Payload>(std::move(*payload));
+  out.payload = CopyOnWrite<Payload>(std::move(*payload));
   return Action(std::move(out));
 }
 

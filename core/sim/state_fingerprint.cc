@@ -25,7 +25,7 @@ constexpr bool kIsOptional<std::optional<T>> = true;
 template <class T>
 constexpr bool kIsShared = false;
 template <class T>
-constexpr bool kIsShared<Shared<T>> = true;
+constexpr bool kIsShared<CopyOnWrite<T>> = true;
 
 template <class T>
 constexpr bool kIsPair = false;

@@ -98,7 +98,7 @@ Member& World::edit_member(std::uint32_t no) {
 
 client::Client& World::edit_client(std::uint32_t no) {
   if (!clients_.contains(no)) {
-    clients_.put(no, Shared<client::Client>(client::Client(no, member_count())));
+    clients_.put(no, CopyOnWrite<client::Client>(client::Client(no, member_count())));
   }
   return clients_.edit(no)->edit();
 }

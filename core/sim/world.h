@@ -27,7 +27,7 @@
 #include "sim/clock.h"
 #include "sim/config.h"
 #include "sim/network.h"
-#include "sim/remote_members.h"
+#include "sim/remote_traffic.h"
 
 namespace orrery::sim {
 
@@ -136,7 +136,7 @@ class World {
   const server::Member& member(std::uint32_t no) const;
   // Surely equal members, without a look at them: the two worlds share one.
   bool shares_member(const World& other, std::uint32_t no) const;
-  const OrderedMap<std::uint32_t, Shared<client::Client>>& clients() const { return clients_; }
+  const OrderedMap<std::uint32_t, CopyOnWrite<client::Client>>& clients() const { return clients_; }
   // The client is there, has nothing under way, and no member works for it: it can leave the world.
   bool can_leave(std::uint32_t client) const;
   const Network& network() const { return network_; }
@@ -146,7 +146,7 @@ class World {
   // The last action's responses to external clients. The next action clears them.
   const std::vector<client::ExternalClientResponse>& told() const { return told_; }
   // The members that run in other processes.
-  const RemoteMembers& elsewhere() const { return elsewhere_; }
+  const RemoteTraffic& elsewhere() const { return elsewhere_; }
   // The safety rules that any member has omitted at any time. The damage outlasts the omission.
   SafetyRuleSet ever_omitted_rules() const { return ever_omitted_rules_; }
   // Whether any member's disk has ever been wiped or had a bit flipped. Raft does not tolerate such faults.
@@ -237,15 +237,15 @@ class World {
   WorldConfig config_;
   Nanos now_;
   std::uint64_t steps_ = 0;
-  std::vector<Shared<server::Member>> members_;  // n1 first
-  OrderedMap<std::uint32_t, Shared<client::Client>> clients_;
+  std::vector<CopyOnWrite<server::Member>> members_;  // n1 first
+  OrderedMap<std::uint32_t, CopyOnWrite<client::Client>> clients_;
   Network network_;
   OrderedMap<EventQueueKey, bool> event_queue_;
   OrderedMap<Subject, bool> held_;
   OrderedMap<std::uint32_t, Clock> clocks_;
   std::vector<client::ExternalClientResponse> told_;
   bool has_damaged_data_ = false;
-  RemoteMembers elsewhere_;
+  RemoteTraffic elsewhere_;
   SafetyRuleSet ever_omitted_rules_;
   OrderedMap<std::uint32_t, server::Settings> own_settings_;
   std::optional<Recovery> recovery_;

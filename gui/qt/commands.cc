@@ -293,7 +293,7 @@ void MainWindow::explain_focus() {
 }
 
 // Applies only to the Debugger; Story and Storage each have a fixed granularity.
-void MainWindow::set_granularity(Detail detail) {
+void MainWindow::set_granularity(StepGranularity detail) {
   debugger_detail_ = detail;
   tools_->show_granularity(phrase(kGranularities[static_cast<std::size_t>(detail)].name));
   if (view_ == WindowView::Debugger) session_->set_detail(detail);
@@ -301,13 +301,14 @@ void MainWindow::set_granularity(Detail detail) {
 
 void MainWindow::change_detail(int by) {
   if (view_ != WindowView::Debugger) return;
-  set_granularity(static_cast<Detail>(
-      std::clamp(static_cast<int>(debugger_detail_) + by, 0, static_cast<int>(Detail::Engineer))));
+  set_granularity(static_cast<StepGranularity>(std::clamp(
+      static_cast<int>(debugger_detail_) + by, 0, static_cast<int>(StepGranularity::Engineer))));
 }
 
 void MainWindow::show_granularity_menu() {
   auto* menu = new_popup(this);
-  for (const Detail detail : {Detail::Student, Detail::Storage, Detail::Engineer}) {
+  for (const StepGranularity detail :
+       {StepGranularity::Student, StepGranularity::Storage, StepGranularity::Engineer}) {
     QAction* action =
         menu->addAction(phrase(kGranularities[static_cast<std::size_t>(detail)].description), this,
                         [this, detail] { set_granularity(detail); });

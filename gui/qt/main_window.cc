@@ -312,8 +312,8 @@ void MainWindow::show_view(WindowView view) {
   place_guide();
   tools_->views()->choose(switch_part_of(this->view()));
   session_->set_detail(view == WindowView::Debugger  ? debugger_detail_
-                       : view == WindowView::Storage ? Detail::Storage
-                                                     : Detail::Student);
+                       : view == WindowView::Storage ? StepGranularity::Storage
+                                                     : StepGranularity::Student);
   place_notices();
   main_part()->setFocus();
   follow_question();

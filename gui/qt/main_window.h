@@ -140,7 +140,7 @@ class MainWindow : public QMainWindow {
   void add_view_commands();
   void add_panel_commands();
   void add_help_commands();
-  void set_granularity(Detail detail);
+  void set_granularity(StepGranularity detail);
   void change_detail(int by);
   void show_granularity_menu();
   void show_branches();
@@ -218,7 +218,7 @@ class MainWindow : public QMainWindow {
   WindowView view_ = WindowView::Start;  // Debugger for Source too, which shares its page
   WindowView before_lecture_ = WindowView::Story;
   WindowView before_history_ = WindowView::Start;
-  Detail debugger_detail_ = Detail::Engineer;
+  StepGranularity debugger_detail_ = StepGranularity::Engineer;
   std::vector<WindowCommand> commands_;
   Player* player_;
   NoticeBar* notices_;

@@ -57,7 +57,7 @@ bool MainWindow::do_elsewhere(const QString& words, const std::function<Result<v
 }
 
 void MainWindow::write_out(const QString& file, const std::string& bytes) {
-  const platform::Writing how{.is_private = course::holds_disks(session_->timeline())};
+  const platform::FileWriteOptions how{.is_private = course::holds_disks(session_->timeline())};
   do_elsewhere(phrase("The file is written."),
                [&] { return platform::write_file(file.toStdString(), bytes, how); });
 }

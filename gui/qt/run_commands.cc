@@ -51,7 +51,7 @@ void MainWindow::make_goals() {
   goals_ = new QMenu(phrase("Run to"), this);
   goals_->addAction(phrase("the next event marked on the timeline"), this,
                     [this] { session_->step_to(narration::Rank::Landmark); });
-  for (const scene::Goal& goal : scene::goals()) {
+  for (const scene::RunUntilTarget& goal : scene::goals()) {
     goals_->addAction(phrase(goal.words), this, [this, &goal] {
       session_->execute(q(goal.line(session_->world(), session_->shown_member())));
     });

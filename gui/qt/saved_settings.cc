@@ -19,8 +19,8 @@ void MainWindow::remember_settings() {
   const bool dark = settings.value(u"dark"_s, theme_.mode() == Theme::Mode::Dark).toBool();
   set_theme(Theme(dark ? Theme::Mode::Dark : Theme::Mode::Light,
                   settings.value(u"scale"_s, theme_.scale()).toInt()));
-  set_granularity(static_cast<Detail>(
-      std::clamp(settings.value(u"detail"_s, 2).toInt(), 0, static_cast<int>(Detail::Engineer))));
+  set_granularity(static_cast<StepGranularity>(std::clamp(
+      settings.value(u"detail"_s, 2).toInt(), 0, static_cast<int>(StepGranularity::Engineer))));
   restoreGeometry(settings.value(u"window"_s).toByteArray());
   saved_layout_ = settings.value(u"panels"_s).toByteArray();
   recent_ = settings.value(u"recent"_s).toStringList();

@@ -33,7 +33,7 @@ bool Controller::execute(std::string_view line) {
   if (command.empty() || busy_) return false;
   say(LineKind::Command, command);
   add_to_history(command);
-  const Stand before = stand();
+  const CursorPosition before = stand();
   const bool done = perform(command);
   checks_.reset();  // `always` adds an invariant without changing the world
   if (stand() != before) undo_stack_.push_back(before);
@@ -266,7 +266,7 @@ void Controller::show_selected(const scene::Ref& ref) {
   notify(Change::Selection);
 }
 
-void Controller::set_detail(scene::Detail detail) {
+void Controller::set_detail(scene::StepGranularity detail) {
   if (detail_ == detail) return;
   detail_ = detail;
   told_.reset();

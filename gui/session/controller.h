@@ -66,7 +66,7 @@ class Controller : public scene::RunFacts {
   bool go_to_origin(const scene::Ref& ref);
   // Goes to the step that violated an invariant, selects the member that took it, and narrates exactly that step.
   bool go_to_violation(std::size_t position);
-  void set_detail(scene::Detail detail);
+  void set_detail(scene::StepGranularity detail);
   void pin_base();
   void unpin_base();
 
@@ -124,7 +124,7 @@ class Controller : public scene::RunFacts {
   bool has_pinned_base() const { return pinned_; }
   std::size_t position() const { return timeline().position(); }
   const sim::Branch& branch() const { return branch_of(timeline()); }
-  Stand stand() const { return stand_of(timeline()); }
+  CursorPosition stand() const { return stand_of(timeline()); }
   const scene::Ref& selected() const { return selected_; }
   // Why the last action failed; empty if it succeeded.
   const std::string& complaint() const { return complaint_; }
@@ -140,10 +140,10 @@ class Controller : public scene::RunFacts {
   std::uint64_t runs() const { return runs_; }
   // Whether the last action was taken in the past and started a branch.
   bool has_just_branched() const { return branched_; }
-  scene::Detail detail() const { return detail_; }
+  scene::StepGranularity detail() const { return detail_; }
   const LabState& lab() const { return lab_; }
   // The view and the item that the current part of the lab is about.
-  std::optional<course::Focus> lab_focus() const {
+  std::optional<course::LabInitialView> lab_focus() const {
     return lesson_ ? lesson_->course.parts()[lab_.at].focus : std::nullopt;
   }
   // Whether the part's question about commitIndex is still to be answered.
@@ -242,7 +242,7 @@ class Controller : public scene::RunFacts {
     std::unique_ptr<Lesson> lesson;
     LabState lab;
     std::string findings;
-    std::vector<Stand> undo_stack;
+    std::vector<CursorPosition> undo_stack;
   };
 
   // -- controller.cc
@@ -305,10 +305,10 @@ class Controller : public scene::RunFacts {
   std::unique_ptr<course::FileSession> own_run_;  // null while a lab is open
   std::unique_ptr<Lesson> lesson_;
   course::FileSession* run_;                   // own_run_ or the lab's
-  std::unique_ptr<PreviousRun> previous_;   // null if it was not worth keeping
-  std::unique_ptr<PreviousRun> leaving_;    // becomes previous_ when the next run begins
+  std::unique_ptr<PreviousRun> previous_;      // null if it was not worth keeping
+  std::unique_ptr<PreviousRun> leaving_;       // becomes previous_ when the next run begins
   std::unique_ptr<course::FileSession> left_;  // the student's own run, after the lab moved on
-  std::size_t saved_length_ = 0;            // of all branches
+  std::size_t saved_length_ = 0;               // of all branches
   std::uint64_t runs_ = 0;
   std::uint64_t timelines_ = 0;  // the interpreter's count when the caches below were started
   bool is_another_run_ = false;  // the run was replaced since the last moved()
@@ -316,14 +316,14 @@ class Controller : public scene::RunFacts {
 
   sim::World base_;
   bool pinned_ = false;
-  std::vector<Stand> undo_stack_;
+  std::vector<CursorPosition> undo_stack_;
   std::uint64_t printed_ = 0;  // lines
   std::uint64_t played_ = 0;   // new steps that Play has not echoed yet
   std::string findings_;
   std::string complaint_;
   bool branched_ = false;
   bool starts_over_ = false;  // a part was restarted, so the next branch is no surprise
-  scene::Detail detail_ = scene::Detail::Engineer;
+  scene::StepGranularity detail_ = scene::StepGranularity::Engineer;
 
   scene::Ref selected_;
   std::vector<scene::Ref> selections_;  // the history, newest last

@@ -248,7 +248,7 @@ bool Controller::show_way() {
 
 bool Controller::return_to_done() {
   if (!lab_.task || lab_.task->state != TaskState::State::Undone) return false;
-  const Stand there = lab_.task->done_at;
+  const CursorPosition there = lab_.task->done_at;
   if (there.branch != stand().branch && !execute("switch " + there.branch)) return false;
   return jump(there.position);
 }
@@ -277,7 +277,7 @@ void Controller::check_task_later() {
 void Controller::check_task() {
   if (!lab_.task) return;
   TaskState now = *lab_.task;
-  course::Course& course = lesson_->course;
+  course::LabProgress& course = lesson_->course;
   const course::Part& part = course.parts()[lab_.at];
   if (part.goals.empty() && part.trials.empty() && !part.asks) {
     now.state = TaskState::State::Free;

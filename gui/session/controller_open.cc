@@ -133,7 +133,7 @@ Result<void> Controller::open_lab(const std::string& path, Stepping stepping,
   Result<course::LabRecord> given;
   if (!record_file.empty()) given = course::LabRecord::open(record_file, lab->record_name());
   if (!given) return fail(given.error());
-  auto course = course::Course::open(lab->source, given->student());
+  auto course = course::LabProgress::open(lab->source, given->student());
   if (!course) return fail(course.error());
   lab->parts.clear();
   for (const course::Part& part : course->parts()) {

@@ -14,7 +14,7 @@ void Controller::note_place() {
   for (const script::Command& one : std::exchange(at.earlier, {})) {
     at.record.add(script::to_text(one.body));
   }
-  const Stand now = stand();
+  const CursorPosition now = stand();
   if (at.noted == now) return;
   if (at.noted.branch != now.branch) at.record.add("switch " + now.branch);
   at.record.add(text("jump {}", now.position));
@@ -28,7 +28,8 @@ void Controller::note_operation(const script::Command& command) {
   lesson_->has_operations = true;
   lab_.task->is_left = false;
   // A command that the user stopped runs to its end in a replay, so the next note_place() must record a jump.
-  lesson_->noted = stops_ ? Stand{.branch = stand().branch, .position = position() + 1} : stand();
+  lesson_->noted =
+      stops_ ? CursorPosition{.branch = stand().branch, .position = position() + 1} : stand();
 }
 
 void Controller::keep_record() {

@@ -12,9 +12,10 @@ namespace {
 
 constexpr std::size_t kFollowedAtOnce = 1'000;  // steps
 
-narration::Rank limit_of(scene::Detail detail) {
-  if (detail == scene::Detail::Student) return narration::Rank::Story;
-  return detail == scene::Detail::Storage ? narration::Rank::Storage : narration::Rank::Quiet;
+narration::Rank limit_of(scene::StepGranularity detail) {
+  if (detail == scene::StepGranularity::Student) return narration::Rank::Story;
+  return detail == scene::StepGranularity::Storage ? narration::Rank::Storage
+                                                   : narration::Rank::Quiet;
 }
 
 }  // namespace
@@ -32,7 +33,7 @@ void Controller::follow_story() {
 }
 
 bool Controller::step() {
-  if (detail_ != scene::Detail::Engineer) return step_to(limit_of(detail_));
+  if (detail_ != scene::StepGranularity::Engineer) return step_to(limit_of(detail_));
   return execute(timeline().at_tip() ? "step phase" : "forward");
 }
 
@@ -41,13 +42,13 @@ bool Controller::step_to(narration::Rank rank) {
   if (!timeline().at_tip()) {
     return execute(text("forward {}", branch_summary_.stop_after(position(), rank) - position()));
   }
-  const narration::Press press =
+  const narration::StepPress press =
       narration::look_ahead(world(), rank, run_->interpreter().programs());
   // If an external node has not answered, `step` must run so that it reports the problem.
   const bool waits = world().awaited_program() != 0;
   if (press.steps() > 0 || waits) {
     const bool done = execute(text("step {}", std::max<std::size_t>(press.steps(), 1)));
-    if (press.end() == narration::Press::End::Idle) notify(Change::Idled);
+    if (press.end() == narration::StepPress::End::Idle) notify(Change::Idled);
     return done;
   }
   return refuse("No further events are scheduled.");
@@ -55,7 +56,7 @@ bool Controller::step_to(narration::Rank rank) {
 
 bool Controller::back() {
   if (position() == 0) return false;
-  if (detail_ == scene::Detail::Engineer) return execute("back");
+  if (detail_ == scene::StepGranularity::Engineer) return execute("back");
   const std::size_t to = branch_summary_.stop_before(position(), limit_of(detail_));
   return execute(text("back {}", position() - to));
 }
@@ -63,7 +64,7 @@ bool Controller::back() {
 bool Controller::play_tick(std::size_t phases) {
   const std::size_t from = position();
   bool done = false;
-  if (detail_ == scene::Detail::Engineer) {
+  if (detail_ == scene::StepGranularity::Engineer) {
     done = play_phases(phases);
   } else if (timeline().at_tip()) {
     done = step();
@@ -128,7 +129,7 @@ bool Controller::undo() {
     notify(Change::Console);
     return false;
   }
-  const Stand to = undo_stack_.back();
+  const CursorPosition to = undo_stack_.back();
   const std::size_t left = undo_stack_.size() - 1;
   bool done = to.branch == stand().branch || execute("switch " + to.branch);
   if (done && position() != to.position) done = jump(to.position);

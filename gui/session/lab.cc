@@ -56,7 +56,7 @@ std::string LabState::record_name() const {
   return found ? found->record_name() : title;
 }
 
-std::optional<std::size_t> LabProgress::next_part() const {
+std::optional<std::size_t> OpenLabState::next_part() const {
   if (missing.empty()) return at + 1 < done.size() ? std::optional(at + 1) : std::nullopt;
   const auto next = std::ranges::upper_bound(missing, at);
   return next == missing.end() ? std::nullopt : std::optional(*next);
@@ -77,7 +77,7 @@ LabState parse_lab_headings(std::string title, std::string_view markdown) {
   return lab;
 }
 
-std::optional<LabState> find_next_lab(const LabProgress& lab) {
+std::optional<LabState> find_next_lab(const OpenLabState& lab) {
   const std::string parent = platform::folder_of(without_slash(lab.source));
   for (const course::Lab& one : course::labs_in(parent.empty() ? "." : without_slash(parent))) {
     if (one.number <= lab.number) continue;

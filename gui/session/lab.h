@@ -25,11 +25,11 @@ struct TaskState {
   enum class State : std::uint8_t { Free, Open, Done, Undone };
 
   State state = State::Open;
-  Stand done_at = {};        // where the goal last held; the branch is empty if it never did
-  bool is_left = false;      // the student has asked to skip it
-  std::string closing = {};  // the part's closing text, while the goal holds
-  std::size_t worth = 0;     // the points that skipping it costs
-  bool is_kept = false;      // an earlier attempt already earned the points
+  CursorPosition done_at = {};  // where the goal last held; the branch is empty if it never did
+  bool is_left = false;         // the student has asked to skip it
+  std::string closing = {};     // the part's closing text, while the goal holds
+  std::size_t worth = 0;        // the points that skipping it costs
+  bool is_kept = false;         // an earlier attempt already earned the points
 
   bool is_settled() const { return is_left || state == State::Free || state == State::Done; }
   bool may_be_left() const { return is_settled() || is_kept; }
@@ -38,7 +38,7 @@ struct TaskState {
 };
 
 // A lab's state without its display texts, which each front end holds in its own string type.
-struct LabProgress {
+struct OpenLabState {
   int number = 0;      // 0 for a plain script
   std::string source;  // the lab's folder or the script's path; empty if no lab is open
   bool has_points = false;
@@ -74,10 +74,10 @@ struct LabProgress {
   // The points that skipping the current question costs.
   std::size_t question_worth() const { return question && has_points ? question->points : 0; }
 
-  friend bool operator==(const LabProgress&, const LabProgress&) = default;
+  friend bool operator==(const OpenLabState&, const OpenLabState&) = default;
 };
 
-struct LabState : LabProgress {
+struct LabState : OpenLabState {
   std::string title;               // the folder's name or the script's title
   std::string name;                // from the heading of lab.md; empty for a plain script
   std::string text;                // lab.md
@@ -103,7 +103,7 @@ struct LabBookmark {
 // Reads the lab's number, its name and the names of its parts from the headings of lab.md.
 LabState parse_lab_headings(std::string title, std::string_view markdown);
 // Finds the lab with the next number in the same folder.
-std::optional<LabState> find_next_lab(const LabProgress& lab);
+std::optional<LabState> find_next_lab(const OpenLabState& lab);
 // Accepts a folder with lab.md and scenario.crank, a lab's name or number, or a *.crank file.
 Result<LabState> find_lab(const std::string& path);
 

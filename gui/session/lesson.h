@@ -15,7 +15,7 @@
 namespace orrery::gui {
 
 struct Lesson {
-  course::Course course;
+  course::LabProgress course;
   Stepping stepping = Stepping::Script;
   course::LabRecord record = {};
   bool plays_way = false;              // the reference solution is playing
@@ -23,7 +23,7 @@ struct Lesson {
   bool has_operations = false;         // the student has run a command in this part
   bool was_shown = false;              // the student has asked for this part's solution
   std::vector<std::string> told = {};  // this part's narration before the student's turn
-  Stand noted = {};                    // where replaying the record leads
+  CursorPosition noted = {};           // where replaying the record leads
   // The commands of an earlier attempt that is being viewed. They are recorded along with the first new command.
   std::vector<script::Command> earlier = {};
   std::vector<course::PartGrade> graded = {};  // the most recent grade

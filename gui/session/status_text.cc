@@ -34,7 +34,7 @@ const sim::Branch& branch_of(const sim::Timeline& timeline) {
   return timeline.branches()[timeline.branch()];
 }
 
-Stand stand_of(const sim::Timeline& timeline) {
+CursorPosition stand_of(const sim::Timeline& timeline) {
   return {.branch = branch_of(timeline).name, .position = timeline.position()};
 }
 

@@ -14,16 +14,16 @@ namespace orrery::gui {
 
 // -- the cursor
 
-struct Stand {
+struct CursorPosition {
   std::string branch;
   std::size_t position = 0;
 
-  friend bool operator==(const Stand&, const Stand&) = default;
+  friend bool operator==(const CursorPosition&, const CursorPosition&) = default;
 };
 
 // The branch that the cursor is on.
 const sim::Branch& branch_of(const sim::Timeline& timeline);
-Stand stand_of(const sim::Timeline& timeline);
+CursorPosition stand_of(const sim::Timeline& timeline);
 // The world before the step that led to the cursor.
 sim::World world_before(const sim::Timeline& timeline);
 

@@ -12,7 +12,7 @@
 namespace orrery {
 namespace {
 
-using Places = Slots<std::string>;
+using Places = CopyOnWriteArray<std::string>;
 using PlacesModel = std::map<std::size_t, std::string>;
 
 static_assert(std::regular<Places>);
@@ -35,7 +35,7 @@ void expect_places(const Places& slots, const PlacesModel& model) {
   ASSERT_EQ(slots.digest(), afresh.digest());
 }
 
-TEST(Slots, BehaveLikeAMapOfSmallNumbersInManyForks) {
+TEST(CopyOnWriteArray, BehaveLikeAMapOfSmallNumbersInManyForks) {
   for (std::uint64_t seed = 0; seed < 8; ++seed) {
     RandomNumbers random(seed);
     std::vector<std::pair<Places, PlacesModel>> forks(3);
@@ -62,7 +62,7 @@ TEST(Slots, BehaveLikeAMapOfSmallNumbersInManyForks) {
   }
 }
 
-TEST(Slots, PlacesAreToldApartByTheDigest) {
+TEST(CopyOnWriteArray, PlacesAreToldApartByTheDigest) {
   Places first;
   Places second;
   first.put(1, "x");
@@ -71,7 +71,7 @@ TEST(Slots, PlacesAreToldApartByTheDigest) {
   EXPECT_NE(first.digest(), second.digest());
 }
 
-TEST(Slots, ValuesAreToldApartByTheDigest) {
+TEST(CopyOnWriteArray, ValuesAreToldApartByTheDigest) {
   Places first;
   Places second;
   first.put(1, "x");

@@ -26,7 +26,7 @@ namespace {
 
 static_assert(std::regular<Blob> && std::totally_ordered<Blob>);
 static_assert(sizeof(Blob) == sizeof(void*));
-static_assert(std::regular<Shared<std::string>>);
+static_assert(std::regular<CopyOnWrite<std::string>>);
 static_assert(!std::convertible_to<std::uint64_t, Term>);
 static_assert(!std::convertible_to<Term, Index> && !std::convertible_to<Term, std::uint64_t>);
 
@@ -89,7 +89,7 @@ TEST(Blob, ComparesAsBytesDoWithBlobsAndWithViews) {
   EXPECT_GT(BytesView("b"), Blob("a"));
 }
 
-TEST(BytesHead, OrdersAsTheBytesDoAndKnowsWhenItHoldsThemAll) {
+TEST(PackedKeyPrefix, OrdersAsTheBytesDoAndKnowsWhenItHoldsThemAll) {
   std::vector<Bytes> all;
   for (const std::size_t length : {0U, 1U, 2U, 3U, 4U, 5U, 7U, 8U, 9U, 14U, 15U, 16U, 17U, 40U}) {
     for (const char last : {'\0', '\1', 'a', '\x7f', '\x80', '\xff'}) {
@@ -101,14 +101,14 @@ TEST(BytesHead, OrdersAsTheBytesDoAndKnowsWhenItHoldsThemAll) {
   }
 
   for (const Bytes& a : all) {
-    const BytesHead head(a);
+    const PackedKeyPrefix head(a);
     EXPECT_EQ(head.is_whole(), a.size() < 16);
     if (head.is_whole()) {
       EXPECT_EQ(head.whole(), a);
     }
-    EXPECT_LT(head, BytesHead::greatest());
+    EXPECT_LT(head, PackedKeyPrefix::greatest());
     for (const Bytes& b : all) {
-      const auto order = head <=> BytesHead(b);
+      const auto order = head <=> PackedKeyPrefix(b);
       if (order < 0) {
         EXPECT_LT(a, b);
       }
@@ -149,9 +149,9 @@ TEST(OneOf, IsReadThroughAPointerToWhatItHolds) {
   EXPECT_EQ(get_if<std::string>(none), nullptr);
 }
 
-TEST(Shared, AnEditOfACopyLeavesTheOriginalAlone) {
-  Shared<std::string> original("old");
-  Shared<std::string> copy = original;
+TEST(CopyOnWrite, AnEditOfACopyLeavesTheOriginalAlone) {
+  CopyOnWrite<std::string> original("old");
+  CopyOnWrite<std::string> copy = original;
   EXPECT_TRUE(copy.same_box(original));
 
   copy.edit() = "new";
@@ -164,17 +164,17 @@ TEST(Shared, AnEditOfACopyLeavesTheOriginalAlone) {
   EXPECT_EQ(copy, original);
 }
 
-TEST(Shared, AnEditIsInPlaceWhileNobodyShares) {
-  Shared<std::string> only("old");
+TEST(CopyOnWrite, AnEditIsInPlaceWhileNobodyShares) {
+  CopyOnWrite<std::string> only("old");
   const std::string* place = &*only;
   {
-    const Shared<std::string> passing = only;
+    const CopyOnWrite<std::string> passing = only;
   }
   EXPECT_EQ(&only.edit(), place);
 }
 
-TEST(Shared, TheDigestFollowsTheValue) {
-  Shared<std::string> shared("old");
+TEST(CopyOnWrite, TheDigestFollowsTheValue) {
+  CopyOnWrite<std::string> shared("old");
   const Digest before = shared.digest();
   EXPECT_EQ(before, digest_of(std::string("old")));
   shared.edit() = "new";
@@ -192,10 +192,10 @@ struct Counted {
   static inline std::int64_t count = 0;
 };
 
-TEST(Shared, AValueGoesWithTheLastThatHoldsIt) {
+TEST(CopyOnWrite, AValueGoesWithTheLastThatHoldsIt) {
   {
-    Shared<Counted> one;
-    Shared<Counted> other = one;
+    CopyOnWrite<Counted> one;
+    CopyOnWrite<Counted> other = one;
     EXPECT_EQ(Counted::count, 1);
     other.edit();
     EXPECT_EQ(Counted::count, 2);
@@ -203,12 +203,12 @@ TEST(Shared, AValueGoesWithTheLastThatHoldsIt) {
   EXPECT_EQ(Counted::count, 0);
 }
 
-TEST(Shared, KeepsAValueWhenMovedFrom) {
-  Shared<std::string> one("one");
-  Shared<std::string> other = std::move(one);
+TEST(CopyOnWrite, KeepsAValueWhenMovedFrom) {
+  CopyOnWrite<std::string> one("one");
+  CopyOnWrite<std::string> other = std::move(one);
   EXPECT_EQ(*one, "one");  // NOLINT: this is what the test checks
   EXPECT_EQ(*other, "one");
-  Shared<std::string>& alias = other;
+  CopyOnWrite<std::string>& alias = other;
   other = alias;
   EXPECT_EQ(*other, "one");
 }

@@ -92,7 +92,7 @@ TEST_F(Author, ALabCanBeInAnotherLanguage) {
       "# \xc3\x9c"
       "bung 1: Wer f\xc3\xbchrt?\n\n## Teil 1: Der Erste f\xc3\xa4llt aus\n\nEin "
       "Verbund.\n\n## Teil 2: Schreiben\n\nMit `put`.\n"));
-  const auto course = Course::open(lab_.folder);
+  const auto course = LabProgress::open(lab_.folder);
   ASSERT_TRUE(course);
   EXPECT_EQ(course->parts().front().name, "Der Erste f\xc3\xa4llt aus");
   EXPECT_EQ(course->parts().back().told, std::vector<std::string>{"Mit `put`."});
@@ -121,7 +121,7 @@ TEST_F(Author, StudentsWorldsDifferAndTheirTasksDoNot) {
   std::set<std::string> leaders;
   std::set<Digest> worlds;
   for (const std::string student : {"anna", "ben", "carla", "dora", "emil", "fred"}) {
-    auto course = Course::open(lab_.folder, student);
+    auto course = LabProgress::open(lab_.folder, student);
     ASSERT_TRUE(course);
     ASSERT_NE(course->variation(), Variation()) << student;
     EXPECT_EQ(course->variation(), variation_for(lab_.scenario(), student));
@@ -153,8 +153,8 @@ TEST_F(Author, AHandOutTellsNoAnswerAndCanBeDone) {
   for (const auto& [name, bytes] : *files)
     ASSERT_TRUE(platform::write_file("given/" + name, bytes));
   EXPECT_EQ(student_in("given/scenario.crank"), "anna");
-  auto given = Course::open("given", "anna");
-  auto whole = Course::open(lab_.folder, "anna");
+  auto given = LabProgress::open("given", "anna");
+  auto whole = LabProgress::open(lab_.folder, "anna");
   ASSERT_TRUE(given && whole) << given.error().detail;
   for (std::size_t part = 0; part < 2; ++part) {
     ASSERT_TRUE(given->begin(part, [](const LabScene&) {}));

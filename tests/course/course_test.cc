@@ -14,8 +14,8 @@ namespace {
 
 const std::string kHere = ORRERY_SOURCE_DIR;
 
-Course open_course(const std::string& what) {
-  auto course = Course::open(what);
+LabProgress open_course(const std::string& what) {
+  auto course = LabProgress::open(what);
   EXPECT_TRUE(course) << course.error().detail;
   return std::move(*course);
 }
@@ -23,7 +23,7 @@ Course open_course(const std::string& what) {
 // Ignores the scene.
 void unseen(const LabScene& /*scene*/) {}
 
-void type(Course& course, const std::string& line) {
+void type(LabProgress& course, const std::string& line) {
   const auto command = script::parse_command_text("console", line);
   ASSERT_TRUE(command) << command.error().detail;
   const script::Outcome outcome = course.session().execute(*command, line);
@@ -33,7 +33,7 @@ void type(Course& course, const std::string& line) {
 class EachLab : public testing::TestWithParam<std::string> {};
 
 TEST_P(EachLab, HasTasksThatAreToBeDoneAndCanBeDone) {
-  Course course = open_course(kHere + "/labs/" + GetParam());
+  LabProgress course = open_course(kHere + "/labs/" + GetParam());
   for (std::size_t part = 0; part < course.parts().size(); ++part) {
     SCOPED_TRACE("part " + std::to_string(part + 1));
     EXPECT_FALSE(course.parts()[part].name.empty());
@@ -53,8 +53,8 @@ TEST_P(EachLab, HasTasksThatAreToBeDoneAndCanBeDone) {
   }
 }
 
-TEST(Course, APartTellsWhatItsPageSaysOfIt) {
-  const Course course = open_course(kHere + "/labs/01-first-watch");
+TEST(LabProgress, APartTellsWhatItsPageSaysOfIt) {
+  const LabProgress course = open_course(kHere + "/labs/01-first-watch");
   const std::vector<std::string>& told = course.parts()[0].told;
 
   ASSERT_EQ(told.size(), 2U);
@@ -77,8 +77,8 @@ INSTANTIATE_TEST_SUITE_P(Labs, EachLab, testing::ValuesIn(lab_folders()), [](con
   return name;
 });
 
-TEST(Course, APartCanBeginAgainAndNothingDoneIsLost) {
-  Course course = open_course(kHere + "/labs/01-first-watch");
+TEST(LabProgress, APartCanBeginAgainAndNothingDoneIsLost) {
+  LabProgress course = open_course(kHere + "/labs/01-first-watch");
   ASSERT_TRUE(course.begin(2, unseen));
   const Digest beginning = course.session().interpreter().world().digest();
   type(course, "put hello mine");
@@ -94,8 +94,8 @@ TEST(Course, APartCanBeginAgainAndNothingDoneIsLost) {
   EXPECT_EQ(course.session().interpreter().world().digest(), beginning);
 }
 
-TEST(Course, WhatFollowsFromATaskIsToldWithoutWhatThePlayShowsThere) {
-  Course repair = open_course(kHere + "/labs/04-log-repair");
+TEST(LabProgress, WhatFollowsFromATaskIsToldWithoutWhatThePlayShowsThere) {
+  LabProgress repair = open_course(kHere + "/labs/04-log-repair");
   ASSERT_TRUE(repair.begin(0, unseen));
   EXPECT_EQ(repair.closing_words(),
             std::vector<std::string>{
@@ -103,7 +103,7 @@ TEST(Course, WhatFollowsFromATaskIsToldWithoutWhatThePlayShowsThere) {
   ASSERT_TRUE(repair.begin(1, unseen));
   EXPECT_TRUE(repair.closing_words().empty());
 
-  Course first = open_course(kHere + "/labs/01-first-watch");
+  LabProgress first = open_course(kHere + "/labs/01-first-watch");
   ASSERT_TRUE(first.begin(1, unseen));
   EXPECT_EQ(
       first.closing_words(),
@@ -118,7 +118,7 @@ TEST(Course, WhatFollowsFromATaskIsToldWithoutWhatThePlayShowsThere) {
       file,
       "cluster 1\nquietly settle\ntask Write a.\nput a 1\ngoal n1.exists(\"a\")\n"
       "say The store is at revision {n1.rev}.\nsay See for yourself:\nget a\n"));
-  Course own = open_course(file);
+  LabProgress own = open_course(file);
   ASSERT_TRUE(own.begin(0, unseen));
   type(own, "put b 1");
   type(own, "put a 1");
@@ -126,11 +126,11 @@ TEST(Course, WhatFollowsFromATaskIsToldWithoutWhatThePlayShowsThere) {
   ::unlink(file.c_str());
 }
 
-TEST(Course, WhatHeldBeforeTheTaskBeganIsNotDone) {
+TEST(LabProgress, WhatHeldBeforeTheTaskBeganIsNotDone) {
   const std::string file = testing::TempDir() + "orrery-before.crank";
   ASSERT_TRUE(platform::write_file(
       file, "cluster 1\nput a 1\ntask Lose a.\ndel a\ngoal not n1.exists(\"a\")\n"));
-  Course course = open_course(file);
+  LabProgress course = open_course(file);
   ::unlink(file.c_str());
   ASSERT_TRUE(course.begin(0, unseen));
 
@@ -144,11 +144,11 @@ TEST(Course, WhatHeldBeforeTheTaskBeganIsNotDone) {
   EXPECT_TRUE(course.is_reached()) << "a deed of one's own in the past counts";
 }
 
-TEST(Course, AnAnswerStaysWhenThePartBeginsAgain) {
+TEST(LabProgress, AnAnswerStaysWhenThePartBeginsAgain) {
   const std::string file = testing::TempDir() + "orrery-answer.crank";
   ASSERT_TRUE(
       platform::write_file(file, "cluster 1\nask Who leads?\n+ n1\n- nobody\n\ntask Look.\n"));
-  Course course = open_course(file);
+  LabProgress course = open_course(file);
   ::unlink(file.c_str());
   ASSERT_TRUE(course.begin(0, unseen));
 
@@ -161,21 +161,21 @@ TEST(Course, AnAnswerStaysWhenThePartBeginsAgain) {
 }
 
 // Whatever the student has done: the script's own world goes on.
-TEST(Course, ThePartsFollowTheScriptFromWhereverOneBegins) {
-  Course straight = open_course(kHere + "/labs/02-crash-and-cut");
+TEST(LabProgress, ThePartsFollowTheScriptFromWhereverOneBegins) {
+  LabProgress straight = open_course(kHere + "/labs/02-crash-and-cut");
   ASSERT_TRUE(straight.begin(1, unseen));
   const Digest second = straight.session().interpreter().world().digest();
-  Course played = open_course(kHere + "/labs/02-crash-and-cut");
+  LabProgress played = open_course(kHere + "/labs/02-crash-and-cut");
   ASSERT_TRUE(played.begin(0, unseen));
   type(played, "crash n2");
   ASSERT_TRUE(played.begin(1, unseen));
   EXPECT_EQ(played.session().interpreter().world().digest(), second);
 }
 
-TEST(Course, AScriptWithoutTasksIsTheStudentsFromItsFirstWorldOn) {
+TEST(LabProgress, AScriptWithoutTasksIsTheStudentsFromItsFirstWorldOn) {
   const std::string file = testing::TempDir() + "orrery-course.crank";
   ASSERT_TRUE(platform::write_file(file, "cluster 5\nput a 1\n\n# Part 2\nput a 2\n"));
-  Course course = open_course(file);
+  LabProgress course = open_course(file);
   ASSERT_EQ(course.parts().size(), 2U);
   ASSERT_TRUE(course.begin(0, unseen));
   EXPECT_EQ(course.session().interpreter().world().steps(), 0U);

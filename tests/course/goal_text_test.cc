@@ -36,7 +36,7 @@ TEST(GoalText, SayWhatPeopleWouldSay) {
 TEST(GoalText, AreSentencesForAllThatTheLabsAskFor) {
   std::size_t seen = 0;
   for (const Lab& lab : labs_in(ORRERY_SOURCE_DIR "/labs")) {
-    const auto course = Course::open(lab.folder);
+    const auto course = LabProgress::open(lab.folder);
     ASSERT_TRUE(course) << lab.name;
     for (const Part& part : course->parts()) {
       for (const script::Expression& goal : part.goals) {

@@ -19,7 +19,7 @@ Grade graded(std::string_view record) {
   const std::string file =
       testing::TempDir() + "orrery-grade-" + std::to_string(::getpid()) + ".crank";
   EXPECT_TRUE(platform::write_file(file, record));
-  auto course = Course::open(std::string(ORRERY_SOURCE_DIR) + "/labs/01-first-watch");
+  auto course = LabProgress::open(std::string(ORRERY_SOURCE_DIR) + "/labs/01-first-watch");
   const auto read = LabRecord::open(file);
   EXPECT_TRUE(course && read);
   ::unlink(file.c_str());
@@ -81,7 +81,7 @@ TEST(Grade, WhatWasNotDoneIsWorthNothing) {
 
 TEST(Grade, WhoOnlyWaitsHasNothingInAnyLab) {
   for (const Lab& lab : labs_in(ORRERY_SOURCE_DIR "/labs")) {
-    auto course = Course::open(lab.folder);
+    auto course = LabProgress::open(lab.folder);
     ASSERT_TRUE(course) << lab.name;
     LabRecord waiting;
     for (std::size_t part = 0; part < course->parts().size(); ++part) {

@@ -19,16 +19,16 @@ namespace {
 
 const std::string kRoot = ORRERY_SOURCE_DIR;
 
-Play open(const std::string& file) {
-  auto play = Play::open(file);
+ScriptPlayer open(const std::string& file) {
+  auto play = ScriptPlayer::open(file);
   EXPECT_TRUE(play) << play.error().detail;
   return std::move(*play);
 }
 
-Play play_text(std::string_view text) {
+ScriptPlayer play_text(std::string_view text) {
   auto script = script::read_script("t.crank", text);
   EXPECT_TRUE(script) << script.error().detail;
-  Play play(std::move(*script));
+  ScriptPlayer play(std::move(*script));
   play.session().grant(Capabilities::of_user());
   return play;
 }
@@ -40,7 +40,7 @@ struct Told {
   std::optional<Error> error;
 };
 
-Told tell(Play& play) {
+Told tell(ScriptPlayer& play) {
   Told told;
   while (!play.done()) {
     const LabScene scene = play.next();
@@ -53,7 +53,7 @@ Told tell(Play& play) {
 }
 
 TEST(Narration, OnATerminalHelpAndWhyBreakBetweenWords) {
-  Play play = play_text("cluster 1\nsettle\nhelp\nwhy\n");
+  ScriptPlayer play = play_text("cluster 1\nsettle\nhelp\nwhy\n");
   std::size_t broken = 0;
   while (!play.done()) {
     const LabScene scene = play.next();
@@ -99,7 +99,7 @@ TEST(Labs, EachPlaysToItsEnd) {
   ASSERT_EQ(::chdir(kRoot.c_str()), 0);
   ASSERT_FALSE(all_labs().empty());
   for (const Lab& lab : all_labs()) {
-    Play play = open(lab.scenario());
+    ScriptPlayer play = open(lab.scenario());
     const Told told = tell(play);
     EXPECT_FALSE(told.error) << told.error->detail;
     EXPECT_GT(play.held(), 0U) << lab.folder;
@@ -107,7 +107,7 @@ TEST(Labs, EachPlaysToItsEnd) {
 }
 
 TEST(FirstWatch, PrintsTheTwoEventsAndThenTheLiveOne) {
-  Play play = open(kRoot + "/labs/01-first-watch/scenario.crank");
+  ScriptPlayer play = open(kRoot + "/labs/01-first-watch/scenario.crank");
 
   const Told told = tell(play);
 
@@ -121,7 +121,7 @@ TEST(FirstWatch, PrintsTheTwoEventsAndThenTheLiveOne) {
 
 TEST(FirstWatch, SavedTwiceIsTheSameFileAndReplays) {
   const auto saved = [] {
-    Play play = open(kRoot + "/labs/01-first-watch/scenario.crank");
+    ScriptPlayer play = open(kRoot + "/labs/01-first-watch/scenario.crank");
     tell(play);
     return script::to_text(script::record(play.session().interpreter().timeline()));
   };
@@ -134,8 +134,8 @@ TEST(FirstWatch, SavedTwiceIsTheSameFileAndReplays) {
   EXPECT_TRUE(again) << again.error().detail;
 }
 
-TEST(Play, EndsAtTheFirstErrorWithItsPlace) {
-  Play play = play_text("cluster 3\nuntil leader != none\nexpect rev(n1) == 9\nput a b\n");
+TEST(ScriptPlayer, EndsAtTheFirstErrorWithItsPlace) {
+  ScriptPlayer play = play_text("cluster 3\nuntil leader != none\nexpect rev(n1) == 9\nput a b\n");
 
   const Told told = tell(play);
 
@@ -144,23 +144,23 @@ TEST(Play, EndsAtTheFirstErrorWithItsPlace) {
   EXPECT_EQ(told.output, "");
 }
 
-TEST(Play, ComparesTheOutputOfABlock) {
-  Play good = play_text("cluster 3\nput a b\nget a\n----\nOK\na\nb\n");
+TEST(ScriptPlayer, ComparesTheOutputOfABlock) {
+  ScriptPlayer good = play_text("cluster 3\nput a b\nget a\n----\nOK\na\nb\n");
   EXPECT_FALSE(tell(good).error);
 
-  Play bad = play_text("cluster 3\nput a b\nget a\n----\nOK\na\nc\n");
+  ScriptPlayer bad = play_text("cluster 3\nput a b\nget a\n----\nOK\na\nc\n");
   const Told told = tell(bad);
   ASSERT_TRUE(told.error);
   EXPECT_EQ(told.error->detail, "t.crank:7:1: expected \"c\", found \"b\"");
 }
 
-TEST(Play, EachBlockExpectsItsOwnOutput) {
-  Play play = play_text("cluster 3\nput a b\n----\nOK\n\nget a\n----\na\nb\n");
+TEST(ScriptPlayer, EachBlockExpectsItsOwnOutput) {
+  ScriptPlayer play = play_text("cluster 3\nput a b\n----\nOK\n\nget a\n----\na\nb\n");
   EXPECT_FALSE(tell(play).error);
   EXPECT_EQ(play.held(), 2U);
 }
 
-TEST(Play, RewriteTakesOverWhatIsPrintedUnlessACommandFails) {
+TEST(ScriptPlayer, RewriteTakesOverWhatIsPrintedUnlessACommandFails) {
   const auto rewritten = [](std::string_view text) {
     return rewrite(*script::read_script("t.crank", text));
   };
@@ -173,9 +173,9 @@ TEST(Play, RewriteTakesOverWhatIsPrintedUnlessACommandFails) {
   EXPECT_TRUE(bad.error().detail.starts_with("t.crank:2:1: ")) << bad.error().detail;
 }
 
-TEST(Play, SavesAndLoadsFiles) {
+TEST(ScriptPlayer, SavesAndLoadsFiles) {
   const std::string file = testing::TempDir() + "orrery-lab-test.orrery";
-  Play play =
+  ScriptPlayer play =
       play_text(text("cluster 3 --seed 4\nput a b\nsettle\nsave {0}\ncluster 1\nload {0}\n"
                      "expect count(members) == 3 and all m: m.value(\"a\") == \"b\"\n",
                      file));
@@ -184,15 +184,15 @@ TEST(Play, SavesAndLoadsFiles) {
 
   EXPECT_FALSE(told.error) << told.error->detail;
   ASSERT_EQ(::unlink(file.c_str()), 0);
-  Play missing = play_text("load " + file);
+  ScriptPlayer missing = play_text("load " + file);
   const Told none = tell(missing);
   ASSERT_TRUE(none.error);
   EXPECT_EQ(none.error->detail.find("t.crank:1:1: " + file + ": cannot read"), 0U);
 }
 
 TEST(Narration, WrapsWhatIsSaidAndKeepsWhatIsPrinted) {
-  Play play = play_text("cluster 3\nsay " + std::string(30, 'a') + " " + std::string(30, 'b') +
-                        " " + std::string(30, 'c') + "\nput a b\n");
+  ScriptPlayer play = play_text("cluster 3\nsay " + std::string(30, 'a') + " " +
+                                std::string(30, 'b') + " " + std::string(30, 'c') + "\nput a b\n");
 
   const Told told = tell(play);
 
@@ -206,7 +206,7 @@ TEST(Narration, ErrorsAreRedAndNotesStandBack) {
   outcome.add(script::Piece::Kind::Note, "n1 leads\nn2 follows\n");
   outcome.add(script::Piece::Kind::Error, "Error: no\n");
 
-  EXPECT_EQ(narrate(outcome, Style()), "    n1 leads\n    n2 follows\nError: no\n");
+  EXPECT_EQ(narrate(outcome, OutputFormat()), "    n1 leads\n    n2 follows\nError: no\n");
   EXPECT_TRUE(narrate(outcome, {.colour = true}).ends_with("\x1b[31mError: no\x1b[0m\n"));
 }
 
@@ -218,9 +218,9 @@ TEST(Narration, ALandmarkHasItsReasonTheFirstTwoTimes) {
                        .why = "Two of three voted for it.",
                        .label = {},
                        .about = {}};
-  narration::Reasons reasons;
+  narration::ShownGlosses reasons;
 
-  EXPECT_EQ(narrate({told, told, told}, reasons, Style()),
+  EXPECT_EQ(narrate({told, told, told}, reasons, OutputFormat()),
             "    n1 leads.\n      Two of three voted for it.\n"
             "    n1 leads.\n      Two of three voted for it.\n"
             "    n1 leads.\n");
@@ -229,7 +229,7 @@ TEST(Narration, ALandmarkHasItsReasonTheFirstTwoTimes) {
 TEST(Narration, QuestionsShowTheirAnswer) {
   const script::Ask ask{
       .question = "Which?", .choices = {"this", "that"}, .right = 2, .explanation = "Because."};
-  const Style plain;
+  const OutputFormat plain;
 
   EXPECT_NE(question_text(ask, plain).find("2) that"), std::string::npos);
   EXPECT_NE(answer_text(ask, std::nullopt, plain).find("The answer is 2) that"), std::string::npos);

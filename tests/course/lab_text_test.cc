@@ -23,7 +23,7 @@ constexpr int kMostPresses = 15;
 // offers that command, and otherwise presses Step.
 class SteppingStudent {
  public:
-  explicit SteppingStudent(Course& course) : course_(course), task_(run().task_words()) {}
+  explicit SteppingStudent(LabProgress& course) : course_(course), task_(run().task_words()) {}
 
   void follow(const script::Command& command) {
     std::string line = script::to_text(command.body);
@@ -32,7 +32,7 @@ class SteppingStudent {
     if (verb == "until") return wait_for(line);
     if (is_one_of(verb, {"goal", "expect", "reveal"})) return;
     if (!is_one_of(verb, {"settle", "run"}) || offers_to_run()) return type(line);
-    Course ahead = course_;
+    LabProgress ahead = course_;
     ahead.session().execute(command, line);
     const std::size_t end = ahead.session().interpreter().timeline().position();
     while (!course_.is_reached() && run().timeline().position() < end && press()) continue;
@@ -70,7 +70,7 @@ class SteppingStudent {
     while (!course_.holds(condition) && press()) continue;
   }
 
-  Course& course_;
+  LabProgress& course_;
   std::string task_;
   int presses_ = 0;
 };
@@ -80,7 +80,7 @@ class LabText : public testing::TestWithParam<int> {
   const Lab lab_ = *find_lab(std::to_string(GetParam()), labs_in(ORRERY_SOURCE_DIR "/labs"));
 };
 
-void expect_focus_exists(Course& course) {
+void expect_focus_exists(LabProgress& course) {
   const auto& focus = course.parts()[course.part()].focus;
   ASSERT_TRUE(focus) << "expected a `focus` line";
   std::string exists = "true";
@@ -92,8 +92,8 @@ void expect_focus_exists(Course& course) {
 }
 
 TEST_P(LabText, EveryPartHasAFocusAndNeedsFewPressesOfStep) {
-  Course course = *Course::open(lab_.folder);
-  const Play play = *Play::open(lab_.scenario());
+  LabProgress course = *LabProgress::open(lab_.folder);
+  const ScriptPlayer play = *ScriptPlayer::open(lab_.scenario());
   const auto commands = commands_of(play.script());
   for (std::size_t i = 0; i < course.parts().size(); ++i) {
     SCOPED_TRACE(text("{} part {}", lab_.name, i + 1));
@@ -135,9 +135,11 @@ TEST(LabReview, JoinsWrappedLinesAndDropsMarkup) {
 }
 
 TEST(LabFocus, IsReadFromTheScript) {
-  const Course course = *Course::open(ORRERY_SOURCE_DIR "/labs/05-commit-rule");
-  EXPECT_EQ(course.parts()[1].focus, (Focus{.view = "raft-logs", .member = 1, .entry = 7}));
-  EXPECT_EQ(Course::open(ORRERY_SOURCE_DIR "/labs/03-voting")->parts()[0].focus, Focus());
+  const LabProgress course = *LabProgress::open(ORRERY_SOURCE_DIR "/labs/05-commit-rule");
+  EXPECT_EQ(course.parts()[1].focus,
+            (LabInitialView{.view = "raft-logs", .member = 1, .entry = 7}));
+  EXPECT_EQ(LabProgress::open(ORRERY_SOURCE_DIR "/labs/03-voting")->parts()[0].focus,
+            LabInitialView());
 }
 
 TEST(LabFocus, RejectsWhatNoViewCouldShow) {

@@ -43,25 +43,26 @@ constexpr std::array kRulePool{
 };
 
 // Returns all that the line prints, including its error.
-std::string printed_by(Course& course, const std::string& line) {
+std::string printed_by(LabProgress& course, const std::string& line) {
   const auto command = script::parse_command_text("", line);
   if (!command) ADD_FAILURE() << command.error().detail;
   const script::Outcome outcome = course.session().execute(command.value(), line);
-  return narrate(outcome, Style()) + (outcome.error ? outcome.error->detail : "");
+  return narrate(outcome, OutputFormat()) + (outcome.error ? outcome.error->detail : "");
 }
 
-std::vector<std::string> solution_lines(const Course& course, std::size_t part) {
-  const Play play = Play::open(course.file(), course.variation()).value();
+std::vector<std::string> solution_lines(const LabProgress& course, std::size_t part) {
+  const ScriptPlayer play = ScriptPlayer::open(course.file(), course.variation()).value();
   const auto commands = commands_of(play.script());
   std::vector<std::string> out;
   for (std::size_t at = course.parts()[part].turn; at < course.parts()[part].end; ++at) {
-    if (!is_command(commands[at]->body, {"goal"})) out.push_back(script::to_text(commands[at]->body));
+    if (!is_command(commands[at]->body, {"goal"}))
+      out.push_back(script::to_text(commands[at]->body));
   }
   return out;
 }
 
 // Returns the reference solution of every part, with the right answer or the given choice in the last one.
-LabRecord solved_with(Course course, std::size_t named_choice) {
+LabRecord solved_with(LabProgress course, std::size_t named_choice) {
   LabRecord record;
   for (std::size_t part = 0; part < course.parts().size(); ++part) {
     record.begin(part, course.worlds());
@@ -77,7 +78,7 @@ LabRecord solved_with(Course course, std::size_t named_choice) {
 
 class MissingRule : public testing::TestWithParam<PoolRule> {
  protected:
-  Course course_ = Course::open(kMissingRuleLab, GetParam().student).value();
+  LabProgress course_ = LabProgress::open(kMissingRuleLab, GetParam().student).value();
 };
 
 TEST_P(MissingRule, OnlyTheRightNameEarnsAllPoints) {
@@ -101,7 +102,7 @@ TEST_P(MissingRule, OnlyTheRightNameEarnsAllPoints) {
 TEST_P(MissingRule, NoDisplayNamesTheRule) {
   std::string seen;
   ASSERT_TRUE(course_.begin(kHiddenPart, [&](const LabScene& scene) {
-    seen += narrate(scene, Style());
+    seen += narrate(scene, OutputFormat());
     if (!is_command(scene.command.body, {"vary"})) seen += script::with_rules_hidden(scene.line);
   }));
   EXPECT_THAT(printed_by(course_, "show violations"), HasSubstr("no invariant is violated"));
@@ -123,7 +124,7 @@ INSTANTIATE_TEST_SUITE_P(Pool, MissingRule, testing::ValuesIn(kRulePool),
 TEST(HiddenRule, WhyShowsAnIgnoredConditionOnlyIfTheRuleIsVisible) {
   for (const std::string rule : {"skip_applied_entries", "commit_quorum"}) {
     for (const bool is_hidden : {true, false}) {
-      Course course = Course::open(kMissingRuleLab).value();
+      LabProgress course = LabProgress::open(kMissingRuleLab).value();
       ASSERT_TRUE(course.begin(0, [](const LabScene&) {}));
       printed_by(course, is_hidden ? "cluster 1 --without " + rule : "cluster 1");
       if (!is_hidden) printed_by(course, text("rule {} off", rule));

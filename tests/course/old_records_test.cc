@@ -27,7 +27,7 @@ std::string old_file(const std::string& name) {
 std::string points_today(const Lab& lab, const std::string& name, const std::string& bytes) {
   const auto record = LabRecord::read(name + ".json", bytes, lab.name);
   if (!record) return record.error().detail;
-  auto course = Course::open(lab.folder, record->worlds());
+  auto course = LabProgress::open(lab.folder, record->worlds());
   const auto graded = course ? grade(std::move(*course), *record) : fail(course.error());
   if (!graded) return graded.error().detail;
   std::string out = name + " " + lab.name;

@@ -49,7 +49,7 @@ TEST(Questions, EachIsAnsweredAndMarksTheMomentThatMatters) {
   std::filesystem::create_directories(folder);
   std::filesystem::current_path(folder);  // some write a member's disk
   for (const Question& one : all) {
-    auto play = Play::open(one.file);
+    auto play = ScriptPlayer::open(one.file);
     ASSERT_TRUE(play) << play.error().detail;
     while (!play->done()) {
       const LabScene scene = play->next();

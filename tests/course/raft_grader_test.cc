@@ -24,7 +24,7 @@ using testing::ElementsAre;
 using testing::HasSubstr;
 
 // n1 sends the numbers 1 to 3 to n2 when it starts.
-sim::Programs counting_program() {
+sim::ExternalNodeInterface counting_program() {
   const auto answer = [](void*, const sim::World& world, std::uint32_t member) {
     const bool sends = member == 1 && world.member(1).program()->answers.empty();
     return Result<sim::Reply>(
@@ -60,7 +60,8 @@ TEST(RaftGrader, LaterMessagesOvertakeADelayedOneAndTheSavedRunReplays) {
   s.run(100 * kMillisecond);
   EXPECT_THAT(numbers_received(s.world()), ElementsAre('2', '3', '2', '1'));
 
-  const auto saved = script::read_run("run", script::to_text(script::record(s.cluster().timeline())));
+  const auto saved =
+      script::read_run("run", script::to_text(script::record(s.cluster().timeline())));
   ASSERT_TRUE(saved);
   const auto replayed = script::replay("run", *saved);
   ASSERT_TRUE(replayed) << replayed.error().detail;

@@ -50,14 +50,14 @@ class Records : public testing::Test {
 };
 
 Grade graded(const LabRecord& record) {
-  auto course = Course::open(kFirst, record.student());
+  auto course = LabProgress::open(kFirst, record.student());
   EXPECT_TRUE(course);
   const auto grade = course::grade(std::move(*course), record);
   EXPECT_TRUE(grade) << grade.error().detail;
   return *grade;
 }
 
-std::vector<script::Ask> questions_of(Course& course, std::size_t part) {
+std::vector<script::Ask> questions_of(LabProgress& course, std::size_t part) {
   std::vector<script::Ask> out;
   EXPECT_TRUE(course.begin(part, [&](const LabScene& scene) {
     const auto* ask = get_if<script::Ask>(&scene.outcome.demand);
@@ -68,8 +68,8 @@ std::vector<script::Ask> questions_of(Course& course, std::size_t part) {
 
 // Returns the numbers that a student with this copy of the lab types for the right answers, or for wrong ones.
 std::vector<std::string> answers_to(const Lab& hand_out, const std::string& worlds, bool is_right) {
-  auto shown = Course::open(hand_out.folder);
-  auto whole = Course::open(kFirst, worlds);
+  auto shown = LabProgress::open(hand_out.folder);
+  auto whole = LabProgress::open(kFirst, worlds);
   EXPECT_TRUE(shown && whole);
   std::vector<std::string> out;
   for (std::size_t part = 0; part < whole->parts().size(); ++part) {
@@ -99,7 +99,7 @@ TEST_F(Records, AnAnswerToAHandOutCountsByItsWords) {
     const Lab hand_out = handed_out_to(worlds, "mine" + worlds);
     for (const bool is_right : {true, false}) {
       const std::vector<std::string> answers = answers_to(hand_out, worlds, is_right);
-      auto course = Course::open(hand_out.folder);
+      auto course = LabProgress::open(hand_out.folder);
       ASSERT_TRUE(course && answers.size() == 4);
       EXPECT_EQ(course->worlds(), worlds);
       LabRecord mine;

@@ -25,9 +25,9 @@ class Revealed : public testing::Test {
  protected:
   ~Revealed() override { ::unlink(file_.c_str()); }
 
-  Course course(const std::string& script) {
+  LabProgress course(const std::string& script) {
     EXPECT_TRUE(platform::write_file(file_, script));
-    auto out = Course::open(file_);
+    auto out = LabProgress::open(file_);
     EXPECT_TRUE(out) << out.error().detail;
     return std::move(*out);
   }
@@ -35,7 +35,7 @@ class Revealed : public testing::Test {
   // What the first part asks, in order.
   std::vector<script::Ask> asked(const std::string& script) {
     std::vector<script::Ask> out;
-    Course lab = course(script);
+    LabProgress lab = course(script);
     const auto begun = lab.begin(0, [&](const LabScene& scene) {
       const auto* ask = get_if<script::Ask>(&scene.outcome.demand);
       if (ask != nullptr) out.push_back(*ask);
@@ -100,7 +100,7 @@ TEST_F(Revealed, ATypedAnswerIsWhatTheExpressionComesTo) {
 }
 
 TEST_F(Revealed, TwoRightChoicesAreAMistakeOfTheLab) {
-  Course lab = course(world() + "ask What?\n* this | true\n* that | true\n\nreveal\n");
+  LabProgress lab = course(world() + "ask What?\n* this | true\n* that | true\n\nreveal\n");
   const auto begun = lab.begin(0, [](const LabScene&) {});
   ASSERT_FALSE(begun);
   EXPECT_NE(begun.error().detail.find("must have exactly one correct choice"), std::string::npos);

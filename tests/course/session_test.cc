@@ -33,7 +33,7 @@ class BesideTheScript : public testing::Test {
 
   // The error that ended the play; empty = none.
   std::string play(const std::string& name) {
-    auto play = Play::open((folder_ / name).string());
+    auto play = ScriptPlayer::open((folder_ / name).string());
     if (!play) return play.error().detail;
     play->session().grant(Capabilities::of_user());
     std::optional<Error> error;

@@ -10,8 +10,8 @@ namespace {
 
 const std::string kScript = std::string(ORRERY_SOURCE_DIR) + "/tests/golden/storage/sweep.crank";
 
-Play played() {
-  auto play = Play::open(kScript);
+ScriptPlayer played() {
+  auto play = ScriptPlayer::open(kScript);
   EXPECT_TRUE(play) << play.error().detail;
   while (!play->done()) {
     const LabScene scene = play->next();
@@ -21,7 +21,7 @@ Play played() {
 }
 
 TEST(Sweep, OneMembersRunSurvivesACrashAfterEveryStep) {
-  const Play play = played();
+  const ScriptPlayer play = played();
 
   const auto report = sweep(play.session().interpreter().timeline(), {});
 
@@ -35,7 +35,7 @@ TEST(Sweep, OneMembersRunSurvivesACrashAfterEveryStep) {
 }
 
 TEST(Sweep, TornSurvivorsAreTriedWhereMoreThanOneSectorIsUnsynced) {
-  const Play play = played();
+  const ScriptPlayer play = played();
   const sim::Timeline& timeline = play.session().interpreter().timeline();
   sim::World world(timeline.config());
   std::size_t torn = 0;

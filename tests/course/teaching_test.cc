@@ -39,7 +39,7 @@ TEST_P(TeachersPage, HasAKeyThatReachesEveryGoal) {
   ::unlink(file.c_str());
   const auto lab = find_lab(GetParam(), labs_in(kSources + "/labs"));
   ASSERT_TRUE(lab) << lab.error().detail;
-  auto course = Course::open(lab->folder);
+  auto course = LabProgress::open(lab->folder);
   ASSERT_TRUE(course && record) << GetParam();
   const auto grade = course::grade(std::move(*course), *record);
   ASSERT_TRUE(grade) << grade.error().detail;

@@ -17,7 +17,7 @@ struct Echo {
   int copies = 0;
   std::size_t padding = 0;
 
-  sim::Programs programs() {
+  sim::ExternalNodeInterface programs() {
     const auto answer = [](void* self, const sim::World&, std::uint32_t member) {
       const Echo& echo = *static_cast<Echo*>(self);
       std::vector<std::string> effects(

@@ -40,7 +40,7 @@ void go_to_fresh_folder() {
 
 TEST_P(Golden, PrintsWhatStandsInTheFile) {
   go_to_fresh_folder();
-  auto play = Play::open(kFolder + "/" + GetParam());
+  auto play = ScriptPlayer::open(kFolder + "/" + GetParam());
   ASSERT_TRUE(play) << play.error().detail;
   play->session().grant(Capabilities::of_user());
   play->session().set_strict(true);

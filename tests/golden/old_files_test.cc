@@ -66,7 +66,7 @@ LabRecord timed_out_record(const std::string& bytes) {
 }
 
 Grade grade_timed_out(const LabRecord& record) {
-  return grade(Course::open("timed-out").value(), record).value();
+  return grade(LabProgress::open("timed-out").value(), record).value();
 }
 
 TEST(OldRecords, LeadToTheSameWorldsAndKeepTheirPoints) {

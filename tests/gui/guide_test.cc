@@ -552,7 +552,7 @@ TEST(Branches, StandSideBySideFromWhereTheyPart) {
   hands.session().execute(u"crash n1"_s);
   hands.session().execute(u"jump "_s + q(fork));
   hands.session().execute(u"crash n2"_s);
-  const Fork found = fork_between(hands.session().timeline(), "main");
+  const BranchComparison found = fork_between(hands.session().timeline(), "main");
   EXPECT_EQ(found.shared, fork);
   ASSERT_FALSE(found.own.empty() || found.other.empty());
   EXPECT_TRUE(found.own.front().words.starts_with("n2 crashes"));

@@ -73,7 +73,7 @@ class LabPoints : public ::testing::Test {
   }
 
   course::Grade grade_by_terminal() {
-    auto course = course::Course::open(lab_.folder().toStdString());
+    auto course = course::LabProgress::open(lab_.folder().toStdString());
     std::string told;
     auto record = course::LabRecord::open_usual("small", told);
     EXPECT_TRUE(course && record);

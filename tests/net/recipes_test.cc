@@ -70,7 +70,7 @@ class RecipeCallers {
   }
 
   testing::Callers callers;
-  Recipes recipes;
+  LockElectionServices recipes;
   std::vector<RpcResponse> responses;
 
  private:
@@ -85,7 +85,7 @@ ExtraRequest named(std::string_view name, LeaseId lease = LeaseId(0), std::strin
   return out;
 }
 
-TEST(Recipes, TheSecondWaitsForTheFirstToUnlock) {
+TEST(LockElectionServices, TheSecondWaitsForTheFirstToUnlock) {
   RecipeCallers service;
   const Ticket first = service.call(ExtraMethod::Lock, named("m", service.lease(0xa1)));
   const Ticket second = service.call(ExtraMethod::Lock, named("m", service.lease(0xb2)));
@@ -100,7 +100,7 @@ TEST(Recipes, TheSecondWaitsForTheFirstToUnlock) {
   EXPECT_EQ(service.recipes.size(), 0U);
 }
 
-TEST(Recipes, AnUnknownLeaseIsRefused) {
+TEST(LockElectionServices, AnUnknownLeaseIsRefused) {
   RecipeCallers service;
   const Ticket lock = service.call(ExtraMethod::Lock, named("m", LeaseId(99)));
 
@@ -109,7 +109,7 @@ TEST(Recipes, AnUnknownLeaseIsRefused) {
             (Error{Errc::Unmapped, "etcdserver: requested lease not found"}));
 }
 
-TEST(Recipes, WithoutALeaseOneIsGranted) {
+TEST(LockElectionServices, WithoutALeaseOneIsGranted) {
   RecipeCallers service;
   const Ticket lock = service.call(ExtraMethod::Lock, named("m"));
 
@@ -118,7 +118,7 @@ TEST(Recipes, WithoutALeaseOneIsGranted) {
   EXPECT_EQ(service.callers.world().member(1).running().lessor.leases().size(), 1U);
 }
 
-TEST(Recipes, WhoWaitsNoLongerLeavesNoKeyBehind) {
+TEST(LockElectionServices, WhoWaitsNoLongerLeavesNoKeyBehind) {
   RecipeCallers service;
   service.call(ExtraMethod::Lock, named("m", service.lease(1)));
   const Ticket second = service.call(ExtraMethod::Lock, named("m", service.lease(2)));
@@ -131,7 +131,7 @@ TEST(Recipes, WhoWaitsNoLongerLeavesNoKeyBehind) {
   EXPECT_TRUE(run.streams.empty());
 }
 
-TEST(Recipes, AnElectionIsWonProclaimedObservedAndResigned) {
+TEST(LockElectionServices, AnElectionIsWonProclaimedObservedAndResigned) {
   RecipeCallers service;
   const Ticket observer = service.call(ExtraMethod::Observe, named("e"));
   EXPECT_TRUE(service.said_to(observer).empty());
@@ -160,7 +160,7 @@ TEST(Recipes, AnElectionIsWonProclaimedObservedAndResigned) {
   EXPECT_EQ(service.said_to(late)[0].error->detail, "election: not leader");
 }
 
-TEST(Recipes, NobodyLeadsWhereNobodyStands) {
+TEST(LockElectionServices, NobodyLeadsWhereNobodyStands) {
   RecipeCallers service;
   const Ticket leader = service.call(ExtraMethod::Leader, named("e"));
   const Ticket resign = service.call(ExtraMethod::Resign, named("e"));

@@ -56,8 +56,8 @@ class FoundFolder {
 TEST(ReadDir, CopiesHoldWhatTheFilesHold) {
   const FoundFolder folder;
 
-  const auto in_memory = read_dir(folder.path(), Kept::InMemory);
-  const auto in_copies = read_dir(folder.path(), Kept::InCopies);
+  const auto in_memory = read_dir(folder.path(), DataDirStorage::InMemory);
+  const auto in_copies = read_dir(folder.path(), DataDirStorage::InCopies);
 
   ASSERT_TRUE(in_memory && in_copies);
   EXPECT_EQ(*in_copies, *in_memory);
@@ -70,7 +70,7 @@ TEST(ReadDir, CopiesHoldWhatTheFilesHold) {
 
 TEST(ReadDir, WhatBefallsTheFilesLaterChangesNothing) {
   const FoundFolder folder;
-  const auto disk = read_dir(folder.path(), Kept::InCopies);
+  const auto disk = read_dir(folder.path(), DataDirStorage::InCopies);
   ASSERT_TRUE(disk);
 
   folder.write(kDb, 4'096, Bytes(100'000, 'z'));
@@ -87,7 +87,7 @@ TEST(ReadDir, WithoutRoomForCopiesFilesAreKeptInMemory) {
   const std::string old = before == nullptr ? "" : before;
   ::setenv("TMPDIR", (folder.path() + "/no/such/folder").c_str(), 1);
 
-  const auto disk = read_dir(folder.path(), Kept::InCopies);
+  const auto disk = read_dir(folder.path(), DataDirStorage::InCopies);
 
   before == nullptr ? ::unsetenv("TMPDIR") : ::setenv("TMPDIR", old.c_str(), 1);
   ASSERT_TRUE(disk);

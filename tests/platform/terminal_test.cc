@@ -111,9 +111,9 @@ TEST(Terminal, AHiddenLineIsNotShown) {
   EXPECT_EQ(out, "Password> \r\n[6 1 1]");
 }
 
-TEST(Console, TabCompletesFromTheCallersWords) {
+TEST(LineEditor, TabCompletesFromTheCallersWords) {
   const std::string out = on_terminal("st\tx\r", [] {
-    Console console("", [](const std::string& line) {
+    LineEditor console("", [](const std::string& line) {
       return Candidates{
           .begin = 0,
           .words = line == "st" ? std::vector<std::string>{"step"} : std::vector<std::string>{},
@@ -126,18 +126,18 @@ TEST(Console, TabCompletesFromTheCallersWords) {
   EXPECT_NE(out.find("[step x]"), std::string::npos) << out;
 }
 
-TEST(Console, ControlDIsTheEnd) {
+TEST(LineEditor, ControlDIsTheEnd) {
   const std::string out = on_terminal("\x04", [] {
-    Console console("", {});
+    LineEditor console("", {});
     std::printf("[%s]", console.read_line("> ") ? "line" : "end");
   });
 
   EXPECT_NE(out.find("[end]"), std::string::npos) << out;
 }
 
-TEST(Console, ACandidateMayBeginInsideWhatTheEditorTakesForAWord) {
+TEST(LineEditor, ACandidateMayBeginInsideWhatTheEditorTakesForAWord) {
   const std::string out = on_terminal("expect n1.appl\t\r", [] {
-    Console console("", [](const std::string&) {
+    LineEditor console("", [](const std::string&) {
       return Candidates{.begin = 10, .words = {"applied"}, .hint = {}};
     });
     const auto line = console.read_line("> ");
@@ -147,10 +147,10 @@ TEST(Console, ACandidateMayBeginInsideWhatTheEditorTakesForAWord) {
   EXPECT_NE(out.find("[expect n1.applied "), std::string::npos) << out;
 }
 
-TEST(Console, HistoryComesBackInTheNextSession) {
+TEST(LineEditor, HistoryComesBackInTheNextSession) {
   const std::string path = testing::TempDir() + "orrery-history-" + std::to_string(::getpid());
   const auto session = [&] {
-    Console console(path, {});
+    LineEditor console(path, {});
     const auto line = console.read_line("> ");
     std::printf("[%s]", line ? line->c_str() : "end");
   };
@@ -162,7 +162,7 @@ TEST(Console, HistoryComesBackInTheNextSession) {
   std::remove(path.c_str());
 }
 
-TEST(Console, APipeIsReadLineByLine) {
+TEST(LineEditor, APipeIsReadLineByLine) {
   std::array<int, 2> pipe{};
   ASSERT_EQ(::pipe(pipe.data()), 0);
   const std::string text = "step 3\n\nlast";
@@ -171,7 +171,7 @@ TEST(Console, APipeIsReadLineByLine) {
   const int old = ::dup(STDIN_FILENO);
   ::dup2(pipe[0], STDIN_FILENO);
   {
-    Console console("", {});
+    LineEditor console("", {});
     EXPECT_FALSE(console.is_interactive());
     EXPECT_EQ(console.read_line("> "), "step 3");
     EXPECT_EQ(console.read_line("> "), "");

@@ -173,10 +173,10 @@ TEST(Clocks, ALeaseOutlivesItsTimeWhereItsLeadersClockIsSlow) {
 
 TEST(Clocks, APromiseCountsByTheFastestClock) {
   const invariants::LeasePromise promise{.call = "`lease grant 60` of c1",
-                                     .lease = LeaseId(7),
-                                     .asked = seconds(1),
-                                     .ttl = 60,
-                                     .gained = seconds(20)};
+                                         .lease = LeaseId(7),
+                                         .asked = seconds(1),
+                                         .ttl = 60,
+                                         .gained = seconds(20)};
 
   EXPECT_EQ(invariants::early_end_violations(LeaseId(7), seconds(40), {&promise, 1}).size(), 1U);
   EXPECT_TRUE(invariants::early_end_violations(LeaseId(7), seconds(41), {&promise, 1}).empty());

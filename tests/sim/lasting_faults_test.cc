@@ -26,7 +26,7 @@ Result<void> perform_line(World& world, const std::string& line) {
 std::string first_violation_within(World& world, invariants::WorldChecks& checks, Nanos time) {
   const Nanos end = world.now() + time.value();
   for (auto next = world.next(); next && *world.next_due() <= end; next = world.next()) {
-    const invariants::Past before(world, *next);
+    const invariants::PreviousState before(world, *next);
     EXPECT_TRUE(world.perform(*next));
     const Violations found = checks.observe(before, world);
     if (!found.empty()) return found.front().sentence;

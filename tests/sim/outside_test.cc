@@ -46,7 +46,7 @@ void hand_over(const Process& from, std::vector<Process>& all) {
     other->perform(Arrive{.sender = from.id(),
                           .member = 1,
                           .channel = packet.channel,
-                          .payload = Shared<server::Payload>(packet.payload)});
+                          .payload = CopyOnWrite<server::Payload>(packet.payload)});
   }
 }
 
@@ -122,7 +122,7 @@ TEST(Outside, FollowersKnowSinceWhenTheyAreConnectedWithEachOther) {
   const Action made = Arrive{.sender = all[other].id(),
                              .member = 1,
                              .channel = server::Channel::General,
-                             .payload = Shared<server::Payload>(server::ConnectionMade{})};
+                             .payload = CopyOnWrite<server::Payload>(server::ConnectionMade{})};
   all[asked].perform(made);
   run_all_until(all, seconds(12));
 
@@ -136,7 +136,7 @@ TEST(Outside, EverythingThatArrivesIsALine) {
   raftpb::Message snap;
   snap.type = raftpb::MessageType::Snap;
   const auto post = [&] {
-    return Shared<server::SnapshotPost>(
+    return CopyOnWrite<server::SnapshotPost>(
         {.transfer = 3, .message = snap, .db = datadir::blocks_of(Bytes(8'192, 'x'))});
   };
   server::CallAnswer version{.call = 5, .error = {}, .response = {}};
@@ -161,7 +161,7 @@ TEST(Outside, EverythingThatArrivesIsALine) {
     const Action action = Arrive{.sender = NodeId(0x8211f1d0f64f3269),
                                  .member = 1,
                                  .channel = server::Channel::Calls,
-                                 .payload = Shared<server::Payload>(payload)};
+                                 .payload = CopyOnWrite<server::Payload>(payload)};
     const auto read = parse_action(to_text(action));
     ASSERT_TRUE(read) << to_text(action) << ": " << read.error().detail;
     EXPECT_EQ(*read, action) << to_text(action);

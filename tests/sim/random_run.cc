@@ -117,7 +117,7 @@ void RandomRun::nemesis() {
 }
 
 void RandomRun::crash() {
-  disk::Survivors survivors;
+  disk::CrashOutcome survivors;
   const std::uint64_t dice = pick(3);
   if (dice == 1) survivors.writes = disk::KeepAll{};
   if (dice == 2) {

@@ -113,8 +113,8 @@ class Schedule {
     attempt(compact(static_cast<std::int64_t>(pick(6) + 1), client));
   }
 
-  disk::Survivors survivors() {
-    disk::Survivors out;
+  disk::CrashOutcome survivors() {
+    disk::CrashOutcome out;
     const std::uint64_t dice = pick(3);
     if (dice == 1) out.writes = disk::KeepAll{};
     if (dice == 2) out.writes = disk::KeepTorn{.pieces = static_cast<std::uint32_t>(pick(12))};

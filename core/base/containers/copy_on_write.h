@@ -1,7 +1,7 @@
-// Shared<T> is a copy-on-write box, which makes copying a World cost only a few reference counts. Read through * and
+// CopyOnWrite<T> is a copy-on-write box, which makes copying a World cost only a few reference counts. Read through * and
 // write through edit(), which first copies the value if it is shared. The digest is cached until the next edit. To
-// compile a large T's operations only once, put `extern template class orrery::Shared<T>` in its header and `template
-// class orrery::Shared<T>` in its source file.
+// compile a large T's operations only once, put `extern template class orrery::CopyOnWrite<T>` in its header and `template
+// class orrery::CopyOnWrite<T>` in its source file.
 //   invariant: equality and digest are those of the value; sharing is not observable.
 #pragma once
 
@@ -13,23 +13,23 @@
 namespace orrery {
 
 template <class T>
-class Shared {
+class CopyOnWrite {
  public:
-  Shared() : box_(new Box{}) {}
-  explicit Shared(T value) : box_(new Box{.value = std::move(value)}) {}
-  Shared(const Shared& other) : box_(other.box_) { ++box_->count; }
-  Shared(Shared&& other) noexcept : box_(other.box_) {
+  CopyOnWrite() : box_(new Box{}) {}
+  explicit CopyOnWrite(T value) : box_(new Box{.value = std::move(value)}) {}
+  CopyOnWrite(const CopyOnWrite& other) : box_(other.box_) { ++box_->count; }
+  CopyOnWrite(CopyOnWrite&& other) noexcept : box_(other.box_) {
     ++box_->count;
   }  // NOLINT: never leaves a null box
-  ~Shared() { release(); }
+  ~CopyOnWrite() { release(); }
 
-  Shared& operator=(const Shared& other) {
-    Shared copy(other);
+  CopyOnWrite& operator=(const CopyOnWrite& other) {
+    CopyOnWrite copy(other);
     std::swap(box_, copy.box_);
     return *this;
   }
 
-  Shared& operator=(Shared&& other) noexcept {
+  CopyOnWrite& operator=(CopyOnWrite&& other) noexcept {
     std::swap(box_, other.box_);
     return *this;
   }
@@ -38,7 +38,7 @@ class Shared {
 
   const T* operator->() const { return &box_->value; }
 
-  // The value for editing; valid until this Shared is next copied or its digest read.
+  // The value for editing; valid until this CopyOnWrite is next copied or its digest read.
   T& edit() {
     if (box_->count > 1) take_own();
     box_->digest = 0;
@@ -46,14 +46,14 @@ class Shared {
   }
 
   // Reports whether both share one box, in which case they are equal.
-  bool same_box(const Shared& other) const { return box_ == other.box_; }
+  bool same_box(const CopyOnWrite& other) const { return box_ == other.box_; }
 
   Digest digest() const {
     if (box_->digest == 0) remember_digest();
     return box_->digest;
   }
 
-  friend bool operator==(const Shared& a, const Shared& b) {
+  friend bool operator==(const CopyOnWrite& a, const CopyOnWrite& b) {
     return a.box_ == b.box_ || a.has_equal_value(b);
   }
 
@@ -70,7 +70,7 @@ class Shared {
 
   void take_own();
   void remember_digest() const;
-  bool has_equal_value(const Shared& other) const;
+  bool has_equal_value(const CopyOnWrite& other) const;
   // Not inlined, because g++ 12 would report a false use-after-free for two handles to one box.
   [[gnu::noinline]] static void drop(Box* box);
 
@@ -78,25 +78,25 @@ class Shared {
 };
 
 template <class T>
-void Shared<T>::take_own() {
+void CopyOnWrite<T>::take_own() {
   Box* own = new Box{.value = box_->value};
   --box_->count;
   box_ = own;
 }
 
 template <class T>
-void Shared<T>::remember_digest() const {
+void CopyOnWrite<T>::remember_digest() const {
   const Digest computed = digest_of(box_->value);
   box_->digest = computed == 0 ? 1 : computed;
 }
 
 template <class T>
-bool Shared<T>::has_equal_value(const Shared& other) const {
+bool CopyOnWrite<T>::has_equal_value(const CopyOnWrite& other) const {
   return box_->value == other.box_->value;
 }
 
 template <class T>
-void Shared<T>::drop(Box* box) {
+void CopyOnWrite<T>::drop(Box* box) {
   delete box;
 }
 

@@ -1,5 +1,5 @@
-// Slots<T> is a copy-on-write array of 64 optional values, the building block of maps keyed by small integers. A
-// value's address follows from its number, so a lookup touches no other memory. Slots beyond the highest one ever
+// CopyOnWriteArray<T> is a copy-on-write array of 64 optional values, the building block of maps keyed by small integers. A
+// value's address follows from its number, so a lookup touches no other memory. CopyOnWriteArray beyond the highest one ever
 // used are not allocated.
 //   invariant: equality and digest are those of the values and their numbers.
 #pragma once
@@ -18,7 +18,7 @@
 namespace orrery {
 
 template <class T>
-class Slots {
+class CopyOnWriteArray {
  public:
   static constexpr std::size_t kCount = 64;
 
@@ -77,7 +77,7 @@ class Slots {
     return node_->digest;
   }
 
-  friend bool operator==(const Slots& a, const Slots& b) {
+  friend bool operator==(const CopyOnWriteArray& a, const CopyOnWriteArray& b) {
     if (a.node_ == b.node_) return true;
     if (a.taken() != b.taken()) return false;
     for (std::size_t at = a.next(0); at < kCount; at = a.next(at + 1)) {

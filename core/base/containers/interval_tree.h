@@ -180,7 +180,7 @@ class IntervalTree {
   // A range that is looked for, with the head of its begin.
   struct Sought {
     const Interval& range;
-    BytesHead begin;
+    PackedKeyPrefix begin;
 
     explicit Sought(const Interval& its_range) : range(its_range), begin(its_range.begin) {}
   };
@@ -190,7 +190,7 @@ class IntervalTree {
     using Summary = RangeEnd;  // the largest one
 
     static Heads heads(const Entry& entry) {
-      return {.begin = BytesHead(entry.range.begin), .end = head_of_end(entry.range.end)};
+      return {.begin = PackedKeyPrefix(entry.range.begin), .end = head_of_end(entry.range.end)};
     }
 
     static RangeEnd summary(const Heads& heads, const Entry& entry) {

@@ -49,24 +49,24 @@ struct Interval {
   }
 };
 
-inline BytesHead head_of_end(BytesView end) {
-  return end.empty() ? BytesHead::greatest() : BytesHead(end);
+inline PackedKeyPrefix head_of_end(BytesView end) {
+  return end.empty() ? PackedKeyPrefix::greatest() : PackedKeyPrefix(end);
 }
 
 // The leading bytes of a range's begin and end, for fast comparison.
 struct RangeHeads {
-  BytesHead begin;
-  BytesHead end;
+  PackedKeyPrefix begin;
+  PackedKeyPrefix end;
 
   friend bool operator==(const RangeHeads&, const RangeHeads&) = default;
 };
 
 // An end, ordered as ends are.
 struct RangeEnd {
-  BytesHead head;
+  PackedKeyPrefix head;
   Blob bytes;  // empty where the head is whole, and where there is no upper end
 
-  RangeEnd(const BytesHead& its_head, const Blob& end)
+  RangeEnd(const PackedKeyPrefix& its_head, const Blob& end)
       : head(its_head), bytes(head.is_whole() ? Blob() : end) {}
 
   Blob blob() const { return head.is_whole() ? Blob(head.whole()) : bytes; }
@@ -86,8 +86,8 @@ struct Wanted {
   BytesView begin;
   BytesView end;
   bool is_key;  // begin alone; end is not looked at
-  BytesHead begin_head;
-  BytesHead end_head;
+  PackedKeyPrefix begin_head;
+  PackedKeyPrefix end_head;
 
   explicit Wanted(BytesView key) : begin(key), is_key(true), begin_head(key) {}
 
@@ -99,14 +99,14 @@ struct Wanted {
         end_head(head_of_end(its_end)) {}
 
   // Reports whether a range, or the last of several, ends before the key.
-  bool is_behind(const BytesHead& end_head_of_range, const Blob& end_of_range) const {
+  bool is_behind(const PackedKeyPrefix& end_head_of_range, const Blob& end_of_range) const {
     return end_head_of_range == begin_head
                ? begin_head.is_whole() || !before_end(begin, end_of_range)
                : end_head_of_range < begin_head;
   }
 
   // Reports whether a range begins after the key.
-  bool is_before(const BytesHead& begin_head_of_range, const Blob& begin_of_range) const {
+  bool is_before(const PackedKeyPrefix& begin_head_of_range, const Blob& begin_of_range) const {
     if (begin_head_of_range < begin_head) return false;
     if (begin_head_of_range == begin_head && (begin_head.is_whole() || begin_of_range <= begin)) {
       return false;

@@ -16,7 +16,8 @@ std::string rule_as_json(const SafetyRuleRow& row) {
     source.push_back(text(R"({{"file":{},"line":{}}})", json_string(one.file), one.line));
   }
   std::vector<std::string> story;
-  for (const rule_catalog::StoryStep& step : rule_catalog::story_of(row.rule)) story.push_back(step.sentence);
+  for (const rule_catalog::StoryStep& step : rule_catalog::story_of(row.rule))
+    story.push_back(step.sentence);
   return text(R"({{"name":{},"area":{},"title":{},"consequence":{},"reference":{},"invariant":{},)"
               R"("source":[{}],"story":{},"counterexample":{}}})"
               "\n",

@@ -93,7 +93,7 @@ const std::vector<Question>& questions() {
 }
 
 // Repeats the question until the answer is valid. Returns false at the end of input.
-bool ask(platform::Console& console, const Question& question, SymptomAnswers& complaint) {
+bool ask(platform::LineEditor& console, const Question& question, SymptomAnswers& complaint) {
   out(question.words);
   while (true) {
     const auto line = console.read_line("press Enter if you don't know > ");
@@ -128,7 +128,7 @@ void show_json(const std::vector<SuspectedBug>& suspects) {
   }
 }
 
-void play_some(platform::Console& console, const std::vector<SuspectedBug>& suspects) {
+void play_some(platform::LineEditor& console, const std::vector<SuspectedBug>& suspects) {
   while (const auto line =
              console.read_line("Number of the bug to reproduce, or Enter to quit > ")) {
     const auto number = leading_number<std::size_t>(*line);
@@ -144,7 +144,7 @@ void play_some(platform::Console& console, const std::vector<SuspectedBug>& susp
 }
 
 // Asks the questions that no flag has answered, until at most one suspect is left.
-void ask_remaining_questions(platform::Console& console, const SymptomsOptions& options,
+void ask_remaining_questions(platform::LineEditor& console, const SymptomsOptions& options,
                              SymptomAnswers& complaint) {
   for (const Question& question : questions()) {
     if (!(options.*question.option).empty()) continue;
@@ -169,7 +169,7 @@ int symptoms(const SymptomsOptions& options) {
   // A script that passes flags is not prompted for the rest.
   const bool asks =
       !options.json && (platform::is_terminal(platform::StandardStream::In) || !says_something);
-  std::optional<platform::Console> console;
+  std::optional<platform::LineEditor> console;
   if (asks) console.emplace("", [](const std::string&) { return platform::Candidates{}; });
   if (asks) ask_remaining_questions(*console, options, complaint);
   const auto suspects = bug_catalog::suspects_of(complaint);

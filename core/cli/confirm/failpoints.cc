@@ -14,13 +14,13 @@ namespace {
 using server::LaneKind;
 
 constexpr std::array kGates{
-    Gate{LaneKind::Raft, "wal-write", "holdRaftSave"},
-    Gate{LaneKind::Apply, "begin", "holdApply"},
-    Gate{LaneKind::Apply, "take-tx", "holdApplyTransaction"},
-    Gate{LaneKind::Commit, "idle", kCommitGate},
-    Gate{LaneKind::Compact, "batch", "holdCompactionBatch"},
-    Gate{LaneKind::SyncWatchers, "choose", "holdSyncWatchers"},
-    Gate{LaneKind::StreamSend, "", "holdWatchSend"},
+    HoldFailpoint{LaneKind::Raft, "wal-write", "holdRaftSave"},
+    HoldFailpoint{LaneKind::Apply, "begin", "holdApply"},
+    HoldFailpoint{LaneKind::Apply, "take-tx", "holdApplyTransaction"},
+    HoldFailpoint{LaneKind::Commit, "idle", kCommitGate},
+    HoldFailpoint{LaneKind::Compact, "batch", "holdCompactionBatch"},
+    HoldFailpoint{LaneKind::SyncWatchers, "choose", "holdSyncWatchers"},
+    HoldFailpoint{LaneKind::StreamSend, "", "holdWatchSend"},
 };
 
 struct SourceEdit {
@@ -117,7 +117,7 @@ Result<void> apply_source_edit(const std::string& module_folder, const SourceEdi
     is_changed = is_changed || matches;
   }
   if (!is_changed) return {};
-  const platform::Writing unsynced{.is_private = false, .is_synced = false};
+  const platform::FileWriteOptions unsynced{.is_private = false, .is_synced = false};
   auto written = platform::write_file(file, edited, unsynced);
   if (!written || !edit.is_failpoint) return written;
   const std::filesystem::path package = file.parent_path();
@@ -128,7 +128,7 @@ Result<void> apply_source_edit(const std::string& module_folder, const SourceEdi
 
 }  // namespace
 
-std::span<const Gate> gates() {
+std::span<const HoldFailpoint> gates() {
   return kGates;
 }
 

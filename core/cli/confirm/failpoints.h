@@ -17,12 +17,12 @@
 namespace orrery::cli {
 
 // A place where a real goroutine can be held, and the phase of the model's lane that follows that place.
-struct Gate {
+struct HoldFailpoint {
   server::LaneKind lane;
   std::string_view phase;
   std::string_view failpoint;
 };
-std::span<const Gate> gates();
+std::span<const HoldFailpoint> gates();
 inline constexpr std::string_view kCommitGate = "holdPeriodicCommit";
 
 // Edits a writable copy of the module go.etcd.io/etcd/server. An edit is omitted if the release has that failpoint or

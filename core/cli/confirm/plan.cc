@@ -144,7 +144,7 @@ class Planner {
           "failpoint, use the `failpoint` command with a sleep");
     }
     if (course::is_one_of(name, {"restart", "join", "partition", "cut", "heal", "hold", "release",
-                              "fire", "perform"}) ||
+                                 "fire", "perform"}) ||
         course::is_one_of(
             name, {"link", "freeze", "thaw", "disk", "flip", "wipe", "wallclock", "failpoint"})) {
       return map_actions();
@@ -564,7 +564,7 @@ class Planner {
       return set_link(id->from, id->to, id->channel, is_on);
     }
     const auto& [member, lane] = get<sim::RunLane>(what);
-    if (std::ranges::count(gates(), lane.kind, &Gate::lane) == 0) {
+    if (std::ranges::count(gates(), lane.kind, &HoldFailpoint::lane) == 0) {
       return unmapped(
           "real etcd has no failpoint that pauses this goroutine; `hold` can pause only raft, "
           "apply, "
@@ -572,7 +572,7 @@ class Planner {
     }
     if (is_on) held_.insert({member, lane.kind});
     if (!is_on) held_.erase({member, lane.kind});
-    for (const Gate& gate : gates()) {
+    for (const HoldFailpoint& gate : gates()) {
       if (gate.lane != lane.kind) continue;
       require_failpoint(std::string(gate.failpoint));
       // A hold right after a start must be in effect when the process begins to run.
@@ -597,7 +597,7 @@ class Planner {
           "step, and only after `hold` has paused them");
     }
     const std::string phase = server::position_of(before.member(run.member), run.lane);
-    for (const Gate& gate : gates()) {
+    for (const HoldFailpoint& gate : gates()) {
       if (gate.lane != run.lane.kind || gate.phase != phase) continue;
       emit(real::UseGate{run.member, std::string(gate.failpoint), GateAction::Pass});
     }
@@ -694,9 +694,9 @@ void add_watch_response(net::Lines& to, const rpc::WatchResponse& response) {
     to.push_back(text("progress at revision {}", response.header.revision));
   }
   for (const rpc::Event& event : response.events) {
-    to.push_back(
-        text("{} {} at revision {}", event.type == mvccpb::EventType::Put ? "PUT" : "DELETE",
-             script::to_text(script::Value(std::string(event.kv.key.view()))), event.kv.mod_revision));
+    to.push_back(text(
+        "{} {} at revision {}", event.type == mvccpb::EventType::Put ? "PUT" : "DELETE",
+        script::to_text(script::Value(std::string(event.kv.key.view()))), event.kv.mod_revision));
   }
 }
 

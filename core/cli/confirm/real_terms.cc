@@ -25,7 +25,7 @@ bool is_range_term(std::string_view name) {
 
 bool is_service_term(std::string_view name) {
   return course::is_one_of(name, {"member_list", "listed_learners", "leases", "ttl", "alarms",
-                               "db_size", "db_size_in_use"});
+                                  "db_size", "db_size_in_use"});
 }
 
 Value signed_value(std::uint64_t number) {
@@ -42,7 +42,7 @@ std::string hidden_term(const script::Expression& expression) {
         script::is_list_function(term->name) || is_watch_term(term->name) ||
         is_range_term(term->name) || is_service_term(term->name) ||
         course::is_one_of(term->name, {"leader", "members", "status", "term", "commit", "applied",
-                                    "hashkv", "compacted", "auth_revision"});
+                                       "hashkv", "compacted", "auth_revision"});
     if (!is_visible) return term->name;
   }
   return "";
@@ -118,7 +118,8 @@ Result<Value> RealTerms::service_term(std::string_view name, std::uint32_t membe
         ask<rpc::LeaseLeasesResponse>(member, rpc::LeaseRequest(rpc::LeaseLeasesRequest{}));
     if (!all) return fail(all.error());
     std::vector<std::string> ids;
-    for (const rpc::LeaseStatus& lease : all->leases) ids.push_back(script::lease_id_text(lease.id));
+    for (const rpc::LeaseStatus& lease : all->leases)
+      ids.push_back(script::lease_id_text(lease.id));
     return script::sorted_list(std::move(ids));
   }
   if (name == "ttl") {

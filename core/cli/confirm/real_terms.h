@@ -33,7 +33,7 @@ class RealTerms {
 
   // requires: a term that is not hidden, with type-checked arguments
   Result<script::Value> operator()(std::string_view name,
-                                 const std::vector<script::Value>& arguments) const;
+                                   const std::vector<script::Value>& arguments) const;
 
   Result<rpc::StatusResponse> status_of(std::uint32_t member) const;
   // Of those that claim to lead, the member with the highest term; 0 = none.
@@ -45,12 +45,12 @@ class RealTerms {
  private:
   Result<script::Value> watch_term(std::string_view name, const std::string& watch_name) const;
   Result<script::Value> key_term(std::string_view name, std::uint32_t member,
-                               const std::vector<script::Value>& arguments) const;
+                                 const std::vector<script::Value>& arguments) const;
   Result<script::Value> member_term(std::string_view name, std::uint32_t member,
-                                  const std::vector<script::Value>& arguments) const;
+                                    const std::vector<script::Value>& arguments) const;
   Result<script::Value> member_list(std::uint32_t member, bool only_learners) const;
   Result<script::Value> service_term(std::string_view name, std::uint32_t member,
-                                   const std::vector<script::Value>& arguments) const;
+                                     const std::vector<script::Value>& arguments) const;
 
   const RealMembers& members_;
   MirroredCluster& client_;

@@ -80,7 +80,7 @@ script::Outcome refused_with(Error error) {
 }  // namespace
 
 script::Outcome run_control_script(net::LiveServer& server, net::LiveWorld& live,
-                                 std::string_view lines) {
+                                   std::string_view lines) {
   const auto script = control_script_of(lines);
   if (!script) return refused_with(script.error());
   sim::Timeline timeline = sim::Timeline::continuing(live.world());

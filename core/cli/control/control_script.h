@@ -14,6 +14,6 @@ namespace orrery::cli {
 // it keep their effect.
 // requires: a task of `server` calls it, and `live` is that task's world
 script::Outcome run_control_script(net::LiveServer& server, net::LiveWorld& live,
-                                 std::string_view lines);
+                                   std::string_view lines);
 
 }  // namespace orrery::cli

@@ -63,10 +63,10 @@ int ask(const std::vector<std::string>& words) {
   if (words.empty()) return list(questions);
   const auto question = course::find_question(joined(words, " "), questions);
   if (!question) return stopped(question.error());
-  auto play = course::Play::open(fs::absolute(question->file));
+  auto play = course::ScriptPlayer::open(fs::absolute(question->file));
   if (!play) return stopped(play.error());
   play->session().grant(user_capabilities());
-  const course::Style style = terminal_style();
+  const course::OutputFormat style = terminal_style();
   out(question->text + "\n");
   {
     const OwnFolder folder;
@@ -75,7 +75,7 @@ int ask(const std::vector<std::string>& words) {
                       "cannot create a temporary directory for the answer; set TMPDIR to a "
                       "writable directory"});
     }
-    narration::Reasons reasons;
+    narration::ShownGlosses reasons;
     while (!play->done()) {
       const course::LabScene scene = play->next();
       if (!tell_scene(scene, *play, style, reasons)) return kHolds;
@@ -83,7 +83,7 @@ int ask(const std::vector<std::string>& words) {
     }
   }
   if (!platform::is_terminal(platform::StandardStream::In)) return kHolds;
-  Conversation conversation(play->session(), style);
+  Repl conversation(play->session(), style);
   if (!conversation.take("jump here")) return conversation.status();
   return conversation.converse(
       "The simulation is paused at the step that answers the question. `forward` continues the "

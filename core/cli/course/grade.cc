@@ -34,7 +34,8 @@ std::string how_to_see(const course::LostPoint& lost, const std::string& lab, st
   return out + text(" --step {}", lost.step);
 }
 
-std::string words_of(const course::Grade& grade, const std::string& lab, const std::string& record) {
+std::string words_of(const course::Grade& grade, const std::string& lab,
+                     const std::string& record) {
   std::string out;
   for (std::size_t i = 0; i < grade.parts.size(); ++i) {
     const course::PartGrade& part = grade.parts[i];
@@ -71,8 +72,8 @@ int grade_one(const GradeOptions& options, const course::Lab& lab, const std::st
                                    : course::record_of(lab, file);
   if (!told.empty()) err(told);
   if (!record) return stopped(record.error());
-  auto course =
-      course::Course::open(options.what, options.student.empty() ? record->worlds() : options.student);
+  auto course = course::LabProgress::open(
+      options.what, options.student.empty() ? record->worlds() : options.student);
   if (!course) return stopped(course.error());
   const std::string title = course->title();
   const auto grade = course::grade(std::move(*course), *record);

@@ -61,7 +61,7 @@ class FeedbackPages {
 
   void keep(std::size_t at, const GradedSubmission& graded) const {
     if (options_.feedback.empty()) return;
-    const auto course = course::Course::open(
+    const auto course = course::LabProgress::open(
         options_.what, options_.student.empty() ? graded.record.worlds() : options_.student);
     if (!course) return;
     course::WebAppSource living;
@@ -138,7 +138,7 @@ std::string report_of(const course::CohortRow& row) {
 int grade_class(const GradeOptions& options, const course::Lab& lab) {
   const auto download = class_download(options, lab);
   if (!download) return stopped(download.error());
-  const auto course = course::Course::open(options.what);
+  const auto course = course::LabProgress::open(options.what);
   if (!course) return stopped(course.error());
   const auto grader = SubmissionGrader::make(options, lab, download->students);
   if (!grader) return stopped(grader.error());
@@ -152,7 +152,7 @@ int grade_class(const GradeOptions& options, const course::Lab& lab) {
   });
   const std::string& title = course->title();
   const auto alike = course::alike_in(rows, platform::read_file(lab.scenario()).value_or("") +
-                                             platform::read_file(lab.text()).value_or(""));
+                                                platform::read_file(lab.text()).value_or(""));
   const course::Gradebook moodle = course::moodle_gradebook(rows, owners);
   const course::Gradebook canvas = course::canvas_gradebook(title, rows, owners);
   auto written =
@@ -178,14 +178,15 @@ int grade_whole_submission(const GradeOptions& options, const course::Lab& lab) 
   const auto download = course::read_submission(
       is_own ? std::vector{course::usual_record()} : options.files, expected_work(lab));
   if (!download) return stopped(download.error());
-  const auto course = course::Course::open(options.what);
+  const auto course = course::LabProgress::open(options.what);
   if (!course) return stopped(course.error());
   const auto grader = SubmissionGrader::make(options, lab, download->students);
   if (!grader) return stopped(grader.error());
-  course::CohortRow row{.name = "submission",
-                     .trouble =
-                         "The submission contains the lab records of several students. Submit only "
-                         "your own record."};
+  course::CohortRow row{
+      .name = "submission",
+      .trouble =
+          "The submission contains the lab records of several students. Submit only "
+          "your own record."};
   if (download->students.size() == 1) row = grader->grade(download->students.front()).row;
   const auto written =
       write_requested({{options.gradescope, course::gradescope_results(row)},

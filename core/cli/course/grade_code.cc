@@ -153,8 +153,8 @@ Result<const Task*> task_of(const course::Lab& lab, const std::string& file) {
            lab.name, names));
 }
 
-std::string json_of_function(const GradeOptions& options, const course::Lab& lab, const LostRuns& runs,
-                             const CodeGrade& grade) {
+std::string json_of_function(const GradeOptions& options, const course::Lab& lab,
+                             const LostRuns& runs, const CodeGrade& grade) {
   std::string lost;
   for (std::size_t i = 0; i < grade.lost.size(); ++i) {
     const LostRule& one = grade.lost[i];
@@ -174,10 +174,10 @@ Result<void> save_page_core(const GradeOptions& options, const Task& task,
                             const std::string& scratch) {
   const std::string module = scratch + "/orrery.wasm";
   const auto made = course::code::compile_for_page({.file = options.files.front(),
-                                                 .name = task.file(),
-                                                 .function = std::string(task.function),
-                                                 .build = options.page,
-                                                 .program = module});
+                                                    .name = task.file(),
+                                                    .function = std::string(task.function),
+                                                    .build = options.page,
+                                                    .program = module});
   if (!made) return made;
   const auto bytes = platform::read_file(module);
   return bytes ? platform::write_file(options.save + "/orrery.wasm", *bytes) : fail(bytes.error());
@@ -223,7 +223,7 @@ int see_program(const GradeOptions& options, const std::string& file) {
   }
   const std::string story = script::show_story(timeline, course::code::presses_of(timeline));
   out(text("These events led to the failure:\n\n{}\n", story));
-  Conversation conversation(session, terminal_style());
+  Repl conversation(session, terminal_style());
   // Naming the program or its folder on the command line approves it.
   if (!start.empty()) session.approve_program(start.back());
   return conversation.converse(text(
@@ -252,7 +252,7 @@ int grade_code(const GradeOptions& options, const course::Lab& lab) {
   }
   const CodeGrade grade = program->grade();
   tell_origin(course::origin_of_function(lab, (*task)->file(),
-                                      {file, platform::read_file(file).value_or("")}));
+                                         {file, platform::read_file(file).value_or("")}));
   if (const auto saved = runs.save(grade); !saved) return stopped(saved.error());
   const bool has_runs =
       std::ranges::any_of(grade.lost, [](const LostRule& one) { return !one.run.empty(); });

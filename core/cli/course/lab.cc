@@ -32,7 +32,7 @@ int list_labs() {
         {Errc::WrongUse, "cannot find the directory labs; give the path of a lab's directory"});
   }
   for (const course::Lab& one : labs) {
-    const auto course = course::Course::open(one.folder);
+    const auto course = course::LabProgress::open(one.folder);
     if (!course) return stopped(course.error());
     const std::string& title = course->title();  // "Lab 1: the first watch"
     const std::size_t colon = title.find(": ");
@@ -46,7 +46,7 @@ int list_labs() {
 class Lesson {
  public:
   // `grade` is the command that grades the work, or empty if there is none.
-  Lesson(course::Course& course, course::LabRecord& record, std::string grade)
+  Lesson(course::LabProgress& course, course::LabRecord& record, std::string grade)
       : course_(course),
         record_(record),
         conversation_(course.session(), terminal_style()),
@@ -104,7 +104,7 @@ class Lesson {
           "  Type `answer` followed by your prediction when you are ready.\n");
       return;
     }
-    const Heard heard = show_scene(scene, terminal_style(), &conversation_.reader());
+    const TerminalAnswer heard = show_scene(scene, terminal_style(), &conversation_.reader());
     if (heard.quits) conversation_.leave();
     if (question == nullptr || heard.quits) return;
     if (!heard.answer) ++skipped_;
@@ -162,7 +162,7 @@ class Lesson {
     if (wish == script::Guidance::ShowMe) {
       const auto done = course_.show_way([this](const course::LabScene& scene) {
         if (conversation_.is_left()) return;
-        const Heard heard = show_scene(scene, terminal_style(), &conversation_.reader());
+        const TerminalAnswer heard = show_scene(scene, terminal_style(), &conversation_.reader());
         if (heard.quits) conversation_.leave();
       });
       if (!done) return stopped(done.error());
@@ -221,7 +221,8 @@ class Lesson {
                           (show != nullptr && show->has("me"));
     leads_there_ = leads_there_ && !is_other;
     if (looks_back_) return;
-    record_.note_end(leads_there_ ? course::end_of(course_.session().interpreter().timeline()) : "");
+    record_.note_end(leads_there_ ? course::end_of(course_.session().interpreter().timeline())
+                                  : "");
   }
 
   // Answers are recorded as text, not as numbers.
@@ -252,12 +253,12 @@ class Lesson {
     out((verdicts ? course::score_of(*verdicts) : verdicts.error().detail) + "\n");
   }
 
-  course::Course& course_;
+  course::LabProgress& course_;
   course::LabRecord& record_;
-  Conversation conversation_;
+  Repl conversation_;
   std::string grade_;
   std::optional<script::Ask> open_question_;  // its answer has not been revealed yet
-  std::size_t skipped_ = 0;                 // skipped questions that are not recorded yet
+  std::size_t skipped_ = 0;                   // skipped questions that are not recorded yet
   bool looks_back_ = false;
   std::size_t attempt_ = 0;   // the attempt being viewed
   bool has_control_ = false;  // the task has been presented
@@ -274,7 +275,8 @@ Result<course::LabRecord> record_of(const LabOptions& options) {
   const std::string name = lab ? lab->record_name() : "";
   std::string told;
   const bool is_typed = platform::is_terminal(platform::StandardStream::In) || options.step > 0;
-  const bool is_usual = options.record.empty() && lab && is_typed && !course::usual_record().empty();
+  const bool is_usual =
+      options.record.empty() && lab && is_typed && !course::usual_record().empty();
   auto record = is_usual ? course::LabRecord::open_usual(name, told)
                          : course::LabRecord::open_own(options.record, name, told);
   if (!told.empty()) err(told);
@@ -312,7 +314,7 @@ int lab(const LabOptions& options) {
   if (options.step > 0) {
     worlds = record->attempt(options.part - 1, options.attempt).worlds.value_or(worlds);
   }
-  auto course = course::Course::open(options.what, worlds);
+  auto course = course::LabProgress::open(options.what, worlds);
   if (!course) return stopped(course.error());
   course->grant_script(user_capabilities());
   if (options.part > course->parts().size()) {

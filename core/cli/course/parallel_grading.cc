@@ -32,8 +32,9 @@ std::string why_stopped(const platform::WorkerPool::Done& done) {
 
 }  // namespace
 
-std::vector<course::CohortRow> rows_apart(const std::vector<course::Owner>& owners,
-                                       const std::function<course::CohortRow(std::size_t)>& row_of) {
+std::vector<course::CohortRow> rows_apart(
+    const std::vector<course::Owner>& owners,
+    const std::function<course::CohortRow(std::size_t)>& row_of) {
   const std::size_t most = platform::usable_cores();
   const bool is_watched = platform::is_terminal(platform::StandardStream::Err);
   std::vector<course::CohortRow> rows;

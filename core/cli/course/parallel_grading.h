@@ -12,7 +12,8 @@
 namespace orrery::cli {
 
 // Returns one row per owner, numbered from 0. Shows progress on a terminal.
-std::vector<course::CohortRow> rows_apart(const std::vector<course::Owner>& owners,
-                                       const std::function<course::CohortRow(std::size_t)>& row_of);
+std::vector<course::CohortRow> rows_apart(
+    const std::vector<course::Owner>& owners,
+    const std::function<course::CohortRow(std::size_t)>& row_of);
 
 }  // namespace orrery::cli

@@ -109,7 +109,7 @@ void take_whole_limits() {
 }
 
 Result<course::code::CodeGrade> grade_here(const course::raft_grader::Stage& stage,
-                                        const std::string& folder) {
+                                           const std::string& folder) {
   // Compilers need a writable location, such as Go's build cache.
   ::setenv("GOCACHE", (folder + "/.cache").c_str(), 1);
   ::setenv("TMPDIR", folder.c_str(), 1);
@@ -149,7 +149,7 @@ bool is_hand_in(const std::string& folder) {
 }
 
 Result<course::code::CodeGrade> grade_hand_in(const course::raft_grader::Stage& stage,
-                                           const std::string& handed_in) {
+                                              const std::string& handed_in) {
   if (const auto confined = platform::check_confinement(); !confined) return fail(confined.error());
   std::error_code error;
   const fs::path before = fs::current_path(error);

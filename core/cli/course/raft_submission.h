@@ -17,6 +17,6 @@ std::vector<std::string> start_lines(const std::string& folder);
 
 // Changes the working directory to a copy of the folder while grading. Errors are written for the student.
 Result<course::code::CodeGrade> grade_hand_in(const course::raft_grader::Stage& stage,
-                                           const std::string& folder);
+                                              const std::string& folder);
 
 }  // namespace orrery::cli

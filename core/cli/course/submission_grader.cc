@@ -74,7 +74,7 @@ void take_code_grade(const course::code::CodeGrade& grade, std::vector<course::C
 }
 
 course::CohortPart graded_version(const course::Lab& lab, const course::code::Task& task,
-                               const course::SubmittedFile& version) {
+                                  const course::SubmittedFile& version) {
   course::CohortPart out{.function = task.file(), .most = task.points.size()};
   const platform::TempDirectory scratch;
   const std::string file = text("{}/{}", scratch.folder(), task.file());
@@ -108,7 +108,7 @@ const course::SubmittedProgram& outermost(const std::vector<course::SubmittedPro
 course::ExpectedWork expected_work(const course::Lab& lab) {
   const course::code::Task* task = function_of(lab);
   course::ExpectedWork out{.function = task == nullptr ? "" : task->file(),
-                        .has_program = course::raft_grader::find_stage(lab.number) != nullptr};
+                           .has_program = course::raft_grader::find_stage(lab.number) != nullptr};
   for (const course::Lab& one : course::all_labs()) out.lab_names.push_back(one.name);
   return out;
 }
@@ -156,9 +156,10 @@ void SubmissionGrader::choose_what_counts(const std::vector<course::StudentSubmi
                  std::ranges::any_of(all, &course::StudentSubmission::has_code);
   // A class's function lab always includes the record. The Raft labs can be assigned as programs alone.
   const bool is_required = !counts_code_ || (stage_ == nullptr && !options_->folder.empty());
-  counts_record_ = is_required || std::ranges::any_of(all, [&](const course::StudentSubmission& one) {
-                     return !recorded_in(one, *lab_).record.is_empty();
-                   });
+  counts_record_ =
+      is_required || std::ranges::any_of(all, [&](const course::StudentSubmission& one) {
+        return !recorded_in(one, *lab_).record.is_empty();
+      });
 }
 
 Result<void> SubmissionGrader::read_code_scores() {
@@ -201,7 +202,7 @@ GradedSubmission SubmissionGrader::grade_record(const course::StudentSubmission&
   // A student whose record is unreadable has no parts to show.
   if (done.trouble.empty() || !out.record.file().empty()) {
     const std::string worlds = options_->student.empty() ? out.record.worlds() : options_->student;
-    const auto course = course::Course::open(options_->what, worlds);
+    const auto course = course::LabProgress::open(options_->what, worlds);
     auto graded = course ? course::grade(*course, out.record) : fail(course.error());
     if (graded) {
       out.grade = std::move(*graded);
@@ -218,8 +219,8 @@ GradedSubmission SubmissionGrader::grade_record(const course::StudentSubmission&
 // The best of several versions counts.
 course::CohortPart SubmissionGrader::grade_function(const course::StudentSubmission& one) const {
   course::CohortPart best{.function = code_name(),
-                       .most = task_->points.size(),
-                       .lost = "No submission was received.\n"};
+                          .most = task_->points.size(),
+                          .lost = "No submission was received.\n"};
   for (const course::SubmittedFile& version : one.functions) {
     course::CohortPart next = graded_version(*lab_, *task_, version);
     if (&version == &one.functions.front() || next.points > best.points) best = std::move(next);
@@ -251,7 +252,8 @@ course::CohortPart SubmissionGrader::grade_program(const course::StudentSubmissi
   return out;
 }
 
-void SubmissionGrader::add_code(const course::StudentSubmission& one, course::CohortRow& row) const {
+void SubmissionGrader::add_code(const course::StudentSubmission& one,
+                                course::CohortRow& row) const {
   const auto note_origin = [&](const course::CodeOrigin& origin) {
     if (!origin.remark.empty()) row.notes += origin.remark + "\n";
     if (row.code.empty()) row.code = origin.fingerprint;

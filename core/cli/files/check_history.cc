@@ -120,8 +120,8 @@ Order judge_and_print(const std::string& file, const linearizability::History& h
     return Order::NotKnown;
   }
   Clock::time_point deadline = deadline_of(options);
-  const HistoryVerdict verdict =
-      linearizability::judge(history, {.bytes = memory_of(options), .go_on = is_before, .whose = &deadline});
+  const HistoryVerdict verdict = linearizability::judge(
+      history, {.bytes = memory_of(options), .go_on = is_before, .whose = &deadline});
   out(options.json ? json_of(file, verdict) : text("{}: {}", file, words_of(verdict, options)));
   return verdict.order;
 }

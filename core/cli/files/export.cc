@@ -24,7 +24,7 @@ Result<LoadedRun> run_of(const std::string& what, const std::string& destination
     if (!timeline) return fail(timeline.error());
     return LoadedRun{.timeline = std::move(*timeline)};
   }
-  auto play = course::Play::open(*file);
+  auto play = course::ScriptPlayer::open(*file);
   if (!play) return fail(play.error());
   play->session().grant(input_capabilities(trust));
   const auto played = play->to_end();

@@ -28,7 +28,7 @@ Result<std::string> page_of(const std::string& title, const std::string& shell,
   }
   if (shell.empty()) return course::shared_page(title, timeline);
   return course::living_page(shell, title, timeline,
-                          options.at.value_or(course::moment_that_matters(timeline)));
+                             options.at.value_or(course::moment_that_matters(timeline)));
 }
 
 Error not_without_values(const Error& error) {
@@ -69,7 +69,8 @@ int share(const ShareOptions& options) {
   const auto page = page_of(title, shell, *timeline, options);
   if (!page) return stopped(page.error());
   if (options.without_values) {
-    const auto clean = anonymize::check_no_leak({.html = *page, .title = title, .web_app = shell}, words);
+    const auto clean =
+        anonymize::check_no_leak({.html = *page, .title = title, .web_app = shell}, words);
     if (!clean) return stopped(not_without_values(clean.error()));
   }
   const bool is_private = !options.without_values && course::holds_disks(*timeline);

@@ -17,10 +17,10 @@ struct TriedClient {
   std::string printed = {};              // the program's output
   std::vector<std::string> faults = {};  // the injected faults, such as "now: partition n1"
   std::vector<std::pair<std::string, std::string>> puts =
-      {};                   // keys and values, in the store's order
+      {};                     // keys and values, in the store's order
   script::SavedRun run = {};  // the cluster's run
-  bool has_ended = true;    // false = killed after kMostSeconds
-  int exit_status = 0;      // as a shell reports it: 128 + N for signal N
+  bool has_ended = true;      // false = killed after kMostSeconds
+  int exit_status = 0;        // as a shell reports it: 128 + N for signal N
 };
 
 inline constexpr int kMostSeconds = 60;  // for one run of the program

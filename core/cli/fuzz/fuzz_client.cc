@@ -89,14 +89,16 @@ Result<Judged> judge_printed(const std::string& printed) {
                 "the program printed no history: expected one line per invocation and per "
                 "response, such as {\"process\": 1, \"type\": \"invoke\", \"f\": \"read\"}");
   }
-  const linearizability::HistoryVerdict verdict = linearizability::judge(*history, {.tries = kMostTries});
+  const linearizability::HistoryVerdict verdict =
+      linearizability::judge(*history, {.tries = kMostTries});
   Judged out{.order = verdict.order,
              .operations = history->operations.size(),
              .words = linearizability::to_text(verdict) + "\n"};
   for (const linearizability::KeyVerdict& one : verdict.keys) {
     for (const linearizability::OrderViolation& order_violation : one.order_violations) {
       out.words += text("  {}\n", linearizability::to_text(order_violation));
-      if (out.order_violation.empty()) out.order_violation = linearizability::to_text(order_violation);
+      if (out.order_violation.empty())
+        out.order_violation = linearizability::to_text(order_violation);
     }
   }
   return out;
@@ -108,7 +110,7 @@ bool is_fault(const script::RecordedAction& action) {
 
 // Adds two remarks to the run: where the fault is injected, and the final violation.
 script::SavedRun explained(script::SavedRun run, const std::string& line,
-                         const std::string& order_violation) {
+                           const std::string& order_violation) {
   if (run.commands.empty()) return run;
   std::vector<script::RecordedAction>& before = run.commands.back().actions;
   const auto fault = std::ranges::find_if(before, is_fault);

@@ -157,7 +157,8 @@ Sequence<Blob> Backend::initial_pages() {
 }
 
 Backend::Backend()
-    : file_{.pages = initial_pages(), .meta = initial_meta(1), .roots = Shared<BucketRoots>()} {
+    : file_{
+          .pages = initial_pages(), .meta = initial_meta(1), .roots = CopyOnWrite<BucketRoots>()} {
   for (const Bucket bucket : kBuckets) create_bucket(bucket);
 }
 

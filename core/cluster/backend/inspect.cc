@@ -348,7 +348,7 @@ Inspection Walk::run() {
   for (Blob& page : pages_) out_.file.pages.push_back(std::move(page));
   const bool is_readable =
       std::ranges::none_of(out_.faults, [](const Fault& fault) { return fault.fatal; });
-  if (is_readable) out_.file.roots = Shared<BucketRoots>(read_bucket_roots(out_.file));
+  if (is_readable) out_.file.roots = CopyOnWrite<BucketRoots>(read_bucket_roots(out_.file));
   return std::move(out_);
 }
 

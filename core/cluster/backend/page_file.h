@@ -58,7 +58,7 @@ using BucketRoots = std::array<std::optional<BucketRoot>, kBucketCount>;
 struct PageFile {
   Sequence<Blob> pages;
   Meta meta;
-  Shared<BucketRoots> roots;  // cached from the root bucket's records
+  CopyOnWrite<BucketRoots> roots;  // cached from the root bucket's records
 
   // requires: `id` is reachable from the meta
   PageView page(PageId id) const { return PageView(pages[id.value()].view()); }

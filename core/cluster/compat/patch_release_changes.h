@@ -14,39 +14,41 @@
 
 namespace orrery::server {
 
-enum class Rule : std::uint8_t {
-  CallsAreAsked,
-  UsersMayList,
-  UsersMaySeeStatus,
-  InnerTxnsAreAsked,
-  TxnPutsMayReadBefore,
-  TxnPutsMayEndLease,
-  WatchFromKeyIsAsked,
-  LeaseKeysAreAsked,
-  RootEndsAnyLease,
-  EmptyRangesAreRefused,
-  InnerPutsAreRefused,
-  InnerPutsAreCounted,
-  LearnersGiveSnapshots,
-  MajorityMayGrow,
-  FollowersPassTokens,
-  StatusTellsUsualQuota,
-  HealthPages,
-  ReadyNeedsVote,
+enum class PatchChange : std::uint8_t {
+  AuthenticationRequired,
+  NonRootMayList,
+  NonRootMayReadStatus,
+  NestedTxnsAreAuthorized,
+  TxnPutPrevKvNeedsRead,
+  TxnPutLeaseNeedsWrite,
+  OpenEndedWatchIsAuthorized,
+  LeaseKeysNeedRead,
+  RootMayRevokeAnyLease,
+  EmptyPermissionRangeIsRejected,
+  NestedPutsHitNoSpace,
+  NestedPutsCountTowardQuota,
+  LearnersServeSnapshots,
+  MemberAddNeedsOnlyQuorum,
+  FollowersForwardTokens,
+  StatusReportsDefaultQuota,
+  LivezAndReadyz,
+  ReadyzFailsOnLearner,
   TxnsWithoutPutsSkipQuota,
 };
 
 // The rules that one member follows.
-class RuleSet {
+class PatchChangeSet {
  public:
-  constexpr bool has(Rule rule) const { return (bits_ & bit(rule)) != 0; }
+  constexpr bool has(PatchChange rule) const { return (bits_ & bit(rule)) != 0; }
 
-  constexpr void set(Rule rule, bool on) { bits_ = on ? bits_ | bit(rule) : bits_ & ~bit(rule); }
+  constexpr void set(PatchChange rule, bool on) {
+    bits_ = on ? bits_ | bit(rule) : bits_ & ~bit(rule);
+  }
 
-  friend bool operator==(const RuleSet&, const RuleSet&) = default;
+  friend bool operator==(const PatchChangeSet&, const PatchChangeSet&) = default;
 
  private:
-  static constexpr std::uint64_t bit(Rule rule) {
+  static constexpr std::uint64_t bit(PatchChange rule) {
     return std::uint64_t{1} << static_cast<unsigned>(rule);
   }
 
@@ -56,8 +58,8 @@ class RuleSet {
 // No patch of the line has it.
 inline constexpr int kNever = 1'000'000;
 
-struct RuleRow {
-  Rule rule = {};
+struct PatchChangeRow {
+  PatchChange rule = {};
   // The first patch of 3.4, 3.5, 3.6 and 3.7 that has it.
   std::array<int, 4> since = {};
   // In Orrery 0.1, worlds that named no patch had the rule from this minor version on, or never (see
@@ -67,9 +69,9 @@ struct RuleRow {
   std::string_view sentence;  // describes the behavior since that release
 };
 
-std::span<const RuleRow> rule_table();
+std::span<const PatchChangeRow> rule_table();
 // Returns whether the release has the rule. A release without a patch number is taken as modeled_patch() of its line.
-bool follows(const Release& release, Rule rule);
+bool follows(const Release& release, PatchChange rule);
 
 // A flag of `etcd` that came within a line; kNever = the line has none of that name.
 struct ReleasedFlag {

@@ -22,8 +22,8 @@ StorageBehavior storage_behavior(Version line) {
           .default_snapshot_count = line >= V3_6 ? 10'000U : 100'000U};
 }
 
-AuthBehavior auth_behavior(Version line, const RuleSet& rules) {
-  const bool checks_all_calls = rules.has(Rule::CallsAreAsked);
+AuthBehavior auth_behavior(Version line, const PatchChangeSet& rules) {
+  const bool checks_all_calls = rules.has(PatchChange::AuthenticationRequired);
   return {.logs_plaintext_passwords = line == V3_4,
           .has_status_rpc = line >= V3_5,
           .status_is_public = line == V3_4 || line >= V3_7,
@@ -99,26 +99,26 @@ raft::Bugs raft_bugs(const BugSet& bugs) {
           .learners_refuse_votes = bugs.has(Bug::LearnerRefusesVote)};
 }
 
-RuleSet rules_of(const Release& release) {
-  RuleSet rules;
-  for (const RuleRow& row : rule_table()) rules.set(row.rule, follows(release, row.rule));
+PatchChangeSet rules_of(const Release& release) {
+  PatchChangeSet rules;
+  for (const PatchChangeRow& row : rule_table()) rules.set(row.rule, follows(release, row.rule));
   return rules;
 }
 
 // -- Orrery 0.1. Nothing below describes etcd, and nothing below may change: saved digests depend on it.
 
-RuleSet legacy_rules_of(const Release& release, const LegacyModel& legacy) {
-  RuleSet rules = rules_of(release);
+PatchChangeSet legacy_rules_of(const Release& release, const LegacyModel& legacy) {
+  PatchChangeSet rules = rules_of(release);
   if (!release.patch) {
-    for (const RuleRow& row : rule_table()) {
+    for (const PatchChangeRow& row : rule_table()) {
       rules.set(row.rule, row.legacy_since && release.line >= *row.legacy_since);
     }
   }
   if (legacy.asks_fewer) {
-    rules.set(Rule::CallsAreAsked, false);
-    rules.set(Rule::StatusTellsUsualQuota, false);
+    rules.set(PatchChange::AuthenticationRequired, false);
+    rules.set(PatchChange::StatusReportsDefaultQuota, false);
   }
-  if (!legacy.etcd_details) rules.set(Rule::LearnersGiveSnapshots, false);
+  if (!legacy.etcd_details) rules.set(PatchChange::LearnersServeSnapshots, false);
   return rules;
 }
 
@@ -143,7 +143,7 @@ void undo_switches_left_off(Behavior& behavior, const LegacyModel& legacy) {
 
 // Where 0.1 differed from etcd whatever its switches said.
 void undo_corrections(Behavior& behavior) {
-  behavior.rules.set(Rule::TxnsWithoutPutsSkipQuota, true);
+  behavior.rules.set(PatchChange::TxnsWithoutPutsSkipQuota, true);
   behavior.leases.forwarded_renewals_wait_for_apply = false;
   behavior.responses.status_ignores_installed_snapshots = false;
 }
@@ -156,7 +156,7 @@ void undo_patch_fidelity(Behavior& behavior, Version line, const LegacyModel& le
   if (line < V3_7) auth.guards_lease_proposals = false;
   auth.renewal_needs_write_permission = legacy.guards_renewals;
   auth.root_may_read_any_lease = false;
-  auth.checks_grant_and_compact_at_apply = behavior.follows(Rule::CallsAreAsked);
+  auth.checks_grant_and_compact_at_apply = behavior.follows(PatchChange::AuthenticationRequired);
   auth.translates_maintenance_errors = auth.guards_all_maintenance;
   behavior.leases.checkpoint_skips_missing_leases = false;
   behavior.leases.persists_checkpoints_by_cluster_version = false;
@@ -175,7 +175,7 @@ std::optional<LegacyModel> legacy_model_of(std::string_view orrery_release) {
 Behavior resolve_behavior(const Release& release, const BugSet& bugs,
                           const std::optional<LegacyModel>& legacy, SafetyRuleSet omitted_rules) {
   const Version line = release.line;
-  const RuleSet rules = legacy ? legacy_rules_of(release, *legacy) : rules_of(release);
+  const PatchChangeSet rules = legacy ? legacy_rules_of(release, *legacy) : rules_of(release);
   Behavior behavior{.bugs = bugs,
                     .rules = rules,
                     .storage = storage_behavior(line),

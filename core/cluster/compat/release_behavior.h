@@ -123,7 +123,7 @@ struct ResponseBehavior {
 
 struct Behavior {
   BugSet bugs;
-  RuleSet rules;
+  PatchChangeSet rules;
   StorageBehavior storage;
   AuthBehavior auth;
   LeaseBehavior leases;
@@ -142,7 +142,7 @@ struct Behavior {
   SafetyRuleSet omitted_rules = {};
 
   bool has(Bug bug) const { return bugs.has(bug); }
-  bool follows(Rule rule) const { return rules.has(rule); }
+  bool follows(PatchChange rule) const { return rules.has(rule); }
 
   friend bool operator==(const Behavior&, const Behavior&) = default;
 };

@@ -154,7 +154,7 @@ Result<Archive> Archive::of(BytesView packed) {
   auto disk = unpack(packed);
   if (!disk) return fail(disk.error());
   Archive out;
-  out.disk_ = Shared<disk::Disk>(std::move(*disk));
+  out.disk_ = CopyOnWrite<disk::Disk>(std::move(*disk));
   return out;
 }
 

@@ -35,7 +35,7 @@ class Archive {
   friend bool operator==(const Archive&, const Archive&) = default;
 
  private:
-  Shared<disk::Disk> disk_;
+  CopyOnWrite<disk::Disk> disk_;
 };
 
 // Decodes base64 text. Fails on any other character.

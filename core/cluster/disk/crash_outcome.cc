@@ -40,7 +40,7 @@ std::optional<Keep> parse_keep(std::string_view word) {
 }
 
 // One word of the text form goes into `out`; false = it cannot be read.
-bool read_word(std::string_view word, bool first, Survivors& out) {
+bool read_word(std::string_view word, bool first, CrashOutcome& out) {
   const std::size_t equals = word.rfind('=');
   const auto keep = parse_keep(equals == word.npos ? word : word.substr(equals + 1));
   if (equals == word.npos) {
@@ -69,7 +69,7 @@ bool keeps(const Keep& keep, std::uint32_t piece) {
                keep);
 }
 
-const Keep& Survivors::of_file(std::string_view path) const {
+const Keep& CrashOutcome::of_file(std::string_view path) const {
   for (const auto& [name, keep] : files) {
     if (name == path) return keep;
   }
@@ -93,15 +93,15 @@ std::string to_text(const Keep& keep) {
                keep);
 }
 
-std::string to_text(const Survivors& survivors) {
+std::string to_text(const CrashOutcome& survivors) {
   std::string out = to_text(survivors.writes);
   for (const auto& [path, keep] : survivors.files) out += text(" {}={}", path, to_text(keep));
   if (survivors.names) out += text(" names={}", *survivors.names);
   return out;
 }
 
-Result<Survivors> parse_survivors(std::string_view words) {
-  Survivors out;
+Result<CrashOutcome> parse_survivors(std::string_view words) {
+  CrashOutcome out;
   bool first = true;
   for (const std::string_view word : words_in(words, " ")) {
     if (!read_word(word, first, out)) {

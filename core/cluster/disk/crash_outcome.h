@@ -1,4 +1,4 @@
-// Survivors specifies which unsynced writes and directory changes survive a simulated crash. A file's unsynced
+// CrashOutcome specifies which unsynced writes and directory changes survive a simulated crash. A file's unsynced
 // changes are divided into pieces in write order: one per 512-byte sector written and one per size change. A crash
 // keeps none, all, a prefix (a torn write) or any chosen subset. Directory changes are journaled, so a prefix of them
 // survives. The text form is a default followed by exceptions: `torn:3 member/snap/db=all names=2`.
@@ -52,7 +52,7 @@ using Keep = OneOf<KeepNone, KeepAll, KeepTorn, KeepChosen>;
 
 bool keeps(const Keep& keep, std::uint32_t piece);
 
-struct Survivors {
+struct CrashOutcome {
   Keep writes;                                      // in every file but these:
   std::vector<std::pair<std::string, Keep>> files;  // path and its own rule
   // How many directory changes survive; unset = all with `all`, else none.
@@ -62,13 +62,13 @@ struct Survivors {
 
   ORRERY_FIELDS(writes, files, names);
 
-  friend bool operator==(const Survivors&, const Survivors&) = default;
+  friend bool operator==(const CrashOutcome&, const CrashOutcome&) = default;
 };
 
 // "none", "all", "torn:3", "pieces:0+2".
 std::string to_text(const Keep& keep);
-std::string to_text(const Survivors& survivors);
+std::string to_text(const CrashOutcome& survivors);
 // Reads what to_text wrote; the empty text is "none".
-Result<Survivors> parse_survivors(std::string_view words);
+Result<CrashOutcome> parse_survivors(std::string_view words);
 
 }  // namespace orrery::disk

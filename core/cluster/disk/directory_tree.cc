@@ -69,18 +69,18 @@ bool concerns_dir(const NameChange& change, std::string_view dir) {
 
 }  // namespace
 
-std::optional<Inode> Names::find(std::string_view path) const {
+std::optional<Inode> DirectoryTree::find(std::string_view path) const {
   const Inode* inode = cached_.find(path);
   return inode == nullptr ? std::nullopt : std::optional(*inode);
 }
 
-bool Names::exists(std::string_view path) const {
+bool DirectoryTree::exists(std::string_view path) const {
   if (cached_.contains(path)) return true;
   const auto it = cached_.lower_bound(text("{}/", path));
   return it != cached_.end() && is_below(it->first, path);
 }
 
-std::vector<std::string> Names::list(std::string_view dir, std::string_view suffix) const {
+std::vector<std::string> DirectoryTree::list(std::string_view dir, std::string_view suffix) const {
   std::vector<std::string> out;
   for (const std::string& path : below(dir)) {
     if (is_in(path, dir) && path.ends_with(suffix)) out.push_back(path.substr(dir.size() + 1));
@@ -88,21 +88,21 @@ std::vector<std::string> Names::list(std::string_view dir, std::string_view suff
   return out;
 }
 
-std::vector<std::string> Names::below(std::string_view dir) const {
+std::vector<std::string> DirectoryTree::below(std::string_view dir) const {
   return paths_below(cached_, dir);
 }
 
-void Names::change(NameChange change) {
+void DirectoryTree::change(NameChange change) {
   apply_change(cached_, change);
   journal_.push_back(std::move(change));
 }
 
-void Names::rename_unordered(const std::string& from, const std::string& to) {
+void DirectoryTree::rename_unordered(const std::string& from, const std::string& to) {
   unordered_ = UnorderedRename{.from = from, .to = to, .inode = *find(from), .replaced = find(to)};
   change(Renamed{from, to});
 }
 
-void Names::settle_unordered(bool is_lost) {
+void DirectoryTree::settle_unordered(bool is_lost) {
   const std::optional<UnorderedRename> rename = std::exchange(unordered_, std::nullopt);
   if (!rename || !is_lost || find(rename->to) != rename->inode) return;
   move(durable_, rename->to, rename->from);
@@ -110,26 +110,26 @@ void Names::settle_unordered(bool is_lost) {
   cached_ = durable_;
 }
 
-void Names::sync_file(std::string_view path) {
+void DirectoryTree::sync_file(std::string_view path) {
   for (std::size_t count = journal_.size(); count > 0; --count) {
     if (concerns_file(journal_[count - 1], path)) return commit(count);
   }
 }
 
-void Names::sync_dir(std::string_view dir) {
+void DirectoryTree::sync_dir(std::string_view dir) {
   if (unordered_ && is_in(unordered_->to, dir)) unordered_.reset();
   for (std::size_t count = journal_.size(); count > 0; --count) {
     if (concerns_dir(journal_[count - 1], dir)) return commit(count);
   }
 }
 
-void Names::crash(std::size_t survivors) {
+void DirectoryTree::crash(std::size_t survivors) {
   commit(std::min(survivors, journal_.size()));
   journal_.clear();
   cached_ = durable_;
 }
 
-void Names::commit(std::size_t count) {
+void DirectoryTree::commit(std::size_t count) {
   for (std::size_t i = 0; i < count; ++i) apply_change(durable_, journal_[i]);
   journal_.drop_front(count);
 }

@@ -1,4 +1,4 @@
-// Names models the directory tree of a simulated disk: the visible tree, the durable tree, and the journal of changes
+// DirectoryTree models the directory tree of a simulated disk: the visible tree, the durable tree, and the journal of changes
 // between them. As in a journaling file system, making one change durable makes all earlier ones durable. A directory
 // exists while it contains a file, and renaming it renames everything below it atomically.
 //   differs: unlike the real file system under etcd, Orrery's simulated disk has no empty directories or hard links.
@@ -64,7 +64,7 @@ struct UnorderedRename {
   friend bool operator==(const UnorderedRename&, const UnorderedRename&) = default;
 };
 
-class Names {
+class DirectoryTree {
  public:
   std::optional<Inode> find(std::string_view path) const;
   // Is it a file, or a directory with a file somewhere below?
@@ -103,7 +103,7 @@ class Names {
     if (unordered_) f("unordered_", *unordered_);
   }
 
-  friend bool operator==(const Names&, const Names&) = default;
+  friend bool operator==(const DirectoryTree&, const DirectoryTree&) = default;
 
  private:
   void commit(std::size_t count);

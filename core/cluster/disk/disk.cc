@@ -24,7 +24,7 @@ std::uint64_t on_disk(std::uint64_t size) {
 const File* Disk::find_file(std::string_view path) const {
   const auto inode = names_.find(path);
   if (!inode) return nullptr;
-  const Shared<File>* file = files_.find(*inode);
+  const CopyOnWrite<File>* file = files_.find(*inode);
   check(file != nullptr, "a name leads to a file");
   return &**file;
 }
@@ -32,7 +32,7 @@ const File* Disk::find_file(std::string_view path) const {
 File* Disk::edit_file(std::string_view path) {
   const auto inode = names_.find(path);
   if (!inode) return nullptr;
-  Shared<File>* file = files_.edit(*inode);
+  CopyOnWrite<File>* file = files_.edit(*inode);
   check(file != nullptr, "a name leads to a file");
   return &file->edit();
 }
@@ -48,7 +48,7 @@ Result<void> Disk::make_room(std::string_view path, std::uint64_t old_size,
 Result<void> Disk::create(std::string_view path) {
   if (find_file(path) != nullptr) return truncate(path, 0);
   if (names_.exists(path)) return io_error("open", path, "is a directory");
-  files_.put(next_inode_, Shared<File>());
+  files_.put(next_inode_, CopyOnWrite<File>());
   names_.change(Linked{std::string(path), next_inode_});
   ++next_inode_;
   return {};
@@ -202,7 +202,7 @@ void Disk::drop_nameless() {
   for (const Inode inode : nameless) files_.erase(inode);
 }
 
-void Disk::crash(const Survivors& survivors) {
+void Disk::crash(const CrashOutcome& survivors) {
   std::vector<std::pair<std::string, Inode>> unsynced;
   for (const auto& [path, inode] : names_.cached()) {
     if (!(*files_.find(inode))->fresh()) unsynced.emplace_back(path, inode);
@@ -226,7 +226,7 @@ void Disk::crash(const Survivors& survivors) {
 std::vector<std::pair<std::string, std::uint32_t>> Disk::unsynced() const {
   std::vector<std::pair<std::string, std::uint32_t>> out;
   for (const auto& [path, inode] : names_.cached()) {
-    const Shared<File>* file = files_.find(inode);
+    const CopyOnWrite<File>* file = files_.find(inode);
     if (!(*file)->synced()) out.emplace_back(path, (*file)->pieces());
   }
   return out;
@@ -267,7 +267,7 @@ Result<void> Disk::flip_bit(std::string_view path, std::uint64_t offset, unsigne
 }
 
 void Disk::install(std::string_view path, BytesView bytes) {
-  files_.put(next_inode_, Shared<File>(File::loaded(bytes)));
+  files_.put(next_inode_, CopyOnWrite<File>(File::loaded(bytes)));
   names_.change(Linked{std::string(path), next_inode_});
   ++next_inode_;
   names_.sync_file(path);

@@ -95,7 +95,7 @@ class Disk {
   std::vector<std::string> paths() const;
 
   // -- crash and faults
-  void crash(const Survivors& survivors);
+  void crash(const CrashOutcome& survivors);
   // Paths with unsynced changes and the pieces these fall into, sorted by path.
   std::vector<std::pair<std::string, std::uint32_t>> unsynced() const;
 
@@ -119,9 +119,9 @@ class Disk {
   // Returns the file for display, or null if there is none.
   const File* find_file(std::string_view path) const;
 
-  const Names& names() const { return names_; }
+  const DirectoryTree& names() const { return names_; }
 
-  const OrderedMap<Inode, Shared<File>>& files() const { return files_; }
+  const OrderedMap<Inode, CopyOnWrite<File>>& files() const { return files_; }
 
   const Faults& faults() const { return faults_; }
 
@@ -138,8 +138,8 @@ class Disk {
   }
   void drop_nameless();
 
-  Names names_;
-  OrderedMap<Inode, Shared<File>> files_;
+  DirectoryTree names_;
+  OrderedMap<Inode, CopyOnWrite<File>> files_;
   Faults faults_;
   Inode next_inode_{1};
 };

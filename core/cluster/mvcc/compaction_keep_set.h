@@ -37,7 +37,7 @@ class KeepSet {
   friend bool operator==(const KeepSet&, const KeepSet&) = default;
 
  private:
-  Shared<std::vector<Revision>> sorted_;  // ascending
+  CopyOnWrite<std::vector<Revision>> sorted_;  // ascending
 };
 
 }  // namespace orrery::mvcc

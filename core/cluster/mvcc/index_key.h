@@ -14,7 +14,7 @@ namespace orrery::mvcc {
 
 // What is looked for; a view, so it must not outlive its bytes. Never part of a world.
 struct KeyQuery {
-  BytesHead head;
+  PackedKeyPrefix head;
   BytesView bytes;
 
   explicit KeyQuery(BytesView its_bytes) : head(its_bytes), bytes(its_bytes) {}
@@ -51,12 +51,12 @@ class IndexKey {
   friend std::strong_ordering operator<=>(const IndexKey& a, BytesView b) { return a.blob_ <=> b; }
 
  private:
-  std::strong_ordering compare(const BytesHead& head, BytesView bytes) const {
+  std::strong_ordering compare(const PackedKeyPrefix& head, BytesView bytes) const {
     if (head_ != head || head.is_whole()) return head_ <=> head;
     return blob_.view() <=> bytes;
   }
 
-  BytesHead head_;
+  PackedKeyPrefix head_;
   Blob blob_;
 };
 

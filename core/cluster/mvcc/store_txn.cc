@@ -74,7 +74,7 @@ rpc::Response assemble(const TxnCursor& cursor) {
 
 TxnCursor Store::begin(Plan plan) const {
   TxnCursor cursor;
-  cursor.plan = Shared<Plan>(std::move(plan));
+  cursor.plan = CopyOnWrite<Plan>(std::move(plan));
   cursor.txn = begin_write();
   return cursor;
 }
@@ -113,7 +113,7 @@ void Store::end_write(const WriteTxn& txn) {
 
 Result<Store::Step> Store::step(Backend& backend, TxnCursor& cursor, const Guards& guards) {
   if (skip_markers(cursor)) return Step{.done = true, .change = {}};
-  const Shared<Plan> plan = cursor.plan;  // stays while the cursor changes
+  const CopyOnWrite<Plan> plan = cursor.plan;  // stays while the cursor changes
   Result<Step> stepped =
       visit(Overloaded{
                 [&](const rpc::RangeRequest& op) {

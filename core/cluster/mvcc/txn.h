@@ -90,7 +90,7 @@ struct DeleteCursor {
 };
 
 struct TxnCursor {
-  Shared<Plan> plan;
+  CopyOnWrite<Plan> plan;
   std::size_t next_op = 0;               // position in plan.ops
   std::optional<DeleteCursor> deleting;  // inside a delete range
   WriteTxn txn;

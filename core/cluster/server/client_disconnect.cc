@@ -74,7 +74,7 @@ void close_stream(Context& context, std::uint64_t no) {
   run.waiting_streams.erase(no);
   run.stream_numbers.erase(std::pair(client, stream));
   run.streams.erase(no);
-  Connection* connection = run.connections.edit(client.no);
+  Http2Connection* connection = run.connections.edit(client.no);
   connection->close(stream);
   if (connection->streams().empty()) run.connections.erase(client.no);
   touch_transport(context, client.no);

@@ -33,7 +33,7 @@ struct Context {
 
   const Behavior& behavior() const { return member.behavior(); }
   bool has(Bug one) const { return behavior().has(one); }
-  bool follows(Rule rule) const { return behavior().follows(rule); }
+  bool follows(PatchChange rule) const { return behavior().follows(rule); }
   bool keeps(SafetyRule rule,
              const std::source_location& where = std::source_location::current()) const {
     return step.guards().keeps(rule, where);
@@ -166,7 +166,7 @@ void receive_reset(Context& context, const Address& client, const CallReset& res
 void close_stream(Context& context, std::uint64_t no);
 
 // -- lanes/watch/v2_watch.cc: the long polls of etcd 2
-void receive_old(Context& context, const Address& client, const v2watch::OldRequest& request);
+void receive_old(Context& context, const Address& client, const v2watch::V2WatchRequest& request);
 void tell_old_watches(Context& context, const std::vector<mvccpb::Event>& events);
 
 }  // namespace orrery::server

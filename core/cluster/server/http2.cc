@@ -7,16 +7,16 @@
 
 namespace orrery::server {
 
-void Connection::open(std::uint64_t stream) {
+void Http2Connection::open(std::uint64_t stream) {
   streams_.put(stream, OutStream{.window = settings_.window, .queue = {}});
 }
 
-void Connection::close(std::uint64_t stream) {
+void Http2Connection::close(std::uint64_t stream) {
   streams_.erase(stream);
   waiting_.erase(stream);
 }
 
-bool Connection::has_room(std::uint64_t stream, const Guards& guards) const {
+bool Http2Connection::has_room(std::uint64_t stream, const Guards& guards) const {
   const OutStream* out = streams_.find(stream);
   if (out == nullptr) return true;
   const std::uint64_t quota = write_quota();
@@ -24,7 +24,7 @@ bool Connection::has_room(std::uint64_t stream, const Guards& guards) const {
                 {{"stream", stream}, {"queued", out->queued}, {"quota", quota}});
 }
 
-void Connection::write(std::uint64_t stream, rpc::WatchResponse response) {
+void Http2Connection::write(std::uint64_t stream, rpc::WatchResponse response) {
   if (!streams_.contains(stream)) open(stream);
   OutStream& out = *streams_.edit(stream);
   const std::uint64_t bytes = kMessageHead + rpc::encoded_size(response);
@@ -34,7 +34,7 @@ void Connection::write(std::uint64_t stream, rpc::WatchResponse response) {
 }
 
 // Round robin from behind the last one.
-const std::uint64_t* Connection::next_stream(const Guards& guards) const {
+const std::uint64_t* Http2Connection::next_stream(const Guards& guards) const {
   if (!guards(!waiting_.empty(), "a response waits to be sent")) return nullptr;
   if (!guards(window_ > 0, "the connection's window is open", {{"window", window_}}))
     return nullptr;
@@ -50,7 +50,7 @@ const std::uint64_t* Connection::next_stream(const Guards& guards) const {
   return nullptr;
 }
 
-Frame Connection::take_frame() {
+Frame Http2Connection::take_frame() {
   const std::uint64_t* next = next_stream(Guards());
   check(next != nullptr, "a frame can be sent");
   turn_ = *next;
@@ -76,7 +76,7 @@ Frame Connection::take_frame() {
   return frame;
 }
 
-bool Connection::is_immediate(std::uint64_t stream) const {
+bool Http2Connection::is_immediate(std::uint64_t stream) const {
   const OutStream* out = streams_.find(stream);
   if (waiting_.size() != 1 || out == nullptr || out->queue.size() != 1) return false;
   const OutMessage& message = out->queue.front();
@@ -85,7 +85,7 @@ bool Connection::is_immediate(std::uint64_t stream) const {
          bytes <= window_;
 }
 
-void Connection::credit(std::uint64_t stream, std::uint64_t bytes) {
+void Http2Connection::credit(std::uint64_t stream, std::uint64_t bytes) {
   if (stream == 0) {
     window_ += static_cast<std::int64_t>(bytes);
   } else if (OutStream* out = streams_.edit(stream)) {

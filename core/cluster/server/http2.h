@@ -63,11 +63,11 @@ struct Frame {
   std::optional<rpc::WatchResponse> response;
 };
 
-class Connection {
+class Http2Connection {
  public:
-  Connection() = default;
+  Http2Connection() = default;
 
-  explicit Connection(Http2Settings settings) : settings_(settings) {}
+  explicit Http2Connection(Http2Settings settings) : settings_(settings) {}
 
   const Http2Settings& settings() const { return settings_; }
   // A stream accepts another response while it has fewer bytes queued than this.
@@ -106,7 +106,7 @@ class Connection {
   std::uint64_t bytes() const { return bytes_; }
 
   ORRERY_FIELDS(settings_, window_, streams_, turn_, waiting_, frames_, bytes_);
-  friend bool operator==(const Connection&, const Connection&) = default;
+  friend bool operator==(const Http2Connection&, const Http2Connection&) = default;
 
  private:
   const std::uint64_t* next_stream(const Guards& guards) const;

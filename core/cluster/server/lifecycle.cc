@@ -245,7 +245,7 @@ void join(Effects& step, Member& member) {
   restart(step, member);
 }
 
-void crash(Member& member, const disk::Survivors& survivors) {
+void crash(Member& member, const disk::CrashOutcome& survivors) {
   member.edit_disk().crash(survivors);
   member.edit_faults().end_process();
   member.edit_running() = VolatileState{};

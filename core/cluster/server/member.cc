@@ -149,7 +149,7 @@ void open_connection(Context& context, std::uint32_t client, const WatchCall& ca
   Http2Settings settings;
   if (call.window != 0) settings.window = call.window;
   if (call.frame != 0) settings.frame = call.frame;
-  context.run.connections.put(client, Connection(settings));
+  context.run.connections.put(client, Http2Connection(settings));
 }
 
 void on_watch_call(Context& context, const Packet& packet, const WatchCall& call) {
@@ -197,11 +197,11 @@ void receive(Context& context, const Packet& packet) {
     receive_reset(context, packet.from, *reset);
   } else if (const auto* update = get_if<WindowUpdate>(&packet.payload)) {
     receive_credit(context, packet.from, *update);
-  } else if (const auto* post = get_if<Shared<SnapshotPost>>(&packet.payload)) {
+  } else if (const auto* post = get_if<CopyOnWrite<SnapshotPost>>(&packet.payload)) {
     receive_snapshot(context, packet.from, *post);
   } else if (const auto* reply = get_if<SnapshotReply>(&packet.payload)) {
     receive_snapshot_reply(context, *reply);
-  } else if (const auto* poll = get_if<v2watch::OldRequest>(&packet.payload)) {
+  } else if (const auto* poll = get_if<v2watch::V2WatchRequest>(&packet.payload)) {
     receive_old(context, packet.from, *poll);
   } else if (const auto* notice = get_if<RemovedNotice>(&packet.payload)) {
     receive_removed(context, *notice);
@@ -346,4 +346,4 @@ std::string position_of(const Member& member, const LaneId& lane) {
 
 }  // namespace orrery::server
 
-template class orrery::Shared<orrery::server::Member>;
+template class orrery::CopyOnWrite<orrery::server::Member>;

@@ -147,10 +147,10 @@ struct VolatileState {
   OrderedMap<std::uint64_t, HandlerLane> handlers;
   OrderedMap<std::uint64_t, StreamLane> streams;  // by watch::StreamId
   OrderedMap<std::pair<Address, std::uint64_t>, std::uint64_t> stream_numbers;
-  OrderedMap<std::uint32_t, Connection> connections;  // by client
-  v2watch::Hub old_watches;                            // etcd 2's
-  OrderedMap<std::uint64_t, bool> waiting_streams;    // the streams whose inbox is not empty
-  OrderedMap<std::uint64_t, std::uint64_t> waiters;   // request id -> handler
+  OrderedMap<std::uint32_t, Http2Connection> connections;  // by client
+  v2watch::Hub old_watches;                                // etcd 2's
+  OrderedMap<std::uint64_t, bool> waiting_streams;         // the streams whose inbox is not empty
+  OrderedMap<std::uint64_t, std::uint64_t> waiters;        // request id -> handler
 
   std::vector<std::uint64_t>
       waiting_tokens;  // handlers whose token, or lease, apply has yet to make
@@ -263,9 +263,9 @@ class Member {
   InjectedFaults faults_;
   VolatileState running_;
   std::array<Slot, kFixedLanes> fixed_slots_{};
-  OrderedMap<LaneId, Slot> slots_;             // of handlers and streams
-  std::vector<LaneId> touched_;                // empty between two steps
-  std::vector<Shared<ProgramState>> program_;  // one, or none
+  OrderedMap<LaneId, Slot> slots_;                  // of handlers and streams
+  std::vector<LaneId> touched_;                     // empty between two steps
+  std::vector<CopyOnWrite<ProgramState>> program_;  // one, or none
 };
 
 // -- what the world calls. lifecycle.cc: start and end
@@ -275,7 +275,7 @@ void boot(Effects& step, Member& member);
 // A member that was added later: its log is empty, and the leader fills it.
 void join(Effects& step, Member& member);
 // Memory is gone, the disk keeps what was synced and what `survivors` says.
-void crash(Member& member, const disk::Survivors& survivors);
+void crash(Member& member, const disk::CrashOutcome& survivors);
 void panic(Member& member, const std::string& text);
 // The disk that a member leaves which is asked to end: log and store hold all that it knew. Errors: Io.
 Result<disk::Disk> close(Member member, const Settings& settings);
@@ -314,4 +314,4 @@ std::uint32_t meet(Member& member, NodeId id);
 
 }  // namespace orrery::server
 
-extern template class orrery::Shared<orrery::server::Member>;
+extern template class orrery::CopyOnWrite<orrery::server::Member>;

@@ -24,19 +24,19 @@ std::string describe_watch(const rpc::WatchResponse& response) {
               response.events.back().kv.mod_revision);
 }
 
-std::string describe_old(const v2watch::OldRequest& request) {
+std::string describe_old(const v2watch::V2WatchRequest& request) {
   switch (request.verb) {
-    case v2watch::OldVerb::Wait:
+    case v2watch::V2Verb::Wait:
       return text("long poll {} of {} from index {}", request.poll, quoted(request.key.view()),
                   request.index);
-    case v2watch::OldVerb::Read:
+    case v2watch::V2Verb::Read:
       return text("read of {} for poll {}", quoted(request.key.view()), request.poll);
-    case v2watch::OldVerb::Close: return text("connection of poll {} closed", request.poll);
+    case v2watch::V2Verb::Close: return text("connection of poll {} closed", request.poll);
   }
   return "";
 }
 
-std::string describe_old(const v2watch::OldAnswer& answer) {
+std::string describe_old(const v2watch::V2WatchResponse& answer) {
   if (answer.cleared) return text("error 401 to poll {}", answer.poll);
   if (answer.event) return text("event {} to poll {}", answer.event->index, answer.poll);
   return text("{} key(s) to poll {}", answer.nodes.size(), answer.poll);
@@ -80,7 +80,7 @@ constexpr auto kMaintenanceNames = std::to_array<std::string_view>(
 
 // Returns nothing if the payload is not part of a snapshot transfer.
 std::optional<std::string> describe_snapshot_transfer(const Payload& payload) {
-  if (const auto* post = get_if<Shared<SnapshotPost>>(&payload)) {
+  if (const auto* post = get_if<CopyOnWrite<SnapshotPost>>(&payload)) {
     return text("snapshot at {} and {} blocks of the db", (*post)->message.snapshot.index.value(),
                 (*post)->db.size());
   }
@@ -147,11 +147,11 @@ std::string describe(const Payload& payload) {
     return text("window update {} bytes, stream {}", update->bytes, update->stream);
   }
   if (const auto transfer = describe_snapshot_transfer(payload)) return *transfer;
-  if (const auto* poll = get_if<v2watch::OldRequest>(&payload)) return describe_old(*poll);
+  if (const auto* poll = get_if<v2watch::V2WatchRequest>(&payload)) return describe_old(*poll);
   if (const auto* reset = get_if<CallReset>(&payload)) {
     return text("end of {} {}", reset->is_watch ? "stream" : "call", reset->number);
   }
-  if (const auto* answer = get_if<v2watch::OldAnswer>(&payload)) return describe_old(*answer);
+  if (const auto* answer = get_if<v2watch::V2WatchResponse>(&payload)) return describe_old(*answer);
   if (holds_alternative<ConnectionMade>(payload)) return "connected";
   if (const auto* said = get_if<ProgramMessage>(&payload)) return quoted(said->type);
   if (holds_alternative<RemovedNotice>(payload)) return "gone: removed from the cluster";

@@ -200,10 +200,10 @@ struct ProgramMessage {
   friend bool operator==(const ProgramMessage&, const ProgramMessage&) = default;
 };
 
-using PayloadKinds =
-    Kinds<raftpb::Message, CallRequest, CallAnswer, WatchCall, WatchAnswer, ConnectionReset,
-          DataFrame, WindowUpdate, v2watch::OldRequest, v2watch::OldAnswer, Shared<SnapshotPost>,
-          SnapshotReply, SnapshotChunk, CallReset, RemovedNotice, ConnectionMade, ProgramMessage>;
+using PayloadKinds = Kinds<raftpb::Message, CallRequest, CallAnswer, WatchCall, WatchAnswer,
+                           ConnectionReset, DataFrame, WindowUpdate, v2watch::V2WatchRequest,
+                           v2watch::V2WatchResponse, CopyOnWrite<SnapshotPost>, SnapshotReply,
+                           SnapshotChunk, CallReset, RemovedNotice, ConnectionMade, ProgramMessage>;
 using Payload = Choice<PayloadKinds>;
 
 struct Packet {

@@ -44,7 +44,7 @@ lease::LessorRules lease_rules(const Context& context) {
 
 auth::AuthRules auth_rules(const Context& context) {
   const Settings& settings = context.settings();
-  return {.checks_ranges = context.follows(Rule::EmptyRangesAreRefused),
+  return {.checks_ranges = context.follows(PatchChange::EmptyPermissionRangeIsRejected),
           .jwt = settings.users.jwt_tokens,
           .token_ttl = settings.users.token_ttl,
           .jwt_key = auth::world_jwt_key(context.member.plan().cluster_id)};

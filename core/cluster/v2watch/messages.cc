@@ -39,9 +39,9 @@ std::string list_text(const std::vector<mvccpb::KeyValue>& nodes) {
 
 }  // namespace
 
-std::string http_text(const OldRequest& request) {
-  if (request.verb == OldVerb::Close) return "";
-  const bool wait = request.verb == OldVerb::Wait;
+std::string http_text(const V2WatchRequest& request) {
+  if (request.verb == V2Verb::Close) return "";
+  const bool wait = request.verb == V2Verb::Wait;
   std::string query = wait ? "?wait=true" : "";
   if (request.recursive) query += query.empty() ? "?recursive=true" : "&recursive=true";
   if (wait && request.index != 0) query += text("&waitIndex={}", request.index);
@@ -51,13 +51,13 @@ std::string http_text(const OldRequest& request) {
       request.key.view(), query);
 }
 
-std::string body_text(const OldAnswer& answer) {
+std::string body_text(const V2WatchResponse& answer) {
   if (answer.cleared) return cleared_text(*answer.cleared, answer.etcd_index);
   if (answer.event) return event_text(*answer.event);
   return list_text(answer.nodes);
 }
 
-std::string http_text(const OldAnswer& answer) {
+std::string http_text(const V2WatchResponse& answer) {
   const std::string body = body_text(answer);
   return text(
       "HTTP/1.1 {}\r\nContent-Type: application/json\r\nX-Etcd-Index: {}\r\n"

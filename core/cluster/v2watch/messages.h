@@ -14,24 +14,24 @@
 
 namespace orrery::v2watch {
 
-enum class OldVerb : std::uint8_t {
+enum class V2Verb : std::uint8_t {
   Wait,   // the first event at or behind an index
   Read,   // everything there is now
   Close,  // no request: the client has closed the connection
 };
 
-struct OldRequest {
+struct V2WatchRequest {
   std::uint64_t poll = 0;  // the client's number for the watcher, and so for its connection
-  OldVerb verb = OldVerb::Wait;
+  V2Verb verb = V2Verb::Wait;
   Blob key;
   bool recursive = false;
   std::int64_t index = 0;  // Wait: the first index wanted; 0 = whatever comes next
 
   ORRERY_FIELDS(poll, verb, key, recursive, index);
-  friend bool operator==(const OldRequest&, const OldRequest&) = default;
+  friend bool operator==(const V2WatchRequest&, const V2WatchRequest&) = default;
 };
 
-struct OldAnswer {
+struct V2WatchResponse {
   std::uint64_t poll = 0;
   std::int64_t etcd_index = 0;  // X-Etcd-Index: the newest index when the answer was made
   std::optional<OldEvent> event;
@@ -39,13 +39,13 @@ struct OldAnswer {
   std::vector<mvccpb::KeyValue> nodes;  // of a read
 
   ORRERY_FIELDS(poll, etcd_index, event, cleared, nodes);
-  friend bool operator==(const OldAnswer&, const OldAnswer&) = default;
+  friend bool operator==(const V2WatchResponse&, const V2WatchResponse&) = default;
 };
 
 // As on the wire, head and body.
-std::string http_text(const OldRequest& request);
-std::string http_text(const OldAnswer& answer);
+std::string http_text(const V2WatchRequest& request);
+std::string http_text(const V2WatchResponse& answer);
 // The body alone, one line.
-std::string body_text(const OldAnswer& answer);
+std::string body_text(const V2WatchResponse& answer);
 
 }  // namespace orrery::v2watch

@@ -6,8 +6,9 @@
 
 namespace orrery::v2watch {
 
-std::optional<OldAnswer> Hub::poll(PollKey who, const OldRequest& request, std::int64_t revision) {
-  check(request.verb == OldVerb::Wait, "a poll waits");
+std::optional<V2WatchResponse> Hub::poll(PollKey who, const V2WatchRequest& request,
+                                         std::int64_t revision) {
+  check(request.verb == V2Verb::Wait, "a poll waits");
   if (!open()) history_ = EventHistory(revision + 1);
   ++counters_.requests;
   forget(who);
@@ -17,11 +18,11 @@ std::optional<OldAnswer> Hub::poll(PollKey who, const OldRequest& request, std::
   if (scan.cleared || scan.event) {
     ++counters_.answers;
     counters_.cleared += scan.cleared ? 1U : 0U;
-    return OldAnswer{.poll = who.poll,
-                     .etcd_index = history_->last_index(),
-                     .event = scan.event,
-                     .cleared = scan.cleared,
-                     .nodes = {}};
+    return V2WatchResponse{.poll = who.poll,
+                           .etcd_index = history_->last_index(),
+                           .event = scan.event,
+                           .cleared = scan.cleared,
+                           .nodes = {}};
   }
   polls_.put(who, request);
   by_key_.put({request.key, who}, request.recursive);
@@ -29,7 +30,7 @@ std::optional<OldAnswer> Hub::poll(PollKey who, const OldRequest& request, std::
 }
 
 void Hub::forget(PollKey who) {
-  const OldRequest* known = polls_.find(who);
+  const V2WatchRequest* known = polls_.find(who);
   if (known == nullptr) return;
   by_key_.erase(std::pair{known->key, who});
   polls_.erase(who);
@@ -47,7 +48,7 @@ std::vector<PollKey> Hub::waiting_for(const OldEvent& event) {
     for (auto it = by_key_.lower_bound(std::pair{above, PollKey{}});
          it != by_key_.end() && it->first.first == above; ++it) {
       ++counters_.asked;
-      const OldRequest& wish = *polls_.find(it->first.second);
+      const V2WatchRequest& wish = *polls_.find(it->first.second);
       if (concerns(above, it->second, key) && wish.index <= event.index) {
         out.push_back(it->first.second);
       }
@@ -67,7 +68,7 @@ std::vector<PollAnswer> Hub::notify(const std::vector<mvccpb::Event>& events) {
       forget(who);
       out.emplace_back(
           who,
-          OldAnswer{
+          V2WatchResponse{
               .poll = who.poll, .etcd_index = old.index, .event = old, .cleared = {}, .nodes = {}});
     }
   }

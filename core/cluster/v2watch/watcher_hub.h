@@ -37,7 +37,7 @@ struct HubCounters {
   friend bool operator==(const HubCounters&, const HubCounters&) = default;
 };
 
-using PollAnswer = std::pair<PollKey, OldAnswer>;
+using PollAnswer = std::pair<PollKey, V2WatchResponse>;
 
 class Hub {
  public:
@@ -48,7 +48,8 @@ class Hub {
   const EventHistory& history() const { return *history_; }
 
   // A long poll arrives; `revision` is the v3 store's. None = it waits. requires: its verb is Wait
-  std::optional<OldAnswer> poll(PollKey who, const OldRequest& request, std::int64_t revision);
+  std::optional<V2WatchResponse> poll(PollKey who, const V2WatchRequest& request,
+                                      std::int64_t revision);
 
   // The events of one ended transaction. The answers are of polls that waited, in the order of names per event.
   std::vector<PollAnswer> notify(const std::vector<mvccpb::Event>& events);
@@ -58,7 +59,7 @@ class Hub {
 
   void count_read() { ++counters_.requests, ++counters_.answers; }
 
-  const OrderedMap<PollKey, OldRequest>& waiting() const { return polls_; }
+  const OrderedMap<PollKey, V2WatchRequest>& waiting() const { return polls_; }
 
   const HubCounters& counters() const { return counters_; }
 
@@ -69,7 +70,7 @@ class Hub {
   std::vector<PollKey> waiting_for(const OldEvent& event);
 
   std::optional<EventHistory> history_;
-  OrderedMap<PollKey, OldRequest> polls_;
+  OrderedMap<PollKey, V2WatchRequest> polls_;
   OrderedMap<std::pair<Blob, PollKey>, bool> by_key_;  // what is polled; true = recursive
   HubCounters counters_;
 };

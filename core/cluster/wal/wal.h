@@ -159,7 +159,7 @@ class Wal {
   Result<void> write_head(disk::Disk& disk);
   Result<void> rename_head(disk::Disk& disk);
 
-  Shared<Place> place_;
+  CopyOnWrite<Place> place_;
   raftpb::HardState state_;   // the last one written
   Index last_index_;          // as last_index()
   std::uint32_t chain_ = 0;   // CRC-32C over the data of all records so far

@@ -165,13 +165,13 @@ Result<Opened> Wal::open(disk::Disk& disk, std::string_view dir, const walpb::Sn
   if (!done) return fail(done.error());
 
   Opened out = std::move(collector.result);
-  out.wal.place_ = Shared(Place{.dir = std::string(dir),
-                                .metadata = out.metadata,
-                                .options = options,
-                                .tail_path = log.path(),
-                                .sequence = parse_segment_name(names->back())->sequence,
-                                .prepared = 0,
-                                .locked = *names});
+  out.wal.place_ = CopyOnWrite(Place{.dir = std::string(dir),
+                                     .metadata = out.metadata,
+                                     .options = options,
+                                     .tail_path = log.path(),
+                                     .sequence = parse_segment_name(names->back())->sequence,
+                                     .prepared = 0,
+                                     .locked = *names});
   out.wal.state_ = out.hard_state;
   out.wal.last_index_ = collector.last_index();
   out.wal.chain_ = log.segment().chain;

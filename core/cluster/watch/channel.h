@@ -21,7 +21,7 @@ namespace orrery::watch {
 inline constexpr std::uint64_t kEventSlots = 128;
 inline constexpr std::uint64_t kControlSlots = 16;
 
-using Events = Shared<std::vector<Event>>;
+using Events = CopyOnWrite<std::vector<Event>>;
 
 // One delivery from the store to a watcher. The send loop turns it into a WatchResponse.
 struct WatchBatch {

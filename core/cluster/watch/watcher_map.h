@@ -17,7 +17,7 @@
 namespace orrery::watch {
 
 class WatcherMap {
-  using Block = Slots<Watcher>;
+  using Block = CopyOnWriteArray<Watcher>;
   using Blocks = OrderedMap<WatcherKey, Block>;  // keyed by the lowest key that each block can hold
 
  public:

@@ -35,8 +35,8 @@ class Checker {
   explicit Checker(const Lab& lab) : lab_(lab) {}
 
   LabReport run() {
-    auto course = Course::open(lab_.folder);
-    auto play = course ? Play::open(lab_.scenario()) : fail(course.error());
+    auto course = LabProgress::open(lab_.folder);
+    auto play = course ? ScriptPlayer::open(lab_.scenario()) : fail(course.error());
     if (!play) return stopped(play.error());
     commands_ = commands_of(play->script());
     if (commands_.empty()) {
@@ -84,7 +84,7 @@ class Checker {
 
   // Records two students: one who types the part's reference solution, and one who answers wrongly and does almost
   // nothing.
-  Result<void> solve(Course& course, std::size_t at, LabRecord& key, LabRecord& idle) {
+  Result<void> solve(LabProgress& course, std::size_t at, LabRecord& key, LabRecord& idle) {
     const Part& part = course.parts()[at];
     key.begin(at);
     idle.begin(at);
@@ -117,7 +117,7 @@ class Checker {
     return {};
   }
 
-  void compare(const Course& course, const Grade& best, const Grade& worst) {
+  void compare(const LabProgress& course, const Grade& best, const Grade& worst) {
     report_.points = best.most();
     for (std::size_t i = 0; i < best.parts.size(); ++i) {
       const PartGrade& good = best.parts[i];
@@ -137,7 +137,7 @@ class Checker {
 
   // Waiting alone must earn nothing. An optional line is left to the author's judgment, since a task can have several
   // solutions.
-  void tell(const Course& course, const Mistake& one) {
+  void tell(const LabProgress& course, const Mistake& one) {
     if (one.forgotten == nullptr) {
       mistake(
           place_of(course.parts()[one.part]),
@@ -170,7 +170,7 @@ class Checker {
       report_.notes.emplace_back("two students got the same variant of the lab");
   }
 
-  void look_at_text(const Course& course) {
+  void look_at_text(const LabProgress& course) {
     const auto bytes = platform::read_file(lab_.text());
     if (!bytes) {
       report_.mistakes.push_back(bytes.error().detail);

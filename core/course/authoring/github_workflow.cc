@@ -83,7 +83,8 @@ summary, under Actions. The first run compiles Orrery and takes much longer than
 // The words go into YAML and a shell command, so only harmless characters pass.
 bool is_plain_name(std::string_view name) {
   return !name.empty() && std::ranges::all_of(name, [](char c) {
-    return script::is_letter(c) || script::is_digit(c) || c == '-' || c == '_' || c == '.' || c == '/';
+    return script::is_letter(c) || script::is_digit(c) || c == '-' || c == '_' || c == '.' ||
+           c == '/';
   });
 }
 

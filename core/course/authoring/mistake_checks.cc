@@ -46,7 +46,7 @@ LabRecord record_with_omission(const std::vector<Way>& ways, std::size_t turn) {
 
 }  // namespace
 
-Result<std::vector<Mistake>> mistakes_worth_points(const Course& course,
+Result<std::vector<Mistake>> mistakes_worth_points(const LabProgress& course,
                                                    const std::vector<Way>& ways) {
   std::vector<Mistake> out;
   LabRecord waiting;

@@ -29,7 +29,7 @@ struct Mistake {
 
 // Returns the mistakes that are rewarded: full points despite an omitted line, or any points for waiting. Errors:
 // those of the lab's script.
-Result<std::vector<Mistake>> mistakes_worth_points(const Course& course,
+Result<std::vector<Mistake>> mistakes_worth_points(const LabProgress& course,
                                                    const std::vector<Way>& ways);
 
 }  // namespace orrery::course

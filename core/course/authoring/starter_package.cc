@@ -63,10 +63,11 @@ Result<std::string> part_of(const Part& part, const Commands& commands,
     const std::string_view verb = verb_of(line);
     has_world = has_world || is_one_of(verb, {"cluster", "include", "load"});
     if (!has_world && !is_one_of(verb, {"say", "ask", "task", "limit", "vary", "focus"})) {
-      return script::fail_at(commands[at]->place,
-                           "expected `cluster` or `include` before this line: in the students' "
-                           "copy of a lab, each part must start its own cluster, because "
-                           "continuing with the previous cluster would reveal an earlier solution");
+      return script::fail_at(
+          commands[at]->place,
+          "expected `cluster` or `include` before this line: in the students' "
+          "copy of a lab, each part must start its own cluster, because "
+          "continuing with the previous cluster would reveal an earlier solution");
     }
     const auto* ask = get_if<script::Ask>(&body);
     out += ask == nullptr ? line + "\n"
@@ -79,7 +80,7 @@ Result<std::string> part_of(const Part& part, const Commands& commands,
   return out;
 }
 
-Result<std::string> script_for(const Course& course, const script::Script& script,
+Result<std::string> script_for(const LabProgress& course, const script::Script& script,
                                const std::string& mark) {
   const Commands commands = commands_of(script);
   std::string out = mark;
@@ -124,7 +125,7 @@ Result<void> add_files(const std::string& folder, const std::string& below,
 }  // namespace
 
 Result<NamedFiles> starter_of(const Lab& lab, const std::string& student) {
-  const auto course = Course::open(lab.folder, student);
+  const auto course = LabProgress::open(lab.folder, student);
   if (!course) return fail(course.error());
   const auto written = script_in(lab.scenario(), course->variation());
   if (!written) return fail(written.error());

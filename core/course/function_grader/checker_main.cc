@@ -36,15 +36,15 @@ int tell_point(std::string_view task_name, std::size_t number) {
   ::_exit(0);
 }
 
-void show(const script::Outcome& outcome, const Style& style) {
+void show(const script::Outcome& outcome, const OutputFormat& style) {
   write_all(STDOUT_FILENO, narrate(outcome, style));
   if (outcome.error) write_all(STDERR_FILENO, "orrery: " + outcome.error->detail + "\n");
 }
 
 // Runs the console with the student's function in the cluster. File access and the API server are disabled.
 int open_run(const std::string& file) {
-  const Style style{.colour = platform::wants_colour(platform::StandardStream::Out),
-                    .width = platform::terminal_width(platform::StandardStream::Out)};
+  const OutputFormat style{.colour = platform::wants_colour(platform::StandardStream::Out),
+                           .width = platform::terminal_width(platform::StandardStream::Out)};
   FileSession session;
   auto run = read_and_replay(file);
   if (!run) {
@@ -53,7 +53,7 @@ int open_run(const std::string& file) {
   }
   session.interpreter().adopt(std::move(*run));
   session.interpreter().set_look_up([](void*) { return !platform::Interrupt::came(); }, nullptr);
-  platform::Console reader("", [&](const std::string& line) {
+  platform::LineEditor reader("", [&](const std::string& line) {
     script::Completion found = script::complete(line, session.interpreter().names());
     return platform::Candidates{
         .begin = found.begin, .words = std::move(found.words), .hint = std::move(found.hint)};

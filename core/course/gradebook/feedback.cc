@@ -56,7 +56,7 @@ for (const moment of document.querySelectorAll('details')) {
 // The moments of a student's run that show what was lost, each told once.
 class Moments {
  public:
-  Moments(const Course& course, const LabRecord& record) : course_(course), record_(record) {}
+  Moments(const LabProgress& course, const LabRecord& record) : course_(course), record_(record) {}
 
   // Behind the sentence of a lost point; empty = there is nothing to see.
   std::string shown(std::size_t part, std::size_t attempt, std::size_t step) {
@@ -80,15 +80,15 @@ class Moments {
   // None = it can't be played again.
   std::optional<sim::Timeline> run_to(std::size_t part, const Attempt& attempt,
                                       std::size_t step) const {
-    auto worlds = Course::open_as_in(attempt.release, course_.file(),
-                                     attempt.worlds.value_or(course_.worlds()));
+    auto worlds = LabProgress::open_as_in(attempt.release, course_.file(),
+                                          attempt.worlds.value_or(course_.worlds()));
     if (!worlds || !worlds->begin(part, [](const LabScene&) {})) return std::nullopt;
     play_again(*worlds, attempt.commands);
     sim::Timeline run = worlds->session().interpreter().timeline();
     return run.jump(step) ? std::optional(std::move(run)) : std::nullopt;
   }
 
-  const Course& course_;
+  const LabProgress& course_;
   const LabRecord& record_;
   std::set<std::string> told_;
 };
@@ -111,7 +111,7 @@ std::string living_in(const WebAppSource& living) {
 
 }  // namespace
 
-std::string feedback_page(const Course& course, const CohortRow& row, const Grade& grade,
+std::string feedback_page(const LabProgress& course, const CohortRow& row, const Grade& grade,
                           const LabRecord& record, const WebAppSource& living) {
   Moments moments(course, record);
   std::string parts;

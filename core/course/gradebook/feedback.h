@@ -20,7 +20,7 @@ struct WebAppSource {
 };
 
 // `row` is the student's row in the class table. `grade` is the lab record's grade, empty if there is no record.
-std::string feedback_page(const Course& course, const CohortRow& row, const Grade& grade,
+std::string feedback_page(const LabProgress& course, const CohortRow& row, const Grade& grade,
                           const LabRecord& record, const WebAppSource& living = {});
 
 }  // namespace orrery::course

@@ -30,9 +30,9 @@ std::string trouble_at(sim::Timeline& run, std::size_t step, std::uint32_t no,
 
 }  // namespace
 
-Said say_again(sim::Timeline run, std::size_t end) {
+DeterminismCheck say_again(sim::Timeline run, std::size_t end) {
   constexpr int kProcesses = 3;  // each gets a different hash seed in many languages
-  Said out;
+  DeterminismCheck out;
   for (std::uint32_t no = 1; no <= run.world().member_count(); ++no) {
     const std::vector<std::size_t> answers = answers_of(run, no, end);
     if (answers.size() < 2) continue;

@@ -8,7 +8,7 @@
 
 namespace orrery::course::raft_grader {
 
-struct Said {
+struct DeterminismCheck {
   std::string in_new_process = {};  // the difference in a new process; empty = none
   std::string behind_a_start = {};  // the same for a reused process
   std::size_t step = 0;             // the step whose reply was requested again
@@ -16,6 +16,6 @@ struct Said {
 
 // Repeats the events up to this step.
 // requires: the run's members are external programs
-Said say_again(sim::Timeline run, std::size_t end);
+DeterminismCheck say_again(sim::Timeline run, std::size_t end);
 
 }  // namespace orrery::course::raft_grader

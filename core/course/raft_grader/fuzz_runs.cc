@@ -223,8 +223,8 @@ class Schedule {
 
 }  // namespace
 
-FuzzResult fuzz_for(const FuzzPlan& plan, const std::string& program, sim::Programs programs,
-                    Timing timing) {
+FuzzResult fuzz_for(const FuzzPlan& plan, const std::string& program,
+                    sim::ExternalNodeInterface programs, Timing timing) {
   FuzzResult out;
   std::uint64_t storms = 0;
   for (std::uint64_t seed = 1; seed <= plan.runs && !out.failed; ++seed) {

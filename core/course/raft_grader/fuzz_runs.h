@@ -40,7 +40,7 @@ struct FuzzResult {
   bool is_conclusive = false;
 };
 
-FuzzResult fuzz_for(const FuzzPlan& plan, const std::string& program, sim::Programs programs,
-                    Timing timing);
+FuzzResult fuzz_for(const FuzzPlan& plan, const std::string& program,
+                    sim::ExternalNodeInterface programs, Timing timing);
 
 }  // namespace orrery::course::raft_grader

@@ -126,7 +126,7 @@ class Grader {
   void check_determinism(const Scenario& scenario) {
     if (scenario.deliveries() == 0) return;
     const sim::Timeline run = scenario.cluster().timeline();
-    const Said said = say_again(run, run.position() - (scenario.failure() ? 1 : 0));
+    const DeterminismCheck said = say_again(run, run.position() - (scenario.failure() ? 1 : 0));
     if (said.step == 0) return;  // it has hardly said anything
     passed_.insert({"repeats", "forgets"});
     const bool is_new = !said.in_new_process.empty();

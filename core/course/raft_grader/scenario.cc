@@ -37,8 +37,8 @@ std::string duration_words(Duration time) {
   return milliseconds < 10'000 ? text("{} ms", milliseconds) : text("{} s", milliseconds / 1'000);
 }
 
-Scenario::Scenario(const sim::WorldConfig& config, sim::Programs programs, Timing timing,
-                   int attempt)
+Scenario::Scenario(const sim::WorldConfig& config, sim::ExternalNodeInterface programs,
+                   Timing timing, int attempt)
     : cluster_(config, programs), timing_(timing), attempt_(attempt) {}
 
 // -- the verdict

@@ -36,7 +36,8 @@ struct ClientCall {
 class Scenario {
  public:
   // `attempt` counts the earlier runs of this scenario that missed.
-  Scenario(const sim::WorldConfig& config, sim::Programs programs, Timing timing, int attempt = 0);
+  Scenario(const sim::WorldConfig& config, sim::ExternalNodeInterface programs, Timing timing,
+           int attempt = 0);
 
   // -- the verdict
 

@@ -31,7 +31,7 @@ Moves moves_of(const TestCluster& run) {
 
 class Shortener {
  public:
-  Shortener(const TestCluster& found, sim::Programs programs)
+  Shortener(const TestCluster& found, sim::ExternalNodeInterface programs)
       : best_(found), programs_(programs), moves_(moves_of(found)) {}
 
   TestCluster shortest() && {
@@ -71,7 +71,7 @@ class Shortener {
   }
 
   TestCluster best_;
-  sim::Programs programs_;
+  sim::ExternalNodeInterface programs_;
   Moves moves_;
   std::size_t spent_ = 0;
 };
@@ -88,7 +88,7 @@ sim::WorldConfig config_for(const std::string& program, std::uint32_t members, s
   return out;
 }
 
-TestCluster shorter(const TestCluster& found, sim::Programs programs) {
+TestCluster shorter(const TestCluster& found, sim::ExternalNodeInterface programs) {
   return Shortener(found, programs).shortest();
 }
 

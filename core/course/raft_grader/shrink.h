@@ -16,6 +16,6 @@ sim::WorldConfig config_for(const std::string& program, std::uint32_t members, s
 
 // Returns a shorter run with the same failure.
 // requires: found.found()
-TestCluster shorter(const TestCluster& found, sim::Programs programs);
+TestCluster shorter(const TestCluster& found, sim::ExternalNodeInterface programs);
 
 }  // namespace orrery::course::raft_grader

@@ -28,7 +28,7 @@ bool can_break_linearizability(const sim::World& world, const sim::Action& actio
 
 }  // namespace
 
-TestCluster::TestCluster(const sim::WorldConfig& config, sim::Programs programs)
+TestCluster::TestCluster(const sim::WorldConfig& config, sim::ExternalNodeInterface programs)
     : world_(config), programs_(programs) {
   hear();
 }

@@ -21,7 +21,7 @@ inline constexpr Duration kMillisecond = 1'000'000;
 
 class TestCluster {
  public:
-  TestCluster(const sim::WorldConfig& config, sim::Programs programs);
+  TestCluster(const sim::WorldConfig& config, sim::ExternalNodeInterface programs);
 
   // Returns false if the action is not enabled or a violation was found.
   bool perform(const sim::Action& action);
@@ -46,7 +46,7 @@ class TestCluster {
   bool is_ambiguous_refusal(const sim::MessageId& message) const;
 
   sim::World world_;
-  sim::Programs programs_;
+  sim::ExternalNodeInterface programs_;
   SafetyMonitor monitor_;
   std::set<std::pair<std::uint32_t, std::uint64_t>> duplicated_calls_;  // client and call
   std::vector<sim::Action> actions_;

@@ -4,7 +4,7 @@
 
 namespace orrery::course::raft_grader {
 
-sim::Programs TrafficBudget::programs() {
+sim::ExternalNodeInterface TrafficBudget::programs() {
   const auto answer = [](void* budget, const sim::World& world, std::uint32_t member) {
     return static_cast<TrafficBudget*>(budget)->answer(world, member);
   };

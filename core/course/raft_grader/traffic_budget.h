@@ -22,12 +22,12 @@ struct TrafficLimits {
 
 class TrafficBudget {
  public:
-  explicit TrafficBudget(sim::Programs programs, TrafficLimits limits = {})
+  explicit TrafficBudget(sim::ExternalNodeInterface programs, TrafficLimits limits = {})
       : programs_(programs), limits_(limits) {}
 
   // The same programs, except that a member over a limit fails with an explanation.
   // requires: this object outlives the result and does not move
-  sim::Programs programs();
+  sim::ExternalNodeInterface programs();
 
   // How many members were stopped so far.
   std::uint64_t stops() const { return stops_; }
@@ -43,7 +43,7 @@ class TrafficBudget {
   // Empty if no limit is exceeded.
   std::string excess(const sim::World& world, std::uint32_t member, const Used& used) const;
 
-  sim::Programs programs_;
+  sim::ExternalNodeInterface programs_;
   TrafficLimits limits_;
   std::map<std::uint32_t, Used> used_;  // by member
   std::uint64_t stops_ = 0;

@@ -87,7 +87,8 @@ SeenQuestion seen_question(const script::Ask& ask, const script::CommandBody& bo
 }
 
 std::vector<AskedGrade> grade_answers(const std::vector<SeenQuestion>& questions,
-                                      const std::vector<script::Command>& commands, bool as_written) {
+                                      const std::vector<script::Command>& commands,
+                                      bool as_written) {
   std::vector<std::string> answers = answers_in(commands);
   for (std::size_t i = 0; as_written && i < std::min(answers.size(), questions.size()); ++i) {
     answers[i] = in_words(questions[i], answers[i]);

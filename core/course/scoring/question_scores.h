@@ -32,7 +32,8 @@ struct AskedGrade {
 
 // Returns one grade per question. `as_written` means that answers are choice numbers in script order.
 std::vector<AskedGrade> grade_answers(const std::vector<SeenQuestion>& questions,
-                                      const std::vector<script::Command>& commands, bool as_written);
+                                      const std::vector<script::Command>& commands,
+                                      bool as_written);
 
 bool has_answers(const std::vector<script::Command>& commands);
 

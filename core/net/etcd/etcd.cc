@@ -192,7 +192,7 @@ Result<int> serve_etcd(const EtcdLog& log, const net::LiveServerOptions& options
   return signal;
 }
 
-void say_trouble(const EtcdLog& log, const net::Trouble& trouble) {
+void say_trouble(const EtcdLog& log, const net::PeerWarning& trouble) {
   const bool is_error = log.is_plain() ? trouble.is_plain_error : trouble.is_error;
   log.say(is_error ? ZapLevel::Error : ZapLevel::Warn, trouble.package, trouble.plain,
           trouble.words, trouble.fields);

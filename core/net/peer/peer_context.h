@@ -46,7 +46,7 @@ struct PeerEvents {
   std::vector<Snapshot> snapshots;
   std::vector<Page> pages;
   std::vector<Answer> answers;
-  std::vector<Trouble> troubles;
+  std::vector<PeerWarning> troubles;
   bool is_removed = false;  // the peers report that this member was removed
 
   bool empty() const {
@@ -73,15 +73,15 @@ struct PeerContext {
   PeerEvents news;
   FiguresByPeer figures = {};
 
-  void tell(Trouble trouble) {
+  void tell(PeerWarning trouble) {
     constexpr std::size_t kMostTold = 256;
     if (told.size() >= kMostTold) told.clear();
     if (told.emplace(trouble.with, trouble.words + trouble.about).second) {
       news.troubles.push_back(std::move(trouble));
     }
   }
-  void tell(std::vector<Trouble> troubles) {
-    for (Trouble& one : troubles) tell(std::move(one));
+  void tell(std::vector<PeerWarning> troubles) {
+    for (PeerWarning& one : troubles) tell(std::move(one));
   }
 };
 

@@ -38,7 +38,8 @@ std::string version_in(std::string_view head, std::string_view name) {
 
 }  // namespace
 
-Trouble kept_out(std::string_view endpoint, const std::string& address, const std::string& why) {
+PeerWarning kept_out(std::string_view endpoint, const std::string& address,
+                     const std::string& why) {
   return {.with = NodeId(0),
           .words = text("rejected connection on {} endpoint", endpoint),
           .fields = log_field("remote-addr", address) + log_field("server-name", "") +
@@ -51,7 +52,7 @@ Trouble kept_out(std::string_view endpoint, const std::string& address, const st
           .package = "embed"};
 }
 
-Trouble turned_away(const PeerIdentity& self, std::string_view head, const std::string& why) {
+PeerWarning turned_away(const PeerIdentity& self, std::string_view head, const std::string& why) {
   const std::string name(header_in(head, "x-server-from"));
   const std::string version = version_in(head, "x-server-version");
   const std::string least = version_in(head, "x-min-cluster-version");
@@ -80,14 +81,14 @@ Trouble turned_away(const PeerIdentity& self, std::string_view head, const std::
           .plain = text("request version incompatibility ({})", error)};
 }
 
-Trouble not_understood(const PeerIdentity& self, NodeId whom, const std::string& why) {
+PeerWarning not_understood(const PeerIdentity& self, NodeId whom, const std::string& why) {
   return {.with = whom,
           .words = "failed to unmarshal Raft message",
           .fields = local_member(self.id) + log_field("error", why),
           .plain = text("failed to unmarshal raft message ({})", why)};
 }
 
-Trouble meant_for_another(const PeerIdentity& self, NodeId whom, NodeId other) {
+PeerWarning meant_for_another(const PeerIdentity& self, NodeId whom, NodeId other) {
   return {.with = whom,
           .words = "rejected Raft message to mismatch member",
           .fields = local_member(self.id) + log_field("mismatch-member-id", id_text(other)),
@@ -95,7 +96,7 @@ Trouble meant_for_another(const PeerIdentity& self, NodeId whom, NodeId other) {
           .is_plain_error = false};
 }
 
-Trouble unknown_caller(const PeerIdentity& self, NodeId whom) {
+PeerWarning unknown_caller(const PeerIdentity& self, NodeId whom) {
   const std::string cluster = id_text(self.cluster);
   return {.with = whom,
           .words = "failed to find remote peer in cluster",
@@ -105,7 +106,7 @@ Trouble unknown_caller(const PeerIdentity& self, NodeId whom) {
           .plain = text("failed to find member {} in cluster {}", id_text(whom), cluster)};
 }
 
-Trouble unreached(NodeId whom, const std::string& why) {
+PeerWarning unreached(NodeId whom, const std::string& why) {
   return {.with = whom,
           .words = "prober detected unhealthy status",
           .fields = prober_of(whom) + log_field("error", why),
@@ -114,7 +115,7 @@ Trouble unreached(NodeId whom, const std::string& why) {
           .is_plain_error = false};
 }
 
-Trouble clock_behind(NodeId whom, std::chrono::nanoseconds ahead) {
+PeerWarning clock_behind(NodeId whom, std::chrono::nanoseconds ahead) {
   const std::string drift = go_duration(ahead);
   return {.with = whom,
           .words = "prober found high clock drift",
@@ -124,7 +125,7 @@ Trouble clock_behind(NodeId whom, std::chrono::nanoseconds ahead) {
           .is_plain_error = false};
 }
 
-std::vector<Trouble> refused_dial(const PeerIdentity& self, const Refusal& refusal) {
+std::vector<PeerWarning> refused_dial(const PeerIdentity& self, const Refusal& refusal) {
   const std::string whom = id_text(refusal.whom);
   const std::string here = local_member(self.id);
   const std::string cluster = id_text(self.cluster);
@@ -146,7 +147,7 @@ std::vector<Trouble> refused_dial(const PeerIdentity& self, const Refusal& refus
        .plain = text("request sent was ignored by peer {} (server version incompatible)", whom)}};
 }
 
-std::vector<Trouble> refused_post(const PeerIdentity& self, const Refusal& refusal) {
+std::vector<PeerWarning> refused_post(const PeerIdentity& self, const Refusal& refusal) {
   const std::string whom = id_text(refusal.whom);
   const std::string cluster = id_text(self.cluster);
   if (refusal.why == kOtherCluster) {
@@ -168,11 +169,11 @@ std::vector<Trouble> refused_post(const PeerIdentity& self, const Refusal& refus
            .is_error = true}};
 }
 
-std::vector<Trouble> lost_stream(const PeerIdentity& self, NodeId whom, StreamKind kind,
-                                 const std::string& why) {
+std::vector<PeerWarning> lost_stream(const PeerIdentity& self, NodeId whom, StreamKind kind,
+                                     const std::string& why) {
   const std::string_view name = kind == StreamKind::Appends ? "stream MsgApp v2" : "stream Message";
   const std::string id = id_text(whom);
-  std::vector<Trouble> out{
+  std::vector<PeerWarning> out{
       {.with = whom,
        .words = "lost TCP streaming connection with remote peer",
        .fields = log_field("stream-reader-type", name) + local_member(self.id) +
@@ -190,8 +191,8 @@ std::vector<Trouble> lost_stream(const PeerIdentity& self, NodeId whom, StreamKi
   return out;
 }
 
-Trouble unpublished(NodeId self, const std::string& name, const std::vector<std::string>& urls,
-                    std::chrono::seconds time_limit) {
+PeerWarning unpublished(NodeId self, const std::string& name, const std::vector<std::string>& urls,
+                        std::chrono::seconds time_limit) {
   return {.with = self,
           .words = "failed to publish local member to cluster through raft",
           .fields = local_member(self) +

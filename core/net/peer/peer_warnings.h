@@ -15,7 +15,7 @@
 
 namespace orrery::net {
 
-struct Trouble {
+struct PeerWarning {
   NodeId with;                 // 0 for an unknown caller
   std::string words;           // the message from etcd 3.5 on
   std::string fields;          // JSON, with a comma before each
@@ -27,19 +27,19 @@ struct Trouble {
 };
 
 // A caller was rejected by TLS. `endpoint` is "peer" or "client".
-Trouble kept_out(std::string_view endpoint, const std::string& address, const std::string& why);
+PeerWarning kept_out(std::string_view endpoint, const std::string& address, const std::string& why);
 // A caller has the wrong cluster ID or version. `head` is its request header, and `why` comes from why_refused().
-Trouble turned_away(const PeerIdentity& self, std::string_view head, const std::string& why);
+PeerWarning turned_away(const PeerIdentity& self, std::string_view head, const std::string& why);
 // A caller sent a message that cannot be decoded.
-Trouble not_understood(const PeerIdentity& self, NodeId whom, const std::string& why);
+PeerWarning not_understood(const PeerIdentity& self, NodeId whom, const std::string& why);
 // A caller sent a message addressed to another member.
-Trouble meant_for_another(const PeerIdentity& self, NodeId whom, NodeId other);
+PeerWarning meant_for_another(const PeerIdentity& self, NodeId whom, NodeId other);
 // A caller that is not a member requested a stream.
-Trouble unknown_caller(const PeerIdentity& self, NodeId whom);
+PeerWarning unknown_caller(const PeerIdentity& self, NodeId whom);
 
-Trouble unreached(NodeId whom, const std::string& why);
+PeerWarning unreached(NodeId whom, const std::string& why);
 // This host's clock is so far ahead of the member's.
-Trouble clock_behind(NodeId whom, std::chrono::nanoseconds ahead);
+PeerWarning clock_behind(NodeId whom, std::chrono::nanoseconds ahead);
 
 // What a member answers to a stream's dial, or to a posted message, that it turns away. `cluster` is its own.
 struct Refusal {
@@ -48,15 +48,15 @@ struct Refusal {
   std::string cluster;
 };
 // Returns no warnings where etcd logs none.
-std::vector<Trouble> refused_dial(const PeerIdentity& self, const Refusal& refusal);
-std::vector<Trouble> refused_post(const PeerIdentity& self, const Refusal& refusal);
+std::vector<PeerWarning> refused_dial(const PeerIdentity& self, const Refusal& refusal);
+std::vector<PeerWarning> refused_post(const PeerIdentity& self, const Refusal& refusal);
 
 // Returns the warnings for an incoming stream that has broken off.
-std::vector<Trouble> lost_stream(const PeerIdentity& self, NodeId whom, StreamKind kind,
-                                 const std::string& why);
+std::vector<PeerWarning> lost_stream(const PeerIdentity& self, NodeId whom, StreamKind kind,
+                                     const std::string& why);
 
 // This member could not publish its attributes, because there is no leader.
-Trouble unpublished(NodeId self, const std::string& name, const std::vector<std::string>& urls,
-                    std::chrono::seconds time_limit);
+PeerWarning unpublished(NodeId self, const std::string& name, const std::vector<std::string>& urls,
+                        std::chrono::seconds time_limit);
 
 }  // namespace orrery::net

@@ -167,7 +167,8 @@ void SteppedServer::drop_callers() {
 
 namespace {
 
-Result<std::string> open_at(const script::Listen& command, std::unique_ptr<SteppedServer>& api_server,
+Result<std::string> open_at(const script::Listen& command,
+                            std::unique_ptr<SteppedServer>& api_server,
                             script::Interpreter& interpreter) {
   if (api_server) {
     return fail(Errc::WrongUse,

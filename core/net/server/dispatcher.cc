@@ -63,7 +63,7 @@ std::vector<RpcEvent> Dispatcher::dispatch(std::vector<Incoming> incoming, const
 // If the cancelled call is a recipe's, the recipe cancels what it has called itself.
 void Dispatcher::forward(RpcEvent event, std::vector<RpcEvent>& events) {
   const auto* cancelled = get_if<RpcCancelled>(&event);
-  const Recipes::Output output{.events = events, .responses = responses_};
+  const LockElectionServices::Output output{.events = events, .responses = responses_};
   if (cancelled != nullptr && recipes_.cancel(output, cancelled->ticket)) return;
   events.push_back(std::move(event));
 }

@@ -30,7 +30,7 @@ class Dispatcher {
 
   // Callers show and get JWTs of this key, not the world's own.
   void exchange_tokens(std::shared_ptr<const TokenKey> key) {
-    tokens_ = TokenExchange(std::move(key));
+    tokens_ = JwtTranslation(std::move(key));
   }
 
   // Includes this pool's fsync times in the metrics. The pool must outlive the dispatcher.
@@ -74,9 +74,9 @@ class Dispatcher {
   Endpoints* endpoints_;
   const platform::SyncPool* syncs_ = nullptr;  // null = nothing is synced
   std::function<FiguresByPeer()> others_;      // empty = there are none
-  TokenExchange tokens_;
+  JwtTranslation tokens_;
   Probes probes_;
-  Recipes recipes_;
+  LockElectionServices recipes_;
   std::vector<RpcEvent> follow_ups_;  // the next calls of recipes
   std::vector<RpcResponse> responses_;
   std::map<std::uint32_t, LeaderChanges> leaders_;

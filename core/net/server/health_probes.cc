@@ -41,7 +41,7 @@ std::vector<std::string_view> checks_below(std::string_view root, const server::
   if (root == "/livez") return {kLiveChecks.begin(), kLiveChecks.end()};
   if (root != "/readyz") return {};
   std::vector<std::string_view> out(kReadyChecks.begin(), kReadyChecks.end());
-  if (!follows(release, server::Rule::ReadyNeedsVote)) std::erase(out, kNoLearner);
+  if (!follows(release, server::PatchChange::ReadyzFailsOnLearner)) std::erase(out, kNoLearner);
   return out;
 }
 
@@ -67,7 +67,7 @@ std::string trouble_in(const client::ExternalClientResponse& told) {
 
 bool Probes::is_probe(std::string_view path, const server::Release& release) {
   if (path == "/health") return true;
-  if (!follows(release, server::Rule::HealthPages)) return false;
+  if (!follows(release, server::PatchChange::LivezAndReadyz)) return false;
   const auto [root, check] = cut_path(path);
   const auto checks = checks_below(root, release);
   const bool is_root = path == root;
@@ -108,7 +108,8 @@ void Probes::add_health_checks(Probe& probe, const sim::World& world,
   const server::Member& member = world.member(request.member);
   const std::vector<std::string> excluded = values_in(request.query, "exclude");
   const std::vector<std::string> goal_texts = values_in(request.query, "serializable");
-  const bool is_old = !follows(release_in(world, request.member), server::Rule::HealthPages);
+  const bool is_old =
+      !follows(release_in(world, request.member), server::PatchChange::LivezAndReadyz);
   const bool is_serializable = !is_old && !goal_texts.empty() && goal_texts.front() == "true";
   Check alarms{.name = kAlarms, .read = {}};
   for (const auto& [type, name] : {std::pair(rpc::AlarmType::NoSpace, "NOSPACE"),

@@ -55,7 +55,7 @@ client::ExternalClientResponse instead_of(const client::ExternalClientResponse& 
 
 }  // namespace
 
-std::optional<auth::TokenClaims> TokenExchange::claims_of(const std::string& token) {
+std::optional<auth::TokenClaims> JwtTranslation::claims_of(const std::string& token) {
   const auto found = verified_.find(token);
   if (found != verified_.end()) return found->second;
   const auto claims = key_->verify(token);
@@ -65,7 +65,7 @@ std::optional<auth::TokenClaims> TokenExchange::claims_of(const std::string& tok
   return claims;
 }
 
-void TokenExchange::to_world(std::string& token, const sim::World& world) {
+void JwtTranslation::to_world(std::string& token, const sim::World& world) {
   if (key_ == nullptr || token.empty() || auth::name_in_certificate_word(token)) return;
   const auto claims = claims_of(token);
   const nanoseconds now = unix_time();
@@ -77,7 +77,7 @@ void TokenExchange::to_world(std::string& token, const sim::World& world) {
                          world_end(*claims, now, world.now()), world_key(world));
 }
 
-std::optional<client::ExternalClientResponse> TokenExchange::to_client(
+std::optional<client::ExternalClientResponse> JwtTranslation::to_client(
     const client::ExternalClientResponse& told) const {
   const auto* answer = key_ == nullptr || told.error ? nullptr : authenticated(told);
   if (answer == nullptr) return std::nullopt;

@@ -1,4 +1,4 @@
-// TokenExchange translates between JWTs signed with the operator's key and the world's internal JWTs. The world signs
+// JwtTranslation translates between JWTs signed with the operator's key and the world's internal JWTs. The world signs
 // with a deterministic key derived from the cluster ID, which is not secret. Outgoing tokens are therefore re-signed
 // with the operator's key, and incoming ones are verified with it and replaced by an equivalent internal token. The
 // real key and signatures never enter a world or a saved run, so replay needs no key, and internal tokens are useless
@@ -20,10 +20,10 @@
 
 namespace orrery::net {
 
-class TokenExchange {
+class JwtTranslation {
  public:
   // Null = callers show the world's own tokens.
-  explicit TokenExchange(std::shared_ptr<const TokenKey> key = nullptr) : key_(std::move(key)) {}
+  explicit JwtTranslation(std::shared_ptr<const TokenKey> key = nullptr) : key_(std::move(key)) {}
 
   // Replaces a caller's token with the internal one. Certificate names and empty tokens are left unchanged.
   void to_world(std::string& token, const sim::World& world);

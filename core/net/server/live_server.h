@@ -69,7 +69,7 @@ struct LiveServerOptions {
     std::function<bool()> keep_waiting = {};
     PeerTlsOptions tls = {};  // for https
     // Optional. Called on the server's thread.
-    Outside::OnTrouble on_trouble = {};
+    RemoteMembers::OnTrouble on_trouble = {};
   };
   std::optional<Others> others;
 };
@@ -160,7 +160,7 @@ class LiveServer {
   Endpoints endpoints_;
   Mailbox<Task> tasks_;
   Dispatcher dispatcher_{endpoints_};
-  std::unique_ptr<Outside> outside_;  // null = no others
+  std::unique_ptr<RemoteMembers> outside_;  // null = no others
   std::string why_alone_;
   std::unique_ptr<RecordFile> record_;  // null = none
   std::function<void(const Error&)> on_record_lost_;

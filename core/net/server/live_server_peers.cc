@@ -31,7 +31,7 @@ Result<void> LiveServer::listen_to_others(const LiveServerOptions::Others& other
                                           server::Version version) {
   auto tls = PeerTls::open(others.tls);
   if (!tls) return fail(tls.error());
-  auto outside = Outside::listen(others.listen, std::move(*tls), others.on_trouble);
+  auto outside = RemoteMembers::listen(others.listen, std::move(*tls), others.on_trouble);
   if (!outside) {
     if (others.cluster.size() > 1) return fail(outside.error());
     why_alone_ = outside.error().detail;

@@ -65,7 +65,7 @@ RpcResponse leader_news(Ticket ticket, const rpc::ResponseHeader& header, const 
 }
 
 // Sends a request whose response is ignored.
-void ask_beside(Recipes::Output output, const Caller& caller, rpc::Request request) {
+void ask_beside(LockElectionServices::Output output, const Caller& caller, rpc::Request request) {
   output.events.emplace_back(
       RpcRequest{.ticket = new_ticket(), .caller = caller, .request = std::move(request)});
 }
@@ -76,27 +76,27 @@ bool deletes(const rpc::Event& event) {
 
 }  // namespace
 
-void Recipes::call(Output output, Recipe& recipe, rpc::Request request) {
+void LockElectionServices::call(Output output, Recipe& recipe, rpc::Request request) {
   recipe.awaited = new_ticket();
   recipe_by_call_[recipe.awaited] = recipe.ticket;
   output.events.emplace_back(
       RpcRequest{.ticket = recipe.awaited, .caller = recipe.caller, .request = std::move(request)});
 }
 
-void Recipes::watch(Output output, Recipe& recipe, rpc::WatchCreateRequest request) {
+void LockElectionServices::watch(Output output, Recipe& recipe, rpc::WatchCreateRequest request) {
   recipe.awaited = new_ticket();
   recipe_by_call_[recipe.awaited] = recipe.ticket;
   output.events.emplace_back(RpcWatchRequest{
       .ticket = recipe.awaited, .caller = recipe.caller, .request = std::move(request)});
 }
 
-void Recipes::unwatch(Output output, Recipe& recipe) {
+void LockElectionServices::unwatch(Output output, Recipe& recipe) {
   if (recipe.awaited == 0) return;
   recipe_by_call_.erase(recipe.awaited);
   output.events.emplace_back(RpcCancelled{.ticket = std::exchange(recipe.awaited, 0)});
 }
 
-void Recipes::end(Output output, Recipe& recipe, Result<std::optional<Bytes>> answer) {
+void LockElectionServices::end(Output output, Recipe& recipe, Result<std::optional<Bytes>> answer) {
   unwatch(output, recipe);
   output.responses.push_back({.ticket = recipe.ticket,
                               .message = answer.value_or(std::nullopt),
@@ -105,7 +105,7 @@ void Recipes::end(Output output, Recipe& recipe, Result<std::optional<Bytes>> an
   recipes_.erase(recipe.ticket);
 }
 
-void Recipes::begin(Output output, const RecipeRequest& request) {
+void LockElectionServices::begin(Output output, const RecipeRequest& request) {
   Recipe& recipe = recipes_[request.ticket];
   recipe.ticket = request.ticket;
   recipe.caller = request.caller;
@@ -114,7 +114,7 @@ void Recipes::begin(Output output, const RecipeRequest& request) {
   start(output, recipe);
 }
 
-void Recipes::start(Output output, Recipe& recipe) {
+void LockElectionServices::start(Output output, Recipe& recipe) {
   const ExtraRequest& request = recipe.request;
   const auto& leader = request.leader;
   switch (recipe.method) {
@@ -144,19 +144,19 @@ void Recipes::start(Output output, Recipe& recipe) {
   }
 }
 
-void Recipes::try_to_acquire(Output output, Recipe& recipe) {
+void LockElectionServices::try_to_acquire(Output output, Recipe& recipe) {
   recipe.phase = Phase::Try;
   const ExtraRequest& request = recipe.request;
   recipe.key = Blob(text("{}/{:x}", request.name.view(), request.lease.value()));
   call(output, recipe, client::stand_for(request.name, recipe.key, request.value, request.lease));
 }
 
-void Recipes::find_owner(Output output, Recipe& recipe) {
+void LockElectionServices::find_owner(Output output, Recipe& recipe) {
   recipe.phase = Phase::FindOwner;
   call(output, recipe, client::newest_below_before(recipe.request.name, recipe.revision));
 }
 
-bool Recipes::on_response(Output output, const client::ExternalClientResponse& told) {
+bool LockElectionServices::on_response(Output output, const client::ExternalClientResponse& told) {
   const auto waiting = recipe_by_call_.find(told.ticket);
   if (waiting == recipe_by_call_.end()) return false;
   const auto found = recipes_.find(waiting->second);
@@ -179,7 +179,7 @@ bool Recipes::on_response(Output output, const client::ExternalClientResponse& t
   return true;
 }
 
-void Recipes::on_answer(Output output, Recipe& recipe, const rpc::Response& response) {
+void LockElectionServices::on_answer(Output output, Recipe& recipe, const rpc::Response& response) {
   switch (recipe.phase) {
     case Phase::Grant: {
       const auto& lease = get<rpc::LeaseResponse>(response);
@@ -197,7 +197,7 @@ void Recipes::on_answer(Output output, Recipe& recipe, const rpc::Response& resp
   }
 }
 
-void Recipes::on_txn(Output output, Recipe& recipe, const rpc::TxnResponse& txn) {
+void LockElectionServices::on_txn(Output output, Recipe& recipe, const rpc::TxnResponse& txn) {
   recipe.header = txn.header;
   const auto& owners = range_in(txn.responses.at(1)).kvs;
   if (txn.succeeded) {
@@ -217,7 +217,8 @@ void Recipes::on_txn(Output output, Recipe& recipe, const rpc::TxnResponse& txn)
   find_owner(output, recipe);
 }
 
-void Recipes::on_range(Output output, Recipe& recipe, const rpc::RangeResponse& range) {
+void LockElectionServices::on_range(Output output, Recipe& recipe,
+                                    const rpc::RangeResponse& range) {
   if (recipe.phase == Phase::Confirm) {
     if (range.kvs.empty()) {
       return end(output, recipe, plain_error("mutex: session is expired"));
@@ -251,7 +252,7 @@ void Recipes::on_range(Output output, Recipe& recipe, const rpc::RangeResponse& 
   watch(output, recipe, std::move(request));
 }
 
-void Recipes::acquired(Output output, Recipe& recipe) {
+void LockElectionServices::acquired(Output output, Recipe& recipe) {
   if (!is_election(recipe.method)) {
     return end(output, recipe, encode_lock_response(recipe.header, recipe.key));
   }
@@ -262,7 +263,7 @@ void Recipes::acquired(Output output, Recipe& recipe) {
   end(output, recipe, encode_campaign_response(recipe.header, leader));
 }
 
-void Recipes::on_simple(Output output, Recipe& recipe, const rpc::Response& response) {
+void LockElectionServices::on_simple(Output output, Recipe& recipe, const rpc::Response& response) {
   if (const auto* txn = get_if<rpc::TxnResponse>(&response)) {
     if (recipe.method == ExtraMethod::Proclaim && !txn->succeeded) {
       return end(output, recipe, plain_error("election: not leader"));
@@ -277,12 +278,13 @@ void Recipes::on_simple(Output output, Recipe& recipe, const rpc::Response& resp
   end(output, recipe, encode_header_only(header == nullptr ? rpc::ResponseHeader{} : *header));
 }
 
-void Recipes::observe(Output output, Recipe& recipe) {
+void LockElectionServices::observe(Output output, Recipe& recipe) {
   recipe.phase = Phase::FindLeader;
   call(output, recipe, client::oldest_below(recipe.request.name));
 }
 
-void Recipes::on_watch(Output output, Recipe& recipe, const rpc::WatchResponse& response) {
+void LockElectionServices::on_watch(Output output, Recipe& recipe,
+                                    const rpc::WatchResponse& response) {
   if (response.canceled) return end(output, recipe, plain_error(response.cancel_reason));
   for (const rpc::Event& event : response.events) {
     if (recipe.phase == Phase::AwaitOwner && deletes(event)) {
@@ -300,7 +302,7 @@ void Recipes::on_watch(Output output, Recipe& recipe, const rpc::WatchResponse& 
   }
 }
 
-bool Recipes::cancel(Output output, Ticket ticket) {
+bool LockElectionServices::cancel(Output output, Ticket ticket) {
   const auto found = recipes_.find(ticket);
   if (found == recipes_.end()) return false;
   Recipe& recipe = found->second;

@@ -16,7 +16,7 @@
 
 namespace orrery::net {
 
-class Recipes {
+class LockElectionServices {
  public:
   // Where a recipe puts the calls that it makes next, and the responses to its caller.
   struct Output {

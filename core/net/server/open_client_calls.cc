@@ -36,7 +36,7 @@ CallTable::MaybeAction CallTable::on(const RpcRequest& call, const sim::World& w
     return sim::Arrive{.sender = NodeId(0),
                        .member = call.caller.member,
                        .channel = server::Channel::Calls,
-                       .payload = Shared<server::Payload>(std::move(request))};
+                       .payload = CopyOnWrite<server::Payload>(std::move(request))};
   }
   auto request = script::without_passwords(call.request, world);
   if (!request) return fail(request.error());
@@ -94,7 +94,7 @@ std::uint32_t CallTable::client_of(Ticket ticket) const {
 }
 
 std::uint32_t CallTable::client_for(Ticket ticket, const Caller& caller, const sim::World& world) {
-  Connection& connection = connections_[caller.peer];
+  Http2Connection& connection = connections_[caller.peer];
   if (connection.client == 0) {
     // The run may already have external clients from before this server started.
     if (const auto* last = world.clients().last()) next_ = std::max(next_, last->first + 1);

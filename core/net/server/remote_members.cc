@@ -28,7 +28,7 @@ sim::Arrive arrival(NodeId sender, Channel channel, Payload payload) {
   return {.sender = sender,
           .member = 1,
           .channel = channel,
-          .payload = Shared<Payload>(std::move(payload))};
+          .payload = CopyOnWrite<Payload>(std::move(payload))};
 }
 
 // Returns 0 for a sender that does not identify itself.
@@ -74,10 +74,9 @@ std::optional<PeerAnswer> page_of(const PeerRequest& asked, const sim::World& wo
 
 }  // namespace
 
-Result<std::unique_ptr<Outside>> Outside::listen(const std::vector<SocketAddress>& places,
-                                                 std::shared_ptr<PeerTls> tls,
-                                                 OnTrouble on_trouble) {
-  std::unique_ptr<Outside> out(new Outside());
+Result<std::unique_ptr<RemoteMembers>> RemoteMembers::listen(
+    const std::vector<SocketAddress>& places, std::shared_ptr<PeerTls> tls, OnTrouble on_trouble) {
+  std::unique_ptr<RemoteMembers> out(new RemoteMembers());
   out->tls_ = std::move(tls);
   out->on_trouble_ = std::move(on_trouble);
   for (const SocketAddress& place : places) {
@@ -88,8 +87,8 @@ Result<std::unique_ptr<Outside>> Outside::listen(const std::vector<SocketAddress
   return out;
 }
 
-void Outside::open(const sim::World& world, const std::vector<std::string>& urls,
-                   std::function<void()> on_news) {
+void RemoteMembers::open(const sim::World& world, const std::vector<std::string>& urls,
+                         std::function<void()> on_news) {
   const server::Member& member = world.member(1);
   transport_ = std::make_unique<PeerTransport>(
       PeerIdentity{.id = member.id(),
@@ -103,7 +102,7 @@ void Outside::open(const sim::World& world, const std::vector<std::string>& urls
   }
 }
 
-Result<void> Outside::let_in_callers(OnCaller on_caller, const TlsOptions& tls) {
+Result<void> RemoteMembers::let_in_callers(OnCaller on_caller, const TlsOptions& tls) {
   on_caller_ = std::move(on_caller);
   if (tls.empty()) return {};
   auto terminator = TlsTerminator::open(tls);
@@ -116,7 +115,7 @@ Result<void> Outside::let_in_callers(OnCaller on_caller, const TlsOptions& tls) 
   return {};
 }
 
-Acceptor::Handlers Outside::handlers(bool is_secure) {
+Acceptor::Handlers RemoteMembers::handlers(bool is_secure) {
   const auto adopt = [transport = transport_.get(), is_secure](int descriptor) {
     transport->adopt(descriptor, is_secure);
   };
@@ -131,7 +130,7 @@ Acceptor::Handlers Outside::handlers(bool is_secure) {
           .any = {}};
 }
 
-void Outside::follow(const sim::World& world) {
+void RemoteMembers::follow(const sim::World& world) {
   const server::Member& self = world.member(1);
   if (transport_ == nullptr || !self.up() || self.running().membership == known_) return;
   known_ = self.running().membership;
@@ -145,7 +144,7 @@ void Outside::follow(const sim::World& world) {
 
 // -- what the world says
 
-void Outside::ask(NodeId whom, const server::CallRequest& call) {
+void RemoteMembers::ask(NodeId whom, const server::CallRequest& call) {
   const auto request = as_http(call.request);
   if (!request) return;
   const Ticket ticket = new_ticket();
@@ -153,7 +152,7 @@ void Outside::ask(NodeId whom, const server::CallRequest& call) {
   transport_->ask(whom, ticket, *request);
 }
 
-void Outside::post(NodeId whom, const server::SnapshotPost& post) {
+void RemoteMembers::post(NodeId whom, const server::SnapshotPost& post) {
   Bytes db;
   db.reserve(post.db.size() * disk::kBlockBytes);
   for (const Blob& block : post.db) {
@@ -165,13 +164,13 @@ void Outside::post(NodeId whom, const server::SnapshotPost& post) {
   transport_->post_snapshot(whom, ticket, post.message, db);
 }
 
-void Outside::send(const sim::World& world, const server::Packet& packet) {
+void RemoteMembers::send(const sim::World& world, const server::Packet& packet) {
   const NodeId whom = id_of(world, packet.to);
   if (const auto* message = get_if<raftpb::Message>(&packet.payload)) {
     transport_->send(whom, *message);
   } else if (const auto* call = get_if<server::CallRequest>(&packet.payload)) {
     ask(whom, *call);
-  } else if (const auto* snapshot = get_if<Shared<server::SnapshotPost>>(&packet.payload)) {
+  } else if (const auto* snapshot = get_if<CopyOnWrite<server::SnapshotPost>>(&packet.payload)) {
     post(whom, **snapshot);
   } else if (const auto* reply = get_if<server::SnapshotReply>(&packet.payload)) {
     const std::string why = reply->ok ? "" : "failed to save KV snapshot\n";
@@ -182,15 +181,15 @@ void Outside::send(const sim::World& world, const server::Packet& packet) {
   }
 }
 
-void Outside::send(const sim::World& world) {
+void RemoteMembers::send(const sim::World& world) {
   if (transport_ == nullptr) return;
   for (const server::Packet& packet : world.elsewhere().outgoing) send(world, packet);
 }
 
 // -- what the others say
 
-std::optional<sim::Arrive> Outside::arrival_of(const PeerEvents::Page& page,
-                                               const sim::World& world) {
+std::optional<sim::Arrive> RemoteMembers::arrival_of(const PeerEvents::Page& page,
+                                                     const sim::World& world) {
   if (const auto known = page_of(page.request, world)) {
     transport_->answer(page.ticket, *known);
     return std::nullopt;
@@ -209,7 +208,7 @@ std::optional<sim::Arrive> Outside::arrival_of(const PeerEvents::Page& page,
       server::CallRequest{.call = page.ticket, .request = std::move(*request), .token = {}});
 }
 
-std::optional<sim::Arrive> Outside::arrival_of(const PeerEvents::Answer& answer) {
+std::optional<sim::Arrive> RemoteMembers::arrival_of(const PeerEvents::Answer& answer) {
   const auto node = asked_.extract(answer.ticket);
   if (!node) return std::nullopt;
   const Asked& asked = node.mapped();
@@ -223,10 +222,10 @@ std::optional<sim::Arrive> Outside::arrival_of(const PeerEvents::Answer& answer)
   return arrival(asked.whom, Channel::Calls, std::move(out));
 }
 
-std::vector<sim::Arrive> Outside::take(const sim::World& world) {
+std::vector<sim::Arrive> RemoteMembers::take(const sim::World& world) {
   if (transport_ == nullptr) return {};
   PeerEvents news = transport_->take();
-  for (const Trouble& trouble : news.troubles) {
+  for (const PeerWarning& trouble : news.troubles) {
     if (on_trouble_) on_trouble_(trouble);
   }
   std::vector<sim::Arrive> out;
@@ -237,9 +236,9 @@ std::vector<sim::Arrive> Outside::take(const sim::World& world) {
   for (PeerEvents::Snapshot& one : news.snapshots) {
     const NodeId from = one.message.from;
     out.push_back(arrival(from, Channel::Snapshot,
-                          Shared<server::SnapshotPost>({.transfer = one.ticket,
-                                                        .message = std::move(one.message),
-                                                        .db = datadir::blocks_of(one.db)})));
+                          CopyOnWrite<server::SnapshotPost>({.transfer = one.ticket,
+                                                             .message = std::move(one.message),
+                                                             .db = datadir::blocks_of(one.db)})));
   }
   for (const PeerEvents::Page& page : news.pages) {
     if (auto one = arrival_of(page, world)) out.push_back(std::move(*one));

@@ -1,4 +1,4 @@
-// Outside connects a live world to the cluster members that run in other processes. Outgoing messages use etcd's peer
+// RemoteMembers connects a live world to the cluster members that run in other processes. Outgoing messages use etcd's peer
 // protocol, and incoming ones become world actions, so a recording is enough to replay the run. It runs on the
 // world's thread; the transport has its own.
 //   from: etcd server/etcdserver/api/rafthttp, api/etcdhttp/peer.go
@@ -19,14 +19,14 @@
 
 namespace orrery::net {
 
-class Outside {
+class RemoteMembers {
  public:
-  using OnTrouble = std::function<void(const Trouble& trouble)>;
+  using OnTrouble = std::function<void(const PeerWarning& trouble)>;
 
   // Binds the addresses but accepts nothing until open(). Fails with Unavailable for an address.
-  static Result<std::unique_ptr<Outside>> listen(const std::vector<SocketAddress>& places,
-                                                 std::shared_ptr<PeerTls> tls,
-                                                 OnTrouble on_trouble);
+  static Result<std::unique_ptr<RemoteMembers>> listen(const std::vector<SocketAddress>& places,
+                                                       std::shared_ptr<PeerTls> tls,
+                                                       OnTrouble on_trouble);
 
   // Up to 3.5 the peer port also serves gRPC; such connections are passed to this callback, on any thread. Set it
   // before open(). Fails with WrongUse for a bad certificate.
@@ -56,7 +56,7 @@ class Outside {
     bool is_snapshot = false;
   };
 
-  Outside() = default;
+  RemoteMembers() = default;
 
   Acceptor::Handlers handlers(bool is_secure);
 

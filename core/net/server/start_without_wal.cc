@@ -46,20 +46,20 @@ tl::unexpected<Error> refused(const std::string& store, std::string_view why) {
 
 }  // namespace
 
-Result<LostLog> replace_lost_log(const platform::DiskMirror& mirror, const server::Member& member,
-                                 bool is_alone) {
-  if (!mirror.lacks_log()) return LostLog{};
+Result<StartWithoutWal> replace_lost_log(const platform::DiskMirror& mirror,
+                                         const server::Member& member, bool is_alone) {
+  if (!mirror.lacks_log()) return StartWithoutWal{};
   const std::string store = text("{}/{}", mirror.folder(), datadir::kDbPath);
   const auto bytes = platform::read_file(store);
   if (!bytes) return fail(bytes.error());
   // bbolt creates the file before it writes the first pages.
-  if (bytes->empty()) return LostLog{.is_new = true, .told = {}};
+  if (bytes->empty()) return StartWithoutWal{.is_new = true, .told = {}};
   disk::Disk left;
   left.install(datadir::kDbPath, *bytes);
   const diagnose::StoreScan found = diagnose::directory_scan("", left).store;
   if (!found.is_readable) return refused(store, "the file cannot be read: " + found.fault);
   // The member has applied nothing, not even the bootstrap entries.
-  if (found.applied == Index(0)) return LostLog{.is_new = true, .told = {}};
+  if (found.applied == Index(0)) return StartWithoutWal{.is_new = true, .told = {}};
   if (!is_alone)
     return refused(store, "restarting without the WAL is unsafe in a cluster with other members");
   const server::ClusterPlan::Peer& self = member.plan().peers.front();
@@ -71,7 +71,7 @@ Result<LostLog> replace_lost_log(const platform::DiskMirror& mirror, const serve
   const auto disk = datadir::restore_snapshot(*bytes, options);
   if (!disk) return refused(store, disk.error().detail);
   if (const auto done = write_files(*disk, mirror.folder()); !done) return fail(done.error());
-  return LostLog{
+  return StartWithoutWal{
       .is_new = false,
       .told = text("the WAL is missing; the member continues with the data in {}, revision {}",
                    store, found.revision)};

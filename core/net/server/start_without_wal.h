@@ -13,13 +13,13 @@
 
 namespace orrery::net {
 
-struct LostLog {
+struct StartWithoutWal {
   bool is_new = false;  // nothing was ever written into the store: the member begins as a new one
   std::string told;     // describes the recovery; empty if the WAL exists or there is no backend
 };
 
 // Errors: several members, or a store that cannot be read; the folder is as it was.
-Result<LostLog> replace_lost_log(const platform::DiskMirror& mirror, const server::Member& member,
-                                 bool is_alone);
+Result<StartWithoutWal> replace_lost_log(const platform::DiskMirror& mirror,
+                                         const server::Member& member, bool is_alone);
 
 }  // namespace orrery::net

@@ -30,21 +30,21 @@ bool ends_unpacking(const Error& error) {
 // One pass through an archive's entries.
 class ArchiveReader {
  public:
-  ArchiveReader(const std::string& path, Packing packing)
+  ArchiveReader(const std::string& path, ArchiveFormat packing)
       : archive_(::archive_read_new(), ::archive_read_free), gzip_(nullptr, ::gzclose) {
     archive* const reader = archive_.get();
     // The central directory is authoritative, and tells a truncated zip from a whole one.
-    if (packing == Packing::Zip) ::archive_read_support_format_zip_seekable(reader);
-    if (packing != Packing::Zip) ::archive_read_support_format_tar(reader);
-    if (packing != Packing::Zip && packing != Packing::Tar) {
+    if (packing == ArchiveFormat::Zip) ::archive_read_support_format_zip_seekable(reader);
+    if (packing != ArchiveFormat::Zip) ::archive_read_support_format_tar(reader);
+    if (packing != ArchiveFormat::Zip && packing != ArchiveFormat::Tar) {
       ::archive_read_support_format_raw(reader);
       ::archive_read_support_format_empty(reader);
     }
-    if (packing == Packing::Xz) ::archive_read_support_filter_xz(reader);
-    if (packing == Packing::Zstd) ::archive_read_support_filter_zstd(reader);
-    if (packing == Packing::Bzip2) ::archive_read_support_filter_bzip2(reader);
+    if (packing == ArchiveFormat::Xz) ::archive_read_support_filter_xz(reader);
+    if (packing == ArchiveFormat::Zstd) ::archive_read_support_filter_zstd(reader);
+    if (packing == ArchiveFormat::Bzip2) ::archive_read_support_filter_bzip2(reader);
     // libarchive's gzip filter does not verify the checksum, so a damaged backup would pass. zlib does.
-    if (packing == Packing::Gzip) gzip_.reset(::gzopen(path.c_str(), "rbe"));
+    if (packing == ArchiveFormat::Gzip) gzip_.reset(::gzopen(path.c_str(), "rbe"));
     const int opened = gzip_ ? ::archive_read_open(reader, this, nullptr, read_gzip, nullptr)
                              : ::archive_read_open_filename(reader, path.c_str(), buffer_.size());
     is_open_ = opened == ARCHIVE_OK;
@@ -158,7 +158,7 @@ class ArchiveReader {
 
 // The names up to the first damaged header. Fails if the central directory is unreadable.
 Result<std::vector<std::string>> zip_names(const std::string& path) {
-  ArchiveReader reader(path, Packing::Zip);
+  ArchiveReader reader(path, ArchiveFormat::Zip);
   if (!reader.is_open()) return damaged_archive();
   std::vector<std::string> out;
   while (reader.next().value_or(false)) out.push_back(reader.name());
@@ -174,11 +174,11 @@ Result<void> extract_zip(const std::string& path, NewFolder& folder,
   if (!names) return fail(names.error());
   const NameEncoding encoding(*names);
   folder.encoding = encoding.name();
-  std::optional<ArchiveReader> reader(std::in_place, path, Packing::Zip);
+  std::optional<ArchiveReader> reader(std::in_place, path, ArchiveFormat::Zip);
   int restarts = 0;
   for (std::size_t done = 0;; ++done) {
     if (reader->has_failed() && ++restarts <= kMostRestarts) {
-      reader.emplace(path, Packing::Zip);
+      reader.emplace(path, ArchiveFormat::Zip);
       for (std::size_t i = 0; i < done; ++i) (void)reader->next();
     }
     const auto has_next = reader->next();
@@ -248,18 +248,18 @@ Result<void> extract_entries(ArchiveReader& reader, const std::string& path, New
 
 }  // namespace
 
-bool can_extract(Packing packing) {
-  if (packing == Packing::Xz) return ::archive_liblzma_version() != nullptr;
-  if (packing == Packing::Zstd) return ::archive_libzstd_version() != nullptr;
-  if (packing == Packing::Bzip2) return ::archive_bzlib_version() != nullptr;
-  return packing != Packing::Other;
+bool can_extract(ArchiveFormat packing) {
+  if (packing == ArchiveFormat::Xz) return ::archive_liblzma_version() != nullptr;
+  if (packing == ArchiveFormat::Zstd) return ::archive_libzstd_version() != nullptr;
+  if (packing == ArchiveFormat::Bzip2) return ::archive_bzlib_version() != nullptr;
+  return packing != ArchiveFormat::Other;
 }
 
-Result<void> extract(const std::string& path, Packing packing, NewFolder& folder,
+Result<void> extract(const std::string& path, ArchiveFormat packing, NewFolder& folder,
                      const ProgressCallback& progress_callback) {
-  if (packing == Packing::EmptyZip) return {};  // libarchive does not recognize one
+  if (packing == ArchiveFormat::EmptyZip) return {};  // libarchive does not recognize one
   const Utf8Locale locale;
-  if (packing == Packing::Zip) return extract_zip(path, folder, progress_callback);
+  if (packing == ArchiveFormat::Zip) return extract_zip(path, folder, progress_callback);
   ArchiveReader reader(path, packing);
   if (!reader.is_open()) return damaged_archive();
   auto done = extract_entries(reader, path, folder, progress_callback);

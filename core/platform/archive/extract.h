@@ -12,14 +12,14 @@
 namespace orrery::platform {
 
 // Gzip, Xz, Zstd and Bzip2 hold a tar archive or a single file.
-enum class Packing : std::uint8_t { Zip, EmptyZip, Tar, Gzip, Xz, Zstd, Bzip2, Other };
+enum class ArchiveFormat : std::uint8_t { Zip, EmptyZip, Tar, Gzip, Xz, Zstd, Bzip2, Other };
 
 // Whether libarchive can decompress it by itself. Otherwise it would start an external program.
-bool can_extract(Packing packing);
+bool can_extract(ArchiveFormat packing);
 
 // Damaged files are listed in `folder.unread`. An error means that nothing is usable, and does not name the archive.
 // requires: can_extract(packing)
-Result<void> extract(const std::string& path, Packing packing, NewFolder& folder,
+Result<void> extract(const std::string& path, ArchiveFormat packing, NewFolder& folder,
                      const ProgressCallback& progress_callback);
 
 }  // namespace orrery::platform

@@ -111,8 +111,8 @@ class FileReader {
   std::array<char, 16 * disk::kBlockBytes> buffer_{};
 };
 
-Result<void> read_one(const std::string& path, const std::string& as, disk::Disk& disk, Kept kept,
-                      const ProgressCallback& progress_callback) {
+Result<void> read_one(const std::string& path, const std::string& as, disk::Disk& disk,
+                      DataDirStorage kept, const ProgressCallback& progress_callback) {
   const Descriptor file(::open(path.c_str(), O_RDONLY | O_CLOEXEC));
   struct stat facts = {};
   if (!file.is_open() || ::fstat(file.number(), &facts) != 0) return failed("read", path);
@@ -120,7 +120,7 @@ Result<void> read_one(const std::string& path, const std::string& as, disk::Disk
   const auto size = static_cast<std::uint64_t>(facts.st_size);
   const std::uint64_t written = std::min(size, bytes_on_disk(path));
   FileReader reader(file, path, as, disk);
-  if (kept == Kept::InCopies && written >= kWorthACopy) {
+  if (kept == DataDirStorage::InCopies && written >= kWorthACopy) {
     reader.copy_into(FileCopy::begin(size, written));
   }
   if (const auto read = reader.read(facts.st_size, progress_callback); !read) return read;
@@ -129,7 +129,7 @@ Result<void> read_one(const std::string& path, const std::string& as, disk::Disk
 }
 
 Result<void> read_folder(const std::string& folder, const std::string& as, disk::Disk& disk,
-                         Kept kept, const ProgressCallback& progress_callback) {
+                         DataDirStorage kept, const ProgressCallback& progress_callback) {
   for (const std::string& name : names_in(folder)) {
     const std::string path = text("{}/{}", folder, name);
     const std::string inner = text("{}/{}", as, name);
@@ -147,7 +147,7 @@ bool is_log_folder(const std::string& folder) {
                              [](const std::string& name) { return name.ends_with(".wal"); });
 }
 
-Result<disk::Disk> read_dir(const std::string& folder, Kept kept,
+Result<disk::Disk> read_dir(const std::string& folder, DataDirStorage kept,
                             const ProgressCallback& progress_callback, const std::string& log) {
   disk::Disk out;
   Result<void> read;
@@ -168,7 +168,7 @@ Result<disk::Disk> read_dir(const std::string& folder, Kept kept,
 
 Result<disk::Disk> read_data_dir(const std::string& folder,
                                  const ProgressCallback& progress_callback) {
-  return read_dir(folder, Kept::InMemory, progress_callback);
+  return read_dir(folder, DataDirStorage::InMemory, progress_callback);
 }
 
 }  // namespace orrery::platform

@@ -11,7 +11,7 @@
 
 namespace orrery::platform {
 
-enum class Kept : std::uint8_t {
+enum class DataDirStorage : std::uint8_t {
   InMemory,
   // Large files are copied and mapped on demand, or read into memory if there is no space for a copy. Use this for
   // directories that another process may write to.
@@ -21,7 +21,7 @@ enum class Kept : std::uint8_t {
 // Accepts a data directory, or part of one: a folder that contains wal/ or snap/, or a folder of .wal files. `log` is
 // the WAL folder if etcd ran with --wal-dir. Fails for any other folder or an unreadable file, and with Budget if
 // canceled.
-Result<disk::Disk> read_dir(const std::string& folder, Kept kept,
+Result<disk::Disk> read_dir(const std::string& folder, DataDirStorage kept,
                             const ProgressCallback& progress_callback = {},
                             const std::string& log = {});
 // Are there files of a log in it?

@@ -25,21 +25,21 @@ constexpr std::size_t kTarBlock = 512;
 struct Mark {
   std::string_view bytes;
   std::size_t at = 0;
-  Packing packing = Packing::Other;
+  ArchiveFormat packing = ArchiveFormat::Other;
   const char* tool = "";  // the program that unpacks it
 };
 
 constexpr std::array kMarks{
-    Mark{.bytes = "\x1f\x8b", .packing = Packing::Gzip},
-    Mark{.bytes = "PK\x03\x04", .packing = Packing::Zip},
-    Mark{.bytes = "PK\x05\x06", .packing = Packing::EmptyZip},
-    Mark{.bytes = "ustar", .at = 257, .packing = Packing::Tar},
+    Mark{.bytes = "\x1f\x8b", .packing = ArchiveFormat::Gzip},
+    Mark{.bytes = "PK\x03\x04", .packing = ArchiveFormat::Zip},
+    Mark{.bytes = "PK\x05\x06", .packing = ArchiveFormat::EmptyZip},
+    Mark{.bytes = "ustar", .at = 257, .packing = ArchiveFormat::Tar},
     Mark{.bytes = "\xfd"
                   "7zXZ",
-         .packing = Packing::Xz,
+         .packing = ArchiveFormat::Xz,
          .tool = "unxz"},
-    Mark{.bytes = "\x28\xb5\x2f\xfd", .packing = Packing::Zstd, .tool = "unzstd"},
-    Mark{.bytes = "BZh", .packing = Packing::Bzip2, .tool = "bunzip2"},
+    Mark{.bytes = "\x28\xb5\x2f\xfd", .packing = ArchiveFormat::Zstd, .tool = "unzstd"},
+    Mark{.bytes = "BZh", .packing = ArchiveFormat::Bzip2, .tool = "bunzip2"},
     Mark{.bytes = "7z\xbc\xaf", .tool = "7z x"},
     Mark{.bytes = "Rar!\x1a", .tool = "unrar x"}};
 

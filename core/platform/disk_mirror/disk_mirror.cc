@@ -135,19 +135,19 @@ Result<void> DiskMirror::follow(const disk::Disk& disk, SyncPool& pool) {
 Result<void> DiskMirror::follow_contents(const disk::Disk& disk, SyncPool& pool) {
   std::map<disk::Inode, std::string> paths;
   Result<void> done;
-  difference(
-      known_.files(), disk.files(),
-      [&](disk::Inode inode, const Shared<disk::File>* before, const Shared<disk::File>* after) {
-        if (!done || before == nullptr || after == nullptr) return;
-        const disk::Content& was = (*before)->durable();
-        const disk::Content& is = (*after)->durable();
-        if (was == is) return;
-        if (paths.empty()) {
-          for (const auto& [path, named] : known_.names().durable()) paths[named] = path;
-        }
-        const auto path = paths.find(inode);
-        if (path != paths.end()) done = write_changes(path->second, was, is, pool);
-      });
+  difference(known_.files(), disk.files(),
+             [&](disk::Inode inode, const CopyOnWrite<disk::File>* before,
+                 const CopyOnWrite<disk::File>* after) {
+               if (!done || before == nullptr || after == nullptr) return;
+               const disk::Content& was = (*before)->durable();
+               const disk::Content& is = (*after)->durable();
+               if (was == is) return;
+               if (paths.empty()) {
+                 for (const auto& [path, named] : known_.names().durable()) paths[named] = path;
+               }
+               const auto path = paths.find(inode);
+               if (path != paths.end()) done = write_changes(path->second, was, is, pool);
+             });
   return done;
 }
 
@@ -224,7 +224,7 @@ Result<void> DiskMirror::make_all(const std::vector<Move>& made, const disk::Dis
     if (const auto parents = make_parents(path); !parents) return parents;
     const Descriptor created(::open(path.c_str(), O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0600));
     if (!created.is_open()) return failed("make", path);
-    const Shared<disk::File>* file = disk.files().find(one.inode);
+    const CopyOnWrite<disk::File>* file = disk.files().find(one.inode);
     if (file == nullptr) continue;
     const auto written = write_changes(one.to, disk::Content(), (*file)->durable(), pool);
     if (!written) return written;

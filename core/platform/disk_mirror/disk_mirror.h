@@ -78,7 +78,7 @@ class DiskMirror {
   Descriptor store_lock_;  // locks the current backend file
   disk::Disk known_;       // the disk as last mirrored
   std::map<std::string, std::shared_ptr<const Descriptor>> files_;  // open ones, by path
-  LogPages log_pages_;
+  MemoryMappedWal log_pages_;
 };
 
 }  // namespace orrery::platform

@@ -28,8 +28,8 @@ void move_blocks(const Descriptor& file, const disk::Content& content, std::size
 
 }  // namespace
 
-void LogPages::follow(const Descriptor& file, const std::string& path,
-                      const disk::Content& content) {
+void MemoryMappedWal::follow(const Descriptor& file, const std::string& path,
+                             const disk::Content& content) {
   std::size_t& moved = moved_[path];
   while (content.blocks().size() >= moved + kAtOnce + kEnd) {
     move_blocks(file, content, moved);

@@ -1,4 +1,4 @@
-// LogPages saves memory in a live server by replacing old WAL blocks with memory mappings of the host's WAL file, one
+// MemoryMappedWal saves memory in a live server by replacing old WAL blocks with memory mappings of the host's WAL file, one
 // megabyte at a time. This is safe because a WAL changes only at its end.
 // limits: truncating a WAL file while its member runs kills the process, as truncating etcd's own db file does.
 #pragma once
@@ -12,7 +12,7 @@
 
 namespace orrery::platform {
 
-class LogPages {
+class MemoryMappedWal {
  public:
   // The file, open for reading, holds this content.
   void follow(const Descriptor& file, const std::string& path, const disk::Content& content);

@@ -139,8 +139,8 @@ class Interpreter {
   // for replaying the lines of a lab record that an older Orrery saved.
   void use_model(const std::optional<server::LegacyModel>& legacy);
   // Sets the launcher of the external programs that act as members (cluster --program).
-  void set_programs(sim::Programs programs) { programs_ = programs; }
-  const sim::Programs& programs() const { return programs_; }
+  void set_programs(sim::ExternalNodeInterface programs) { programs_ = programs; }
+  const sim::ExternalNodeInterface& programs() const { return programs_; }
   // The same for searches, which perform no action of the run.
   ProgressCallback progress_callback() {
     const auto go_on = [](void* self, std::uint64_t /*done*/, std::uint64_t /*all*/) {
@@ -377,7 +377,7 @@ class Interpreter {
   OneOf<std::monostate, Answered, std::string> last_;  // the last call, or the last watch
   LookUp look_up_ = nullptr;
   void* whose_ = nullptr;
-  sim::Programs programs_;
+  sim::ExternalNodeInterface programs_;
   std::optional<server::LegacyModel> legacy_;
 
   // -- the current command

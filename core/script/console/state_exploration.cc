@@ -26,7 +26,7 @@ struct Frontier {
   std::size_t no = 0;
   sim::World world;
   sim::WorldContent content;
-  invariants::WorldChecks checks;       // only where the condition asks for violations
+  invariants::WorldChecks checks;   // only where the condition asks for violations
   std::vector<std::string> broken;  // invariants violated on the path to this state
   std::uint32_t crashes = 0;
 };

@@ -153,11 +153,11 @@ Block block_of(const SourceLine& line) {
   return Block::Txn;
 }
 
-bool OwnLines::is_whole() const {
+bool BlockParser::is_whole() const {
   return section_ >= (block_ == Block::None ? 0 : block_ == Block::Txn ? kTxnSections : 1);
 }
 
-void OwnLines::take(SourceLine line) {
+void BlockParser::take(SourceLine line) {
   section_ =
       block_ == Block::Txn ? section_behind(section_, line) : section_ + (line.is_blank() ? 1 : 0);
   all_.push_back(std::move(line));

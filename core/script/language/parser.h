@@ -21,9 +21,9 @@ const CommandRow* row_of(const SourceLine& line);
 Block block_of(const SourceLine& line);
 
 // Collects the lines that follow a command until its block is complete.
-class OwnLines {
+class BlockParser {
  public:
-  explicit OwnLines(Block block) : block_(block) {}
+  explicit BlockParser(Block block) : block_(block) {}
 
   bool is_whole() const;
   void take(SourceLine line);

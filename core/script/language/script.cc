@@ -87,7 +87,7 @@ class ScriptReader {
     const SourceLine& line = take();
     block.source.push_back(line.text);
     const Block kind = block_of(line);
-    OwnLines own(kind);
+    BlockParser own(kind);
     while (!at_end() && !is_divider(here()) && !own.is_whole()) {
       // The blank line that ends `ask` or `expect output` also ends the script's block, so do not consume it.
       if (kind != Block::Txn && here().is_blank()) break;

@@ -102,7 +102,7 @@ class Reader {
  public:
   explicit Reader(std::string_view line) : line_(line) {}
 
-  Looks read() {
+  NormalizedLine read() {
     while (at_ < line_.size()) {
       const Letter letter = letter_at(line_, at_);
       if (letter.look == Look::Blank) {
@@ -269,7 +269,7 @@ class Reader {
 
   std::string_view line_;
   std::size_t at_ = 0;
-  Looks out_;
+  NormalizedLine out_;
   std::size_t begin_ = 0;            // start of the current word in the output
   bool is_quoted_ = false;           // part of the word is quoted
   std::pair<bool, bool> no_typed_;   // no closing " or ' remains
@@ -279,10 +279,10 @@ class Reader {
 
 }  // namespace
 
-Looks as_it_looks(std::string_view line) {
+NormalizedLine as_it_looks(std::string_view line) {
   const bool is_plain =
       std::ranges::all_of(line, [](char c) { return (c >= ' ' && c < '\x7f') || c == '\t'; });
-  return is_plain ? Looks{.text = std::string(line), .hidden = {}} : Reader(line).read();
+  return is_plain ? NormalizedLine{.text = std::string(line), .hidden = {}} : Reader(line).read();
 }
 
 bool has_joined_dashes(std::string_view line) {

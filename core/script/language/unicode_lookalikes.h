@@ -8,12 +8,12 @@
 
 namespace orrery::script {
 
-struct Looks {
+struct NormalizedLine {
   std::string text;
   std::string hidden;  // a word that still contains invisible characters; empty = none
 };
 
-Looks as_it_looks(std::string_view line);
+NormalizedLine as_it_looks(std::string_view line);
 // "——", which was "----".
 bool has_joined_dashes(std::string_view line);
 

@@ -138,7 +138,7 @@ struct Poll {
   bool recursive = false;
   State state = State::Waiting;
   std::int64_t next_index = 0;  // the next index wanted; 0 = the next event
-  Sequence<v2watch::OldAnswer> answers;
+  Sequence<v2watch::V2WatchResponse> answers;
   std::uint64_t events = 0;
   std::uint64_t lost = 0;     // indexes that the ring had forgotten
   std::uint64_t rereads = 0;  // full rereads after error 401

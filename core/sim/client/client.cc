@@ -210,7 +210,7 @@ void Client::receive(Effects& step, const Packet& packet) {
     on(step, from, *event);
   } else if (const auto* frame = get_if<server::DataFrame>(&packet.payload)) {
     on(step, from, *frame);
-  } else if (const auto* old = get_if<v2watch::OldAnswer>(&packet.payload)) {
+  } else if (const auto* old = get_if<v2watch::V2WatchResponse>(&packet.payload)) {
     on(step, from, *old);
   } else if (const auto* reset = get_if<server::ConnectionReset>(&packet.payload)) {
     on(step, from, *reset);
@@ -317,4 +317,4 @@ void Client::wake(Effects& step, TimerId timer) {
 
 }  // namespace orrery::client
 
-template class orrery::Shared<orrery::client::Client>;
+template class orrery::CopyOnWrite<orrery::client::Client>;

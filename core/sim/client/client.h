@@ -131,7 +131,7 @@ class Client {
   void on(server::Effects& step, std::uint32_t from, const server::CallAnswer& answer);
   void on(server::Effects& step, std::uint32_t from, const server::WatchAnswer& answer);
   void on(server::Effects& step, std::uint32_t from, const server::DataFrame& frame);
-  void on(server::Effects& step, std::uint32_t from, const v2watch::OldAnswer& answer);
+  void on(server::Effects& step, std::uint32_t from, const v2watch::V2WatchResponse& answer);
   void on(server::Effects& step, std::uint32_t from, const server::ConnectionReset& reset);
   std::uint64_t open_call(server::Effects& step, Call call, bool for_ever = false);
   void send_call(server::Effects& step, std::uint64_t number);
@@ -175,7 +175,7 @@ class Client {
 
   // -- v2_watch.cc
   void send_poll(server::Effects& step, std::uint64_t number, const Poll& poll,
-                 v2watch::OldVerb verb);
+                 v2watch::V2Verb verb);
   void close_poll(server::Effects& step, std::string_view name);
   void poll_connection_lost(server::Effects& step, std::uint32_t from);
 
@@ -208,4 +208,4 @@ class Client {
 
 }  // namespace orrery::client
 
-extern template class orrery::Shared<orrery::client::Client>;
+extern template class orrery::CopyOnWrite<orrery::client::Client>;

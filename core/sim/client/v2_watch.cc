@@ -27,13 +27,13 @@ const Poll* Client::find_poll(std::string_view name) const {
 }
 
 void Client::send_poll(Effects& step, std::uint64_t number, const Poll& poll,
-                       v2watch::OldVerb verb) {
-  v2watch::OldRequest request{.poll = number,
-                             .verb = verb,
-                             .key = poll.key,
-                             .recursive = poll.recursive,
-                             .index = poll.next_index};
-  if (verb != v2watch::OldVerb::Close) ++old_traffic_.requests;
+                       v2watch::V2Verb verb) {
+  v2watch::V2WatchRequest request{.poll = number,
+                                  .verb = verb,
+                                  .key = poll.key,
+                                  .recursive = poll.recursive,
+                                  .index = poll.next_index};
+  if (verb != v2watch::V2Verb::Close) ++old_traffic_.requests;
   old_traffic_.bytes_sent += v2watch::http_text(request).size();
   step.send(Packet{server::client_address(no_), server::member_address(poll.via), Channel::Calls,
                    std::move(request)});
@@ -51,7 +51,7 @@ void Client::begin(Effects& step, const BeginPoll& command) {
   poll.next_index = command.after == 0 ? 0 : command.after + 1;
   ++old_traffic_.connections;
   ++old_traffic_.opened;
-  send_poll(step, number, poll, v2watch::OldVerb::Wait);
+  send_poll(step, number, poll, v2watch::V2Verb::Wait);
   polls_.put(number, std::move(poll));
 }
 
@@ -62,13 +62,13 @@ void Client::close_poll(Effects& step, std::string_view name) {
     Poll& poll = *polls_.edit(number);
     poll.state = Poll::State::Closed;
     --old_traffic_.connections;
-    send_poll(step, number, poll, v2watch::OldVerb::Close);
+    send_poll(step, number, poll, v2watch::V2Verb::Close);
     return;
   }
 }
 
 // After an event, poll for the next. After error 401, read everything. After a full read, poll from its index.
-void Client::on(Effects& step, std::uint32_t from, const v2watch::OldAnswer& answer) {
+void Client::on(Effects& step, std::uint32_t from, const v2watch::V2WatchResponse& answer) {
   step.guards().trace_call();
   Poll* poll = polls_.edit(answer.poll);
   if (poll == nullptr || poll->via != from || poll->state != Poll::State::Waiting) return;
@@ -81,7 +81,7 @@ void Client::on(Effects& step, std::uint32_t from, const v2watch::OldAnswer& ans
     poll->lost += lost;
     old_traffic_.lost += lost;
     ++poll->rereads;
-    return send_poll(step, answer.poll, *poll, v2watch::OldVerb::Read);
+    return send_poll(step, answer.poll, *poll, v2watch::V2Verb::Read);
   }
   if (answer.event) {
     ++poll->events;
@@ -90,7 +90,7 @@ void Client::on(Effects& step, std::uint32_t from, const v2watch::OldAnswer& ans
   } else {
     poll->next_index = answer.etcd_index + 1;
   }
-  send_poll(step, answer.poll, *poll, v2watch::OldVerb::Wait);
+  send_poll(step, answer.poll, *poll, v2watch::V2Verb::Wait);
 }
 
 // Retries the same poll at the next endpoint, and gives up if none is reachable.
@@ -109,7 +109,7 @@ void Client::poll_connection_lost(Effects& step, std::uint32_t from) {
     ++poll.attempts;
     poll.via = poll.via % endpoints_ + 1;
     ++old_traffic_.opened;
-    send_poll(step, number, poll, v2watch::OldVerb::Wait);
+    send_poll(step, number, poll, v2watch::V2Verb::Wait);
   }
 }
 

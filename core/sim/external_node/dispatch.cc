@@ -14,7 +14,7 @@ void restart_member(server::Effects& step, server::Member& member) {
   external_node::start_program(step, member);
 }
 
-void crash_member(server::Member& member, const disk::Survivors& survivors) {
+void crash_member(server::Member& member, const disk::CrashOutcome& survivors) {
   if (member.program() == nullptr) return server::crash(member, survivors);
   if (disk::keeps(survivors.writes, 0)) external_node::keep_writes(member);
   member.edit_disk().crash(survivors);

@@ -12,7 +12,7 @@ namespace orrery::sim {
 
 void boot_member(server::Effects& step, server::Member& member);
 void restart_member(server::Effects& step, server::Member& member);
-void crash_member(server::Member& member, const disk::Survivors& survivors);
+void crash_member(server::Member& member, const disk::CrashOutcome& survivors);
 void panic_member(server::Member& member, const std::string& text);
 
 void deliver_to_member(server::Effects& step, server::Member& member, const server::Packet& packet);

@@ -19,7 +19,8 @@ using Kind = linearizability::Operation::Kind;
 std::optional<linearizability::Operation> asked_in(const rpc::Request& request) {
   const auto words = [](const Blob& bytes) { return std::string(bytes.view()); };
   if (const auto* put = get_if<rpc::PutRequest>(&request)) {
-    return linearizability::Operation{.kind = Kind::Write, .key = words(put->key), .value = words(put->value)};
+    return linearizability::Operation{
+        .kind = Kind::Write, .key = words(put->key), .value = words(put->value)};
   }
   if (const auto* get = get_if<rpc::RangeRequest>(&request)) {
     return linearizability::Operation{.kind = Kind::Read, .key = words(get->key)};
@@ -31,7 +32,8 @@ std::optional<linearizability::Operation> asked_in(const rpc::Request& request) 
   if (txn == nullptr || txn->compare.size() != 1 || txn->success.size() != 1) return std::nullopt;
   const auto* put = get_if<rpc::PutRequest>(&txn->success.front().request);
   if (put == nullptr) return std::nullopt;
-  linearizability::Operation out{.kind = Kind::Swap, .key = words(put->key), .value = words(put->value)};
+  linearizability::Operation out{
+      .kind = Kind::Swap, .key = words(put->key), .value = words(put->value)};
   const rpc::Compare& compare = txn->compare.front();
   if (compare.target == rpc::CompareTarget::Value) out.expected = words(compare.value);
   return out;
@@ -84,7 +86,8 @@ Violations first_order_violation(const linearizability::HistoryVerdict& verdict)
     if (key.order_violations.empty()) continue;
     const linearizability::OrderViolation& first = key.order_violations.front();
     out.push_back({"LinearizableReads", text("{}: c{} {}: {}", key.key, first.operation.process,
-                                             linearizability::what_text(first.operation), linearizability::reason_text(first))});
+                                             linearizability::what_text(first.operation),
+                                             linearizability::reason_text(first))});
     break;
   }
   return out;
@@ -93,7 +96,7 @@ Violations first_order_violation(const linearizability::HistoryVerdict& verdict)
 }  // namespace
 
 // Checks the reported state and behavior of external programs, which have no etcd store.
-Violations WorldChecks::observe_programs(const Past& before, const sim::World& after) {
+Violations WorldChecks::observe_programs(const PreviousState& before, const sim::World& after) {
   Violations out;
   const auto collect = [&](const Violations& more) {
     out.insert(out.end(), more.begin(), more.end());
@@ -111,7 +114,7 @@ Violations WorldChecks::observe_programs(const Past& before, const sim::World& a
   return out;
 }
 
-Violations ProgramRecord::observe(const server::Member& now) {
+Violations ExternalNodeInvariants::observe(const server::Member& now) {
   Violations out;
   const server::ProgramState* program = now.program();
   if (program == nullptr || program->applied.empty()) return out;

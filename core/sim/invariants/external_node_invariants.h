@@ -15,13 +15,13 @@
 
 namespace orrery::invariants {
 
-class ProgramRecord {
+class ExternalNodeInvariants {
  public:
   // Checks a member after one of its steps.
   Violations observe(const server::Member& now);
 
   ORRERY_FIELDS(entries_, seen_);
-  friend bool operator==(const ProgramRecord&, const ProgramRecord&) = default;
+  friend bool operator==(const ExternalNodeInvariants&, const ExternalNodeInvariants&) = default;
 
  private:
   OrderedMap<std::uint64_t, std::pair<std::uint32_t, std::string>>

@@ -65,7 +65,7 @@ const Member* primary_of(const World& world) {
 
 }  // namespace
 
-void judge_renewals(const Past& before, const World& after, Violations& out) {
+void judge_renewals(const PreviousState& before, const World& after, Violations& out) {
   for (const auto& [no, calls] : before.calls()) {
     if (calls.empty()) continue;
     const client::Client& client = **after.clients().find(no);
@@ -93,7 +93,7 @@ Violations overdue_violations(const World& world, const Member& member) {
   return out;
 }
 
-void LeaseEnds::observe(const Past& before, const World& after, Violations& out) {
+void LeaseEnds::observe(const PreviousState& before, const World& after, Violations& out) {
   const server::Settings& settings = after.config().settings;
   if (!settings.leases.checkpoints) return;
   // The bound below holds only if all members have the same flags.

@@ -14,7 +14,7 @@ namespace orrery::invariants {
 
 // Checks a renewal that this step answered: a lease still within its TTL must be found, and a revoked one must not be
 // renewed.
-void judge_renewals(const Past& before, const sim::World& after, Violations& out);
+void judge_renewals(const PreviousState& before, const sim::World& after, Violations& out);
 
 // Reports leases that still exist although the leader has repeatedly found them expired.
 Violations overdue_violations(const sim::World& world, const server::Member& member);
@@ -22,7 +22,7 @@ Violations overdue_violations(const sim::World& world, const server::Member& mem
 // Tracks lease expiry across leader changes, when remaining TTLs are checkpointed (LeaseSettings::checkpoints).
 class LeaseEnds {
  public:
-  void observe(const Past& before, const sim::World& after, Violations& out);
+  void observe(const PreviousState& before, const sim::World& after, Violations& out);
 
   ORRERY_FIELDS(ends_, counted_);
   friend bool operator==(const LeaseEnds&, const LeaseEnds&) = default;

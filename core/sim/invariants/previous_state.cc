@@ -60,7 +60,7 @@ PreviousMemberState::PreviousMemberState(const Member& member, bool compacts)
 
 // A member's step changes no other member, apart from connections that break when it crashes, which no invariant
 // checks. A client changes members only when its program restarts them.
-Past::Past(const sim::World& before, const sim::Action& action)
+PreviousState::PreviousState(const sim::World& before, const sim::Action& action)
     : member_count_(before.member_count()), is_alarmed_(invariants::is_alarmed(before)) {
   const auto* lane = get_if<sim::RunLane>(&action);
   const auto* deliver = get_if<sim::Deliver>(&action);
@@ -93,7 +93,7 @@ Past::Past(const sim::World& before, const sim::Action& action)
   for (std::uint32_t no = 1; no <= member_count_; ++no) members_.emplace_back(before.member(no));
 }
 
-Past::Past(const sim::World& before, const sim::World& after)
+PreviousState::PreviousState(const sim::World& before, const sim::World& after)
     : member_count_(before.member_count()), is_alarmed_(invariants::is_alarmed(before)) {
   for (std::uint32_t no = 1; no <= member_count_; ++no) {
     if (!after.shares_member(before, no)) members_.emplace_back(before.member(no));
@@ -104,7 +104,7 @@ Past::Past(const sim::World& before, const sim::World& after)
   }
 }
 
-const PreviousMemberState* Past::find(std::uint32_t no) const {
+const PreviousMemberState* PreviousState::find(std::uint32_t no) const {
   const auto found = std::ranges::find(members_, no, &PreviousMemberState::no);
   return found == members_.end() ? nullptr : &*found;
 }

@@ -61,14 +61,14 @@ struct PreviousMemberState {
   std::optional<Compacted> compacted;
 };
 
-class Past {
+class PreviousState {
  public:
   using Calls = OrderedMap<std::uint64_t, bool>;
 
   // Captures everything that the action may change and that an invariant checks.
-  Past(const sim::World& before, const sim::Action& action);
+  PreviousState(const sim::World& before, const sim::Action& action);
   // Captures what differs between two worlds.
-  Past(const sim::World& before, const sim::World& after);
+  PreviousState(const sim::World& before, const sim::World& after);
 
   std::uint32_t member_count() const { return member_count_; }
   const std::vector<PreviousMemberState>& members() const { return members_; }

@@ -386,7 +386,7 @@ Violations ServiceRecord::standing(const World& world) const {
   return out;
 }
 
-Violations ServiceRecord::observe(const Past& before, const World& after) {
+Violations ServiceRecord::observe(const PreviousState& before, const World& after) {
   Violations out;
   for (const PreviousMemberState& then : before.members()) {
     const Member& now = after.member(then.no);

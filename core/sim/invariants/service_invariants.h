@@ -73,7 +73,7 @@ Violations holder_violations(std::int64_t revision, std::span<const LockHolder> 
 class ServiceRecord {
  public:
   // The world went from `before` to `after` by one action.
-  Violations observe(const Past& before, const sim::World& after);
+  Violations observe(const PreviousState& before, const sim::World& after);
 
   // Reports the members whose auth revision still differs from the first one seen at the same applied index.
   Violations standing(const sim::World& world) const;

@@ -295,7 +295,7 @@ Violations forced_cluster_violations(const sim::Recovery& recovery, const Previo
 }
 
 // The first member has just received a corruption alarm. Checks that two members really differ.
-Violations alarm_violations(const Past& before, const World& after) {
+Violations alarm_violations(const PreviousState& before, const World& after) {
   if (before.is_alarmed() || !is_alarmed(after) || has_compared_no_keys(after)) return {};
   if (!equal_histories(after).empty() || !equal_hashes(after).empty()) return {};
   return {{"AlarmIsTrue", "a CORRUPT alarm is active, but no two members differ"}};
@@ -304,10 +304,10 @@ Violations alarm_violations(const Past& before, const World& after) {
 }  // namespace
 
 Violations WorldChecks::observe(const World& before, const World& after) {
-  return observe(Past(before, after), after);
+  return observe(PreviousState(before, after), after);
 }
 
-Violations WorldChecks::observe(const Past& before, const World& after) {
+Violations WorldChecks::observe(const PreviousState& before, const World& after) {
   if (!after.config().program.empty()) return observe_programs(before, after);
   if (after.recovery() != recovery_) start_over(after);
   Violations out;

@@ -28,7 +28,7 @@ class WorldChecks {
  public:
   // The world went from `before` to `after` by one action.
   Violations observe(const sim::World& before, const sim::World& after);
-  Violations observe(const Past& before, const sim::World& after);
+  Violations observe(const PreviousState& before, const sim::World& after);
 
   // Returns the violations from observe() that still hold in `world`, among the invariants that can recover:
   // CiCoupled, RevMonotone, WatchResumable, StateEq and AuthRevEq.
@@ -47,7 +47,7 @@ class WorldChecks {
   friend bool operator==(const WorldChecks&, const WorldChecks&) = default;
 
  private:
-  Violations observe_programs(const Past& before, const sim::World& after);
+  Violations observe_programs(const PreviousState& before, const sim::World& after);
   void start_over(const sim::World& world);
   void remember(const server::Member& member);
 
@@ -56,7 +56,7 @@ class WorldChecks {
   std::int64_t known_revision_ = 1;  // the last revision whose events are in history_
   ServiceRecord services_;
   MemberRecord stores_;
-  ProgramRecord programs_;
+  ExternalNodeInvariants programs_;
   std::optional<sim::Recovery> recovery_;  // since which all of the above were recorded
   // The watches that began before that recovery, by client and number.
   OrderedMap<std::pair<std::uint32_t, std::uint64_t>, bool> earlier_watches_;

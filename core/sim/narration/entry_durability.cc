@@ -65,7 +65,7 @@ bool may_exist(const StepScene& scene, raft::EntryId wanted) {
 }
 
 // Returns the entries that the step removed from its member's log.
-std::optional<Span> lost_by_member(const StepScene& scene) {
+std::optional<EntrySpan> lost_by_member(const StepScene& scene) {
   if (const raftpb::Message* append = scene.arrived(raftpb::MessageType::App)) {
     return taken_from(scene, *append).thrown_away;
   }
@@ -75,7 +75,7 @@ std::optional<Span> lost_by_member(const StepScene& scene) {
   if (!loses_all || scene.was == nullptr) return std::nullopt;
   // Entries covered by a newly received snapshot are not in the log.
   const raft::Log& log = scene.was->raft.log();
-  const Span out{std::max(end_on_disk(*scene.was) + 1, log.first_index()), log.last_index()};
+  const EntrySpan out{std::max(end_on_disk(*scene.was) + 1, log.first_index()), log.last_index()};
   return out.first <= out.last ? std::optional(out) : std::nullopt;
 }
 
@@ -118,7 +118,7 @@ std::size_t disks_with(const sim::World& world, const VolatileState& leader, raf
   return out;
 }
 
-Taken taken_from(const StepScene& scene, const raftpb::Message& append) {
+AppendedEntries taken_from(const StepScene& scene, const raftpb::Message& append) {
   const raft::Log& was = scene.was->raft.log();
   const raft::Log& is = scene.is->raft.log();
   const auto fresh = std::ranges::find_if(append.entries, [&](const raftpb::Entry& entry) {
@@ -127,20 +127,20 @@ Taken taken_from(const StepScene& scene, const raftpb::Message& append) {
   if (fresh == append.entries.end()) return {};
   const raftpb::Entry& last = append.entries.back();
   if (!is.has({last.term, last.index}) || fresh->index < was.first_index()) return {};
-  Taken out{.added = Span{fresh->index, last.index}, .thrown_away = {}};
-  if (was.last_index() >= fresh->index) out.thrown_away = Span{fresh->index, was.last_index()};
+  AppendedEntries out{.added = EntrySpan{fresh->index, last.index}, .thrown_away = {}};
+  if (was.last_index() >= fresh->index) out.thrown_away = EntrySpan{fresh->index, was.last_index()};
   return out;
 }
 
-std::optional<Span> gone_for_good(const StepScene& scene) {
+std::optional<EntrySpan> gone_for_good(const StepScene& scene) {
   const auto lost = lost_by_member(scene);
   if (!lost || lost->last - lost->first >= kMaxEntriesSearched) return std::nullopt;
   const raft::Log& log = scene.was->raft.log();
-  std::optional<Span> out;
+  std::optional<EntrySpan> out;
   for (Index at = lost->first; at <= lost->last; ++at) {
     const raftpb::Entry& entry = log.at(at);
     if (!is_wanted(entry) || may_exist(scene, {entry.term, at})) continue;
-    if (!out) out = Span{at, at};
+    if (!out) out = EntrySpan{at, at};
     out->last = at;
   }
   return out;

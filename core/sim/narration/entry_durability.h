@@ -21,21 +21,21 @@ bool is_on_disk(const server::VolatileState& run, raft::EntryId entry);
 std::size_t disks_with(const sim::World& world, const server::VolatileState& leader,
                        raft::EntryId entry);
 
-struct Span {
+struct EntrySpan {
   Index first;
   Index last;
 };
 
 // The entries that an AppendEntries added to a follower's log, and those that it truncated.
-struct Taken {
-  std::optional<Span> added;
-  std::optional<Span> thrown_away;
+struct AppendedEntries {
+  std::optional<EntrySpan> added;
+  std::optional<EntrySpan> thrown_away;
 };
-Taken taken_from(const StepScene& scene, const raftpb::Message& append);
+AppendedEntries taken_from(const StepScene& scene, const raftpb::Message& append);
 
 // Returns the client entries that the step removed from its member and that no log or message still holds. Returns
 // nothing while another member is down, because its disk may have them.
-std::optional<Span> gone_for_good(const StepScene& scene);
+std::optional<EntrySpan> gone_for_good(const StepScene& scene);
 // Whether an uncommitted entry was certainly never acknowledged. A replaced disk or an enabled bug voids this.
 bool promises_are_known(const sim::World& world);
 

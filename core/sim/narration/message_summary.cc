@@ -87,9 +87,11 @@ std::string carries(const sim::World& world, const server::Payload& payload) {
           [](const server::ConnectionReset&) { return std::string("connection reset"); },
           [](const server::DataFrame&) { return std::string("data frame"); },
           [](const server::WindowUpdate&) { return std::string("window update"); },
-          [](const v2watch::OldRequest& request) { return "v2 watch " + shown_key(request.key); },
-          [](const v2watch::OldAnswer&) { return std::string("v2 response"); },
-          [](const Shared<server::SnapshotPost>&) { return std::string("InstallSnapshot"); },
+          [](const v2watch::V2WatchRequest& request) {
+            return "v2 watch " + shown_key(request.key);
+          },
+          [](const v2watch::V2WatchResponse&) { return std::string("v2 response"); },
+          [](const CopyOnWrite<server::SnapshotPost>&) { return std::string("InstallSnapshot"); },
           [](const server::SnapshotReply& reply) {
             return std::string(reply.ok ? "snapshot received" : "snapshot rejected");
           },

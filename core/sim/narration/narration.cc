@@ -13,7 +13,7 @@ namespace {
 constexpr std::size_t kMostBesides = 2;
 
 // Sets the placeholders that every sentence may use: {n}, {term} and {c}.
-void tell_who(const StepScene& scene, Values& values) {
+void tell_who(const StepScene& scene, SentenceValues& values) {
   if (scene.member != 0) {
     values.set("n", text("n{}", scene.member));
     auto& members = values.about().members;
@@ -28,7 +28,7 @@ void tell_who(const StepScene& scene, Values& values) {
 }
 
 Sentence sentence_of(const MatchedSentence& one) {
-  const Row& row = *one.row;
+  const SentenceTemplate& row = *one.row;
   return {.kind = one.is_later ? row.later_kind : row.kind,
           .rank = one.is_later ? Rank::Story : row.rank,
           .tone = row.tone,
@@ -44,11 +44,11 @@ std::vector<MatchedSentence> find(const StepScene& scene, std::span<const RowTab
   std::vector<MatchedSentence> out;
   bool spoke = false;  // whether a row of the current otherwise() chain has matched
   for (const RowTable* rows : tables) {
-    for (const Row& row : *rows) {
+    for (const SentenceTemplate& row : *rows) {
       if (out.size() == most) return out;
       if (row.speaks != Speaks::Otherwise) spoke = false;
       if (spoke || (row.speaks == Speaks::Alone && !out.empty())) continue;
-      Values values;
+      SentenceValues values;
       if (!row.when(scene, values)) continue;
       tell_who(scene, values);
       out.push_back(
@@ -59,7 +59,7 @@ std::vector<MatchedSentence> find(const StepScene& scene, std::span<const RowTab
   return out;
 }
 
-bool is_about(const Row& row, std::string_view lane, std::string_view position) {
+bool is_about(const SentenceTemplate& row, std::string_view lane, std::string_view position) {
   if (row.kind == position || row.kind == lane) return true;
   return row.kind.size() == lane.size() + 1 + position.size() && row.kind.starts_with(lane) &&
          row.kind.ends_with(position) && row.kind[lane.size()] == ' ';
@@ -70,8 +70,8 @@ std::vector<MatchedSentence> find_work(const StepScene& scene) {
   const std::string_view lane = server::to_text(scene.lane->kind);
   const std::string position = server::position_of(scene.before.member(scene.member), *scene.lane);
   for (const RowTable* rows : kWorkTables) {
-    for (const Row& row : *rows) {
-      Values values;
+    for (const SentenceTemplate& row : *rows) {
+      SentenceValues values;
       if (!is_about(row, lane, position)) continue;
       if (row.when != kAlways && !row.when(scene, values)) continue;
       tell_work(scene, values);
@@ -116,18 +116,18 @@ std::string_view to_text(Rank rank) {
   return "";
 }
 
-void Values::set_member(std::string_view name, std::uint32_t no) {
+void SentenceValues::set_member(std::string_view name, std::uint32_t no) {
   set(name, no == 0 ? "another member" : text("n{}", no));
   if (no != 0) about_.members.push_back(no);
 }
 
-void Values::set_party(std::string_view name, const server::Address& party) {
+void SentenceValues::set_party(std::string_view name, const server::Address& party) {
   set(name, server::to_text(party));
   if (party.kind == server::Address::Kind::Member) about_.members.push_back(party.no);
   if (party.kind == server::Address::Kind::Client) about_.client = party.no;
 }
 
-void Values::set_span(std::string_view name, Index first, Index last) {
+void SentenceValues::set_span(std::string_view name, Index first, Index last) {
   std::string words = span_words(first, last);
   about_.first_entry = first;
   about_.last_entry = last;
@@ -138,7 +138,7 @@ void Values::set_span(std::string_view name, Index first, Index last) {
   set("it", first == last ? "it" : "them");
 }
 
-std::string Values::fill(std::string_view pattern) const {
+std::string SentenceValues::fill(std::string_view pattern) const {
   std::string out;
   while (!pattern.empty()) {
     const std::size_t open = std::min(pattern.find('{'), pattern.size());

@@ -45,7 +45,7 @@ std::vector<Told> told_lately(const sim::Timeline& timeline, const RecentSentenc
   return out;
 }
 
-bool Reasons::are_new(std::string_view kind, std::size_t place) {
+bool ShownGlosses::are_new(std::string_view kind, std::size_t place) {
   constexpr std::size_t kTimes = 2;
   std::vector<std::size_t>& places = told_[kind];
   if (std::ranges::find(places, place) != places.end()) return true;

@@ -22,7 +22,7 @@ struct RecentSentences {
 std::vector<Told> told_lately(const sim::Timeline& timeline, const RecentSentences& stretch);
 
 // Remembers which glosses a reader has seen. A gloss is shown with the first two sentences of its kind.
-class Reasons {
+class ShownGlosses {
  public:
   // Returns true for the first two calls with each kind.
   bool are_new(std::string_view kind) { return are_new(kind, ++asked_); }

@@ -21,13 +21,13 @@ constexpr Tone kLost = Tone::Lost;
 constexpr Finder kAlways = nullptr;
 
 template <class Act>
-bool is_act(const StepScene& s, Values& /*v*/) {
+bool is_act(const StepScene& s, SentenceValues& /*v*/) {
   return s.act<Act>() != nullptr;
 }
 
 // Matches the arrival of a message of this type, and sets {m} to its sender.
 template <class Message>
-bool comes(const StepScene& s, Values& v) {
+bool comes(const StepScene& s, SentenceValues& v) {
   if (s.arrived<Message>() == nullptr) return false;
   v.set_party("m", s.message->from);
   return true;
@@ -35,7 +35,7 @@ bool comes(const StepScene& s, Values& v) {
 
 // Matches the arrival of a Raft message of this type, and sets {m} to the member that now has the sender's ID.
 template <raftpb::MessageType kType>
-bool peer_says(const StepScene& s, Values& v) {
+bool peer_says(const StepScene& s, SentenceValues& v) {
   if (s.arrived(kType) == nullptr) return false;
   v.set_member("m", s.after.number_of(s.raft_message->from));
   return true;
@@ -59,30 +59,30 @@ inline const raftpb::Entry* current_entry(const server::ApplyLane& lane) {
 
 // -- sentences/elections.cc
 // Whether the member became a candidate in a new term.
-bool stands(const StepScene& s, Values& v);
-bool stops_leading(const StepScene& s, Values& v);
+bool stands(const StepScene& s, SentenceValues& v);
+bool stops_leading(const StepScene& s, SentenceValues& v);
 // Returns the reply that the step queued for sending after the next WAL write, or null.
 const raftpb::Message* new_answer(const StepScene& s);
 // Sets {needed} to the quorum size and {voters} to the number of voters.
-void tell_majority(const raft::Raft& raft, Values& v);
+void tell_majority(const raft::Raft& raft, SentenceValues& v);
 
 // -- sentences/log_replication.cc (both set {e} to the new entries)
-bool log_grows(const StepScene& s, Values& v);
-bool commit_grows(const StepScene& s, Values& v);
+bool log_grows(const StepScene& s, SentenceValues& v);
+bool commit_grows(const StepScene& s, SentenceValues& v);
 
 // -- sentences/mvcc_store.cc
 // Whether this member is the first to apply its current entry.
 bool is_first_to_apply(const StepScene& s);
 
 // -- sentences/background_work.cc
-bool is_itself_leader(const StepScene& s, Values& v);
-bool is_own_call(const StepScene& s, Values& v);
-void tell_client(const server::Address& client, Values& v);
+bool is_itself_leader(const StepScene& s, SentenceValues& v);
+bool is_own_call(const StepScene& s, SentenceValues& v);
+void tell_client(const server::Address& client, SentenceValues& v);
 // Sets the placeholders that any sentence about a lane may use: {e}, {c}, {what} and {leader}.
-void tell_work(const StepScene& s, Values& v);
+void tell_work(const StepScene& s, SentenceValues& v);
 
 // -- sentences/external_nodes.cc
 // Sets {note} to the node program's note or its first line of standard error. Returns false if there is neither.
-bool tell_note(const StepScene& s, Values& v);
+bool tell_note(const StepScene& s, SentenceValues& v);
 
 }  // namespace orrery::narration

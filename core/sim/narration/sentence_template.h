@@ -18,7 +18,7 @@
 
 namespace orrery::narration {
 
-class Values {
+class SentenceValues {
  public:
   // If a placeholder is set twice, the first value wins.
   void set(std::string_view name, std::string word) { words_.emplace_back(name, std::move(word)); }
@@ -51,7 +51,7 @@ class Values {
   About about_;
 };
 
-using Finder = bool (*)(const StepScene& scene, Values& values);
+using Finder = bool (*)(const StepScene& scene, SentenceValues& values);
 
 enum class Speaks : std::uint8_t {
   Always,
@@ -59,7 +59,7 @@ enum class Speaks : std::uint8_t {
   Alone,      // only if no other row matched
 };
 
-struct Row {
+struct SentenceTemplate {
   std::string_view kind;
   Rank rank;
   Tone tone;
@@ -72,33 +72,33 @@ struct Row {
   std::string_view later_kind = {};
 };
 
-constexpr Row otherwise(Row row) {
+constexpr SentenceTemplate otherwise(SentenceTemplate row) {
   row.speaks = Speaks::Otherwise;
   return row;
 }
 
-constexpr Row alone(Row row) {
+constexpr SentenceTemplate alone(SentenceTemplate row) {
   row.speaks = Speaks::Alone;
   return row;
 }
 
 // Every member applies the same entry, but only the first to do so is a landmark. The others get this kind instead.
-constexpr Row later_as(std::string_view kind, Row row) {
+constexpr SentenceTemplate later_as(std::string_view kind, SentenceTemplate row) {
   row.later_kind = kind;
   return row;
 }
 
 // A row that matches a step, with its placeholder values.
 struct MatchedSentence {
-  const Row* row = nullptr;
-  Values values;
+  const SentenceTemplate* row = nullptr;
+  SentenceValues values;
   bool is_later = false;  // see later_as()
 };
 // Returns the row of the main sentence, followed by up to two more.
 std::vector<MatchedSentence> spoken_of(const StepScene& scene);
 
 // Each table is defined next to its finders.
-using RowTable = std::span<const Row>;
+using RowTable = std::span<const SentenceTemplate>;
 // NOLINTBEGIN(readability-identifier-naming): constants, though defined elsewhere
 extern const RowTable kStops, kActs;                         // sentences/user_actions.cc
 extern const RowTable kLinkActs;                             // sentences/network_links.cc

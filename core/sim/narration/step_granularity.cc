@@ -45,7 +45,7 @@ bool enters_crash_window(const sim::World& before, const sim::Action& action,
   return server::is_at(member, run->lane, *last_batch, after.settings_of(member.no()));
 }
 
-std::optional<sim::Action> Press::next(const sim::World& world) {
+std::optional<sim::Action> StepPress::next(const sim::World& world) {
   if (end_ != End::None) return std::nullopt;
   if (!began_) began_ = world.now();
   auto action = world.next();
@@ -58,8 +58,8 @@ std::optional<sim::Action> Press::next(const sim::World& world) {
   return end_ == End::None ? action : std::nullopt;
 }
 
-void Press::performed(const sim::World& before, const sim::Action& action,
-                      const sim::World& after) {
+void StepPress::performed(const sim::World& before, const sim::Action& action,
+                          const sim::World& after) {
   ++steps_;
   telling_ = tell(before, action, after);
   const bool can_crash =
@@ -71,7 +71,7 @@ void Press::performed(const sim::World& before, const sim::Action& action,
   }
 }
 
-void Press::heard(const sim::World& before, const sim::Reply& reply, const sim::World& after) {
+void StepPress::heard(const sim::World& before, const sim::Reply& reply, const sim::World& after) {
   ++replies_;
   StepNarration telling = tell(before, sim::Action(reply), after);
   if (telling.said.rank < telling_.said.rank || end_ != End::Told) telling_ = std::move(telling);
@@ -81,7 +81,7 @@ void Press::heard(const sim::World& before, const sim::Reply& reply, const sim::
 namespace {
 
 // Returns false if a program cannot be reached.
-bool hear_all(sim::World& world, const sim::Programs& programs, Press& press) {
+bool hear_all(sim::World& world, const sim::ExternalNodeInterface& programs, StepPress& press) {
   while (const std::uint32_t no = world.awaited_program()) {
     const auto reply = programs.ask(world, no);
     const sim::World before = world;
@@ -93,9 +93,9 @@ bool hear_all(sim::World& world, const sim::Programs& programs, Press& press) {
 
 }  // namespace
 
-Press look_ahead(sim::World world, Rank limit, const sim::Programs& programs,
-                 Press::CrashWindows windows) {
-  Press press(limit);
+StepPress look_ahead(sim::World world, Rank limit, const sim::ExternalNodeInterface& programs,
+                     StepPress::CrashWindows windows) {
+  StepPress press(limit);
   press.set_crash_windows(windows);
   while (const auto action = press.next(world)) {
     const sim::World before = world;

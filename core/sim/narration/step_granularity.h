@@ -1,4 +1,4 @@
-// Press decides how far one press of Step goes: along the default schedule, up to the next step that is worth
+// StepPress decides how far one press of Step goes: along the default schedule, up to the next step that is worth
 // narrating. A limit of Rank::Storage also stops at each write and fsync, for the Storage view. An external node's
 // replies belong to the step that they answer (heard()).
 //
@@ -21,7 +21,7 @@ namespace orrery::narration {
 bool enters_crash_window(const sim::World& before, const sim::Action& action,
                          const sim::World& after);
 
-class Press {
+class StepPress {
  public:
   enum class End : std::uint8_t {
     None,    // the press continues
@@ -30,7 +30,7 @@ class Press {
     Budget,  // the step limit passed without a narrated event
   };
 
-  explicit Press(Rank limit = Rank::Story, std::size_t most = 20'000)
+  explicit StepPress(Rank limit = Rank::Story, std::size_t most = 20'000)
       : limit_(limit), most_(most) {}
 
   // `step story` and `without` keep the stops of earlier releases, because scripts and lab records depend on them.
@@ -68,7 +68,8 @@ class Press {
 };
 
 // Performs a press on a copy of the world, to preview its result.
-Press look_ahead(sim::World world, Rank limit = Rank::Story, const sim::Programs& programs = {},
-                 Press::CrashWindows windows = Press::CrashWindows::Stop);
+StepPress look_ahead(sim::World world, Rank limit = Rank::Story,
+                     const sim::ExternalNodeInterface& programs = {},
+                     StepPress::CrashWindows windows = StepPress::CrashWindows::Stop);
 
 }  // namespace orrery::narration

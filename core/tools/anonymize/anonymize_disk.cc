@@ -207,7 +207,7 @@ Result<server::Payload> anonymized(Pseudonyms& words, const server::Payload& pay
       const auto changed = change_entry(words, entry);
       if (!changed) return fail(changed.error());
     }
-  } else if (auto* post = get_if<Shared<server::SnapshotPost>>(&out)) {
+  } else if (auto* post = get_if<CopyOnWrite<server::SnapshotPost>>(&out)) {
     Bytes file;
     for (const Blob& block : (*post)->db) {
       file.append(block.view());

@@ -60,7 +60,7 @@ Result<sim::Action> changed(Pseudonyms& words, const sim::Action& action, const 
     auto payload = anonymized(words, *arrive->payload);
     if (!payload) return fail(payload.error());
     sim::Arrive out = *arrive;
-    out.payload = Shared<server::Payload>(std::move(*payload));
+    out.payload = CopyOnWrite<server::Payload>(std::move(*payload));
     return sim::Action(std::move(out));
   }
   const auto* submit = get_if<sim::Submit>(&action);

@@ -21,7 +21,7 @@ class Finder {
   explicit Finder(std::span<const DirectoryScan> members)
       : members_(members.begin(), members.end()) {}
 
-  Account find() {
+  Diagnosis find() {
     find_others_logs();
     for (std::size_t i = 0; i < members_.size(); ++i) find_damage(i);
     find_strangers();
@@ -210,7 +210,7 @@ class Finder {
   void tell_parting(std::span<const DirectoryScan> readable,
                     const AgreementGroups& agreement_groups, const Which& places) {
     const std::optional<InconsistentGroup> witness = witness_of(readable, agreement_groups);
-    Story story = story_of(readable, agreement_groups, witness);
+    DivergenceReport story = story_of(readable, agreement_groups, witness);
     say(Weight::Diverged, std::move(story.words), std::move(story.why));
     out_.keys = key_table(readable, agreement_groups);
     out_.logs = strips_of(readable, agreement_groups);
@@ -362,7 +362,7 @@ class Finder {
   std::set<std::size_t> removed_;  // or else not to be started: that they are behind says nothing
   std::set<std::size_t> others_logs_;  // members whose WAL belongs to another cluster
   std::vector<Weighed> found_;
-  Account out_;
+  Diagnosis out_;
 };
 
 std::string headline(std::span<const DirectoryScan> members, std::span<const ScanFinding> found) {
@@ -385,8 +385,8 @@ std::string headline(std::span<const DirectoryScan> members, std::span<const Sca
 
 }  // namespace
 
-Account account_of(std::span<const DirectoryScan> members) {
-  Account out = Finder(members).find();
+Diagnosis account_of(std::span<const DirectoryScan> members) {
+  Diagnosis out = Finder(members).find();
   out.headline = headline(members, out.findings);
   return out;
 }

@@ -24,16 +24,16 @@ struct ScanFinding {
   friend bool operator==(const ScanFinding&, const ScanFinding&) = default;
 };
 
-struct Account {
+struct Diagnosis {
   std::vector<ScanFinding> findings =
       {};  // the heaviest first; none = every member is sound, and all hold the same
   std::string headline = {};  // one sentence for all of it
   KeyTable keys = {};
-  Strips logs = {};  // empty unless members have diverged
+  LogComparison logs = {};  // empty unless members have diverged
   Advice advice = {};
   std::optional<ScanFinding> refusal = {};  // why they must not run together, if so
 };
 
-Account account_of(std::span<const DirectoryScan> members);
+Diagnosis account_of(std::span<const DirectoryScan> members);
 
 }  // namespace orrery::diagnose

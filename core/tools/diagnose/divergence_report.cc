@@ -107,15 +107,16 @@ std::string why_of_stores(std::span<const DirectoryScan> members,
 
 }  // namespace
 
-Story story_of(std::span<const DirectoryScan> members, const AgreementGroups& agreement_groups,
-               const std::optional<InconsistentGroup>& witness) {
+DivergenceReport story_of(std::span<const DirectoryScan> members,
+                          const AgreementGroups& agreement_groups,
+                          const std::optional<InconsistentGroup>& witness) {
   const DivergencePoint& parting = agreement_groups.parting;
   const bool is_in_logs = parting.entry != Index(0);
-  Story out{.words = sides_words(members, agreement_groups) +
-                     (is_in_logs ? text(" at entry {}", parting.entry.value())
-                                 : text(" at revision {}", parting.revision)),
-            .why = is_in_logs ? why_of_logs(members, agreement_groups)
-                              : why_of_stores(members, agreement_groups, witness)};
+  DivergenceReport out{.words = sides_words(members, agreement_groups) +
+                                (is_in_logs ? text(" at entry {}", parting.entry.value())
+                                            : text(" at revision {}", parting.revision)),
+                       .why = is_in_logs ? why_of_logs(members, agreement_groups)
+                                         : why_of_stores(members, agreement_groups, witness)};
   if (agreement_groups.behind.empty()) return out;
   const bool is_one = agreement_groups.behind.size() == 1;
   out.words += text("; {} {} only behind", names_of(members, agreement_groups.behind),

@@ -11,13 +11,14 @@
 
 namespace orrery::diagnose {
 
-struct Story {
+struct DivergenceReport {
   std::string words = {};  // a summary of who has diverged and who is behind
   std::string why = {};
 };
 
 // requires: at least two agreement groups
-Story story_of(std::span<const DirectoryScan> members, const AgreementGroups& agreement_groups,
-               const std::optional<InconsistentGroup>& witness);
+DivergenceReport story_of(std::span<const DirectoryScan> members,
+                          const AgreementGroups& agreement_groups,
+                          const std::optional<InconsistentGroup>& witness);
 
 }  // namespace orrery::diagnose

@@ -10,25 +10,26 @@
 
 namespace orrery::diagnose {
 
-struct StripCell {
+struct ComparedEntry {
   Index entry = {};
   Term term = {};
   std::string words = {};  // describes the first differing entry: "puts \"a\""
 };
 
-struct Strip {
+struct ComparedLog {
   std::string name = {};  // "n1"
   std::string path = {};
-  std::vector<StripCell> cells = {};
+  std::vector<ComparedEntry> cells = {};
   std::string end = {};  // "committed to 138"
 };
 
-struct Strips {
+struct LogComparison {
   Index parting = {};  // 0 = the logs don't differ, and there are no cells
-  std::vector<Strip> members = {};
+  std::vector<ComparedLog> members = {};
 };
 
 // requires: at least two agreement groups
-Strips strips_of(std::span<const DirectoryScan> members, const AgreementGroups& agreement_groups);
+LogComparison strips_of(std::span<const DirectoryScan> members,
+                        const AgreementGroups& agreement_groups);
 
 }  // namespace orrery::diagnose

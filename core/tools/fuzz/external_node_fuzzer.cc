@@ -87,7 +87,7 @@ void ExternalNodeFuzzer::ask(const std::string& line) {
 }
 
 void ExternalNodeFuzzer::crash(std::uint32_t member) {
-  disk::Survivors survivors;
+  disk::CrashOutcome survivors;
   const std::uint64_t dice = pick(3);
   if (dice == 1) survivors.writes = disk::KeepAll{};
   if (dice == 2) survivors.writes = disk::KeepTorn{.pieces = static_cast<std::uint32_t>(pick(8))};

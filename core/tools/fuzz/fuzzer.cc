@@ -20,7 +20,8 @@ Result<sim::WorldConfig> config_of(const FuzzOptions& options, std::uint64_t see
                 "your own Raft implementation (--program)");
   }
   if (!options.program.empty()) return config;
-  auto binaries = script::binaries_of(options.release, options.preset, options.bugs, config.members);
+  auto binaries =
+      script::binaries_of(options.release, options.preset, options.bugs, config.members);
   if (!binaries) return fail(binaries.error());
   config.version = binaries->release.line;
   config.bugs = std::move(binaries->bugs);

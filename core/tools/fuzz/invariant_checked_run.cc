@@ -27,7 +27,7 @@ bool perform_and_count(sim::World& world, const sim::Action& action, script::Lin
 }
 
 // The member that has just ended itself, and not because it was removed; 0 = none.
-std::uint32_t newly_panicked(const invariants::Past& before, const sim::World& after) {
+std::uint32_t newly_panicked(const invariants::PreviousState& before, const sim::World& after) {
   for (std::uint32_t no = 1; no <= after.member_count(); ++no) {
     if (after.member(no).status() != server::Status::Panicked) continue;
     const invariants::PreviousMemberState* then = before.find(no);
@@ -109,7 +109,7 @@ void CheckedRun::hear_programs() {
 }
 
 bool CheckedRun::perform_one(const sim::Action& action) {
-  const invariants::Past before(world_, action);
+  const invariants::PreviousState before(world_, action);
   if (!perform_and_count(world_, action, invariants_.line_counts)) return false;
   if (recorder_ != nullptr) check(recorder_->perform(action).has_value(), "a run can be recorded");
   judge(checks_.observe(before, world_));

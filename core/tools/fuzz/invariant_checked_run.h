@@ -26,7 +26,7 @@ struct InvariantFilter {
   std::vector<script::Expression> own;
   std::string alone;  // check only this one; empty means any
   // Runs the external nodes, which are then the system under test.
-  sim::Programs programs = {};
+  sim::ExternalNodeInterface programs = {};
   // If set, every step is traced and counted there. not state: the copies of a run share it.
   script::LineCounts* line_counts = nullptr;
 };

@@ -185,7 +185,7 @@ bool ScenarioPlayer::await_response(CheckedRun& run, const sim::Submit& submit, 
 }
 
 std::optional<script::PlainCommand> ScenarioPlayer::parsed(const std::string& command,
-                                                         const sim::World& world) {
+                                                           const sim::World& world) {
   const auto read = script::parse_command_text("", command);
   const auto* plain = read ? get_if<script::PlainCommand>(&read->body) : nullptr;
   if (plain == nullptr || (plain->row->begin == nullptr && plain->row->actions == nullptr)) {

@@ -118,7 +118,8 @@ WrittenScript write_script(const FuzzFind& find) {
       const std::string body = text("{}\n{}{}", cluster_line, lines_text(lines), expectation);
       const auto world = world_after(body, find);
       if (!world) continue;
-      std::string head = text("# {}: {}\n", invariant, invariants::with_member_names(sentence, *world));
+      std::string head =
+          text("# {}: {}\n", invariant, invariants::with_member_names(sentence, *world));
       const std::string roles = roles_text(*world);
       if (!roles.empty()) head += text("# At the end {}.\n", roles);
       return {head + body, lines.size(), find.steps, true};

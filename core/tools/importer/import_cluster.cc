@@ -107,8 +107,8 @@ std::string table_of(const std::vector<FoundMember>& members, std::string_view f
                     std::to_string(store.auth_revision), said_size(store.bytes)});
   }
   return script::table_text({"member", "path", "name", "revision", "applied", "last entry", "term",
-                           "auth revision", "db size"},
-                          rows);
+                             "auth revision", "db size"},
+                            rows);
 }
 
 std::string keys_text(const diagnose::KeyTable& keys) {
@@ -134,9 +134,10 @@ std::string keys_text(const diagnose::KeyTable& keys) {
 Result<FoundMember> read_member(const MemberPlace& place,
                                 const ProgressCallback& progress_callback) {
   diagnose::StoreScan original;
-  auto disk = is_read_whole(place) ? disk_of_store(place, original)
-                                   : platform::read_dir(place.path, platform::Kept::InCopies,
-                                                        progress_callback, place.log);
+  auto disk = is_read_whole(place)
+                  ? disk_of_store(place, original)
+                  : platform::read_dir(place.path, platform::DataDirStorage::InCopies,
+                                       progress_callback, place.log);
   if (!disk) return fail(disk.error());
   FoundMember out{.path = place.shown, .disk = std::move(*disk), .directory_scan = {}};
   out.directory_scan = diagnose::directory_scan("", out.disk);
@@ -311,7 +312,7 @@ Result<FoundCluster> find_members(const std::vector<std::string>& paths,
 }
 
 std::string to_text(const FoundCluster& found) {
-  const diagnose::Account& account = found.account;
+  const diagnose::Diagnosis& account = found.account;
   std::string out = found.report ? robustness::to_text(*found.report) : std::string();
   if (found.members.empty() && account.findings.empty()) return out;
   out += (found.report ? "Data directories: " : "") + account.headline + "\n";

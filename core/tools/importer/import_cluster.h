@@ -26,7 +26,7 @@ struct FoundMember {
 
 struct FoundCluster {
   std::vector<FoundMember> members = {};  // n1 first; only those that can be started, or tried
-  diagnose::Account account = {};
+  diagnose::Diagnosis account = {};
   std::string table = {};    // one row per directory
   std::string refusal = {};  // why they can't be started beside each other; empty = they can
   sim::WorldConfig config = {};

@@ -22,7 +22,7 @@ std::string item_text(const Edn& item) {
 }
 
 // Returns the empty initial value for this kind of history.
-std::optional<std::string> initial_of(const HistoryShape& shape) {
+std::optional<std::string> initial_of(const ValueTypes& shape) {
   if (shape.appends_to_lists) return std::string(1, kItem);
   return shape.begins_with_texts ? std::optional<std::string>("") : std::nullopt;
 }
@@ -36,7 +36,7 @@ Pairing pairing_of(const ClientEvent& event) {
 
 class Reader {
  public:
-  explicit Reader(const HistoryShape& shape) : shape_(shape) {}
+  explicit Reader(const ValueTypes& shape) : shape_(shape) {}
 
   Result<void> take(const ClientEvent& event, std::size_t moment) {
     if (event.type == ClientEvent::Type::Invoke) return begin(event, moment);
@@ -133,7 +133,7 @@ class Reader {
           Errc::Corrupt,
           text("process {} invokes an operation while its previous one is pending", event.process));
     }
-    const Parts parts = parts_of(event, shape_);
+    const ValueParts parts = parts_of(event, shape_);
     Operation one{.key = parts.key, .process = event.process, .invoked = moment};
     if (event.what == "txn") {
       one.kind = Kind::Transaction;
@@ -164,7 +164,7 @@ class Reader {
       one.steps = std::move(*steps);
       return {};
     }
-    const Parts parts = parts_of(event, shape_);
+    const ValueParts parts = parts_of(event, shape_);
     one.version = event.version ? event.version : parts.version;
     if (one.kind == Kind::Read) one.value = value_of(parts.value);
     return {};
@@ -181,7 +181,7 @@ class Reader {
     }
   }
 
-  HistoryShape shape_;
+  ValueTypes shape_;
   std::vector<Operation> all_;           // invoked at 0: it has not happened
   std::map<Pairing, std::size_t> open_;  // the pending operations, as indexes into all_
 };
@@ -192,14 +192,14 @@ tl::unexpected<Error> fail_in(std::string_view file, std::size_t line, const Err
 
 // The results of the first pass over the history.
 struct Overview {
-  HistoryShape shape = {};
+  ValueTypes shape = {};
   std::size_t events = 0;
   bool is_by_line = true;  // every event has its own line
 };
 
 Result<Overview> look_through(std::string_view file, std::string_view bytes) {
   Overview out;
-  ShapeFinder finder;
+  ValueTypeInference finder;
   EventReader reader(bytes);
   for (std::size_t last = 0;;) {
     const auto event = reader.next();

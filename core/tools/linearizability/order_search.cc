@@ -15,7 +15,7 @@ using Kind = Operation::Kind;
 
 constexpr std::uint64_t kTriesBetweenLooks = 4096;
 
-Print print_of(std::uint64_t what, std::uint64_t which) {
+StateHash print_of(std::uint64_t what, std::uint64_t which) {
   return {.a = combine(what, which), .b = combine(~what, which)};
 }
 

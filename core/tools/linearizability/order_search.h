@@ -91,8 +91,8 @@ class OrderSearch {
   std::vector<Change> changes_;
   std::vector<Choice> choices_;
   HistoryValues values_;
-  Tried tried_;
-  Print now_;  // the fingerprint of the ordered operations and current values
+  VisitedStates tried_;
+  StateHash now_;  // the fingerprint of the ordered operations and current values
   std::uint64_t tries_ = 0;
   ExhaustedLimit shortage_ = ExhaustedLimit::None;
   std::size_t ordered_ = 0;

@@ -29,8 +29,8 @@ bool is_swap(const ClientEvent& event) {
   return event.what == "cas" || event.what == "compare-and-set" || event.what == "compare-and-swap";
 }
 
-Parts parts_of(const ClientEvent& event, const HistoryShape& shape) {
-  Parts out{.key = event.key.value_or(""), .version = {}, .value = event.value};
+ValueParts parts_of(const ClientEvent& event, const ValueTypes& shape) {
+  ValueParts out{.key = event.key.value_or(""), .version = {}, .value = event.value};
   const auto inner = [&] {
     Edn value = std::move(out.value.items[1]);
     out.value = std::move(value);
@@ -46,20 +46,20 @@ Parts parts_of(const ClientEvent& event, const HistoryShape& shape) {
   return out;
 }
 
-void ShapeFinder::see(const ClientEvent& event) {
+void ValueTypeInference::see(const ClientEvent& event) {
   if (event.what == "txn") return see_transaction(event);
   if (event.type == ClientEvent::Type::Invoke) see_question(event);
   if (event.type == ClientEvent::Type::Ok) see_answer(event);
 }
 
-void ShapeFinder::see_transaction(const ClientEvent& event) {
+void ValueTypeInference::see_transaction(const ClientEvent& event) {
   for (const Edn& step : event.value.items) {
     const bool appends = !step.items.empty() && step.items[0].text == "append";
     has_list_appends_ = has_list_appends_ || appends;
   }
 }
 
-void ShapeFinder::see_question(const ClientEvent& event) {
+void ValueTypeInference::see_question(const ClientEvent& event) {
   const Edn* value = &event.value;
   const bool is_versioned = has_two_parts(event, *value) && value->items[0].kind == Form::Nil;
   const bool has_key = !event.key && has_two_parts(event, *value) && !is_versioned;
@@ -76,7 +76,7 @@ void ShapeFinder::see_question(const ClientEvent& event) {
   ++(value->is_many() ? many_writes_ : single_writes_);
 }
 
-void ShapeFinder::see_answer(const ClientEvent& event) {
+void ValueTypeInference::see_answer(const ClientEvent& event) {
   if (!is_read(event)) return;
   const Edn* value = &event.value;
   if (asked_by_key_[event.process] && value->is_pair()) value = &value->items[1];
@@ -90,8 +90,8 @@ void ShapeFinder::see_answer(const ClientEvent& event) {
   if (first_many_ == 0) first_many_ = event.line;
 }
 
-HistoryShape ShapeFinder::shape() const {
-  HistoryShape out;
+ValueTypes ValueTypeInference::shape() const {
+  ValueTypes out;
   out.has_keys = asked_with_key_ > 0 && asked_without_ == 0;
   const bool only_pairs = pairs_read_ > 0 && pairs_read_ == reads_;
   const bool only_answers = only_pairs && single_writes_ > 0 && many_writes_ + appends_ == 0;

@@ -14,7 +14,7 @@
 
 namespace orrery::linearizability {
 
-struct HistoryShape {
+struct ValueTypes {
   bool has_keys = false;
   bool has_versions = false;
   bool appends_to_lists = false;   // else to texts
@@ -25,19 +25,19 @@ struct HistoryShape {
 };
 
 // A value taken apart.
-struct Parts {
+struct ValueParts {
   std::string key = {};
   std::optional<std::int64_t> version = {};
   Edn value = {};
 };
 
-Parts parts_of(const ClientEvent& event, const HistoryShape& shape);
+ValueParts parts_of(const ClientEvent& event, const ValueTypes& shape);
 bool is_swap(const ClientEvent& event);
 
-class ShapeFinder {
+class ValueTypeInference {
  public:
   void see(const ClientEvent& event);
-  HistoryShape shape() const;
+  ValueTypes shape() const;
 
  private:
   void see_transaction(const ClientEvent& event);

@@ -1,4 +1,4 @@
-// Tried is the set of states that the linearizability search has already visited. It stores a 128-bit hash of each
+// VisitedStates is the set of states that the linearizability search has already visited. It stores a 128-bit hash of each
 // state, so memory per state does not grow with the history. A collision is less likely than a hardware memory error.
 #pragma once
 
@@ -9,36 +9,36 @@
 
 namespace orrery::linearizability {
 
-struct Print {
+struct StateHash {
   std::uint64_t a = 0;
   std::uint64_t b = 0;
 
   // Taken in twice, a part is out again.
-  void flip(const Print& part) {
+  void flip(const StateHash& part) {
     a ^= part.a;
     b ^= part.b;
   }
 
-  friend bool operator==(const Print&, const Print&) = default;
+  friend bool operator==(const StateHash&, const StateHash&) = default;
 };
 
-class Tried {
+class VisitedStates {
  public:
   // False = it was there before.
-  bool insert(Print one) {
-    if (one == Print()) one.a = 1;  // the zero value marks an empty slot
+  bool insert(StateHash one) {
+    if (one == StateHash()) one.a = 1;  // the zero value marks an empty slot
     if (2 * (size_ + 1) > slots_.size()) grow();
     if (!place(one)) return false;
     ++size_;
     return true;
   }
 
-  std::size_t bytes() const { return slots_.size() * sizeof(Print); }
+  std::size_t bytes() const { return slots_.size() * sizeof(StateHash); }
 
  private:
-  bool place(const Print& one) {
+  bool place(const StateHash& one) {
     std::size_t at = one.a & (slots_.size() - 1);
-    while (slots_[at] != Print()) {
+    while (slots_[at] != StateHash()) {
       if (slots_[at] == one) return false;
       at = (at + 1) & (slots_.size() - 1);
     }
@@ -48,14 +48,14 @@ class Tried {
 
   void grow() {
     constexpr std::size_t kLeast = 64;
-    const std::vector<Print> old =
-        std::exchange(slots_, std::vector<Print>(slots_.empty() ? kLeast : 2 * slots_.size()));
-    for (const Print& one : old) {
-      if (one != Print()) place(one);
+    const std::vector<StateHash> old =
+        std::exchange(slots_, std::vector<StateHash>(slots_.empty() ? kLeast : 2 * slots_.size()));
+    for (const StateHash& one : old) {
+      if (one != StateHash()) place(one);
     }
   }
 
-  std::vector<Print> slots_;  // a power of two
+  std::vector<StateHash> slots_;  // a power of two
   std::size_t size_ = 0;
 };
 

@@ -107,7 +107,7 @@ struct NodeProcessPool::Players {
 
 NodeProcessPool::NodeProcessPool() : players_(std::make_shared<Players>()) {}
 
-sim::Programs NodeProcessPool::programs() const {
+sim::ExternalNodeInterface NodeProcessPool::programs() const {
   const auto answer = [](void* players, const sim::World& world, std::uint32_t member) {
     return static_cast<Players*>(players)->answer(world, member);
   };

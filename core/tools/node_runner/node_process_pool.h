@@ -21,7 +21,7 @@ class NodeProcessPool {
   NodeProcessPool();
 
   // Returns a handle for worlds of any program. It is valid while this pool or a copy of it lives.
-  sim::Programs programs() const;
+  sim::ExternalNodeInterface programs() const;
 
  private:
   struct Players;

@@ -117,7 +117,7 @@ ReportCheck check_durable(const RecordedHistory& history, const MergedLog& log) 
 // The tests copy the directories of members that are running or were just killed, so a member that is behind or has a
 // half-written record is normal.
 ReportCheck check_directories(std::span<const diagnose::DirectoryScan> members,
-                              const diagnose::Account& diagnosis) {
+                              const diagnose::Diagnosis& diagnosis) {
   ReportCheck out{.name = "data directories", .outcome = CheckOutcome::Incomplete};
   const auto serious =
       std::ranges::find(diagnosis.findings, false, &diagnose::ScanFinding::is_harmless);
@@ -158,7 +158,8 @@ CheckOutcome CheckedReport::outcome() const {
 
 CheckedReport check_report(std::string name, RecordedHistory history,
                            std::span<const diagnose::DirectoryScan> members,
-                           const diagnose::Account& diagnosis, const LinearizationLimits& limits) {
+                           const diagnose::Diagnosis& diagnosis,
+                           const LinearizationLimits& limits) {
   std::ranges::stable_sort(history.operations, {}, &RecordedOperation::called);
   name_members(history, members);
   const MergedLog log = diagnosis.refusal

@@ -30,6 +30,6 @@ struct CheckedReport {
 // `diagnosis` is that of `members`, which may be empty.
 CheckedReport check_report(std::string name, RecordedHistory history,
                            std::span<const diagnose::DirectoryScan> members,
-                           const diagnose::Account& diagnosis, const LinearizationLimits& limits);
+                           const diagnose::Diagnosis& diagnosis, const LinearizationLimits& limits);
 
 }  // namespace orrery::robustness

@@ -29,7 +29,7 @@ file(WRITE ${TO} "#include \"tools/rule_catalog/embedded_rules.h\"
 
 #include \"base/safety_rules.h\"
 
-namespace orrery::rules {
+namespace orrery::rule_catalog {
 
 std::span<const EmbeddedLine> embedded_lines() {
   static constexpr EmbeddedLine kLines[] = {
@@ -43,5 +43,5 @@ ${scripts}  };
   return kScripts;
 }
 
-}  // namespace orrery::rules
+}  // namespace orrery::rule_catalog
 ")

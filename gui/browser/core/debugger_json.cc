@@ -79,7 +79,8 @@ Json server_log(PageSession& session, const Json& question) {
   if (std::exchange(run, session.runs()) != session.runs()) log = {};
   const auto lines = log.lines(session.timeline(), question.value("member", 0U));
   Json out = Json::array();
-  for (const script::ServerLogLine& one : std::span(lines).last(std::min(kMostLines, lines.size()))) {
+  for (const script::ServerLogLine& one :
+       std::span(lines).last(std::min(kMostLines, lines.size()))) {
     out.push_back({{"step", one.position},
                    {"clock", script::clock_text(one.when)},
                    {"member", one.member},
@@ -91,11 +92,12 @@ Json server_log(PageSession& session, const Json& question) {
 
 Json search(PageSession& session, const Json& question) {
   constexpr std::size_t kMostMatches = 12;
-  const script::SearchResult found =
-      script::search_steps(session.timeline(), question.at("words").get<std::string>(), kMostMatches);
+  const script::SearchResult found = script::search_steps(
+      session.timeline(), question.at("words").get<std::string>(), kMostMatches);
   Json out = Json::array();
   for (const script::SearchMatch& one : found.matches) {
-    out.push_back({{"step", one.position}, {"kind", script::to_text(one.kind)}, {"text", one.text}});
+    out.push_back(
+        {{"step", one.position}, {"kind", script::to_text(one.kind)}, {"text", one.text}});
   }
   return {{"matches", std::move(out)}, {"total", found.total}};
 }

@@ -16,7 +16,7 @@ PageSession::PageSession()
     : Controller({.confirms_skipping_task = false,
                   .undo_reopens_last_run = false,
                   .pauses_after_taskless_part = true}) {
-  set_detail(scene::Detail::Student);
+  set_detail(scene::StepGranularity::Student);
 }
 
 void PageSession::run_deferred() {

@@ -47,7 +47,9 @@ class PageSession : public gui::Controller {
   void defer(std::function<void()> task) override { deferred_.push_back(std::move(task)); }
   void report_progress(std::uint64_t done, std::uint64_t all) override;
   // The browser is the sandbox: files exist only in the page's memory, and no program can be started.
-  orrery::course::Capabilities capabilities() override { return orrery::course::Capabilities::all(); }
+  orrery::course::Capabilities capabilities() override {
+    return orrery::course::Capabilities::all();
+  }
   Result<std::string> listen(const script::Listen& command, script::Interpreter& run) override;
 
   std::deque<std::function<void()>> deferred_;

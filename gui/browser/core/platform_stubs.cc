@@ -52,7 +52,8 @@ Result<std::string> read_unpacked(const std::string& path, std::uint64_t most) {
   return read_file(path, most);
 }
 
-Result<void> write_file(const std::string& path, std::string_view bytes, const Writing& /*how*/) {
+Result<void> write_file(const std::string& path, std::string_view bytes,
+                        const FileWriteOptions& /*how*/) {
   browser::page_files()[path] = bytes;
   return {};
 }
@@ -93,7 +94,7 @@ Result<void> replace_data_dir(const disk::Disk& disk, const std::string& folder)
   return write_data_dir(disk, folder);
 }
 
-Result<disk::Disk> read_dir(const std::string& folder, Kept /*kept*/,
+Result<disk::Disk> read_dir(const std::string& folder, DataDirStorage /*kept*/,
                             const ProgressCallback& /*progress_callback*/,
                             const std::string& /*log*/) {
   const auto found = browser::disks().find(folder);
@@ -141,7 +142,7 @@ struct NodeProcessPool::Players {};
 NodeProcessPool::NodeProcessPool() = default;
 
 // The web app cannot start processes. It only replays their recorded replies.
-sim::Programs NodeProcessPool::programs() const {
+sim::ExternalNodeInterface NodeProcessPool::programs() const {
   return {};
 }
 

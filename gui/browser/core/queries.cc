@@ -64,7 +64,7 @@ Json complete(PageSession& session, const Json& question) {
 Json find(PageSession& session, const Json& question) {
   constexpr std::size_t kMost = 12;
   Json out = Json::array();
-  for (const scene::Found& one :
+  for (const scene::NameMatch& one :
        scene::find_things(session.world(), question.value("member", 1U),
                           question.at("words").get<std::string>(), kMost)) {
     out.push_back({{"words", one.words}, {"ref", json_of(one.ref)}});
@@ -76,7 +76,7 @@ Json goals(PageSession& session, const Json& question) {
   Json out = Json::array();
   const std::uint32_t member =
       std::clamp(question.value("member", 1U), 1U, std::max(session.world().member_count(), 1U));
-  for (const scene::Goal& one : scene::goals()) {
+  for (const scene::RunUntilTarget& one : scene::goals()) {
     out.push_back({{"words", one.words},
                    {"icon", static_cast<int>(one.icon)},
                    {"command", one.line(session.world(), member)}});

@@ -84,7 +84,7 @@ Json granularity(PageSession& session, const Json& question) {
   static constexpr std::array<std::string_view, 3> kSizes{"event", "storage", "phase"};
   const auto found = std::ranges::find(kSizes, question.at("size").get<std::string>());
   if (found == kSizes.end()) return {{"error", "size must be event, storage or phase"}};
-  session.set_detail(static_cast<scene::Detail>(found - kSizes.begin()));
+  session.set_detail(static_cast<scene::StepGranularity>(found - kSizes.begin()));
   return stand_json(session);
 }
 
@@ -157,7 +157,7 @@ Json run(PageSession& session, const Json&) {
 
 // Plays a whole script and checks its expectations. If "holds" is false, "why" has the reason.
 Json play(PageSession&, const Json& question) {
-  auto play = orrery::course::Play::open(question.at("path").get<std::string>());
+  auto play = orrery::course::ScriptPlayer::open(question.at("path").get<std::string>());
   if (!play) return {{"error", play.error().detail}};
   play->session().grant(orrery::course::Capabilities::all());
   while (!play->done()) {

@@ -29,7 +29,7 @@ QStringList files_to_write(const QString& lab_folder) {
 }
 
 CodeCard::CodeCard(const Theme* theme, QString lab_folder, const QString& name, QWidget* parent)
-    : Surface(theme, kBoard, parent),
+    : BackgroundWidget(theme, kBoard, parent),
       lab_(std::move(lab_folder)),
       name_(name),
       program_(QCoreApplication::applicationDirPath() + u"/orrery"_s),

@@ -16,7 +16,7 @@ namespace orrery::gui {
 // The starter files in the lab's folder, such as "vote.cc".
 QStringList files_to_write(const QString& lab_folder);
 
-class CodeCard : public Surface {
+class CodeCard : public BackgroundWidget {
   Q_OBJECT
 
  public:

@@ -20,7 +20,7 @@ QRectF inside_of(const QWidget* widget, double by) {
   return QRectF(widget->rect()).adjusted(by, by, -by, -by);
 }
 
-void Surface::paintEvent(QPaintEvent*) {
+void BackgroundWidget::paintEvent(QPaintEvent*) {
   QPainter painter(this);
   const QColor fill = theme_->color(ground_.fill);
   if (ground_.corner == 0) return painter.fillRect(rect(), fill);

@@ -1,4 +1,4 @@
-// Surface is a widget with its own background, plain or as a card. This file also has a scrolling page with side
+// BackgroundWidget is a widget with its own background, plain or as a card. This file also has a scrolling page with side
 // margins.
 #pragma once
 
@@ -25,9 +25,9 @@ struct Ground {
 
 inline constexpr Ground kBoard{.edge = Color::Line, .corner = 10};
 
-class Surface : public QWidget {
+class BackgroundWidget : public QWidget {
  public:
-  Surface(const Theme* theme, Ground ground, QWidget* parent)
+  BackgroundWidget(const Theme* theme, Ground ground, QWidget* parent)
       : QWidget(parent), theme_(theme), ground_(ground) {}
 
  protected:

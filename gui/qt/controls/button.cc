@@ -247,7 +247,7 @@ void Button::paint_words(QPainter& painter, const Colors& shown, double left) co
 // -- Switch
 
 Switch::Switch(const Theme* theme, const QStringList& names, QWidget* parent)
-    : Surface(theme, {Color::Faint, Color::Line, kCorner}, parent) {
+    : BackgroundWidget(theme, {Color::Faint, Color::Line, kCorner}, parent) {
   auto* row = new_row(this, 0, {3, 3, 3, 3});
   auto* group = new QButtonGroup(this);
   for (const QString& name : names) {

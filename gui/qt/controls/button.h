@@ -87,7 +87,7 @@ double paint_key(QPainter& painter, const Theme& theme, QPointF right, const QSt
                  const QColor& color);
 double key_width(const Theme& theme, const QString& key);
 
-class Switch : public Surface {
+class Switch : public BackgroundWidget {
   Q_OBJECT
 
  public:

@@ -132,7 +132,7 @@ void AnswerReveal::show_way_from(std::size_t from, std::size_t most) {
 void AnswerReveal::watch() {
   if (is_playing()) return finish();
   const OpenLab& lab = session_->lab();
-  const Stand from = session_->stand();
+  const CursorPosition from = session_->stand();
   const std::size_t part = lab.part();
   const QString said = lab.said;
   if (!session_->continue_lab()) return;

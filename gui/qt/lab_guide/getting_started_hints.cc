@@ -20,7 +20,7 @@ std::vector<OfferedAction> first_operations() {
 
 }  // namespace
 
-FreePlay::FreePlay(Session* session, const Theme* theme, QWidget* parent)
+GettingStartedHints::GettingStartedHints(Session* session, const Theme* theme, QWidget* parent)
     : QWidget(parent), operations_(new ActionButtons(session, theme, this)) {
   auto* column = new_column(this, 12);
   const auto say = [&](Face face, Color color, const QString& words) {

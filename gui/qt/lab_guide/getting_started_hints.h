@@ -1,13 +1,13 @@
-// FreePlay suggests first actions when no lab is open. It fills the guide's column until something is selected.
+// GettingStartedHints suggests first actions when no lab is open. It fills the guide's column until something is selected.
 #pragma once
 
 #include "gui/qt/lab_guide/action_buttons.h"
 
 namespace orrery::gui {
 
-class FreePlay : public QWidget {
+class GettingStartedHints : public QWidget {
  public:
-  FreePlay(Session* session, const Theme* theme, QWidget* parent);
+  GettingStartedHints(Session* session, const Theme* theme, QWidget* parent);
 
   const ActionButtons& operations() const { return *operations_; }
 

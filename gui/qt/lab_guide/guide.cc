@@ -47,7 +47,7 @@ Guide::Guide(Session* session, const Theme* theme, QWidget* parent)
       task_(new TaskCard(session, theme, this)),
       review_(new LabText(session, theme, Face::Body, this)),
       hand_(new SelectionPanel(session, theme, this)),
-      free_play_(new FreePlay(session, theme, this)),
+      free_play_(new GettingStartedHints(session, theme, this)),
       column_(new QWidget(this)),
       scroll_(new QScrollArea(this)),
       foot_(new QWidget(this)),
@@ -69,7 +69,7 @@ Guide::Guide(Session* session, const Theme* theme, QWidget* parent)
   on_events(this, {QEvent::Show}, [this] {
     if (is_in_panel_ || !focused_part_.isEmpty()) return;
     const auto show = [this] {
-      if (session_->detail() != Detail::Storage) show_focus();
+      if (session_->detail() != StepGranularity::Storage) show_focus();
     };
     QMetaObject::invokeMethod(this, show, Qt::QueuedConnection);
   });

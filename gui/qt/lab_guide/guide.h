@@ -41,7 +41,7 @@ class Guide : public QWidget {
   QString text() const { return text_->words(); }
   QString review() const { return review_->isHidden() ? QString() : review_->words(); }
   SelectionPanel* hand() { return hand_; }
-  FreePlay* free_play() { return free_play_; }
+  GettingStartedHints* free_play() { return free_play_; }
   // Lets another panel take the guide's place.
   void set_wanted(bool wanted);
   // Below the cluster diagram, the guide takes space only while a lab is open or an item is selected.
@@ -83,7 +83,7 @@ class Guide : public QWidget {
   TaskCard* task_;
   LabText* review_;  // key terms and exam questions
   SelectionPanel* hand_;
-  FreePlay* free_play_;  // where no lab is open
+  GettingStartedHints* free_play_;  // where no lab is open
   QWidget* column_;
   QBoxLayout* parts_of_column_ = nullptr;  // the text, and the question or task
   QVBoxLayout* to_do_ = nullptr;
@@ -94,9 +94,9 @@ class Guide : public QWidget {
   bool wanted_ = true;
   bool is_below_ = false;
   bool is_in_panel_ = false;
-  Stand spoke_at_;          // where the lab spoke last
-  std::size_t spoken_ = 0;  // how often it had, then
-  QString focused_part_;    // the lab and part whose view has been opened
+  CursorPosition spoke_at_;  // where the lab spoke last
+  std::size_t spoken_ = 0;   // how often it had, then
+  QString focused_part_;     // the lab and part whose view has been opened
   Ref focused_item_;
   bool was_done_ = false;  // the task
 };

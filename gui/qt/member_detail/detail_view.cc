@@ -37,7 +37,7 @@ const Related* related_to(const QString& name) {
 }  // namespace
 
 InsideView::InsideView(Session* session, const Theme* theme, QWidget* parent)
-    : Surface(theme, {Color::Card}, parent),
+    : BackgroundWidget(theme, {Color::Card}, parent),
       session_(session),
       head_(new MemberHead(session, theme, this)),
       related_(new Button(theme, Button::Kind::Link, Icon::Eye, {}, this)),

@@ -10,7 +10,7 @@
 
 namespace orrery::gui {
 
-class InsideView : public Surface {
+class InsideView : public BackgroundWidget {
  public:
   InsideView(Session* session, const Theme* theme, QWidget* parent);
 

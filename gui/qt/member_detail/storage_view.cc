@@ -7,7 +7,7 @@
 namespace orrery::gui {
 
 StorageView::StorageView(Session* session, const Theme* theme, QWidget* parent)
-    : Surface(theme, {Color::Card}, parent),
+    : BackgroundWidget(theme, {Color::Card}, parent),
       session_(session),
       head_(new MemberHead(session, theme, this)),
       switch_(new Toggle(theme, this)),

@@ -12,7 +12,7 @@
 
 namespace orrery::gui {
 
-class StorageView : public Surface {
+class StorageView : public BackgroundWidget {
   Q_OBJECT
 
  public:

@@ -8,7 +8,7 @@
 namespace orrery::gui {
 
 InsideBar::InsideBar(const Theme* theme, QWidget* parent)
-    : Surface(theme, {Color::Page}, parent),
+    : BackgroundWidget(theme, {Color::Page}, parent),
       words_(new Label(theme, Face::Label, Color::Muted, this, phrase("Look inside"))) {
   auto* row = new_row(this, 7, {32, 8, 16, 16});
   row->addWidget(words_);

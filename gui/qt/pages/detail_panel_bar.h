@@ -16,7 +16,7 @@ namespace orrery::gui {
 using scene::kInside;
 using scene::kTrafficPanel;
 
-class InsideBar : public Surface {
+class InsideBar : public BackgroundWidget {
   Q_OBJECT
 
  public:

@@ -59,7 +59,7 @@ FormDialog::FormDialog(Form form, Session* session, const Theme* theme, QWidget*
     rows_.push_back({label, editor});
   }
   column->addLayout(grid);
-  auto* box = new Surface(theme, kBoard, this);
+  auto* box = new BackgroundWidget(theme, kBoard, this);
   new_column(box, 0, {12, 8, 12, 8})->addWidget(preview_);
   preview_->setAccessibleName(phrase("commands"));
   preview_->setTextInteractionFlags(Qt::TextSelectableByMouse);

@@ -47,7 +47,7 @@ class StoryLine : public QWidget {
   Form form_;
   bool is_low_ = false;
   narration::Tone tone_ = narration::Tone::Neutral;
-  narration::Reasons reasons_;
+  narration::ShownGlosses reasons_;
   std::optional<std::size_t> reasoned_at_;  // the step for which that was decided
   bool is_reasoned_ = false;
   Label* sentence_;

@@ -51,7 +51,7 @@ class PointsBar : public QWidget {
 
 PartResult::PartResult(const Theme* theme, std::size_t part, const course::PartGrade& grade,
                        QWidget* parent)
-    : Surface(theme, kBoard, parent),
+    : BackgroundWidget(theme, kBoard, parent),
       is_whole_(grade.points == grade.most),
       name_(new WrappedLabel(theme, Face::Name, Color::Text, this)),
       points_(new Label(theme, Face::Name, Color::Text, this)) {
@@ -84,7 +84,7 @@ void PartResult::add_reason(std::size_t part, const course::LostPoint& lost, con
 }
 
 void PartResult::paintEvent(QPaintEvent* event) {
-  Surface::paintEvent(event);
+  BackgroundWidget::paintEvent(event);
   QPainter painter(this);
   const QPointF centre(32, 16 + name_->fontMetrics().height() / 2.0);
   paint_circle(painter, centre, 11, is_whole_ ? QBrush(theme_->color(Color::Good)) : QBrush(),

@@ -15,7 +15,7 @@
 namespace orrery::gui {
 
 // Shows one part's status, name and points, with the lost points below.
-class PartResult : public Surface {
+class PartResult : public BackgroundWidget {
   Q_OBJECT
 
  public:

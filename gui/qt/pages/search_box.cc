@@ -97,7 +97,7 @@ void SearchBox::look() {
 void SearchBox::show_results() {
   const QString wanted = line_->text().trimmed();
   list_->clear();
-  for (const Found& one : found_) list_->addItem(q(one.words));
+  for (const NameMatch& one : found_) list_->addItem(q(one.words));
   if (found_.empty() || unlisted_ > 0) {
     list_->addItem(
         found_.empty()

@@ -57,7 +57,7 @@ class SearchBox : public QWidget {
   const Theme* theme_;
   QLineEdit* line_;
   QListWidget* list_;  // over the window, below the box
-  std::vector<Found> found_;
+  std::vector<NameMatch> found_;
   int history_row_ = -1;      // the row that starts a search of a long run, if any
   std::size_t unlisted_ = 0;  // matching steps beyond those in found_
   bool bare_ = false;

@@ -14,7 +14,7 @@ double FontMeasurer::width(std::string_view words, Face face) const {
 }
 
 double FontMeasurer::width(const QString& words, Face face) const {
-  return ShapedWords::shared().width(font(face), words);
+  return TextLayoutCache::shared().width(font(face), words);
 }
 
 double FontMeasurer::height(Face face) const {

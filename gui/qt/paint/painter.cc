@@ -31,9 +31,9 @@ void paint_words(QPainter& painter, const Shape& shape, const Theme& theme,
                  const FontMeasurer& faces) {
   painter.setPen(theme.color(shape.pen));
   painter.setFont(faces.font(shape.face));
-  ShapedWords::shared().draw(painter, q(shape.at), flags(shape.align),
-                             shape.cut == Elision::Middle ? Qt::ElideMiddle : Qt::ElideRight,
-                             q(shape.words));
+  TextLayoutCache::shared().draw(painter, q(shape.at), flags(shape.align),
+                                 shape.cut == Elision::Middle ? Qt::ElideMiddle : Qt::ElideRight,
+                                 q(shape.words));
 }
 
 void set_tools(QPainter& painter, const Shape& shape, const Theme& theme) {

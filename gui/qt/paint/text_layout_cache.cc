@@ -11,12 +11,12 @@ constexpr qsizetype kMostShaped = 20'000;
 }  // namespace
 
 // Leaked on purpose, because fonts must not be destroyed after the QApplication.
-ShapedWords& ShapedWords::shared() {
-  static auto* const all = new ShapedWords;
+TextLayoutCache& TextLayoutCache::shared() {
+  static auto* const all = new TextLayoutCache;
   return *all;
 }
 
-ShapedWords::Shaped& ShapedWords::find(const QFont& font, const QString& words) {
+TextLayoutCache::Shaped& TextLayoutCache::find(const QFont& font, const QString& words) {
   const Key key{.font = font, .words = words};
   const auto known = known_.find(key);
   if (known != known_.end()) return *known;
@@ -26,12 +26,12 @@ ShapedWords::Shaped& ShapedWords::find(const QFont& font, const QString& words) 
                         {.width = metrics.horizontalAdvance(words), .height = metrics.height()});
 }
 
-double ShapedWords::width(const QFont& font, const QString& words) {
+double TextLayoutCache::width(const QFont& font, const QString& words) {
   return find(font, words).width;
 }
 
-void ShapedWords::draw(QPainter& painter, const QRectF& at, Qt::Alignment align,
-                       Qt::TextElideMode elide, const QString& words) {
+void TextLayoutCache::draw(QPainter& painter, const QRectF& at, Qt::Alignment align,
+                           Qt::TextElideMode elide, const QString& words) {
   const QFont& font = painter.font();
   const bool fits = width(font, words) <= at.width() + 0.5;
   QString shown = fits ? words : QFontMetricsF(font).elidedText(words, elide, at.width());

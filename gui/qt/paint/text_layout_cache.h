@@ -13,10 +13,10 @@
 
 namespace orrery::gui {
 
-class ShapedWords {
+class TextLayoutCache {
  public:
   // The process-wide cache.
-  static ShapedWords& shared();
+  static TextLayoutCache& shared();
 
   double width(const QFont& font, const QString& words);
   // Draws one line with the painter's font and pen, elided to fit.

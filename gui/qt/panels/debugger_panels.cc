@@ -30,8 +30,8 @@ PicturePanel* make_pinned_values_panel(Session* session, const Theme* theme, QWi
 }
 
 PicturePanel* make_server_log_panel(Session* session, const Theme* theme, QWidget* parent) {
-  const auto draw = [log = script::ServerLog(), run = std::uint64_t{0}](const Session& shown,
-                                                                      const Scene& scene) mutable {
+  const auto draw = [log = script::ServerLog(), run = std::uint64_t{0}](
+                        const Session& shown, const Scene& scene) mutable {
     if (std::exchange(run, shown.runs()) != shown.runs()) log = {};
     return draw_server_log(log.lines(shown.timeline(), scene.member), scene);
   };

@@ -59,15 +59,15 @@ Doing doing_of(const sim::World& world, const sim::Action& action) {
 }
 
 // At coarser levels, disk-writing lanes and ticks count as routine.
-bool is_left_out(const sim::World& world, const sim::Action& action, Detail detail) {
-  if (detail == Detail::Engineer) return false;
+bool is_left_out(const sim::World& world, const sim::Action& action, StepGranularity detail) {
+  if (detail == StepGranularity::Engineer) return false;
   if (is_routine(world, action)) return true;
   const auto* run = get_if<sim::RunLane>(&action);
   if (run == nullptr) return false;
   using Kind = server::LaneKind;
   const Kind kind = run->lane.kind;
-  if (kind == Kind::SyncVictims || kind == Kind::Read) return detail == Detail::Student;
-  return detail == Detail::Student && (kind == Kind::Commit || kind == Kind::Compact);
+  if (kind == Kind::SyncVictims || kind == Kind::Read) return detail == StepGranularity::Student;
+  return detail == StepGranularity::Student && (kind == Kind::Commit || kind == Kind::Compact);
 }
 
 Ref ref_of(const sim::Action& action) {
@@ -111,7 +111,7 @@ NextGroup blocked_group(const sim::World& world) {
 }  // namespace
 
 std::vector<NextGroup> next_groups(const sim::World& world, const sim::World& before,
-                                   Detail detail) {
+                                   StepGranularity detail) {
   std::set<std::string> old;
   for (const sim::EnabledAction& enabled : before.enabled()) {
     old.insert(sim::to_text(enabled.action));

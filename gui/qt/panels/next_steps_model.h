@@ -36,7 +36,7 @@ struct NextGroup {
 // The enabled actions, soonest first, followed by the collapsed groups. Actions that `before` lacked are marked as
 // new.
 std::vector<NextGroup> next_groups(const sim::World& world, const sim::World& before,
-                                   Detail detail);
+                                   StepGranularity detail);
 
 class NextStepsModel : public QAbstractItemModel {
  public:

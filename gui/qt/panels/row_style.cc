@@ -24,14 +24,14 @@ void RowDelegate::paint(QPainter* painter, const QStyleOptionViewItem& option,
   const QStyleOptionViewItem::ViewItemFeatures words =
       QStyleOptionViewItem::WrapText | QStyleOptionViewItem::HasDisplay;
   const bool has_more = (row.features | words) != words;
-  const bool wraps =
-      (row.features & QStyleOptionViewItem::WrapText) != 0 &&
-      (row.text.contains(u'\n') || ShapedWords::shared().width(row.font, row.text) > at.width());
+  const bool wraps = (row.features & QStyleOptionViewItem::WrapText) != 0 &&
+                     (row.text.contains(u'\n') ||
+                      TextLayoutCache::shared().width(row.font, row.text) > at.width());
   if (has_more || wraps) return QStyledItemDelegate::paint(painter, option, index);
   painter->save();
   painter->setFont(row.font);
   painter->setPen(row.palette.color(QPalette::Text));
-  ShapedWords::shared().draw(*painter, at, row.displayAlignment, row.textElideMode, row.text);
+  TextLayoutCache::shared().draw(*painter, at, row.displayAlignment, row.textElideMode, row.text);
   painter->restore();
 }
 

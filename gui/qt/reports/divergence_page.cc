@@ -66,7 +66,7 @@ Label* DivergencePage::say(QVBoxLayout* column, Face face, Color color, const QS
   return label;
 }
 
-void DivergencePage::show_account(const diagnose::Account& account) {
+void DivergencePage::show_account(const diagnose::Diagnosis& account) {
   strips_ = account.logs;
   headline_->setText(q(account.headline));
   why_->setText(account.findings.empty() ? QString() : q(account.findings.front().why));
@@ -104,7 +104,7 @@ void DivergencePage::show_keys(const diagnose::KeyTable& keys) {
   left_->insertWidget(4, keys_);
 }
 
-void DivergencePage::show_advice(const diagnose::Account& account) {
+void DivergencePage::show_advice(const diagnose::Diagnosis& account) {
   delete told_;
   told_ = new QWidget(beside_);
   auto* column = new_column(told_, 10);

@@ -18,7 +18,7 @@ class DivergencePage : public QScrollArea {
  public:
   DivergencePage(Session* session, const Theme* theme, QWidget* parent);
 
-  void show_account(const diagnose::Account& account);
+  void show_account(const diagnose::Diagnosis& account);
 
   PicturePanel* logs() { return logs_; }
   Button* cluster() { return cluster_; }
@@ -39,10 +39,10 @@ class DivergencePage : public QScrollArea {
   void lay_out();
   Label* say(QVBoxLayout* column, Face face, Color color, const QString& words);
   void show_keys(const diagnose::KeyTable& keys);
-  void show_advice(const diagnose::Account& account);
+  void show_advice(const diagnose::Diagnosis& account);
 
   const Theme* theme_;
-  diagnose::Strips strips_;
+  diagnose::LogComparison strips_;
   QString commands_;
   QWidget* page_;
   QBoxLayout* sides_;

@@ -26,7 +26,7 @@ bool holds_history(const QString& path) {
 }
 
 HistoryPage::HistoryPage(Session* session, const Theme* theme, QWidget* parent)
-    : Surface(theme, {Color::Card}, parent),
+    : BackgroundWidget(theme, {Color::Card}, parent),
       session_(session),
       back_(new Button(theme, Button::Kind::Plain, Icon::Back, phrase("Back"), this)),
       title_(new Label(theme, Face::Name, Color::Text, this)),
@@ -86,13 +86,13 @@ Result<void> HistoryPage::open(const QString& file) {
 
 void HistoryPage::judge() {
   linearizability::HistoryVerdict verdict;
-  session_->work(phrase("Checking the history for linearizability."),
-                 [&](ProgressCallback progress_callback) {
-                   const auto go_on = [](void* whose) {
-                     return static_cast<const ProgressCallback*>(whose)->lasts(0, 0);
-                   };
-                   verdict = linearizability::judge(history_, {.go_on = go_on, .whose = &progress_callback});
-                 });
+  session_->work(
+      phrase("Checking the history for linearizability."), [&](ProgressCallback progress_callback) {
+        const auto go_on = [](void* whose) {
+          return static_cast<const ProgressCallback*>(whose)->lasts(0, 0);
+        };
+        verdict = linearizability::judge(history_, {.go_on = go_on, .whose = &progress_callback});
+      });
   show_plan(std::move(verdict));
   verdict_->setText(q(linearizability::to_text(plan_.verdict)));
   if (!plan_.order_violations.empty()) show_next();

@@ -16,7 +16,7 @@ namespace orrery::gui {
 // Reports whether the file's first bytes look like a client history.
 bool holds_history(const QString& path);
 
-class HistoryPage : public Surface {
+class HistoryPage : public BackgroundWidget {
   Q_OBJECT
 
  public:

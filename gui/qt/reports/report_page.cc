@@ -43,7 +43,7 @@ QString outcomes_of(const robustness::CheckedReport& report) {
 }  // namespace
 
 ReportPage::ReportPage(Session* session, const Theme* theme, QWidget* parent)
-    : Surface(theme, {Color::Card}, parent),
+    : BackgroundWidget(theme, {Color::Card}, parent),
       title_(new ElidedLabel(theme, Face::Name, Color::Text, this)),
       verdict_(new WrappedLabel(theme, Face::BodyStrong, Color::Text, this)),
       checks_(new WrappedLabel(theme, Face::Body, Color::Muted, this)),

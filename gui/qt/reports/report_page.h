@@ -12,7 +12,7 @@
 
 namespace orrery::gui {
 
-class ReportPage : public Surface {
+class ReportPage : public BackgroundWidget {
   Q_OBJECT
 
  public:

@@ -64,7 +64,7 @@ void Autosave::end() {
 void Autosave::begin_again() {
   if (runs_ == session_->runs()) return;
   runs_ = session_->runs();
-  follower_ = script::RunFollower(kMaxAutosaveBytes);
+  follower_ = script::IncrementalSave(kMaxAutosaveBytes);
 }
 
 void Autosave::follow() {

@@ -34,7 +34,7 @@ class Autosave : public QObject {
   const Session* session_;
   QString folder_;
   QTimer timer_;
-  script::RunFollower follower_;
+  script::IncrementalSave follower_;
   std::uint64_t runs_ = 0;  // the session's run count when the follower was created
   bool has_ended_ = false;
 };

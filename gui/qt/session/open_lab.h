@@ -12,7 +12,7 @@
 namespace orrery::gui {
 
 // The fields are those of LabState.
-struct OpenLab : LabProgress {
+struct OpenLab : OpenLabState {
   QString title;
   QString name;
   QString text;

@@ -23,7 +23,7 @@ Player::Player(Session* session, QObject* parent) : QObject(parent), session_(se
 
 int Player::pause() const {
   const PlayPace& pace = kPlayPaces[static_cast<std::size_t>(pace_)];
-  return session_->detail() == scene::Detail::Engineer ? pace.phases : pace.told;
+  return session_->detail() == scene::StepGranularity::Engineer ? pace.phases : pace.told;
 }
 
 void Player::toggle() {

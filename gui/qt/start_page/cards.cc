@@ -120,7 +120,7 @@ void StartCard::paintEvent(QPaintEvent*) {
 // -- RecentCard
 
 RecentCard::RecentCard(const Theme* theme, QWidget* parent)
-    : Surface(theme, kBoard, parent),
+    : BackgroundWidget(theme, kBoard, parent),
       column_(new QVBoxLayout(this)),
       new_cluster_(new Button(theme, Button::Kind::Link, Icon::None, phrase("New cluster"), this)) {
   column_->setSpacing(0);
@@ -154,7 +154,7 @@ void RecentCard::show_files(const QStringList& files) {
 }
 
 void RecentCard::paintEvent(QPaintEvent* event) {
-  Surface::paintEvent(event);
+  BackgroundWidget::paintEvent(event);
   QPainter painter(this);
   paint_disc(painter, *theme_, Icon::Clock, height() / 2.0, false);
 }

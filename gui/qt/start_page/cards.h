@@ -51,7 +51,7 @@ class StartCard : public Card {
 };
 
 // Lists the recently opened files, and offers a new cluster.
-class RecentCard : public Surface {
+class RecentCard : public BackgroundWidget {
   Q_OBJECT
 
  public:

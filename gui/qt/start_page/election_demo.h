@@ -20,7 +20,7 @@ class Election : public QWidget {
   void go_on(int millis);
   void set_playing(bool playing);
   bool is_playing() const { return plays_; }
-  const Show& show_of_votes() const { return show_; }
+  const StartPageDemo& show_of_votes() const { return show_; }
 
   bool hasHeightForWidth() const override { return true; }
   int heightForWidth(int width) const override;
@@ -42,7 +42,7 @@ class Election : public QWidget {
   void paint_votes(QPainter& painter, const QRectF& room) const;
 
   const Theme* theme_;
-  Show show_;
+  StartPageDemo show_;
   bool plays_ = true;
   QTimer timer_;
 };

@@ -101,7 +101,7 @@ QVBoxLayout* LabGrid::begin_group(const QString& words) {
   auto* place = new QWidget(this);
   auto* outer = new_column(place, 8);
   auto* title = new Label(theme_, Face::BodyStrong, Color::Text, place, words);
-  auto* board = new Surface(theme_, kBoard, place);
+  auto* board = new BackgroundWidget(theme_, kBoard, place);
   auto* column = new_column(board, 0, {2, 4, 2, 4});
   column->addStretch();
   outer->addWidget(title);

@@ -39,15 +39,15 @@ std::size_t parts_done(const Bookmarks& record, const QString& folder) {
 }
 
 // The election with its sentence below it.
-class ShowBoard : public Surface {
+class ShowBoard : public BackgroundWidget {
  public:
-  ShowBoard(const Theme* theme, QWidget* parent) : Surface(theme, kBoard, parent) {}
+  ShowBoard(const Theme* theme, QWidget* parent) : BackgroundWidget(theme, kBoard, parent) {}
 
   void set_foot(const QWidget* foot) { foot_ = foot; }
 
  protected:
   void paintEvent(QPaintEvent* event) override {
-    Surface::paintEvent(event);
+    BackgroundWidget::paintEvent(event);
     QPainter(this).fillRect(QRect(1, foot_->y(), width() - 2, 1), theme_->color(Color::Line));
   }
 

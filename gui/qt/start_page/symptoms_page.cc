@@ -80,8 +80,9 @@ void AnswerCard::paintEvent(QPaintEvent*) {
 
 // -- KnownBugCard
 
-KnownBugCard::KnownBugCard(const Theme* theme, const bug_catalog::SuspectedBug& known_bug, QWidget* parent)
-    : Surface(theme, kBoard, parent),
+KnownBugCard::KnownBugCard(const Theme* theme, const bug_catalog::SuspectedBug& known_bug,
+                           QWidget* parent)
+    : BackgroundWidget(theme, kBoard, parent),
       bug_(known_bug.row->bug),
       play_(new Button(theme, Button::Kind::Link, Icon::Play, phrase("Play it"), this)) {
   auto* column = new_column(this, 4, {16, 12, 16, 10});
@@ -184,7 +185,8 @@ QWidget* SymptomsPage::make_known_bugs() {
   auto* column = new_column(place, 10);
   column->addWidget(headline_);
   const auto all = bug_catalog::suspects_of({});
-  for (const bug_catalog::SuspectedBug& one : all.value_or(std::vector<bug_catalog::SuspectedBug>())) {
+  for (const bug_catalog::SuspectedBug& one :
+       all.value_or(std::vector<bug_catalog::SuspectedBug>())) {
     auto* card = new KnownBugCard(theme_, one, place);
     connect(card->play(), &QAbstractButton::clicked, this,
             [this, script = q(one.script)] { Q_EMIT script_chosen(script); });
@@ -217,8 +219,9 @@ void SymptomsPage::look() {
   known.release.clear();
   if (!fitting) fitting = bug_catalog::suspects_of(known);
   for (KnownBugCard* card : known_bugs_) {
-    card->setVisible(std::ranges::any_of(
-        *fitting, [card](const bug_catalog::SuspectedBug& one) { return one.row->bug == card->bug(); }));
+    card->setVisible(std::ranges::any_of(*fitting, [card](const bug_catalog::SuspectedBug& one) {
+      return one.row->bug == card->bug();
+    }));
   }
   const std::size_t count = fitting->size();
   headline_->setText(

@@ -33,7 +33,7 @@ class AnswerCard : public Card {
 };
 
 // Shows one bug: its effect, the affected releases and its script.
-class KnownBugCard : public Surface {
+class KnownBugCard : public BackgroundWidget {
  public:
   KnownBugCard(const Theme* theme, const bug_catalog::SuspectedBug& known_bug, QWidget* parent);
 

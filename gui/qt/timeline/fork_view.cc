@@ -29,7 +29,7 @@ Color ground_of_line(const ForkLine& line, bool is_first) {
 }  // namespace
 
 ForkView::ForkView(Session* session, const Theme* theme, QWidget* parent)
-    : Surface(theme, {Color::Page}, parent),
+    : BackgroundWidget(theme, {Color::Page}, parent),
       session_(session),
       back_(new Button(theme, Button::Kind::Plain, Icon::Back, phrase("Cluster"), this)),
       title_(new Label(theme, Face::Name, Color::Text, this)),
@@ -66,7 +66,7 @@ void ForkView::refresh() {
   const auto is_other = [&](const sim::Branch& one) { return q(one.name) == other_; };
   if (own_ == other_ || std::ranges::none_of(timeline.branches(), is_other)) return Q_EMIT left();
   discard_all(cards_);
-  const Fork fork = fork_between(timeline, other_.toStdString());
+  const BranchComparison fork = fork_between(timeline, other_.toStdString());
   title_->setText(phrase("They diverge after step %1").arg(fork.shared));
   go_->set_words(Icon::None, phrase("Go to %1").arg(other_));
   cards_ = {make_side(phrase("%1 (current branch)").arg(own_), fork.own),
@@ -82,7 +82,7 @@ void ForkView::refresh() {
 }
 
 QWidget* ForkView::make_side(const QString& title, const std::vector<ForkLine>& lines) {
-  auto* side = new Surface(theme_, {Color::Card, Color::Line, kTintCorner}, this);
+  auto* side = new BackgroundWidget(theme_, {Color::Card, Color::Line, kTintCorner}, this);
   auto* column = new_column(side, 4, {8, 16, 8, 8});
   auto* head = new Label(theme_, Face::BodyStrong, Color::Text, side, title);
   head->setContentsMargins(16, 0, 16, 4);
@@ -101,7 +101,8 @@ QWidget* ForkView::make_side(const QString& title, const std::vector<ForkLine>& 
 }
 
 QWidget* ForkView::make_line(const ForkLine& line, bool is_first, QWidget* side) {
-  auto* row = new Surface(theme_, {ground_of_line(line, is_first), Color::None, kTintCorner}, side);
+  auto* row = new BackgroundWidget(
+      theme_, {ground_of_line(line, is_first), Color::None, kTintCorner}, side);
   auto* parts = new_row(row, 12, {16, 8, 12, 8});
   auto* place = new Label(theme_, Face::Label, Color::Muted, row, q(line.position));
   auto* words = new WrappedLabel(theme_, is_first ? Face::BodyStrong : Face::Body, Color::Text, row,
@@ -127,7 +128,7 @@ QWidget* ForkView::make_store(std::uint32_t member, const std::vector<ForkChange
   auto* row = new Flow(nullptr, 8, 8);
   for (const ForkChange& change : changes) {
     const Color color = change.is_there ? Color::Text : Color::Bad;
-    auto* cell = new Surface(theme_, change.is_there ? kThere : kMissing, place);
+    auto* cell = new BackgroundWidget(theme_, change.is_there ? kThere : kMissing, place);
     auto* words = new_column(cell, 0, {12, 4, 12, 4});
     auto* number = new Label(theme_, Face::LabelStrong, color, cell, q(change.revision));
     auto* what = new Label(theme_, Face::Label, change.is_there ? Color::Muted : Color::Bad, cell,

@@ -16,7 +16,7 @@ namespace orrery::gui {
 
 class RefreshCoalescer;
 
-class ForkView : public Surface {
+class ForkView : public BackgroundWidget {
   Q_OBJECT
 
  public:

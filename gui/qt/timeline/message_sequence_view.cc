@@ -15,7 +15,7 @@ constexpr std::size_t kMostTold = 128;
 }  // namespace
 
 TrafficView::TrafficView(Session* session, const Theme* theme, QWidget* parent)
-    : Surface(theme, {Color::Card}, parent),
+    : BackgroundWidget(theme, {Color::Card}, parent),
       session_(session),
       back_(new Button(theme, Button::Kind::Plain, Icon::Back, phrase("Cluster"), this)),
       span_(new Label(theme, Face::Body, Color::Muted, this)),
@@ -65,7 +65,7 @@ void TrafficView::zoom(std::size_t told) {
 
 Picture TrafficView::draw(const Scene& scene) {
   const sim::Timeline& timeline = session_->timeline();
-  const Stretch span = stretch_around(session_->branch_summary(), timeline.position(), told_);
+  const StepRange span = stretch_around(session_->branch_summary(), timeline.position(), told_);
   span_->setText(
       phrase("%1 of %2 steps").arg(span.to - span.from).arg(branch_of(timeline).length()));
   overview_->show_stretch(span);

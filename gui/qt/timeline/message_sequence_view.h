@@ -13,7 +13,7 @@
 
 namespace orrery::gui {
 
-class TrafficView : public Surface {
+class TrafficView : public BackgroundWidget {
   Q_OBJECT
 
  public:

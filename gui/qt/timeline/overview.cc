@@ -18,7 +18,7 @@ Overview::Overview(Session* session, const Theme* theme, QWidget* parent)
   setToolTip(phrase("The whole run. A click goes to that time."));
 }
 
-void Overview::show_stretch(Stretch seen) {
+void Overview::show_stretch(StepRange seen) {
   seen_ = seen;
   update();
 }

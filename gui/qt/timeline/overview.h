@@ -13,7 +13,7 @@ class Overview : public QWidget {
  public:
   Overview(Session* session, const Theme* theme, QWidget* parent);
 
-  void show_stretch(Stretch seen);
+  void show_stretch(StepRange seen);
 
  protected:
   void paintEvent(QPaintEvent* event) override;
@@ -28,7 +28,7 @@ class Overview : public QWidget {
 
   Session* session_;
   const Theme* theme_;
-  Stretch seen_;
+  StepRange seen_;
 };
 
 }  // namespace orrery::gui

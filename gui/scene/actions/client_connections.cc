@@ -39,7 +39,7 @@ std::uint64_t events_at_member(const server::VolatileState& run, std::uint32_t c
   const watch::Stream& stream = run.streams.find(key.stream.value())->stream;
   out += events_in(stream.outbox, key.id);
   if (const auto* early = stream.pending.find(key.id)) out += events_in(*early, key.id);
-  const server::Connection* connection = run.connections.find(client);
+  const server::Http2Connection* connection = run.connections.find(client);
   const auto* sent = connection == nullptr ? nullptr : connection->streams().find(watch.stream);
   if (sent == nullptr) return out;
   for (const server::OutMessage& one : sent->queue) {

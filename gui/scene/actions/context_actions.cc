@@ -19,7 +19,7 @@ using On = Ref::Kind;
 // Braces are filled from the chosen thing: selected_item.h lists their names.
 struct Row {
   On kind;
-  bool (*fits)(const Chosen&);
+  bool (*fits)(const SelectedItem&);
   Icon icon;
   const char* words;
   const char* then;
@@ -128,7 +128,7 @@ constexpr std::array kPaces{Pace{50, "{n}'s clock at half speed"}, Pace{0, "{n}'
                             Pace{200, "{n}'s clock at double speed"},
                             Pace{100, "{n}'s clock at normal speed"}};
 
-Choice choice_of(const Row& row, const Chosen& chosen) {
+Choice choice_of(const Row& row, const SelectedItem& chosen) {
   return {.icon = row.icon,
           .words = chosen.fill(row.words),
           .then = row.then[0] == '\0' ? std::string() : chosen.fill(row.then),
@@ -138,7 +138,7 @@ Choice choice_of(const Row& row, const Chosen& chosen) {
           .look = row.look};
 }
 
-Choice clock_choice(const Chosen& chosen) {
+Choice clock_choice(const SelectedItem& chosen) {
   Choice out{.icon = Icon::Clock, .words = chosen.fill("{n}'s clock speed")};
   for (const Pace& pace : kPaces) {
     if (pace.percent == chosen.pace) continue;
@@ -150,7 +150,7 @@ Choice clock_choice(const Chosen& chosen) {
 }
 
 // One row for each case of the lane's select, except the one that the member already prefers.
-std::vector<Choice> select_choices(const Chosen& chosen) {
+std::vector<Choice> select_choices(const SelectedItem& chosen) {
   const server::SelectRow& row = server::row_of(*chosen.select);
   std::vector<Choice> out;
   for (std::size_t i = 0; i < row.cases.size(); ++i) {
@@ -191,7 +191,7 @@ void add_fault(const Fault& fault, const Choices& member, std::vector<Choice>& o
 }  // namespace
 
 Choices choices_for(const sim::World& world, const Ref& ref) {
-  const std::optional<Chosen> chosen = find_chosen(world, ref);
+  const std::optional<SelectedItem> chosen = find_chosen(world, ref);
   if (!chosen) return {};
   Choices out{.title = chosen->title};
   for (const Row& row : kRows) {

@@ -7,7 +7,7 @@ namespace orrery::scene {
 namespace {
 
 using raftpb::MessageType;
-using Tone = Carried::Tone;
+using Tone = MessageLabel::Tone;
 
 bool is_heartbeat(const raftpb::Message& message) {
   return message.type == MessageType::Heartbeat || message.type == MessageType::HeartbeatResp;
@@ -32,8 +32,8 @@ Tone tone_of(const server::Payload& payload) {
 
 }  // namespace
 
-Carried carried_by(const sim::World& world, const server::Payload& payload) {
-  Carried out{.words = narration::carries(world, payload), .tone = tone_of(payload)};
+MessageLabel carried_by(const sim::World& world, const server::Payload& payload) {
+  MessageLabel out{.words = narration::carries(world, payload), .tone = tone_of(payload)};
   const auto* message = get_if<raftpb::Message>(&payload);
   const bool brings_one =
       message != nullptr && message->type == MessageType::App && message->entries.size() == 1;

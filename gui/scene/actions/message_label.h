@@ -11,7 +11,7 @@ namespace orrery::scene {
 
 inline constexpr std::size_t kCarriedCharacters = 18;
 
-struct Carried {
+struct MessageLabel {
   // Beat is a message that is not narrated, such as a heartbeat. It is drawn as a dot.
   enum class Tone : std::uint8_t { Plain, Yes, No, Beat };
   std::string words;  // "RequestVote", "AppendEntries 6", "matchIndex 6"
@@ -20,6 +20,6 @@ struct Carried {
   std::uint64_t term = 0;   // of that entry
 };
 
-Carried carried_by(const sim::World& world, const server::Payload& payload);
+MessageLabel carried_by(const sim::World& world, const server::Payload& payload);
 
 }  // namespace orrery::scene

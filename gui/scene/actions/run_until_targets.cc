@@ -69,23 +69,23 @@ std::string violated_invariant(const sim::World&, std::uint32_t /*member*/) {
 }
 
 constexpr std::array kGoals{
-    Goal{"a response to a client", Icon::Client, next_answer},
-    Goal{"a new leader", Icon::Flag, new_leader},
-    Goal{"the next watch event", Icon::Eye, watch_event, true},
-    Goal{"the next commit", Icon::Check, next_commit},
-    Goal{"the next change of the shown member's store", Icon::Store, change_of_store},
-    Goal{"a watcher becomes a victim", Icon::Hold, full_queue},
-    Goal{"the next compaction", Icon::Scissors, next_compaction},
-    Goal{"an invariant violation", Icon::Warn, violated_invariant, true},
+    RunUntilTarget{"a response to a client", Icon::Client, next_answer},
+    RunUntilTarget{"a new leader", Icon::Flag, new_leader},
+    RunUntilTarget{"the next watch event", Icon::Eye, watch_event, true},
+    RunUntilTarget{"the next commit", Icon::Check, next_commit},
+    RunUntilTarget{"the next change of the shown member's store", Icon::Store, change_of_store},
+    RunUntilTarget{"a watcher becomes a victim", Icon::Hold, full_queue},
+    RunUntilTarget{"the next compaction", Icon::Scissors, next_compaction},
+    RunUntilTarget{"an invariant violation", Icon::Warn, violated_invariant, true},
 };
 
 }  // namespace
 
-std::string Goal::line(const sim::World& world, std::uint32_t member) const {
+std::string RunUntilTarget::line(const sim::World& world, std::uint32_t member) const {
   return text("until {} within 10s", condition(world, member));
 }
 
-std::span<const Goal> goals() {
+std::span<const RunUntilTarget> goals() {
   return kGoals;
 }
 

@@ -11,7 +11,7 @@
 
 namespace orrery::scene {
 
-struct Goal {
+struct RunUntilTarget {
   const char* words;  // "a new leader"
   Icon icon;
   // `member`: the one that is shown.
@@ -22,7 +22,7 @@ struct Goal {
   std::string line(const sim::World& world, std::uint32_t member) const;
 };
 
-std::span<const Goal> goals();
+std::span<const RunUntilTarget> goals();
 
 // The template for a condition that the user edits.
 inline constexpr const char* kOwnGoal = "until leader != none within 10s";

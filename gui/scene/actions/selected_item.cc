@@ -20,7 +20,7 @@ namespace {
 
 using server::Address;
 
-void set_member(Chosen& out, std::uint32_t no) {
+void set_member(SelectedItem& out, std::uint32_t no) {
   if (no < 1 || no > out.world.member_count()) return;
   out.member = &out.world.member(no);
   out.names.emplace_back("{n}", to_text(server::member_address(no)));
@@ -28,7 +28,7 @@ void set_member(Chosen& out, std::uint32_t no) {
   if (clock != nullptr) out.pace = clock->pace();
 }
 
-void set_ends(Chosen& out, const Address& a, const Address& b) {
+void set_ends(SelectedItem& out, const Address& a, const Address& b) {
   out.a = a;
   out.b = b;
   out.names.emplace_back("{a}", to_text(a));
@@ -36,7 +36,7 @@ void set_ends(Chosen& out, const Address& a, const Address& b) {
   out.names.emplace_back("{link}", to_text(a) + "<->" + to_text(b));
 }
 
-bool choose_member(Chosen& out, const Ref& ref) {
+bool choose_member(SelectedItem& out, const Ref& ref) {
   set_member(out, ref.member);
   if (out.member == nullptr || invariants::was_removed(*out.member)) return false;
   out.title = to_text(server::member_address(ref.member));
@@ -47,13 +47,13 @@ bool choose_member(Chosen& out, const Ref& ref) {
   return true;
 }
 
-void name_consequences(Chosen& out) {
+void name_consequences(SelectedItem& out) {
   if (can_arrive(out)) out.names.emplace_back("{arrival}", arrival_words(out.world, out.id));
   out.names.emplace_back("{loss}", loss_words(out.world, out.id));
   out.names.emplace_back("{again}", repetition_words(out.message->payload));
 }
 
-bool choose_message(Chosen& out, const Ref& ref) {
+bool choose_message(SelectedItem& out, const Ref& ref) {
   const auto action = sim::parse_action("deliver " + ref.text);
   const auto* deliver = action ? get_if<sim::Deliver>(&*action) : nullptr;
   if (deliver == nullptr) return false;
@@ -74,7 +74,7 @@ bool choose_message(Chosen& out, const Ref& ref) {
   return true;
 }
 
-bool choose_link(Chosen& out, const Ref& ref) {
+bool choose_link(SelectedItem& out, const Ref& ref) {
   const auto action = sim::parse_action("cut " + ref.text);
   const auto* cut = action ? get_if<sim::Cut>(&*action) : nullptr;
   if (cut == nullptr) return false;
@@ -83,7 +83,7 @@ bool choose_link(Chosen& out, const Ref& ref) {
   return true;
 }
 
-bool choose_client(Chosen& out, std::uint32_t no) {
+bool choose_client(SelectedItem& out, std::uint32_t no) {
   const client::Client* client = sim::find_client(out.world, no);
   if (client == nullptr) return false;
   const Address address = server::client_address(no);
@@ -99,7 +99,7 @@ bool choose_client(Chosen& out, std::uint32_t no) {
   return true;
 }
 
-bool choose_watch(Chosen& out, const Ref& ref) {
+bool choose_watch(SelectedItem& out, const Ref& ref) {
   const script::FoundWatch found = find_watch(out.world, ref);
   if (found.watch == nullptr || found.watch->name.empty()) return false;
   out.watch = found.watch;
@@ -112,7 +112,7 @@ bool choose_watch(Chosen& out, const Ref& ref) {
   return true;
 }
 
-bool choose_entry(Chosen& out, const Ref& ref) {
+bool choose_entry(SelectedItem& out, const Ref& ref) {
   set_member(out, ref.member);
   const raftpb::Entry* entry = entry_at(sim::find_running(out.world, ref.member), ref.number);
   if (entry == nullptr) return false;
@@ -123,7 +123,7 @@ bool choose_entry(Chosen& out, const Ref& ref) {
   return true;
 }
 
-bool choose_revision(Chosen& out, const Ref& ref) {
+bool choose_revision(SelectedItem& out, const Ref& ref) {
   set_member(out, ref.member);
   if (out.member == nullptr || !out.member->up() || ref.text.empty()) return false;
   out.names.emplace_back("{k}", script::argument_word(ref.text));
@@ -132,7 +132,7 @@ bool choose_revision(Chosen& out, const Ref& ref) {
   return true;
 }
 
-bool choose_lane(Chosen& out, const Ref& ref) {
+bool choose_lane(SelectedItem& out, const Ref& ref) {
   set_member(out, ref.member);
   if (out.member == nullptr || out.member->program() != nullptr) return false;
   if (ref.text == "read") out.select = server::Select::Read;
@@ -141,7 +141,7 @@ bool choose_lane(Chosen& out, const Ref& ref) {
   return out.select.has_value();
 }
 
-bool choose(Chosen& out, const Ref& ref) {
+bool choose(SelectedItem& out, const Ref& ref) {
   switch (ref.kind) {
     case Ref::Kind::Member: return choose_member(out, ref);
     case Ref::Kind::Message: return choose_message(out, ref);
@@ -162,7 +162,7 @@ bool choose(Chosen& out, const Ref& ref) {
   return false;
 }
 
-bool is_cut(const Chosen& chosen, const Address& from, const Address& to) {
+bool is_cut(const SelectedItem& chosen, const Address& from, const Address& to) {
   return chosen.world.network().is_cut(from, to);
 }
 
@@ -180,14 +180,14 @@ bool will_vote(const raft::State& state) {
   return out;
 }
 
-bool has_ends(const Chosen& chosen) {
+bool has_ends(const SelectedItem& chosen) {
   return chosen.a.no != 0 && chosen.b.no != 0;
 }
 
 }  // namespace
 
 // Substituted text is not scanned again, because user text may contain braces.
-std::string Chosen::fill(std::string words) const {
+std::string SelectedItem::fill(std::string words) const {
   std::string out;
   for (std::size_t at = 0; at < words.size();) {
     const auto name = std::ranges::find_if(names, [&](const auto& pair) {
@@ -203,25 +203,25 @@ std::string Chosen::fill(std::string words) const {
   return out;
 }
 
-std::optional<Chosen> find_chosen(const sim::World& world, const Ref& ref) {
-  Chosen out{.world = world};
+std::optional<SelectedItem> find_chosen(const sim::World& world, const Ref& ref) {
+  SelectedItem out{.world = world};
   if (!choose(out, ref)) return std::nullopt;
   return out;
 }
 
-bool always(const Chosen& /*chosen*/) {
+bool always(const SelectedItem& /*chosen*/) {
   return true;
 }
 
-bool is_running(const Chosen& chosen) {
+bool is_running(const SelectedItem& chosen) {
   return chosen.member != nullptr && chosen.member->up();
 }
 
-bool can_restart(const Chosen& chosen) {
+bool can_restart(const SelectedItem& chosen) {
   return !is_running(chosen);
 }
 
-bool is_cut_off(const Chosen& chosen) {
+bool is_cut_off(const SelectedItem& chosen) {
   const Address self = server::member_address(chosen.member->no());
   return std::ranges::any_of(chosen.world.network().cuts(), [&](const auto& row) {
     const auto& [from, to] = row.first;
@@ -230,31 +230,31 @@ bool is_cut_off(const Chosen& chosen) {
   });
 }
 
-bool can_be_cut_off(const Chosen& chosen) {
+bool can_be_cut_off(const SelectedItem& chosen) {
   return chosen.world.member_count() > 1 && is_running(chosen) && !is_cut_off(chosen);
 }
 
-bool can_stand(const Chosen& chosen) {
+bool can_stand(const SelectedItem& chosen) {
   if (!is_running(chosen) || chosen.pace == 0 || chosen.member->faults().paused) return false;
   const raft::State& state = chosen.member->running().raft.state();
   return chosen.member->running().raft.role() == raft::RoleName::Follower && will_vote(state);
 }
 
-bool stands(const Chosen& chosen) {
+bool stands(const SelectedItem& chosen) {
   if (!is_running(chosen) || chosen.pace == 0 || chosen.member->faults().paused) return false;
   const raft::RoleName role = chosen.member->running().raft.role();
   return role == raft::RoleName::Candidate || role == raft::RoleName::PreCandidate;
 }
 
-bool is_behind_a_cut(const Chosen& chosen) {
+bool is_behind_a_cut(const SelectedItem& chosen) {
   return is_cut(chosen, chosen.id.from, chosen.id.to);
 }
 
-bool can_arrive(const Chosen& chosen) {
+bool can_arrive(const SelectedItem& chosen) {
   return !waits_behind(chosen) && !is_behind_a_cut(chosen) && !chosen.world.is_paused(chosen.id.to);
 }
 
-bool waits_behind(const Chosen& chosen) {
+bool waits_behind(const SelectedItem& chosen) {
   const sim::MessageId& id = chosen.id;
   return chosen.world.network().front({id.from, id.to, id.channel})->number != id.number &&
          !is_behind_a_cut(chosen) && !chosen.world.is_paused(id.to);
@@ -266,64 +266,64 @@ bool is_channel_held(const sim::World& world, const sim::ChannelId& channel) {
   });
 }
 
-bool is_held(const Chosen& chosen) {
+bool is_held(const SelectedItem& chosen) {
   return is_channel_held(chosen.world, {chosen.id.from, chosen.id.to, chosen.id.channel});
 }
 
-bool is_free(const Chosen& chosen) {
+bool is_free(const SelectedItem& chosen) {
   return !is_held(chosen);
 }
 
-bool carries_there(const Chosen& chosen) {
+bool carries_there(const SelectedItem& chosen) {
   return has_ends(chosen) && !is_cut(chosen, chosen.a, chosen.b);
 }
 
-bool carries_back(const Chosen& chosen) {
+bool carries_back(const SelectedItem& chosen) {
   return has_ends(chosen) && !is_cut(chosen, chosen.b, chosen.a);
 }
 
-bool carries_both_ways(const Chosen& chosen) {
+bool carries_both_ways(const SelectedItem& chosen) {
   return carries_there(chosen) && carries_back(chosen);
 }
 
-bool carries_one_way(const Chosen& chosen) {
+bool carries_one_way(const SelectedItem& chosen) {
   return carries_there(chosen) != carries_back(chosen);
 }
 
-bool carries_no_way(const Chosen& chosen) {
+bool carries_no_way(const SelectedItem& chosen) {
   return has_ends(chosen) && !carries_there(chosen) && !carries_back(chosen);
 }
 
-bool waits_for_answer(const Chosen& chosen) {
+bool waits_for_answer(const SelectedItem& chosen) {
   return chosen.waits;
 }
 
-bool is_watching(const Chosen& chosen) {
+bool is_watching(const SelectedItem& chosen) {
   return chosen.watch->state == client::Watch::State::Open;
 }
 
-bool can_become_victim(const Chosen& chosen) {
+bool can_become_victim(const SelectedItem& chosen) {
   return is_watching(chosen) && chosen.watcher != nullptr &&
          chosen.watcher->place != watch::Place::Victim;
 }
 
-bool reads(const Chosen& chosen) {
+bool reads(const SelectedItem& chosen) {
   return is_watching(chosen) && !chosen.watch->paused;
 }
 
-bool reads_not(const Chosen& chosen) {
+bool reads_not(const SelectedItem& chosen) {
   return chosen.watch->paused;
 }
 
-bool would_be_lost(const Chosen& chosen) {
+bool would_be_lost(const SelectedItem& chosen) {
   return !is_on_disk(chosen.member->running(), Index(chosen.entry));
 }
 
-bool is_uncommitted(const Chosen& chosen) {
+bool is_uncommitted(const SelectedItem& chosen) {
   return chosen.member->running().raft.log().committed() < Index(chosen.entry);
 }
 
-bool is_unapplied(const Chosen& chosen) {
+bool is_unapplied(const SelectedItem& chosen) {
   return chosen.member->running().applied < Index(chosen.entry);
 }
 

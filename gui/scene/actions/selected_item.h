@@ -17,7 +17,7 @@
 
 namespace orrery::scene {
 
-struct Chosen {
+struct SelectedItem {
   const sim::World& world;
   std::string title = {};
   // placeholders such as "{n}", and their values
@@ -39,41 +39,42 @@ struct Chosen {
 };
 
 // Returns nothing if the item no longer exists or has no actions.
-std::optional<Chosen> find_chosen(const sim::World& world, const Ref& ref);
+std::optional<SelectedItem> find_chosen(const sim::World& world, const Ref& ref);
 
 // -- conditions under which an action is offered
 
-bool always(const Chosen& chosen);
+bool always(const SelectedItem& chosen);
 // A member.
-bool is_running(const Chosen& chosen);
-bool can_restart(const Chosen& chosen);
-bool is_cut_off(const Chosen& chosen);  // from at least one other member
-bool can_be_cut_off(const Chosen& chosen);
-bool can_stand(const Chosen& chosen);  // can campaign, once it has applied its committed entries
-bool stands(const Chosen& chosen);     // is a candidate, and may campaign again
+bool is_running(const SelectedItem& chosen);
+bool can_restart(const SelectedItem& chosen);
+bool is_cut_off(const SelectedItem& chosen);  // from at least one other member
+bool can_be_cut_off(const SelectedItem& chosen);
+bool can_stand(
+    const SelectedItem& chosen);          // can campaign, once it has applied its committed entries
+bool stands(const SelectedItem& chosen);  // is a candidate, and may campaign again
 // A message.
-bool can_arrive(const Chosen& chosen);
-bool waits_behind(const Chosen& chosen);
-bool is_behind_a_cut(const Chosen& chosen);
-bool is_held(const Chosen& chosen);
+bool can_arrive(const SelectedItem& chosen);
+bool waits_behind(const SelectedItem& chosen);
+bool is_behind_a_cut(const SelectedItem& chosen);
+bool is_held(const SelectedItem& chosen);
 // Messages on a held channel wait until it is released.
 bool is_channel_held(const sim::World& world, const sim::ChannelId& channel);
-bool is_free(const Chosen& chosen);
+bool is_free(const SelectedItem& chosen);
 // A link, or a client and the member that it talks to.
-bool carries_both_ways(const Chosen& chosen);
-bool carries_one_way(const Chosen& chosen);
-bool carries_no_way(const Chosen& chosen);
-bool carries_there(const Chosen& chosen);
-bool carries_back(const Chosen& chosen);
+bool carries_both_ways(const SelectedItem& chosen);
+bool carries_one_way(const SelectedItem& chosen);
+bool carries_no_way(const SelectedItem& chosen);
+bool carries_there(const SelectedItem& chosen);
+bool carries_back(const SelectedItem& chosen);
 // A client and a watch.
-bool waits_for_answer(const Chosen& chosen);
-bool is_watching(const Chosen& chosen);
-bool can_become_victim(const Chosen& chosen);
-bool reads(const Chosen& chosen);
-bool reads_not(const Chosen& chosen);
+bool waits_for_answer(const SelectedItem& chosen);
+bool is_watching(const SelectedItem& chosen);
+bool can_become_victim(const SelectedItem& chosen);
+bool reads(const SelectedItem& chosen);
+bool reads_not(const SelectedItem& chosen);
 // An entry, on {n}.
-bool would_be_lost(const Chosen& chosen);
-bool is_uncommitted(const Chosen& chosen);
-bool is_unapplied(const Chosen& chosen);
+bool would_be_lost(const SelectedItem& chosen);
+bool is_uncommitted(const SelectedItem& chosen);
+bool is_unapplied(const SelectedItem& chosen);
 
 }  // namespace orrery::scene

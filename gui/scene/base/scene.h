@@ -20,7 +20,7 @@ struct Scene {
   const sim::World& before;  // to compare with
   Ref selected = {};
   std::uint32_t member = 1;  // for views of one member
-  Detail detail = Detail::Engineer;
+  StepGranularity detail = StepGranularity::Engineer;
   std::vector<std::string> badges = {};  // hash of each member's keys, n1 first; may be empty
   Metrics metrics = {};
   Size room = {};                    // the viewport

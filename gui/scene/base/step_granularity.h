@@ -6,6 +6,6 @@
 
 namespace orrery::scene {
 
-enum class Detail : std::uint8_t { Student, Storage, Engineer };
+enum class StepGranularity : std::uint8_t { Student, Storage, Engineer };
 
 }  // namespace orrery::scene

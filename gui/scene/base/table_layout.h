@@ -42,7 +42,7 @@ class TableLayout {
 
   // For custom drawing: draw below y(), within room() of the left margin, and then call skip().
   Picture& picture() { return picture_; }
-  Writer writer() { return {picture_, scene_.metrics}; }
+  WordWrapper writer() { return {picture_, scene_.metrics}; }
   double y() const { return y_; }
   double room() const { return room_; }
   void skip(double height) { y_ += height; }

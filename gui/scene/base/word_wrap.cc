@@ -44,11 +44,12 @@ std::vector<std::string> wrapped(const TextMeasurer& measurer, std::string_view 
   return out;
 }
 
-double Writer::line_height(Face face) const {
+double WordWrapper::line_height(Face face) const {
   return face == Face::Small || face == Face::MonoSmall ? metrics_.small : metrics_.line;
 }
 
-double Writer::write(Point corner, double width, const std::string& words, Color color, Face face) {
+double WordWrapper::write(Point corner, double width, const std::string& words, Color color,
+                          Face face) {
   const double high = line_height(face);
   double y = corner.y();
   for (const std::string& line : wrapped(measurer_, words, face, width)) {

@@ -14,9 +14,9 @@ namespace orrery::scene {
 std::vector<std::string> wrapped(const TextMeasurer& measurer, std::string_view words, Face face,
                                  double width);
 
-class Writer {
+class WordWrapper {
  public:
-  Writer(Picture& picture, const Metrics& metrics)
+  WordWrapper(Picture& picture, const Metrics& metrics)
       : picture_(picture), metrics_(metrics), measurer_(*metrics.measurer) {}
 
   const TextMeasurer& measurer() const { return measurer_; }

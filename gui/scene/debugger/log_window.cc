@@ -84,7 +84,8 @@ void fill_row_effects(std::vector<LogRow>& rows, std::uint64_t first) {
 
 }  // namespace
 
-LogWindow::LogWindow(const Scene& scene) : scene_(scene), leader_(script::leader_number(scene.now)) {
+LogWindow::LogWindow(const Scene& scene)
+    : scene_(scene), leader_(script::leader_number(scene.now)) {
   for (std::uint32_t no = 1; no <= scene.now.member_count(); ++no) {
     LogRow row{.no = no,
                .log = MemberLog(scene.now.member(no)),

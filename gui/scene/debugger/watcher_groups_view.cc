@@ -492,8 +492,9 @@ class WatcherPainter {
       return;
     }
     const std::string& name = paused->owner.name;
-    canvas_.link(line, "Resume reading",
-                 {.name = "Resume reading " + name, .command = "resume " + script::word_text(name)});
+    canvas_.link(
+        line, "Resume reading",
+        {.name = "Resume reading " + name, .command = "resume " + script::word_text(name)});
     const SendQueueFill queue = send_queue_of(*run_, paused->line.who.stream);
     const std::string stopped = text("{}: client c{} is not reading", name, paused->owner.client);
     const std::string bytes =

@@ -55,7 +55,7 @@ class NewsCollector {
         });
   }
 
-  void collect_client(std::uint32_t no, const Shared<client::Client>& client) {
+  void collect_client(std::uint32_t no, const CopyOnWrite<client::Client>& client) {
     for (const auto& [number, watch] : client->watches()) {
       if (watch.paused) note(no, watch, WatcherRelevance::StillPaused);
     }
@@ -246,7 +246,7 @@ WatcherList list_watchers(const Scene& scene, const SelectionLinks& links, Watch
 
 SendQueueFill send_queue_of(const server::VolatileState& run, watch::StreamId stream) {
   const server::StreamLane* lane = run.streams.find(stream.value());
-  const server::Connection* connection =
+  const server::Http2Connection* connection =
       lane == nullptr ? nullptr : run.connections.find(lane->client.no);
   const server::OutStream* out =
       connection == nullptr ? nullptr : connection->streams().find(lane->client_stream);

@@ -55,7 +55,7 @@ struct Candidate {
   rpc::Request request;
 };
 
-std::vector<Candidate> requests_of(const raft::Log& log, narration::Span among) {
+std::vector<Candidate> requests_of(const raft::Log& log, narration::EntrySpan among) {
   std::vector<Candidate> out;
   for (Index at = among.first; at <= among.last; ++at) {
     const raftpb::Entry& entry = log.at(at);
@@ -84,7 +84,7 @@ std::vector<std::uint64_t> match(const Changes& changes, const Candidates& candi
 }  // namespace
 
 void find_makers(const server::VolatileState& run, std::span<HeldChange> changes,
-                 narration::Span among) {
+                 narration::EntrySpan among) {
   const raft::Log& log = run.raft.log();
   const bool is_whole = among.first >= log.first_index() && among.last <= log.last_index();
   if (changes.empty() || !is_whole || among.last < among.first) return;

@@ -13,6 +13,6 @@ namespace orrery::scene {
 // Fills in HeldChange::entry.
 // requires: the changes are ascending, and `among` contains every entry that created one of them
 void find_makers(const server::VolatileState& run, std::span<HeldChange> changes,
-                 narration::Span among);
+                 narration::EntrySpan among);
 
 }  // namespace orrery::scene

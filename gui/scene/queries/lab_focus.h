@@ -6,7 +6,7 @@
 
 namespace orrery::scene {
 
-inline Ref focused_item(const course::Focus& focus) {
+inline Ref focused_item(const course::LabInitialView& focus) {
   using Kind = Ref::Kind;
   if (focus.member == 0) return {};
   if (focus.entry != 0) return {Kind::Entry, focus.member, focus.entry, {}};

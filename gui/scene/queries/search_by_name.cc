@@ -24,7 +24,7 @@ class Finder {
         most_(most),
         running_(sim::find_running(world, member)) {}
 
-  std::vector<Found> find() {
+  std::vector<NameMatch> find() {
     for (std::uint32_t no = 1; no <= world_.member_count(); ++no) {
       offer(text("n{}", no), {.kind = Ref::Kind::Member, .member = no});
     }
@@ -131,13 +131,13 @@ class Finder {
   const std::string& wanted_;
   std::size_t most_;
   const server::VolatileState* running_;  // null = it is down
-  std::vector<Found> found_;
+  std::vector<NameMatch> found_;
 };
 
 }  // namespace
 
-std::vector<Found> find_things(const sim::World& world, std::uint32_t member,
-                               const std::string& wanted, std::size_t most) {
+std::vector<NameMatch> find_things(const sim::World& world, std::uint32_t member,
+                                   const std::string& wanted, std::size_t most) {
   return Finder(world, member, wanted, most).find();
 }
 

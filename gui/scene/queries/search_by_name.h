@@ -9,14 +9,14 @@
 
 namespace orrery::scene {
 
-struct Found {
+struct NameMatch {
   std::string words;  // "entry 6: put hello = world2"
   Ref ref;
 };
 
 // Returns a limited number of matches, the most commonly sought kinds first. `member` selects the log and store to
 // search.
-std::vector<Found> find_things(const sim::World& world, std::uint32_t member,
-                               const std::string& wanted, std::size_t most);
+std::vector<NameMatch> find_things(const sim::World& world, std::uint32_t member,
+                                   const std::string& wanted, std::size_t most);
 
 }  // namespace orrery::scene

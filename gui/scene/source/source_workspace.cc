@@ -31,7 +31,8 @@ const script::Trigger* stopping_line(const script::Interpreter& run) {
   return nullptr;
 }
 
-const script::TracedLine* stopped_line(const script::Interpreter& run, const script::StepTrace& trace) {
+const script::TracedLine* stopped_line(const script::Interpreter& run,
+                                       const script::StepTrace& trace) {
   const script::Trigger* trigger = stopping_line(run);
   return trigger == nullptr ? nullptr : script::line_matching(*trigger, trace);
 }
@@ -59,7 +60,8 @@ class SourceWorkspace::State {
  public:
   void follow(const script::Interpreter& run, std::uint64_t run_number);
   Picture draw(std::string_view panel, const script::Interpreter& run, Scene& scene);
-  std::string apply(std::string_view panel, std::string_view action, const script::Interpreter& run);
+  std::string apply(std::string_view panel, std::string_view action,
+                    const script::Interpreter& run);
 
   bool is_playing() const { return playing_to_.has_value(); }
   bool is_counting() const { return is_counting_; }
@@ -109,7 +111,8 @@ void SourceWorkspace::State::follow(const script::Interpreter& run, std::uint64_
   trace_ = {};
   if (position > 0) {
     before_step_ = sim::Timeline(timeline).world_at(position - 1);
-    trace_ = script::as_shown(run, script::trace_step(before_step_, timeline.action_before(position)));
+    trace_ =
+        script::as_shown(run, script::trace_step(before_step_, timeline.action_before(position)));
   }
   const script::TracedLine* stopped = stopped_line(run, trace_);
   const script::TracedLine* line = stopped != nullptr ? stopped : script::work_line(trace_);

@@ -14,7 +14,7 @@ namespace orrery::scene {
 namespace {
 
 using server::Address;
-using Tone = Carried::Tone;
+using Tone = MessageLabel::Tone;
 
 constexpr std::size_t kShownOnALink = 2;
 constexpr std::size_t kShownInAQueue = 6;

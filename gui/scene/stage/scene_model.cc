@@ -224,8 +224,8 @@ std::size_t StageMember::yes() const {
 
 std::vector<StageMember> members_on_stage(const sim::World& world) {
   std::vector<StageMember> out = every_member(world);
-  std::erase_if(out,
-                [&](const StageMember& one) { return invariants::was_removed(world.member(one.no)); });
+  std::erase_if(
+      out, [&](const StageMember& one) { return invariants::was_removed(world.member(one.no)); });
   return out;
 }
 

@@ -59,7 +59,7 @@ std::vector<StageLink> links_between(const sim::World& world,
 
 struct StageMessage {
   sim::MessageId id;
-  Carried carries;
+  MessageLabel carries;
   double share = 0.5;  // the fraction of its path traveled, from its delay
   Nanos due;
   bool is_next = false;  // the first of its channel, and the link is not cut

@@ -45,7 +45,7 @@ std::size_t Ballot::yes() const {
   return static_cast<std::size_t>(std::ranges::count(votes, Vote::Mark::Yes, &Vote::mark));
 }
 
-void Show::begin() {
+void StartPageDemo::begin() {
   world_ = sim::World(election_of(++seed_));
   lasted_ = 0;
   led_ = 0;
@@ -56,13 +56,13 @@ void Show::begin() {
   shown_ = world_.now();
 }
 
-bool Show::perform_next() {
+bool StartPageDemo::perform_next() {
   const auto action = world_.next();
   if (action) perform(*action);
   return action.has_value();
 }
 
-void Show::perform(const sim::Action& action) {
+void StartPageDemo::perform(const sim::Action& action) {
   const sim::World before = world_;
   if (!world_.perform(action)) return;
   count_votes();
@@ -71,7 +71,7 @@ void Show::perform(const sim::Action& action) {
 }
 
 // The vote count stays visible until the next election starts.
-void Show::count_votes() {
+void StartPageDemo::count_votes() {
   const std::vector<StageMember> members = members_on_stage(world_);
   for (const StageMember& member : members) {
     if (member.votes.empty() || member.term < ballot_.term) continue;
@@ -86,12 +86,12 @@ void Show::count_votes() {
                   });
 }
 
-bool Show::any_member_votes() const {
+bool StartPageDemo::any_member_votes() const {
   return std::ranges::any_of(
       all_flying(world_), [](const MessageInFlight& one) { return is_vote(one.message->payload); });
 }
 
-void Show::go_on(int millis) {
+void StartPageDemo::go_on(int millis) {
   lasted_ += millis;
   if (lasted_ >= kShowLasts) return begin();
   const std::uint32_t leader = script::leader_number(world_);
@@ -103,7 +103,7 @@ void Show::go_on(int millis) {
   shown_ = shown_ + (any_member_votes() ? kVoting : kWaiting) * millis / 1000;
   while (world_.next_due() && *world_.next_due() <= shown_) {
     if (!perform_next()) return;
-    // Show a message that was just sent from the start of its path.
+    // StartPageDemo a message that was just sent from the start of its path.
     if (any_member_votes()) shown_ = std::min(shown_, world_.now());
   }
   if (shown_ > world_.now()) (void)world_.perform(sim::Wait{.until = shown_});

@@ -22,9 +22,9 @@ struct Ballot {
   std::size_t yes() const;
 };
 
-class Show {
+class StartPageDemo {
  public:
-  Show() { begin(); }
+  StartPageDemo() { begin(); }
 
   // Advances by this much real time. The demo restarts after a while.
   // units: milliseconds

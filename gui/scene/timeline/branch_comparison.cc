@@ -60,7 +60,7 @@ std::vector<ForkChange> with_gaps(const std::vector<ForkChange>& own,
   return out;
 }
 
-void compare_stores(const sim::World& own, const sim::World& other, Fork& out) {
+void compare_stores(const sim::World& own, const sim::World& other, BranchComparison& out) {
   for (std::uint32_t no = 1; no <= std::min(own.member_count(), other.member_count()); ++no) {
     if (!own.member(no).up() || !other.member(no).up()) continue;
     const server::VolatileState& ours = own.member(no).running();
@@ -84,13 +84,13 @@ sim::World last_world(sim::Timeline& timeline) {
 
 }  // namespace
 
-Fork fork_between(const sim::Timeline& timeline, const std::string& other) {
+BranchComparison fork_between(const sim::Timeline& timeline, const std::string& other) {
   const auto& branches = timeline.branches();
   const auto found = std::ranges::find(branches, other, &sim::Branch::name);
   check(found != branches.end(), "a branch of this name");
   const auto no = static_cast<sim::BranchNo>(found - branches.begin());
   sim::Timeline own = timeline;  // its cursor may move
-  Fork out;
+  BranchComparison out;
   out.shared = sim::common_past(timeline, timeline.branch(), no);
   out.own = told_after(own, out.shared);
   const sim::World end = last_world(own);

@@ -29,7 +29,7 @@ struct ForkChange {
   friend bool operator==(const ForkChange&, const ForkChange&) = default;
 };
 
-struct Fork {
+struct BranchComparison {
   std::size_t shared = 0;       // the last position that both have
   std::vector<ForkLine> own;    // of the branch with the cursor
   std::vector<ForkLine> other;  // the first few narrated steps, then only main events
@@ -40,6 +40,6 @@ struct Fork {
 };
 
 // requires: the timeline has the branch
-Fork fork_between(const sim::Timeline& timeline, const std::string& other);
+BranchComparison fork_between(const sim::Timeline& timeline, const std::string& other);
 
 }  // namespace orrery::scene

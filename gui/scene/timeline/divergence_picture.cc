@@ -32,12 +32,12 @@ std::string tail_of(std::string path, std::size_t parts) {
 }
 
 // As much of each path as tells the members apart.
-std::vector<std::string> short_paths(const std::vector<diagnose::Strip>& members) {
+std::vector<std::string> short_paths(const std::vector<diagnose::ComparedLog>& members) {
   constexpr std::size_t kMostParts = 8;
   for (std::size_t parts = 1;; ++parts) {
     std::vector<std::string> out;
     out.reserve(members.size());
-    for (const diagnose::Strip& one : members) out.push_back(tail_of(one.path, parts));
+    for (const diagnose::ComparedLog& one : members) out.push_back(tail_of(one.path, parts));
     const bool all_differ = std::set(out.begin(), out.end()).size() == out.size();
     if (all_differ || parts == kMostParts) return out;
   }
@@ -45,13 +45,13 @@ std::vector<std::string> short_paths(const std::vector<diagnose::Strip>& members
 
 class DivergencePainter {
  public:
-  DivergencePainter(const diagnose::Strips& logs, const Metrics& metrics, Size room)
+  DivergencePainter(const diagnose::LogComparison& logs, const Metrics& metrics, Size room)
       : logs_(logs),
         measurer_(*metrics.measurer),
         factor_(metrics.percent / 100.0),
         right_(room.width()),
         places_(short_paths(logs.members)) {
-    for (const diagnose::Strip& one : logs.members) {
+    for (const diagnose::ComparedLog& one : logs.members) {
       names_ =
           std::max(names_, measurer_.width(one.name, Face::Name) + 2 * kDivergenceMargin * factor_);
     }
@@ -82,8 +82,8 @@ class DivergencePainter {
   // The differing entry's column is wide enough for its request.
   void place_columns() {
     double words = kCellSide * factor_;
-    for (const diagnose::Strip& one : logs_.members) {
-      for (const diagnose::StripCell& cell : one.cells) {
+    for (const diagnose::ComparedLog& one : logs_.members) {
+      for (const diagnose::ComparedEntry& cell : one.cells) {
         columns_[cell.entry] = {};
         words = std::max(words, measurer_.width(cell.words, Face::LabelStrong) + 20 * factor_);
       }
@@ -111,14 +111,14 @@ class DivergencePainter {
                    kTitle, Color::Bad, Face::LabelStrong);
   }
 
-  void draw_row(const diagnose::Strip& one, std::size_t row) {
+  void draw_row(const diagnose::ComparedLog& one, std::size_t row) {
     const double top = head() + static_cast<double>(row) * kRowHeight * factor_;
     const double height = kRowHeight * factor_;
     picture_.words(Rect(kDivergenceMargin * factor_, top, names_, height), one.name, Color::Text,
                    Face::Name);
     picture_.words(Rect(names_, top, paths_ - 12 * factor_, height), places_[row], Color::Muted,
                    Face::Body);
-    for (const diagnose::StripCell& cell : one.cells) draw_cell(one, cell, top);
+    for (const diagnose::ComparedEntry& cell : one.cells) draw_cell(one, cell, top);
     const double free = columns_.empty()
                             ? names_ + paths_
                             : columns_.rbegin()->second.left + columns_.rbegin()->second.width;
@@ -132,7 +132,8 @@ class DivergencePainter {
                    .name = text("{}, {}: {}", one.name, one.path, one.end)});
   }
 
-  void draw_cell(const diagnose::Strip& one, const diagnose::StripCell& cell, double top) {
+  void draw_cell(const diagnose::ComparedLog& one, const diagnose::ComparedEntry& cell,
+                 double top) {
     const PlacedColumn& column = columns_.at(cell.entry);
     const double side = kCellSide * factor_;
     const Rect at(column.left, top + (kRowHeight * factor_ - side) / 2, column.width, side);
@@ -149,7 +150,7 @@ class DivergencePainter {
 
   static constexpr const char* kTitle = "the logs diverge here";
 
-  const diagnose::Strips& logs_;
+  const diagnose::LogComparison& logs_;
   Picture picture_;
   const TextMeasurer& measurer_;
   double factor_;
@@ -162,7 +163,7 @@ class DivergencePainter {
 
 }  // namespace
 
-Picture draw_diverged(const diagnose::Strips& logs, const Metrics& metrics, Size room) {
+Picture draw_diverged(const diagnose::LogComparison& logs, const Metrics& metrics, Size room) {
   return DivergencePainter(logs, metrics, room).draw();
 }
 

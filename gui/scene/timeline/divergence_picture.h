@@ -8,6 +8,6 @@
 
 namespace orrery::scene {
 
-Picture draw_diverged(const diagnose::Strips& logs, const Metrics& metrics, Size room);
+Picture draw_diverged(const diagnose::LogComparison& logs, const Metrics& metrics, Size room);
 
 }  // namespace orrery::scene

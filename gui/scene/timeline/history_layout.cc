@@ -20,13 +20,16 @@ std::size_t place_of(const std::vector<Value>& sorted, const Value& value) {
 
 }  // namespace
 
-HistoryLayout plan_history(const linearizability::History& history, linearizability::HistoryVerdict verdict) {
+HistoryLayout plan_history(const linearizability::History& history,
+                           linearizability::HistoryVerdict verdict) {
   HistoryLayout out;
   for (const linearizability::KeyVerdict& key : verdict.keys) {
     out.order_violations.insert(out.order_violations.end(), key.order_violations.begin(),
                                 key.order_violations.end());
   }
-  const auto call_of = [](const linearizability::OrderViolation& one) { return one.operation.invoked; };
+  const auto call_of = [](const linearizability::OrderViolation& one) {
+    return one.operation.invoked;
+  };
   std::ranges::sort(out.order_violations, {}, call_of);
   for (const linearizability::Operation& one : history.operations) {
     out.clients.push_back(one.process);

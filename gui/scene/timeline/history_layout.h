@@ -23,14 +23,15 @@ struct PlacedOperation {
 };
 
 struct HistoryLayout {
-  std::vector<std::int64_t> clients = {};                     // their numbers, rising
-  std::vector<std::size_t> lines = {};                        // the file's line for each moment
-  std::vector<PlacedOperation> operations = {};               // by call
+  std::vector<std::int64_t> clients = {};        // their numbers, rising
+  std::vector<std::size_t> lines = {};           // the file's line for each moment
+  std::vector<PlacedOperation> operations = {};  // by call
   std::vector<linearizability::OrderViolation> order_violations = {};  // by call
   linearizability::HistoryVerdict verdict = {};
 };
 
-HistoryLayout plan_history(const linearizability::History& history, linearizability::HistoryVerdict verdict);
+HistoryLayout plan_history(const linearizability::History& history,
+                           linearizability::HistoryVerdict verdict);
 
 // Whether the first bytes of a file look like a client history, as opposed to a log or a script.
 bool looks_like_history(std::string_view bytes);

@@ -249,7 +249,8 @@ std::string history_legend() {
 
 std::string operation_words(const HistoryLayout& plan, const PlacedOperation& one) {
   if (one.order_violation < 0) return linearizability::to_text(one.operation);
-  return linearizability::to_text(plan.order_violations[static_cast<std::size_t>(one.order_violation)]);
+  return linearizability::to_text(
+      plan.order_violations[static_cast<std::size_t>(one.order_violation)]);
 }
 
 }  // namespace orrery::scene

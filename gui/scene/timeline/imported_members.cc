@@ -16,7 +16,7 @@ std::string folder_in(const std::string& line) {
 
 }  // namespace
 
-std::optional<diagnose::Account> opened_in(const sim::Timeline& timeline) {
+std::optional<diagnose::Diagnosis> opened_in(const sim::Timeline& timeline) {
   const sim::Branch& first = timeline.branches().front();
   std::vector<diagnose::DirectoryScan> found;
   for (const sim::CommandMark& mark : first.commands) {
@@ -24,7 +24,8 @@ std::optional<diagnose::Account> opened_in(const sim::Timeline& timeline) {
     const sim::Action action = first.actions[mark.at];
     const auto* install = get_if<sim::Install>(&action);
     if (install == nullptr || install->is_restored) break;
-    found.push_back(diagnose::directory_scan(text("n{}", install->member), install->archive.disk()));
+    found.push_back(
+        diagnose::directory_scan(text("n{}", install->member), install->archive.disk()));
     found.back().path = folder_in(mark.line);
   }
   if (found.empty()) return std::nullopt;

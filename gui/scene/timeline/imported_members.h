@@ -10,6 +10,6 @@
 namespace orrery::scene {
 
 // Returns nothing if the run did not start from data directories.
-std::optional<diagnose::Account> opened_in(const sim::Timeline& timeline);
+std::optional<diagnose::Diagnosis> opened_in(const sim::Timeline& timeline);
 
 }  // namespace orrery::scene

@@ -181,9 +181,9 @@ class TrafficArtist {
 
 }  // namespace
 
-Stretch stretch_around(const narration::BranchSummary& branch_summary, std::size_t position,
-                       std::size_t told) {
-  Stretch out{.from = position, .to = position};
+StepRange stretch_around(const narration::BranchSummary& branch_summary, std::size_t position,
+                         std::size_t told) {
+  StepRange out{.from = position, .to = position};
   for (std::size_t i = 0; i < told * 2 / 3; ++i) out.from = branch_summary.stop_before(out.from);
   for (std::size_t i = 0; i < told - told * 2 / 3; ++i) out.to = branch_summary.stop_after(out.to);
   return out;

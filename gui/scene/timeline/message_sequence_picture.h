@@ -10,14 +10,14 @@
 namespace orrery::scene {
 
 // A stretch of a branch.
-struct Stretch {
+struct StepRange {
   std::size_t from = 0;
   std::size_t to = 0;
 };
 
 // An interval with a given number of narrated steps, two thirds of them before the cursor.
-Stretch stretch_around(const narration::BranchSummary& branch_summary, std::size_t position,
-                       std::size_t told);
+StepRange stretch_around(const narration::BranchSummary& branch_summary, std::size_t position,
+                         std::size_t told);
 
 // `tone`: of the step at the cursor.
 Picture draw_traffic(const Traffic& traffic, std::size_t now, const Scene& scene,

@@ -36,7 +36,7 @@ void draw_bars(Picture& picture, const std::vector<int>& told) {
   }
 }
 
-void draw_stretch(Picture& picture, const OverviewScale& scale, Stretch seen) {
+void draw_stretch(Picture& picture, const OverviewScale& scale, StepRange seen) {
   const double left = scale.x_of(seen.from);
   const double wide = std::max(kLeastStretch, scale.x_of(seen.to) - left);
   const Rect at(std::min(left, scale.width - wide - 2), 1, wide, picture.size.height() - 3);
@@ -59,7 +59,7 @@ std::size_t OverviewScale::position_at(double x) const {
 }
 
 Picture draw_overview(const narration::BranchSummary& branch_summary, std::size_t length,
-                      Stretch seen, Size room) {
+                      StepRange seen, Size room) {
   Picture picture{.size = room};
   picture.round(Rect(0, 0, room.width() - 1, room.height() - 1), Color::Page, Color::Line, 1, 6);
   const double track = room.width() - 2 * kOverviewEdge;

@@ -18,6 +18,6 @@ struct OverviewScale {
 };
 
 Picture draw_overview(const narration::BranchSummary& branch_summary, std::size_t length,
-                      Stretch seen, Size room);
+                      StepRange seen, Size room);
 
 }  // namespace orrery::scene

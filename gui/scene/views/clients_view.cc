@@ -236,7 +236,7 @@ class ClientsPainter {
 
   const Scene& scene_;
   Picture picture_;
-  Writer writer_;
+  WordWrapper writer_;
   double left_ = 0;
   double row_ = 0;
   double y_ = 0;

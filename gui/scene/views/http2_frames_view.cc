@@ -9,7 +9,7 @@
 namespace orrery::scene {
 namespace {
 
-using server::Connection;
+using server::Http2Connection;
 using server::OutStream;
 
 // A frame in flight on a connection.
@@ -33,7 +33,7 @@ std::optional<FlyingFrame> flying(const sim::InFlight& message) {
 }
 
 // How much of the window is left.
-void draw_window(const Metrics& m, const Connection& connection, const OutStream& stream,
+void draw_window(const Metrics& m, const Http2Connection& connection, const OutStream& stream,
                  TableLayout& sheet) {
   const double full = std::min(m.ch * 30, sheet.room() - 4 * m.gap);
   const auto whole = std::max<double>(1, connection.settings().window);
@@ -42,7 +42,7 @@ void draw_window(const Metrics& m, const Connection& connection, const OutStream
   sheet.picture().box(Rect(4 * m.gap, sheet.y(), full * left, 5), Color::Accent);
 }
 
-void draw_stream(const Scene& scene, std::uint32_t client, const Connection& connection,
+void draw_stream(const Scene& scene, std::uint32_t client, const Http2Connection& connection,
                  std::uint64_t number, const OutStream& stream, TableLayout& sheet) {
   const Metrics& m = scene.metrics;
   const auto* found = sim::find_client(scene.now, client);
@@ -111,7 +111,7 @@ void draw_flight(const Scene& scene, std::uint32_t client, TableLayout& sheet) {
   sheet.skip(m.line + 10);
 }
 
-void draw_connection(const Scene& scene, std::uint32_t client, const Connection& connection,
+void draw_connection(const Scene& scene, std::uint32_t client, const Http2Connection& connection,
                      TableLayout& sheet) {
   const Metrics& m = scene.metrics;
   const double top = sheet.y();

@@ -155,7 +155,7 @@ class KeyIndexPainter {
 
   const Scene& scene_;
   Picture picture_;
-  Writer writer_;
+  WordWrapper writer_;
   const mvcc::Store* store_ = nullptr;
   double row_ = 0;
   double left_ = 0;

@@ -94,10 +94,11 @@ Picture draw_members_table(const Scene& scene, const Series& series) {
       sheet.row(cells_of(scene, no, *run), {.ref = ref});
       continue;
     }
-    sheet.row({{.words = text("n{}", no), .face = Face::Bold},
-               {.words = down_words(scene.now.member(no)),
-                .color = invariants::was_removed(scene.now.member(no)) ? Color::Muted : Color::Bad}},
-              {.ref = ref});
+    sheet.row(
+        {{.words = text("n{}", no), .face = Face::Bold},
+         {.words = down_words(scene.now.member(no)),
+          .color = invariants::was_removed(scene.now.member(no)) ? Color::Muted : Color::Bad}},
+        {.ref = ref});
   }
   sheet.gap();
   sheet.hint(

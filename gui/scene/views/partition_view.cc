@@ -58,7 +58,7 @@ Picture draw_partition(const Scene& scene) {
       "Rows are senders, columns receivers. Click to cut or heal; Shift: both ways.";
   const double wide = std::max(scene.room.width() - 2 * m.gap, m.ch * 20);
   Picture picture;
-  Writer writer(picture, m);
+  WordWrapper writer(picture, m);
   const double words = writer.height(hint, Face::Small, wide) + m.gap;
   Grid grid{.left = m.ch * 4.5, .top = m.line + 2};
   const double fitting = std::min((scene.room.width() - grid.left - m.gap) / count,

@@ -32,9 +32,9 @@ Pip pip_of(StepKind kind) {
 }
 
 // At a coarser level the lanes' own work is left out, so that messages and faults stand out.
-bool is_shown(StepKind kind, Detail detail) {
-  if (kind == StepKind::Tick) return detail == Detail::Engineer;
-  return kind != StepKind::Lane || detail != Detail::Student;
+bool is_shown(StepKind kind, StepGranularity detail) {
+  if (kind == StepKind::Tick) return detail == StepGranularity::Engineer;
+  return kind != StepKind::Lane || detail != StepGranularity::Student;
 }
 
 struct StepLegendRow {

@@ -15,7 +15,7 @@ Disk with_file(BytesView durable) {
 }
 
 Bytes after(Disk disk, const Keep& keep) {
-  disk.crash(Survivors{.writes = keep, .files = {}, .names = {}});
+  disk.crash(CrashOutcome{.writes = keep, .files = {}, .names = {}});
   return *disk.read_all(kPath);
 }
 
@@ -66,7 +66,7 @@ TEST(Crash, EachFileMayHaveItsOwnFate) {
   ASSERT_TRUE(disk.write("a", 0, "2"));
   ASSERT_TRUE(disk.write("b", 0, "2"));
 
-  disk.crash(Survivors{.writes = KeepNone{}, .files = {{"b", KeepAll{}}}, .names = {}});
+  disk.crash(CrashOutcome{.writes = KeepNone{}, .files = {{"b", KeepAll{}}}, .names = {}});
 
   EXPECT_EQ(*disk.read_all("a"), "1");
   EXPECT_EQ(*disk.read_all("b"), "2");
@@ -99,7 +99,7 @@ TEST(Crash, ACopyOfADiskIsAWorldOfItsOwn) {
   EXPECT_NE(digest_of(disk), digest_of(before));
   EXPECT_EQ(*before.read_all(kPath), "one");
 
-  disk.crash(Survivors{});
+  disk.crash(CrashOutcome{});
   EXPECT_EQ(disk, before);
   EXPECT_EQ(digest_of(disk), digest_of(before));
 }

@@ -31,11 +31,11 @@ TEST(Faults, AFailedFsyncSavesNothingAndIsTold) {
 
   EXPECT_EQ(disk.fsync("a").error(), (Error{Errc::Io, "fsync a: input/output error"}));
   Disk crashed = disk;
-  crashed.crash(Survivors{});
+  crashed.crash(CrashOutcome{});
   EXPECT_EQ(*crashed.read_all("a"), "old");
 
   EXPECT_TRUE(disk.fsync("a"));
-  disk.crash(Survivors{});
+  disk.crash(CrashOutcome{});
   EXPECT_EQ(*disk.read_all("a"), "new");
 }
 
@@ -48,7 +48,7 @@ TEST(Faults, AFlippedBitIsOnTheMediumAndInNoPendingWrite) {
 
   EXPECT_EQ(*disk.read_all("a"), "acC");
   EXPECT_EQ(disk.flip_bit("a", 3, 0).error().code, Errc::OutOfRange);
-  disk.crash(Survivors{});
+  disk.crash(CrashOutcome{});
   EXPECT_EQ(*disk.read_all("a"), "acc");
 }
 
@@ -66,7 +66,7 @@ TEST(Faults, AMisdirectedWriteShowsOnlyAfterARestart) {
   ASSERT_TRUE(disk.fsync("a"));
   EXPECT_EQ(*disk.read("a", 0, 2), "xz");
 
-  disk.crash(Survivors{});
+  disk.crash(CrashOutcome{});
   EXPECT_EQ(*disk.read("a", 0, 3), ".z.");
   EXPECT_EQ(*disk.read("a", 4096, 1), "x");
   EXPECT_EQ(*disk.read("a", 8192, 1), "y");

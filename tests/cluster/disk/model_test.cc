@@ -63,7 +63,7 @@ class Bench {
 
   // Each file keeps the first so many sectors of its unsynced writes.
   void crash() {
-    Survivors survivors;
+    CrashOutcome survivors;
     for (auto& [path, file] : model_) {
       const auto pieces = static_cast<std::uint32_t>(random_.upto(12));
       survivors.files.emplace_back(path, KeepTorn{pieces});

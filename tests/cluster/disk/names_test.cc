@@ -9,11 +9,11 @@ namespace {
 using Paths = std::vector<std::string>;
 
 Paths after_crash(Disk disk, std::optional<std::uint32_t> names = {}) {
-  disk.crash(Survivors{.writes = KeepNone{}, .files = {}, .names = names});
+  disk.crash(CrashOutcome{.writes = KeepNone{}, .files = {}, .names = names});
   return disk.paths();
 }
 
-TEST(Names, AnUnsyncedNameIsLost) {
+TEST(DirectoryTree, AnUnsyncedNameIsLost) {
   Disk disk;
   ASSERT_TRUE(disk.create("d/a"));
 
@@ -27,7 +27,7 @@ TEST(Names, AnUnsyncedNameIsLost) {
   EXPECT_EQ(after_crash(disk), Paths{"d/a"});
 }
 
-TEST(Names, AFilesFsyncMakesItsNameDurable) {
+TEST(DirectoryTree, AFilesFsyncMakesItsNameDurable) {
   Disk disk;
   ASSERT_TRUE(disk.create("d/a"));
   ASSERT_TRUE(disk.write("d/a", 0, "x"));
@@ -38,7 +38,7 @@ TEST(Names, AFilesFsyncMakesItsNameDurable) {
   EXPECT_EQ(after_crash(disk), Paths{"d/a"});
 }
 
-TEST(Names, AnUnorderedRenameNeedsTheFsyncOfItsDirectory) {
+TEST(DirectoryTree, AnUnorderedRenameNeedsTheFsyncOfItsDirectory) {
   Disk disk;
   disk.install("d/db", "old");
   disk.install("d/db.tmp", "new");
@@ -48,7 +48,7 @@ TEST(Names, AnUnorderedRenameNeedsTheFsyncOfItsDirectory) {
   disk.sync_dir("other");
   const auto db_after_crash = [&](const Keep& keep) {
     Disk crashed = disk;
-    crashed.crash(Survivors{.writes = keep, .files = {}, .names = {}});
+    crashed.crash(CrashOutcome{.writes = keep, .files = {}, .names = {}});
     return *crashed.read_all("d/db");
   };
 
@@ -61,7 +61,7 @@ TEST(Names, AnUnorderedRenameNeedsTheFsyncOfItsDirectory) {
   EXPECT_EQ(db_after_crash(KeepNone{}), "new");
 }
 
-TEST(Names, AnUnorderedRenameIsNotUndoneBehindALaterOneThatSurvived) {
+TEST(DirectoryTree, AnUnorderedRenameIsNotUndoneBehindALaterOneThatSurvived) {
   Disk disk;
   disk.install("d/tmp", "new");
   ASSERT_TRUE(disk.rename_unordered("d/tmp", "d/1.snap.db"));
@@ -71,7 +71,7 @@ TEST(Names, AnUnorderedRenameIsNotUndoneBehindALaterOneThatSurvived) {
   EXPECT_EQ(after_crash(disk), Paths{"d/db"});
 }
 
-TEST(Names, ARenameReplacesAndIsUndoneUnlessSynced) {
+TEST(DirectoryTree, ARenameReplacesAndIsUndoneUnlessSynced) {
   Disk disk;
   disk.install("d/db", "old");
   disk.install("d/db.tmp", "new");
@@ -79,17 +79,17 @@ TEST(Names, ARenameReplacesAndIsUndoneUnlessSynced) {
   EXPECT_EQ(*disk.read_all("d/db"), "new");
 
   Disk crashed = disk;
-  crashed.crash(Survivors{});
+  crashed.crash(CrashOutcome{});
   EXPECT_EQ(crashed.paths(), (Paths{"d/db", "d/db.tmp"}));
   EXPECT_EQ(*crashed.read_all("d/db"), "old");
 
   disk.sync_dir("d");
-  disk.crash(Survivors{});
+  disk.crash(CrashOutcome{});
   EXPECT_EQ(disk.paths(), Paths{"d/db"});
   EXPECT_EQ(*disk.read_all("d/db"), "new");
 }
 
-TEST(Names, ADirectoryIsRenamedWhole) {
+TEST(DirectoryTree, ADirectoryIsRenamedWhole) {
   Disk disk;
   ASSERT_TRUE(disk.create("m/wal.tmp/0.wal"));
   ASSERT_TRUE(disk.create("m/wal.tmp/1.wal"));
@@ -104,14 +104,14 @@ TEST(Names, ADirectoryIsRenamedWhole) {
   EXPECT_EQ(after_crash(disk), (Paths{"m/wal/0.wal", "m/wal/1.wal"}));
 }
 
-TEST(Names, ARemovedFileComesBackUnlessSynced) {
+TEST(DirectoryTree, ARemovedFileComesBackUnlessSynced) {
   Disk disk;
   disk.install("d/a", "kept");
   ASSERT_TRUE(disk.remove("d/a"));
   EXPECT_FALSE(disk.exists("d/a"));
 
   Disk crashed = disk;
-  crashed.crash(Survivors{});
+  crashed.crash(CrashOutcome{});
   EXPECT_EQ(*crashed.read_all("d/a"), "kept");
 
   disk.sync_dir("d");
@@ -119,7 +119,7 @@ TEST(Names, ARemovedFileComesBackUnlessSynced) {
   EXPECT_EQ(disk.used_bytes(), 0U);
 }
 
-TEST(Names, AListNamesTheFilesDirectlyInADirectory) {
+TEST(DirectoryTree, AListNamesTheFilesDirectlyInADirectory) {
   Disk disk;
   for (const char* path : {"m/snap/db", "m/snap/a.snap", "m/snap.x", "m/wal/0", "m/snap/sub/z"}) {
     ASSERT_TRUE(disk.create(path));
@@ -130,7 +130,7 @@ TEST(Names, AListNamesTheFilesDirectlyInADirectory) {
   EXPECT_EQ(disk.list("nowhere"), Paths{});
 }
 
-TEST(Names, MissingFilesAreErrorsWithOperationAndPath) {
+TEST(DirectoryTree, MissingFilesAreErrorsWithOperationAndPath) {
   Disk disk;
   EXPECT_EQ(disk.read_all("x").error(), (Error{Errc::Io, "open x: no such file or directory"}));
   EXPECT_EQ(disk.write("x", 0, "y").error(),
@@ -146,17 +146,17 @@ TEST(Names, MissingFilesAreErrorsWithOperationAndPath) {
   EXPECT_EQ(disk.create("d").error().detail, "open d: is a directory");
 }
 
-TEST(Names, CreatingAFileThatExistsEmptiesIt) {
+TEST(DirectoryTree, CreatingAFileThatExistsEmptiesIt) {
   Disk disk;
   disk.install("a", "bytes");
   ASSERT_TRUE(disk.create("a"));
 
   EXPECT_EQ(*disk.size("a"), 0U);
-  disk.crash(Survivors{});
+  disk.crash(CrashOutcome{});
   EXPECT_EQ(*disk.read_all("a"), "bytes");
 }
 
-TEST(Names, ARemovedFileComesBackEvenWhenAnotherWasSyncedMeanwhile) {
+TEST(DirectoryTree, ARemovedFileComesBackEvenWhenAnotherWasSyncedMeanwhile) {
   Disk disk;
   ASSERT_TRUE(disk.create("d/b"));
   ASSERT_TRUE(disk.write("d/b", 0, "kept"));
@@ -165,13 +165,13 @@ TEST(Names, ARemovedFileComesBackEvenWhenAnotherWasSyncedMeanwhile) {
   ASSERT_TRUE(disk.remove("d/b"));
 
   ASSERT_TRUE(disk.fsync("d/a"));
-  disk.crash(Survivors{});
+  disk.crash(CrashOutcome{});
 
   EXPECT_EQ(disk.read_all("d/b").value_or("gone"), "kept");
   EXPECT_TRUE(disk.exists("d/a"));
 }
 
-TEST(Names, SyncingEitherDirectoryMakesARenameBetweenThemDurable) {
+TEST(DirectoryTree, SyncingEitherDirectoryMakesARenameBetweenThemDurable) {
   for (const char* dir : {"from", "to"}) {
     Disk disk;
     ASSERT_TRUE(disk.create("from/a"));
@@ -179,38 +179,38 @@ TEST(Names, SyncingEitherDirectoryMakesARenameBetweenThemDurable) {
     ASSERT_TRUE(disk.rename("from/a", "to/a"));
 
     disk.sync_dir(dir);
-    disk.crash(Survivors{});
+    disk.crash(CrashOutcome{});
 
     EXPECT_TRUE(disk.exists("to/a")) << dir;
     EXPECT_FALSE(disk.exists("from/a")) << dir;
   }
 }
 
-TEST(Names, ARemovedFileComesBackWithoutItsUnsyncedWrites) {
+TEST(DirectoryTree, ARemovedFileComesBackWithoutItsUnsyncedWrites) {
   Disk disk;
   disk.install("d/a", "old");
   ASSERT_TRUE(disk.write("d/a", 0, "new"));
   ASSERT_TRUE(disk.remove("d/a"));
 
-  disk.crash(Survivors{});
+  disk.crash(CrashOutcome{});
 
   EXPECT_EQ(*disk.read_all("d/a"), "old");
 }
 
-TEST(Names, AFileThatIsGoneMayComeBackAfterAnotherDirectoryWasSynced) {
+TEST(DirectoryTree, AFileThatIsGoneMayComeBackAfterAnotherDirectoryWasSynced) {
   Disk disk;
   ASSERT_TRUE(disk.create("e/x"));
   ASSERT_TRUE(disk.create("d/a"));
   ASSERT_TRUE(disk.remove("d/a"));
   disk.sync_dir("e");
 
-  disk.crash(Survivors{.writes = KeepNone{}, .files = {}, .names = 1});
+  disk.crash(CrashOutcome{.writes = KeepNone{}, .files = {}, .names = 1});
 
   EXPECT_EQ(disk.paths(), (Paths{"d/a", "e/x"}));
   EXPECT_EQ(*disk.read_all("d/a"), "");
 }
 
-TEST(Names, WhatNoNameLeadsToIsForgottenHoweverItWasSynced) {
+TEST(DirectoryTree, WhatNoNameLeadsToIsForgottenHoweverItWasSynced) {
   Disk by_directory;
   by_directory.install("d/a", "x");
   Disk by_file = by_directory;

@@ -6,31 +6,31 @@
 namespace orrery::disk {
 namespace {
 
-TEST(Survivors, TextAndValueAreTwoFormsOfOneThing) {
-  for (const Survivors& value : {
-           Survivors{},
-           Survivors{.writes = KeepAll{}, .files = {}, .names = {}},
-           Survivors{.writes = KeepTorn{3}, .files = {}, .names = 2},
-           Survivors{.writes = KeepChosen{{0, 2, 7}},
-                     .files = {{"member/snap/db", KeepAll{}}, {"member/wal/a=b", KeepTorn{1}}},
-                     .names = 0},
-           Survivors{.writes = KeepChosen{}, .files = {}, .names = {}},
+TEST(CrashOutcome, TextAndValueAreTwoFormsOfOneThing) {
+  for (const CrashOutcome& value : {
+           CrashOutcome{},
+           CrashOutcome{.writes = KeepAll{}, .files = {}, .names = {}},
+           CrashOutcome{.writes = KeepTorn{3}, .files = {}, .names = 2},
+           CrashOutcome{.writes = KeepChosen{{0, 2, 7}},
+                        .files = {{"member/snap/db", KeepAll{}}, {"member/wal/a=b", KeepTorn{1}}},
+                        .names = 0},
+           CrashOutcome{.writes = KeepChosen{}, .files = {}, .names = {}},
        }) {
     const auto back = parse_survivors(to_text(value));
     ASSERT_TRUE(back.has_value()) << to_text(value) << ": " << back.error().detail;
     EXPECT_EQ(*back, value) << to_text(value);
   }
-  EXPECT_EQ(to_text(Survivors{.writes = KeepTorn{3}, .files = {{"db", KeepAll{}}}, .names = 2}),
+  EXPECT_EQ(to_text(CrashOutcome{.writes = KeepTorn{3}, .files = {{"db", KeepAll{}}}, .names = 2}),
             "torn:3 db=all names=2");
 }
 
-TEST(Survivors, NothingMeansNone) {
-  EXPECT_EQ(*parse_survivors(""), Survivors{});
+TEST(CrashOutcome, NothingMeansNone) {
+  EXPECT_EQ(*parse_survivors(""), CrashOutcome{});
   EXPECT_EQ(*parse_survivors("names=1"),
-            (Survivors{.writes = KeepNone{}, .files = {}, .names = 1}));
+            (CrashOutcome{.writes = KeepNone{}, .files = {}, .names = 1}));
 }
 
-TEST(Survivors, UnreadableWordsAreNamed) {
+TEST(CrashOutcome, UnreadableWordsAreNamed) {
   for (const char* words : {"some", "torn", "torn:", "torn:x", "torn:-1", "pieces:1+", "pieces:a",
                             "all none", "db=", "db=most", "names=many", "none torn:1"}) {
     const auto read = parse_survivors(words);

@@ -21,20 +21,20 @@ rpc::WatchResponse response_of(std::size_t bytes, std::int64_t revision = 2) {
   return out;
 }
 
-Connection opened(Http2Settings settings, std::uint64_t streams = 2) {
-  Connection out(settings);
+Http2Connection opened(Http2Settings settings, std::uint64_t streams = 2) {
+  Http2Connection out(settings);
   for (std::uint64_t stream = 1; stream <= streams; ++stream) out.open(stream);
   return out;
 }
 
-std::vector<std::uint64_t> streams_of_frames(Connection& connection) {
+std::vector<std::uint64_t> streams_of_frames(Http2Connection& connection) {
   std::vector<std::uint64_t> out;
   while (connection.has_frame(quiet)) out.push_back(connection.take_frame().stream);
   return out;
 }
 
 TEST(Http2, AMessageIsCutIntoFramesAndTheLastOneCarriesIt) {
-  Connection connection = opened({.window = 1'000, .frame = 100});
+  Http2Connection connection = opened({.window = 1'000, .frame = 100});
   const rpc::WatchResponse response = response_of(200);
   const std::uint64_t whole = kMessageHead + rpc::encoded_size(response);
   connection.write(1, response);
@@ -56,7 +56,7 @@ TEST(Http2, AMessageIsCutIntoFramesAndTheLastOneCarriesIt) {
 }
 
 TEST(Http2, StreamsTakeTurnsFrameByFrame) {
-  Connection connection = opened({.window = 1'000, .frame = 100});
+  Http2Connection connection = opened({.window = 1'000, .frame = 100});
   connection.write(1, response_of(250));
   connection.write(2, response_of(250));
 
@@ -64,7 +64,7 @@ TEST(Http2, StreamsTakeTurnsFrameByFrame) {
 }
 
 TEST(Http2, AClosedWindowHoldsUpItsStreamAlone) {
-  Connection connection = opened({.window = 150, .frame = 100});
+  Http2Connection connection = opened({.window = 150, .frame = 100});
   connection.write(1, response_of(250));
   connection.write(2, response_of(50));
 
@@ -78,7 +78,7 @@ TEST(Http2, AClosedWindowHoldsUpItsStreamAlone) {
 }
 
 TEST(Http2, TheConnectionsWindowHoldsUpEverybody) {
-  Connection connection = opened({.window = 100'000, .frame = 16'384});
+  Http2Connection connection = opened({.window = 100'000, .frame = 16'384});
   connection.write(1, response_of(70'000));
   connection.write(2, response_of(100));
   std::uint64_t bytes = 0;
@@ -91,7 +91,7 @@ TEST(Http2, TheConnectionsWindowHoldsUpEverybody) {
 }
 
 TEST(Http2, BehindAClosedWindowThereIsRoomUpToTheQuota) {
-  Connection connection = opened({.window = 100, .frame = 100}, 1);
+  Http2Connection connection = opened({.window = 100, .frame = 100}, 1);
   int written = 0;
   while (connection.has_room(1, quiet) && written < 100) {
     connection.write(1, response_of(30));
@@ -107,7 +107,7 @@ TEST(Http2, BehindAClosedWindowThereIsRoomUpToTheQuota) {
 }
 
 TEST(Http2, ASmallMessageOfAQuietConnectionGoesAtOnce) {
-  Connection connection = opened({});
+  Http2Connection connection = opened({});
   connection.write(1, response_of(10));
   EXPECT_TRUE(connection.is_immediate(1));
 
@@ -117,7 +117,7 @@ TEST(Http2, ASmallMessageOfAQuietConnectionGoesAtOnce) {
 }
 
 TEST(Http2, SaysWhatItWaitsFor) {
-  Connection connection = opened({.window = 10, .frame = 10}, 1);
+  Http2Connection connection = opened({.window = 10, .frame = 10}, 1);
   connection.write(1, response_of(30));
   while (connection.has_frame(quiet)) connection.take_frame();
   std::vector<GuardRecord> why;

@@ -51,17 +51,19 @@ TEST(Releases, ThatAreNotKnownAreToldWithTheNearest) {
 }
 
 TEST(Rules, HoldFromTheirPatchOn) {
-  const auto has = [](std::string_view word, Rule rule) { return follows(named(word), rule); };
-  EXPECT_FALSE(has("v3.5.27", Rule::InnerTxnsAreAsked));
-  EXPECT_TRUE(has("v3.5.28", Rule::InnerTxnsAreAsked));
-  EXPECT_FALSE(has("v3.6.10", Rule::TxnPutsMayEndLease));
-  EXPECT_TRUE(has("v3.6.11", Rule::TxnPutsMayEndLease));
-  EXPECT_TRUE(has("v3.7.0", Rule::TxnPutsMayEndLease));
-  EXPECT_FALSE(has("v3.7.0", Rule::InnerPutsAreRefused));
-  EXPECT_TRUE(has("v3.7.1", Rule::InnerPutsAreRefused));
-  EXPECT_FALSE(has("v3.4.45", Rule::UsersMaySeeStatus));
-  EXPECT_FALSE(has("v3.4.28", Rule::HealthPages));
-  EXPECT_TRUE(has("v3.4.29", Rule::HealthPages));
+  const auto has = [](std::string_view word, PatchChange rule) {
+    return follows(named(word), rule);
+  };
+  EXPECT_FALSE(has("v3.5.27", PatchChange::NestedTxnsAreAuthorized));
+  EXPECT_TRUE(has("v3.5.28", PatchChange::NestedTxnsAreAuthorized));
+  EXPECT_FALSE(has("v3.6.10", PatchChange::TxnPutLeaseNeedsWrite));
+  EXPECT_TRUE(has("v3.6.11", PatchChange::TxnPutLeaseNeedsWrite));
+  EXPECT_TRUE(has("v3.7.0", PatchChange::TxnPutLeaseNeedsWrite));
+  EXPECT_FALSE(has("v3.7.0", PatchChange::NestedPutsHitNoSpace));
+  EXPECT_TRUE(has("v3.7.1", PatchChange::NestedPutsHitNoSpace));
+  EXPECT_FALSE(has("v3.4.45", PatchChange::NonRootMayReadStatus));
+  EXPECT_FALSE(has("v3.4.28", PatchChange::LivezAndReadyz));
+  EXPECT_TRUE(has("v3.4.29", PatchChange::LivezAndReadyz));
   EXPECT_FALSE(has_flag(named("v3.4.24"), "tls-min-version"));
   EXPECT_TRUE(has_flag(named("v3.4.25"), "tls-min-version"));
   EXPECT_TRUE(has_flag(named("v3.4.0"), "name"));
@@ -78,13 +80,13 @@ TEST(Behavior, OfAMinorVersionIsThatOfOneRealPatch) {
 }
 
 TEST(Behavior, OfALegacyWorldWithoutAPatchKeepsItsOldRules) {
-  const auto had = [](std::string_view word, Rule rule) {
+  const auto had = [](std::string_view word, PatchChange rule) {
     return resolve_behavior(named(word), {}, LegacyModel{}).follows(rule);
   };
-  EXPECT_TRUE(had("v3.4", Rule::InnerTxnsAreAsked));
-  EXPECT_FALSE(had("v3.7", Rule::TxnPutsMayEndLease));
-  EXPECT_FALSE(had("v3.4", Rule::CallsAreAsked));
-  EXPECT_TRUE(had("v3.5", Rule::CallsAreAsked));
+  EXPECT_TRUE(had("v3.4", PatchChange::NestedTxnsAreAuthorized));
+  EXPECT_FALSE(had("v3.7", PatchChange::TxnPutLeaseNeedsWrite));
+  EXPECT_FALSE(had("v3.4", PatchChange::AuthenticationRequired));
+  EXPECT_TRUE(had("v3.5", PatchChange::AuthenticationRequired));
 }
 
 // `orrery serve` in 0.1 named a patch and set these five switches, so its server is the one that every world has.
@@ -101,11 +103,11 @@ TEST(Behavior, IsWhatServeHadInRelease01) {
       Behavior then = resolve_behavior(release, bugs, served);
       then.cluster.republishes_at_first_start = false;  // it duplicated the bootstrap
       // In these, 0.1 differed from etcd.
-      EXPECT_TRUE(then.follows(Rule::TxnsWithoutPutsSkipQuota));
+      EXPECT_TRUE(then.follows(PatchChange::TxnsWithoutPutsSkipQuota));
       EXPECT_FALSE(std::exchange(then.leases.forwarded_renewals_wait_for_apply, true));
       EXPECT_FALSE(std::exchange(then.responses.status_ignores_installed_snapshots, true));
-      then.rules.set(Rule::TxnsWithoutPutsSkipQuota,
-                     follows(release, Rule::TxnsWithoutPutsSkipQuota));
+      then.rules.set(PatchChange::TxnsWithoutPutsSkipQuota,
+                     follows(release, PatchChange::TxnsWithoutPutsSkipQuota));
       EXPECT_EQ(resolve_behavior(release, bugs), then) << word_of(release);
     }
   }
@@ -149,7 +151,7 @@ std::string section() {
       "`core/cluster/compat` by `ORRERY_REWRITE=1 build/bin/server_test "
       "--gtest_filter='RulesPage*'`.\n\n"
       "| Rule | 3.4 | 3.5 | 3.6 | 3.7 | Source |\n| --- | --- | --- | --- | --- | --- |\n";
-  for (const RuleRow& row : rule_table()) {
+  for (const PatchChangeRow& row : rule_table()) {
     out += text("| {} |{} {} |\n", row.sentence, since_cells(row.since), row.source);
   }
   out += "\n| Flag | 3.4 | 3.5 | 3.6 | 3.7 |\n| --- | --- | --- | --- | --- |\n";

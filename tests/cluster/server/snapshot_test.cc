@@ -297,8 +297,9 @@ TEST(Snapshots, OneThatFindsNoRoomLeavesNothingAndItsSenderLearnsOfIt) {
   member.edit_disk().set_capacity(member.disk().used_bytes());
   const SnapshotPost post{
       .transfer = 7, .message = {}, .db = datadir::blocks_of(Bytes(8'192, 'x'))};
-  deliver(step, member,
-          {member_address(2), member_address(1), Channel::Snapshot, Shared<SnapshotPost>(post)});
+  deliver(
+      step, member,
+      {member_address(2), member_address(1), Channel::Snapshot, CopyOnWrite<SnapshotPost>(post)});
 
   const LaneId receives{.kind = LaneKind::SnapReceive};
   while (readiness(member, receives, guards).enabled) run(step, member, receives);
@@ -327,10 +328,10 @@ TEST(Snapshots, ACrashAnywhereOnTheReceivingSideRecovers) {
         places.insert("receive " + std::string(to_text(run.snap_receive.phase)));
       }
       places.insert("raft " + std::string(to_text(run.raft_lane.phase)));
-      std::vector<disk::Survivors> policies(3);
+      std::vector<disk::CrashOutcome> policies(3);
       policies[1].writes = disk::KeepAll{};
       policies[2].writes = disk::KeepTorn{1};
-      for (const disk::Survivors& survivors : policies) {
+      for (const disk::CrashOutcome& survivors : policies) {
         World crashed = world;
         ASSERT_TRUE(crashed.perform(sim::Crash{.member = behind, .survivors = survivors}));
         ASSERT_TRUE(crashed.perform(sim::Restart{.member = behind}));
@@ -382,7 +383,7 @@ TEST(Snapshots, ACrashAnywhereWhileOneIsMadeRecovers) {
       if (!run.snapshot.jobs.empty()) {
         places.insert(std::string(to_text(run.snapshot.phase)));
         for (const bool keep : {false, true}) {
-          disk::Survivors survivors;
+          disk::CrashOutcome survivors;
           if (keep) survivors.writes = disk::KeepAll{};
           World crashed = world;
           ASSERT_TRUE(crashed.perform(sim::Crash{.member = 2, .survivors = survivors}));

@@ -16,13 +16,10 @@ mvccpb::Event created_at(std::int64_t revision, std::string_view key) {
   return out;
 }
 
-OldRequest wish(std::uint64_t poll, std::string_view key, std::int64_t index = 0,
-                bool recursive = false) {
-  return {.poll = poll,
-          .verb = OldVerb::Wait,
-          .key = Blob(key),
-          .recursive = recursive,
-          .index = index};
+V2WatchRequest wish(std::uint64_t poll, std::string_view key, std::int64_t index = 0,
+                    bool recursive = false) {
+  return {
+      .poll = poll, .verb = V2Verb::Wait, .key = Blob(key), .recursive = recursive, .index = index};
 }
 
 std::vector<std::uint64_t> answered(const std::vector<PollAnswer>& answers) {
@@ -120,7 +117,7 @@ TEST(Hub, CountsRequestsAnswersAndLooks) {
 }
 
 TEST(OldMessages, TellADeletionWithoutAValue) {
-  OldAnswer answer{.poll = 1, .etcd_index = 7, .event = {}, .cleared = {}, .nodes = {}};
+  V2WatchResponse answer{.poll = 1, .etcd_index = 7, .event = {}, .cleared = {}, .nodes = {}};
   answer.event =
       OldEvent{.deleted = true, .key = Blob("hello"), .value = {}, .index = 7, .created_index = 0};
 
@@ -132,7 +129,7 @@ TEST(OldMessages, AreHttp) {
   const std::string request = http_text(wish(1, "hello", 7, true));
   EXPECT_TRUE(
       request.starts_with("GET /v2/keys/hello?wait=true&recursive=true&waitIndex=7 HTTP/1.1\r\n"));
-  OldAnswer answer{.poll = 1, .etcd_index = 7, .event = {}, .cleared = {}, .nodes = {}};
+  V2WatchResponse answer{.poll = 1, .etcd_index = 7, .event = {}, .cleared = {}, .nodes = {}};
   answer.event = OldEvent{.deleted = false,
                           .key = Blob("hello"),
                           .value = Blob("a\"b"),
@@ -144,12 +141,12 @@ TEST(OldMessages, AreHttp) {
 }
 
 TEST(OldMessages, AReadIsAListOfAllThatIsThere) {
-  OldRequest read{.poll = 1, .verb = OldVerb::Read, .key = {}, .recursive = true, .index = 5};
+  V2WatchRequest read{.poll = 1, .verb = V2Verb::Read, .key = {}, .recursive = true, .index = 5};
   EXPECT_TRUE(http_text(read).starts_with("GET /v2/keys/?recursive=true HTTP/1.1\r\n"));
-  read.verb = OldVerb::Close;
+  read.verb = V2Verb::Close;
   EXPECT_EQ(http_text(read), "");
 
-  OldAnswer answer{.poll = 1, .etcd_index = 7, .event = {}, .cleared = {}, .nodes = {}};
+  V2WatchResponse answer{.poll = 1, .etcd_index = 7, .event = {}, .cleared = {}, .nodes = {}};
   answer.nodes = {created_at(2, "a").kv, created_at(3, "b").kv};
   const std::string body =
       "{\"action\":\"get\",\"node\":{\"dir\":true,\"nodes\":["

@@ -41,7 +41,7 @@ class CrashingLog {
   }
 
   void crash_and_open() {
-    disk::Survivors survivors;
+    disk::CrashOutcome survivors;
     survivors.names = static_cast<std::uint32_t>(random_.upto(4));
     survivors.writes = random_keep();
     log_.disk.crash(survivors);
@@ -100,7 +100,7 @@ TEST(WalCrash, ACutMayBeInterruptedAnywhere) {
       CutPhase phase = CutPhase::CloseTail;
       for (int i = 0; i < phases; ++i) phase = *log.wal.cut(log.disk, phase);
 
-      disk::Survivors survivors;
+      disk::CrashOutcome survivors;
       if (keep) survivors.writes = disk::KeepAll{};
       log.disk.crash(survivors);
       auto opened = log.reopen();

@@ -130,7 +130,7 @@ TEST(WalDamage, LeftoversBehindTheEndAreZeroedBeforeAppending) {
   ASSERT_TRUE(opened.has_value()) << opened.error().detail;
   EXPECT_EQ(*log.disk.size(kFirst), 20'000U);
   EXPECT_EQ(log.disk.read(kFirst, end, 5000)->find_first_not_of('\0'), Bytes::npos);
-  log.disk.crash(disk::Survivors{});
+  log.disk.crash(disk::CrashOutcome{});
   EXPECT_EQ(log.disk.read(kFirst, end, 5000)->find_first_not_of('\0'), Bytes::npos);
 }
 

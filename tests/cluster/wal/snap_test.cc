@@ -29,7 +29,7 @@ TEST(Snap, ASavedSnapshotSurvivesACrash) {
   disk::Disk disk;
   const auto snap = snapshot(2, 0x1f, "store");
   save(disk, snap);
-  disk.crash(disk::Survivors{});
+  disk.crash(disk::CrashOutcome{});
 
   EXPECT_EQ(disk.list(kSnapFolder),
             std::vector<std::string>{"0000000000000002-000000000000001f.snap"});
@@ -44,10 +44,10 @@ TEST(Snap, AnUnsyncedOneMayBeMissingOrTorn) {
   ASSERT_TRUE(write_snap(disk, kSnapFolder, snapshot(1, 9, Bytes(2000, 'n'))));
 
   disk::Disk lost = disk;
-  lost.crash(disk::Survivors{});
+  lost.crash(disk::CrashOutcome{});
   EXPECT_EQ(load_newest_snap(lost, kSnapFolder).snapshot->index, Index(5));
 
-  disk.crash(disk::Survivors{.writes = disk::KeepTorn{2}, .files = {}, .names = 1});
+  disk.crash(disk::CrashOutcome{.writes = disk::KeepTorn{2}, .files = {}, .names = 1});
   const LoadedSnap loaded = load_newest_snap(disk, kSnapFolder);
   EXPECT_EQ(loaded.snapshot->index, Index(5));
   ASSERT_EQ(loaded.broken.size(), 1U);

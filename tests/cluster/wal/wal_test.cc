@@ -26,7 +26,7 @@ TEST(Wal, ANewLogHasChainMetadataAndTheEmptySnapshot) {
 
 TEST(Wal, ANewLogSurvivesACrashAsAWhole) {
   LogBench log(kSegmentBytes);
-  log.disk.crash(disk::Survivors{});
+  log.disk.crash(disk::CrashOutcome{});
 
   const auto opened = log.reopen();
 
@@ -60,7 +60,7 @@ TEST(Wal, WhatWasSavedIsReadAgain) {
   log.save({}, state(2, 0, 1));
   log.save({entry(2, 3, "")}, {});
 
-  log.disk.crash(disk::Survivors{});
+  log.disk.crash(disk::CrashOutcome{});
   const auto opened = log.reopen();
 
   ASSERT_TRUE(opened.has_value()) << opened.error().detail;

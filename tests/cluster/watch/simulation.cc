@@ -273,7 +273,8 @@ void Simulation::drain() {
 void Simulation::check_promises() {
   for (const auto& [number, client] : member_.clients) {
     const bool in_use = std::ranges::find(open_, number) != open_.end();
-    for (const auto& watch : invariants::watches_of(client.transcript, "s" + std::to_string(number))) {
+    for (const auto& watch :
+         invariants::watches_of(client.transcript, "s" + std::to_string(number))) {
       for (const rpc::WatchResponse& response : watch.responses) {
         result_.events_received += response.events.size();
         if (is_progress(response)) ++result_.progress;

@@ -275,11 +275,11 @@ TEST(Files, ARunIsKeptUpToADiskThatIsTooLarge) {
   Session session;
   ASSERT_TRUE(session.open(members));
 
-  script::RunFollower small(1'000);
+  script::IncrementalSave small(1'000);
   EXPECT_TRUE(small.follow(session.timeline(), 1'000));
   EXPECT_TRUE(small.has_given_up());
   EXPECT_EQ(small.position(), 0U);
-  script::RunFollower large(100'000'000);
+  script::IncrementalSave large(100'000'000);
   EXPECT_TRUE(large.follow(session.timeline(), 1'000));
   EXPECT_FALSE(large.has_given_up());
   EXPECT_EQ(large.position(), session.position());

@@ -56,14 +56,14 @@ TEST_F(Models, BlockedRowsSayWhy) {
 TEST_F(Models, AStudentSeesFewerRowsThanAnEngineer) {
   ASSERT_TRUE(session_.execute(u"put a 1"_s) ||
               session_.execute(u"until leader != none within 5s"_s));
-  const auto open_rows = [&](Detail detail) {
+  const auto open_rows = [&](StepGranularity detail) {
     std::size_t rows = 0;
     for (const NextGroup& group : next_groups(session_.world(), session_.base(), detail)) {
       if (!group.folded) rows += group.rows.size();
     }
     return rows;
   };
-  EXPECT_LE(open_rows(Detail::Student), open_rows(Detail::Engineer));
+  EXPECT_LE(open_rows(StepGranularity::Student), open_rows(StepGranularity::Engineer));
 }
 
 TEST_F(Models, TheInspectorPassesTheTester) {

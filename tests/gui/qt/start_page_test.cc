@@ -80,7 +80,7 @@ TEST(StartPage, LabsForAProgramOfOnesOwnAreThereForWhoeverWantsThem) {
 }
 
 TEST(StartPage, SomebodyAsksForVotesAtOnceAndTheResultStaysUntilTheNextElection) {
-  Show show;
+  StartPageDemo show;
   std::size_t elections = 1;
   std::size_t won = 0;
   Ballot last = show.ballot();

@@ -54,7 +54,7 @@ TEST(UnderTheHand, NothingMovesWhenSomethingIsChosenOrSaid) {
 
 TEST(UnderTheHand, ExploringBeginsWithHowToWriteAKey) {
   Explorer hands;
-  FreePlay* free = hands.window().guide().free_play();
+  GettingStartedHints* free = hands.window().guide().free_play();
   ASSERT_TRUE(free->isVisible());
   hands.click(free->operations().buttons().front());
   EXPECT_TRUE(hands.window().draft().isVisible());

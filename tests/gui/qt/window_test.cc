@@ -265,9 +265,9 @@ TEST_F(WindowTest, ACoarserStepIsSeveralPhasesAndIsEchoedAsThem) {
   session_->execute(u"put hello world1 &"_s);
   const std::size_t start = session_->position();
   key(Qt::Key_BracketLeft);
-  EXPECT_EQ(session_->detail(), Detail::Storage);
+  EXPECT_EQ(session_->detail(), StepGranularity::Storage);
   key(Qt::Key_BracketLeft);
-  EXPECT_EQ(session_->detail(), Detail::Student);
+  EXPECT_EQ(session_->detail(), StepGranularity::Student);
   for (int i = 0; i < 5; ++i) key(Qt::Key_N);
   const std::size_t there = session_->position();
   EXPECT_GT(there, start + 5);

@@ -201,7 +201,7 @@ TEST(Choices, WhatUsersTypedStaysText) {
   }
 }
 
-TEST(Carried, IsReadAtAGlance) {
+TEST(MessageLabel, IsReadAtAGlance) {
   Interpreter world =
       after({"settle", "put a-very-long-key-indeed/with/parts a-very-long-value &"});
   std::set<std::string> said;
@@ -209,7 +209,7 @@ TEST(Carried, IsReadAtAGlance) {
     ASSERT_EQ(error_of(world, "step"), "");
     for (const auto& [channel, state] : world.world().network().channels()) {
       for (const sim::InFlight& message : state.queue) {
-        const Carried carried = carried_by(world.world(), message.payload);
+        const MessageLabel carried = carried_by(world.world(), message.payload);
         EXPECT_LE(carried.words.size(), kCarriedCharacters) << carried.words;
         EXPECT_FALSE(carried.words.empty());
         said.insert(carried.words);

@@ -117,7 +117,7 @@ TEST_F(DebuggerHistory, APinnedMemberStaysAndASelectedEntryLeavesTheWatchersInSi
 // A store that was never compacted has the compact revision -1.
 TEST_F(DebuggerHistory, RunToTheNextCompactionWorksOnAFreshCluster) {
   const auto goal = std::ranges::find_if(
-      goals(), [](const Goal& one) { return script::has(one.words, "compaction"); });
+      goals(), [](const RunUntilTarget& one) { return script::has(one.words, "compaction"); });
   ASSERT_NE(goal, goals().end());
   const std::string line = goal->line(world(), 1);
   run("put a 1\ncompact 2 &");
@@ -174,8 +174,9 @@ TEST_F(DebuggerHistory, AWatchersStatusNamesTheLastThingThatHappenedToIt) {
     run(lines);
     return words_in(draw_watchers({.now = world(), .before = before, .room = {900, 400}}));
   };
-  EXPECT_TRUE(script::has(after("watch k --rev=1 --via n1 --name w1\nuntil w1.events == 1 within 1s"),
-                        "client received event|"));
+  EXPECT_TRUE(
+      script::has(after("watch k --rev=1 --via n1 --name w1\nuntil w1.events == 1 within 1s"),
+                  "client received event|"));
   EXPECT_TRUE(script::has(after("put k 2\nsettle"), "client received event|"));
 }
 

@@ -8,7 +8,7 @@ namespace {
 
 using testing::Contains;
 
-diagnose::Strip log_in(const std::string& path, const std::string& third) {
+diagnose::ComparedLog log_in(const std::string& path, const std::string& third) {
   return {.name = "n1",
           .path = path,
           .cells = {{.entry = Index(2), .term = Term(1), .words = ""},
@@ -16,7 +16,7 @@ diagnose::Strip log_in(const std::string& path, const std::string& third) {
           .end = "committed to 3"};
 }
 
-std::vector<std::string> words_of(const diagnose::Strips& logs) {
+std::vector<std::string> words_of(const diagnose::LogComparison& logs) {
   const Picture picture = draw_diverged(logs, Metrics{}, {1000, 400});
   std::vector<std::string> out;
   for (const Shape& shape : picture.shapes) {

@@ -10,7 +10,8 @@ namespace {
 
 std::vector<CheckLight> invariants_after(std::initializer_list<const char*> lines) {
   script::Interpreter interpreter;
-  for (const char* line : lines) interpreter.execute(*script::parse_command_text("test", line), line);
+  for (const char* line : lines)
+    interpreter.execute(*script::parse_command_text("test", line), line);
   HashCache hashes;
   return lights_of(interpreter, hashes);
 }

@@ -122,7 +122,7 @@ std::string expected_functions(const sim::World& before, const sim::Action& acti
 // Every cluster that the lab's script runs.
 std::vector<script::Interpreter> runs_of_lab(const std::string& scenario) {
   std::vector<script::Interpreter> runs;
-  auto play = course::Play::open(scenario);
+  auto play = course::ScriptPlayer::open(scenario);
   EXPECT_TRUE(play) << play.error().detail;
   if (!play) return runs;
   play->session().grant(course::Capabilities::of_user());
@@ -135,7 +135,8 @@ std::vector<script::Interpreter> runs_of_lab(const std::string& scenario) {
     last = now.timeline();
   }
   runs.emplace_back(last);
-  std::erase_if(runs, [](const script::Interpreter& one) { return one.timeline().position() == 0; });
+  std::erase_if(runs,
+                [](const script::Interpreter& one) { return one.timeline().position() == 0; });
   return runs;
 }
 

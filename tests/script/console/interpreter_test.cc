@@ -433,8 +433,8 @@ TEST(Violations, WhatNoRoleAllowsAnyMoreIsNamed) {
       "role grant-permission r readwrite k\nuser grant-role u r\nauth enable\nsettle\n"
       "put k v --user u:pw &");
   sim::World world = stepping.interpreter.world();
-  auto& members = inside<std::vector<Shared<server::Member>>>(world, "members");
-  for (Shared<server::Member>& member : members) {
+  auto& members = inside<std::vector<CopyOnWrite<server::Member>>>(world, "members");
+  for (CopyOnWrite<server::Member>& member : members) {
     auth::AuthStore& users = member.edit().edit_running().auth;
     inside<OrderedMap<std::string, rpc::RoleRow>>(users, "roles").clear();
   }

@@ -121,7 +121,7 @@ class Processes {
           ->perform(sim::Arrive{.sender = sender,
                                 .member = 1,
                                 .channel = packet.channel,
-                                .payload = Shared<server::Payload>(packet.payload)});
+                                .payload = CopyOnWrite<server::Payload>(packet.payload)});
     }
   }
 };

@@ -51,7 +51,7 @@ TEST(Lookalikes, StayAsTheyAreInAValue) {
         "put k \u201cno\u00a0break\u200b\u201d", "put k caf\u00e9\u2014bar",
         "put k \U0001f469\u200d\U0001f4bb", "put user\u2011data v", "put k \u20135",
         "say \u201cHello\u201d \u2014 he\u00a0said"}) {
-    const Looks looks = as_it_looks(line);
+    const NormalizedLine looks = as_it_looks(line);
     std::string means = line;
     if (line.starts_with("put k \u201c")) means = "put k \"no\u00a0break\u200b\"";
     EXPECT_EQ(looks.text, means);

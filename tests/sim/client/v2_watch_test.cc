@@ -7,10 +7,10 @@
 namespace orrery::client {
 namespace {
 
-using v2watch::OldAnswer;
-using v2watch::OldRequest;
-using v2watch::OldVerb;
 using server::Packet;
+using v2watch::V2Verb;
+using v2watch::V2WatchRequest;
+using v2watch::V2WatchResponse;
 
 class PollFixture {
  public:
@@ -28,7 +28,7 @@ class PollFixture {
     take([&](server::Effects& step) { client.receive(step, packet); });
   }
 
-  const OldRequest& asked() const { return get<OldRequest>(sent_.back().payload); }
+  const V2WatchRequest& asked() const { return get<V2WatchRequest>(sent_.back().payload); }
 
   std::uint32_t asked_member() const { return sent_.back().to.no; }
 
@@ -49,8 +49,8 @@ class PollFixture {
   std::vector<Packet> sent_;
 };
 
-OldAnswer event(std::int64_t index) {
-  OldAnswer out{.poll = 1, .etcd_index = index, .event = {}, .cleared = {}, .nodes = {}};
+V2WatchResponse event(std::int64_t index) {
+  V2WatchResponse out{.poll = 1, .etcd_index = index, .event = {}, .cleared = {}, .nodes = {}};
   out.event = v2watch::OldEvent{
       .deleted = false, .key = Blob("a"), .value = Blob("v"), .index = index, .created_index = 2};
   return out;
@@ -64,22 +64,22 @@ TEST(OldClient, AsksForTheIndexBehindTheEvent) {
   fixture.from(1, event(7));
 
   EXPECT_EQ(fixture.asked().index, 8);
-  EXPECT_EQ(fixture.asked().verb, OldVerb::Wait);
+  EXPECT_EQ(fixture.asked().verb, V2Verb::Wait);
   EXPECT_EQ(fixture.poll().events, 1U);
 }
 
 TEST(OldClient, ReadsEverythingWhenTheRingHasForgotten) {
   PollFixture fixture;
-  OldAnswer cleared{.poll = 1, .etcd_index = 1'010, .event = {}, .cleared = {}, .nodes = {}};
+  V2WatchResponse cleared{.poll = 1, .etcd_index = 1'010, .event = {}, .cleared = {}, .nodes = {}};
   cleared.cleared = v2watch::Cleared{.asked = 8, .start = 11};
 
   fixture.from(1, cleared);
-  EXPECT_EQ(fixture.asked().verb, OldVerb::Read);
+  EXPECT_EQ(fixture.asked().verb, V2Verb::Read);
   EXPECT_EQ(fixture.poll().lost, 3U);
-  fixture.from(1,
-               OldAnswer{.poll = 1, .etcd_index = 1'010, .event = {}, .cleared = {}, .nodes = {}});
+  fixture.from(
+      1, V2WatchResponse{.poll = 1, .etcd_index = 1'010, .event = {}, .cleared = {}, .nodes = {}});
 
-  EXPECT_EQ(fixture.asked().verb, OldVerb::Wait);
+  EXPECT_EQ(fixture.asked().verb, V2Verb::Wait);
   EXPECT_EQ(fixture.asked().index, 1'011);
 }
 

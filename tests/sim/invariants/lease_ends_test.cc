@@ -60,9 +60,9 @@ Violations found_by_taking_over(bool checkpoints, Nanos more) {
   const sim::World after = taken_over(before, more);
   LeaseEnds ends;
   Violations out;
-  ends.observe(Past(begin, before), before, out);
+  ends.observe(PreviousState(begin, before), before, out);
   EXPECT_THAT(out, IsEmpty());
-  ends.observe(Past(before, after), after, out);
+  ends.observe(PreviousState(before, after), after, out);
   return out;
 }
 

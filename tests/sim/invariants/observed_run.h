@@ -17,7 +17,7 @@ namespace orrery::invariants {
 // Returns a member's volatile state, so that a test can corrupt it.
 // requires: the member is up
 inline server::VolatileState& running(sim::World& world, std::uint32_t no) {
-  auto& members = inside<std::vector<Shared<server::Member>>>(world, "members");
+  auto& members = inside<std::vector<CopyOnWrite<server::Member>>>(world, "members");
   return members[no - 1].edit().edit_running();
 }
 

@@ -86,7 +86,7 @@ TEST(WorldChecks, TwoWhoHoldOneLockAreNamed) {
   run.settle(locks(2, "b"));
   EXPECT_THAT(run.found, IsEmpty()) << "they are two locks";
 
-  using Clients = OrderedMap<std::uint32_t, Shared<client::Client>>;
+  using Clients = OrderedMap<std::uint32_t, CopyOnWrite<client::Client>>;
   using Programs = OrderedMap<std::uint64_t, client::Program>;
   auto& programs =
       inside<Programs>(inside<Clients>(run.world, "clients").edit(2)->edit(), "programs");

@@ -18,13 +18,13 @@ void act(sim::Timeline& timeline, std::string_view line) {
 // One press of Step after the other, until this is told.
 void press_until(sim::Timeline& timeline, std::string_view kind) {
   for (int presses = 0; presses < 200; ++presses) {
-    Press press;
+    StepPress press;
     while (const auto action = press.next(timeline.world())) {
       const sim::World before = timeline.world();
       ASSERT_TRUE(timeline.perform(*action));
       press.performed(before, *action, timeline.world());
     }
-    ASSERT_EQ(press.end(), Press::End::Told);
+    ASSERT_EQ(press.end(), StepPress::End::Told);
     if (press.telling().said.kind == kind) return;
   }
   FAIL() << "nobody told of " << kind;
@@ -37,11 +37,11 @@ std::vector<std::string> labels(const std::vector<Landmark>& marks) {
   return out;
 }
 
-TEST(Press, GoesToTheNextThingThatAPersonWouldTell) {
+TEST(StepPress, GoesToTheNextThingThatAPersonWouldTell) {
   sim::World world;
-  const Press press = look_ahead(world);
+  const StepPress press = look_ahead(world);
 
-  EXPECT_EQ(press.end(), Press::End::Told);
+  EXPECT_EQ(press.end(), StepPress::End::Told);
   EXPECT_EQ(press.telling().said.kind, "asks-first");
   EXPECT_GT(press.smaller(), 0U);
   EXPECT_LT(press.smaller(), press.steps());  // ticks don't count
@@ -49,15 +49,15 @@ TEST(Press, GoesToTheNextThingThatAPersonWouldTell) {
   EXPECT_EQ(look_ahead(world, Rank::Quiet).steps(), 1U);
 }
 
-TEST(Press, SaysWhenNothingIsLeftButHeartbeats) {
+TEST(StepPress, SaysWhenNothingIsLeftButHeartbeats) {
   sim::World world;
-  Press last = look_ahead(world);
-  for (int presses = 0; presses < 300 && last.end() == Press::End::Told; ++presses) {
+  StepPress last = look_ahead(world);
+  for (int presses = 0; presses < 300 && last.end() == StepPress::End::Told; ++presses) {
     for (std::size_t i = 0; i < last.steps(); ++i) ASSERT_TRUE(world.perform(*world.next()));
     last = look_ahead(world);
   }
 
-  EXPECT_EQ(last.end(), Press::End::Idle);
+  EXPECT_EQ(last.end(), StepPress::End::Idle);
   EXPECT_LT(last.steps(), 1'000U);
 }
 
@@ -213,11 +213,11 @@ TEST(Lately, FindsTheLastLandmarksBehindAPlace) {
 
 // `orrery play` says below each command what became true by it; why that matters only the first two times.
 TEST(Lately, IsToldWithALab) {
-  auto script =
-      script::read_script("t.crank", "cluster 3\nuntil leader != none\nput a 1\nput b 2\nput c 3\n");
+  auto script = script::read_script("t.crank",
+                                    "cluster 3\nuntil leader != none\nput a 1\nput b 2\nput c 3\n");
   ASSERT_TRUE(script) << script.error().detail;
-  course::Play play(std::move(*script));
-  Reasons reasons;
+  course::ScriptPlayer play(std::move(*script));
+  ShownGlosses reasons;
   std::string told;
   while (!play.done()) {
     const course::LabScene scene = play.next();
@@ -238,14 +238,14 @@ TEST(Lately, IsToldWithALab) {
   EXPECT_EQ(count("commits once a quorum (a majority) has it."), 2U) << told;
 }
 
-TEST(Reasons, AreGivenTwiceAndAgainWhereTheyWereGiven) {
-  Reasons to_listener;
+TEST(ShownGlosses, AreGivenTwiceAndAgainWhereTheyWereGiven) {
+  ShownGlosses to_listener;
   EXPECT_TRUE(to_listener.are_new("leads"));
   EXPECT_TRUE(to_listener.are_new("leads"));
   EXPECT_FALSE(to_listener.are_new("leads"));
   EXPECT_TRUE(to_listener.are_new("committed"));
 
-  Reasons to_reader;
+  ShownGlosses to_reader;
   EXPECT_TRUE(to_reader.are_new("leads", 60));
   EXPECT_TRUE(to_reader.are_new("leads", 300));
   EXPECT_FALSE(to_reader.are_new("leads", 500));

@@ -14,7 +14,7 @@ namespace orrery::narration::testing {
 
 inline disk::Disk after_crash(const server::Member& member) {
   disk::Disk out = member.disk();
-  out.crash(disk::Survivors{});
+  out.crash(disk::CrashOutcome{});
   return out;
 }
 

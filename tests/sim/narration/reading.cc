@@ -73,11 +73,11 @@ std::optional<Words> read_as(std::string_view pattern, std::string_view text) {
   return fits(pattern, text, words) ? std::optional(std::move(words)) : std::nullopt;
 }
 
-std::vector<const Row*> all_rows() {
-  std::vector<const Row*> out;
+std::vector<const SentenceTemplate*> all_rows() {
+  std::vector<const SentenceTemplate*> out;
   const auto add = [&](std::span<const RowTable* const> tables) {
     for (const RowTable* rows : tables) {
-      for (const Row& row : *rows) out.push_back(&row);
+      for (const SentenceTemplate& row : *rows) out.push_back(&row);
     }
   };
   add(kOutcomeTables);

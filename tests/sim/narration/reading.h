@@ -26,6 +26,6 @@ using Words = std::map<std::string, std::string, std::less<>>;
 std::optional<Words> read_as(std::string_view pattern, std::string_view text);
 
 // Omits the sentences about external programs, which no script here uses.
-std::vector<const Row*> all_rows();
+std::vector<const SentenceTemplate*> all_rows();
 
 }  // namespace orrery::narration::testing

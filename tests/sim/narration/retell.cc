@@ -36,7 +36,7 @@ void go_to_a_fresh_folder() {
 
 std::string retime(const std::string& file, const Look& look) {
   go_to_a_fresh_folder();
-  auto play = course::Play::open(file);
+  auto play = course::ScriptPlayer::open(file);
   if (!play) return play.error().detail;
   play->session().grant(course::Capabilities::of_user());
   sim::Timeline last;

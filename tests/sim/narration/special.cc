@@ -83,7 +83,7 @@ void tell_others(const Look& look) {
   config.settings.members.others_outside = true;
   Tale tale(config, look);
   tale.perform(sim::Arrive{.sender = NodeId(7),
-                           .payload = Shared<server::Payload>(server::ConnectionReset{})});
+                           .payload = CopyOnWrite<server::Payload>(server::ConnectionReset{})});
   tale.run(seconds(1));
 }
 

@@ -86,7 +86,7 @@ TEST(Story, TellsEachSentenceAndProvesIt) {
 TEST(Story, HasAReadingForEachRow) {
   std::set<std::string_view> known;
   for (const Reading& one : readings()) known.insert(one.kind);
-  for (const Row* row : all_rows()) {
+  for (const SentenceTemplate* row : all_rows()) {
     EXPECT_TRUE(known.contains(row->kind)) << row->kind;
     EXPECT_TRUE(row->later_kind.empty() || known.contains(row->later_kind)) << row->later_kind;
   }

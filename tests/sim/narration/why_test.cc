@@ -118,7 +118,7 @@ class Asker {
   }
 
   const std::vector<std::string>& wrong() const { return wrong_; }
-  bool has_asked(const Row* row) const { return answered_.contains(row); }
+  bool has_asked(const SentenceTemplate* row) const { return answered_.contains(row); }
 
  private:
   // Some are only told behind another one.
@@ -165,21 +165,22 @@ class Asker {
   }
 
   sim::Timeline run_;
-  std::map<std::pair<const Row*, std::string>, std::size_t> asked_;
-  std::set<const Row*> answered_;
-  std::set<std::pair<const Row*, std::string>> tried_;  // "What if?"
+  std::map<std::pair<const SentenceTemplate*, std::string>, std::size_t> asked_;
+  std::set<const SentenceTemplate*> answered_;
+  std::set<std::pair<const SentenceTemplate*, std::string>> tried_;  // "What if?"
   std::vector<std::string> wrong_;
 };
 
 TEST(Why, HasAnAnswerOfItsOwnForEachSentence) {
-  std::vector<const Row*> rows = all_rows();
-  for (const Row& row : kPrograms) rows.push_back(&row);
+  std::vector<const SentenceTemplate*> rows = all_rows();
+  for (const SentenceTemplate& row : kPrograms) rows.push_back(&row);
   std::set<std::string_view> kinds;
-  for (const Row* row : rows) {
+  for (const SentenceTemplate* row : rows) {
     EXPECT_FALSE(row->because.empty()) << row->kind << " | " << row->text;
     kinds.insert(row->kind);
   }
-  for (const Because& one : better_answers()) EXPECT_TRUE(kinds.contains(one.kind)) << one.kind;
+  for (const CauseTemplate& one : better_answers())
+    EXPECT_TRUE(kinds.contains(one.kind)) << one.kind;
 }
 
 TEST(Why, AnswersEachSentenceWhereItIsTold) {
@@ -197,7 +198,7 @@ TEST(Why, AnswersEachSentenceWhereItIsTold) {
   for (const Reading& one : readings()) {
     if (one.is_rare) rare.insert(one.pattern);
   }
-  for (const Row* row : all_rows()) {
+  for (const SentenceTemplate* row : all_rows()) {
     EXPECT_TRUE(asker.has_asked(row) || rare.contains(std::string(row->text))) << row->text;
   }
 }

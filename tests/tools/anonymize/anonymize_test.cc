@@ -115,12 +115,12 @@ const std::vector<std::string> kSecrets{"/private/wages/anna", "/private/wages/b
 
 sim::Timeline with_data() {
   return course::played({"cluster 3", "settle", "put /private/wages/anna fortythousand",
-                 "put /private/wages/bert thirtythousand", "user add janitor --no-password",
-                 "user add root:bigsecretpassword", "user grant-role root root",
-                 "user add accountant:bigsecretpassword", "role add payroll",
-                 "role grant-permission payroll readwrite /private/wages/ --prefix",
-                 "user grant-role accountant payroll", "del /private/wages/bert", "run 500ms",
-                 "settle"});
+                         "put /private/wages/bert thirtythousand", "user add janitor --no-password",
+                         "user add root:bigsecretpassword", "user grant-role root root",
+                         "user add accountant:bigsecretpassword", "role add payroll",
+                         "role grant-permission payroll readwrite /private/wages/ --prefix",
+                         "user grant-role accountant payroll", "del /private/wages/bert",
+                         "run 500ms", "settle"});
 }
 
 void expect_anonymized(const sim::Timeline& timeline) {
@@ -148,24 +148,24 @@ TEST(Anonymizer, WhatWasTyped) {
 }
 
 TEST(Anonymizer, WhatATypedLineSaysBesideItsCall) {
-  expect_anonymized(
-      course::played({"cluster 3", "settle", "watch /private/wages/ --prefix &",
-              "put /private/wages/anna fortythousand",
-              ("txn if value(\"/private/wages/anna\") = \"fortythousand\" then put "
-               "/private/wages/bert thirtythousand"),
-              "say fortythousand for /private/wages/anna",
-              "until value(n1, \"/private/wages/anna\") != \"\"",
-              "lock /private/wages/anna --name a &", "elect /private/wages/bert thirtythousand &",
-              "run 1s", "get /private/wages/ /private/wages0"}));
+  expect_anonymized(course::played(
+      {"cluster 3", "settle", "watch /private/wages/ --prefix &",
+       "put /private/wages/anna fortythousand",
+       ("txn if value(\"/private/wages/anna\") = \"fortythousand\" then put "
+        "/private/wages/bert thirtythousand"),
+       "say fortythousand for /private/wages/anna",
+       "until value(n1, \"/private/wages/anna\") != \"\"", "lock /private/wages/anna --name a &",
+       "elect /private/wages/bert thirtythousand &", "run 1s",
+       "get /private/wages/ /private/wages0"}));
 }
 
 TEST(Anonymizer, EscapedStringsAndThoseThatWereNeverStored) {
-  expect_anonymized(
-      course::played({"cluster 3", "settle", R"(put /private/wages/anna '{"pay":"fortythousand"}' &)",
-              R"(until leader.value("/private/wages/anna") == '{"pay":"fortythousand"}' within 5s)",
-              R"(put /private/wages/bert "pay\nthirtythousand\xff" &)",
-              (R"(until leader.value("/private/wages/bert") == "pay\nthirtythousand\xff" )"
-               R"(or leader.value("payroll") == "janitor" within 5s)")}));
+  expect_anonymized(course::played(
+      {"cluster 3", "settle", R"(put /private/wages/anna '{"pay":"fortythousand"}' &)",
+       R"(until leader.value("/private/wages/anna") == '{"pay":"fortythousand"}' within 5s)",
+       R"(put /private/wages/bert "pay\nthirtythousand\xff" &)",
+       (R"(until leader.value("/private/wages/bert") == "pay\nthirtythousand\xff" )"
+        R"(or leader.value("payroll") == "janitor" within 5s)")}));
 }
 
 TEST(Anonymizer, RefusesTheDataOfAnExternalNode) {
@@ -185,8 +185,8 @@ bool is_found_in(const std::string& value, const std::string& remark) {
   sim::Timeline timeline = course::played({"cluster 1", "step"});
   timeline.begin_command("# " + remark);
   EXPECT_TRUE(timeline.perform(*timeline.world().next()));
-  return !check_no_leak({.html = course::shared_page("a run", timeline), .title = "a run", .web_app = {}},
-                        words);
+  return !check_no_leak(
+      {.html = course::shared_page("a run", timeline), .title = "a run", .web_app = {}}, words);
 }
 
 TEST(LeakCheck, FindsAValueHoweverItIsWritten) {
@@ -209,11 +209,12 @@ TEST(Anonymizer, AnOpenedDirectory) {
   const std::filesystem::path folder =
       std::filesystem::temp_directory_path() / text("orrery-disguise-{}", ::getpid());
   const std::string disk = (folder / "one").string();
-  course::played({"cluster 1", "settle", "put /private/wages/anna fortythousand",
-          "put /private/wages/bert thirtythousand", "user add root:bigsecretpassword",
-          "user grant-role root root", "user add accountant:bigsecretpassword", "role add payroll",
-          "role grant-permission payroll readwrite /private/wages/ --prefix",
-          "user grant-role accountant payroll", "auth enable", "run 500ms", "eject n1 " + disk});
+  course::played(
+      {"cluster 1", "settle", "put /private/wages/anna fortythousand",
+       "put /private/wages/bert thirtythousand", "user add root:bigsecretpassword",
+       "user grant-role root root", "user add accountant:bigsecretpassword", "role add payroll",
+       "role grant-permission payroll readwrite /private/wages/ --prefix",
+       "user grant-role accountant payroll", "auth enable", "run 500ms", "eject n1 " + disk});
   const sim::Timeline opened_one = course::played(
       {"open " + disk, "settle", "get /private/wages/ --prefix --user=accountant:bigsecretpassword",
        "put /private/wages/bert thirtythousand --user=accountant:bigsecretpassword",

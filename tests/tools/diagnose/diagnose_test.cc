@@ -99,7 +99,7 @@ TEST(Differences, ACompactionBeyondHidesNeitherTheStretchNorTheDifference) {
 TEST(Differences, OfTwoNeitherIsTheWrongOne) {
   History other = kAll;
   other[8] = "x";
-  const Account account = account_of(std::vector{member(1, kAll), member(2, other)});
+  const Diagnosis account = account_of(std::vector{member(1, kAll), member(2, other)});
 
   ASSERT_EQ(account.findings.size(), 1U);
   EXPECT_EQ(account.findings[0].words, "n1 and n2 have diverged at revision 8");
@@ -113,7 +113,7 @@ TEST(Differences, AMajorityGoesOnAndTheKeysOfTheOtherAreShown) {
   History other = kAll;
   other[8] = "x";
   std::vector<DirectoryScan> members{member(1, kAll), member(2, kAll), member(3, other)};
-  const Account account = account_of(members);
+  const Diagnosis account = account_of(members);
 
   EXPECT_EQ(account.headline, "n3 has diverged from n1 and n2 at revision 8.");
   ASSERT_EQ(account.keys.rows.size(), 1U);
@@ -135,7 +135,7 @@ TEST(Differences, TwoEntriesOfOneTermAreTwoLeadersAndAThirdIsOnlyBehind) {
   add_entry(members[0], 3, 8);
   add_entry(members[1], 3, 9);
 
-  const Account account = account_of(members);
+  const Diagnosis account = account_of(members);
 
   EXPECT_TRUE(account.headline.starts_with("n1 and n2 have diverged at entry 2; n3 is only behind"))
       << account.headline;
@@ -161,7 +161,7 @@ TEST(Differences, ALogThatEndsBeforeItsStoreHasLostSomething) {
   members[1].log.entries.resize(5);
   members[1].log.last = Index(5);
 
-  const Account account = account_of(members);
+  const Diagnosis account = account_of(members);
 
   EXPECT_EQ(account.headline, "n2's log is missing its last entries.");
   EXPECT_TRUE(account.advice.what.starts_with("Replace n2")) << account.advice.what;
@@ -185,7 +185,7 @@ TEST(Differences, TheOddRoleIsNamedAndItsMemberIsReplaced) {
     return member(id, store, 8, 9);
   };
 
-  const Account account =
+  const Diagnosis account =
       account_of(std::vector{with_role(1, "/y"), with_role(2, "/x"), with_role(3, "/x")});
 
   ASSERT_EQ(account.findings.size(), 1U);
@@ -193,7 +193,7 @@ TEST(Differences, TheOddRoleIsNamedAndItsMemberIsReplaced) {
   EXPECT_TRUE(account.findings[0].why.ends_with("n1 has read \"/y\", and n2 has read \"/x\"."))
       << account.findings[0].why;
   EXPECT_TRUE(account.advice.what.starts_with("Check that n2 and n3 have the intended records"));
-  const Account of_two = account_of(std::vector{with_role(1, "/y"), with_role(2, "/x")});
+  const Diagnosis of_two = account_of(std::vector{with_role(1, "/y"), with_role(2, "/x")});
   EXPECT_TRUE(of_two.advice.what.starts_with("Find out which version")) << of_two.advice.what;
 }
 
@@ -210,7 +210,7 @@ TEST(Differences, AStoreThatCannotBeReadIsTheWorst) {
   members[0].store.is_readable = false;
   members[0].store.fault = "page 3: torn";
 
-  const Account account = account_of(members);
+  const Diagnosis account = account_of(members);
 
   ASSERT_EQ(account.findings.size(), 2U);
   EXPECT_EQ(account.findings[0].words, "n1's store is damaged (page 3: torn)");
@@ -222,7 +222,7 @@ TEST(IdentityCheck, OfTwoCopiesOfOneMemberTheOlderIsNamedAndNeverBothStarted) {
   std::vector<DirectoryScan> members{member(1, kAll), member(1, {{2, "a"}, {3, "b"}}, 4)};
   members[1].name = "n2";
 
-  const Account account = account_of(members);
+  const Diagnosis account = account_of(members);
 
   ASSERT_TRUE(account.refusal);
   EXPECT_EQ(account.refusal->words, "n1 and n2 are the same member");
@@ -237,7 +237,7 @@ TEST(IdentityCheck, ClustersThatWereMadeOfOneSnapshotSayUpToWhereTheyAreAlike) {
   members[0].identity.cluster = 7;
   members[1].identity.cluster = 8;
 
-  const Account account = account_of(members);
+  const Diagnosis account = account_of(members);
 
   ASSERT_TRUE(account.refusal);
   EXPECT_NE(account.refusal->why.find("the same keys up to revision 7"), std::string::npos)
@@ -266,7 +266,7 @@ TEST(IdentityCheck, ALogOfAnotherClusterCostsTheMemberAndNobodyElse) {
   }
   members[1].identity = {.node = NodeId(77), .cluster = 9, .members = {known_as(77)}};
 
-  const Account account = account_of(members);
+  const Diagnosis account = account_of(members);
 
   ASSERT_TRUE(account.refusal);
   EXPECT_EQ(account.headline, "n2's log belongs to another cluster.");

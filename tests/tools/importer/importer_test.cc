@@ -24,7 +24,7 @@ class FoundMembers : public testing::Test {
 
 TEST_F(FoundMembers, OfOneClusterGoOnWithTheirNamesAndAddresses) {
   course::played({"cluster 3", "until leader != none within 5s", "put a 1", "run 300ms",
-          "eject n2 " + in("b"), "eject n1 " + in("c"), "eject n3 " + in("a")});
+                  "eject n2 " + in("b"), "eject n1 " + in("c"), "eject n3 " + in("a")});
 
   const auto found = find_members({scratch_.folder()});
 
@@ -37,15 +37,15 @@ TEST_F(FoundMembers, OfOneClusterGoOnWithTheirNamesAndAddresses) {
 }
 
 TEST_F(FoundMembers, AStoredMemberOutsideTheConfigurationIsAZombie) {
-  course::played({"cluster 3", "until leader != none within 5s", "run 6s", "member remove b71f75320dc06a6c",
-          "run 1s", "eject n3 " + in("a")});
+  course::played({"cluster 3", "until leader != none within 5s", "run 6s",
+                  "member remove b71f75320dc06a6c", "run 1s", "eject n3 " + in("a")});
   const auto found = find_members({in("a")});
   ASSERT_TRUE(found) << found.error().detail;
   EXPECT_TRUE(found->account.findings.empty()) << found->account.headline;
 
   diagnose::DirectoryScan scan = diagnose::directory_scan("n1", found->members.front().disk);
   scan.store.members.emplace_back(0xdead);
-  const diagnose::Account account = diagnose::account_of(std::vector{scan});
+  const diagnose::Diagnosis account = diagnose::account_of(std::vector{scan});
 
   EXPECT_EQ(account.headline, "n1's store has 1 zombie member.");
   EXPECT_EQ(account.advice.commands.back(), "etcdctl --endpoints=ENDPOINT member remove dead");
@@ -56,7 +56,7 @@ class FoundMember1 : public FoundMembers {
  protected:
   FoundMember1() {
     course::played({"cluster 1", "until leader != none within 5s", "put key treasure", "run 300ms",
-            "eject n1 " + in("data")});
+                    "eject n1 " + in("data")});
   }
 
   // Does the member that is opened so have the key?
@@ -67,7 +67,8 @@ class FoundMember1 : public FoundMembers {
       const auto command = script::parse_command_text("", line);
       const script::Outcome outcome = session.execute(*command, line);
       EXPECT_FALSE(outcome.error) << line << ": " << outcome.error->detail;
-      if (line == "get key") return script::output_of(outcome).find("treasure") != std::string::npos;
+      if (line == "get key")
+        return script::output_of(outcome).find("treasure") != std::string::npos;
     }
     return false;
   }
@@ -127,8 +128,10 @@ TEST_F(FoundMember1, IsFoundInAnArchive) {
 }
 
 TEST_F(FoundMembers, OfTwoClustersAreOpenedOneAtATime) {
-  course::played({"cluster 1", "until leader != none within 5s", "settle", "eject n1 " + in("alone")});
-  course::played({"cluster 3", "until leader != none within 5s", "settle", "eject n2 " + in("of-three")});
+  course::played(
+      {"cluster 1", "until leader != none within 5s", "settle", "eject n1 " + in("alone")});
+  course::played(
+      {"cluster 3", "until leader != none within 5s", "settle", "eject n2 " + in("of-three")});
 
   const auto found = find_members({in("alone"), in("of-three")});
 

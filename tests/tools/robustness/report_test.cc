@@ -217,10 +217,10 @@ TEST(ReportFiles, AListAndBracesInValuesAreRead) {
 class ReportFolder : public testing::Test {
  protected:
   ReportFolder() {
-    course::played({"cluster 3", "campaign n1", "until leader == n1 within 5s", "put k1 1", "put k2 2",
-                 "crash n1", "until leader != none within 9s", "put k1 3 --endpoints=n2",
-                 "restart n1", "run 2s", "eject n1 " + in("server-0"), "eject n2 " + in("server-1"),
-                 "eject n3 " + in("server-2")});
+    course::played({"cluster 3", "campaign n1", "until leader == n1 within 5s", "put k1 1",
+                    "put k2 2", "crash n1", "until leader != none within 9s",
+                    "put k1 3 --endpoints=n2", "restart n1", "run 2s", "eject n1 " + in("server-0"),
+                    "eject n2 " + in("server-1"), "eject n3 " + in("server-2")});
     write("client-1/operations.json", operation(1, 2, put_request("k1", "1"), written(2)) +
                                           operation(3, 4, put_request("k2", "2"), written(3)));
     write("client-2/operations.json", operation(20, 21, put_request("k1", "3"), written(4)));
@@ -356,8 +356,8 @@ TEST_F(ReportFolder, OfSeveralInAnArchiveTheFailingOneIsOpened) {
   const std::string put = operation(1, 2, put_request("a", "1"), written(2));
   write("results.zip",
         course::zip_of({{"results/A/1/client-1/operations.json", put},
-                     {"results/B/2/client-1/operations.json",
-                      "\xef\xbb\xbf" + put + operation(3, 4, get_request("a"), absent(1))}}));
+                        {"results/B/2/client-1/operations.json",
+                         "\xef\xbb\xbf" + put + operation(3, 4, get_request("a"), absent(1))}}));
 
   const CheckedReport report = opened(in("results.zip"));
 

@@ -171,7 +171,7 @@ void deliver_empty_proposal(sim::World& world) {
   proposal.from = NodeId(7);
   proposal.to = world.member(1).id();
   ASSERT_TRUE(world.perform(
-      sim::Arrive{.sender = proposal.from, .payload = Shared<server::Payload>(proposal)}));
+      sim::Arrive{.sender = proposal.from, .payload = CopyOnWrite<server::Payload>(proposal)}));
   for (int i = 0; i < 50 && world.member(1).up(); ++i) ASSERT_TRUE(world.perform(*world.next()));
 }
 
@@ -195,7 +195,8 @@ TEST(SafetyRules, OmissionsAreSavedAndReplayed) {
   stepping.run("cluster 3 --without persist_vote,persist_term@n3 --max-append-entries 2\nsettle");
   stepping.run("rule commit_quorum off n2\nrule persist_vote on\nput x 1");
 
-  const auto saved = script::read_run("t", to_text(script::record(stepping.interpreter.timeline())));
+  const auto saved =
+      script::read_run("t", to_text(script::record(stepping.interpreter.timeline())));
   ASSERT_TRUE(saved) << saved.error().detail;
   const auto replayed = script::replay("t", *saved);
 

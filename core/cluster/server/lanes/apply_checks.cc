@@ -38,7 +38,7 @@ bool takes_space(const Context& context, const rpc::Request& request) {
   if (holds_alternative<rpc::PutRequest>(request) || is_grant(request)) return true;
   const auto* txn = get_if<rpc::TxnRequest>(&request);
   if (txn == nullptr) return false;
-  if (context.follows(Rule::InnerPutsAreRefused)) return mvcc::has_put(*txn);
+  if (context.follows(PatchChange::NestedPutsHitNoSpace)) return mvcc::has_put(*txn);
   return cost_of(request, false) > 0;
 }
 
@@ -63,10 +63,10 @@ Result<void> may_put_in_txn(const VolatileState& run, const Behavior& behavior,
                             const auth::AuthInfo& who, const rpc::PutRequest& put,
                             const Guards& guards) {
   auto allowed = run.auth.may_write(who, put.key, {}, guards);
-  if (allowed && behavior.follows(Rule::TxnPutsMayEndLease)) {
+  if (allowed && behavior.follows(PatchChange::TxnPutLeaseNeedsWrite)) {
     allowed = may_write_all(run, who, put.lease, guards);
   }
-  const bool reads = put.prev_kv && behavior.follows(Rule::TxnPutsMayReadBefore);
+  const bool reads = put.prev_kv && behavior.follows(PatchChange::TxnPutPrevKvNeedsRead);
   return allowed && reads ? run.auth.may_read(who, put.key, {}, guards) : allowed;
 }
 
@@ -84,7 +84,7 @@ Result<void> may_op(const VolatileState& run, const Behavior& behavior, const au
           [&](const rpc::PutRequest& r) { return may_put_in_txn(run, behavior, who, r, guards); },
           [&](const rpc::DeleteRangeRequest& r) { return may_delete(run, who, r, guards); },
           [&](const rpc::TxnRequest& r) {
-            const bool is_asked = behavior.follows(Rule::InnerTxnsAreAsked);
+            const bool is_asked = behavior.follows(PatchChange::NestedTxnsAreAuthorized);
             return is_asked ? may_txn(run, behavior, who, r, guards) : Result<void>();
           },
       },
@@ -112,8 +112,8 @@ Result<void> may_txn(const VolatileState& run, const Behavior& behavior, const a
 Result<void> may(const VolatileState& run, const Behavior& behavior, const auth::AuthInfo& who,
                  const rpc::LeaseRequest& request, const Guards& guards) {
   if (const auto* revoke = get_if<rpc::LeaseRevokeRequest>(&request)) {
-    const bool is_root =
-        behavior.follows(Rule::RootEndsAnyLease) && run.auth.may_administer(who, guards);
+    const bool is_root = behavior.follows(PatchChange::RootMayRevokeAnyLease) &&
+                         run.auth.may_administer(who, guards);
     return is_root ? Result<void>() : may_write_all(run, who, revoke->id, guards);
   }
   const bool checks_grant = behavior.auth.checks_grant_and_compact_at_apply &&
@@ -212,9 +212,10 @@ Result<void> may_apply(const Context& context, const rpc::InternalRequest& reque
 
 bool fits_quota(const Context& context, const rpc::Request& request) {
   const std::int64_t quota = context.settings().store.quota_bytes;
-  const std::int64_t cost = cost_of(request, context.follows(Rule::InnerPutsAreCounted));
+  const std::int64_t cost =
+      cost_of(request, context.follows(PatchChange::NestedPutsCountTowardQuota));
   const bool is_free = cost == 0 && (!holds_alternative<rpc::TxnRequest>(request) ||
-                                     context.follows(Rule::TxnsWithoutPutsSkipQuota));
+                                     context.follows(PatchChange::TxnsWithoutPutsSkipQuota));
   if (is_free || quota < 0) return true;
   const auto size = static_cast<std::int64_t>(context.run.backend.size());
   return context.step.guards()(size + cost < quota, "the request fits the backend's quota",

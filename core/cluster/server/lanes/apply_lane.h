@@ -102,11 +102,11 @@ struct ApplyLane {
     Merge
   };
   Phase phase = Phase::Begin;
-  Sequence<Shared<ApplyJob>> jobs;  // the front is being applied
-  std::uint64_t next_entry = 0;     // within the front job
-  std::uint64_t jobs_taken = 0;     // number of the newest job handed over
-  std::uint64_t jobs_done = 0;      // number of the newest job finished
-  std::uint64_t installed_job = 0;  // the newest one whose snapshot was installed
+  Sequence<CopyOnWrite<ApplyJob>> jobs;  // the front is being applied
+  std::uint64_t next_entry = 0;          // within the front job
+  std::uint64_t jobs_taken = 0;          // number of the newest job handed over
+  std::uint64_t jobs_done = 0;           // number of the newest job finished
+  std::uint64_t installed_job = 0;       // the newest one whose snapshot was installed
   // -- the current entry
   std::uint64_t request_id = 0;  // 0 = no request (a leader's first entry)
   // What Change does: the operations of `txn`; a revocation's deletions, one key each; or all of `request` at once.

@@ -60,7 +60,7 @@ std::size_t connected_voters(const Context& context) {
 // member, which counts as down. A single member may always add a second.
 bool may_add(const Context& context) {
   const std::size_t voters = context.run.membership.voters();
-  const bool old = !context.follows(Rule::MajorityMayGrow);
+  const bool old = !context.follows(PatchChange::MemberAddNeedsOnlyQuorum);
   const std::size_t needed = old || voters == 1 ? voters : (voters + 1) / 2 + 1;
   const std::size_t connected = connected_voters(context);
   return context.step.guards()(connected >= needed,
@@ -137,7 +137,8 @@ void promote(Context& context, HandlerLane& handler, const rpc::MemberPromoteReq
   VolatileState& run = context.run;
   if (!is_leader(run)) {
     // Asked without a name, the leader refuses; the follower tries again until the time is over.
-    const bool is_refused = run.auth.enabled() && !context.follows(Rule::FollowersPassTokens);
+    const bool is_refused =
+        run.auth.enabled() && !context.follows(PatchChange::FollowersForwardTokens);
     handler.phase = is_refused ? HandlerPhase::WaitPeer : HandlerPhase::Forward;
     if (is_refused) handler.retry_at = handler.deadline;
     return;
@@ -216,7 +217,7 @@ rpc::StatusResponse status(const Context& context) {
     out.downgrade_info = run.membership.downgrade();
     // Early patch releases report a quota only if one was configured.
     const Settings& settings = context.settings();
-    const bool tells_usual = context.follows(Rule::StatusTellsUsualQuota);
+    const bool tells_usual = context.follows(PatchChange::StatusReportsDefaultQuota);
     const bool is_told = tells_usual || settings.store.quota_bytes != Settings().store.quota_bytes;
     if (is_told) out.db_size_quota = settings.store.quota_bytes;
   }

@@ -106,7 +106,7 @@ void hand_to_apply(Context& context, raft::Ready& ready) {
       !context.has(Bug::CampaignWithUnappliedConf)) {
     run.raft_lane.wait_conf_job = job;
   }
-  run.apply.jobs.push_back(Shared<ApplyJob>(ApplyJob{
+  run.apply.jobs.push_back(CopyOnWrite<ApplyJob>(ApplyJob{
       .no = job, .snapshot = ready.snapshot, .entries = std::move(ready.committed_entries)}));
   ready.committed_entries.clear();
 }
@@ -125,7 +125,7 @@ void take_ready(Context& context) {
   for (raft::ReadState& state : ready.read_states) run.read_states.push_back(std::move(state));
   ready.read_states.clear();
   hand_to_apply(context, ready);
-  lane.ready = Shared<raft::Ready>(std::move(ready));
+  lane.ready = CopyOnWrite<raft::Ready>(std::move(ready));
   const bool demotes =
       lane.ready->soft_state && run.lessor.is_primary() && run.seen_role != raft::RoleName::Leader;
   lane.phase = demotes ? RaftPhase::Demote : after_taking(context);
@@ -286,7 +286,7 @@ void advance(Context& context) {
   RaftLane& lane = context.run.raft_lane;
   context.run.raft.advance(raft_io(context));
   after_raft(context);
-  lane.ready = Shared<raft::Ready>();
+  lane.ready = CopyOnWrite<raft::Ready>();
   lane.phase = RaftPhase::TakeReady;
 }
 

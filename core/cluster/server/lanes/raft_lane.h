@@ -61,7 +61,7 @@ struct RaftLane {
   };
   Phase phase = Phase::TakeReady;
   wal::CutPhase cut = wal::CutPhase::Done;
-  Shared<raft::Ready> ready;
+  CopyOnWrite<raft::Ready> ready;
   bool leader = false;    // this member led when the Ready was taken
   Nanos taken_at;         // when the Ready was taken
   Nanos due;              // when the running fsync ends

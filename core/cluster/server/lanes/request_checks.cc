@@ -28,10 +28,10 @@ Result<void> may_call(const Context& context, const HandlerLane& handler,
   const Guards& guards = context.step.guards();
   const Behavior& behavior = context.behavior();
   const auto* ttl = get_if<rpc::LeaseTimeToLiveRequest>(&request);
-  if (ttl != nullptr && ttl->keys && behavior.follows(Rule::LeaseKeysAreAsked)) {
+  if (ttl != nullptr && ttl->keys && behavior.follows(PatchChange::LeaseKeysNeedRead)) {
     return may_read_keys(context, handler, ttl->id);
   }
-  if (!behavior.follows(Rule::CallsAreAsked)) return {};
+  if (!behavior.follows(PatchChange::AuthenticationRequired)) return {};
   const bool begins_or_ends = holds_alternative<rpc::LeaseGrantRequest>(request) ||
                               holds_alternative<rpc::LeaseRevokeRequest>(request);
   const bool is_asked = begins_or_ends && behavior.auth.guards_lease_proposals;
@@ -55,11 +55,11 @@ Result<void> may_call(const Context& context, const HandlerLane& handler,
   const auto* alarm = get_if<rpc::AlarmRequest>(&request);
   const bool is_status = holds_alternative<rpc::StatusRequest>(request);
   const bool lists = alarm != nullptr && alarm->action == rpc::AlarmAction::Get;
-  const bool is_users = (is_status && behavior.follows(Rule::UsersMaySeeStatus)) ||
-                        (lists && behavior.follows(Rule::UsersMayList));
-  if (is_users && behavior.follows(Rule::CallsAreAsked))
+  const bool is_users = (is_status && behavior.follows(PatchChange::NonRootMayReadStatus)) ||
+                        (lists && behavior.follows(PatchChange::NonRootMayList));
+  if (is_users && behavior.follows(PatchChange::AuthenticationRequired))
     return auth.is_authenticated(handler.who, guards);
-  if (alarm != nullptr && !behavior.follows(Rule::CallsAreAsked)) return {};
+  if (alarm != nullptr && !behavior.follows(PatchChange::AuthenticationRequired)) return {};
   const bool was_open = is_status || holds_alternative<rpc::MoveLeaderRequest>(request) ||
                         holds_alternative<rpc::DowngradeRequest>(request);
   if (was_open && !behavior.auth.guards_all_maintenance) return {};
@@ -72,8 +72,8 @@ Result<void> may_call(const Context& context, const HandlerLane& handler) {
   const Guards& guards = context.step.guards();
   const Behavior& behavior = context.behavior();
   if (holds_alternative<rpc::CompactionRequest>(handler.request)) {
-    const bool is_roots =
-        behavior.follows(Rule::CallsAreAsked) && !behavior.auth.checks_grant_and_compact_at_apply;
+    const bool is_roots = behavior.follows(PatchChange::AuthenticationRequired) &&
+                          !behavior.auth.checks_grant_and_compact_at_apply;
     return is_roots ? auth.may_administer(handler.who, guards) : Result<void>();
   }
   if (const auto* lease = get_if<rpc::LeaseRequest>(&handler.request)) {
@@ -81,11 +81,12 @@ Result<void> may_call(const Context& context, const HandlerLane& handler) {
   }
   if (const auto* cluster = get_if<rpc::ClusterRequest>(&handler.request)) {
     const bool lists = holds_alternative<rpc::MemberListRequest>(*cluster);
-    const bool is_roots =
-        behavior.follows(Rule::CallsAreAsked) && !behavior.follows(Rule::UsersMayList);
+    const bool is_roots = behavior.follows(PatchChange::AuthenticationRequired) &&
+                          !behavior.follows(PatchChange::NonRootMayList);
     if (!lists || is_roots) return auth.may_administer(handler.who, guards);
-    return behavior.follows(Rule::CallsAreAsked) ? auth.is_authenticated(handler.who, guards)
-                                                 : Result<void>();
+    return behavior.follows(PatchChange::AuthenticationRequired)
+               ? auth.is_authenticated(handler.who, guards)
+               : Result<void>();
   }
   const auto* maintenance = get_if<rpc::MaintenanceRequest>(&handler.request);
   return maintenance == nullptr ? Result<void>() : may_call(context, handler, *maintenance);
@@ -106,11 +107,11 @@ bool reads_token(const Context& context, const rpc::Request& request) {
   const Behavior& behavior = context.behavior();
   const auto* auth = get_if<rpc::AuthRequest>(&request);
   if (auth != nullptr) return !holds_alternative<rpc::AuthenticateRequest>(*auth);
-  if (behavior.follows(Rule::CallsAreAsked)) return true;
+  if (behavior.follows(PatchChange::AuthenticationRequired)) return true;
   if (const auto* lease = get_if<rpc::LeaseRequest>(&request)) {
     const auto* ttl = get_if<rpc::LeaseTimeToLiveRequest>(lease);
     const bool shows_keys =
-        ttl != nullptr && ttl->keys && behavior.follows(Rule::LeaseKeysAreAsked);
+        ttl != nullptr && ttl->keys && behavior.follows(PatchChange::LeaseKeysNeedRead);
     return shows_keys || holds_alternative<rpc::LeaseGrantRequest>(*lease) ||
            holds_alternative<rpc::LeaseRevokeRequest>(*lease);
   }
@@ -160,7 +161,7 @@ Result<void> check_learner(const Context& context, const HandlerLane& handler) {
   if (of_peer || !context.run.membership.is_learner(context.member.id())) return {};
   const auto* maintenance = get_if<rpc::MaintenanceRequest>(&handler.request);
   const bool status = maintenance != nullptr && holds_alternative<rpc::StatusRequest>(*maintenance);
-  const bool gives_snapshots = context.follows(Rule::LearnersGiveSnapshots);
+  const bool gives_snapshots = context.follows(PatchChange::LearnersServeSnapshots);
   const bool snapshot = gives_snapshots && maintenance != nullptr &&
                         holds_alternative<rpc::SnapshotRequest>(*maintenance);
   const auto* range = get_if<rpc::RangeRequest>(&handler.request);
@@ -176,7 +177,7 @@ bool speaks_wire(const Behavior& behavior, const rpc::MaintenanceRequest& reques
                       holds_alternative<rpc::StatusRequest>(request) ||
                       holds_alternative<rpc::MoveLeaderRequest>(request) ||
                       holds_alternative<rpc::DowngradeRequest>(request);
-  return behavior.follows(Rule::CallsAreAsked) && is_new;
+  return behavior.follows(PatchChange::AuthenticationRequired) && is_new;
 }
 
 }  // namespace

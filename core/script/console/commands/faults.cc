@@ -56,7 +56,7 @@ Result<Actions> fire(const sim::World& world, const Arguments& arguments) {
 Result<Actions> crash_now(const sim::World& world, const Arguments& arguments) {
   const auto member = member_of(world, arguments.text("MEMBER"));
   if (!member) return fail(member.error());
-  disk::Survivors survivors;
+  disk::CrashOutcome survivors;
   if (arguments.has("all")) survivors.writes = disk::KeepAll{};
   if (arguments.has("torn")) {
     survivors.writes = disk::KeepTorn{static_cast<std::uint32_t>(arguments.count("N", 0))};

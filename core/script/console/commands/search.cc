@@ -150,7 +150,7 @@ Result<void> without(Interpreter& on, const Arguments& arguments) {
   if (!actions.empty()) return {};
   // Nothing has happened since the fault, so advance to what happens instead of it.
   for (std::size_t left = narration::look_ahead(on.world(), narration::Rank::Story, on.programs(),
-                                                narration::Press::CrashWindows::Pass)
+                                                narration::StepPress::CrashWindows::Pass)
                               .steps();
        left > 0; --left) {
     const auto done = on.perform(*on.world().next());

@@ -156,7 +156,8 @@ std::string story_text(const CounterexampleRun& run, rule_catalog::RuleState sta
 Result<void> load_counterexample(Interpreter& on, const Arguments& arguments) {
   const auto rule = rule_for_new_run(on, arguments);
   if (!rule) return fail(rule.error());
-  const auto state = arguments.has("on") ? rule_catalog::RuleState::On : rule_catalog::RuleState::Off;
+  const auto state =
+      arguments.has("on") ? rule_catalog::RuleState::On : rule_catalog::RuleState::Off;
   auto run = run_counterexample(*rule, state);
   if (!run) return fail(run.error());
   on.say_prose(Piece::Wording::Free, story_text(*run, state));

@@ -66,16 +66,16 @@ Result<bool> step_aloud(Interpreter& on, const Arguments& arguments) {
 
 // Advances to the next narrated event, without printing the steps before it.
 Result<bool> step_story(Interpreter& on) {
-  const narration::Press press = narration::look_ahead(
-      on.world(), narration::Rank::Story, on.programs(), narration::Press::CrashWindows::Pass);
-  if (press.end() == narration::Press::End::Idle || press.steps() == 0) return false;
+  const narration::StepPress press = narration::look_ahead(
+      on.world(), narration::Rank::Story, on.programs(), narration::StepPress::CrashWindows::Pass);
+  if (press.end() == narration::StepPress::End::Idle || press.steps() == 0) return false;
   const std::uint64_t end = on.world().steps() + press.steps() + press.replies();
   const auto goal = parse_invariant(text("steps >= {}", end));
   if (!goal) return fail(goal.error());
   const auto stop = on.advance(Interpreter::Holds{*goal}, std::nullopt);
   if (!stop) return fail(stop.error());
   if (on.world().steps() != end) return true;  // a breakpoint came first
-  if (press.end() != narration::Press::End::Told) {
+  if (press.end() != narration::StepPress::End::Told) {
     on.note(text("{} smaller steps, and nothing to tell", press.steps()));
     return true;
   }

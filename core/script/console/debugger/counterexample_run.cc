@@ -24,7 +24,8 @@ std::optional<Finding> violation_in(Interpreter& played, std::string_view invari
   return all.empty() ? std::nullopt : std::optional(all.front());
 }
 
-Result<std::vector<Command>> counterexample_commands(SafetyRule rule, rule_catalog::RuleState state) {
+Result<std::vector<Command>> counterexample_commands(SafetyRule rule,
+                                                     rule_catalog::RuleState state) {
   const auto script = read_script(text("{}.crank", server::row_of(rule).name),
                                   rule_catalog::counterexample_of(rule, state));
   if (!script) return fail(script.error());
@@ -61,7 +62,8 @@ Result<CounterexampleRun> run_counterexample(SafetyRule rule, rule_catalog::Rule
     }
   }
   std::optional<Finding> found = violation_in(played, server::row_of(rule).invariant);
-  if (found) found->what.sentence = invariants::with_member_names(found->what.sentence, played.world());
+  if (found)
+    found->what.sentence = invariants::with_member_names(found->what.sentence, played.world());
   return CounterexampleRun{played.timeline(), std::move(story), std::move(found)};
 }
 

@@ -27,7 +27,7 @@ foreach(path IN LISTS paths)
 endforeach()
 file(WRITE "${TO}" "#include \"script/console/debugger/embedded_sources.h\"
 
-namespace orrery::lang {
+namespace orrery::script {
 
 std::span<const EmbeddedSource> embedded_sources() {
   using namespace std::string_view_literals;
@@ -36,5 +36,5 @@ ${rows}  };
   return kSources;
 }
 
-}  // namespace orrery::lang
+}  // namespace orrery::script
 ")

@@ -53,7 +53,8 @@ class StepLogger {
   void log(const LoggedState& was, const LoggedState& is, bool runs_snapshot_lane) {
     if (is.status == server::Status::Panicked &&
         (was.status != is.status || was.starts != is.starts)) {
-      add(invariants::was_removed(member_) ? LogLevel::Warn : LogLevel::Panic, member_.panic_text());
+      add(invariants::was_removed(member_) ? LogLevel::Warn : LogLevel::Panic,
+          member_.panic_text());
     }
     if (!member_.up()) return;
     if (was.starts != is.starts || was.status != is.status) {

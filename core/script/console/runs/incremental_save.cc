@@ -27,7 +27,7 @@ std::uint64_t bytes_of_disk(const sim::Action& action) {
 
 }  // namespace
 
-void RunFollower::begin(const sim::Timeline& timeline) {
+void IncrementalSave::begin(const sim::Timeline& timeline) {
   world_.emplace(timeline.config());
   branch_ = timeline.branch();
   position_ = 0;
@@ -35,7 +35,7 @@ void RunFollower::begin(const sim::Timeline& timeline) {
   recorder_ = RunRecorder(run_head(timeline.config()));
 }
 
-bool RunFollower::follow(const sim::Timeline& timeline, std::size_t most) {
+bool IncrementalSave::follow(const sim::Timeline& timeline, std::size_t most) {
   if (!world_ || branch_ != timeline.branch()) begin(timeline);
   const std::size_t length = timeline.branches()[branch_].length();
   const std::size_t end = length - position_ > most ? position_ + most : length;
@@ -57,7 +57,7 @@ bool RunFollower::follow(const sim::Timeline& timeline, std::size_t most) {
   return position_ == length;
 }
 
-SavedRun RunFollower::run() const {
+SavedRun IncrementalSave::run() const {
   RunRecorder copy = recorder_;
   if (position_ == 0) copy.command("step");
   return copy.take();

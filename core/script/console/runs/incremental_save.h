@@ -1,6 +1,6 @@
-// RunFollower builds a saved run incrementally as its timeline grows. It performs each step once, on a private world,
+// IncrementalSave builds a saved run incrementally as its timeline grows. It performs each step once, on a private world,
 // whenever the caller has time. Switching to another branch makes it start over.
-//   requires: one RunFollower for one timeline
+//   requires: one IncrementalSave for one timeline
 #pragma once
 
 #include <cstddef>
@@ -13,11 +13,11 @@
 
 namespace orrery::script {
 
-class RunFollower {
+class IncrementalSave {
  public:
-  RunFollower() = default;
+  IncrementalSave() = default;
   // Recording stops before a step that loads a disk larger than this.
-  explicit RunFollower(std::uint64_t largest_disk) : largest_disk_(largest_disk) {}
+  explicit IncrementalSave(std::uint64_t largest_disk) : largest_disk_(largest_disk) {}
 
   // Processes up to `most` more steps of the current branch. Returns true if it has caught up.
   bool follow(const sim::Timeline& timeline, std::size_t most);

@@ -11,7 +11,7 @@ namespace orrery::script {
 
 // Ignores the fields that a transport omits because its connection implies them.
 Digest words_of(const server::Payload& payload) {
-  const auto* post = get_if<Shared<server::SnapshotPost>>(&payload);
+  const auto* post = get_if<CopyOnWrite<server::SnapshotPost>>(&payload);
   const auto* message = post != nullptr ? &(*post)->message : get_if<raftpb::Message>(&payload);
   if (message == nullptr) {
     const bool is_call = holds_alternative<server::CallRequest>(payload) ||

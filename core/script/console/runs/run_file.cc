@@ -73,7 +73,7 @@ SavedRun run_head(const sim::WorldConfig& config) {
 SavedRun record(const sim::Timeline& timeline, const ProgressCallback& progress_callback) {
   constexpr std::size_t kStepsAtOnce = 100;
   const std::size_t length = timeline.branches()[timeline.branch()].length();
-  RunFollower follower;
+  IncrementalSave follower;
   while (!follower.follow(timeline, kStepsAtOnce)) {
     if (!progress_callback.lasts(follower.position(), length)) break;
   }

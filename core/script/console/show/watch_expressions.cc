@@ -33,7 +33,7 @@ std::vector<Heard> heard_by(const client::Watch& watch) {
 
 std::vector<Heard> heard_by(const client::Poll& poll) {
   std::vector<Heard> out;
-  for (const v2watch::OldAnswer& answer : poll.answers) {
+  for (const v2watch::V2WatchResponse& answer : poll.answers) {
     if (answer.event) out.push_back({answer.event->index, std::string(answer.event->value.view())});
   }
   return out;

@@ -119,7 +119,8 @@ std::string joined_texts(const std::vector<SourceLine>& lines, std::size_t begin
 }
 
 // Parses the command substitution that opens at `at`. Returns nothing if it is not closed.
-std::optional<Inner> substitution_at(const SourceLine& line, std::size_t at, bool is_quoted) {
+std::optional<CommandSubstitution> substitution_at(const SourceLine& line, std::size_t at,
+                                                   bool is_quoted) {
   const std::string_view from = line.text;
   const std::size_t begin = at + (from[at] == '`' ? 1U : 2U);
   const char close = from[at] == '`' ? '`' : ')';
@@ -128,15 +129,15 @@ std::optional<Inner> substitution_at(const SourceLine& line, std::size_t at, boo
     end = is_quote(from[end]) ? behind_quotes(from, end) : end + 1;
   }
   if (end == from.size()) return std::nullopt;
-  return Inner{.begin = at,
-               .length = end + 1 - at,
-               .command = line.part(begin, end - begin),
-               .is_quoted = is_quoted};
+  return CommandSubstitution{.begin = at,
+                             .length = end + 1 - at,
+                             .command = line.part(begin, end - begin),
+                             .is_quoted = is_quoted};
 }
 
 }  // namespace
 
-std::optional<Inner> inner_command(const SourceLine& line) {
+std::optional<CommandSubstitution> inner_command(const SourceLine& line) {
   const std::string_view from = line.text;
   bool is_quoted = false;
   for (std::size_t at = 0; at < from.size(); ++at) {

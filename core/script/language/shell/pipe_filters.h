@@ -13,14 +13,14 @@
 namespace orrery::script {
 
 // A command substitution: a nested command that is replaced by its output.
-struct Inner {
+struct CommandSubstitution {
   std::size_t begin = 0;
   std::size_t length = 0;  // with its $( ) or ` `
   SourceLine command;
   bool is_quoted = false;  // it stands between "..."
 };
 // The first command substitution in the line, if any.
-std::optional<Inner> inner_command(const SourceLine& line);
+std::optional<CommandSubstitution> inner_command(const SourceLine& line);
 
 // Applies one filter: grep (-o, -v), cut (-d, -f), head or tail (-n), or awk '{print $2}'.
 Result<std::string> filtered(const std::string& answer, const SourceLine& program);

@@ -177,7 +177,7 @@ Result<ShellLine> Shell::read(const SourceLine& typed, std::uint32_t members,
   may_restart_ = empty_run == etcd_lines_.clusters();
   ShellLine out;
   SourceLine line = typed;
-  Looks looks = as_it_looks(joined_lines(line.text));
+  NormalizedLine looks = as_it_looks(joined_lines(line.text));
   line.text = std::move(looks.text);
   if (!looks.hidden.empty()) {
     out.notes.push_back(text("{} contains invisible characters", excerpt(looks.hidden)));

@@ -39,12 +39,12 @@ const server::StreamLane* stream_of(const StepScene& s) {
 
 // -- backend commits
 
-bool begins_commit(const StepScene& s, Values& v) {
+bool begins_commit(const StepScene& s, SentenceValues& v) {
   v.set("last", s.is->consistent_in_tx);
   return true;
 }
 
-bool writes_pages(const StepScene& s, Values& v) {
+bool writes_pages(const StepScene& s, SentenceValues& v) {
   const CommitFrame* frame = frame_of(s);
   if (frame == nullptr) return false;
   v.set("count", count_words(frame->plan.data.size(), "page"));
@@ -53,63 +53,63 @@ bool writes_pages(const StepScene& s, Values& v) {
 
 // -- compaction, leases, reads
 
-bool compacts_last_batch(const StepScene& s, Values& /*v*/) {
+bool compacts_last_batch(const StepScene& s, SentenceValues& /*v*/) {
   return s.is->compact.last_batch_done || s.is->compact.jobs.size() < s.was->compact.jobs.size();
 }
 
-bool proposes_lease_end(const StepScene& s, Values& v) {
+bool proposes_lease_end(const StepScene& s, SentenceValues& v) {
   if (s.is->lease_lane.workers <= s.was->lease_lane.workers) return false;
   v.set("lease", lease_words(s.was->lease_lane.expired.front()));
   return true;
 }
 
-bool asks_for_compaction(const StepScene& s, Values& v) {
+bool asks_for_compaction(const StepScene& s, SentenceValues& v) {
   if (s.is->compactor.compacted == s.was->compactor.compacted) return false;
   v.set("rev", s.is->compactor.compacted);
   return true;
 }
 
-bool knows_no_leader(const StepScene& s, Values& /*v*/) {
+bool knows_no_leader(const StepScene& s, SentenceValues& /*v*/) {
   return s.is->raft.leader() == NodeId(0);
 }
 
-bool learns_read_index(const StepScene& s, Values& v) {
+bool learns_read_index(const StepScene& s, SentenceValues& v) {
   if (s.is->read.phase != server::ReadLane::Phase::WaitApplied) return false;
   v.set("last", s.is->read.index);
   return true;
 }
 
-bool gives_up_read(const StepScene& s, Values& /*v*/) {
+bool gives_up_read(const StepScene& s, SentenceValues& /*v*/) {
   return s.is->read.phase == server::ReadLane::Phase::Release;
 }
 
 // -- request handlers
 
-bool refuses_call(const StepScene& s, Values& v) {
+bool refuses_call(const StepScene& s, SentenceValues& v) {
   const HandlerLane* now = handler_now(s);
   if (now == nullptr || !now->error || now->phase != HandlerLane::Phase::Answer) return false;
   v.set("reason", error_words(*now->error));
   return true;
 }
 
-bool reads_old_state(const StepScene& s, Values& /*v*/) {
+bool reads_old_state(const StepScene& s, SentenceValues& /*v*/) {
   const HandlerLane* handler = handler_of(s);
   const auto* range = handler == nullptr ? nullptr : get_if<rpc::RangeRequest>(&handler->request);
   return range != nullptr && range->serializable;
 }
 
-bool password_outdated(const StepScene& s, Values& /*v*/) {
+bool password_outdated(const StepScene& s, SentenceValues& /*v*/) {
   const HandlerLane* now = handler_now(s);
   return now != nullptr && now->phase == HandlerLane::Phase::CheckPassword;
 }
 
 // -- watches
 
-bool ends_watcher(const StepScene& s, Values& /*v*/) {
+bool ends_watcher(const StepScene& s, SentenceValues& /*v*/) {
   return s.is->watches.watchers().size() < s.was->watches.watchers().size();
 }
 
-bool sends_events(const StepScene& s, Values& v) {
+bool sends_events(const StepScene& s, SentenceValues& v) {
   const server::StreamLane* stream = stream_of(s);
   if (stream == nullptr || stream->stream.outbox.empty()) return false;
   const rpc::WatchResponse& response = stream->stream.outbox.front();
@@ -118,27 +118,27 @@ bool sends_events(const StepScene& s, Values& v) {
   return true;
 }
 
-bool compares_equal(const StepScene& s, Values& /*v*/) {
+bool compares_equal(const StepScene& s, SentenceValues& /*v*/) {
   return s.is->handlers.size() == s.was->handlers.size();
 }
 
 }  // namespace
 
-bool is_itself_leader(const StepScene& s, Values& /*v*/) {
+bool is_itself_leader(const StepScene& s, SentenceValues& /*v*/) {
   return s.is->raft.is_leader();
 }
 
-bool is_own_call(const StepScene& s, Values& /*v*/) {
+bool is_own_call(const StepScene& s, SentenceValues& /*v*/) {
   const HandlerLane* handler = handler_of(s);
   return handler != nullptr && handler->client.no == 0;
 }
 
-void tell_client(const server::Address& client, Values& v) {
+void tell_client(const server::Address& client, SentenceValues& v) {
   v.set("c", client.no == 0 ? "itself" : server::to_text(client));
   if (client.kind == server::Address::Kind::Client) v.about().client = client.no;
 }
 
-void tell_work(const StepScene& s, Values& v) {
+void tell_work(const StepScene& s, SentenceValues& v) {
   // A leader may send other entries than it writes, and the sentence must point at those that it names.
   const bool names_sent = v.about().last_entry != Index(0);
   if (s.on_lane(LaneKind::Raft) && !names_sent && !ready_of(s).entries.empty()) {
@@ -158,7 +158,7 @@ void tell_work(const StepScene& s, Values& v) {
   v.set("leader", leader == NodeId(0) ? "unknown" : s.name(leader));
 }
 
-constexpr auto kOtherWorkRows = std::to_array<Row>({
+constexpr auto kOtherWorkRows = std::to_array<SentenceTemplate>({
     // backend commits, on any lane
     {"commit idle", kStorage, kNeutral, begins_commit,
      "{n} starts a backend commit, up to entry {last}.",

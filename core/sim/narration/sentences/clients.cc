@@ -61,7 +61,7 @@ bool is_uncertain(const Error& error) {
   return code == kUnavailable || code == kDeadlineExceeded;
 }
 
-bool hears_ok(const StepScene& s, Values& v) {
+bool hears_ok(const StepScene& s, SentenceValues& v) {
   const auto call = answered(s);
   if (!call || call->error || !is_write(call->request)) return false;
   v.set("what", written_words(call->request, call->response));
@@ -69,47 +69,47 @@ bool hears_ok(const StepScene& s, Values& v) {
 }
 
 // A login that fails because auth is disabled completes without an error, but has no value to report.
-bool hears_value(const StepScene& s, Values& v) {
+bool hears_value(const StepScene& s, SentenceValues& v) {
   const auto call = answered(s);
   if (!call || call->error || s.arrived<server::CallAnswer>()->error) return false;
   v.set("what", read_words(call->request, call->response));
   return true;
 }
 
-bool hears_error(const StepScene& s, Values& v) {
+bool hears_error(const StepScene& s, SentenceValues& v) {
   const auto call = answered(s);
   if (!call || !call->error) return false;
   v.set("reason", error_words(*call->error));
   return true;
 }
 
-bool hears_doubt(const StepScene& s, Values& v) {
+bool hears_doubt(const StepScene& s, SentenceValues& v) {
   return hears_error(s, v) && ends_write(s) && is_uncertain(*answered(s)->error);
 }
 
 template <class Message>
-bool comes_to_client(const StepScene& s, Values& v) {
+bool comes_to_client(const StepScene& s, SentenceValues& v) {
   return s.client != 0 && comes<Message>(s, v);
 }
 
-bool loses_call(const StepScene& s, Values& v) {
+bool loses_call(const StepScene& s, SentenceValues& v) {
   return comes_to_client<server::ConnectionReset>(s, v) && ends_write(s);
 }
 
-bool gives_up(const StepScene& s, Values& /*v*/) {
+bool gives_up(const StepScene& s, SentenceValues& /*v*/) {
   return s.act<sim::ClientTimeout>() != nullptr && ended_call(s).has_value();
 }
 
-bool gives_up_write(const StepScene& s, Values& v) {
+bool gives_up_write(const StepScene& s, SentenceValues& v) {
   return gives_up(s, v) && ends_write(s);
 }
 
-bool answer_for_nobody(const StepScene& s, Values& v) {
+bool answer_for_nobody(const StepScene& s, SentenceValues& v) {
   return comes_to_client<server::CallAnswer>(s, v) && s.client_was != nullptr &&
          !s.client_was->open_calls().contains(s.arrived<server::CallAnswer>()->call);
 }
 
-bool gets_part(const StepScene& s, Values& /*v*/) {
+bool gets_part(const StepScene& s, SentenceValues& /*v*/) {
   return s.client != 0 && (s.arrived<server::DataFrame>() != nullptr ||
                            s.arrived<server::SnapshotChunk>() != nullptr);
 }
@@ -138,57 +138,57 @@ std::optional<Heard> heard(const StepScene& s) {
   return out;
 }
 
-bool hears_events(const StepScene& s, Values& v) {
+bool hears_events(const StepScene& s, SentenceValues& v) {
   const auto what = heard(s);
   if (!what || what->unread || what->response->events.empty()) return false;
   v.set("what", events_words(what->response->events));
   return true;
 }
 
-bool reads_nothing(const StepScene& s, Values& v) {
+bool reads_nothing(const StepScene& s, SentenceValues& v) {
   const auto what = heard(s);
   if (!what || !what->unread || what->response->events.empty()) return false;
   v.set("rev", what->response->events.back().kv.mod_revision);
   return true;
 }
 
-bool watch_lost_past(const StepScene& s, Values& v) {
+bool watch_lost_past(const StepScene& s, SentenceValues& v) {
   const auto what = heard(s);
   if (!what || what->unread || what->response->compact_revision <= 0) return false;
   v.set("rev", what->response->compact_revision);
   return true;
 }
 
-bool watch_refused(const StepScene& s, Values& v) {
+bool watch_refused(const StepScene& s, SentenceValues& v) {
   const auto what = heard(s);
   if (!what || !what->response->canceled || what->response->cancel_reason.empty()) return false;
   v.set("reason", error_words({Errc::Canceled, what->response->cancel_reason}));
   return true;
 }
 
-bool watch_over(const StepScene& s, Values& /*v*/) {
+bool watch_over(const StepScene& s, SentenceValues& /*v*/) {
   const auto what = heard(s);
   return what && what->response->canceled;
 }
 
-bool watch_begun(const StepScene& s, Values& /*v*/) {
+bool watch_begun(const StepScene& s, SentenceValues& /*v*/) {
   const auto what = heard(s);
   return what && what->response->created;
 }
 
-bool watch_goes_on(const StepScene& s, Values& v) {
+bool watch_goes_on(const StepScene& s, SentenceValues& v) {
   return watch_begun(s, v) && heard(s)->resumed && comes<server::WatchAnswer>(s, v);
 }
 
-bool hears_progress(const StepScene& s, Values& v) {
+bool hears_progress(const StepScene& s, SentenceValues& v) {
   const auto what = heard(s);
   if (!what) return false;
   v.set("rev", what->response->header.revision);
   return true;
 }
 
-bool old_watch_event(const StepScene& s, Values& v) {
-  const auto* answer = s.arrived<v2watch::OldAnswer>();
+bool old_watch_event(const StepScene& s, SentenceValues& v) {
+  const auto* answer = s.arrived<v2watch::V2WatchResponse>();
   if (answer == nullptr || !answer->event) return false;
   const v2watch::OldEvent& event = *answer->event;
   v.set("what", event.deleted ? shown_key(event.key) + " is deleted"
@@ -197,15 +197,15 @@ bool old_watch_event(const StepScene& s, Values& v) {
   return true;
 }
 
-bool old_watch_missed(const StepScene& s, Values& v) {
-  const auto* answer = s.arrived<v2watch::OldAnswer>();
+bool old_watch_missed(const StepScene& s, SentenceValues& v) {
+  const auto* answer = s.arrived<v2watch::V2WatchResponse>();
   if (answer == nullptr || !answer->cleared) return false;
   v.set("rev", answer->cleared->start);
   return true;
 }
 
-bool old_watch_all(const StepScene& s, Values& v) {
-  const auto* answer = s.arrived<v2watch::OldAnswer>();
+bool old_watch_all(const StepScene& s, SentenceValues& v) {
+  const auto* answer = s.arrived<v2watch::V2WatchResponse>();
   if (answer == nullptr) return false;
   v.set("count", count_words(answer->nodes.size(), "key"));
   return true;
@@ -213,7 +213,7 @@ bool old_watch_all(const StepScene& s, Values& v) {
 
 }  // namespace
 
-constexpr auto kClientOutcomeRows = std::to_array<Row>({
+constexpr auto kClientOutcomeRows = std::to_array<SentenceTemplate>({
     {"hears-ok", kMark, kSafe, hears_ok, "{c} receives OK: {what}.",
      "{c}'s request is committed, and the member that responded has applied it.",
      "A write is acknowledged only after it is committed and applied.", "{c} gets OK"},
@@ -259,7 +259,7 @@ constexpr auto kClientOutcomeRows = std::to_array<Row>({
 });
 constexpr RowTable kClientOutcomes = kClientOutcomeRows;
 
-constexpr auto kClientArrivalRows = std::to_array<Row>({
+constexpr auto kClientArrivalRows = std::to_array<SentenceTemplate>({
     {"watch-over", kStory, kNeutral, watch_over, "{c}'s watch is canceled.",
      "The member could not continue the watch."},
     {"watch-goes-on", kStory, kSafe, watch_goes_on, "{c}'s watch resumes at {m}.",

@@ -25,7 +25,7 @@ std::size_t voters_of(const raft::Raft& raft) {
 }
 
 // A new leader has discarded its tally, so the count is the previous tally plus the deciding vote.
-bool leads(const StepScene& s, Values& v) {
+bool leads(const StepScene& s, SentenceValues& v) {
   if (!s.runs() || !s.is->raft.is_leader() || s.was->raft.is_leader()) return false;
   v.set("votes", granted_votes(s.was->raft) + 1);
   tell_majority(s.is->raft, v);
@@ -33,7 +33,7 @@ bool leads(const StepScene& s, Values& v) {
 }
 
 // Matches an election while another member is still the leader of an earlier term.
-bool two_lead(const StepScene& s, Values& v) {
+bool two_lead(const StepScene& s, SentenceValues& v) {
   if (!leads(s, v)) return false;
   for (std::uint32_t no = 1; no <= s.after.member_count(); ++no) {
     const server::VolatileState* other = sim::find_running(s.after, no);
@@ -46,11 +46,11 @@ bool two_lead(const StepScene& s, Values& v) {
   return false;
 }
 
-bool deposed(const StepScene& s, Values& v) {
+bool deposed(const StepScene& s, SentenceValues& v) {
   return stops_leading(s, v) && s.is->raft.term() != s.was->raft.term();
 }
 
-bool lost_majority(const StepScene& s, Values& v) {
+bool lost_majority(const StepScene& s, SentenceValues& v) {
   return stops_leading(s, v) && s.on_lane(server::LaneKind::Node);
 }
 
@@ -91,7 +91,7 @@ bool was_given_up(const StepScene& s) {
 }
 
 // Matches a candidate that abandons its election.
-bool does_not_win(const StepScene& s, Values& v) {
+bool does_not_win(const StepScene& s, SentenceValues& v) {
   if (!s.runs() || s.was->raft.role() != RoleName::Candidate) return false;
   const raft::Raft& is = s.is->raft;
   const bool again = s.on_lane(server::LaneKind::Node) &&
@@ -101,77 +101,77 @@ bool does_not_win(const StepScene& s, Values& v) {
   return (follows_nobody(s) || again) && !was_given_up(s);
 }
 
-bool nobody_wins(const StepScene& s, Values& v) {
+bool nobody_wins(const StepScene& s, SentenceValues& v) {
   return does_not_win(s, v) && nobody_can_win(s);
 }
 
-bool stands_alone(const StepScene& s, Values& v) {
+bool stands_alone(const StepScene& s, SentenceValues& v) {
   return stands(s, v) && voters_of(s.is->raft) == 1;
 }
 
-bool stands_after_asking(const StepScene& s, Values& v) {
+bool stands_after_asking(const StepScene& s, SentenceValues& v) {
   return stands(s, v) && s.was->raft.role() == RoleName::PreCandidate &&
          !s.on_lane(server::LaneKind::Node);
 }
 
-bool stands_when_told(const StepScene& s, Values& v) {
+bool stands_when_told(const StepScene& s, SentenceValues& v) {
   return stands(s, v) && s.arrived(MessageType::TimeoutNow) != nullptr;
 }
 
 // An election timer of zero after a tick means that the timeout fired in this step.
-bool asks_first(const StepScene& s, Values& /*v*/) {
+bool asks_first(const StepScene& s, SentenceValues& /*v*/) {
   return s.runs_on(server::LaneKind::Node) && s.is->raft.role() == RoleName::PreCandidate &&
          s.is->raft.state().election_elapsed == 0 && voters_of(s.is->raft) != 1;
 }
 
-bool would_not_win(const StepScene& s, Values& /*v*/) {
+bool would_not_win(const StepScene& s, SentenceValues& /*v*/) {
   return s.runs() && s.was->raft.role() == RoleName::PreCandidate && follows_nobody(s);
 }
 
 // -- voters
 
-bool is_asked_for_vote(const StepScene& s, Values& v) {
+bool is_asked_for_vote(const StepScene& s, SentenceValues& v) {
   return peer_says<MessageType::Vote>(s, v) || peer_says<MessageType::PreVote>(s, v);
 }
 
-bool votes(const StepScene& s, Values& v) {
+bool votes(const StepScene& s, SentenceValues& v) {
   if (!peer_says<MessageType::Vote>(s, v)) return false;
   const NodeId whom = s.raft_message->from;
   const bool repeated = s.was->raft.vote() == whom && s.was->raft.term() == s.is->raft.term();
   return s.is->raft.vote() == whom && !repeated;
 }
 
-bool would_vote(const StepScene& s, Values& v) {
+bool would_vote(const StepScene& s, SentenceValues& v) {
   return peer_says<MessageType::PreVote>(s, v) && new_answer(s) != nullptr;
 }
 
-bool refuses(const StepScene& s, Values& v) {
+bool refuses(const StepScene& s, SentenceValues& v) {
   return is_asked_for_vote(s, v) && new_answer(s) != nullptr && new_answer(s)->reject;
 }
 
-bool refuses_having_voted(const StepScene& s, Values& v) {
+bool refuses_having_voted(const StepScene& s, SentenceValues& v) {
   if (!refuses(s, v) || s.raft_message->term != s.is->raft.term()) return false;
   const NodeId vote = s.is->raft.vote();
   v.set("voted", vote == s.is->raft.id() ? "itself" : s.name(vote));
   return vote != NodeId(0) && vote != s.raft_message->from;
 }
 
-bool refuses_older_log(const StepScene& s, Values& v) {
+bool refuses_older_log(const StepScene& s, SentenceValues& v) {
   return refuses(s, v) &&
          !s.is->raft.log().is_up_to_date({s.raft_message->log_term, s.raft_message->index});
 }
 
-bool refuses_past_term(const StepScene& s, Values& v) {
+bool refuses_past_term(const StepScene& s, SentenceValues& v) {
   return refuses(s, v) && s.raft_message->term < s.is->raft.term();
 }
 
-bool ignores_old_candidate(const StepScene& s, Values& v) {
+bool ignores_old_candidate(const StepScene& s, SentenceValues& v) {
   if (!is_asked_for_vote(s, v)) return false;
   v.set("term", s.raft_message->term);
   return s.raft_message->term < s.is->raft.term();
 }
 
-bool ignores_candidate(const StepScene& s, Values& v) {
+bool ignores_candidate(const StepScene& s, SentenceValues& v) {
   if (!is_asked_for_vote(s, v) || s.is->raft.leader() == NodeId(0)) return false;
   v.set("reason", s.is->raft.is_leader() ? "it is the leader"
                                          : "its leader is still " + s.name(s.is->raft.leader()));
@@ -180,11 +180,11 @@ bool ignores_candidate(const StepScene& s, Values& v) {
 
 // -- candidates
 
-bool hears_vote(const StepScene& s, Values& v) {
+bool hears_vote(const StepScene& s, SentenceValues& v) {
   return peer_says<MessageType::VoteResp>(s, v) || peer_says<MessageType::PreVoteResp>(s, v);
 }
 
-bool counts_vote(const StepScene& s, Values& v) {
+bool counts_vote(const StepScene& s, SentenceValues& v) {
   if (!hears_vote(s, v) || s.is->raft.votes() == nullptr || s.was->raft.votes() == nullptr) {
     return false;
   }
@@ -197,7 +197,7 @@ bool counts_vote(const StepScene& s, Values& v) {
 }
 
 // A PreVote reply is not a vote, so it has its own sentence.
-bool counts_promise(const StepScene& s, Values& v) {
+bool counts_promise(const StepScene& s, SentenceValues& v) {
   return s.arrived(MessageType::PreVoteResp) != nullptr && counts_vote(s, v);
 }
 
@@ -210,21 +210,21 @@ const raftpb::Message* new_answer(const StepScene& s) {
   return is.size() > was.size() ? &is.back() : nullptr;
 }
 
-void tell_majority(const raft::Raft& raft, Values& v) {
+void tell_majority(const raft::Raft& raft, SentenceValues& v) {
   v.set("needed", raft::majority_of(voters_of(raft)));
   v.set("voters", voters_of(raft));
 }
 
-bool stands(const StepScene& s, Values& /*v*/) {
+bool stands(const StepScene& s, SentenceValues& /*v*/) {
   return s.runs() && s.is->raft.role() == RoleName::Candidate &&
          s.is->raft.term() > s.was->raft.term();
 }
 
-bool stops_leading(const StepScene& s, Values& /*v*/) {
+bool stops_leading(const StepScene& s, SentenceValues& /*v*/) {
   return s.runs() && s.was->raft.is_leader() && !s.is->raft.is_leader();
 }
 
-constexpr auto kElectionOutcomeRows = std::to_array<Row>({
+constexpr auto kElectionOutcomeRows = std::to_array<SentenceTemplate>({
     {"two-lead", kMark, kNeutral, two_lead,
      "{n} becomes leader of term {term}. {m} is still a stale leader of term {old}.",
      "A quorum voted for {n} in term {term}. No message with the higher term has reached {m} yet.",
@@ -303,7 +303,7 @@ constexpr auto kElectionOutcomeRows = std::to_array<Row>({
 });
 constexpr RowTable kElectionOutcomes = kElectionOutcomeRows;
 
-constexpr auto kElectionArrivalRows = std::to_array<Row>({
+constexpr auto kElectionArrivalRows = std::to_array<SentenceTemplate>({
     {"would-vote", kStory, kNeutral, would_vote, "{n} grants {m}'s PreVote.",
      "{n} has not had a recent heartbeat from a leader, and {m}'s log is at least as up to date as "
      "{n}'s.",

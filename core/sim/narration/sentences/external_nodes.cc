@@ -15,19 +15,19 @@ const ProgramState* program_in(const sim::World& world, std::uint32_t no) {
   return no >= 1 && no <= world.member_count() ? world.member(no).program() : nullptr;
 }
 
-bool program_stops(const StepScene& s, Values& v) {
+bool program_stops(const StepScene& s, SentenceValues& v) {
   if (s.act<sim::Reply>() == nullptr && s.lane == nullptr) return false;
   if (s.was == nullptr || s.is != nullptr) return false;
   v.set("trouble", s.after.member(s.member).panic_text());
   return true;
 }
 
-bool program_leads(const StepScene& s, Values& /*v*/) {
+bool program_leads(const StepScene& s, SentenceValues& /*v*/) {
   const bool led = s.runs() && s.was->raft.is_leader() && s.was->raft.term() == s.is->raft.term();
   return s.runs() && s.is->raft.is_leader() && !led;
 }
 
-bool program_leads_too(const StepScene& s, Values& v) {
+bool program_leads_too(const StepScene& s, SentenceValues& v) {
   if (!program_leads(s, v)) return false;
   for (std::uint32_t no = 1; no <= s.after.member_count(); ++no) {
     const server::VolatileState* other = sim::find_running(s.after, no);
@@ -39,19 +39,19 @@ bool program_leads_too(const StepScene& s, Values& v) {
   return false;
 }
 
-bool program_votes(const StepScene& s, Values& v) {
+bool program_votes(const StepScene& s, SentenceValues& v) {
   if (!s.runs() || s.is->raft.vote() == NodeId(0)) return false;
   v.set_member("m", s.after.number_of(s.is->raft.vote()));
   return s.is->raft.vote() != s.was->raft.vote() || s.is->raft.term() != s.was->raft.term();
 }
 
-bool program_follows(const StepScene& s, Values& v) {
+bool program_follows(const StepScene& s, SentenceValues& v) {
   if (!s.runs() || s.is->raft.leader() == NodeId(0)) return false;
   v.set_member("m", s.after.number_of(s.is->raft.leader()));
   return s.is->raft.leader() != s.was->raft.leader();
 }
 
-bool program_carries_out(const StepScene& s, Values& v) {
+bool program_carries_out(const StepScene& s, SentenceValues& v) {
   const ProgramState* was = program_in(s.before, s.member);
   const ProgramState* is = program_in(s.after, s.member);
   if (!s.runs() || is->applied.size() <= was->applied.size()) return false;
@@ -68,7 +68,7 @@ std::string_view without_time(std::string_view event) {
 }
 
 // Detects heartbeats, whatever the program calls them: a recent event recurs and gets the same response.
-bool program_repeats(const StepScene& s, Values& /*v*/) {
+bool program_repeats(const StepScene& s, SentenceValues& /*v*/) {
   constexpr std::size_t kLookedAt = 12;
   const ProgramState* was = program_in(s.before, s.member);
   if (s.act<sim::Reply>() == nullptr || was == nullptr) return false;
@@ -80,7 +80,7 @@ bool program_repeats(const StepScene& s, Values& /*v*/) {
   return false;
 }
 
-bool program_answers(const StepScene& s, Values& v) {
+bool program_answers(const StepScene& s, SentenceValues& v) {
   const ProgramState* was = program_in(s.before, s.member);
   if (s.act<sim::Reply>() == nullptr || was == nullptr) return false;
   const external_node::EventSummary told = external_node::told_event(was->next_event());
@@ -92,14 +92,14 @@ bool program_answers(const StepScene& s, Values& v) {
   return true;
 }
 
-bool program_says(const StepScene& s, Values& v) {
+bool program_says(const StepScene& s, SentenceValues& v) {
   const std::string said =
       s.act<sim::Reply>() == nullptr ? "" : external_node::first_message(s.act<sim::Reply>()->said);
   v.set("said", cut(said));
   return !said.empty();
 }
 
-bool program_saved(const StepScene& s, Values& v) {
+bool program_saved(const StepScene& s, SentenceValues& v) {
   if (!s.on_lane(server::LaneKind::Disk)) return false;
   const ProgramState* was = program_in(s.before, s.member);
   if (was == nullptr) return false;
@@ -113,7 +113,7 @@ bool program_saved(const StepScene& s, Values& v) {
   return true;
 }
 
-bool program_timer(const StepScene& s, Values& v) {
+bool program_timer(const StepScene& s, SentenceValues& v) {
   if (!s.on_lane(server::LaneKind::Timer)) return false;
   const ProgramState* is = program_in(s.after, s.member);
   if (is == nullptr || !is->awaits_answer()) return false;
@@ -121,7 +121,7 @@ bool program_timer(const StepScene& s, Values& v) {
   return true;
 }
 
-bool program_gets(const StepScene& s, Values& v) {
+bool program_gets(const StepScene& s, SentenceValues& v) {
   const auto* message = s.arrived<server::ProgramMessage>();
   if (message == nullptr || !s.runs()) return false;
   v.set_member("m", s.message->from.no);
@@ -146,7 +146,7 @@ std::string words_on_disk(const ProgramState& program) {
 
 // Sets {disk} to the saved state, which is all that the program gets back after a crash.
 template <class Act>
-bool with_disk(const StepScene& s, Values& v) {
+bool with_disk(const StepScene& s, SentenceValues& v) {
   const ProgramState* is = program_in(s.after, s.member);
   if (is == nullptr || s.act<Act>() == nullptr) return false;
   v.set("disk", words_on_disk(*is));
@@ -159,7 +159,7 @@ constexpr std::string_view kSaysSo =
 
 }  // namespace
 
-bool tell_note(const StepScene& s, Values& v) {
+bool tell_note(const StepScene& s, SentenceValues& v) {
   constexpr std::size_t kMost = 80;
   const auto* reply = s.act<sim::Reply>();
   const ProgramState* is = program_in(s.after, s.member);
@@ -173,7 +173,7 @@ bool tell_note(const StepScene& s, Values& v) {
   return !words.empty();
 }
 
-constexpr auto kProgramRows = std::to_array<Row>({
+constexpr auto kProgramRows = std::to_array<SentenceTemplate>({
     {"program-crashes", kMark, kLost, with_disk<sim::Crash>, "{n} crashes.",
      "The node program (an external Raft implementation) was killed. Only the state that it had "
      "saved to disk survives.",

@@ -14,18 +14,18 @@ const Kind* member_fault_in(const StepScene& s) {
 }
 
 template <class Kind>
-bool ends_fault(const StepScene& s, Values& /*v*/) {
+bool ends_fault(const StepScene& s, SentenceValues& /*v*/) {
   return member_fault_in<Kind>(s) != nullptr && sim::repair_of(s.action) == s.action;
 }
 
 template <class Kind>
-bool injects_fault(const StepScene& s, Values& v) {
+bool injects_fault(const StepScene& s, SentenceValues& v) {
   if (member_fault_in<Kind>(s) == nullptr) return false;
   v.set("fault", fault_words(s.action));
   return true;
 }
 
-bool flips_bit(const StepScene& s, Values& v) {
+bool flips_bit(const StepScene& s, SentenceValues& v) {
   const auto* flip = member_fault_in<sim::FlipBit>(s);
   if (flip == nullptr) return false;
   v.set("file", flip->path.starts_with(prefix_of(sim::DiskArea::Wal)) ? "WAL"
@@ -35,13 +35,13 @@ bool flips_bit(const StepScene& s, Values& v) {
   return true;
 }
 
-bool clears_failpoint(const StepScene& s, Values& v) {
+bool clears_failpoint(const StepScene& s, SentenceValues& v) {
   if (!ends_fault<sim::SetFailpoint>(s, v)) return false;
   v.set("name", member_fault_in<sim::SetFailpoint>(s)->name);
   return true;
 }
 
-bool degrades_link(const StepScene& s, Values& v) {
+bool degrades_link(const StepScene& s, SentenceValues& v) {
   const auto* link = s.act<sim::SetLink>();
   if (link == nullptr) return false;
   v.set_party("a", link->from);
@@ -50,11 +50,11 @@ bool degrades_link(const StepScene& s, Values& v) {
   return true;
 }
 
-bool restores_link(const StepScene& s, Values& v) {
+bool restores_link(const StepScene& s, SentenceValues& v) {
   return degrades_link(s, v) && s.act<sim::SetLink>()->quality == sim::LinkQuality{};
 }
 
-bool sleeps_in_failpoint(const StepScene& s, Values& v) {
+bool sleeps_in_failpoint(const StepScene& s, SentenceValues& v) {
   if (s.lane == nullptr || !s.runs()) return false;
   const Nanos* until = s.after.member(s.member).faults().sleeping.find(*s.lane);
   if (until == nullptr) return false;
@@ -63,7 +63,7 @@ bool sleeps_in_failpoint(const StepScene& s, Values& v) {
   return true;
 }
 
-bool fails_to_defragment(const StepScene& s, Values& v) {
+bool fails_to_defragment(const StepScene& s, SentenceValues& v) {
   if (!s.runs_on(server::LaneKind::Handler)) return false;
   const server::HandlerLane* was = s.was->handlers.find(s.lane->no);
   const server::HandlerLane* is = s.is->handlers.find(s.lane->no);
@@ -73,7 +73,7 @@ bool fails_to_defragment(const StepScene& s, Values& v) {
 }
 
 // raftDropHeartbeat is the only failpoint that a delivery reaches.
-bool drops_in_failpoint(const StepScene& s, Values& v) {
+bool drops_in_failpoint(const StepScene& s, SentenceValues& v) {
   if (!s.is_arrival() || s.raft_message == nullptr || !s.runs()) return false;
   if (!s.before.member(s.member).faults().failpoints.contains(std::string("raftDropHeartbeat"))) {
     return false;
@@ -84,7 +84,7 @@ bool drops_in_failpoint(const StepScene& s, Values& v) {
 
 }  // namespace
 
-constexpr auto kFaultActRows = std::to_array<Row>({
+constexpr auto kFaultActRows = std::to_array<SentenceTemplate>({
     {"disk-space-ok", kStory, kSafe, ends_fault<sim::LimitDisk>, "{n}'s disk has free space again.",
      "The limit on the disk's size was removed."},
     {"disk-full", kMark, kLost, injects_fault<sim::LimitDisk>, "{fault}.",
@@ -134,7 +134,7 @@ constexpr auto kFaultActRows = std::to_array<Row>({
 });
 constexpr RowTable kFaultActs = kFaultActRows;
 
-constexpr auto kFaultOutcomeRows = std::to_array<Row>({
+constexpr auto kFaultOutcomeRows = std::to_array<SentenceTemplate>({
     {"failpoint-sleeps", kStory, kNeutral, sleeps_in_failpoint,
      "{n}'s {lane} lane (goroutine) sleeps in a failpoint for {time}.",
      "The goroutine reached a failpoint that is set to sleep. It keeps its locks while it sleeps."},

@@ -12,7 +12,7 @@ namespace {
 using raftpb::MessageType;
 
 // Sets {e} if the span is present.
-bool names_span(const std::optional<Span>& span, Values& v) {
+bool names_span(const std::optional<EntrySpan>& span, SentenceValues& v) {
   if (span) v.set_span("e", span->first, span->last);
   return span.has_value();
 }
@@ -28,13 +28,13 @@ bool leader_commits(const StepScene& s) {
 }
 
 // Returns the newest contiguous run of client entries that the step committed.
-std::optional<Span> committed_for_clients(const StepScene& s) {
+std::optional<EntrySpan> committed_for_clients(const StepScene& s) {
   const raft::Log& log = s.is->raft.log();
   const Index known = std::max(s.was->raft.log().committed(), log.first_index() - 1);
-  std::optional<Span> out;
+  std::optional<EntrySpan> out;
   for (Index at = log.committed(); at > known; --at) {
     if (is_wanted(log.at(at))) {
-      if (!out) out = Span{at, at};
+      if (!out) out = EntrySpan{at, at};
       out->first = at;
     } else if (out) {
       break;
@@ -43,7 +43,7 @@ std::optional<Span> committed_for_clients(const StepScene& s) {
   return out;
 }
 
-bool committed(const StepScene& s, Values& v) {
+bool committed(const StepScene& s, SentenceValues& v) {
   if (!leader_commits(s) || !names_span(committed_for_clients(s), v)) return false;
   const Index last = v.about().last_entry;
   v.set("last", last);
@@ -54,7 +54,7 @@ bool committed(const StepScene& s, Values& v) {
 
 // Counting replicas never commits an entry of an earlier term (section 5.4.2, Figure 8). Such entries commit only
 // because a later entry of the current term has reached a quorum, so the sentence must name that entry.
-bool committed_indirectly(const StepScene& s, Values& v) {
+bool committed_indirectly(const StepScene& s, SentenceValues& v) {
   if (!leader_commits(s) || !names_span(committed_for_clients(s), v)) return false;
   const raft::Raft& raft = s.is->raft;
   const Index last = v.about().last_entry;
@@ -67,7 +67,7 @@ bool committed_indirectly(const StepScene& s, Values& v) {
   return true;
 }
 
-bool committed_own(const StepScene& s, Values& v) {
+bool committed_own(const StepScene& s, SentenceValues& v) {
   if (!leader_commits(s)) return false;
   const Index last = s.is->raft.log().committed();
   v.set_span("e", last, last);
@@ -75,11 +75,11 @@ bool committed_own(const StepScene& s, Values& v) {
   return true;
 }
 
-bool leader_takes_many(const StepScene& s, Values& v) {
+bool leader_takes_many(const StepScene& s, SentenceValues& v) {
   return leads_on(s) && log_grows(s, v);
 }
 
-bool leader_takes(const StepScene& s, Values& v) {
+bool leader_takes(const StepScene& s, SentenceValues& v) {
   if (!leader_takes_many(s, v) || v.about().first_entry != v.about().last_entry) return false;
   v.set("what", entry_words(s.after, s.is->raft.log().at(v.about().last_entry)));
   return true;
@@ -90,7 +90,7 @@ const raft::Progress* progress_of_sender(const StepScene& s, const server::Volat
   return run.raft.is_leader() ? run.raft.progress()->find(s.raft_message->from) : nullptr;
 }
 
-bool knows_of_entries(const StepScene& s, Values& v) {
+bool knows_of_entries(const StepScene& s, SentenceValues& v) {
   if (!peer_says<MessageType::AppResp>(s, v)) return false;
   const raft::Progress* was = progress_of_sender(s, *s.was);
   const raft::Progress* is = progress_of_sender(s, *s.is);
@@ -99,7 +99,7 @@ bool knows_of_entries(const StepScene& s, Values& v) {
   return true;
 }
 
-bool goes_back(const StepScene& s, Values& v) {
+bool goes_back(const StepScene& s, SentenceValues& v) {
   if (!peer_says<MessageType::AppResp>(s, v) || !s.raft_message->reject) return false;
   const raft::Progress* was = progress_of_sender(s, *s.was);
   const raft::Progress* is = progress_of_sender(s, *s.is);
@@ -110,51 +110,51 @@ bool goes_back(const StepScene& s, Values& v) {
 
 // -- followers
 
-bool vanishes_somehow(const StepScene& s, Values& v) {
+bool vanishes_somehow(const StepScene& s, SentenceValues& v) {
   return names_span(gone_for_good(s), v);
 }
 
-bool vanishes(const StepScene& s, Values& v) {
+bool vanishes(const StepScene& s, SentenceValues& v) {
   return vanishes_somehow(s, v) && promises_are_known(s.after);
 }
 
-bool throws_away(const StepScene& s, Values& v) {
+bool throws_away(const StepScene& s, SentenceValues& v) {
   const raftpb::Message* append = s.arrived(MessageType::App);
   return append != nullptr && names_span(taken_from(s, *append).thrown_away, v);
 }
 
-bool follower_takes(const StepScene& s, Values& v) {
+bool follower_takes(const StepScene& s, SentenceValues& v) {
   const raftpb::Message* append = s.arrived(MessageType::App);
   return append != nullptr && names_span(taken_from(s, *append).added, v);
 }
 
-bool cannot_follow(const StepScene& s, Values& v) {
+bool cannot_follow(const StepScene& s, SentenceValues& v) {
   const raftpb::Message* answer = peer_says<MessageType::App>(s, v) ? new_answer(s) : nullptr;
   if (answer == nullptr || answer->type != MessageType::AppResp || !answer->reject) return false;
   v.set("before", s.raft_message->index);
   return true;
 }
 
-bool lacks_entry(const StepScene& s, Values& v) {
+bool lacks_entry(const StepScene& s, SentenceValues& v) {
   return cannot_follow(s, v) && s.raft_message->index > s.is->raft.log().last_index();
 }
 
-bool learns_commit(const StepScene& s, Values& v) {
+bool learns_commit(const StepScene& s, SentenceValues& v) {
   return commit_grows(s, v) && !s.is->raft.is_leader();
 }
 
-bool learns_term(const StepScene& s, Values& /*v*/) {
+bool learns_term(const StepScene& s, SentenceValues& /*v*/) {
   return s.runs() && s.is->raft.term() > s.was->raft.term();
 }
 
-bool ignores_old_leader(const StepScene& s, Values& v) {
+bool ignores_old_leader(const StepScene& s, SentenceValues& v) {
   if (!peer_says<MessageType::App>(s, v)) return false;
   v.set("term", s.raft_message->term);
   return s.raft_message->term < s.is->raft.term();
 }
 
 // Entries that a snapshot covers count as present.
-bool has_entries_already(const StepScene& s, Values& v) {
+bool has_entries_already(const StepScene& s, SentenceValues& v) {
   const raftpb::Message* append = s.arrived(MessageType::App);
   if (append == nullptr || append->entries.empty()) return false;
   const raft::Log& log = s.is->raft.log();
@@ -165,7 +165,7 @@ bool has_entries_already(const StepScene& s, Values& v) {
 }
 
 // A follower ignores an AppendEntries that starts below its commitIndex, and replies with that index.
-bool tells_how_far(const StepScene& s, Values& v) {
+bool tells_how_far(const StepScene& s, SentenceValues& v) {
   const raftpb::Message* answer = peer_says<MessageType::App>(s, v) ? new_answer(s) : nullptr;
   if (answer == nullptr || s.raft_message->entries.empty() || answer->reject) return false;
   v.set("last", answer->index);
@@ -174,13 +174,13 @@ bool tells_how_far(const StepScene& s, Values& v) {
 
 // -- WAL fsyncs
 
-bool entries_on_disk(const StepScene& s, Values& v) {
+bool entries_on_disk(const StepScene& s, SentenceValues& v) {
   if (!has_synced(s) || ready_of(s).entries.empty()) return false;
   v.set_span("e", ready_of(s).entries.front().index, ready_of(s).entries.back().index);
   return true;
 }
 
-bool vote_on_disk(const StepScene& s, Values& v) {
+bool vote_on_disk(const StepScene& s, SentenceValues& v) {
   if (!has_synced(s) || !ready_of(s).hard_state) return false;
   const raftpb::HardState& now = *ready_of(s).hard_state;
   const raftpb::HardState& known = s.was->raft.storage().hard_state();
@@ -190,7 +190,7 @@ bool vote_on_disk(const StepScene& s, Values& v) {
   return true;
 }
 
-bool term_on_disk(const StepScene& s, Values& v) {
+bool term_on_disk(const StepScene& s, SentenceValues& v) {
   if (!has_synced(s) || !ready_of(s).hard_state) return false;
   const raftpb::HardState& now = *ready_of(s).hard_state;
   if (now.term == s.was->raft.storage().hard_state().term) return false;
@@ -200,19 +200,19 @@ bool term_on_disk(const StepScene& s, Values& v) {
 
 }  // namespace
 
-bool log_grows(const StepScene& s, Values& v) {
+bool log_grows(const StepScene& s, SentenceValues& v) {
   if (!s.runs() || s.is->raft.log().last_index() <= s.was->raft.log().last_index()) return false;
   v.set_span("e", s.was->raft.log().last_index() + 1, s.is->raft.log().last_index());
   return true;
 }
 
-bool commit_grows(const StepScene& s, Values& v) {
+bool commit_grows(const StepScene& s, SentenceValues& v) {
   if (!s.runs() || s.is->raft.log().committed() <= s.was->raft.log().committed()) return false;
   v.set_span("e", s.was->raft.log().committed() + 1, s.is->raft.log().committed());
   return true;
 }
 
-constexpr auto kLogOutcomeRows = std::to_array<Row>({
+constexpr auto kLogOutcomeRows = std::to_array<SentenceTemplate>({
     {"committed", kMark, kSafe, committed_indirectly,
      "Current-term entry {own} is on {disks} of {voters} disks, committing {e} too.",
      "Only an entry of the leader's current term commits by reaching a quorum. Entry {own} has "
@@ -287,7 +287,7 @@ constexpr auto kLogOutcomeRows = std::to_array<Row>({
 });
 constexpr RowTable kLogOutcomes = kLogOutcomeRows;
 
-constexpr auto kLogArrivalRows = std::to_array<Row>({
+constexpr auto kLogArrivalRows = std::to_array<SentenceTemplate>({
     {"ignores-old-leader", kDetail, kNeutral, ignores_old_leader,
      "{n} ignores AppendEntries from {m}, the stale leader of term {term}.",
      "{n} is already in a higher term."},

@@ -9,94 +9,95 @@ using raftpb::MessageType;
 
 // Matches the arrival of a Raft message of this type, and sets {m} to its sender.
 template <MessageType kType>
-bool has_come(const StepScene& s, Values& v) {
+bool has_come(const StepScene& s, SentenceValues& v) {
   return s.arrived(kType) != nullptr && comes<raftpb::Message>(s, v);
 }
 
-bool nobody_there(const StepScene& s, Values& v) {
+bool nobody_there(const StepScene& s, SentenceValues& v) {
   v.set_party("m", s.message->from);
   return s.member != 0 && s.was == nullptr;
 }
 
-bool gets_request(const StepScene& s, Values& v) {
+bool gets_request(const StepScene& s, SentenceValues& v) {
   return comes<server::CallRequest>(s, v) && s.message->from.kind == server::Address::Kind::Client;
 }
 
-bool gets_peer_request(const StepScene& s, Values& v) {
+bool gets_peer_request(const StepScene& s, SentenceValues& v) {
   if (!comes<server::CallRequest>(s, v)) return false;
   v.set("what", request_words(s.arrived<server::CallRequest>()->request));
   return true;
 }
 
-bool hears_peer(const StepScene& s, Values& v) {
+bool hears_peer(const StepScene& s, SentenceValues& v) {
   return s.member != 0 && comes<server::CallAnswer>(s, v);
 }
 
 // A member receives a connection reset only for a peer in another process.
-bool hears_loss(const StepScene& s, Values& v) {
+bool hears_loss(const StepScene& s, SentenceValues& v) {
   if (s.member == 0 || s.arrived<server::ConnectionReset>() == nullptr) return false;
   v.set_member("m", s.message->from.no);
   return true;
 }
 
-bool passes_on(const StepScene& s, Values& v) {
+bool passes_on(const StepScene& s, SentenceValues& v) {
   if (!has_come<MessageType::Prop>(s, v)) return false;
   v.set("leader", s.name(s.is->raft.leader()));
   return s.is->raft.state().messages.size() > s.was->raft.state().messages.size();
 }
 
-bool hears_heartbeat(const StepScene& s, Values& v) {
+bool hears_heartbeat(const StepScene& s, SentenceValues& v) {
   return has_come<MessageType::Heartbeat>(s, v) && s.is->raft.leader() == s.raft_message->from;
 }
 
-bool hears_heartbeat_answer(const StepScene& s, Values& v) {
+bool hears_heartbeat_answer(const StepScene& s, SentenceValues& v) {
   return has_come<MessageType::HeartbeatResp>(s, v) || comes<server::ConnectionMade>(s, v);
 }
 
-bool hears_read_index(const StepScene& s, Values& v) {
+bool hears_read_index(const StepScene& s, SentenceValues& v) {
   if (!has_come<MessageType::ReadIndexResp>(s, v)) return false;
   v.set("last", s.raft_message->index);
   return true;
 }
 
-bool gets_store(const StepScene& s, Values& v) {
-  using Post = Shared<server::SnapshotPost>;
+bool gets_store(const StepScene& s, SentenceValues& v) {
+  using Post = CopyOnWrite<server::SnapshotPost>;
   if (!comes<Post>(s, v)) return false;
   v.set("last", (*s.arrived<Post>())->message.snapshot.index);
   return true;
 }
 
-bool store_arrived(const StepScene& s, Values& v) {
+bool store_arrived(const StepScene& s, SentenceValues& v) {
   return comes<server::SnapshotReply>(s, v) && s.arrived<server::SnapshotReply>()->ok;
 }
 
 template <class Request>
-bool comes_on_stream(const StepScene& s, Values& v) {
+bool comes_on_stream(const StepScene& s, SentenceValues& v) {
   return s.member != 0 && comes<server::WatchCall>(s, v) &&
          holds_alternative<Request>(s.arrived<server::WatchCall>()->request);
 }
 
-bool asked_for_watch(const StepScene& s, Values& v) {
+bool asked_for_watch(const StepScene& s, SentenceValues& v) {
   if (!comes_on_stream<rpc::WatchCreateRequest>(s, v)) return false;
   const auto& request = get<rpc::WatchCreateRequest>(s.arrived<server::WatchCall>()->request);
   v.set("keys", range_words(request.key, request.range_end));
   return true;
 }
 
-bool asked_old_way(const StepScene& s, Values& v) {
-  if (!comes<v2watch::OldRequest>(s, v)) return false;
-  v.set("key", shown_key(s.arrived<v2watch::OldRequest>()->key));
+bool asked_old_way(const StepScene& s, SentenceValues& v) {
+  if (!comes<v2watch::V2WatchRequest>(s, v)) return false;
+  v.set("key", shown_key(s.arrived<v2watch::V2WatchRequest>()->key));
   return true;
 }
 
-bool hears_end(const StepScene& s, Values& v) {
+bool hears_end(const StepScene& s, SentenceValues& v) {
   return comes<server::CallReset>(s, v) ||
-         (asked_old_way(s, v) && s.arrived<v2watch::OldRequest>()->verb == v2watch::OldVerb::Close);
+         (asked_old_way(s, v) &&
+          s.arrived<v2watch::V2WatchRequest>()->verb == v2watch::V2Verb::Close);
 }
 
 }  // namespace
 
-constexpr auto kMemberArrivalRows = std::to_array<Row>({
+constexpr auto kMemberArrivalRows = std::to_array<SentenceTemplate>({
     {"nobody-there", kStory, kLost, nobody_there, "{n} is down, so {m}'s message is lost.",
      "{n}'s process is not running, and the sender cannot know that."},
     {"gets-request", kStory, kNeutral, gets_request, "{n} receives {m}'s request.",

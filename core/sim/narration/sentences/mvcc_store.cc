@@ -22,7 +22,7 @@ const raftpb::Entry* applied_entry(const StepScene& s) {
 
 // -- keys
 
-bool holds_changes(const StepScene& s, Values& v) {
+bool holds_changes(const StepScene& s, SentenceValues& v) {
   if (!applies(s) || s.is->store.current_revision() <= s.was->store.current_revision())
     return false;
   v.set("count", s.was->apply.txn.txn.changes.size());
@@ -30,18 +30,18 @@ bool holds_changes(const StepScene& s, Values& v) {
   return !s.was->apply.txn.txn.changes.empty();
 }
 
-bool holds_one_change(const StepScene& s, Values& v) {
+bool holds_one_change(const StepScene& s, SentenceValues& v) {
   if (!holds_changes(s, v) || s.was->apply.txn.txn.changes.size() != 1) return false;
   v.set("key", shown_key(s.was->apply.txn.txn.changes.front().key));
   v.set("value", shown(s.was->apply.txn.txn.changes.front().value));
   return true;
 }
 
-bool holds_value(const StepScene& s, Values& v) {
+bool holds_value(const StepScene& s, SentenceValues& v) {
   return holds_one_change(s, v) && !mvcc::is_tombstone(s.was->apply.txn.txn.changes.front());
 }
 
-bool skips_entry(const StepScene& s, Values& v) {
+bool skips_entry(const StepScene& s, SentenceValues& v) {
   const raftpb::Entry* entry = applied_entry(s);
   if (entry == nullptr || s.was->apply.phase != ApplyPhase::Applied || !s.was->apply.error) {
     return false;
@@ -51,7 +51,7 @@ bool skips_entry(const StepScene& s, Values& v) {
   return true;
 }
 
-bool compacted(const StepScene& s, Values& v) {
+bool compacted(const StepScene& s, SentenceValues& v) {
   if (!applies(s) || s.is->store.compact_revision() <= s.was->store.compact_revision())
     return false;
   v.set("rev", s.is->store.compact_revision());
@@ -60,7 +60,7 @@ bool compacted(const StepScene& s, Values& v) {
 
 // -- leases
 
-bool lease_ends(const StepScene& s, Values& v) {
+bool lease_ends(const StepScene& s, SentenceValues& v) {
   if (applied_entry(s) == nullptr) return false;
   if (s.was->lessor.leases().size() <= s.is->lessor.leases().size()) return false;
   const auto* revoke = of_leases<rpc::LeaseRevokeRequest>(s.was->apply.request.request);
@@ -74,13 +74,13 @@ std::string keys_of_lease(std::size_t count) {
   return count == 1 ? "its key is deleted" : text("its {} keys are deleted", count);
 }
 
-bool lease_over(const StepScene& s, Values& v) {
+bool lease_over(const StepScene& s, SentenceValues& v) {
   if (!lease_ends(s, v) || !is_first_to_apply(s)) return false;
   v.set("keys", keys_of_lease(s.was->apply.txn.txn.changes.size()));
   return true;
 }
 
-bool lease_begins(const StepScene& s, Values& v) {
+bool lease_begins(const StepScene& s, SentenceValues& v) {
   if (!applies(s) || s.is->lessor.leases().size() <= s.was->lessor.leases().size()) return false;
   const auto* grant =
       get_if<rpc::LeaseGrantResponse>(get_if<rpc::LeaseResponse>(&s.is->apply.response));
@@ -90,7 +90,7 @@ bool lease_begins(const StepScene& s, Values& v) {
   return true;
 }
 
-bool lease_renewed(const StepScene& s, Values& v) {
+bool lease_renewed(const StepScene& s, SentenceValues& v) {
   if (!s.runs_on(LaneKind::Handler)) return false;
   const server::HandlerLane* handler = s.was->handlers.find(s.lane->no);
   if (handler == nullptr || handler->phase != server::HandlerLane::Phase::Refresh) return false;
@@ -104,7 +104,7 @@ bool lease_renewed(const StepScene& s, Values& v) {
   return true;
 }
 
-bool lease_run_out(const StepScene& s, Values& v) {
+bool lease_run_out(const StepScene& s, SentenceValues& v) {
   if (!s.runs_on(LaneKind::Lease)) return false;
   const auto& found = s.is->lease_lane.expired;
   if (found.size() <= s.was->lease_lane.expired.size()) return false;
@@ -117,7 +117,7 @@ bool lease_run_out(const StepScene& s, Values& v) {
 // -- alarms, users, members
 
 // Matches an alarm that the step raised or cleared, and sets {m} and {whose} to the member that it concerns.
-bool alarm_moves(const StepScene& s, Values& v, rpc::AlarmType type, bool raised) {
+bool alarm_moves(const StepScene& s, SentenceValues& v, rpc::AlarmType type, bool raised) {
   if (!applies(s)) return false;
   const server::Alarms& with = raised ? s.is->alarms : s.was->alarms;
   const server::Alarms& without = raised ? s.was->alarms : s.is->alarms;
@@ -128,32 +128,32 @@ bool alarm_moves(const StepScene& s, Values& v, rpc::AlarmType type, bool raised
   return true;
 }
 
-bool learns_of_no_space(const StepScene& s, Values& v) {
+bool learns_of_no_space(const StepScene& s, SentenceValues& v) {
   return alarm_moves(s, v, rpc::AlarmType::NoSpace, true);
 }
 
-bool out_of_space(const StepScene& s, Values& v) {
+bool out_of_space(const StepScene& s, SentenceValues& v) {
   return learns_of_no_space(s, v) && is_first_to_apply(s);
 }
 
-bool has_space_again(const StepScene& s, Values& v) {
+bool has_space_again(const StepScene& s, SentenceValues& v) {
   return alarm_moves(s, v, rpc::AlarmType::NoSpace, false);
 }
 
-bool found_corrupt(const StepScene& s, Values& v) {
+bool found_corrupt(const StepScene& s, SentenceValues& v) {
   return alarm_moves(s, v, rpc::AlarmType::Corrupt, true);
 }
 
-bool users_on(const StepScene& s, Values& /*v*/) {
+bool users_on(const StepScene& s, SentenceValues& /*v*/) {
   return applies(s) && s.is->auth.enabled() && !s.was->auth.enabled();
 }
 
-bool users_off(const StepScene& s, Values& /*v*/) {
+bool users_off(const StepScene& s, SentenceValues& /*v*/) {
   return applies(s) && !s.is->auth.enabled() && s.was->auth.enabled();
 }
 
 // Returns the member that the step added, promoted or removed at a client's request.
-std::optional<NodeId> changed_member(const StepScene& s, Values& v) {
+std::optional<NodeId> changed_member(const StepScene& s, SentenceValues& v) {
   const raftpb::Entry* entry = applied_entry(s);
   const bool is_change = entry != nullptr && entry->type == raftpb::EntryType::ConfChange &&
                          s.was->apply.phase == ApplyPhase::Begin;
@@ -168,28 +168,28 @@ std::optional<NodeId> changed_member(const StepScene& s, Values& v) {
   return change->node_id;
 }
 
-bool member_added(const StepScene& s, Values& v) {
+bool member_added(const StepScene& s, SentenceValues& v) {
   const auto id = changed_member(s, v);
   return id && !s.was->raft.cluster().is_voter(*id) && !s.was->raft.cluster().is_learner(*id) &&
          s.is->raft.cluster().is_voter(*id);
 }
 
-bool member_promoted(const StepScene& s, Values& v) {
+bool member_promoted(const StepScene& s, SentenceValues& v) {
   const auto id = changed_member(s, v);
   return id && s.was->raft.cluster().is_learner(*id) && s.is->raft.cluster().is_voter(*id);
 }
 
-bool learner_added(const StepScene& s, Values& v) {
+bool learner_added(const StepScene& s, SentenceValues& v) {
   const auto id = changed_member(s, v);
   return id && !s.was->raft.cluster().is_learner(*id) && s.is->raft.cluster().is_learner(*id);
 }
 
-bool member_removed(const StepScene& s, Values& v) {
+bool member_removed(const StepScene& s, SentenceValues& v) {
   const auto id = changed_member(s, v);
   return id && !s.is->raft.cluster().is_voter(*id) && !s.is->raft.cluster().is_learner(*id);
 }
 
-bool version_decided(const StepScene& s, Values& v) {
+bool version_decided(const StepScene& s, SentenceValues& v) {
   if (!applies(s) || s.is->membership.version() == s.was->membership.version()) return false;
   v.set("version", s.is->membership.version());
   return true;
@@ -197,7 +197,7 @@ bool version_decided(const StepScene& s, Values& v) {
 
 // -- backend and snapshots
 
-bool file_holds(const StepScene& s, Values& v) {
+bool file_holds(const StepScene& s, SentenceValues& v) {
   if (!s.runs() || s.was->apply.install) return false;
   if (s.is->consistent_on_disk <= s.was->consistent_on_disk) return false;
   v.set("last", s.is->consistent_on_disk);
@@ -205,7 +205,7 @@ bool file_holds(const StepScene& s, Values& v) {
   return true;
 }
 
-bool snapshot_sent(const StepScene& s, Values& v) {
+bool snapshot_sent(const StepScene& s, SentenceValues& v) {
   if (!s.runs()) return false;
   const auto& was = s.was->snap_send.transfers;
   const auto& is = s.is->snap_send.transfers;
@@ -214,13 +214,13 @@ bool snapshot_sent(const StepScene& s, Values& v) {
   return true;
 }
 
-bool snapshot_installed(const StepScene& s, Values& v) {
+bool snapshot_installed(const StepScene& s, SentenceValues& v) {
   if (!s.runs() || !s.was->apply.install || s.is->apply.install) return false;
   v.set("last", s.is->applied);
   return true;
 }
 
-bool snapshot_on_disk(const StepScene& s, Values& v) {
+bool snapshot_on_disk(const StepScene& s, SentenceValues& v) {
   const bool records = s.runs_on(LaneKind::Snapshot) &&
                        s.was->snapshot.phase == server::SnapshotLane::Phase::SyncRecord;
   if (!records) return false;
@@ -243,7 +243,7 @@ bool is_first_to_apply(const StepScene& s) {
   return true;
 }
 
-constexpr auto kStoreOutcomeRows = std::to_array<Row>({
+constexpr auto kStoreOutcomeRows = std::to_array<SentenceTemplate>({
     {"out-of-space", kMark, kLost, out_of_space,
      "{m} exceeds its backend quota: the NOSPACE alarm blocks all puts.",
      "{m}'s backend file has reached its size quota.",

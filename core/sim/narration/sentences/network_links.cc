@@ -30,7 +30,7 @@ std::set<std::uint32_t> within_reach(const sim::World& world, std::uint32_t no) 
 }
 
 // Matches the cut that completes a partition, and names the smaller side.
-bool parts_network(const StepScene& s, Values& v) {
+bool parts_network(const StepScene& s, SentenceValues& v) {
   const auto* link = s.act<sim::Cut>();
   const bool is_between_members = link != nullptr && link->from.kind == Address::Kind::Member &&
                                   link->to.kind == Address::Kind::Member;
@@ -50,7 +50,7 @@ bool parts_network(const StepScene& s, Values& v) {
 
 // Sets {a} and {b} to the ends of the link. Returns false if `link` is null.
 template <class Link>
-bool names_ends(const Link* link, Values& v) {
+bool names_ends(const Link* link, SentenceValues& v) {
   if (link == nullptr) return false;
   v.set_party("a", link->from);
   v.set_party("b", link->to);
@@ -58,32 +58,32 @@ bool names_ends(const Link* link, Values& v) {
 }
 
 template <class Act>
-bool on_link(const StepScene& s, Values& v) {
+bool on_link(const StepScene& s, SentenceValues& v) {
   return names_ends(s.act<Act>(), v);
 }
 
-bool cut_both_ways(const StepScene& s, Values& v) {
+bool cut_both_ways(const StepScene& s, SentenceValues& v) {
   const auto* link = s.act<sim::Cut>();
   return names_ends(link, v) && s.after.network().is_cut(link->to, link->from);
 }
 
-bool healed(const StepScene& s, Values& v) {
+bool healed(const StepScene& s, SentenceValues& v) {
   const auto* link = s.act<sim::HealLink>();
   return names_ends(link, v) && !s.after.network().is_cut(link->to, link->from);
 }
 
-bool heals_last(const StepScene& s, Values& v) {
+bool heals_last(const StepScene& s, SentenceValues& v) {
   return s.after.network().cuts().empty() && healed(s, v);
 }
 
 template <class Act>
-bool on_message(const StepScene& s, Values& v) {
+bool on_message(const StepScene& s, SentenceValues& v) {
   if (s.act<Act>() == nullptr) return false;
   v.set("what", s.payload == nullptr ? "message" : carries(s.before, *s.payload));
   return names_ends(&*s.message, v);
 }
 
-bool delays(const StepScene& s, Values& v) {
+bool delays(const StepScene& s, SentenceValues& v) {
   if (!on_message<sim::Delay>(s, v)) return false;
   v.set("time", time_words(s.act<sim::Delay>()->by));
   return true;
@@ -91,12 +91,12 @@ bool delays(const StepScene& s, Values& v) {
 
 // Act is Hold or ReleaseHold.
 template <class Act>
-bool on_channel(const StepScene& s, Values& v) {
+bool on_channel(const StepScene& s, SentenceValues& v) {
   return s.act<Act>() != nullptr && names_ends(get_if<sim::ChannelId>(&s.act<Act>()->what), v);
 }
 
 template <class Act>
-bool on_part(const StepScene& s, Values& v) {
+bool on_part(const StepScene& s, SentenceValues& v) {
   if (s.act<Act>() == nullptr) return false;
   const auto& held = get<sim::RunLane>(s.act<Act>()->what);
   v.set_member("n", held.member);
@@ -104,21 +104,21 @@ bool on_part(const StepScene& s, Values& v) {
   return true;
 }
 
-bool clock_runs(const StepScene& s, Values& v) {
+bool clock_runs(const StepScene& s, SentenceValues& v) {
   if (s.act<sim::SetClock>() == nullptr) return false;
   v.set("pace", s.act<sim::SetClock>()->pace);
   return true;
 }
 
-bool clock_stands(const StepScene& s, Values& v) {
+bool clock_stands(const StepScene& s, SentenceValues& v) {
   return clock_runs(s, v) && s.act<sim::SetClock>()->pace == 0;
 }
 
-bool clock_right(const StepScene& s, Values& v) {
+bool clock_right(const StepScene& s, SentenceValues& v) {
   return clock_runs(s, v) && s.act<sim::SetClock>()->pace == sim::kRightPace;
 }
 
-bool switches_rule(const StepScene& s, Values& v) {
+bool switches_rule(const StepScene& s, SentenceValues& v) {
   const auto* action = s.act<sim::SetRule>();
   if (action == nullptr) return false;
   v.set("name", std::string(server::row_of(action->rule).name));
@@ -126,11 +126,11 @@ bool switches_rule(const StepScene& s, Values& v) {
   return true;
 }
 
-bool switches_rule_off(const StepScene& s, Values& v) {
+bool switches_rule_off(const StepScene& s, SentenceValues& v) {
   return switches_rule(s, v) && !s.act<sim::SetRule>()->on;
 }
 
-bool chooses_case(const StepScene& s, Values& v) {
+bool chooses_case(const StepScene& s, SentenceValues& v) {
   const auto* action = s.act<sim::SetSelect>();
   if (action == nullptr) return false;
   const server::SelectRow& row = server::row_of(action->select);
@@ -139,7 +139,7 @@ bool chooses_case(const StepScene& s, Values& v) {
   return true;
 }
 
-bool waits(const StepScene& s, Values& v) {
+bool waits(const StepScene& s, SentenceValues& v) {
   if (s.act<sim::Wait>() == nullptr) return false;
   v.set("time", time_words(s.after.now() - s.before.now().value()));
   return true;
@@ -147,7 +147,7 @@ bool waits(const StepScene& s, Values& v) {
 
 }  // namespace
 
-constexpr auto kLinkActRows = std::to_array<Row>({
+constexpr auto kLinkActRows = std::to_array<SentenceTemplate>({
     {"cut-off", kMark, kLost, parts_network, "{who} partitioned from the other members.",
      "The links between the two sides were cut. All members keep running, but no message passes "
      "between the sides.",

@@ -28,34 +28,34 @@ std::string several(const StepScene& s, const std::vector<NodeId>& ids) {
   return text("{} and {}", first, second);
 }
 
-bool gathers_answer_to_beat(const StepScene& s, Values& /*v*/) {
+bool gathers_answer_to_beat(const StepScene& s, SentenceValues& /*v*/) {
   return only_beats(*s.is->raft_lane.ready) && s.is->apply.jobs_taken == s.was->apply.jobs_taken;
 }
 
-bool gathers_beats(const StepScene& s, Values& v) {
+bool gathers_beats(const StepScene& s, SentenceValues& v) {
   return s.is->raft.is_leader() && gathers_answer_to_beat(s, v);
 }
 
-bool has_only_beats(const StepScene& s, Values& /*v*/) {
+bool has_only_beats(const StepScene& s, SentenceValues& /*v*/) {
   return only_beats(ready_of(s));
 }
 
-bool answers_beat(const StepScene& s, Values& v) {
+bool answers_beat(const StepScene& s, SentenceValues& v) {
   return has_only_beats(s, v) && !ready_of(s).messages.empty();
 }
 
-bool has_sent_beats(const StepScene& s, Values& v) {
+bool has_sent_beats(const StepScene& s, SentenceValues& v) {
   return answers_beat(s, v) && s.was->raft_lane.leader;
 }
 
 // Sets {sent} to the entries in the Ready's messages and {who} to their recipients.
-bool sends_entries(const StepScene& s, Values& v) {
+bool sends_entries(const StepScene& s, SentenceValues& v) {
   std::vector<NodeId> to;
-  std::optional<Span> span;
+  std::optional<EntrySpan> span;
   for (const raftpb::Message& message : ready_of(s).messages) {
     if (message.type != MessageType::App || message.entries.empty()) continue;
     if (std::ranges::find(to, message.to) == to.end()) to.push_back(message.to);
-    if (!span) span = Span{message.entries.front().index, message.entries.back().index};
+    if (!span) span = EntrySpan{message.entries.front().index, message.entries.back().index};
     span->first = std::min(span->first, message.entries.front().index);
     span->last = std::max(span->last, message.entries.back().index);
   }
@@ -65,15 +65,15 @@ bool sends_entries(const StepScene& s, Values& v) {
   return true;
 }
 
-bool sends_fresh_entries(const StepScene& s, Values& v) {
+bool sends_fresh_entries(const StepScene& s, SentenceValues& v) {
   return sends_entries(s, v) && v.about().last_entry > end_on_disk(*s.was);
 }
 
-bool sends_beats(const StepScene& s, Values& /*v*/) {
+bool sends_beats(const StepScene& s, SentenceValues& /*v*/) {
   return std::ranges::all_of(ready_of(s).messages, is_beat);
 }
 
-bool sends_commit(const StepScene& s, Values& v) {
+bool sends_commit(const StepScene& s, SentenceValues& v) {
   std::vector<NodeId> to;
   for (const raftpb::Message& message : ready_of(s).messages) {
     if (message.type != MessageType::App) return false;
@@ -83,41 +83,41 @@ bool sends_commit(const StepScene& s, Values& v) {
   return true;
 }
 
-bool writes_entries(const StepScene& s, Values& /*v*/) {
+bool writes_entries(const StepScene& s, SentenceValues& /*v*/) {
   return !ready_of(s).entries.empty();
 }
 
-bool writes_vote(const StepScene& s, Values& /*v*/) {
+bool writes_vote(const StepScene& s, SentenceValues& /*v*/) {
   const raftpb::HardState& known = s.was->raft.storage().hard_state();
   const auto& now = ready_of(s).hard_state;
   return now && (now->term != known.term || now->vote != known.vote);
 }
 
-bool sends_nothing(const StepScene& s, Values& /*v*/) {
+bool sends_nothing(const StepScene& s, SentenceValues& /*v*/) {
   return s.was->raft_lane.leader || ready_of(s).messages.empty();
 }
 
 template <MessageType kType>
-bool sends(const StepScene& s, Values& /*v*/) {
+bool sends(const StepScene& s, SentenceValues& /*v*/) {
   return std::ranges::count(ready_of(s).messages, kType, &raftpb::Message::type) > 0;
 }
 
 // -- apply
 
-bool begins_install(const StepScene& s, Values& /*v*/) {
+bool begins_install(const StepScene& s, SentenceValues& /*v*/) {
   return s.is->apply.install.has_value();
 }
 
-bool begins_merge(const StepScene& s, Values& /*v*/) {
+bool begins_merge(const StepScene& s, SentenceValues& /*v*/) {
   return s.was->apply.jobs.empty();
 }
 
-bool skips_known_entry(const StepScene& s, Values& /*v*/) {
+bool skips_known_entry(const StepScene& s, SentenceValues& /*v*/) {
   const raftpb::Entry* entry = current_entry(s.was->apply);
   return entry != nullptr && entry->index <= s.was->consistent;
 }
 
-bool writes_row(const StepScene& s, Values& v) {
+bool writes_row(const StepScene& s, SentenceValues& v) {
   const auto& was = s.was->apply.txn.txn.changes;
   const auto& is = s.is->apply.txn.txn.changes;
   if (is.size() <= was.size()) return false;
@@ -128,7 +128,7 @@ bool writes_row(const StepScene& s, Values& v) {
   return true;
 }
 
-bool looks_for_watchers(const StepScene& s, Values& v) {
+bool looks_for_watchers(const StepScene& s, SentenceValues& v) {
   const auto& changes = s.was->apply.txn.txn.changes;
   if (changes.empty()) return false;
   v.set("rev", s.was->apply.txn.txn.revision());
@@ -137,7 +137,7 @@ bool looks_for_watchers(const StepScene& s, Values& v) {
   return true;
 }
 
-bool wakes_client(const StepScene& s, Values& v) {
+bool wakes_client(const StepScene& s, SentenceValues& v) {
   const std::uint64_t* no = s.was->waiters.find(s.was->apply.request_id);
   const server::HandlerLane* handler = no == nullptr ? nullptr : s.was->handlers.find(*no);
   if (handler == nullptr || handler->client.no == 0) return false;
@@ -147,7 +147,7 @@ bool wakes_client(const StepScene& s, Values& v) {
 
 }  // namespace
 
-constexpr auto kLogWorkRows = std::to_array<Row>({
+constexpr auto kLogWorkRows = std::to_array<SentenceTemplate>({
     // raftNode.start
     {"raft take-ready", kQuiet, kNeutral, gathers_beats,
      "{n}'s Raft loop takes a Ready with heartbeats.",

@@ -12,7 +12,7 @@ using sim::submitted;
 
 // -- clients
 
-bool asks(const StepScene& s, Values& v) {
+bool asks(const StepScene& s, SentenceValues& v) {
   if (const auto* external_client =
           sim::external_client_submitted<client::ExternalClientRequest>(s.action)) {
     v.set_member("m", external_client->via);
@@ -27,13 +27,13 @@ bool asks(const StepScene& s, Values& v) {
 }
 
 // Matches a request that is lost at once because the client's link is cut.
-bool asks_in_vain(const StepScene& s, Values& v) {
+bool asks_in_vain(const StepScene& s, SentenceValues& v) {
   return asks(s, v) && !v.about().members.empty() &&
          s.after.network().is_cut(server::client_address(s.client),
                                   server::member_address(v.about().members.front()));
 }
 
-bool asks_to_watch(const StepScene& s, Values& v) {
+bool asks_to_watch(const StepScene& s, SentenceValues& v) {
   const rpc::WatchCreateRequest* request = nullptr;
   if (const auto* external_client =
           sim::external_client_submitted<client::ExternalClientWatch>(s.action)) {
@@ -50,18 +50,18 @@ bool asks_to_watch(const StepScene& s, Values& v) {
 
 // Matches a command for a watch or a client program, and sets {name}.
 template <class Command>
-bool submits(const StepScene& s, Values& v) {
+bool submits(const StepScene& s, SentenceValues& v) {
   const auto* command = submitted<Command>(s.action);
   if (command == nullptr) return false;
   v.set("name", cut(command->name));
   return true;
 }
 
-bool stops_reading(const StepScene& s, Values& v) {
+bool stops_reading(const StepScene& s, SentenceValues& v) {
   return submits<client::PauseWatch>(s, v) && submitted<client::PauseWatch>(s.action)->paused;
 }
 
-bool asks_old_way(const StepScene& s, Values& v) {
+bool asks_old_way(const StepScene& s, SentenceValues& v) {
   const auto* poll = submitted<client::BeginPoll>(s.action);
   if (poll == nullptr) return false;
   v.set_member("m", s.client_is->polls().last()->second.via);
@@ -69,11 +69,11 @@ bool asks_old_way(const StepScene& s, Values& v) {
   return true;
 }
 
-bool hangs_up(const StepScene& s, Values& /*v*/) {
+bool hangs_up(const StepScene& s, SentenceValues& /*v*/) {
   return sim::external_client_submitted<client::ExternalClientLeft>(s.action) != nullptr;
 }
 
-bool tries_again(const StepScene& s, Values& v) {
+bool tries_again(const StepScene& s, SentenceValues& v) {
   const auto* wake = s.act<sim::ClientWake>();
   if (wake == nullptr || wake->timer.kind != client::TimerId::Kind::Call) return false;
   const client::Call* call = s.client_is->calls().find(wake->timer.no);
@@ -82,7 +82,7 @@ bool tries_again(const StepScene& s, Values& v) {
   return true;
 }
 
-bool watches_again(const StepScene& s, Values& v) {
+bool watches_again(const StepScene& s, SentenceValues& v) {
   const auto* wake = s.act<sim::ClientWake>();
   if (wake == nullptr || wake->timer.kind != client::TimerId::Kind::Watch) return false;
   const client::Watch* watch = s.client_is->watches().find(wake->timer.no);
@@ -91,7 +91,7 @@ bool watches_again(const StepScene& s, Values& v) {
   return true;
 }
 
-bool program_goes_on(const StepScene& s, Values& v) {
+bool program_goes_on(const StepScene& s, SentenceValues& v) {
   const auto* wake = s.act<sim::ClientWake>();
   if (wake == nullptr) return false;
   const client::Program* program = s.client_is->programs().find(wake->timer.no);
@@ -101,18 +101,18 @@ bool program_goes_on(const StepScene& s, Values& v) {
 
 // -- members
 
-bool panics(const StepScene& s, Values& v) {
+bool panics(const StepScene& s, SentenceValues& v) {
   if (s.was == nullptr || s.after.member(s.member).status() != server::Status::Panicked)
     return false;
   v.set("text", error_words({Errc::Unmapped, s.after.member(s.member).panic_text()}));
   return true;
 }
 
-bool learns_removal(const StepScene& s, Values& v) {
+bool learns_removal(const StepScene& s, SentenceValues& v) {
   return panics(s, v) && invariants::was_removed(s.after.member(s.member));
 }
 
-bool stops_on_fault(const StepScene& s, Values& v) {
+bool stops_on_fault(const StepScene& s, SentenceValues& v) {
   return panics(s, v) && s.after.member(s.member).faults().stopped_by_fault;
 }
 
@@ -123,41 +123,41 @@ bool crashes_with_log(const StepScene& s) {
 }
 
 // Matches a crash that certainly lost entries, and sets {e} to them.
-bool crash_loses(const StepScene& s, Values& v) {
+bool crash_loses(const StepScene& s, SentenceValues& v) {
   if (!crashes_with_log(s)) return false;
-  const disk::Survivors& kept = s.act<sim::Crash>()->survivors;
-  const Span lost{end_on_disk(*s.was) + 1, s.was->raft.log().last_index()};
+  const disk::CrashOutcome& kept = s.act<sim::Crash>()->survivors;
+  const EntrySpan lost{end_on_disk(*s.was) + 1, s.was->raft.log().last_index()};
   v.set_span("e", lost.first, lost.last);
   v.set("they", lost.first == lost.last ? "it was" : "they were");
   return kept.files.empty() && holds_alternative<disk::KeepNone>(kept.writes) &&
          lost.first <= lost.last;
 }
 
-bool crash_keeps_log(const StepScene& s, Values& /*v*/) {
+bool crash_keeps_log(const StepScene& s, SentenceValues& /*v*/) {
   return crashes_with_log(s) && end_on_disk(*s.was) == s.was->raft.log().last_index();
 }
 
-bool cannot_start(const StepScene& s, Values& v) {
+bool cannot_start(const StepScene& s, SentenceValues& v) {
   const bool starts = s.act<sim::Restart>() != nullptr || s.act<sim::Join>() != nullptr;
   if (!starts || s.is != nullptr) return false;
   v.set("text", error_words({Errc::Unmapped, s.after.member(s.member).panic_text()}));
   return true;
 }
 
-bool starts_as(const StepScene& s, Values& v) {
+bool starts_as(const StepScene& s, SentenceValues& v) {
   const auto* restart = s.act<sim::Restart>();
   if (restart == nullptr || !restart->as) return false;
   v.set("release", server::release_of({.line = *restart->as, .patch = restart->patch}));
   return true;
 }
 
-bool starts_with_known_bugs(const StepScene& s, Values& /*v*/) {
+bool starts_with_known_bugs(const StepScene& s, SentenceValues& /*v*/) {
   const auto* restart = s.act<sim::Restart>();
   return restart != nullptr && restart->bugs && !restart->bugs->empty();
 }
 
 // Matches a restart by the user or by a client program.
-bool starts_again(const StepScene& s, Values& v) {
+bool starts_again(const StepScene& s, SentenceValues& v) {
   if (s.was != nullptr || s.is == nullptr || s.act<sim::Join>() != nullptr) return false;
   v.set("last", s.is->raft.log().last_index());
   return true;
@@ -165,7 +165,7 @@ bool starts_again(const StepScene& s, Values& v) {
 
 }  // namespace
 
-constexpr auto kStopRows = std::to_array<Row>({
+constexpr auto kStopRows = std::to_array<SentenceTemplate>({
     {"removed", kMark, kNeutral, learns_removal, "{n} was removed from the cluster and shuts down.",
      "The cluster committed the removal of {n}, and {n} has just learned of it.", "",
      "{n} removed"},
@@ -181,7 +181,7 @@ constexpr auto kStopRows = std::to_array<Row>({
 });
 constexpr RowTable kStops = kStopRows;
 
-constexpr auto kActRows = std::to_array<Row>({
+constexpr auto kActRows = std::to_array<SentenceTemplate>({
     {"asks-in-vain", kStory, kLost, asks_in_vain,
      "{c} sends {m} a request: {what}. The link is cut, so the request is lost.",
      "The link between {c} and {m} is cut, and {c} cannot know that."},

@@ -26,7 +26,7 @@ std::optional<WatcherKey> served(const StepScene& s) {
 }
 
 // Sets {c} to the watcher's client. Returns false if there is no watcher.
-bool names_owner(const StepScene& s, const std::optional<WatcherKey>& who, Values& v) {
+bool names_owner(const StepScene& s, const std::optional<WatcherKey>& who, SentenceValues& v) {
   if (!who) return false;
   const server::StreamLane* stream = s.is->streams.find(who->stream.value());
   v.set("c", stream == nullptr ? "a client" : server::to_text(stream->client));
@@ -49,7 +49,7 @@ bool moved(const StepScene& s, WatcherKey who, Place to) {
 }
 
 // Sets {group} to the group that the watcher was in before the step.
-bool names_old_group(const StepScene& s, WatcherKey who, Values& v) {
+bool names_old_group(const StepScene& s, WatcherKey who, SentenceValues& v) {
   const Watcher* was = s.was->watches.find(who);
   if (was == nullptr) return false;
   v.set("group", was->place == Place::Victim   ? "victims"
@@ -59,7 +59,7 @@ bool names_old_group(const StepScene& s, WatcherKey who, Values& v) {
 }
 
 // Returns the watcher that the step created, or null.
-const Watcher* begun(const StepScene& s, Values& v) {
+const Watcher* begun(const StepScene& s, SentenceValues& v) {
   if (!s.runs_on(LaneKind::StreamRecv)) return nullptr;
   if (s.is->watches.watchers().size() <= s.was->watches.watchers().size()) return nullptr;
   const server::StreamLane* stream = s.is->streams.find(s.lane->no);
@@ -84,21 +84,21 @@ std::optional<WatcherKey> settled(const StepScene& s, Place place) {
   return std::nullopt;
 }
 
-bool watcher_behind(const StepScene& s, Values& v) {
+bool watcher_behind(const StepScene& s, SentenceValues& v) {
   const Watcher* one = begun(s, v);
   return one != nullptr && one->place == Place::Unsynced;
 }
 
-bool watcher_from_revision(const StepScene& s, Values& v) {
+bool watcher_from_revision(const StepScene& s, SentenceValues& v) {
   const Watcher* one = begun(s, v);
   return one != nullptr && one->start_revision != 0;
 }
 
-bool watcher_from_now(const StepScene& s, Values& v) {
+bool watcher_from_now(const StepScene& s, SentenceValues& v) {
   return begun(s, v) != nullptr;
 }
 
-bool events_ready(const StepScene& s, Values& v) {
+bool events_ready(const StepScene& s, SentenceValues& v) {
   const auto who = served(s);
   const watch::WatchBatch* batch = who ? batch_put(s, *who) : nullptr;
   if (batch == nullptr || batch->events->empty()) return false;
@@ -107,27 +107,27 @@ bool events_ready(const StepScene& s, Values& v) {
 }
 
 // A write notifies synced watchers before it publishes its revision to readers.
-bool events_ready_first(const StepScene& s, Values& v) {
+bool events_ready_first(const StepScene& s, SentenceValues& v) {
   if (!events_ready(s, v)) return false;
   return batch_put(s, *served(s))->events->back().kv.mod_revision > s.is->store.current_revision();
 }
 
-bool becomes_victim(const StepScene& s, Values& v) {
+bool becomes_victim(const StepScene& s, SentenceValues& v) {
   const auto who = served(s);
   return names_owner(s, who, v) && moved(s, *who, Place::Victim) && names_old_group(s, *who, v);
 }
 
-bool caught_up(const StepScene& s, Values& v) {
+bool caught_up(const StepScene& s, SentenceValues& v) {
   const auto sent = served(s);
   const auto who = sent && moved(s, *sent, Place::Synced) ? sent : settled(s, Place::Synced);
   return names_owner(s, who, v) && names_old_group(s, *who, v);
 }
 
-bool missed_meanwhile(const StepScene& s, Values& v) {
+bool missed_meanwhile(const StepScene& s, SentenceValues& v) {
   return names_owner(s, settled(s, Place::Unsynced), v);
 }
 
-bool wants_compacted(const StepScene& s, Values& v) {
+bool wants_compacted(const StepScene& s, SentenceValues& v) {
   const auto who = served(s);
   if (!names_owner(s, who, v) || !moved(s, *who, Place::Compacted)) return false;
   v.set("rev", s.is->watches.find(*who)->min_revision);
@@ -144,7 +144,7 @@ std::string readers(const StepScene& s) {
   return own ? "its own read" : server::to_text(handler->client);
 }
 
-bool ends_round(const StepScene& s, Values& v) {
+bool ends_round(const StepScene& s, SentenceValues& v) {
   if (!s.runs_on(LaneKind::Read) || s.was->read.phase != server::ReadLane::Phase::Release) {
     return false;
   }
@@ -154,22 +154,22 @@ bool ends_round(const StepScene& s, Values& v) {
   return true;
 }
 
-bool releases_readers(const StepScene& s, Values& v) {
+bool releases_readers(const StepScene& s, SentenceValues& v) {
   return ends_round(s, v) && !s.was->read.error && s.was->applied >= s.was->read.index;
 }
 
 // Only a member whose safety rule is switched off does this.
-bool releases_readers_early(const StepScene& s, Values& v) {
+bool releases_readers_early(const StepScene& s, SentenceValues& v) {
   return ends_round(s, v) && !s.was->read.error && s.was->applied < s.was->read.index;
 }
 
-bool refuses_readers(const StepScene& s, Values& v) {
+bool refuses_readers(const StepScene& s, SentenceValues& v) {
   return ends_round(s, v) && s.was->read.error;
 }
 
 }  // namespace
 
-constexpr auto kWatchOutcomeRows = std::to_array<Row>({
+constexpr auto kWatchOutcomeRows = std::to_array<SentenceTemplate>({
     {"watcher-behind", kStory, kNeutral, watcher_behind,
      "{n} creates an unsynced watcher on {keys} for {c}, from revision {rev}.",
      "{c} asked to start at revision {rev}, which is already in the store's history.",

@@ -149,7 +149,7 @@ std::string trouble_of_call(const sim::World& world, std::uint32_t client, std::
   return trouble_of(world, call->via);
 }
 
-bool tell_trouble(const StepScene& s, const std::string& words, Values& v) {
+bool tell_trouble(const StepScene& s, const std::string& words, SentenceValues& v) {
   v.set(kReason, words);
   for (std::uint32_t no = 1; no <= s.before.member_count(); ++no) {
     const bool is_named = words.find(text("n{} ", no)) != std::string::npos ||
@@ -182,11 +182,11 @@ bool is_request_lost(const sim::World& world, std::uint32_t client, std::uint64_
   return true;
 }
 
-bool names_obstacle(const StepScene& s, Values& v) {
+bool names_obstacle(const StepScene& s, SentenceValues& v) {
   return tell_trouble(s, obstacle(s), v);
 }
 
-bool names_trouble(const StepScene& s, Values& v) {
+bool names_trouble(const StepScene& s, SentenceValues& v) {
   if (!s.runs() || s.lane == nullptr) return false;
   const server::HandlerLane* handler =
       s.on_lane(server::LaneKind::Handler) ? s.is->handlers.find(s.lane->no) : nullptr;
@@ -196,7 +196,7 @@ bool names_trouble(const StepScene& s, Values& v) {
   return is_late && tell_trouble(s, trouble_of(s.before, s.member), v);
 }
 
-bool names_silent(const StepScene& s, Values& v) {
+bool names_silent(const StepScene& s, SentenceValues& v) {
   if (s.was == nullptr || s.was->raft.progress() == nullptr) return false;
   std::vector<std::string> silent;
   for (const auto& [id, progress] : *s.was->raft.progress()) {
@@ -227,7 +227,7 @@ bool beats_too_rarely(const sim::World& world, std::uint32_t leader, std::uint32
          beat * pace_of(member) >= time_limit * pace_of(leader);
 }
 
-bool names_lost_leader(const StepScene& s, Values& v) {
+bool names_lost_leader(const StepScene& s, SentenceValues& v) {
   const std::uint32_t leader = s.was == nullptr ? 0 : s.before.number_of(s.was->raft.leader());
   if (leader == 0 || leader == s.member) return false;
   const Address there = server::member_address(leader);

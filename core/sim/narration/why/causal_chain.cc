@@ -30,7 +30,7 @@ bool is_held(const sim::World& world, const server::Address& from, const server:
 
 }  // namespace
 
-const sim::World& Trail::at(std::size_t position) {
+const sim::World& CausalChain::at(std::size_t position) {
   const auto found = at_.find(position);
   if (found != at_.end()) return found->second;
   const std::size_t length = run_.branches()[run_.branch()].length();
@@ -45,37 +45,39 @@ const sim::World& Trail::at(std::size_t position) {
   return at_.at(position);
 }
 
-void Trail::append(Steps& steps, const Steps& more) {
+void CausalChain::append(Steps& steps, const Steps& more) {
   steps.insert(steps.end(), more.begin(), more.end());
 }
 
-const VolatileState* Trail::memory(std::size_t position, std::uint32_t member) {
+const VolatileState* CausalChain::memory(std::size_t position, std::uint32_t member) {
   return sim::find_running(at(position), member);
 }
 
-std::size_t Trail::logged(std::size_t position, std::uint32_t member, raft::EntryId entry) {
+std::size_t CausalChain::logged(std::size_t position, std::uint32_t member, raft::EntryId entry) {
   return earlier(position, member,
                  [&](const VolatileState& run) { return run.raft.log().has(entry); });
 }
 
-std::size_t Trail::committed(std::size_t position, std::uint32_t member, Index entry) {
+std::size_t CausalChain::committed(std::size_t position, std::uint32_t member, Index entry) {
   return earlier(position, member,
                  [&](const VolatileState& run) { return run.raft.log().committed() >= entry; });
 }
 
-std::size_t Trail::compacted(std::size_t position, std::uint32_t member, std::int64_t revision) {
+std::size_t CausalChain::compacted(std::size_t position, std::uint32_t member,
+                                   std::int64_t revision) {
   return earlier(position, member, [&](const VolatileState& run) {
     return run.store.compact_revision() >= revision;
   });
 }
 
-std::size_t Trail::watched(std::size_t position, std::uint32_t member, watch::WatcherKey who) {
+std::size_t CausalChain::watched(std::size_t position, std::uint32_t member,
+                                 watch::WatcherKey who) {
   return earlier(position, member,
                  [&](const VolatileState& run) { return run.watches.find(who) != nullptr; });
 }
 
-std::size_t Trail::silence(const server::Address& from, const server::Address& to,
-                           std::size_t position) {
+std::size_t CausalChain::silence(const server::Address& from, const server::Address& to,
+                                 std::size_t position) {
   const auto is_down = [&](const sim::World& world) {
     const std::uint32_t no = member_no(from);
     return no != 0 && no <= world.member_count() && !world.member(no).up();
@@ -87,13 +89,13 @@ std::size_t Trail::silence(const server::Address& from, const server::Address& t
   return since(position, holds);
 }
 
-std::size_t Trail::either_silence(const server::Address& from, const server::Address& to,
-                                  std::size_t position) {
+std::size_t CausalChain::either_silence(const server::Address& from, const server::Address& to,
+                                        std::size_t position) {
   const std::size_t lost = silence(from, to, position);
   return lost != 0 ? lost : silence(to, from, position);
 }
 
-std::size_t Trail::of_message(std::size_t position, const sim::MessageId& message) {
+std::size_t CausalChain::of_message(std::size_t position, const sim::MessageId& message) {
   const sim::ChannelId id{message.from, message.to, message.channel};
   return since(position - 1, [&](const sim::World& world) {
     const sim::ChannelState* channel = world.network().channels().find(id);
@@ -101,8 +103,8 @@ std::size_t Trail::of_message(std::size_t position, const sim::MessageId& messag
   });
 }
 
-std::size_t Trail::last_message(std::size_t position, const server::Address& from,
-                                const server::Address& to) const {
+std::size_t CausalChain::last_message(std::size_t position, const server::Address& from,
+                                      const server::Address& to) const {
   const std::size_t first = position - std::min(position, kMostScanned);
   for (std::size_t i = position - 1; i > first; --i) {
     const sim::Action taken = action(i);
@@ -112,7 +114,7 @@ std::size_t Trail::last_message(std::size_t position, const server::Address& fro
   return 0;
 }
 
-std::size_t Trail::of_act(std::size_t position) {
+std::size_t CausalChain::of_act(std::size_t position) {
   const std::size_t before = position - 1;
   const sim::Action taken = action(position);
   const StepScene s(at(before), taken, at(position));
@@ -146,7 +148,7 @@ std::size_t Trail::of_act(std::size_t position) {
   return s.payload == nullptr ? 0 : of_message(position, *s.message);
 }
 
-Trail::Steps Trail::of_arrival(std::size_t position, const sim::MessageId& message) {
+CausalChain::Steps CausalChain::of_arrival(std::size_t position, const sim::MessageId& message) {
   const std::uint32_t no = member_no(message.to);
   const sim::InFlight* flying = at(position - 1).network().find(message);
   if (flying != nullptr && holds_alternative<server::RemovedNotice>(flying->payload)) {
@@ -167,7 +169,7 @@ Trail::Steps Trail::of_arrival(std::size_t position, const sim::MessageId& messa
   return out;
 }
 
-Trail::Steps Trail::of_step(std::size_t position) {
+CausalChain::Steps CausalChain::of_step(std::size_t position) {
   const sim::Action& act = action(position);
   if (const auto* deliver = get_if<sim::Deliver>(&act))
     return of_arrival(position, deliver->message);
@@ -186,7 +188,7 @@ Trail::Steps Trail::of_step(std::size_t position) {
   return {of_act(position)};
 }
 
-std::vector<std::size_t> Trail::causes_of(std::size_t position) {
+std::vector<std::size_t> CausalChain::causes_of(std::size_t position) {
   Steps out = position == 0 ? Steps{} : of_step(position);
   std::erase(out, 0U);
   return out;

@@ -26,9 +26,9 @@ auto of_member(std::uint32_t no, Fact fact) {
   };
 }
 
-class Trail {
+class CausalChain {
  public:
-  explicit Trail(sim::Timeline timeline) : run_(std::move(timeline)) {}
+  explicit CausalChain(sim::Timeline timeline) : run_(std::move(timeline)) {}
 
   // Returns the direct causes of a step. There are none for most user actions and timers.
   std::vector<std::size_t> causes_of(std::size_t position);
@@ -102,7 +102,7 @@ class Trail {
 };
 
 template <class Fact>
-std::size_t Trail::since(std::size_t until, const Fact& fact) {
+std::size_t CausalChain::since(std::size_t until, const Fact& fact) {
   if (!fact(at(until))) return 0;
   std::size_t without = 0;
   for (std::size_t stride = 1;; stride *= 2) {
@@ -119,7 +119,7 @@ std::size_t Trail::since(std::size_t until, const Fact& fact) {
 }
 
 template <class Fact>
-std::size_t Trail::lately(std::size_t until, const Fact& fact) {
+std::size_t CausalChain::lately(std::size_t until, const Fact& fact) {
   constexpr std::size_t kMostSteps = 4'000;
   if (!fact(at(until))) return 0;
   for (std::size_t i = 0; i < kMostSteps && until > 0; ++i, --until) {

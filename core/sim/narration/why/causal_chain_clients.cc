@@ -7,14 +7,14 @@
 
 namespace orrery::narration {
 
-std::size_t Trail::called(std::size_t position, std::uint32_t client, std::uint64_t call) {
+std::size_t CausalChain::called(std::size_t position, std::uint32_t client, std::uint64_t call) {
   return since(position - 1, [&](const sim::World& world) {
     const client::Client* then = sim::find_client(world, client);
     return then != nullptr && then->open_calls().contains(call);
   });
 }
 
-Trail::Steps Trail::of_client(std::size_t position, const sim::ClientTimeout& late) {
+CausalChain::Steps CausalChain::of_client(std::size_t position, const sim::ClientTimeout& late) {
   const client::Client* client = sim::find_client(at(position - 1), late.client);
   if (client == nullptr || !client->open_calls().contains(late.call)) return {};
   Steps out{called(position, late.client, late.call)};
@@ -30,8 +30,8 @@ Trail::Steps Trail::of_client(std::size_t position, const sim::ClientTimeout& la
 }
 
 // Finds a second cause of a delivery to a client, in addition to the step that sent the message.
-std::size_t Trail::of_news_for_client(std::size_t position, const server::Payload& payload,
-                                      std::uint32_t client) {
+std::size_t CausalChain::of_news_for_client(std::size_t position, const server::Payload& payload,
+                                            std::uint32_t client) {
   if (holds_alternative<server::WatchAnswer>(payload)) return stopped_reading(position - 1, client);
   if (!holds_alternative<server::ConnectionReset>(payload)) return 0;
   // A connection reset also points at the request that it aborted.
@@ -45,7 +45,7 @@ std::size_t Trail::of_news_for_client(std::size_t position, const server::Payloa
 }
 
 // Finds the step since which the member returns this error. Returns 0 if the request alone is the cause.
-std::size_t Trail::of_refusal(std::size_t position, std::uint32_t member, Errc why) {
+std::size_t CausalChain::of_refusal(std::size_t position, std::uint32_t member, Errc why) {
   using server::VolatileState;
   if (why == Errc::NoSpace || why == Errc::CorruptCluster) {
     const auto alarm = why == Errc::NoSpace ? rpc::AlarmType::NoSpace : rpc::AlarmType::Corrupt;
@@ -60,7 +60,7 @@ std::size_t Trail::of_refusal(std::size_t position, std::uint32_t member, Errc w
 }
 
 // Finds the step that paused the client's watch. Returns 0 if it is reading.
-std::size_t Trail::stopped_reading(std::size_t position, std::uint32_t client) {
+std::size_t CausalChain::stopped_reading(std::size_t position, std::uint32_t client) {
   return since(position, [&](const sim::World& world) {
     const client::Client* found = sim::find_client(world, client);
     return found != nullptr &&
@@ -70,7 +70,7 @@ std::size_t Trail::stopped_reading(std::size_t position, std::uint32_t client) {
 
 // When a leader overwrites a follower's entries, the causes are their append, the election of that leader and the
 // faults that kept them from committing.
-Trail::Steps Trail::of_lost_entries(std::size_t position) {
+CausalChain::Steps CausalChain::of_lost_entries(std::size_t position) {
   const sim::Action taken = action(position);
   const StepScene scene(at(position - 1), taken, at(position));
   const raftpb::Message* append_message = scene.arrived(raftpb::MessageType::App);

@@ -25,7 +25,7 @@ auto votes(std::uint32_t no, Term term, NodeId whom) {
 }  // namespace
 
 // The cause of a program's response is the step that delivered the event.
-Trail::Steps Trail::of_reply(std::size_t position, std::uint32_t member) {
+CausalChain::Steps CausalChain::of_reply(std::size_t position, std::uint32_t member) {
   const server::ProgramState* program = at(position - 1).member(member).program();
   if (program == nullptr || !program->awaits_answer()) return {};
   const std::uint64_t number = program->next_number();
@@ -38,7 +38,7 @@ Trail::Steps Trail::of_reply(std::size_t position, std::uint32_t member) {
 }
 
 // If the term already has another leader, finds its election and the members that voted for both.
-Trail::Steps Trail::of_second_leader(std::size_t position, std::uint32_t member) {
+CausalChain::Steps CausalChain::of_second_leader(std::size_t position, std::uint32_t member) {
   const server::VolatileState* now = memory(position, member);
   if (now == nullptr || !now->raft.is_leader()) return {};
   const Term term = now->raft.term();
@@ -55,8 +55,8 @@ Trail::Steps Trail::of_second_leader(std::size_t position, std::uint32_t member)
 }
 
 // Returns both votes of one term and the crash between them, or nothing if the member voted once.
-Trail::Steps Trail::of_two_votes(std::size_t position, std::uint32_t voter,
-                                 std::pair<std::uint32_t, std::uint32_t> candidates) {
+CausalChain::Steps CausalChain::of_two_votes(std::size_t position, std::uint32_t voter,
+                                             std::pair<std::uint32_t, std::uint32_t> candidates) {
   const sim::World& now = at(position);
   const Term term = now.member(candidates.second).running().raft.term();
   const auto for_first = votes(voter, term, now.member(candidates.first).id());
@@ -74,7 +74,7 @@ Trail::Steps Trail::of_two_votes(std::size_t position, std::uint32_t voter,
 }
 
 // The cause of a timer or a disk write is the response that last scheduled it.
-std::size_t Trail::of_program_lane(std::size_t position, const sim::RunLane& run) {
+std::size_t CausalChain::of_program_lane(std::size_t position, const sim::RunLane& run) {
   return lately(position - 1, [&](const sim::World& world) {
     const server::Slot* slot = world.member(run.member).find_slot(run.lane);
     const server::Slot* now = at(position - 1).member(run.member).find_slot(run.lane);

@@ -26,7 +26,8 @@ bool is_answer(MessageType type) {
 }  // namespace
 
 // A follower that needs a snapshot was down or partitioned. Finds the step at which it came back.
-std::size_t Trail::back_since(std::size_t position, std::uint32_t member, std::uint32_t other) {
+std::size_t CausalChain::back_since(std::size_t position, std::uint32_t member,
+                                    std::uint32_t other) {
   const auto is_up = [&](const sim::World& world) {
     return sim::find_running(world, other) != nullptr;
   };
@@ -37,7 +38,7 @@ std::size_t Trail::back_since(std::size_t position, std::uint32_t member, std::u
 }
 
 // Finds the step that took the previous Ready. Everything in the current Ready happened after it.
-std::size_t Trail::ready_before(std::size_t position, std::uint32_t member) {
+std::size_t CausalChain::ready_before(std::size_t position, std::uint32_t member) {
   const auto at_work = of_member(member, is_at_work);
   const auto at_rest = of_member(member, [](const VolatileState& run) { return !is_at_work(run); });
   std::size_t here = position - 1;
@@ -46,8 +47,8 @@ std::size_t Trail::ready_before(std::size_t position, std::uint32_t member) {
   return here == 0 ? 0 : lately(here - 1, at_work);
 }
 
-std::size_t Trail::of_message_to_send(std::size_t position, std::uint32_t member,
-                                      const raftpb::Message& message) {
+std::size_t CausalChain::of_message_to_send(std::size_t position, std::uint32_t member,
+                                            const raftpb::Message& message) {
   const std::uint32_t to = at(position).number_of(message.to);
   const auto answered = [&] {
     return last_message(position, server::member_address(to), server::member_address(member));
@@ -79,7 +80,7 @@ std::size_t Trail::of_message_to_send(std::size_t position, std::uint32_t member
 }
 
 // Before the fsync, the cause is the step that changed the state in memory. After it, the cause is the fsync.
-std::size_t Trail::of_raft_lane(std::size_t position, std::uint32_t member) {
+std::size_t CausalChain::of_raft_lane(std::size_t position, std::uint32_t member) {
   const server::RaftLane& lane = memory(position - 1, member)->raft_lane;
   const bool is_taken = lane.phase != RaftPhase::TakeReady;
   const VolatileState* after = memory(position, member);
@@ -107,7 +108,7 @@ std::size_t Trail::of_raft_lane(std::size_t position, std::uint32_t member) {
   return committed(position, member, ready.committed_entries.back().index);
 }
 
-Trail::Steps Trail::of_apply_lane(std::size_t position, std::uint32_t member) {
+CausalChain::Steps CausalChain::of_apply_lane(std::size_t position, std::uint32_t member) {
   const VolatileState& was = *memory(position - 1, member);
   const server::ApplyLane& lane = was.apply;
   // Without a job, the lane is preparing a snapshot for a follower.
@@ -135,7 +136,7 @@ Trail::Steps Trail::of_apply_lane(std::size_t position, std::uint32_t member) {
 }
 
 // Finds the faults that keep the member from committing anything.
-Trail::Steps Trail::hindrances(std::size_t position, std::uint32_t member) {
+CausalChain::Steps CausalChain::hindrances(std::size_t position, std::uint32_t member) {
   const VolatileState* run = memory(position, member);
   if (run == nullptr) return {};
   const auto here = server::member_address(member);
@@ -156,7 +157,7 @@ Trail::Steps Trail::hindrances(std::size_t position, std::uint32_t member) {
 }
 
 // A tick has causes only if it fires an election timeout, fails CheckQuorum or stops a removed member.
-Trail::Steps Trail::of_tick(std::size_t position, std::uint32_t member) {
+CausalChain::Steps CausalChain::of_tick(std::size_t position, std::uint32_t member) {
   const VolatileState* was = memory(position - 1, member);
   const VolatileState* is = memory(position, member);
   if (was != nullptr && is == nullptr) {
@@ -196,7 +197,8 @@ Trail::Steps Trail::of_tick(std::size_t position, std::uint32_t member) {
 }
 
 // Finds the step that slowed the leader's clock so much that its heartbeats miss the member's election timeout.
-std::size_t Trail::clock_set(std::size_t position, std::uint32_t leader, std::uint32_t member) {
+std::size_t CausalChain::clock_set(std::size_t position, std::uint32_t leader,
+                                   std::uint32_t member) {
   if (!beats_too_rarely(at(position), leader, member)) return 0;
   const std::uint32_t pace = at(position).clocks().find(leader)->pace();
   return since(position, [&](const sim::World& world) {
@@ -205,7 +207,8 @@ std::size_t Trail::clock_set(std::size_t position, std::uint32_t leader, std::ui
   });
 }
 
-Trail::Steps Trail::of_handler(std::size_t position, std::uint32_t member, std::uint64_t no) {
+CausalChain::Steps CausalChain::of_handler(std::size_t position, std::uint32_t member,
+                                           std::uint64_t no) {
   using Phase = server::HandlerLane::Phase;
   const server::HandlerLane* handler = memory(position - 1, member)->handlers.find(no);
   if (handler == nullptr) return {};
@@ -232,7 +235,7 @@ Trail::Steps Trail::of_handler(std::size_t position, std::uint32_t member, std::
   return out;
 }
 
-Trail::Steps Trail::of_watch_lane(std::size_t position, const sim::RunLane& lane) {
+CausalChain::Steps CausalChain::of_watch_lane(std::size_t position, const sim::RunLane& lane) {
   const VolatileState& run = *memory(position - 1, lane.member);
   const server::StreamLane* stream = run.streams.find(lane.lane.no);
   if (stream == nullptr) return {};
@@ -253,7 +256,7 @@ Trail::Steps Trail::of_watch_lane(std::size_t position, const sim::RunLane& lane
 }
 
 // Uses the watcher that the step served, or the first one of a round that the step began.
-Trail::Steps Trail::of_watcher_behind(std::size_t position, std::uint32_t member) {
+CausalChain::Steps CausalChain::of_watcher_behind(std::size_t position, std::uint32_t member) {
   const auto served = [](const VolatileState& run) -> std::optional<watch::WatcherKey> {
     const watch::SyncRound& round = run.sync.round;
     if (!round.notices.empty()) return round.notices.front();
@@ -277,7 +280,7 @@ Trail::Steps Trail::of_watcher_behind(std::size_t position, std::uint32_t member
           is_aside ? stopped_reading(position - 1, client) : 0};
 }
 
-Trail::Steps Trail::of_lane(std::size_t position, const sim::RunLane& run) {
+CausalChain::Steps CausalChain::of_lane(std::size_t position, const sim::RunLane& run) {
   const std::uint32_t member = run.member;
   const VolatileState* was = memory(position - 1, member);
   if (was == nullptr) return {};

@@ -16,17 +16,17 @@ namespace {
 // -- members
 
 // A sole voter needs no other votes.
-bool leads_alone(const StepScene& s, Values& /*v*/) {
+bool leads_alone(const StepScene& s, SentenceValues& /*v*/) {
   return s.is != nullptr && s.is->raft.cluster().voters.ids().size() == 1;
 }
 
 // A snapshot advances the commitIndex too.
-bool learns_from_store(const StepScene& s, Values& /*v*/) {
+bool learns_from_store(const StepScene& s, SentenceValues& /*v*/) {
   return s.raft_message != nullptr && s.raft_message->type == raftpb::MessageType::Snap;
 }
 
 // An expired lease is revoked by an internal request, which distinguishes expiry from a client's revoke.
-bool lease_ran_out(const StepScene& s, Values& /*v*/) {
+bool lease_ran_out(const StepScene& s, SentenceValues& /*v*/) {
   const rpc::Request& request = s.was->apply.request.request;
   const auto ends = [&](const auto& row) {
     return row.second.client.no == 0 && row.second.request == request;
@@ -39,12 +39,12 @@ bool lease_ran_out(const StepScene& s, Values& /*v*/) {
 }
 
 // Revoking a lease deletes the keys attached to it.
-bool goes_with_lease(const StepScene& s, Values& /*v*/) {
+bool goes_with_lease(const StepScene& s, SentenceValues& /*v*/) {
   return of_leases<rpc::LeaseRevokeRequest>(s.was->apply.request.request) != nullptr;
 }
 
 // Sets {what} to the request in the entry being applied.
-bool names_entry(const StepScene& s, Values& v) {
+bool names_entry(const StepScene& s, SentenceValues& v) {
   const raftpb::Entry* entry = current_entry(s.was->apply);
   if (entry == nullptr) return false;
   v.set("what", entry_words(s.after, *entry));
@@ -52,7 +52,7 @@ bool names_entry(const StepScene& s, Values& v) {
 }
 
 // Sets {less} to the way in which the candidate's log is less up to date (section 5.4.1).
-bool compares_logs(const StepScene& s, Values& v) {
+bool compares_logs(const StepScene& s, SentenceValues& v) {
   if (s.raft_message == nullptr || s.is == nullptr) return false;
   const raft::EntryId own = s.is->raft.log().last_entry();
   const std::string whose = s.name(s.raft_message->from);
@@ -64,7 +64,7 @@ bool compares_logs(const StepScene& s, Values& v) {
 }
 
 // Sets {who} to the running members that still have the last entry lost in the crash: "n1 and n2 still have".
-bool others_have(const StepScene& s, Values& v) {
+bool others_have(const StepScene& s, SentenceValues& v) {
   const Index last = v.about().last_entry;
   if (s.was == nullptr || last < s.was->raft.log().first_index()) return false;
   const raft::EntryId lost{s.was->raft.log().term_or_zero(last), last};
@@ -80,30 +80,30 @@ bool others_have(const StepScene& s, Values& v) {
 }
 
 // Whether the entry is certainly lost: no other member or message in flight can have it.
-bool nobody_has(const StepScene& s, Values& v) {
+bool nobody_has(const StepScene& s, SentenceValues& v) {
   const auto gone = gone_for_good(s);
   return gone && gone->last == v.about().last_entry;
 }
 
-bool is_fast(const StepScene& s, Values& /*v*/) {
+bool is_fast(const StepScene& s, SentenceValues& /*v*/) {
   return s.act<sim::SetClock>()->pace > sim::kRightPace;
 }
 
 // Matches a PreVote reply that arrives after the real election has started.
-bool has_gone_on(const StepScene& s, Values& /*v*/) {
+bool has_gone_on(const StepScene& s, SentenceValues& /*v*/) {
   return s.arrived(raftpb::MessageType::PreVoteResp) != nullptr &&
          (s.is->raft.is_leader() || s.is->raft.role() == raft::RoleName::Candidate);
 }
 
-bool has_won(const StepScene& s, Values& /*v*/) {
+bool has_won(const StepScene& s, SentenceValues& /*v*/) {
   return s.runs() && s.is->raft.is_leader() && s.raft_message->term == s.is->raft.term();
 }
 
-bool names_trouble_of_call(const StepScene& s, Values& v) {
+bool names_trouble_of_call(const StepScene& s, SentenceValues& v) {
   return !is_own_call(s, v) && names_trouble(s, v);
 }
 
-bool explains_refused_call(const StepScene& s, Values& v) {
+bool explains_refused_call(const StepScene& s, SentenceValues& v) {
   return !is_own_call(s, v) && explains_refusal(s, v);
 }
 
@@ -117,7 +117,7 @@ const client::Call* call_behind(const StepScene& s) {
 }
 
 // Matches a serializable read that returned an older revision than another member has.
-bool has_read_old_state(const StepScene& s, Values& v) {
+bool has_read_old_state(const StepScene& s, SentenceValues& v) {
   const client::Call* call = call_behind(s);
   if (call == nullptr) return false;
   const auto* range = get_if<rpc::RangeRequest>(&call->request);
@@ -133,24 +133,24 @@ bool has_read_old_state(const StepScene& s, Values& v) {
 }
 
 // If the ring buffer is not full, the missing events predate the member's restart.
-bool has_forgotten_at_start(const StepScene& s, Values& v) {
+bool has_forgotten_at_start(const StepScene& s, SentenceValues& v) {
   const server::VolatileState* sender = sim::find_running(s.before, s.message->from.no);
   v.set_member("m", s.message->from.no);
   return sender != nullptr && sender->old_watches.history().size() < v2watch::kCapacity;
 }
 
-bool had_given_up(const StepScene& s, Values& /*v*/) {
+bool had_given_up(const StepScene& s, SentenceValues& /*v*/) {
   const client::Call* call = call_behind(s);
   return call != nullptr && call->answer && call->answer->error &&
          call->answer->error->code == Errc::Timeout;
 }
 
-bool was_refused(const StepScene& s, Values& /*v*/) {
+bool was_refused(const StepScene& s, SentenceValues& /*v*/) {
   const auto* answer = s.arrived<server::CallAnswer>();
   return answer != nullptr && answer->error.has_value();
 }
 
-bool could_not_answer(const StepScene& s, Values& v) {
+bool could_not_answer(const StepScene& s, SentenceValues& v) {
   constexpr int kUnavailable = 14;
   return was_refused(s, v) &&
          grpc_code(s.arrived<server::CallAnswer>()->error->code) == kUnavailable;
@@ -165,17 +165,17 @@ bool any_watch_was(const StepScene& s, const Is& is) {
          });
 }
 
-bool wanted_no_more(const StepScene& s, Values& /*v*/) {
+bool wanted_no_more(const StepScene& s, SentenceValues& /*v*/) {
   return any_watch_was(s, [](const client::Watch& watch) {
     return watch.canceling || watch.state == client::Watch::State::Leaving;
   });
 }
 
-bool is_told_at_times(const StepScene& s, Values& /*v*/) {
+bool is_told_at_times(const StepScene& s, SentenceValues& /*v*/) {
   return any_watch_was(s, [](const client::Watch& watch) { return watch.request.progress_notify; });
 }
 
-constexpr auto kBetterAnswers = std::to_array<Because>({
+constexpr auto kBetterAnswers = std::to_array<CauseTemplate>({
     {"panics", explains_panic, "{reason-why}"},
     {"leads", leads_alone, "The member is the only voter, so its own vote is a quorum."},
     {"lost-majority", names_silent,
@@ -248,14 +248,14 @@ constexpr auto kBetterAnswers = std::to_array<Because>({
 
 }  // namespace
 
-std::span<const Because> better_answers() {
+std::span<const CauseTemplate> better_answers() {
   return kBetterAnswers;
 }
 
-Reason because(const StepScene& scene, const MatchedSentence& said) {
-  for (const Because& one : kBetterAnswers) {
+DirectCause because(const StepScene& scene, const MatchedSentence& said) {
+  for (const CauseTemplate& one : kBetterAnswers) {
     if (one.kind != said.row->kind) continue;
-    Values values = said.values;
+    SentenceValues values = said.values;
     if (one.when(scene, values)) return {.text = values.fill(one.text), .about = values.about()};
   }
   return {.text = said.values.fill(said.row->because), .about = said.values.about()};

@@ -9,20 +9,20 @@
 
 namespace orrery::narration {
 
-struct Because {
+struct CauseTemplate {
   std::string_view kind;  // the kind of the rows that it applies to
   Finder when;
   std::string_view text;
 };
 
-std::span<const Because> better_answers();
+std::span<const CauseTemplate> better_answers();
 
-struct Reason {
+struct DirectCause {
   std::string text;
   About about;  // what the sentence and the answer name
 };
 
 // requires: `said` is one of spoken_of(scene)
-Reason because(const StepScene& scene, const MatchedSentence& said);
+DirectCause because(const StepScene& scene, const MatchedSentence& said);
 
 }  // namespace orrery::narration

@@ -155,7 +155,7 @@ std::string_view meaning_of(const Error& error) {
 
 }  // namespace
 
-bool explains_refusal(const StepScene& s, Values& v) {
+bool explains_refusal(const StepScene& s, SentenceValues& v) {
   const auto error = refusal_in(s);
   std::string meaning(error ? meaning_of(*error) : std::string_view());
   constexpr std::string_view kAnyMember = "A member's ";
@@ -168,7 +168,7 @@ bool explains_refusal(const StepScene& s, Values& v) {
   return !meaning.empty();
 }
 
-bool explains_panic(const StepScene& s, Values& v) {
+bool explains_panic(const StepScene& s, SentenceValues& v) {
   const std::string& text = s.after.member(s.member).panic_text();
   std::string_view meaning;
   for (const Panic& one : kPanics) {

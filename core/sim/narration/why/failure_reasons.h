@@ -12,20 +12,20 @@ namespace orrery::narration {
 // -- error_explanations.cc
 
 // Explains the error of a request, watch, entry or read.
-bool explains_refusal(const StepScene& s, Values& v);
+bool explains_refusal(const StepScene& s, SentenceValues& v);
 // Explains why a member panicked or failed to start.
-bool explains_panic(const StepScene& s, Values& v);
+bool explains_panic(const StepScene& s, SentenceValues& v);
 
 // -- blocking_faults.cc
 
 // Explains a client's failure: its member is down, partitioned or without a quorum.
-bool names_obstacle(const StepScene& s, Values& v);
+bool names_obstacle(const StepScene& s, SentenceValues& v);
 // Explains a timeout that the member itself reports.
-bool names_trouble(const StepScene& s, Values& v);
+bool names_trouble(const StepScene& s, SentenceValues& v);
 // Sets {silent} to the voters that did not reply to a leader that is stepping down.
-bool names_silent(const StepScene& s, Values& v);
+bool names_silent(const StepScene& s, SentenceValues& v);
 // Sets {lost} to what happened to the leader whose heartbeats stopped.
-bool names_lost_leader(const StepScene& s, Values& v);
+bool names_lost_leader(const StepScene& s, SentenceValues& v);
 
 // Whether a member is waiting to apply this call although no log or message contains it any longer.
 bool is_request_lost(const sim::World& world, std::uint32_t client, std::uint64_t call);

@@ -27,7 +27,7 @@ struct Found {
   int weight = 0;  // the lowest weights are dropped first
 };
 
-StepNarration telling_at(Trail& trail, std::size_t position) {
+StepNarration telling_at(CausalChain& trail, std::size_t position) {
   return tell(trail.at(position - 1), trail.action(position), trail.at(position));
 }
 
@@ -45,7 +45,7 @@ int weight_of(const Sentence& said, const sim::Action& action, bool is_nearest) 
 }
 
 // Whether the step overwrote entries of its member with those of a newer leader.
-bool overwrites_entries(Trail& trail, std::size_t position) {
+bool overwrites_entries(CausalChain& trail, std::size_t position) {
   const sim::Action taken = trail.action(position);
   const StepScene scene(trail.at(position - 1), taken, trail.at(position));
   const raftpb::Message* append = scene.arrived(raftpb::MessageType::App);
@@ -57,14 +57,14 @@ bool is_election(const Sentence& said) {
 }
 
 // A partition is a series of cuts, and only the last one is narrated as the partition.
-std::size_t end_of_cut(const Trail& trail, std::size_t position, std::size_t before) {
+std::size_t end_of_cut(const CausalChain& trail, std::size_t position, std::size_t before) {
   const auto cuts = [&](std::size_t at) { return holds_alternative<sim::Cut>(trail.action(at)); };
   while (cuts(position) && position + 1 < before && cuts(position + 1)) ++position;
   return position;
 }
 
 // Collects the causes of a step, newest first.
-std::vector<Found> way_back(Trail& trail, std::size_t position) {
+std::vector<Found> way_back(CausalChain& trail, std::size_t position) {
   std::vector<Found> out;
   std::set<std::size_t> ahead;
   bool needs_election = false;
@@ -145,12 +145,12 @@ Answer why(const sim::Timeline& timeline, std::size_t position) {
             .causes = {},
             .what_if = {}};
   }
-  Trail trail(timeline);
+  CausalChain trail(timeline);
   const sim::Action taken = trail.action(position);
   const StepScene scene(trail.at(position - 1), taken, trail.at(position));
   const std::vector<MatchedSentence> said = spoken_of(scene);
   if (said.empty()) return {};
-  Reason reason = because(scene, said.front());
+  DirectCause reason = because(scene, said.front());
   Answer out{.text = std::move(reason.text), .causes = {}, .what_if = {}};
   std::vector<Found> found = way_back(trail, position);
   choose(found, kMostTold - 1);
@@ -187,7 +187,7 @@ std::vector<sim::Action> without(const sim::Timeline& timeline, std::size_t step
     }
     if (before.now() < until) perform(sim::Wait{.until = until});
   };
-  Trail trail(timeline);
+  CausalChain trail(timeline);
   std::size_t at = step + 1;
   if (holds_alternative<sim::Cut>(trail.action(step))) {
     while (at <= timeline.position() && holds_alternative<sim::Cut>(trail.action(at))) ++at;

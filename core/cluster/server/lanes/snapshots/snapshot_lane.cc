@@ -165,7 +165,7 @@ void begin_snapshot(Context& context) {
   job.snapshot = applied_snapshot(context);
   if (job.to_disk) run.snapshot_index = run.applied;
   run.memory_snapshot = run.applied;
-  run.snapshot.jobs.push_back(Shared<SnapshotJob>(std::move(job)));
+  run.snapshot.jobs.push_back(CopyOnWrite<SnapshotJob>(std::move(job)));
 }
 
 namespace {

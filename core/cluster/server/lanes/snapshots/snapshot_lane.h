@@ -50,9 +50,9 @@ struct SnapshotLane {
     Compact
   };
   Phase phase = Phase::Create;
-  Sequence<Shared<SnapshotJob>> jobs;  // the front is being made
-  std::string path;                    // of its file
-  Nanos due;                           // when the running fsync ends
+  Sequence<CopyOnWrite<SnapshotJob>> jobs;  // the front is being made
+  std::string path;                         // of its file
+  Nanos due;                                // when the running fsync ends
 
   ORRERY_FIELDS(phase, jobs, path, due);
   friend bool operator==(const SnapshotLane&, const SnapshotLane&) = default;

@@ -101,10 +101,11 @@ std::string_view to_text(SnapReceiveLane::Phase phase) {
   return "";
 }
 
-void receive_snapshot(Context& context, const Address& from, const Shared<SnapshotPost>& post) {
+void receive_snapshot(Context& context, const Address& from,
+                      const CopyOnWrite<SnapshotPost>& post) {
   context.trace_call();
   context.run.snap_receive.queue.push_back(
-      Shared<ReceivedSnapshot>(ReceivedSnapshot{.from = from, .post = post}));
+      CopyOnWrite<ReceivedSnapshot>(ReceivedSnapshot{.from = from, .post = post}));
 }
 
 Readiness snap_receive_readiness(const ConstContext& look) {

@@ -16,7 +16,7 @@ namespace orrery::server {
 
 struct ReceivedSnapshot {
   Address from;
-  Shared<SnapshotPost> post;
+  CopyOnWrite<SnapshotPost> post;
 
   ORRERY_FIELDS(from, post);
   friend bool operator==(const ReceivedSnapshot&, const ReceivedSnapshot&) = default;
@@ -31,7 +31,7 @@ struct ReceivedSnapshot {
 struct SnapReceiveLane {
   enum class Phase : std::uint8_t { Write, Sync, Rename, Process, Reply };
   Phase phase = Phase::Write;
-  Sequence<Shared<ReceivedSnapshot>> queue;  // the front is being received
+  Sequence<CopyOnWrite<ReceivedSnapshot>> queue;  // the front is being received
   bool ok = true;
   Nanos due;  // when the running fsync ends
 
@@ -42,6 +42,6 @@ std::string_view to_text(SnapReceiveLane::Phase phase);
 
 Readiness snap_receive_readiness(const ConstContext& look);
 void run_snap_receive(Context& context);
-void receive_snapshot(Context& context, const Address& from, const Shared<SnapshotPost>& post);
+void receive_snapshot(Context& context, const Address& from, const CopyOnWrite<SnapshotPost>& post);
 
 }  // namespace orrery::server

@@ -54,7 +54,7 @@ void send_merged_snapshot(Context& context) {
       no, {.to = message.to, .to_no = to, .index = run.applied, .arrived = false, .due = give_up});
   context.note("sends n{} a snapshot at {}", to, run.applied.value());
   SnapshotPost post{.transfer = no, .message = std::move(message), .db = run.backend.blocks()};
-  context.send(member_address(to), Channel::Snapshot, Shared<SnapshotPost>(std::move(post)));
+  context.send(member_address(to), Channel::Snapshot, CopyOnWrite<SnapshotPost>(std::move(post)));
 }
 
 void receive_snapshot_reply(Context& context, const SnapshotReply& reply) {
@@ -71,7 +71,7 @@ void receive_snapshot_reply(Context& context, const SnapshotReply& reply) {
 
 void peer_unreachable(Effects& step, Member& member, const Packet& packet) {
   Context context(step, member);
-  if (const auto* post = get_if<Shared<SnapshotPost>>(&packet.payload)) {
+  if (const auto* post = get_if<CopyOnWrite<SnapshotPost>>(&packet.payload)) {
     if (context.run.snap_send.transfers.contains((*post)->transfer)) {
       fail_transfer(context, (*post)->transfer);
     }

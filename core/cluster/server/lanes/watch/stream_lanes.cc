@@ -31,7 +31,7 @@ std::string permission_error(Context& context, const StreamLane& lane) {
     return text("rpc error: code = Unauthenticated desc = {}", wire_text(Errc::InvalidAuthToken));
   }
   const bool is_open = create->range_end.view() == BytesView("\0", 1);
-  const bool asks_for_one = is_open && !context.follows(Rule::WatchFromKeyIsAsked);
+  const bool asks_for_one = is_open && !context.follows(PatchChange::OpenEndedWatchIsAuthorized);
   const BytesView range_end = asks_for_one ? BytesView() : create->range_end.view();
   const auto allowed = auth.may_read(*who, create->key, range_end, guards);
   if (allowed) return {};
@@ -187,7 +187,7 @@ Readiness stream_send_readiness(const ConstContext& look, std::uint64_t no, cons
   }
   if (choice != kEvent && choice != kControl) {
     if (!look.guards(sending, "a response is ready to go out")) return kBlocked;
-    const Connection* connection = look.run.connections.find(lane.client.no);
+    const Http2Connection* connection = look.run.connections.find(lane.client.no);
     const bool room =
         connection == nullptr || connection->has_room(lane.client_stream, look.guards);
     return ready_if(room);

@@ -32,7 +32,7 @@ void touch_transport(Context& context, std::uint32_t client) {
 
 void write_response(Context& context, const Address& client, std::uint64_t stream,
                     rpc::WatchResponse response) {
-  Connection* connection = context.run.connections.edit(client.no);
+  Http2Connection* connection = context.run.connections.edit(client.no);
   check(connection != nullptr, "a stream has its connection");
   connection->write(stream, std::move(response));
   if (connection->is_immediate(stream)) {
@@ -43,7 +43,7 @@ void write_response(Context& context, const Address& client, std::uint64_t strea
 }
 
 Readiness transport_readiness(const ConstContext& look, std::uint64_t client) {
-  const Connection* connection = look.run.connections.find(static_cast<std::uint32_t>(client));
+  const Http2Connection* connection = look.run.connections.find(static_cast<std::uint32_t>(client));
   if (!look.guards(connection != nullptr, "the connection is open", {{"client", client}})) {
     return kBlocked;
   }
@@ -53,7 +53,7 @@ Readiness transport_readiness(const ConstContext& look, std::uint64_t client) {
 void run_transport(Context& context, std::uint64_t client) {
   context.trace_call();
   const auto no = static_cast<std::uint32_t>(client);
-  Connection* connection = context.run.connections.edit(no);
+  Http2Connection* connection = context.run.connections.edit(no);
   check(connection != nullptr, "the connection is open");
   Frame frame = connection->take_frame();
   context.note("writes a frame of {} bytes of stream {} to c{}{}", frame.bytes, frame.stream, no,
@@ -65,7 +65,7 @@ void run_transport(Context& context, std::uint64_t client) {
 
 void receive_credit(Context& context, const Address& client, const WindowUpdate& update) {
   context.trace_call();
-  Connection* connection = context.run.connections.edit(client.no);
+  Http2Connection* connection = context.run.connections.edit(client.no);
   if (connection == nullptr) return;
   connection->credit(update.stream, update.bytes);
   touch_transport(context, client.no);

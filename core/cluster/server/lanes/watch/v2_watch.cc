@@ -6,12 +6,12 @@
 namespace orrery::server {
 namespace {
 
-void answer_old(Context& context, std::uint32_t client, v2watch::OldAnswer answer) {
+void answer_old(Context& context, std::uint32_t client, v2watch::V2WatchResponse answer) {
   context.send(client_address(client), Channel::Calls, std::move(answer));
 }
 
 // Reads the key and everything below it from the v3 store, since there is no separate v2 store.
-v2watch::OldAnswer read_all(const Context& context, const v2watch::OldRequest& request) {
+v2watch::V2WatchResponse read_all(const Context& context, const v2watch::V2WatchRequest& request) {
   const VolatileState& run = context.run;
   rpc::RangeRequest range;
   range.key = request.key;
@@ -19,13 +19,13 @@ v2watch::OldAnswer read_all(const Context& context, const v2watch::OldRequest& r
     range.key = request.key.empty() ? Blob(BytesView("\0", 1)) : request.key;
     range.range_end = Blob(BytesView("\0", 1));
   }
-  v2watch::OldAnswer out{.poll = request.poll,
-                        .etcd_index = run.old_watches.open()
-                                          ? run.old_watches.history().last_index()
-                                          : run.store.current_revision(),
-                        .event = {},
-                        .cleared = {},
-                        .nodes = {}};
+  v2watch::V2WatchResponse out{.poll = request.poll,
+                               .etcd_index = run.old_watches.open()
+                                                 ? run.old_watches.history().last_index()
+                                                 : run.store.current_revision(),
+                               .event = {},
+                               .cleared = {},
+                               .nodes = {}};
   const auto found = run.store.range(run.backend, range);
   if (!found) return out;
   for (const mvccpb::KeyValue& kv : found->kvs) {
@@ -36,15 +36,15 @@ v2watch::OldAnswer read_all(const Context& context, const v2watch::OldRequest& r
 
 }  // namespace
 
-void receive_old(Context& context, const Address& client, const v2watch::OldRequest& request) {
+void receive_old(Context& context, const Address& client, const v2watch::V2WatchRequest& request) {
   context.trace_call();
   v2watch::Hub& hub = context.run.old_watches;
   switch (request.verb) {
-    case v2watch::OldVerb::Close: return hub.forget({client.no, request.poll});
-    case v2watch::OldVerb::Read:
+    case v2watch::V2Verb::Close: return hub.forget({client.no, request.poll});
+    case v2watch::V2Verb::Read:
       hub.count_read();
       return answer_old(context, client.no, read_all(context, request));
-    case v2watch::OldVerb::Wait: break;
+    case v2watch::V2Verb::Wait: break;
   }
   auto answer = hub.poll({client.no, request.poll}, request, context.run.store.current_revision());
   if (answer) answer_old(context, client.no, *std::move(answer));

@@ -1,4 +1,4 @@
-// RemoteMembers tracks the cluster members that run in other processes; most worlds have none. Such a member is only
+// RemoteTraffic tracks the cluster members that run in other processes; most worlds have none. Such a member is only
 // an address here: messages to it leave the world, and its messages enter as Arrive actions (action.h).
 #pragma once
 
@@ -11,10 +11,10 @@ namespace orrery::sim {
 
 struct MergedCluster;  // merged_cluster.h
 
-struct RemoteMembers {
+struct RemoteTraffic {
   std::vector<server::Packet>
       outgoing;  // the messages that the last action sent; cleared by the next
-  std::vector<Shared<MergedCluster>>
+  std::vector<CopyOnWrite<MergedCluster>>
       joined;  // one where a world shows the runs of several processes, else none
 };
 

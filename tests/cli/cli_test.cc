@@ -97,19 +97,19 @@ TEST(Program, StatusTellsWhatDoesNotHoldFromWhatRanOut) {
 }
 
 TEST(Program, ListsTheKnownBugsAndNamesTheNearest) {
-  const Ran all = orrery("quirks");
+  const Ran all = orrery("bugs");
   EXPECT_EQ(all.status, 0);
   EXPECT_NE(
       all.out.find("A2   auth_ops_skip_ci_save\n     issue #11651, fix #11652, critical; 3.0"),
       std::string::npos)
       << all.out;
   EXPECT_NE(all.out.find("     violates CiCoupled\n"), std::string::npos);
-  const Ran json = orrery("quirks compact_drops_tombstone_at_rev --json");
+  const Ran json = orrery("bugs compact_drops_tombstone_at_rev --json");
   EXPECT_EQ(json.status, 0);
   EXPECT_NE(json.out.find(R"("issue":"#18089","fix":"#18274","severity":"high")"),
             std::string::npos)
       << json.out;
-  const Ran unknown = orrery("quirks auth_ops");
+  const Ran unknown = orrery("bugs auth_ops");
   EXPECT_EQ(unknown.status, 2);
   EXPECT_NE(unknown.err.find("there is no bug switch named \"auth_ops\""), std::string::npos);
 }
@@ -117,33 +117,34 @@ TEST(Program, ListsTheKnownBugsAndNamesTheNearest) {
 TEST(Program, HuntsUntilAnInvariantBreaksAndSavesTheRun) {
   const std::string folder = scratch("found");
   const Ran found =
-      orrery("hunt --quirk auth_ops_skip_ci_save --seeds 2..3 --workers 1 --save '" + folder + "'");
+      orrery("fuzz --bug auth_ops_skip_ci_save --seeds 2..3 --workers 1 --save '" + folder + "'");
   EXPECT_EQ(found.status, 1);
   EXPECT_TRUE(found.out.starts_with("seed 2, step ")) << found.out;
   EXPECT_NE(found.out.find(": CiCoupled: n"), std::string::npos) << found.out;
   const Ran replayed = orrery("replay --checks '" + folder + "/CiCoupled-seed2.orrery'");
   EXPECT_EQ(replayed.status, 1) << replayed.err;
   EXPECT_NE(replayed.out.find("CiCoupled: n"), std::string::npos) << replayed.out;
-  EXPECT_EQ(orrery("hunt --seeds 1..2 --budget 500 --workers 1").status, 0);
-  EXPECT_EQ(orrery("hunt --seeds 5..2").status, 2);
-  EXPECT_EQ(orrery("hunt --budget 0").status, 2);
+  EXPECT_EQ(orrery("fuzz --seeds 1..2 --budget 500 --workers 1").status, 0);
+  EXPECT_EQ(orrery("fuzz --seeds 5..2").status, 2);
+  EXPECT_EQ(orrery("fuzz --budget 0").status, 2);
   std::filesystem::remove_all(folder);
 }
 
 // Workers that share the seeds find what one process would, and a user's invariant is checked like the built-in ones.
 TEST(Program, HuntsWithWorkersAndOwnInvariants) {
-  const std::string fuzz = "hunt --only none --claim 'rev(n1) < 5' --members 1 --budget 900 --all ";
+  const std::string fuzz =
+      "fuzz --only none --invariant 'rev(n1) < 5' --members 1 --budget 900 --all ";
   const Ran two = orrery(fuzz + "--seeds 1..4 --workers 2");
   EXPECT_EQ(two.status, 1) << two.err;
   EXPECT_NE(two.out.find("4 seeds, 4 violations"), std::string::npos) << two.out;
   for (int seed = 1; seed <= 4; ++seed) {
     EXPECT_NE(two.out.find(text("seed {}, step", seed)), std::string::npos) << two.out;
   }
-  EXPECT_EQ(orrery("hunt --workers 0").status, 2);
-  const Ran storms = orrery("hunt --only storms");
+  EXPECT_EQ(orrery("fuzz --workers 0").status, 2);
+  const Ran storms = orrery("fuzz --only storms");
   EXPECT_EQ(storms.status, 2);
   EXPECT_NE(storms.err.find("expected all, none, or some of crashes"), std::string::npos);
-  EXPECT_EQ(orrery("hunt --claim 'rev(n1) <'").status, 2);
+  EXPECT_EQ(orrery("fuzz --invariant 'rev(n1) <'").status, 2);
 }
 
 TEST(Program, TheConsoleTakesLinesFromAPipe) {
@@ -187,7 +188,7 @@ TEST(Program, RunsRaftScriptsAndRewritesThem) {
 
 // Two processes share the seeds of one fuzzing run, and together find what one would.
 TEST(Program, HuntsInPartsAreSummedUp) {
-  const std::string fuzz = "hunt --quirk auth_ops_skip_ci_save --all --budget 3000 --json --seeds ";
+  const std::string fuzz = "fuzz --bug auth_ops_skip_ci_save --all --budget 3000 --json --seeds ";
   const auto part = [&](const std::string& seeds, const std::string& shard) {
     const std::string file = scratch("part" + shard.substr(0, 1) + seeds.substr(3));
     const Ran ran = orrery(fuzz + seeds + " --workers 1 --shard " + shard);
@@ -197,24 +198,24 @@ TEST(Program, HuntsInPartsAreSummedUp) {
   const std::string one = part("1..4", "1/2");
   const std::string two = part("1..4", "2/2");
 
-  const Ran both = orrery("hunt --merge " + one + " " + two);
+  const Ran both = orrery("fuzz --merge " + one + " " + two);
 
   EXPECT_NE(both.out.find("4 seeds, "), std::string::npos) << both.out;
   EXPECT_EQ(both.err, "");
-  EXPECT_NE(orrery("hunt --merge " + one).err.find("shard 2 of 2 is missing"), std::string::npos);
-  const Ran twice = orrery("hunt --merge " + one + " " + one);
+  EXPECT_NE(orrery("fuzz --merge " + one).err.find("shard 2 of 2 is missing"), std::string::npos);
+  const Ran twice = orrery("fuzz --merge " + one + " " + one);
   EXPECT_EQ(twice.status, 2);
   EXPECT_NE(twice.err.find("are both reports of shard 1 of 2"), std::string::npos) << twice.err;
-  const Ran mixed = orrery("hunt --merge " + one + " " + part("1..6", "2/2"));
+  const Ran mixed = orrery("fuzz --merge " + one + " " + part("1..6", "2/2"));
   EXPECT_EQ(mixed.status, 2);
   EXPECT_NE(mixed.err.find("with different options"), std::string::npos) << mixed.err;
-  EXPECT_EQ(orrery("hunt --shard 3/2").status, 2);
+  EXPECT_EQ(orrery("fuzz --shard 3/2").status, 2);
 
   // A worker that was killed in the middle of a line.
   const auto bytes = platform::read_file(two);
   ASSERT_TRUE(bytes);
   ASSERT_TRUE(platform::write_file(two, bytes->substr(0, bytes->size() - 9)));
-  const Ran cut = orrery("hunt --merge " + one + " " + two);
+  const Ran cut = orrery("fuzz --merge " + one + " " + two);
   EXPECT_NE(cut.err.find("is truncated"), std::string::npos) << cut.err;
   EXPECT_NE(cut.status, 2);
 }
@@ -223,7 +224,7 @@ TEST(Program, AMergeCountsEmptyLinesWhenItNamesAWrongOne) {
   const std::string file = scratch("gaps.json");
   ASSERT_TRUE(platform::write_file(file, "\n\nnonsense\n"));
 
-  const Ran ran = orrery("hunt --merge " + file);
+  const Ran ran = orrery("fuzz --merge " + file);
 
   EXPECT_EQ(ran.status, 2);
   EXPECT_NE(ran.err.find(file + ":3: expected a line"), std::string::npos) << ran.err;
@@ -232,15 +233,15 @@ TEST(Program, AMergeCountsEmptyLinesWhenItNamesAWrongOne) {
 TEST(Program, PartsOfHuntsForOtherInvariantsAreNotSummedUp) {
   const auto part = [](const std::string& shard, const std::string& limit) {
     const std::string file = scratch("claim" + shard + limit);
-    const Ran ran = orrery("hunt --only none --budget 50 --seeds 1..2 --json --shard " + shard +
-                           "/2 --claim 'rev(n1) < " + limit + "'");
+    const Ran ran = orrery("fuzz --only none --budget 50 --seeds 1..2 --json --shard " + shard +
+                           "/2 --invariant 'rev(n1) < " + limit + "'");
     EXPECT_TRUE(platform::write_file(file, ran.out)) << ran.err;
     return file + " ";
   };
   const std::string one = part("1", "500");
 
-  const Ran same = orrery("hunt --merge " + one + part("2", "500"));
-  const Ran other = orrery("hunt --merge " + one + part("2", "600"));
+  const Ran same = orrery("fuzz --merge " + one + part("2", "500"));
+  const Ran other = orrery("fuzz --merge " + one + part("2", "600"));
 
   EXPECT_EQ(same.status, 0) << same.err;
   EXPECT_EQ(other.status, 2);

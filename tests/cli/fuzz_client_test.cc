@@ -17,7 +17,7 @@ using testing::HasSubstr;
 std::string program(const std::string& name, const std::string& lines) {
   const std::string file = scratch(name);
   EXPECT_TRUE(platform::write_file(file, lines));
-  return text("hunt --members 1 --save {} --client 'sh {}'", scratch(name + ".found"), file);
+  return text("fuzz --members 1 --save {} --client 'sh {}'", scratch(name + ".found"), file);
 }
 
 std::string told(int process, const char* type, const char* what, const std::string& value) {

@@ -151,7 +151,7 @@ TEST(LabProgram, PlaySaysOnATerminalWhoHandsOverTheCrank) {
 TEST(LabProgram, AScriptThatBreaksAPromiseSaysSoLast) {
   const std::string file = scratch("broken.crank");
   ASSERT_TRUE(platform::write_file(file,
-                                   "cluster 3 --quirk auth_ops_skip_ci_save --seed 2\nsettle\n"
+                                   "cluster 3 --bug auth_ops_skip_ci_save --seed 2\nsettle\n"
                                    "put a 1\nsettle\nrole add r\nsettle\nrun 200ms\n"));
   const Ran ran = orrery("play " + file);
   EXPECT_EQ(ran.status, 0);

@@ -125,9 +125,10 @@ TEST_F(Revealed, WhatHeldBeforeTheTaskIsNoPoint) {
 }
 
 TEST_F(Revealed, ALimitIsAPointForWhoKeepsIt) {
-  const std::string script = world() +
-                             "task Write a = 1.\nlimit deeds 2\nlimit crash 0\nput a 1\nsettle\n"
-                             "goal all m: m.value(\"a\") == \"1\"\n";
+  const std::string script =
+      world() +
+      "task Write a = 1.\nlimit operations 2\nlimit crash 0\nput a 1\nsettle\n"
+      "goal all m: m.value(\"a\") == \"1\"\n";
   EXPECT_EQ(graded(script, {"get a", "put a 1", "settle"}).points, 3U);
   const PartGrade many = graded(script, {"put a 3", "put a 2", "put a 1", "settle"});
   EXPECT_EQ(many.points, 2U);

@@ -72,8 +72,8 @@ TEST(Points, ASearchIsSeenToLookAtManyRanges) {
 
 // Both halves of a cluster believe that they are the majority. A bug switch plays the part of a student's function.
 Verdict of_two_majorities() {
-  return try_point({.rule = "Majorities meet",
-                    .story = R"(cluster 3 --quirk campaign_with_unapplied_conf --seed 2
+  return try_point(
+      {.rule = "Majorities meet", .story = R"(cluster 3 --bug campaign_with_unapplied_conf --seed 2
 until leader == n1 within 5s
 run 6s
 hold n2 apply

@@ -38,7 +38,7 @@ TEST(SharedPage, FetchesNothing) {
 
 TEST(SharedPage, NamesWhatIsBroken) {
   const std::string page = shared_page(
-      "run", played({"cluster 1 --quirk compact_drops_tombstone_at_rev",
+      "run", played({"cluster 1 --bug compact_drops_tombstone_at_rev",
                      "until leader != none within 5s", "put k 1", "del k", "compact 3", "settle"}));
   EXPECT_NE(page.find("<b>WatchResumable</b>"), std::string::npos);
 }

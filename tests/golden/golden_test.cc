@@ -83,7 +83,7 @@ TEST(Museum, ItsPageIsMadeOfItsTableAndItsScripts) {
   ASSERT_TRUE(page) << page.error().detail;
   EXPECT_EQ(platform::read_file(std::string(ORRERY_SOURCE_DIR) + "/docs/museum.md").value_or(""),
             *page)
-      << "orrery quirks --page tests/golden/museum > docs/museum.md";
+      << "orrery bugs --page tests/golden/museum > docs/museum.md";
 }
 
 }  // namespace

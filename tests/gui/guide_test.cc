@@ -626,7 +626,7 @@ TEST(Traffic, IsOpenedFromTheRowBelowAndZoomed) {
 constexpr const char* kForgetful = R"(until leader != none within 10s
 settle
 crash n1
-restart n1 --quirk compact_stops_at_generation_ending_at_rev
+restart n1 --bug compact_stops_at_generation_ending_at_rev
 settle
 put a 1
 txn

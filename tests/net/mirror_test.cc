@@ -138,7 +138,7 @@ TEST_F(MirroredByStock, AKnownBugThatTheClusterHasIsADifferenceUnlessTheModelHas
     const upstream::Upstream upstream(options(place, "etcd"));
     ASSERT_TRUE(upstream.healthy()) << upstream.log();
     const std::string cluster = std::string("cluster 1 --as v3.4.23") +
-                                (has_it ? " --quirk compact_drops_tombstone_at_rev\n" : "\n");
+                                (has_it ? " --bug compact_drops_tombstone_at_rev\n" : "\n");
 
     const Output ran = mirror(script(cluster + story), plain(upstream.endpoint()));
 

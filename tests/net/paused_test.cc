@@ -120,7 +120,7 @@ TEST_F(Paused, TheApiMovesAndWhoeverWaitedIsSentAway) {
   ASSERT_TRUE(console.shows("put a 1")) << console.shown();
 
   console.type("branch other");
-  console.type("door here");
+  console.type("listen here");
 
   ASSERT_TRUE(console.shows("requests that were in progress have failed")) << console.shown();
   const Output sent = put.end();
@@ -181,9 +181,9 @@ TEST_F(Paused, AStreamThatWantsALeaderEndsWhenThereIsNone) {
 TEST_F(Paused, AConsoleOpensAndClosesAApi) {
   Terminal console(std::string("'") + ORRERY_PROGRAM + "' console");
   console.type("settle");
-  console.type("door close");
+  console.type("listen close");
   EXPECT_TRUE(console.shows("the API server is not running")) << console.shown();
-  console.type("door open");
+  console.type("listen");
   const std::string endpoints = endpoints_of(console);
   Background put(ctl(endpoints, "--command-timeout=10m put a 1"));
   ASSERT_TRUE(console.shows("put a 1")) << console.shown();

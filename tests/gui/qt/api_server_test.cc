@@ -184,8 +184,8 @@ TEST_F(ApiServerTest, EachConnectionHasItsNameAndEveryStepCanBeLookedAtWhenItHas
 
 TEST_F(ApiServerTest, ACallerWhoGoesIsAStepAndANewWorldClosesTheApi) {
   ASSERT_TRUE(session_->execute(u"settle"_s));
-  ASSERT_TRUE(session_->execute(u"door open"_s));
-  EXPECT_FALSE(session_->execute(u"door open"_s));
+  ASSERT_TRUE(session_->execute(u"listen"_s));
+  EXPECT_FALSE(session_->execute(u"listen"_s));
   const auto watch = ctl({u"watch"_s, u"a"_s});
   ASSERT_TRUE(wait_until([&] { return has_said(u"watch a"_s); }));
   ASSERT_TRUE(session_->execute(u"settle"_s));

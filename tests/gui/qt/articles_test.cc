@@ -50,7 +50,7 @@ TEST(Articles, ADeletionThatAWatchNeverHearsOf) {
   const QTemporaryDir folder;
   ProgramApi hands;
   hands.click(hands.window().start().invitations()[1]);
-  type_in_console(hands, {("cluster 1 --quirk mvcc_restore_ignores_lone_tombstone "
+  type_in_console(hands, {("cluster 1 --bug mvcc_restore_ignores_lone_tombstone "
                            "--compaction-batch-limit 5"),
                           "until leader != none within 5s", "repeat 5 put k% v%", "del k1",
                           "settle", "compact 7", "run 5ms"});
@@ -70,7 +70,7 @@ TEST(Articles, ADeletionThatAWatchNeverHearsOf) {
 void leave_directories(const QString& folder) {
   testing::application();
   Session session;
-  for (const char* line : {"cluster 3 --as v3.4.3 --quirk auth_ops_skip_ci_save --seed 2",
+  for (const char* line : {"cluster 3 --as v3.4.3 --bug auth_ops_skip_ci_save --seed 2",
                            "until leader != none within 5s",
                            "settle",
                            "put a 1",

@@ -74,7 +74,7 @@ TEST(LongWork, AShorterScriptIsLookedForInSlices) {
   testing::application();
   Session session;
   for (const char* line :
-       {"cluster 1 --quirk mvcc_restore_ignores_lone_tombstone --compaction-batch-limit 5",
+       {"cluster 1 --bug mvcc_restore_ignores_lone_tombstone --compaction-batch-limit 5",
         "until leader != none within 5s", "repeat 5 put k% v%", "del k1", "settle", "compact 7",
         "run 5ms", "crash n1", "restart n1", "until violations > 0 within 5s"}) {
     ASSERT_TRUE(session.execute(QString::fromLatin1(line))) << line;

@@ -45,7 +45,7 @@ class MenuEntries : public ::testing::Test {
   }
 
   void TearDown() override {
-    hands_->session().execute(u"door close"_s);
+    hands_->session().execute(u"listen close"_s);
     QDir::setCurrent(before_);  // labs are looked for from there
     apply_theme(Theme());
   }

@@ -140,7 +140,7 @@ const std::vector<Screen>& screens() {
       {"08-defect",
        [](Session& session) {
          type(session,
-              {"cluster 1 --quirk mvcc_restore_ignores_lone_tombstone --compaction-batch-limit 5",
+              {"cluster 1 --bug mvcc_restore_ignores_lone_tombstone --compaction-batch-limit 5",
                "settle", "repeat 5 put k% v%", "del k1", "settle", "hold n1 compact", "compact 7",
                "repeat 7 fire n1 compact", "crash n1", "restart n1", "release", "settle"});
        },

@@ -163,7 +163,7 @@ TEST(DebuggerViews, TheLogLegendExplainsTheBlueOutlineOnlyIfThereIsOne) {
 TEST(DebuggerViews, TheLostDeleteIsARecordThatTheIndexLacks) {
   Stepping stepping;
   stepping.run(
-      "cluster 1 --quirk mvcc_restore_ignores_lone_tombstone --compaction-batch-limit 5\n"
+      "cluster 1 --bug mvcc_restore_ignores_lone_tombstone --compaction-batch-limit 5\n"
       "until leader != none within 5s\nrepeat 5 put k% v%\ndel k1\nhold n1 compact\ncompact 7\n"
       "repeat 7 fire n1 compact\nrelease n1 compact\ncrash n1 at compactBeforeSetFinishedCompact");
   const auto revisions = [&] {
@@ -180,7 +180,7 @@ TEST(DebuggerViews, TheLostDeleteIsARecordThatTheIndexLacks) {
 TEST(DebuggerViews, TheAuthRevisionBugIsAnEntryThatOneMemberRefused) {
   Stepping stepping;
   stepping.run(
-      "cluster 3 --as v3.4.3 --quirk auth_ops_skip_ci_save --seed 2\n"
+      "cluster 3 --as v3.4.3 --bug auth_ops_skip_ci_save --seed 2\n"
       "until leader != none within 5s\nsettle\nrole add root\nuser add root:pw\n"
       "user grant-role root root\nrole add r1\nauth enable\nput b 1 --user root:pw\n"
       "role grant-permission r1 readwrite a --user root:pw\nsettle\nrun 200ms\n"

@@ -14,28 +14,28 @@ namespace {
 
 TEST(Interpreter, AKnownBugIsSwitchedOnWithAFittingReleaseOrRefused) {
   Stepping stepping;
-  stepping.run("cluster 2 --quirk auth_ops_skip_ci_save");
+  stepping.run("cluster 2 --bug auth_ops_skip_ci_save");
   EXPECT_EQ(stepping.interpreter.world().config().version, server::Version::V3_4);
-  EXPECT_EQ(stepping.run("print n1.quirks"), "[\"auth_ops_skip_ci_save\"]\n");
-  stepping.run("crash n2\nrestart n2 --quirk none");
-  EXPECT_EQ(stepping.run("print n2.quirks"), "[]\n");
+  EXPECT_EQ(stepping.run("print n1.bugs"), "[\"auth_ops_skip_ci_save\"]\n");
+  stepping.run("crash n2\nrestart n2 --bug none");
+  EXPECT_EQ(stepping.run("print n2.bugs"), "[]\n");
   stepping.run("crash n2\nrestart n2 --preset v3.5.16");
   EXPECT_EQ(stepping.interpreter.world().member(2).plan().version, server::Version::V3_5);
-  EXPECT_EQ(stepping.run("print \"mvcc_restore_ignores_lone_tombstone\" in n2.quirks"), "true\n");
+  EXPECT_EQ(stepping.run("print \"mvcc_restore_ignores_lone_tombstone\" in n2.bugs"), "true\n");
 
-  EXPECT_EQ(stepping.error("cluster 3 --as v3.6.0 --quirk auth_ops_skip_ci_save"),
+  EXPECT_EQ(stepping.error("cluster 3 --as v3.6.0 --bug auth_ops_skip_ci_save"),
             "t.crank:1:1: the bug auth_ops_skip_ci_save exists only in etcd v3.4, so it cannot be "
             "enabled in v3.6");
   EXPECT_EQ(stepping.error("cluster 3 --as v3.6.0 --preset v3.4.23"),
             "t.crank:1:1: --preset v3.4.23 selects etcd v3.4, but --as selects v3.6.0; use only "
             "one of the two options");
   EXPECT_NE(
-      stepping.error("cluster 3 --quirk auth_ops_skip_ci").find("did you mean auth_ops_skip_ci"),
+      stepping.error("cluster 3 --bug auth_ops_skip_ci").find("did you mean auth_ops_skip_ci"),
       std::string::npos);
   EXPECT_NE(stepping.error("cluster 3 --preset v2.3").find("there is no preset named \"v2.3\""),
             std::string::npos);
   stepping.run("crash n2");
-  EXPECT_EQ(stepping.error("restart n2 --quirk auth_ops_skip_ci_save"),
+  EXPECT_EQ(stepping.error("restart n2 --bug auth_ops_skip_ci_save"),
             "t.crank:1:1: the bug auth_ops_skip_ci_save exists only in etcd v3.4, so it cannot be "
             "enabled in v3.5");
 }
@@ -139,9 +139,9 @@ TEST(Interpreter, AlwaysStopsAtTheStepThatBreaksIt) {
       << outcome.error->detail;
   // Broken once, it is not reported again until it has held.
   EXPECT_EQ(stepping.run("settle"), "OK\n");
-  EXPECT_NE(stepping.run("claims").find("does not hold, broken at step"), std::string::npos);
+  EXPECT_NE(stepping.run("invariants").find("does not hold, broken at step"), std::string::npos);
   stepping.run("expect violations == 1\nforget young");
-  EXPECT_EQ(stepping.run("claims"), "");
+  EXPECT_EQ(stepping.run("invariants"), "");
 }
 
 TEST(Interpreter, ABreakpointStopsWhenItsConditionBecomesTrue) {

@@ -28,7 +28,7 @@ TEST(Labs, ATaskIsRepeatedInTheWordsOfItsBeginning) {
 }
 
 TEST(Labs, ALimitIsOfOperationsOrOfACommand) {
-  EXPECT_TRUE(parse_command_text("t.crank", "limit deeds 3"));
+  EXPECT_TRUE(parse_command_text("t.crank", "limit operations 3"));
   EXPECT_TRUE(parse_command_text("t.crank", "limit crash 1"));
 
   const auto misspelt = parse_command_text("t.crank", "limit crahs 1");

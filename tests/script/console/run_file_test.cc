@@ -55,7 +55,7 @@ TEST(RunFile, HoldsTheKnownBugsOfEachMember) {
   const sim::Timeline timeline = played(
       "cluster 3 --preset mixed-3.2-3.3 --compaction-batch-limit 5\nuntil leader != none within "
       "5s\n"
-      "crash n2\nrestart n2 --quirk none\nsettle");
+      "crash n2\nrestart n2 --bug none\nsettle");
   const std::string text = to_text(record(timeline));
   EXPECT_NE(text.find("set quirk n3 auth_ops_skip_ci_save,apply_checks_lease_perm,"),
             std::string::npos)

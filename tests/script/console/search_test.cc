@@ -80,7 +80,7 @@ TEST(Find, SaysWhatItDidNotTryWhetherOrNotItReachesTheLimit) {
 
 TEST(Find, ABrokenInvariantIsAMomentToo) {
   Stepping stepping;
-  stepping.run("cluster 1 --quirk compact_drops_tombstone_at_rev\nuntil leader != none within 5s");
+  stepping.run("cluster 1 --bug compact_drops_tombstone_at_rev\nuntil leader != none within 5s");
   stepping.run("put a 1\ndel a\nas c1: compaction 3 &");
   EXPECT_EQ(stepping.error("find violations(\"WatchResumable\") > 0"), "");
   EXPECT_TRUE(says(stepping.run("show violations"), "WatchResumable"));

@@ -248,7 +248,7 @@ TEST(Informer, ItAsksAgainUntilThereIsAQuorum) {
 }
 
 TEST(Monkey, ItsOperationsAreTheSameInEveryRunAndAllMembersAgreeAfterThem) {
-  const std::string operations = "monkey --deeds=40 --restarts --name m";
+  const std::string operations = "monkey --operations=40 --restarts --name m";
   Stepping one;
   Stepping two;
 

@@ -1,0 +1,162 @@
+#include "gui/session/layouts.h"
+
+#include <algorithm>
+#include <array>
+#include <utility>
+
+namespace orrery::gui {
+namespace {
+
+using NodeKind = LayoutNode::Kind;
+
+// Shares are roughly pixels in a window that is 1,440 wide.
+constexpr int kLayoutWidth = 1'400;
+constexpr int kGuideShare = 470;  // a quarter of the window
+
+LayoutNode tabs(int share, std::vector<std::string> panels) {
+  return {.kind = NodeKind::Stack, .share = share, .panels = std::move(panels)};
+}
+
+LayoutNode across(int share, std::vector<LayoutNode> parts) {
+  return {.kind = NodeKind::Row, .share = share, .parts = std::move(parts)};
+}
+
+LayoutNode down(int share, std::vector<LayoutNode> parts) {
+  return {.kind = NodeKind::Column, .share = share, .parts = std::move(parts)};
+}
+
+LayoutNode debugger_tree() {
+  return across(
+      kLayoutWidth,
+      {down(252, {tabs(250, {"cluster"}), tabs(118, {"breakpoints"}), tabs(118, {"pinned"}),
+                  tabs(164, {"next-steps"})}),
+       down(1164, {across(1, {tabs(1, {"raft-logs", "server-log"}), tabs(1, {"revisions"})}),
+                   across(1, {tabs(1, {"watchers"}), tabs(1, {"interval-tree"})})})});
+}
+
+LayoutNode requests_tree() {
+  return across(
+      kLayoutWidth,
+      {down(580, {tabs(290, {"events"}), tabs(380, {"request-trace"})}),
+       down(836, {tabs(320, {"auth"}), tabs(180, {"transaction"}), tabs(160, {"leases"})})});
+}
+
+LayoutNode source_tree() {
+  return across(
+      kLayoutWidth,
+      {down(275, {tabs(205, {"step-functions"}), tabs(470, {"safety-rules", "breakpoints"})}),
+       tabs(805, {"source"}), tabs(330, {"counterexample"})});
+}
+
+std::vector<LayoutSpec> make_layouts() {
+  using enum scene::StepGranularity;
+  const LayoutNode overview =
+      across(kLayoutWidth, {tabs(640, {"cluster"}), tabs(430, {"messages"})});
+  const LayoutNode storage = across(
+      kLayoutWidth, {tabs(860, {"storage"}), down(550, {tabs(1, {"disk"}), tabs(1, {"pages"})})});
+  return {{"overview", "Overview", overview, "messages", Student},
+          {"debugger", "Debugger", debugger_tree(), "revisions", Engineer},
+          {"requests", "Requests", requests_tree(), "auth", Student},
+          {"storage", "Storage", storage, "disk", Storage},
+          {"source", "Source", source_tree(), "counterexample", Engineer},
+          {"lecture", "Lecture", tabs(kLayoutWidth, {"cluster"}), "cluster", Student, 150, false}};
+}
+
+struct OldLayout {
+  std::string_view name;
+  std::string_view layout;
+  std::string_view focus = {};
+};
+
+constexpr std::array kOldLayouts{OldLayout{"story", "overview"},
+                                 OldLayout{"engine", "debugger"},
+                                 OldLayout{"start", "debugger"},
+                                 OldLayout{"raft", "debugger"},
+                                 OldLayout{"watch", "debugger"},
+                                 OldLayout{"services", "requests"},
+                                 OldLayout{"diagnosis", "debugger", "evidence"},
+                                 OldLayout{"hunt", "debugger", "evidence"}};
+
+struct OldPanel {
+  std::string_view name;
+  std::string_view nearest;  // may be an old name too
+};
+
+constexpr std::array kOldPanels{OldPanel{"", "cluster"},
+                                OldPanel{"stage", "cluster"},
+                                OldPanel{"cluster-overview", "cluster"},
+                                OldPanel{"partition", "cluster"},
+                                OldPanel{"logs", "raft-logs"},
+                                OldPanel{"key-index", "revisions"},
+                                OldPanel{"timeline", "messages"},
+                                OldPanel{"clients", "events"},
+                                OldPanel{"evidence", "members"},
+                                OldPanel{"members", "metrics"}};
+
+bool is_empty_node(const LayoutNode& node) {
+  return node.panels.empty() && node.parts.empty();
+}
+
+void drop_missing(LayoutNode& node, const HasPanel& has_panel) {
+  std::erase_if(node.panels, [&](const std::string& panel) { return !has_panel(panel); });
+  for (LayoutNode& part : node.parts) drop_missing(part, has_panel);
+  std::erase_if(node.parts, is_empty_node);
+  if (node.parts.size() > 1 || node.kind == NodeKind::Stack) return;
+  LayoutNode only = node.parts.empty() ? LayoutNode{} : std::move(node.parts.front());
+  only.share = node.share;
+  node = std::move(only);
+}
+
+LayoutNode* stack_with(LayoutNode& node, std::string_view panel) {
+  if (std::ranges::find(node.panels, panel) != node.panels.end()) return &node;
+  for (LayoutNode& part : node.parts) {
+    if (LayoutNode* found = stack_with(part, panel)) return found;
+  }
+  return nullptr;
+}
+
+void put_in_front(LayoutNode& root, const std::string& panel, std::string_view host) {
+  LayoutNode* stack = stack_with(root, panel);
+  if (stack == nullptr) {
+    stack = stack_with(root, host);
+    // A side column is too narrow for a view that the reader is asked to study.
+    if (stack != &root && root.kind == NodeKind::Row && stack == &root.parts.back()) {
+      stack->share *= 2;
+    }
+  }
+  std::erase(stack->panels, panel);
+  stack->panels.insert(stack->panels.begin(), panel);
+}
+
+}  // namespace
+
+std::span<const LayoutSpec> layouts() {
+  static const std::vector<LayoutSpec> all = make_layouts();
+  return all;
+}
+
+LayoutNode arrange(const LayoutSpec& layout, const HasPanel& has_panel, const LayoutNeeds& needs) {
+  LayoutNode root = layout.root;
+  if (!needs.focus.empty() && has_panel(needs.focus)) put_in_front(root, needs.focus, layout.host);
+  if (needs.has_guide) {
+    root = across(1, {std::move(root), tabs(kGuideShare, {std::string(kGuidePanel)})});
+  }
+  drop_missing(root, has_panel);
+  return root;
+}
+
+std::optional<LayoutChoice> find_layout(std::string_view name) {
+  const auto old = std::ranges::find(kOldLayouts, name, &OldLayout::name);
+  const bool is_old = old != kOldLayouts.end();
+  const auto found = std::ranges::find(layouts(), is_old ? old->layout : name, &LayoutSpec::name);
+  if (found == layouts().end()) return std::nullopt;
+  return LayoutChoice{&*found, is_old ? old->focus : std::string_view()};
+}
+
+std::string_view find_panel(std::string_view name, const HasPanel& has_panel) {
+  if (has_panel(name)) return name;
+  const auto old = std::ranges::find(kOldPanels, name, &OldPanel::name);
+  return old == kOldPanels.end() ? std::string_view() : find_panel(old->nearest, has_panel);
+}
+
+}  // namespace orrery::gui

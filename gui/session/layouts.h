@@ -1,0 +1,70 @@
+// Describes the layouts of the shell without a toolkit, for both the Qt application and the web app.
+//
+// The shell has a toolbar, a headline, a timeline and a console, which never move. A layout arranges the panels between
+// them, as a tree of rows, columns and stacks of tabs.
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <optional>
+#include <span>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "gui/scene/base/step_granularity.h"
+
+namespace orrery::gui {
+
+// The lab guide. It has a column of its own at the right of every layout while a lab is open.
+inline constexpr std::string_view kGuidePanel = "lab";
+
+struct LayoutNode {
+  enum class Kind : std::uint8_t { Stack, Row, Column };
+
+  Kind kind = Kind::Stack;
+  int share = 1;                         // size relative to its siblings
+  std::vector<std::string> panels = {};  // Stack: its tabs; the first is in front
+  std::vector<LayoutNode> parts = {};    // Row: from the left; Column: from the top
+};
+
+struct LayoutSpec {
+  std::string_view name;   // "overview"
+  std::string_view title;  // "Overview"
+  LayoutNode root;
+  std::string_view host;               // a panel without a place opens as a tab beside this one
+  scene::StepGranularity granularity;  // of Step, until the user chooses another
+  int text_percent = 100;              // relative to the user's text size
+  bool is_in_switcher = true;
+};
+
+// In the order of the switcher: overview, debugger, requests, storage, source, and then lecture.
+std::span<const LayoutSpec> layouts();
+
+// Whether the front end has a panel of this name.
+using HasPanel = std::function<bool(std::string_view panel)>;
+
+struct LayoutNeeds {
+  bool has_guide = false;  // a lab is open
+  std::string focus = {};  // a panel that must be in front, such as the one a lab part is about
+};
+
+// Returns the tree to show. Panels that the front end lacks are left out, and so are the areas that this leaves empty.
+// A `focus` that has no place in the layout joins the host's stack, which then gets more room.
+LayoutNode arrange(const LayoutSpec& layout, const HasPanel& has_panel,
+                   const LayoutNeeds& needs = {});
+
+struct LayoutChoice {
+  const LayoutSpec* layout;
+  std::string_view focus;  // the panel that an old layout was built around; may be empty
+};
+
+// Accepts a layout's name, and the values that --view and --layout had in earlier releases ("story", "raft", ...).
+std::optional<LayoutChoice> find_layout(std::string_view name);
+
+// Returns `name` if the front end has that panel, and otherwise the nearest one that replaces it, or "" if there is
+// none. It accepts the names in saved layouts, in --panel, in Choice::look, and in a lab's initial view, where "" and
+// "stage" mean the cluster.
+std::string_view find_panel(std::string_view name, const HasPanel& has_panel);
+
+}  // namespace orrery::gui

@@ -15,7 +15,7 @@ namespace {
 
 datadir::Sink printer(bool json) {
   return [json](const datadir::Tree& tree) {
-    out((json ? datadir::to_json(tree) : diagnose::to_text(tree)) + "\n");
+    out((json ? datadir::to_json(tree) : datadir::to_text(tree)) + "\n");
   };
 }
 

@@ -1,4 +1,4 @@
-// Tests the small value types of core/base: Blob, Shared, strong integers, digests and seeded random values.
+// Tests the small value types of core/base: Blob, CopyOnWrite, strong integers, digests and seeded random values.
 #include <array>
 #include <bit>
 #include <concepts>

@@ -31,7 +31,7 @@ namespace orrery::parser_fuzz {
 namespace {
 
 void nothing(const datadir::Tree& tree) {
-  (void)diagnose::to_text(tree);
+  (void)datadir::to_text(tree);
   (void)datadir::to_json(tree);
 }
 

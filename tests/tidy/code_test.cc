@@ -47,7 +47,7 @@ constexpr std::array kBans{
     Ban{"<unordered_set>", "hash order leaks: OrderedMap or a sorted vector"},
     Ban{"std::hash", "differs between libraries: digest_of"},
     Ban{"std::function", "cannot be compared or copied as state: a variant and free functions"},
-    Ban{"std::shared_ptr", "compares by address: Shared"},
+    Ban{"std::shared_ptr", "compares by address: CopyOnWrite"},
     Ban{"virtual", "closed sets are variants"},
     Ban{"rand(", "random numbers come from base/draws.h"},
     Ban{"time(nullptr", "time is Nanos in the world"},

@@ -177,7 +177,7 @@ std::string PeerProxy::url() const {
 
 void PeerProxy::accept(int descriptor) {
   std::erase_if(connections_, [](const auto& one) { return one->is_over.load(); });
-  Http2Connection& added = *connections_.emplace_back(std::make_unique<Http2Connection>());
+  Connection& added = *connections_.emplace_back(std::make_unique<Connection>());
   added.thread = std::jthread([this, descriptor, &added] {
     forward(platform::Descriptor(descriptor));
     added.is_over = true;

@@ -94,7 +94,7 @@ std::uint32_t CallTable::client_of(Ticket ticket) const {
 }
 
 std::uint32_t CallTable::client_for(Ticket ticket, const Caller& caller, const sim::World& world) {
-  Http2Connection& connection = connections_[caller.peer];
+  Connection& connection = connections_[caller.peer];
   if (connection.client == 0) {
     // The run may already have external clients from before this server started.
     if (const auto* last = world.clients().last()) next_ = std::max(next_, last->first + 1);

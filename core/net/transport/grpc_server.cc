@@ -68,7 +68,7 @@ struct GrpcServer::Impl {
     if (wake_event >= 0) ::close(wake_event);
   }
 
-  template <class Http2Connection, class... More>
+  template <class Connection, class... More>
   void adopt(int descriptor, std::uint32_t member, More&&... more);
   static bool gather(Socket& socket);
   int wait(Nanos timeout, std::array<epoll_event, kEvents>& events);
@@ -234,12 +234,11 @@ Result<std::unique_ptr<GrpcServer>> GrpcServer::start(const GrpcOptions& options
   return std::unique_ptr<GrpcServer>(new GrpcServer(std::move(impl)));
 }
 
-template <class Http2Connection, class... More>
+template <class Connection, class... More>
 void GrpcServer::Impl::adopt(int descriptor, std::uint32_t member, More&&... more) {
   const std::scoped_lock lock(mutex);
   const std::uint64_t id = next_id++;
-  auto connection =
-      std::make_unique<Http2Connection>(state, member, id, std::forward<More>(more)...);
+  auto connection = std::make_unique<Connection>(state, member, id, std::forward<More>(more)...);
   const auto made =
       sockets.emplace(id, std::make_unique<Socket>(descriptor, member, std::move(connection)));
   watch(*made.first->second, id, true);

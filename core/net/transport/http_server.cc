@@ -48,7 +48,7 @@ void HttpServer::stop() {
     wake_pipe_.wake();
   }
   thread_.join();
-  for (const Http2Connection& connection : std::exchange(connections_, {})) cancel(connection);
+  for (const Connection& connection : std::exchange(connections_, {})) cancel(connection);
   adopted_.clear();
 }
 
@@ -60,7 +60,7 @@ Acceptor::Handlers HttpServer::handlers() {
   return {.known = pages_alone, .any = {}};
 }
 
-void HttpServer::cancel(const Http2Connection& connection) {
+void HttpServer::cancel(const Connection& connection) {
   if (connection.ticket != 0) to_.put(RpcEvent(RpcCancelled{.ticket = connection.ticket}));
 }
 
@@ -71,7 +71,7 @@ void HttpServer::take_updates() {
   for (; connections_.size() > kMostConnections; connections_.pop_front())
     cancel(connections_.front());
   for (const Answer& answer : std::exchange(answers_, {})) {
-    const auto found = std::ranges::find(connections_, answer.ticket, &Http2Connection::ticket);
+    const auto found = std::ranges::find(connections_, answer.ticket, &Connection::ticket);
     if (found == connections_.end() || answer.ticket == 0) continue;
     found->ticket = 0;
     HttpResponse response = answer.response;
@@ -80,7 +80,7 @@ void HttpServer::take_updates() {
   }
 }
 
-void HttpServer::handle_request(Http2Connection& connection) {
+void HttpServer::handle_request(Connection& connection) {
   const auto line = read_request_line(connection.request);
   if (!line) {
     connection.response = http_response({.status = 400, .body = "400 Bad Request"});
@@ -115,7 +115,7 @@ void HttpServer::handle_request(Http2Connection& connection) {
                       .body = std::move(connection.body)});
 }
 
-void HttpServer::read_body(Http2Connection& connection) {
+void HttpServer::read_body(Connection& connection) {
   if (!connection.body_reader) {
     connection.unread = std::exchange(connection.request, {});
     connection.request = take_head(connection.unread).value_or("");
@@ -130,7 +130,7 @@ void HttpServer::read_body(Http2Connection& connection) {
   }
 }
 
-bool HttpServer::read(Http2Connection& connection) {
+bool HttpServer::read(Connection& connection) {
   std::array<char, 2'048> bytes{};
   const ssize_t size = ::recv(connection.socket.number(), bytes.data(), bytes.size(), 0);
   if (size <= 0) return comes_later(size);
@@ -146,7 +146,7 @@ bool HttpServer::read(Http2Connection& connection) {
   return true;
 }
 
-bool HttpServer::write(Http2Connection& connection) {
+bool HttpServer::write(Connection& connection) {
   const std::string& rest = connection.response;
   const ssize_t size = ::send(connection.socket.number(), rest.data(), rest.size(), MSG_NOSIGNAL);
   if (size < 0) return comes_later(size);
@@ -154,7 +154,7 @@ bool HttpServer::write(Http2Connection& connection) {
   return !connection.response.empty();
 }
 
-bool HttpServer::serve(Http2Connection& connection, bool is_readable) {
+bool HttpServer::serve(Connection& connection, bool is_readable) {
   if (is_readable && !read(connection)) return false;
   if (!connection.response.empty()) return write(connection);
   if (connection.scope == Scope::Control && connection.ticket != 0) return true;
@@ -164,13 +164,13 @@ bool HttpServer::serve(Http2Connection& connection, bool is_readable) {
 void HttpServer::run() {
   for (;;) {
     std::vector<pollfd> polled{waiting_for(wake_pipe_.descriptor(), POLLIN)};
-    for (const Http2Connection& one : connections_) {
+    for (const Connection& one : connections_) {
       polled.push_back(waiting_for(one.socket.number(), one.response.empty() ? POLLIN : POLLOUT));
     }
     const int timeout = connections_.empty() ? -1 : 1'000;  // units: milliseconds
     if (::poll(polled.data(), polled.size(), timeout) < 0 && errno != EINTR) return;
     std::size_t at = 0;
-    std::erase_if(connections_, [&](Http2Connection& one) {
+    std::erase_if(connections_, [&](Connection& one) {
       const bool is_over = !serve(one, (polled[++at].revents & (POLLIN | POLLHUP | POLLERR)) != 0);
       if (is_over) cancel(one);
       return is_over;

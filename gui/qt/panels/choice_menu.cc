@@ -1,5 +1,7 @@
 #include "gui/qt/panels/choice_menu.h"
 
+#include "gui/qt/paint/icons.h"
+
 namespace orrery::gui {
 
 void add_choices(QMenu& menu, const std::vector<scene::Choice>& rows, const Theme& theme,

@@ -42,7 +42,7 @@ std::string members_of(const datadir::Tree& tree) {
   for (const datadir::Tree& child : tree.children) {
     datadir::Tree one = datadir::object("");
     one.add(child);
-    out.append(out.empty() ? "" : " ").append(trimmed(diagnose::to_text(one)));
+    out.append(out.empty() ? "" : " ").append(trimmed(datadir::to_text(one)));
   }
   return out;
 }

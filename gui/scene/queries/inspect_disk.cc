@@ -32,7 +32,7 @@ std::string value_words(const datadir::Tree& tree) {
   bare.name = "v";
   datadir::Tree outer = datadir::object("");
   outer.add(bare);
-  const std::string words(trimmed(diagnose::to_text(outer)));
+  const std::string words(trimmed(datadir::to_text(outer)));
   return words.substr(words.find('=') + 1);
 }
 

@@ -135,7 +135,7 @@ std::uint64_t Invariant::number(std::string_view name) const {
   return number_at(word(name));
 }
 
-EntrySpan Invariant::span(std::string_view name) const {
+Span Invariant::span(std::string_view name) const {
   const std::string found = word(name);
   const std::size_t to = std::min(found.find(" to "), found.find(" and "));
   const Index first(number_at(found));

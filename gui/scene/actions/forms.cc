@@ -604,6 +604,15 @@ constexpr std::array kForms{
             partition_fields, partition_lines},
 };
 
+constexpr std::array kRequestMenu{
+    RequestMenuEntry{"put", "Put"},
+    RequestMenuEntry{"get", "Get"},
+    RequestMenuEntry{"delete", "Delete"},
+    RequestMenuEntry{"watch", "Watch"},
+    RequestMenuEntry{"auth", "Users and roles", true},
+    RequestMenuEntry{"workload", "Sample workload", true},
+};
+
 Result<const FormRow*> find_form_row(std::string_view id) {
   const auto row = std::ranges::find(kForms, id, &FormRow::id);
   if (row != kForms.end()) return &*row;
@@ -621,6 +630,10 @@ std::vector<std::string_view> form_ids() {
   out.reserve(kForms.size());
   for (const FormRow& row : kForms) out.push_back(row.id);
   return out;
+}
+
+std::span<const RequestMenuEntry> request_menu() {
+  return kRequestMenu;
 }
 
 Result<Form> make_form(std::string_view id, const sim::World& world, const Ref& selected) {

@@ -6,6 +6,7 @@
 #include <cstdint>
 #include <functional>
 #include <map>
+#include <span>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -56,6 +57,15 @@ using FormValues = std::map<std::string, std::string, std::less<>>;
 
 // "cluster", "workload", "put", "get", "delete", "watch", "compact", "auth", "crash", "restart", "partition".
 std::vector<std::string_view> form_ids();
+
+struct RequestMenuEntry {
+  std::string_view form;      // its id
+  const char* label;          // without an ellipsis
+  bool starts_group = false;  // a separator precedes it
+};
+
+// The toolbar's Request menu.
+std::span<const RequestMenuEntry> request_menu();
 
 // Builds a form with defaults from the world and from the selected member, key or revision. Fails for an unknown id.
 Result<Form> make_form(std::string_view id, const sim::World& world, const Ref& selected = {});

@@ -1,0 +1,37 @@
+# Runs the test suite, the sanitizers and the linters on each pull request and on main.
+name: tests
+
+on:
+  pull_request:
+  push:
+    branches: [main]
+
+permissions:
+  contents: read
+
+concurrency:
+  group: tests-${{ github.ref }}
+  cancel-in-progress: true
+
+jobs:
+  tests:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 120
+    container:
+      image: debian:12
+      # Tests end process trees, and only an init process reaps the orphans.
+      options: --init
+    steps:
+      - run: apt-get update && apt-get install -y --no-install-recommends ca-certificates git tar
+      - uses: actions/checkout@v4
+        with:
+          # The linter checks the files that changed since the commit in tests/tidy/baseline.
+          fetch-depth: 0
+          persist-credentials: false
+      - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
+      - uses: actions/cache@v4
+        with:
+          path: ~/.cache/ccache
+          key: tests-${{ github.sha }}
+          restore-keys: tests-
+      - run: ./tests/run --ci

@@ -1,6 +1,7 @@
 # Mirrors core/ and gui/. Small folders share the test program of a neighbor, since each program costs compile time.
 find_package(GTest REQUIRED)
 include(GoogleTest)
+find_program(ORRERY_PYTHON3 python3)
 
 set(folders
   base
@@ -13,3 +14,7 @@ set(folders
 foreach(folder IN LISTS folders)
   add_subdirectory(${folder})
 endforeach()
+
+if(ORRERY_PYTHON3)
+  add_test(NAME skipped_suites COMMAND ${ORRERY_PYTHON3} -B ${CMAKE_CURRENT_SOURCE_DIR}/skipped_suites_test.py)
+endif()

@@ -40,6 +40,12 @@ die() {
   exit 2
 }
 
+# not_run WHAT WHY: also tells tests/run, which repeats it in its verdict.
+not_run() {
+  say "not run: $1: $2"
+  printf '%s: %s\n' "$1" "$2" >>"${ORRERY_NOT_RUN:-/dev/null}"
+}
+
 has_gui() { [ -f "$root/gui/CMakeLists.txt" ]; }
 
 # Prints those of the named Debian packages that are not installed.

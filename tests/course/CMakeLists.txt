@@ -5,7 +5,6 @@ orrery_test(course SOURCES author_test.cc course_test.cc ../tools/anonymize/anon
 orrery_test(raft_grader SOURCES raft_grader_test.cc USES course)
 
 # The judge of lab 11 starts real clients: the mended agent misses nothing, and one with a gap loses a point for it.
-find_program(ORRERY_PYTHON3 python3)
 if(ORRERY_PYTHON3)
   set(judge ${CMAKE_COMMAND} -E env ORRERY=$<TARGET_FILE:orrery> ${ORRERY_PYTHON3} ${CMAKE_SOURCE_DIR}/labs/11-agent/judge)
   add_test(NAME lab_agent_mended COMMAND ${judge} ${CMAKE_SOURCE_DIR}/labs/11-agent/key/agent.py)

@@ -2,7 +2,6 @@
 // cluster.
 #include <algorithm>
 #include <filesystem>
-#include <iostream>
 #include <regex>
 
 #include <gtest/gtest.h>
@@ -222,19 +221,23 @@ class Player {
   std::vector<std::string> last_;
 };
 
+constexpr const char* kNoCases = "none";
+
 std::vector<std::string> cases() {
   std::vector<std::string> out;
   for (const std::string& name : platform::names_in(kFolder)) {
     if (name.ends_with(".case")) out.push_back(name);
   }
   std::ranges::sort(out);
-  if (out.empty()) std::cout << "no recorded conversations at " << kFolder << ": nothing to play\n";
+  // Without a parameter the suite would vanish, and nobody would learn that it did not run.
+  if (out.empty()) out.emplace_back(kNoCases);
   return out;
 }
 
 class Conversation : public testing::TestWithParam<std::string> {};
 
 TEST_P(Conversation, IsAnsweredLineForLine) {
+  if (GetParam() == kNoCases) GTEST_SKIP() << "no recorded conversations at " << kFolder;
   const auto bytes = platform::read_file(kFolder + "/" + GetParam());
   ASSERT_TRUE(bytes);
   const auto file = read_case(GetParam(), *bytes);
@@ -253,7 +256,6 @@ INSTANTIATE_TEST_SUITE_P(Recorded, Conversation, testing::ValuesIn(cases()), [](
   for (char& c : name) c = c == '-' ? '_' : c;
   return "case_" + name;
 });
-GTEST_ALLOW_UNINSTANTIATED_PARAMETERIZED_TEST(Conversation);
 
 }  // namespace
 }  // namespace orrery::conversation

@@ -25,7 +25,7 @@ add_library(orrery_gui STATIC
   qt/code_editor/code_card.cc qt/code_editor/code_editor.cc
   qt/pages/command_dialog.cc qt/pages/detail_panel_bar.cc qt/pages/key_events_panel.cc qt/pages/lecture_page.cc
   qt/pages/program_prompt.cc
-  qt/pages/ui_tour.cc qt/pages/violation_banner.cc qt/pages/violation_script.cc qt/pages/result_page.cc
+  qt/pages/ui_tour.cc qt/pages/violation_banner.cc qt/pages/result_page.cc
   qt/pages/result_text.cc qt/pages/search_box.cc qt/pages/narration_line.cc qt/pages/story_page.cc
   qt/pages/form_dialog.cc qt/pages/step_summary_line.cc qt/pages/tool_bar.cc qt/pages/why_panel.cc
   qt/dock/dock_area.cc qt/dock/workspace_layouts.cc qt/dock/debugger_view.cc qt/dock/dock_layout.cc

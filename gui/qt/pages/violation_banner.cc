@@ -5,9 +5,9 @@
 #include "gui/qt/controls/layout_helpers.h"
 #include "gui/qt/controls/save_dialog.h"
 #include "gui/qt/controls/text_size.h"
-#include "gui/qt/pages/violation_script.h"
 #include "gui/qt/paint/icons.h"
 #include "gui/qt/paint/qt_strings.h"
+#include "gui/session/violation_script.h"
 #include "platform/files.h"
 #include "sim/invariants/member_names.h"
 

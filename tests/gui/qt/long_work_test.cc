@@ -7,7 +7,7 @@
 #include <QTimer>
 #include <gtest/gtest.h>
 
-#include "gui/qt/pages/violation_script.h"
+#include "gui/session/violation_script.h"
 #include "tests/gui/hands.h"
 #include "tools/export/formats.h"
 

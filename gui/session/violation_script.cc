@@ -1,4 +1,4 @@
-#include "gui/qt/pages/violation_script.h"
+#include "gui/session/violation_script.h"
 
 #include <algorithm>
 

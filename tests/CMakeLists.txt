@@ -10,7 +10,7 @@ set(folders
   sim/client sim/model sim sim/invariants sim/narration
   script/etcdctl script/language script/console api
   platform tools/fuzz tools/node_runner course course/function_grader net net/etcd cli cli/confirm
-  golden stock fuzz tidy bench gui/scene gui classroom)
+  golden stock fuzz tidy bench gui/scene gui/session gui classroom)
 foreach(folder IN LISTS folders)
   add_subdirectory(${folder})
 endforeach()

@@ -12,12 +12,14 @@
 #include "platform/files.h"
 #include "script/console/debugger/counterexample_run.h"
 #include "script/console/expected_output_comparison.h"
+#include "script/console/runs/debugger_setup.h"
 #include "script/console/runs/run_file.h"
 #include "script/console/show/world_terms.h"
 #include "script/etcdctl/etcdctl.h"
 #include "script/language/script.h"
 #include "script/language/shell/shell_operators.h"
 #include "script/language/text/encoding.h"
+#include "script/language/text/scanner.h"
 #include "tools/fuzz/rule_search.h"
 #include "tools/importer/find_data_dirs.h"
 #include "tools/importer/import_cluster.h"
@@ -29,11 +31,28 @@ namespace {
 
 constexpr int kDeepest = 20;
 
-Result<sim::Timeline> replay(const std::string& file, std::string_view bytes,
-                             const ProgressCallback& progress_callback = {}) {
-  const auto run = script::read_run(file, bytes);
-  if (!run) return fail(run.error());
-  return script::replay(file, *run, progress_callback);
+// The run changes only if the whole file is valid.
+Result<void> adopt_saved(const std::string& file, const script::SavedRun& run,
+                         sim::Timeline timeline, script::Interpreter& on,
+                         script::Outcome& outcome) {
+  auto parsed = script::parse_setup(file, run.setup, timeline);
+  if (!parsed) return fail(parsed.error());
+  if (run.position) {
+    if (auto gone = timeline.jump(static_cast<std::size_t>(run.position->step)); !gone) return gone;
+  }
+  for (const std::string& one : parsed->warnings)
+    outcome.add(script::Piece::Kind::Error, one + "\n");
+  on.adopt(std::move(timeline), std::move(parsed->setup));
+  return {};
+}
+
+bool any_branch_holds_disks(const sim::Timeline& timeline) {
+  for (const sim::Branch& branch : timeline.branches()) {
+    for (std::size_t at = 0; at < branch.actions.size(); ++at) {
+      if (holds_alternative<sim::Install>(branch.actions[at])) return true;
+    }
+  }
+  return false;
 }
 
 // A saved run is recognized by its first word. Anything else is a script.
@@ -91,7 +110,9 @@ Result<void> leave_to_lab(const script::Guidance& wish, const script::Interprete
 Result<sim::Timeline> read_and_replay(const std::string& file) {
   const auto bytes = platform::read_file(file);
   if (!bytes) return fail(bytes.error());
-  return replay(file, *bytes);
+  const auto run = script::read_run(file, *bytes);
+  if (!run) return fail(run.error());
+  return script::replay(file, *run);
 }
 
 Result<script::Script> script_in(const std::string& file, const Variation& variation) {
@@ -185,7 +206,9 @@ Result<void> FileSession::do_demand(script::Outcome& outcome, const script::Text
   return visit(
       Overloaded{
           [&](const script::Save& one) {
-            return write(one.file, outcome, [&](Path path) { return save(path); });
+            return write(one.file, outcome, [&](Path path) {
+              return one.only_branch ? save_branch(path) : save(path);
+            });
           },
           [&](const script::Eject& one) {
             return write(one.folder, outcome, [&](Path path) { return eject(one.member, path); });
@@ -202,8 +225,12 @@ Result<void> FileSession::do_demand(script::Outcome& outcome, const script::Text
                         [&](Path path) { return restore_from(one, path, interpreter_, outcome); });
           },
           [&](const script::Load& one) {
-            return read(one.file,
-                        [&](Path path) { return load(path, for_loaded(capabilities_), outcome); });
+            // A script that saves and loads expects to go on from the last step, with no breakpoints.
+            const Restores restores =
+                from.file.ends_with(".crank") ? Restores::BranchOnly : Restores::Everything;
+            return read(one.file, [&](Path path) {
+              return load(path, for_loaded(capabilities_), restores, outcome);
+            });
           },
           [&](const script::Include& one) {
             return read(one.file, [&](Path path) {
@@ -229,13 +256,28 @@ Result<void> FileSession::do_demand(script::Outcome& outcome, const script::Text
       demand);
 }
 
+Result<std::string> FileSession::saved_text() const {
+  const auto run = script::record_all(interpreter_.timeline(), script::record_setup(interpreter_),
+                                      progress_callback_);
+  if (!run) return fail(run.error());
+  return script::to_text(*run);
+}
+
 Result<void> FileSession::save(const std::string& file, bool is_private) const {
+  if (file.ends_with(".crank")) return save_branch(file);
+  const auto saved = saved_text();
+  if (!saved) return fail(saved.error().code, text("{}: {}", file, saved.error().detail));
+  const bool has_data = is_private || any_branch_holds_disks(interpreter_.timeline());
+  return platform::write_file(file, *saved, {.is_private = has_data});
+}
+
+Result<void> FileSession::save_branch(const std::string& file) const {
   if (file.ends_with(".crank"))
     return importer::write_script(interpreter_.timeline(), file, progress_callback_);
   const script::SavedRun run = script::record(interpreter_.timeline(), progress_callback_);
   if (!progress_callback_.lasts(0, 0))
     return fail(Errc::Budget, text("{}: saving was canceled", file));
-  const bool has_data = is_private || holds_disks(interpreter_.timeline());
+  const bool has_data = holds_disks(interpreter_.timeline());
   return platform::write_file(file, script::to_text(run), {.is_private = has_data});
 }
 
@@ -278,16 +320,17 @@ Result<void> FileSession::open(const std::vector<std::string>& names, const scri
   const std::string& first = paths.front();
   const bool is_file = platform::file_exists(first) && !platform::folder_exists(first);
   if (paths.size() == 1 && is_file && !importer::holds_members(first)) {
-    return load(first, capabilities_.for_opened_file(), outcome);
+    return load(first, capabilities_.for_opened_file(), Restores::Everything, outcome);
   }
   auto found = importer::find_members(paths, progress_callback_);
   if (!found) return fail(found.error());
   if (!found->refusal.empty() && !found->report) return fail(Errc::WrongUse, found->refusal);
   outcome.add(script::Piece::Kind::Output, importer::to_text(*found), script::Piece::Wording::Free);
-  report_ = found->report;
   // A report has a verdict even if it has no members that can be started.
-  if (found->members.empty() || !found->refusal.empty()) return {};
-  interpreter_.adopt(sim::Timeline(found->config));
+  const bool starts_members = !found->members.empty() && found->refusal.empty();
+  if (starts_members) interpreter_.adopt(sim::Timeline(found->config));
+  report_ = found->report;
+  if (!starts_members) return {};
   for (const importer::FoundMember& one : found->members) {
     const script::Outcome started =
         interpreter_.install({.member = one.directory_scan.name, .folder = one.path}, one.disk);
@@ -297,7 +340,7 @@ Result<void> FileSession::open(const std::vector<std::string>& names, const scri
   return {};
 }
 
-Result<void> FileSession::load(const std::string& file, Capabilities of_script,
+Result<void> FileSession::load(const std::string& file, Capabilities of_script, Restores restores,
                                script::Outcome& outcome) {
   const auto bytes = platform::read_file(file);
   if (!bytes) return fail(bytes.error());
@@ -310,9 +353,21 @@ Result<void> FileSession::load(const std::string& file, Capabilities of_script,
     capabilities_ = of_script;
     return played;
   }
-  auto timeline = replay(file, *bytes, progress_callback_);
+  const auto run = script::read_run(file, *bytes);
+  if (!run) return fail(run.error());
+  auto timeline = script::replay(file, *run, progress_callback_);
   if (!timeline) return fail(timeline.error());
-  interpreter_.adopt(std::move(*timeline));
+  if (restores == Restores::Everything || !run->position) {
+    return adopt_saved(file, *run, std::move(*timeline), interpreter_, outcome);
+  }
+  auto branch = script::replay(file, script::record(*timeline), progress_callback_);
+  if (!branch) return fail(branch.error());
+  interpreter_.adopt(std::move(*branch));
+  outcome.add(
+      script::Piece::Kind::Note,
+      text("in a script, `load` continues the saved branch from its last step; `open {}` also "
+           "restores the other branches, marks, breakpoints, pins and the position\n",
+           script::word_text(file)));
   return {};
 }
 

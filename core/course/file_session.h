@@ -39,8 +39,11 @@ class FileSession {
   // Any remaining demand, such as a question or quitting, is left to the caller.
   script::Outcome execute(const script::Command& command, std::string line);
 
-  // `is_private` makes the file readable only by its owner, which is always done if a data directory was opened.
+  // Saves the whole run, or its current branch as a script. `is_private` makes the file readable only by its owner,
+  // which is always done if a data directory was opened.
   Result<void> save(const std::string& file, bool is_private = false) const;
+  // The text of the saved run, with all branches, marks, breakpoints, pins, invariants and the position.
+  Result<std::string> saved_text() const;
 
   const script::Interpreter& interpreter() const { return interpreter_; }
 
@@ -75,8 +78,12 @@ class FileSession {
   Result<void> do_demand(script::Outcome& outcome, const script::TextPlace& from);
   template <class Writer>
   Result<void> write(const std::string& name, script::Outcome& outcome, Writer writer);
+  Result<void> save_branch(const std::string& file) const;
+  // How much of a saved run is restored.
+  enum class Restores : std::uint8_t { Everything, BranchOnly };
   // A script in the file runs with `of_script`.
-  Result<void> load(const std::string& file, Capabilities of_script, script::Outcome& outcome);
+  Result<void> load(const std::string& file, Capabilities of_script, Restores restores,
+                    script::Outcome& outcome);
   Result<void> open(const std::vector<std::string>& names, const script::TextPlace& from,
                     script::Outcome& outcome);
   Result<void> include(const script::Script& script, script::Outcome& outcome);
@@ -110,7 +117,8 @@ bool is_command(const script::CommandBody& body, std::initializer_list<std::stri
 // Whether a data directory or snapshot was loaded into the run, in which case saving it may expose real data.
 bool holds_disks(const sim::Timeline& timeline);
 
-// Reads a saved run and replays it. Errors name the file and the line.
+// Reads a saved run and replays all of its branches. The cursor ends at the last step of the saved current branch.
+// Errors name the file and the line.
 Result<sim::Timeline> read_and_replay(const std::string& file);
 
 }  // namespace orrery::course

@@ -22,6 +22,7 @@ Controller::Controller(Policy policy)
       own_run_(std::make_unique<course::FileSession>()),
       run_(own_run_.get()),
       base_(world()) {
+  current_ = add_document({.saved = version_of(interpreter())});
   steps_.update(timeline());
   branch_summary_.follow(timeline(), 1);
 }
@@ -34,9 +35,10 @@ bool Controller::execute(std::string_view line) {
   say(LineKind::Command, command);
   add_to_history(command);
   const CursorPosition before = stand();
+  const RunId run_before = current_;
   const bool done = perform(command);
   checks_.reset();  // `always` adds an invariant without changing the world
-  if (stand() != before) undo_stack_.push_back(before);
+  if (current_ == run_before && stand() != before) undo_stack_.push_back(before);
   notify(Change::Console);
   if (const auto wish = std::exchange(wish_, {})) guide(*wish);
   return done;
@@ -55,10 +57,13 @@ bool Controller::perform(const std::string& line) {
   script::Outcome outcome = run(*command, line);
   if (const auto* wish = get_if<script::Guidance>(&outcome.demand)) wish_ = *wish;
   if (lab_.task && !wish_) note_operation(*command);
+  const bool is_new_run = separate_replaced(*command);
   serve_demand(*command, outcome);
   show(outcome);
   for (const std::string& one : poll_clients(run_->interpreter())) say(LineKind::Note, one);
+  if (is_new_run) return !outcome.error.has_value();
   moved(before);
+  announce_runs();
   branched_ = timeline().branches().size() == branches + 1 && !branch().actions.empty();
   const bool has_grown = timeline().branch() != before.branch || branch().length() != before.length;
   if (has_grown && std::exchange(starts_over_, false)) branched_ = false;
@@ -71,7 +76,10 @@ script::Outcome Controller::run(const script::Command& command, const std::strin
   run_->interpreter().set_look_up(&Controller::keeps_going, this);
   run_->set_progress_callback(progress_callback());
   run_->grant(capabilities());
+  run_->interpreter().set_before_adopt(&Controller::keep_replaced, this);
   script::Outcome outcome = run_->execute(command, line);
+  run_->interpreter().set_before_adopt(nullptr, nullptr);
+  if (replaced_) replaced_->interpreter().set_before_adopt(nullptr, nullptr);
   busy_ = false;
   return outcome;
 }
@@ -83,10 +91,11 @@ void Controller::serve_demand(const script::Command& command, script::Outcome& o
     if (!done) outcome.error = done.error();
   }
   const script::Arguments* save = script::arguments_of(command.body, "save");
-  if (save != nullptr && !outcome.error) {
-    saved_length_ = length_of_all();
-    saved_to(save->text("FILE"));
-  }
+  if (save == nullptr || outcome.error) return;
+  const std::string file = save->text("FILE");
+  // A script or a single branch is an export, which may hold less than the run.
+  if (!file.ends_with(".crank") && !save->is_on("--branch")) note_saved(file);
+  saved_to(file);
 }
 
 void Controller::serve_clients() {
@@ -95,6 +104,7 @@ void Controller::serve_clients() {
   const std::vector<std::string> lines = poll_clients(run_->interpreter());
   for (const std::string& one : lines) say(LineKind::Note, one);
   moved(before);
+  announce_runs();
   if (!lines.empty()) notify(Change::Console);
 }
 
@@ -183,10 +193,11 @@ void Controller::moved(const Place& before) {
   notify(Change::Cursor);
 }
 
-// `cluster`, `load` and a lab's next part each replace the timeline.
+// A lab's next part and `compact --batch-limit` each replace the timeline of the current run.
 bool Controller::forget_old_timeline() {
   const bool is_same = !std::exchange(is_another_run_, false);
   if (is_same && timelines_ == interpreter().timelines()) return false;
+  document().draft.reset();
   forget_timeline();
   return true;
 }

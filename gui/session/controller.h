@@ -1,14 +1,14 @@
-// Controller is the debugger's state machine: one run with its timeline, cursor, selection, undo history and open lab.
-// It uses no toolkit. The Qt application (gui/qt/session) and the web app (gui/browser/core) each derive from it and
-// supply output, notifications and scheduling.
+// Controller is the debugger's state machine: the open runs, and the current one's timeline, cursor, selection, undo
+// history and lab. It uses no toolkit. The Qt application (gui/qt/session) and the web app (gui/browser/core) each
+// derive from it and supply output, notifications and scheduling.
 //
 // Every action, whether typed or clicked, is a line of the command language, so everything can be scripted and
 // replayed. Notifications carry no data: views read world() and base() themselves. A long command polls the
 // front end, which may repaint or stop it; other actions are refused until it ends.
 //
 // The implementation is split by subject: controller.cc (commands and selection), controller_time.cc (step,
-// play, undo), controller_open.cc (files and long work), controller_lab.cc (a lab's parts) and
-// controller_record.cc (its record).
+// play, undo), controller_open.cc (files and long work), controller_runs.cc (open runs and saving),
+// controller_lab.cc (a lab's parts) and controller_record.cc (its record).
 #pragma once
 
 #include <functional>
@@ -28,6 +28,7 @@
 #include "gui/scene/queries/step_index.h"
 #include "gui/scene/views/view_registry.h"
 #include "gui/session/lesson.h"
+#include "gui/session/open_run.h"
 #include "sim/narration/branch_summary.h"
 
 namespace orrery::gui {
@@ -51,6 +52,10 @@ class Controller : public scene::RunFacts {
   // Steps to the next event of at least this rank.
   bool step_to(narration::Rank rank);
   bool back();
+  // Move to the next or the previous notable event. If none is coming, the cursor stays.
+  bool step_notable();
+  bool back_notable();
+  bool switch_branch(const std::string& name) { return execute("switch " + name); }
   // One tick of Play: a step, or up to `phases` of them at the finest granularity. It replays recorded history before
   // it makes new steps. Returns false when Play must stop: at a breakpoint, on an error, or when nothing is left to do.
   bool play_tick(std::size_t phases);
@@ -70,14 +75,37 @@ class Controller : public scene::RunFacts {
   void pin_base();
   void unpin_base();
 
-  // -- Opening. If it fails, the error names the path and the current run stays open.
+  // -- Opening. A run opens beside the current one, and so does one that a command such as `cluster` or `load` makes.
+  // If opening fails, the error names the path and the current run stays current.
   // Accepts a lab, a script, a saved run, a snapshot, or the data directories of one cluster.
   Result<void> open(const std::vector<std::string>& paths, Stepping stepping = Stepping::Script);
   // Accepts a lab or a script. `record_file` replaces the user's usual record, and selects its student's variant.
   Result<void> open_lab(const std::string& path, Stepping stepping = Stepping::Script,
                         const std::string& record_file = {});
-  // Starts a new cluster of three members, without a lab.
+  // Opens an autosaved run, as edited and without a file.
+  Result<void> recover(const std::string& file);
+  // Opens a run that exists nowhere else, such as a shrunk one.
+  void open_beside(sim::Timeline timeline, std::string name);
+  // Starts an empty cluster of three members.
   void begin_again();
+  // Starts a cluster with a leader, keys and range watchers.
+  void explore();
+
+  // -- Open runs
+  std::vector<OpenRun> open_runs() const;
+  OpenRun current_run() const;
+  bool switch_run(RunId id);
+  // Refuses an edited run unless told to discard it. Closing the last run leaves an empty cluster.
+  bool close_run(RunId id, Unsaved unsaved = Unsaved::Keep);
+  // Writes the current run to its file, atomically. Errors: it has no file yet; those of save_as().
+  Result<void> save();
+  Result<void> save_as(const std::string& file);
+  // For a front end that stores the text itself, and then calls note_saved().
+  Result<std::string> saved_text();
+  void note_saved(const std::string& file);
+  // For autosave: records up to `most_steps` more steps of a run, and returns its text once it has caught up. The text
+  // is empty if the run is too large or was closed.
+  std::optional<std::string> draft(RunId id, std::size_t most_steps);
 
   // -- Labs
   // Advances to the next text, question or task. Returns false if the lab is over or waits for an answer.
@@ -100,7 +128,7 @@ class Controller : public scene::RunFacts {
   void keep_record();
   LabBookmark bookmark() const;
   // Reopens a lab and replays the recorded commands of the bookmarked part.
-  Result<void> return_to(const LabBookmark& left);
+  Result<void> return_to(const LabBookmark& left, const std::string& record_file = {});
   // Grades the record, which takes as long as replaying it.
   Result<course::Grade> grade_lab();
   // Replays the recorded attempt at a part and goes to `step`, or to its end if that is 0.
@@ -124,6 +152,7 @@ class Controller : public scene::RunFacts {
   bool has_pinned_base() const { return pinned_; }
   std::size_t position() const { return timeline().position(); }
   const sim::Branch& branch() const { return branch_of(timeline()); }
+  std::vector<BranchRow> branches() const { return branch_rows(timeline()); }
   CursorPosition stand() const { return stand_of(timeline()); }
   const scene::Ref& selected() const { return selected_; }
   // Why the last action failed; empty if it succeeded.
@@ -134,9 +163,8 @@ class Controller : public scene::RunFacts {
   const std::shared_ptr<const robustness::CheckedReport>& opened_report() const {
     return run_->opened_report();
   }
-  // Whether the user has done something that is neither in a file nor in a lab's record.
-  bool has_unsaved() const;
-  // Incremented whenever another run replaces this one, so that caches can be dropped.
+  bool has_unsaved() const { return current_run().is_edited; }
+  // Incremented whenever another run becomes current, so that caches can be dropped.
   std::uint64_t runs() const { return runs_; }
   // Whether the last action was taken in the past and started a branch.
   bool has_just_branched() const { return branched_; }
@@ -188,6 +216,7 @@ class Controller : public scene::RunFacts {
     Console,
     Selection,
     Lab,
+    Runs,       // open_runs() has changed
     Idled,      // a step let time pass, and nothing more will happen without input
     WorkBegan,  // a command or other long work starts
     WorkEnded,
@@ -236,15 +265,6 @@ class Controller : public scene::RunFacts {
     std::size_t length = 0;
   };
 
-  // A run that another one replaced, kept for undo().
-  struct PreviousRun {
-    std::unique_ptr<course::FileSession> run;
-    std::unique_ptr<Lesson> lesson;
-    LabState lab;
-    std::string findings;
-    std::vector<CursorPosition> undo_stack;
-  };
-
   // -- controller.cc
   bool perform(const std::string& line);
   script::Outcome run(const script::Command& command, const std::string& line);
@@ -271,14 +291,31 @@ class Controller : public scene::RunFacts {
   static bool keeps_going(void* controller);
   static tl::unexpected<Error> still_busy();
   void become_busy();
-  void begin(std::unique_ptr<course::FileSession> run, std::unique_ptr<Lesson> lesson = nullptr);
-  void set_aside();
-  bool bring_back();
-  std::size_t length_of_all() const;
   Result<void> open_one(const std::string& path, Stepping stepping);
   Result<void> open_members(const std::vector<std::string>& paths);
   Result<void> open_run(const std::string& file);
   Result<script::Outcome> take_over(const std::string& line, std::uint32_t members);
+
+  // -- controller_runs.cc
+  RunDocument* find_document(RunId id);
+  RunDocument& document() { return *find_document(current_); }
+  const script::Interpreter& interpreter_of(const RunDocument& one) const;
+  bool is_edited(const RunDocument& one) const;
+  OpenRun row_of(const RunDocument& one) const;
+  void announce_runs();
+  RunId add_document(RunDocument one);
+  void put_down();
+  void take_up(RunId id);
+  void reset_views();
+  bool gives_way(const RunDocument& one, const RunDocument& next) const;
+  void begin(RunDocument next);
+  // The run starts out unedited.
+  void begin(std::unique_ptr<course::FileSession> run, RunOrigin origin);
+  static void keep_replaced(void* controller, const script::Interpreter& replaced);
+  bool separate_replaced(const script::Command& command);
+  static std::unique_ptr<course::FileSession> detached(const course::FileSession& run);
+  void keep_lab_work(const course::FileSession& run);
+  void forget_saved();
 
   // -- controller_lab.cc
   bool tell_on(std::optional<std::size_t> part);
@@ -304,11 +341,14 @@ class Controller : public scene::RunFacts {
   Policy policy_;
   std::unique_ptr<course::FileSession> own_run_;  // null while a lab is open
   std::unique_ptr<Lesson> lesson_;
-  course::FileSession* run_;                   // own_run_ or the lab's
-  std::unique_ptr<PreviousRun> previous_;      // null if it was not worth keeping
-  std::unique_ptr<PreviousRun> leaving_;       // becomes previous_ when the next run begins
-  std::unique_ptr<course::FileSession> left_;  // the student's own run, after the lab moved on
-  std::size_t saved_length_ = 0;               // of all branches
+  course::FileSession* run_;                       // own_run_ or the lab's
+  std::unique_ptr<course::FileSession> left_;      // the student's own run, after the lab moved on
+  std::unique_ptr<course::FileSession> replaced_;  // the run that the running command has replaced
+  std::vector<RunDocument> documents_;
+  std::vector<OpenRun> announced_;  // as of the last Change::Runs
+  RunId current_ = 0;
+  RunId previous_ = 0;  // the run that was current before; it may have been closed
+  RunId last_id_ = 0;
   std::uint64_t runs_ = 0;
   std::uint64_t timelines_ = 0;  // the interpreter's count when the caches below were started
   bool is_another_run_ = false;  // the run was replaced since the last moved()

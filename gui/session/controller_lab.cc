@@ -177,6 +177,7 @@ void Controller::note_answer(const std::string& words) {
 // The lab continues in its script's world. If the student has changed that world, undo() can bring their run back.
 void Controller::leave_behind() {
   stop_listening(run_->interpreter());
+  keep_lab_work(*run_);
   if (!has_strayed_) return;
   if (!lab_.task) left_ = std::make_unique<course::FileSession>(*run_);
   undo_stack_.clear();
@@ -187,7 +188,9 @@ void Controller::leave_behind() {
 void Controller::arrive(const Place& before) {
   const bool is_same_run =
       !is_another_run_ && (before.position == 0 || timelines_ == interpreter().timelines());
+  forget_saved();
   moved(before);
+  announce_runs();
   check_task_later();
   has_strayed_ = false;
   branched_ = false;
@@ -220,6 +223,7 @@ bool Controller::begin_task_again() {
   complaint_.clear();
   note_place();
   lesson_->record.add("again");
+  keep_lab_work(*run_);
   is_another_run_ = true;
   lesson_->course.again();
   hand_over();
@@ -236,6 +240,8 @@ bool Controller::show_way() {
     return refuse("This part of the lab has no solution to show.");
   note_place();
   lesson_->record.add("show me");
+  keep_lab_work(*run_);
+  forget_saved();
   lesson_->course.begin_way(lesson_->course.parts()[lab_.at].behind);
   lesson_->plays_way = true;
   lesson_->was_shown = true;

@@ -1,13 +1,14 @@
 // Opens labs, scripts, saved runs and data directories, and runs other long work that is not a command.
 #include <algorithm>
+#include <array>
 #include <utility>
 
+#include "base/assert.h"
 #include "base/text.h"
 #include "gui/session/controller.h"
 #include "platform/files.h"
 #include "script/console/runs/run_in_html.h"
 #include "script/language/parser.h"
-#include "sim/world_lookups.h"
 #include "tools/importer/find_data_dirs.h"
 
 namespace orrery::gui {
@@ -38,91 +39,40 @@ void look_through(course::FileSession& run, const ProgressCallback& progress_cal
   (void)at.go_to(end);
 }
 
-bool is_large(const sim::World& world) {
-  constexpr std::int64_t kLargeHistory = 100'000;  // revisions
-  for (const server::VolatileState* run : sim::all_running(world)) {
-    if (run->store.current_revision() > kLargeHistory) return true;
-  }
-  return false;
-}
+// Keys as Kubernetes stores them, with updates and a deletion, and watchers whose ranges overlap.
+constexpr std::array kExampleCluster{
+    "cluster 3",
+    "until leader != none",
+    "settle",
+    "put /registry/nodes/node-1 Ready",
+    "put /registry/pods/default/web-1 Pending",
+    "put /registry/pods/kube-system/dns Running",
+    "as c2: watch /registry/pods/ --prefix &",
+    "as c2: watch /registry/nodes/ --prefix &",
+    "as c3: watch /registry/pods/default/ --prefix &",
+    "as c3: watch /registry/services/ --prefix &",
+    "settle",
+    "put /registry/services/default/web 10.0.0.12",
+    "put /registry/pods/default/web-2 Pending",
+    "del /registry/pods/default/web-2",
+    "put /registry/pods/default/web-1 Running",
+    "settle",
+};
 
 }  // namespace
 
-void Controller::begin(std::unique_ptr<course::FileSession> run, std::unique_ptr<Lesson> lesson) {
-  stop_listening(run_->interpreter());
-  if (leaving_) {
-    leaving_->run = std::move(own_run_);
-    leaving_->lesson = std::move(lesson_);
-    previous_ = std::move(leaving_);
-  }
-  lesson_ = std::move(lesson);
-  own_run_ = std::move(run);
-  run_ = lesson_ ? &lesson_->course.session() : own_run_.get();
-  left_.reset();
-  is_another_run_ = false;
-  has_strayed_ = false;
-  branched_ = false;
-  starts_over_ = false;
-  base_ = world();
-  pinned_ = false;
-  selected_ = {};
-  selections_.clear();
-  selections_end_ = 0;
-  member_ = 0;
-  pinned_member_ = 0;
-  findings_.clear();
-  complaint_.clear();
-  undo_stack_.clear();
-  forget_timeline();
-  steps_.update(timeline());
-  follow_story();
-  forget_derived();
-  saved_length_ = length_of_all();
-  notify(Change::Lab);
-  notify(Change::Selection);
-  notify(Change::History);
-  notify(Change::Cursor);
-  notify(Change::Console);
-}
-
-// Keeps the run for undo(), unless the user did nothing in it or it takes too much memory.
-void Controller::set_aside() {
-  keep_record();
-  leaving_.reset();
-  if (!policy_.undo_reopens_last_run || undo_stack_.empty() || is_large(world())) return;
-  leaving_ = std::make_unique<PreviousRun>(PreviousRun{
-      .run = {}, .lesson = {}, .lab = lab_, .findings = findings_, .undo_stack = undo_stack_});
-}
-
-bool Controller::bring_back() {
-  const std::unique_ptr<PreviousRun> back = std::move(previous_);
-  set_aside();
-  lab_ = back->lab;
-  begin(std::move(back->run), std::move(back->lesson));
-  findings_ = back->findings;
-  undo_stack_ = back->undo_stack;
-  // It may never have been saved.
-  saved_length_ = 0;
-  notify(Change::Console);
-  return true;
-}
-
-std::size_t Controller::length_of_all() const {
-  std::size_t out = 0;
-  for (const sim::Branch& one : timeline().branches()) out += one.actions.size();
-  return out;
-}
-
-bool Controller::has_unsaved() const {
-  const bool is_recorded = lab_.has_points && keeps_records_;
-  return !is_recorded && !undo_stack_.empty() && length_of_all() != saved_length_;
-}
-
-void Controller::begin_again() {
+void Controller::explore() {
   if (busy_) return;
-  set_aside();
-  lab_ = {};
-  begin(std::make_unique<course::FileSession>());
+  auto run = std::make_unique<course::FileSession>();
+  for (const char* line : kExampleCluster) {
+    const auto command = script::parse_command_text("", line);
+    check(command && !run->execute(*command, line).error, "the example cluster can be set up");
+  }
+  begin(std::move(run), {.name = "Example cluster", .key = "Example cluster"});
+  say(LineKind::Note,
+      "This cluster has a leader, four keys and four range watchers. Try `put "
+      "/registry/pods/default/web-3 Pending`, or `cluster 3` for an empty cluster.");
+  notify(Change::Console);
 }
 
 Result<void> Controller::open_lab(const std::string& path, Stepping stepping,
@@ -146,6 +96,8 @@ Result<void> Controller::open_lab(const std::string& path, Stepping stepping,
   const bool is_script = lab->source.ends_with(".crank");
   lesson->stepping = is_script ? Stepping::Script : stepping;
   std::string trouble;
+  // The lab that is open now may write the record that is read here.
+  keep_record();
   if (lesson->stepping == Stepping::Reader && keeps_records_ && record_file.empty()) {
     std::string told;
     auto record = course::LabRecord::open_usual(lab->record_name(), told);
@@ -154,13 +106,17 @@ Result<void> Controller::open_lab(const std::string& path, Stepping stepping,
   }
   const auto begun = lesson->course.approach(0);
   if (!begun) return begun;
-  set_aside();
-  lab_ = std::move(*lab);
-  lab_.has_points = lesson->stepping == Stepping::Reader;
+  lab->has_points = lesson->stepping == Stepping::Reader;
   for (std::size_t i = 0; i < lesson->course.parts().size(); ++i) {
-    lab_.done.push_back(was_done(lesson->course.parts()[i], lesson->record.part(i)));
+    lab->done.push_back(was_done(lesson->course.parts()[i], lesson->record.part(i)));
   }
-  begin(nullptr, std::move(lesson));
+  RunOrigin origin{.name = lab->number > 0 ? text("Lab {}", lab->number) : lab->title,
+                   .key = lab->source};
+  RunVersion version = version_of(lesson->course.session().interpreter());
+  begin({.origin = std::move(origin),
+         .saved = std::move(version),
+         .lesson = std::move(lesson),
+         .lab = std::move(*lab)});
   if (!trouble.empty()) say(LineKind::Error, trouble);
   return {};
 }
@@ -212,7 +168,7 @@ std::string Controller::work_words() const {
   return text("{} {} % done.", work_, percent_done_);
 }
 
-// Runs the line in a new session, so that the current run is replaced only if it succeeds.
+// Runs the line in a new session, which opens only if the line succeeds.
 Result<script::Outcome> Controller::take_over(const std::string& line, std::uint32_t members) {
   auto run = std::make_unique<course::FileSession>();
   run->grant(capabilities());
@@ -230,9 +186,7 @@ Result<script::Outcome> Controller::take_over(const std::string& line, std::uint
     if (!outcome.error) look_through(*run, progress_callback);
   });
   if (outcome.error) return fail(*outcome.error);
-  set_aside();
-  lab_ = {};
-  begin(std::move(run));
+  begin(std::move(run), origin_of(*command));
   say(LineKind::Command, line);
   show(outcome);
   notify(Change::Console);
@@ -268,6 +222,15 @@ Result<void> Controller::open_run(const std::string& file) {
   return {};
 }
 
+Result<void> Controller::recover(const std::string& file) {
+  if (busy_) return still_busy();
+  if (auto opened = open_run(file); !opened) return opened;
+  document().origin = {.name = "Recovered run"};
+  document().saved.reset();
+  announce_runs();
+  return {};
+}
+
 Result<void> Controller::open_one(const std::string& path, Stepping stepping) {
   const bool is_run = script::names_saved_run(path);
   if (is_run) return open_run(path);
@@ -296,8 +259,8 @@ LabBookmark Controller::bookmark() const {
           .done = lab_.done};
 }
 
-Result<void> Controller::return_to(const LabBookmark& left) {
-  const auto opened = open_lab(left.title, Stepping::Reader);
+Result<void> Controller::return_to(const LabBookmark& left, const std::string& record_file) {
+  const auto opened = open_lab(left.title, Stepping::Reader, record_file);
   if (!opened) return opened;
   if (left.part >= lab_.done.size() || !left.was_told) return {};
   for (std::size_t i = 0; i < std::min(left.done.size(), lab_.done.size()); ++i) {

@@ -13,9 +13,9 @@ namespace {
 constexpr std::size_t kFollowedAtOnce = 1'000;  // steps
 
 narration::Rank limit_of(scene::StepGranularity detail) {
-  if (detail == scene::StepGranularity::Student) return narration::Rank::Story;
+  if (detail == scene::StepGranularity::Engineer) return narration::Rank::Quiet;
   return detail == scene::StepGranularity::Storage ? narration::Rank::Storage
-                                                   : narration::Rank::Quiet;
+                                                   : narration::Rank::Story;
 }
 
 }  // namespace
@@ -33,6 +33,7 @@ void Controller::follow_story() {
 }
 
 bool Controller::step() {
+  if (detail_ == scene::StepGranularity::Notable) return step_notable();
   if (detail_ != scene::StepGranularity::Engineer) return step_to(limit_of(detail_));
   return execute(timeline().at_tip() ? "step phase" : "forward");
 }
@@ -54,8 +55,20 @@ bool Controller::step_to(narration::Rank rank) {
   return refuse("No further events are scheduled.");
 }
 
+bool Controller::step_notable() {
+  const std::size_t from = position();
+  if (!execute("step notable")) return false;
+  return position() != from ||
+         refuse("No notable event is coming. Send a request or inject a fault.");
+}
+
+bool Controller::back_notable() {
+  return position() > 0 && execute("back notable");
+}
+
 bool Controller::back() {
   if (position() == 0) return false;
+  if (detail_ == scene::StepGranularity::Notable) return back_notable();
   if (detail_ == scene::StepGranularity::Engineer) return execute("back");
   const std::size_t to = branch_summary_.stop_before(position(), limit_of(detail_));
   return execute(text("back {}", position() - to));
@@ -66,7 +79,7 @@ bool Controller::play_tick(std::size_t phases) {
   bool done = false;
   if (detail_ == scene::StepGranularity::Engineer) {
     done = play_phases(phases);
-  } else if (timeline().at_tip()) {
+  } else if (timeline().at_tip() || detail_ == scene::StepGranularity::Notable) {
     done = step();
   } else {
     // Unlike `forward`, `continue` stops at breakpoints in recorded history.
@@ -116,14 +129,18 @@ bool Controller::go_to_violation(std::size_t position) {
 }
 
 bool Controller::undo() {
+  if (busy_) return false;
   if (undo_stack_.empty() && left_) {
     const Place before = place();
     is_another_run_ = true;
     *run_ = *std::exchange(left_, nullptr);
+    forget_saved();
     moved(before);
     return true;
   }
-  if (undo_stack_.empty() && previous_) return bring_back();
+  if (undo_stack_.empty() && policy_.undo_reopens_last_run && find_document(previous_) != nullptr) {
+    return switch_run(previous_);
+  }
   if (undo_stack_.empty()) {
     say(LineKind::Note, "There is nothing to undo.");
     notify(Change::Console);

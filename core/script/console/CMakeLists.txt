@@ -8,8 +8,9 @@ orrery_library(console
     commands/campaign.cc commands/faults.cc commands/inspection.cc commands/invariants.cc commands/lab.cc commands/messages.cc
     commands/name_lookup.cc commands/run_to_point.cc commands/search.cc commands/session.cc commands/stepping.cc commands/table.cc
     commands/compaction.cc commands/debugger.cc commands/time_travel.cc commands/workload.cc debugger/breakpoints.cc
-    debugger/history_scan.cc debugger/pins.cc debugger/server_log.cc debugger/step_search.cc debugger/line_counts.cc
-    runs/run_in_html.cc runs/incremental_save.cc runs/join_runs.cc runs/member_recording.cc
+    debugger/history_scan.cc debugger/notable_steps.cc
+    debugger/pins.cc debugger/server_log.cc debugger/step_search.cc debugger/line_counts.cc
+    runs/debugger_setup.cc runs/run_in_html.cc runs/incremental_save.cc runs/join_runs.cc runs/member_recording.cc
     runs/message_matching.cc runs/run_file.cc runs/run_settings.cc runs/run_writer.cc runs/saved_run.cc
     runs/saved_run_reader.cc show/describe.cc show/quiescence_check.cc show/show.cc show/show_log.cc show/show_records.cc
     show/show_story.cc show/stored_log.cc show/watch_expressions.cc show/world_terms.cc

@@ -38,6 +38,7 @@ struct Piece {
 // Requests to save the run to a file or to load one.
 struct Save {
   std::string file;
+  bool only_branch = false;  // the current one, in version 1 of the format
 };
 
 struct Load {

@@ -102,19 +102,23 @@ Result<void> Interpreter::carry_out(const CommandBody& typed) {
   return visit(act_on, *hidden);
 }
 
-void Interpreter::adopt(sim::Timeline timeline) {
+void Interpreter::adopt(sim::Timeline timeline, DebuggerSetup setup) {
+  if (before_adopt_ != nullptr) before_adopt_(adopt_caller_, *this);
   timeline_ = std::move(timeline);
   ++timelines_;
   end_live_line();
-  invariants_.clear();
-  breakpoints_.clear();
-  stopped_by_.clear();
-  pins_.clear();
   conditions_.clear();
-  marks_.clear();
   violations_ = 0;
   ledger_ = {};
   last_ = std::monostate();
+  marks_.clear();
+  for (const TimelineMark& one : setup.marks) marks_.put(one.name, {one.branch, one.position});
+  breakpoints_ = std::move(setup.breakpoints);
+  for (const Breakpoint& one : breakpoints_) next_break_ = std::max(next_break_, one.number + 1);
+  pins_ = std::move(setup.pins);
+  for (const Pin& one : pins_) next_pin_ = std::max(next_pin_, one.number + 1);
+  invariants_ = std::move(setup.invariants);
+  relight();
 }
 
 // Only a line that became an action is marked, and that action has just been performed.

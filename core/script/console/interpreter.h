@@ -43,6 +43,23 @@ struct WatchedInvariant {
   std::uint64_t after_breakpoint = 0;           // the number of the last breakpoint set before it
 };
 
+// A step that the user named with `mark`.
+struct TimelineMark {
+  std::string name;
+  std::string branch;
+  std::size_t position = 0;
+
+  friend bool operator==(const TimelineMark&, const TimelineMark&) = default;
+};
+
+// What the user has set up on a run, apart from its steps.
+struct DebuggerSetup {
+  std::vector<TimelineMark> marks;
+  std::vector<Breakpoint> breakpoints;
+  std::vector<Pin> pins;
+  std::vector<WatchedInvariant> invariants;
+};
+
 // A question as it was shown to the student, and the answer given.
 struct Asked {
   Ask ask;
@@ -75,8 +92,14 @@ class Interpreter {
 
   const sim::World& world() const { return timeline_.world(); }
 
-  // Switches to a loaded and replayed run, as `load` does, dropping the old run's marks and invariants.
-  void adopt(sim::Timeline timeline);
+  // Replaces the run, as `cluster` and `load` do. The old run's marks, breakpoints, pins and invariants go with it.
+  void adopt(sim::Timeline timeline, DebuggerSetup setup = {});
+  // Called at the start of adopt(), so that a caller can keep the old run. Copies of the interpreter call it too.
+  using BeforeAdopt = void (*)(void* caller, const Interpreter& replaced);
+  void set_before_adopt(BeforeAdopt before_adopt, void* caller) {
+    before_adopt_ = before_adopt;
+    adopt_caller_ = caller;
+  }
   // Changes with each adopt(), so that callers can invalidate what they cached about the timeline.
   std::uint64_t timelines() const { return timelines_; }
 
@@ -104,6 +127,9 @@ class Interpreter {
   const std::vector<WatchedInvariant>& invariants() const { return invariants_; }
 
   const std::vector<Breakpoint>& breakpoints() const { return breakpoints_; }
+  const std::vector<Pin>& pins() const { return pins_; }
+  // Ordered by name.
+  std::vector<TimelineMark> marks() const;
   // The numbers of the breakpoints that stopped the run at the cursor.
   const std::vector<std::uint64_t>& stopped_by() const { return stopped_by_; }
   // The numbers of the breakpoints that the recorded step leading to `position` triggers. No hit is counted.
@@ -113,6 +139,7 @@ class Interpreter {
 
   // In a lab, `continue` without arguments goes to the next part.
   void enter_lab() { in_lab_ = true; }
+  void leave_lab() { in_lab_ = false; }
   bool in_lab() const { return in_lab_; }
   // Makes `campaign` always act as with --alone. Labs teach the leader lease with it, and their records replay it.
   void campaign_alone() { campaigns_alone_ = true; }
@@ -377,6 +404,8 @@ class Interpreter {
   OneOf<std::monostate, Answered, std::string> last_;  // the last call, or the last watch
   LookUp look_up_ = nullptr;
   void* whose_ = nullptr;
+  BeforeAdopt before_adopt_ = nullptr;
+  void* adopt_caller_ = nullptr;
   sim::ExternalNodeInterface programs_;
   std::optional<server::LegacyModel> legacy_;
 

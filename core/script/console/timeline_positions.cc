@@ -36,6 +36,13 @@ void Interpreter::mark(const std::string& name) {
   note(text("{} is step {}", name, timeline_.position()));
 }
 
+std::vector<TimelineMark> Interpreter::marks() const {
+  std::vector<TimelineMark> out;
+  out.reserve(marks_.size());
+  for (const auto& [name, place] : marks_) out.push_back({name, place.first, place.second});
+  return out;
+}
+
 Result<void> Interpreter::go_to_mark(const std::string& name) {
   const auto* mark = marks_.find(name);
   if (mark == nullptr) {

@@ -162,7 +162,7 @@ Result<Script> read_script(std::string_view file, std::string_view bytes) {
     return fail(Errc::WrongUse, orrery::text("{}: the script is larger than the limit of {} MB",
                                              file, kLongestScript / 1'000'000));
   }
-  if (bytes.starts_with("orrery 1")) {
+  if (bytes.starts_with("orrery 1") || bytes.starts_with("orrery 2")) {
     return fail(Errc::WrongUse,
                 orrery::text("{}: this is a saved run, not a script: use `orrery replay` to replay "
                              "it, or `load` in a console to continue it",

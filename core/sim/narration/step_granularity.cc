@@ -1,6 +1,9 @@
 #include "sim/narration/step_granularity.h"
 
 #include <algorithm>
+#include <array>
+#include <string_view>
+#include <utility>
 
 #include "base/assert.h"
 #include "server/crash_points.h"
@@ -31,7 +34,33 @@ std::int64_t longest_timeout(const sim::World& world) {
   return 2 * raft.election_timeout().value() + raft.tick.value();
 }
 
+// The kinds of sentence that are notable although they are no landmark.
+constexpr auto kNotableKinds = std::to_array<std::string_view>(
+    {"committed-own", "program-commits", "waits-aside", "caught-up", "missed-meanwhile",
+     "wants-compacted", "snapshot-sent", "snapshot-installed", "snapshot-on-disk", "watch-refused",
+     "hears-value"});
+
+bool is_notable_sentence(const Sentence& one) {
+  if (one.kind == "hears-events" || one.kind == "old-watch-event") return false;
+  return one.rank == Rank::Landmark || std::ranges::count(kNotableKinds, one.kind) > 0;
+}
+
 }  // namespace
+
+bool is_notable(const StepNarration& told) {
+  return is_notable_sentence(told.said) || std::ranges::any_of(told.more, is_notable_sentence);
+}
+
+StepPress StepPress::to_notable() {
+  StepPress out;
+  out.only_notable_ = true;
+  out.windows_ = CrashWindows::Pass;
+  return out;
+}
+
+bool StepPress::stops_at(const StepNarration& told) const {
+  return only_notable_ ? is_notable(told) : told.said.rank <= limit_;
+}
 
 bool enters_crash_window(const sim::World& before, const sim::Action& action,
                          const sim::World& after) {
@@ -49,7 +78,9 @@ std::optional<sim::Action> StepPress::next(const sim::World& world) {
   if (end_ != End::None) return std::nullopt;
   if (!began_) began_ = world.now();
   auto action = world.next();
-  const bool has_waited = world.now() - began_->value() > Nanos(longest_timeout(world));
+  // A timeout is narrated, but only a won election is notable, and that can take several timeouts.
+  const std::int64_t timeouts = only_notable_ ? 4 : 1;
+  const bool has_waited = world.now() - began_->value() > Nanos(timeouts * longest_timeout(world));
   if (!action || (has_waited && only_beats(world))) {
     end_ = End::Idle;
   } else if (steps_ >= most_) {
@@ -64,7 +95,7 @@ void StepPress::performed(const sim::World& before, const sim::Action& action,
   telling_ = tell(before, action, after);
   const bool can_crash =
       windows_ == CrashWindows::Stop && enters_crash_window(before, action, after);
-  if (telling_.said.rank <= limit_ || can_crash) {
+  if (stops_at(telling_) || can_crash) {
     end_ = End::Told;
   } else if (telling_.said.rank != Rank::Quiet) {
     ++smaller_;
@@ -75,7 +106,7 @@ void StepPress::heard(const sim::World& before, const sim::Reply& reply, const s
   ++replies_;
   StepNarration telling = tell(before, sim::Action(reply), after);
   if (telling.said.rank < telling_.said.rank || end_ != End::Told) telling_ = std::move(telling);
-  if (telling_.said.rank <= limit_) end_ = End::Told;
+  if (stops_at(telling_)) end_ = End::Told;
 }
 
 namespace {
@@ -97,6 +128,11 @@ StepPress look_ahead(sim::World world, Rank limit, const sim::ExternalNodeInterf
                      StepPress::CrashWindows windows) {
   StepPress press(limit);
   press.set_crash_windows(windows);
+  return look_ahead(std::move(world), std::move(press), programs);
+}
+
+StepPress look_ahead(sim::World world, StepPress press,
+                     const sim::ExternalNodeInterface& programs) {
   while (const auto action = press.next(world)) {
     const sim::World before = world;
     try {

@@ -21,6 +21,10 @@ namespace orrery::narration {
 bool enters_crash_window(const sim::World& before, const sim::Action& action,
                          const sim::World& after);
 
+// Whether the step is an election, a commit, a watcher's change of group, a snapshot, a fault, an error, or another
+// landmark of the timeline. A watch's deliveries are not, because one commit can cause hundreds.
+bool is_notable(const StepNarration& told);
+
 class StepPress {
  public:
   enum class End : std::uint8_t {
@@ -32,6 +36,9 @@ class StepPress {
 
   explicit StepPress(Rank limit = Rank::Story, std::size_t most = 20'000)
       : limit_(limit), most_(most) {}
+
+  // A press that ends only at a notable step.
+  static StepPress to_notable();
 
   // `step story` and `without` keep the stops of earlier releases, because scripts and lab records depend on them.
   enum class CrashWindows : std::uint8_t { Stop, Pass };
@@ -56,7 +63,10 @@ class StepPress {
   std::size_t smaller() const { return smaller_; }
 
  private:
+  bool stops_at(const StepNarration& told) const;
+
   Rank limit_;
+  bool only_notable_ = false;
   CrashWindows windows_ = CrashWindows::Stop;
   std::size_t most_;
   std::size_t steps_ = 0;
@@ -68,6 +78,7 @@ class StepPress {
 };
 
 // Performs a press on a copy of the world, to preview its result.
+StepPress look_ahead(sim::World world, StepPress press, const sim::ExternalNodeInterface& programs);
 StepPress look_ahead(sim::World world, Rank limit = Rank::Story,
                      const sim::ExternalNodeInterface& programs = {},
                      StepPress::CrashWindows windows = StepPress::CrashWindows::Stop);

@@ -87,7 +87,7 @@ void Autosave::write_now() {
 // A crash during the write leaves the previous file intact.
 void Autosave::write() {
   if (follower_.has_given_up()) return;
-  const std::string text = script::to_text(follower_.run());
+  const std::string text = script::to_text(follower_.run(session_->timeline(), {}));
   if (text.size() > kMaxAutosaveBytes || !QDir().mkpath(folder_)) return;
   const QString place = QDir(folder_).filePath(q(::getpid()) + autosave_extension);
   // Ignore errors, so that an unwritable location does not prompt the user every second.

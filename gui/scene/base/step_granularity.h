@@ -1,11 +1,12 @@
-// Defines how much the Step button advances. The coarsest level stops only at events worth narrating, the storage
-// level also stops at disk writes, and the finest level stops at every phase.
+// Defines how much the Step button advances. Student stops at events worth narrating, Storage also stops at disk
+// writes, and Engineer stops at every phase. Notable is the coarsest: elections, commits, snapshots, faults and errors.
+// It comes last because users' settings store these numbers.
 #pragma once
 
 #include <cstdint>
 
 namespace orrery::scene {
 
-enum class StepGranularity : std::uint8_t { Student, Storage, Engineer };
+enum class StepGranularity : std::uint8_t { Student, Storage, Engineer, Notable };
 
 }  // namespace orrery::scene

@@ -89,9 +89,11 @@ TEST(SavedRun, WhatIsWrongHasItsLine) {
   };
   const Row rows[] = {
       {1, "orery 1",
-       "1:1: expected \"orrery 1\", the first line of a saved run, found \"orery 1\""},
-      {1, "orrery 2",
-       "1:8: this run was saved by a later release, in format 2; this release reads format 1: open "
+       "1:1: expected \"orrery 1\" or \"orrery 2\", the first line of a saved run, found \"orery "
+       "1\""},
+      {1, "orrery 3",
+       "1:8: this run was saved by a later release, in format 3; this release reads formats 1 to "
+       "2: open "
        "it with the later release"},
       {2, "0.1.0", "2:1: expected \"release\" and a version, found \"0.1.0\""},
       {3, "schedule x", "3:1: expected \"schedule\" and a number, found \"schedule x\""},

@@ -57,17 +57,6 @@ Result<Trigger> message_trigger(const sim::World& world, const Arguments& argume
   return out;
 }
 
-Result<Trigger> trigger_of(const sim::World& world, const Arguments& arguments) {
-  if (arguments.has("KEY")) return key_trigger(world, arguments);
-  if (arguments.has("TYPE")) return message_trigger(world, arguments);
-  if (arguments.has("FILE:LINE")) return line_trigger(world, arguments);
-  if (arguments.has("violation")) return Trigger{.kind = Trigger::Kind::Violation};
-  if (arguments.has("EXPR")) {
-    return Trigger{.kind = Trigger::Kind::Change, .expression = arguments.expression("EXPR")};
-  }
-  return Trigger{.kind = Trigger::Kind::Condition, .expression = arguments.expression("CONDITION")};
-}
-
 std::optional<std::uint64_t> number_or_all(const Arguments& arguments) {
   return arguments.has("N") ? std::optional(arguments.count("N", 0)) : std::nullopt;
 }
@@ -259,6 +248,17 @@ constexpr std::array kDebuggerCommands{
 };
 
 }  // namespace
+
+Result<Trigger> trigger_of(const sim::World& world, const Arguments& arguments) {
+  if (arguments.has("KEY")) return key_trigger(world, arguments);
+  if (arguments.has("TYPE")) return message_trigger(world, arguments);
+  if (arguments.has("FILE:LINE")) return line_trigger(world, arguments);
+  if (arguments.has("violation")) return Trigger{.kind = Trigger::Kind::Violation};
+  if (arguments.has("EXPR")) {
+    return Trigger{.kind = Trigger::Kind::Change, .expression = arguments.expression("EXPR")};
+  }
+  return Trigger{.kind = Trigger::Kind::Condition, .expression = arguments.expression("CONDITION")};
+}
 
 std::span<const CommandRow> debugger_commands() {
   return kDebuggerCommands;

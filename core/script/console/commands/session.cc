@@ -82,7 +82,7 @@ Result<CommandBody> cluster(const Arguments& arguments) {
 }
 
 Result<void> save(Interpreter& on, const Arguments& arguments) {
-  on.demand(Save{.file = arguments.text("FILE")});
+  on.demand(Save{.file = arguments.text("FILE"), .only_branch = arguments.is_on("--branch")});
   return {};
 }
 
@@ -163,6 +163,11 @@ constexpr std::array kClusterFlags = with_member_flags(std::array{
             "node.py\""},
 });
 
+constexpr std::array kSaveFlags{
+    FlagRow{"branch", '\0', "", "",
+            "save only the steps of the current branch, which every release can open"},
+};
+
 constexpr std::array kSessionCommands{
     CommandRow{.name = "cluster",
                .usage = "N",
@@ -172,7 +177,9 @@ constexpr std::array kSessionCommands{
                .build = cluster},
     CommandRow{.name = "save",
                .usage = "FILE",
-               .help = "saves the run; a file name that ends in .crank saves it as a script",
+               .flags = kSaveFlags,
+               .help = "saves the run with its branches, marks, breakpoints, pins and position; a "
+                       "file name that ends in .crank saves the current branch as a script",
                .example = "save first.orrery",
                .act = save},
     CommandRow{.name = "load",
@@ -185,7 +192,7 @@ constexpr std::array kSessionCommands{
         .name = "open",
         .usage = "FILE...",
         .help = "builds a simulated cluster from etcd data directories or a snapshot, and reports "
-                "differences between its members. The current simulation is discarded. The files "
+                "differences between its members. It takes the place of the current run. The files "
                 "are not modified. Like `load`, it also opens saved runs and scripts",
         .example = "open infra0.etcd infra1.etcd infra2.etcd",
         .act = open},

@@ -6,6 +6,7 @@
 #include "script/console/client_submission.h"
 #include "script/console/commands/command_groups.h"
 #include "script/console/commands/time_limit.h"
+#include "script/console/debugger/notable_steps.h"
 #include "script/console/interpreter.h"
 #include "script/console/show/describe.h"
 #include "script/console/show/quiescence_check.h"
@@ -84,8 +85,23 @@ Result<bool> step_story(Interpreter& on) {
   return true;
 }
 
+Result<void> step_notable(Interpreter& on, std::uint64_t count) {
+  if (on.timeline().at_tip()) {
+    if (auto heard = on.hear_programs(); !heard) return heard;
+  }
+  for (std::uint64_t i = 0; i < count && !on.break_met(); ++i) {
+    const auto stepped = step_to_notable(on);
+    if (!stepped) return fail(stepped.error());
+    if (*stepped) continue;
+    on.note("no notable event is coming, so no step was taken; send a request or inject a fault");
+    break;
+  }
+  return {};
+}
+
 Result<void> step(Interpreter& on, const Arguments& arguments) {
   const std::uint64_t count = arguments.count("N", 1);
+  if (arguments.has("notable")) return step_notable(on, count);
   for (std::uint64_t i = 0; i < count && !on.break_met(); ++i) {
     const auto heard = on.hear_programs();
     if (!heard) return heard;
@@ -260,12 +276,14 @@ constexpr std::array kEnabledFlags{
 constexpr std::array kSteppingCommands{
     CommandRow{
         .name = "step",
-        .usage = "[phase | event | round | story] [N]",
+        .usage = "[phase | event | round | story | notable] [N]",
         .help =
             "advances the simulation by N steps of the given size. A `phase` is the smallest step, "
             "such as one message delivery. An `event` is all the work that a member does for one "
             "input, such as a message. A `round` is everything that happens at the current virtual "
-            "time. `story` runs to the next event that the Story view narrates",
+            "time. `story` runs to the next narrated event. `notable` runs to the next election, "
+            "commit, change of a watcher's group, snapshot, fault or error, through recorded steps "
+            "first",
         .example = "step event 3",
         .usual = "phase|1",
         .act = step},

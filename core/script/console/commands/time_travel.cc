@@ -4,6 +4,7 @@
 
 #include "base/text.h"
 #include "script/console/commands/command_groups.h"
+#include "script/console/debugger/notable_steps.h"
 #include "script/console/interpreter.h"
 
 namespace orrery::script {
@@ -14,8 +15,16 @@ std::size_t length_of_branch(const sim::Timeline& timeline) {
   return timeline.branches()[timeline.branch()].length();
 }
 
+Result<void> back_notable(Interpreter& on, std::uint64_t count) {
+  for (std::uint64_t i = 0; i < count && on.timeline().position() > 0; ++i) {
+    if (auto gone = back_to_notable(on); !gone) return gone;
+  }
+  return {};
+}
+
 Result<void> back(Interpreter& on, const Arguments& arguments) {
   const std::uint64_t count = arguments.count("N", 1);
+  if (arguments.has("notable")) return back_notable(on, count);
   const std::size_t position = on.timeline().position();
   if (count > position) {
     return fail(Errc::WrongUse, text("there are only {} steps before the current one", position));
@@ -67,8 +76,8 @@ Result<void> branches(Interpreter& on, const Arguments& /*none*/) {
 
 constexpr std::array kTimeCommands{
     CommandRow{.name = "back",
-               .usage = "[N]",
-               .help = "undoes the last N steps",
+               .usage = "[notable] [N]",
+               .help = "undoes the last N steps, or goes back by N notable events (see `step`)",
                .example = "back 3",
                .usual = "1",
                .act = back},

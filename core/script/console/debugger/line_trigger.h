@@ -1,5 +1,5 @@
-// Reads the arguments `FILE:LINE [true | false] [on MEMBER]`, which `break` and the source commands share.
-//   in: commands/source.cc
+// Reads the arguments of `break`, whose form `FILE:LINE [true | false] [on MEMBER]` the source commands share.
+//   in: commands/debugger.cc, commands/source.cc
 #pragma once
 
 #include "script/console/debugger/breakpoints.h"
@@ -7,6 +7,7 @@
 
 namespace orrery::script {
 
+Result<Trigger> trigger_of(const sim::World& world, const Arguments& arguments);
 Result<Trigger> line_trigger(const sim::World& world, const Arguments& arguments);
 
 }  // namespace orrery::script

@@ -1,17 +1,46 @@
-// IncrementalSave builds a saved run incrementally as its timeline grows. It performs each step once, on a private world,
-// whenever the caller has time. Switching to another branch makes it start over.
+// IncrementalSave records a timeline as it grows. It performs each step once, on a private world, whenever the caller
+// has time.
 //   requires: one IncrementalSave for one timeline
 #pragma once
 
 #include <cstddef>
 #include <cstdint>
 #include <limits>
-#include <optional>
+#include <utility>
+#include <vector>
 
 #include "script/console/runs/saved_run.h"
 #include "sim/timeline.h"
 
 namespace orrery::script {
+
+// Records the steps of one branch from a position on, including those that it shares with its ancestors.
+class BranchRecorder {
+ public:
+  // `world` is the one at `from`.
+  BranchRecorder(sim::BranchNo branch, std::size_t from, sim::World world)
+      : branch_(branch), from_(from), position_(from), world_(std::move(world)) {}
+
+  std::size_t position() const { return position_; }
+  bool has_caught_up(const sim::Timeline& timeline) const {
+    return position_ == timeline.branches()[branch_].length();
+  }
+  // These require: !has_caught_up(timeline)
+  sim::Action next_action(const sim::Timeline& timeline) const;
+  void record_step(const sim::Timeline& timeline);
+
+  // The commands recorded so far. A run's first branch has at least one.
+  std::vector<RecordedCommand> commands() const;
+
+ private:
+  const sim::Branch& owner_of_next(const sim::Timeline& timeline) const;
+
+  sim::BranchNo branch_;
+  std::size_t from_;
+  std::size_t position_;
+  sim::World world_;
+  RunRecorder recorder_;
+};
 
 class IncrementalSave {
  public:
@@ -19,23 +48,24 @@ class IncrementalSave {
   // Recording stops before a step that loads a disk larger than this.
   explicit IncrementalSave(std::uint64_t largest_disk) : largest_disk_(largest_disk) {}
 
-  // Processes up to `most` more steps of the current branch. Returns true if it has caught up.
+  // Records up to `most` more steps, of any branch. Returns true if it has caught up or given up.
   bool follow(const sim::Timeline& timeline, std::size_t most);
-  std::size_t position() const { return position_; }
+  // The number of steps recorded, on all branches.
+  std::size_t position() const { return recorded_; }
   // Whether recording stopped at a disk that was too large.
   bool has_given_up() const { return has_given_up_; }
-  // Returns the run as far as it has been processed.
-  SavedRun run() const;
+  // All branches, the cursor and this setup, in the oldest format that holds them.
+  // requires: follow() has caught up with this timeline
+  SavedRun run(const sim::Timeline& timeline, RecordedSetup setup) const;
 
  private:
-  void begin(const sim::Timeline& timeline);
-
-  std::optional<sim::World> world_;  // none = no step processed yet
-  sim::BranchNo branch_ = 0;
-  std::size_t position_ = 0;
+  std::vector<BranchRecorder> branches_;
+  std::size_t recorded_ = 0;
   std::uint64_t largest_disk_ = std::numeric_limits<std::uint64_t>::max();  // units: bytes
   bool has_given_up_ = false;
-  RunRecorder recorder_;
 };
+
+// The number of steps on all branches, counting shared ones once.
+std::size_t total_steps(const sim::Timeline& timeline);
 
 }  // namespace orrery::script

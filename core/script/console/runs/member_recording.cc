@@ -111,7 +111,8 @@ Nanos RecordedMember::begin() const {
 Result<RecordedMember> read_member_record(const std::string& file, const SavedRun& run) {
   auto config = config_of(file, run);
   if (!config) return fail(config.error());
-  if (config->members != 1 || !config->settings.members.others_outside || !config->worlds.empty()) {
+  if (run.position || config->members != 1 || !config->settings.members.others_outside ||
+      !config->worlds.empty()) {
     return fail(Errc::WrongUse,
                 text("{}: this is a saved run of a whole cluster; `join` merges only recordings of "
                      "single members, which `orrery etcd` writes when ORRERY_RECORD is set",

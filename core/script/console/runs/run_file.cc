@@ -1,6 +1,7 @@
 #include "script/console/runs/run_file.h"
 
 #include <string>
+#include <utility>
 
 #include "base/orrery_version.h"
 #include "base/strings/excerpt.h"
@@ -53,6 +54,38 @@ Result<void> compare(const sim::Timeline& timeline, std::string_view file,
                  Errc::Expectation);
 }
 
+constexpr std::size_t kStepsPerReport = 100;
+
+// Performs recorded commands at the timeline's cursor and compares the digests.
+struct RunReplayer {
+  std::string_view file;
+  sim::Timeline& timeline;
+  const ProgressCallback& progress_callback;
+  std::uint64_t all = 0;
+  bool is_older = false;
+  std::uint64_t performed = 0;
+  bool are_others = false;  // the worlds that the file has digests of
+
+  Result<void> perform(const std::vector<RecordedCommand>& commands) {
+    for (const RecordedCommand& command : commands) {
+      timeline.begin_command(command.text);
+      for (const RecordedAction& line : command.actions) {
+        if (auto done = perform(line); !done) return done;
+      }
+    }
+    return {};
+  }
+
+  Result<void> perform(const RecordedAction& line) {
+    if (!progress_callback.lasts(performed, all))
+      return fail(Errc::Budget, "the replay was canceled");
+    if (auto done = perform_line(timeline, file, line); !done) return done;
+    performed += line.times;
+    are_others = are_others || (is_older && !all_run(timeline.world()));
+    return are_others ? Result<void>() : compare(timeline, file, line);
+  }
+};
+
 }  // namespace
 
 Result<sim::Action> recorded_action(const RecordedAction& line, const sim::World& world) {
@@ -71,13 +104,28 @@ SavedRun run_head(const sim::WorldConfig& config) {
 }
 
 SavedRun record(const sim::Timeline& timeline, const ProgressCallback& progress_callback) {
-  constexpr std::size_t kStepsAtOnce = 100;
   const std::size_t length = timeline.branches()[timeline.branch()].length();
-  IncrementalSave follower;
-  while (!follower.follow(timeline, kStepsAtOnce)) {
-    if (!progress_callback.lasts(follower.position(), length)) break;
+  BranchRecorder recorder(timeline.branch(), 0, sim::World(timeline.config()));
+  while (!recorder.has_caught_up(timeline)) {
+    recorder.record_step(timeline);
+    const std::size_t done = recorder.position();
+    if (done % kStepsPerReport == 0 && !progress_callback.lasts(done, length)) break;
   }
-  return follower.run();
+  SavedRun out = run_head(timeline.config());
+  out.commands = recorder.commands();
+  return out;
+}
+
+Result<SavedRun> record_all(const sim::Timeline& timeline, RecordedSetup setup,
+                            const ProgressCallback& progress_callback) {
+  const std::size_t all = total_steps(timeline);
+  IncrementalSave recorder;
+  while (!recorder.follow(timeline, kStepsPerReport)) {
+    if (!progress_callback.lasts(recorder.position(), all)) {
+      return fail(Errc::Budget, "saving was canceled");
+    }
+  }
+  return recorder.run(timeline, std::move(setup));
 }
 
 Result<sim::Timeline> replay(std::string_view file, const SavedRun& run,
@@ -85,21 +133,20 @@ Result<sim::Timeline> replay(std::string_view file, const SavedRun& run,
   const auto config = config_of(file, run);
   if (!config) return fail(config.error());
   sim::Timeline timeline(*config);
-  const std::uint64_t all = action_count(run);
-  const bool is_older = !config->program.empty() && run.schedule < kProgramsVersion;
-  bool are_others = false;  // the worlds that the file has digests of
-  for (const RecordedCommand& command : run.commands) {
-    timeline.begin_command(command.text);
-    for (const RecordedAction& line : command.actions) {
-      if (!progress_callback.lasts(timeline.position(), all))
-        return fail(Errc::Budget, "the replay was canceled");
-      const auto done = perform_line(timeline, file, line);
-      if (!done) return fail(done.error());
-      are_others = are_others || (is_older && !all_run(timeline.world()));
-      const auto same = are_others ? Result<void>() : compare(timeline, file, line);
-      if (!same) return fail(same.error());
-    }
+  RunReplayer replayer{.file = file,
+                       .timeline = timeline,
+                       .progress_callback = progress_callback,
+                       .all = action_count(run),
+                       .is_older = !config->program.empty() && run.schedule < kProgramsVersion};
+  Result<void> done = replayer.perform(run.commands);
+  for (const RecordedBranch& branch : run.branches) {
+    done = done.and_then([&] { return timeline.switch_to(branch.parent); })
+               .and_then([&] { return timeline.jump(static_cast<std::size_t>(branch.fork)); })
+               .and_then([&] { return timeline.start_branch(branch.name); })
+               .and_then([&] { return replayer.perform(branch.commands); });
   }
+  if (done && run.position) done = timeline.switch_to(run.position->branch);
+  if (!done) return fail(done.error());
   return timeline;
 }
 

@@ -1,7 +1,6 @@
 // Converts a timeline to a saved run, and replays a saved run into a timeline. Digests are recomputed by performing
-// the actions, so a file describes what this build does. The cursor's branch is saved, including the prefix that it
-// shares with its parents.
-//   invariant: replay(record(t)) has t's configuration, actions and command lines.
+// the actions, so a file describes what this build does.
+//   invariant: replay(record_all(t)) has t's configuration, branches, actions and command lines.
 #pragma once
 
 #include <string_view>
@@ -22,10 +21,15 @@ inline constexpr std::uint32_t kScheduleVersion = 1;
 Result<sim::Action> recorded_action(const RecordedAction& line, const sim::World& world);
 // A run of this configuration, without its commands.
 SavedRun run_head(const sim::WorldConfig& config);
-// Calls the progress callback periodically. If it cancels, the saved run ends at that point.
+// Records only the cursor's branch, with the steps that it shares with its parents, in version 1. If the progress
+// callback cancels, the saved run ends at that point.
 SavedRun record(const sim::Timeline& timeline, const ProgressCallback& progress_callback = {});
-// Performs the whole run. Errors: the first line that cannot be performed or whose digest differs, with its location
-// and (Expectation) both digests; Budget, if the caller cancels.
+// Records all branches and the cursor. Errors: Budget, if the caller cancels.
+Result<SavedRun> record_all(const sim::Timeline& timeline, RecordedSetup setup,
+                            const ProgressCallback& progress_callback = {});
+// Performs every branch, and leaves the cursor at the end of the one that was current when the run was saved.
+// Errors: the first line that cannot be performed or whose digest differs, with its location and (Expectation) both
+// digests; Budget, if the caller cancels.
 Result<sim::Timeline> replay(std::string_view file, const SavedRun& run,
                              const ProgressCallback& progress_callback = {});
 

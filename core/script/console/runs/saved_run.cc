@@ -28,13 +28,38 @@ std::string command_lines(const RecordedCommand& command) {
   return out;
 }
 
+// requires: run.position
+std::string version_2_lines(const SavedRun& run) {
+  std::string out;
+  for (const RecordedBranch& branch : run.branches) {
+    out += text("\nbranch {} {} {}\n", branch.name, branch.parent, branch.fork);
+    for (const RecordedCommand& command : branch.commands) out += "\n" + command_lines(command);
+  }
+  out += '\n';
+  for (const RecordedMark& mark : run.setup.marks) {
+    out += text("mark {} {} {}\n", mark.name, mark.at.branch, mark.at.step);
+  }
+  for (const RecordedProbe& probe : run.setup.probes) {
+    check_line(probe.text);
+    out += text("{} {} {}\n", kProbeWords.at(static_cast<std::size_t>(probe.kind)), probe.label,
+                probe.text);
+  }
+  return out + text("position {} {}\n", run.position->branch, run.position->step);
+}
+
 }  // namespace
 
-std::uint64_t action_count(const SavedRun& run) {
+std::uint64_t action_count(const std::vector<RecordedCommand>& commands) {
   std::uint64_t count = 0;
-  for (const RecordedCommand& command : run.commands) {
+  for (const RecordedCommand& command : commands) {
     for (const RecordedAction& action : command.actions) count += action.times;
   }
+  return count;
+}
+
+std::uint64_t action_count(const SavedRun& run) {
+  std::uint64_t count = action_count(run.commands);
+  for (const RecordedBranch& branch : run.branches) count += action_count(branch.commands);
   return count;
 }
 
@@ -43,7 +68,9 @@ std::uint32_t low_digest(Digest digest) {
 }
 
 std::string to_text(const SavedRun& run) {
-  std::string out = text("orrery {}\n", kRunFormat);
+  check(run.position || (run.branches.empty() && run.setup == RecordedSetup()),
+        "a run with branches, marks or probes has a position");
+  std::string out = text("orrery {}\n", run.position ? 2 : 1);
   check_line(run.release);
   out += text("release {}\nschedule {}\n", run.release, run.schedule);
   if (run.growing) out += "growing\n";
@@ -52,6 +79,7 @@ std::string to_text(const SavedRun& run) {
     out += text("set {} {}\n", setting.name, setting.value);
   }
   for (const RecordedCommand& command : run.commands) out += "\n" + command_lines(command);
+  if (run.position) out += version_2_lines(run);
   return run.has_ended ? out + text("\nend {}\n", action_count(run)) : out;
 }
 

@@ -11,12 +11,21 @@
 //   next x256 77aa0011          that many actions of the default schedule
 //   end 257                     total number of actions, to detect a truncated file
 //
+// Version 2 adds these lines before `end`. A run that needs none of them is written in version 1.
+//
+//   branch at-9 main 9          a branch, its parent and the step at which it forks; its commands follow
+//   mark m main 120             a mark, its branch and its step
+//   break 1 n1.term > 5         a breakpoint, a pin or an invariant (`source-break`, `pin`, `always`)
+//   position at-9 140           the cursor's branch and step
+//
 // Actions are opaque text here. The replayer interprets them and reports the line at which a run diverges.
 //   in: saved_run.cc, saved_run_reader.cc
 //   invariant: read_run(to_text(r)) is r, except for line numbers; equal runs give equal bytes.
 #pragma once
 
+#include <array>
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -27,8 +36,8 @@
 
 namespace orrery::script {
 
-// The format that this release writes, and the newest it reads.
-constexpr std::uint32_t kRunFormat = 1;
+// The newest format that this release reads.
+constexpr std::uint32_t kRunFormat = 2;
 // The most actions that one "next" line stands for.
 constexpr std::uint64_t kFoldMax = 256;
 // Shorter stretches of default actions are written one by one.
@@ -62,18 +71,71 @@ struct RecordedCommand {
   }
 };
 
+// A branch other than the root, which is named "main".
+struct RecordedBranch {
+  std::string name;
+  std::string parent;
+  std::uint64_t fork = 0;  // the number of steps that it shares with its parent
+  std::vector<RecordedCommand> commands = {};
+
+  friend bool operator==(const RecordedBranch&, const RecordedBranch&) = default;
+};
+
+struct RecordedPosition {
+  std::string branch;
+  std::uint64_t step = 0;
+
+  friend bool operator==(const RecordedPosition&, const RecordedPosition&) = default;
+};
+
+struct RecordedMark {
+  std::string name;
+  RecordedPosition at;
+
+  friend bool operator==(const RecordedMark&, const RecordedMark&) = default;
+};
+
+// A breakpoint, a pin or an invariant. Its text is opaque here, and debugger_setup.h interprets it.
+struct RecordedProbe {
+  enum class Kind : std::uint8_t { Break, SourceBreak, Pin, Always };
+  Kind kind = Kind::Break;
+  std::string label;       // its number, or an invariant's name
+  std::string text;        // one line
+  std::uint32_t line = 0;  // source line; not part of the value
+
+  friend bool operator==(const RecordedProbe& a, const RecordedProbe& b) {
+    return a.kind == b.kind && a.label == b.label && a.text == b.text;
+  }
+};
+
+// The first word of a probe's line, by kind.
+inline constexpr std::array<std::string_view, 4> kProbeWords{"break", "source-break", "pin",
+                                                             "always"};
+
+struct RecordedSetup {
+  std::vector<RecordedMark> marks = {};
+  std::vector<RecordedProbe> probes = {};
+
+  friend bool operator==(const RecordedSetup&, const RecordedSetup&) = default;
+};
+
 struct SavedRun {
   std::string release;         // of Orrery
   std::uint32_t schedule = 1;  // version of the default schedule
   std::vector<Setting> configuration;
-  std::vector<RecordedCommand> commands;
-  bool growing = false;   // written while it went on (run_writer.h)
-  bool has_ended = true;  // false for a growing run that was interrupted
+  std::vector<RecordedCommand> commands;  // of the root branch
+  bool growing = false;                   // written while it went on (run_writer.h)
+  bool has_ended = true;                  // false for a growing run that was interrupted
+  // -- version 2
+  std::vector<RecordedBranch> branches = {};  // each after its parent
+  RecordedSetup setup = {};
+  std::optional<RecordedPosition> position = {};  // set exactly in version 2
 
   friend bool operator==(const SavedRun&, const SavedRun&) = default;
 };
 
-// Actions in all.
+std::uint64_t action_count(const std::vector<RecordedCommand>& commands);
+// Of all branches.
 std::uint64_t action_count(const SavedRun& run);
 std::uint32_t low_digest(Digest digest);
 

@@ -8,6 +8,7 @@
 #include "script/console/runs/run_in_html.h"
 #include "script/console/runs/saved_run.h"
 #include "script/language/text/encoding.h"
+#include "script/language/text/placeholders.h"
 #include "script/language/text/source_location.h"
 
 namespace orrery::script {
@@ -39,6 +40,8 @@ class RunReader {
   }
 
  private:
+  using Words = std::vector<std::string_view>;
+
   bool at_end() const { return is_over_; }
 
   std::string_view here() const { return line_; }
@@ -77,14 +80,17 @@ class RunReader {
     const auto number = here().starts_with("orrery ")
                             ? whole_number<std::uint32_t>(here().substr(7))
                             : std::nullopt;
-    if (!number || *number == 0) return expected("\"orrery 1\", the first line of a saved run");
+    if (!number || *number == 0) {
+      return expected(R"("orrery 1" or "orrery 2", the first line of a saved run)");
+    }
     if (*number > kRunFormat) {
       return fail_at({.file = file_, .line = 1, .column = 8},
                      text("this run was saved by a later release, in format {}; this release reads "
-                          "format {}: open it with the later release",
+                          "formats 1 to {}: open it with the later release",
                           *number, kRunFormat),
                      Errc::Corrupt);
     }
+    format_ = *number;
     next();
     return {};
   }
@@ -108,7 +114,7 @@ class RunReader {
 
   // The writer may have been killed in the middle of a line.
   Result<void> read_growing() {
-    run_.growing = here() == "growing";
+    run_.growing = format_ == 1 && here() == "growing";
     if (!run_.growing) return {};
     if (!is_whole_) rest_ = rest_.substr(0, rest_.rfind('\n') + 1);
     next();
@@ -124,6 +130,7 @@ class RunReader {
       if (!done) return done;
       next();
     }
+    if (format_ > 1 && !run_.position) return expected(R"(a "position" line before "end")");
     const auto count = whole_number(here().substr(4));
     if (!count || *count != action_count(run_)) {
       return expected(text("{}, the number of actions in the file", action_count(run_)), 4);
@@ -138,32 +145,128 @@ class RunReader {
   Result<void> read_line() {
     const std::string_view line = here();
     if (line.empty()) return {};
+    if (run_.position) return expected(R"("end" after "position")");
+    if (format_ > 1) {
+      if (const auto done = read_version_2_line()) return *done;
+    }
+    if (run_.setup != RecordedSetup()) {
+      return expected(R"("mark", "break", "source-break", "pin", "always" or "position")");
+    }
     if (line.starts_with("set ")) return read_setting();
     if (line.starts_with("> ")) return read_command();
-    if (run_.commands.empty()) return expected(R"("set" or a command ("> "))");
+    if (commands().empty()) {
+      return expected(run_.branches.empty() ? R"("set" or a command ("> "))"
+                                            : R"(the branch's first command ("> "))");
+    }
     if (line.starts_with("| ") || line == "|") return read_continuation();
     if (line.starts_with("  ")) return read_action();
-    return expected(R"(a command ("> "), an action (two blanks) or "end")");
+    return expected(format_ == 1 ? R"(a command ("> "), an action (two blanks) or "end")"
+                                 : R"(a command ("> "), an action (two blanks), "branch", "mark", )"
+                                   R"("break", "pin" or "position")");
+  }
+
+  // Of the branch that is being read.
+  std::vector<RecordedCommand>& commands() {
+    return run_.branches.empty() ? run_.commands : run_.branches.back().commands;
+  }
+
+  // Returns nothing if the line is of another kind.
+  std::optional<Result<void>> read_version_2_line() {
+    if (here().starts_with(' ')) return std::nullopt;
+    const Words words = words_in(here());
+    if (words.empty()) return std::nullopt;
+    if (words[0] == "branch") return read_branch(words);
+    if (words[0] == "mark") return read_mark(words);
+    if (words[0] == "position") return read_position(words);
+    const auto* const kind = std::ranges::find(kProbeWords, words[0]);
+    if (kind == kProbeWords.end()) return std::nullopt;
+    return read_probe(static_cast<RecordedProbe::Kind>(kind - kProbeWords.begin()), words);
+  }
+
+  std::size_t offset_of(std::string_view word) const {
+    return static_cast<std::size_t>(word.data() - here().data());
+  }
+
+  std::optional<std::uint64_t> length_of(std::string_view branch) const {
+    if (branch == "main") return action_count(run_.commands);
+    const auto found = std::ranges::find(run_.branches, branch, &RecordedBranch::name);
+    if (found == run_.branches.end()) return std::nullopt;
+    return found->fork + action_count(found->commands);
+  }
+
+  Result<RecordedPosition> position_in(std::string_view branch, std::string_view step) const {
+    const auto length = length_of(branch);
+    if (!length) return expected(R"("main" or a branch from an earlier line)", offset_of(branch));
+    const auto number = whole_number(step);
+    if (!number || *number > *length) {
+      return expected(text("a step of {}, from 0 to {}", branch, *length), offset_of(step));
+    }
+    return RecordedPosition{.branch = std::string(branch), .step = *number};
+  }
+
+  Result<void> read_branch(const Words& words) {
+    if (words.size() != 4) return expected(R"("branch NAME PARENT STEP")");
+    if (run_.setup != RecordedSetup()) {
+      return expected("all branches to come before the marks, breakpoints and pins");
+    }
+    if (!is_name(words[1]) || length_of(words[1])) {
+      return expected("a name that no other branch has", offset_of(words[1]));
+    }
+    const auto fork = position_in(words[2], words[3]);
+    if (!fork) return fail(fork.error());
+    run_.branches.push_back(
+        {.name = std::string(words[1]), .parent = fork->branch, .fork = fork->step});
+    return {};
+  }
+
+  Result<void> read_mark(const Words& words) {
+    if (words.size() != 4) return expected(R"("mark NAME BRANCH STEP")");
+    if (!is_name(words[1]) ||
+        std::ranges::count(run_.setup.marks, words[1], &RecordedMark::name) > 0) {
+      return expected("a name that no other mark has", offset_of(words[1]));
+    }
+    const auto at = position_in(words[2], words[3]);
+    if (!at) return fail(at.error());
+    run_.setup.marks.push_back({.name = std::string(words[1]), .at = *at});
+    return {};
+  }
+
+  Result<void> read_probe(RecordedProbe::Kind kind, const Words& words) {
+    const std::string_view label = kind == RecordedProbe::Kind::Always ? "a name" : "a number";
+    if (words.size() < 3) return expected(text("\"{}\", {} and an expression", words[0], label));
+    run_.setup.probes.push_back({.kind = kind,
+                                 .label = std::string(words[1]),
+                                 .text = std::string(trimmed(here().substr(offset_of(words[2])))),
+                                 .line = number_});
+    return {};
+  }
+
+  Result<void> read_position(const Words& words) {
+    if (words.size() != 3) return expected(R"("position BRANCH STEP")");
+    const auto at = position_in(words[1], words[2]);
+    if (!at) return fail(at.error());
+    run_.position = *at;
+    return {};
   }
 
   Result<void> read_setting() {
     const std::string_view rest = here().substr(4);
     const std::size_t blank = rest.find(' ');
     if (blank == 0 || blank == std::string_view::npos) return expected("a name and a value", 4);
-    if (!run_.commands.empty()) return expected("all settings to come before the first command");
+    if (!run_.commands.empty() || !run_.branches.empty())
+      return expected("all settings to come before the first command");
     run_.configuration.push_back(
         {.name = std::string(rest.substr(0, blank)), .value = std::string(rest.substr(blank + 1))});
     return {};
   }
 
   Result<void> read_command() {
-    run_.commands.push_back(
-        {.text = std::string(here().substr(2)), .actions = {}, .line = number_});
+    commands().push_back({.text = std::string(here().substr(2)), .actions = {}, .line = number_});
     return {};
   }
 
   Result<void> read_continuation() {
-    RecordedCommand& command = run_.commands.back();
+    RecordedCommand& command = commands().back();
     if (!command.actions.empty())
       return expected("an action; a command's continuation lines must come before its actions");
     command.text += "\n" + std::string(here().size() > 2 ? here().substr(2) : "");
@@ -189,7 +292,7 @@ class RunReader {
       action.times = *times;
       action.text.clear();
     }
-    run_.commands.back().actions.push_back(std::move(action));
+    commands().back().actions.push_back(std::move(action));
     return {};
   }
 
@@ -197,6 +300,7 @@ class RunReader {
   std::string_view rest_;  // behind the line
   std::string_view line_;
   std::uint32_t number_ = 0;
+  std::uint32_t format_ = 1;
   bool is_over_ = false;
   bool is_whole_;  // the last line ends with a newline
   bool has_end_ = false;

@@ -45,7 +45,7 @@ Value count_of(std::uint64_t count) {
   return Value(static_cast<std::int64_t>(count));
 }
 
-Value member_of(const sim::World& world, NodeId id) {
+Value member_value(const sim::World& world, NodeId id) {
   return Value(member_text(world.number_of(id)));
 }
 
@@ -116,7 +116,7 @@ Result<Value> watchers_term(const VolatileState& run, const Values& arguments) {
 
 Value voters_of(const sim::World& world, const raft::Raft& raft) {
   Values out;
-  for (const NodeId id : raft.cluster().voters.incoming) out.push_back(member_of(world, id));
+  for (const NodeId id : raft.cluster().voters.incoming) out.push_back(member_value(world, id));
   std::ranges::sort(out, {}, [](const Value& one) { return word(one); });
   return Value(std::move(out));
 }
@@ -165,8 +165,8 @@ Result<Value> running_term(const sim::World& world, std::string_view name, const
   const auto row = std::ranges::find(kNumberTerms, name, &NumberRow::name);
   if (row != kNumberTerms.end()) return row->of(run);
   if (name == "role") return role_of(run.raft.role());
-  if (name == "vote") return member_of(world, run.raft.vote());
-  if (name == "lead") return member_of(world, run.raft.leader());
+  if (name == "vote") return member_value(world, run.raft.vote());
+  if (name == "lead") return member_value(world, run.raft.leader());
   if (name == "log_term") return log_term(run, number(arguments[1]));
   if (name == "match" || name == "next") return progress_term(world, name, member, arguments[1]);
   if (name == "voters") return voters_of(world, run.raft);

@@ -1,0 +1,215 @@
+#include "script/console/runs/debugger_setup.h"
+
+#include <algorithm>
+#include <cstdlib>
+#include <set>
+#include <span>
+#include <utility>
+
+#include "base/strings/excerpt.h"
+#include "base/strings/split.h"
+#include "base/text.h"
+#include "script/console/debugger/line_trigger.h"
+#include "script/console/debugger/source_file.h"
+#include "script/language/parser.h"
+#include "script/language/text/scanner.h"
+
+namespace orrery::script {
+namespace {
+
+using ProbeKind = RecordedProbe::Kind;
+
+// The arguments of the `break` command that sets this trigger.
+std::string break_arguments(const Trigger& trigger) {
+  const std::string on = trigger.member == 0 ? "" : " on " + member_text(trigger.member);
+  switch (trigger.kind) {
+    case Trigger::Kind::Condition: return to_text(trigger.expression);
+    case Trigger::Kind::Change: return "change " + to_text(trigger.expression);
+    case Trigger::Kind::Key: return "key " + word_text(trigger.key) + on;
+    case Trigger::Kind::Message:
+      return "message " + trigger.message_type + (trigger.link.empty() ? "" : " " + trigger.link);
+    case Trigger::Kind::Violation: return "violation";
+    case Trigger::Kind::Line:
+      return to_text(trigger.site) + (trigger.outcome ? text(" {}", *trigger.outcome) : "") + on;
+  }
+  return {};
+}
+
+// Line numbers change between releases, so a source line is also stored as FUNCTION+OFFSET.
+RecordedProbe probe_of(const Breakpoint& one) {
+  RecordedProbe out{.kind = ProbeKind::Break,
+                    .label = std::to_string(one.number),
+                    .text = (one.stops_from > 1 ? text("hit {} ", one.stops_from) : "") +
+                            break_arguments(one.trigger)};
+  if (one.trigger.kind != Trigger::Kind::Line) return out;
+  const SourceSite& site = one.trigger.site;
+  const SourceFile* file = source_file(site.file);
+  const SourceFunction* function = file == nullptr ? nullptr : file->function_at(site.first_line);
+  if (function == nullptr) return out;
+  out.kind = ProbeKind::SourceBreak;
+  out.text = text("{}+{} {}", function->name, site.first_line - function->first_line, out.text);
+  return out;
+}
+
+// Where the line that was FILE:LINE is in this release.
+Result<std::string> current_line(std::string_view saved, std::string_view function,
+                                 unsigned offset) {
+  const std::size_t colon = saved.rfind(':');
+  const auto old_line = whole_number<int>(saved.substr(colon + 1)).value_or(0);
+  const auto old_file = find_place(saved.substr(0, colon));
+  const SourceFunction* nearest = nullptr;
+  const auto distance = [&](const SourceFunction& one) {
+    return std::abs(static_cast<int>(one.first_line + offset) - old_line);
+  };
+  for (const SourceFunction& one :
+       old_file ? std::span(old_file->file->functions()) : std::span<const SourceFunction>()) {
+    if (one.name != function) continue;
+    if (nearest == nullptr || distance(one) < distance(*nearest)) nearest = &one;
+  }
+  const auto place =
+      nearest != nullptr ? SourcePlace{old_file->file, nearest->first_line} : find_place(function);
+  if (!place)
+    return fail(Errc::WrongUse, text("this release has no function {}", excerpt(function)));
+  const SourceFunction* found = place->file->function_at(place->line);
+  const unsigned line =
+      found == nullptr ? place->line : std::min(found->first_line + offset, found->last_line);
+  return text("{}:{}", short_file_name(place->file->path()), line);
+}
+
+class SetupParser {
+ public:
+  SetupParser(std::string_view file, const sim::Timeline& timeline)
+      : file_(file), timeline_(timeline) {}
+
+  Result<void> parse(const RecordedProbe& probe) {
+    if (probe.kind == ProbeKind::Always) return parse_always(probe);
+    const auto number = whole_number<std::uint32_t>(probe.label);
+    const bool is_pin = probe.kind == ProbeKind::Pin;
+    if (!number || *number == 0 || !numbers_.emplace(is_pin, *number).second) {
+      return damaged(probe, text("expected a number that no other {} has, found {}",
+                                 is_pin ? "pin" : "breakpoint", excerpt(probe.label)));
+    }
+    if (!is_pin) return parse_break(probe, *number);
+    const auto arguments = arguments_in(probe, "pin", probe.text);
+    if (!arguments) return fail(arguments.error());
+    out_.setup.pins.push_back({.number = *number, .expression = arguments->expression("EXPR")});
+    return {};
+  }
+
+  ParsedSetup take() { return std::move(out_); }
+
+ private:
+  TextPlace place_of_probe(const RecordedProbe& probe) const {
+    return {.file = file_, .line = probe.line, .column = 1};
+  }
+
+  tl::unexpected<Error> damaged(const RecordedProbe& probe, std::string_view why) const {
+    return fail_at(place_of_probe(probe), why, Errc::Corrupt);
+  }
+
+  // The text is only parsed, never executed, so a saved run cannot smuggle in a command.
+  Result<Arguments> arguments_in(const RecordedProbe& probe, std::string_view name,
+                                 std::string_view rest) const {
+    const auto command =
+        parse_command({.file = file_, .number = probe.line, .text = text("{} {}", name, rest)});
+    const Arguments* arguments = command ? arguments_of(command->body, name) : nullptr;
+    if (arguments != nullptr) return *arguments;
+    if (command) return damaged(probe, text("expected the arguments of `{}`", name));
+    // The column would refer to the line that was composed here.
+    const auto place = place_of(command.error());
+    return damaged(probe, command.error().detail.substr(place ? to_text(*place).size() + 2 : 0));
+  }
+
+  Result<void> parse_always(const RecordedProbe& probe) {
+    auto& invariants = out_.setup.invariants;
+    if (std::ranges::count(invariants, probe.label, &WatchedInvariant::name) > 0) {
+      return damaged(probe, text("expected a name that no other invariant has, found {}",
+                                 excerpt(probe.label)));
+    }
+    const auto arguments = arguments_in(probe, "always", text("{}: {}", probe.label, probe.text));
+    if (!arguments) return fail(arguments.error());
+    invariants.push_back({.name = probe.label, .invariant = arguments->expression("CONDITION")});
+    return {};
+  }
+
+  Result<void> parse_break(const RecordedProbe& probe, std::uint64_t number) {
+    const bool is_anchored = probe.kind == ProbeKind::SourceBreak;
+    const std::string_view whole = probe.text;
+    const std::string_view anchor = whole.substr(0, is_anchored ? whole.find(' ') : 0);
+    auto arguments = arguments_in(probe, "break", whole.substr(anchor.size()));
+    if (!arguments) return fail(arguments.error());
+    if (is_anchored) {
+      const std::size_t plus = anchor.rfind('+');
+      const auto offset = whole_number<std::uint16_t>(anchor.substr(plus + 1));
+      if (plus == std::string_view::npos || !offset || !arguments->has("FILE:LINE")) {
+        return damaged(probe,
+                       text("expected FUNCTION+OFFSET and FILE:LINE, found {}", excerpt(whole)));
+      }
+      const auto line = current_line(arguments->text("FILE:LINE"), anchor.substr(0, plus), *offset);
+      if (!line) return leave_out(probe, line.error());
+      arguments->change([&](std::string_view name, const std::string& old) {
+        return name == "FILE:LINE" ? *line : old;
+      });
+    }
+    auto trigger = trigger_on_any_branch(*arguments);
+    if (!trigger) return leave_out(probe, trigger.error());
+    out_.setup.breakpoints.push_back(
+        {.number = number, .trigger = std::move(*trigger), .stops_from = arguments->count("N", 1)});
+    return {};
+  }
+
+  // The member or client that a breakpoint names may exist on another branch only.
+  Result<Trigger> trigger_on_any_branch(const Arguments& arguments) const {
+    auto trigger = trigger_of(timeline_.world(), arguments);
+    if (trigger) return trigger;
+    sim::Timeline other = timeline_;
+    for (const sim::Branch& branch : timeline_.branches()) {
+      if (!other.switch_to(branch.name)) continue;
+      if (auto there = trigger_of(other.world(), arguments)) return there;
+    }
+    return trigger;
+  }
+
+  Result<void> leave_out(const RecordedProbe& probe, const Error& why) {
+    out_.warnings.push_back(text("{}: breakpoint {} was not restored: {}",
+                                 to_text(place_of_probe(probe)), probe.label, why.detail));
+    return {};
+  }
+
+  std::string file_;
+  const sim::Timeline& timeline_;
+  std::set<std::pair<bool, std::uint32_t>> numbers_;  // is it a pin's, and the number
+  ParsedSetup out_;
+};
+
+}  // namespace
+
+RecordedSetup record_setup(const Interpreter& run) {
+  RecordedSetup out;
+  for (const TimelineMark& one : run.marks()) {
+    out.marks.push_back({.name = one.name, .at = {.branch = one.branch, .step = one.position}});
+  }
+  for (const Breakpoint& one : run.breakpoints()) out.probes.push_back(probe_of(one));
+  for (const Pin& one : run.pins()) {
+    out.probes.push_back({ProbeKind::Pin, std::to_string(one.number), to_text(one.expression)});
+  }
+  for (const WatchedInvariant& one : run.invariants()) {
+    out.probes.push_back({ProbeKind::Always, one.name, to_text(one.invariant)});
+  }
+  return out;
+}
+
+Result<ParsedSetup> parse_setup(std::string_view file, const RecordedSetup& recorded,
+                                const sim::Timeline& timeline) {
+  SetupParser parser(file, timeline);
+  for (const RecordedProbe& probe : recorded.probes) {
+    if (const auto done = parser.parse(probe); !done) return fail(done.error());
+  }
+  ParsedSetup out = parser.take();
+  for (const RecordedMark& one : recorded.marks) {
+    out.setup.marks.push_back({one.name, one.at.branch, static_cast<std::size_t>(one.at.step)});
+  }
+  return out;
+}
+
+}  // namespace orrery::script

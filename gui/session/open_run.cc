@@ -1,0 +1,79 @@
+#include "gui/session/open_run.h"
+
+#include "base/strings/split.h"
+#include "base/text.h"
+#include "script/console/runs/debugger_setup.h"
+#include "sim/narration/narration.h"
+
+namespace orrery::gui {
+
+std::vector<BranchRow> branch_rows(const sim::Timeline& timeline) {
+  const std::vector<sim::Branch>& all = timeline.branches();
+  std::vector<BranchRow> out;
+  out.reserve(all.size());
+  for (sim::BranchNo no = 0; no < all.size(); ++no) {
+    const sim::Branch& one = all[no];
+    const std::string line =
+        one.actions.empty() || one.commands.empty() ? "" : one.commands[0].line;
+    out.push_back({.no = no,
+                   .name = one.name,
+                   .parent = no == 0 ? "" : all[one.parent].name,
+                   .fork = one.fork,
+                   .length = one.length(),
+                   .first_command = line.substr(0, line.find('\n')),
+                   .is_current = no == timeline.branch()});
+  }
+  return out;
+}
+
+RunVersion version_of(const script::Interpreter& run) {
+  return {.timelines = run.timelines(),
+          .steps = script::total_steps(run.timeline()),
+          .branches = run.timeline().branches().size(),
+          .setup = script::record_setup(run)};
+}
+
+bool has_own_work(const script::Interpreter& run, const RunVersion& then) {
+  RunVersion now = version_of(run);
+  const sim::ActionLog& actions = branch_of(run.timeline()).actions;
+  const std::size_t added = now.steps - then.steps;
+  now.steps = then.steps;
+  if (now != then || added > actions.size()) return true;
+  for (std::size_t at = actions.size() - added; at < actions.size(); ++at) {
+    if (narration::is_act_of_people(actions[at])) return true;
+  }
+  return false;
+}
+
+RunOrigin origin_of_file(const std::string& path) {
+  const std::vector<std::string_view> parts = words_in(path, "/");
+  // Saving in place must not replace a shared page, a script or a data directory.
+  const bool is_writable = path.ends_with(".orrery");
+  return {.name = parts.empty() ? path : std::string(parts.back()),
+          .file = is_writable ? path : "",
+          .key = path};
+}
+
+RunOrigin origin_of(const script::Command& command) {
+  if (const auto* shown = script::arguments_of(command.body, "counterexample")) {
+    const std::string name = shown->has("on") ? text("With {}", shown->text("RULE"))
+                                              : text("Without {}", shown->text("RULE"));
+    return {.name = name, .key = name};
+  }
+  if (const auto* found = script::arguments_of(command.body, "find-counterexample")) {
+    const std::string name =
+        text("Without {}, from seed {}", found->text("RULE"), found->count("N", 1));
+    return {.name = name, .key = name};
+  }
+  for (const std::string_view name : {"load", "open"}) {
+    const auto* opened = script::arguments_of(command.body, name);
+    if (opened == nullptr || !opened->has("FILE")) continue;
+    const std::vector<std::string> paths = opened->texts("FILE");
+    RunOrigin out = origin_of_file(paths.front());
+    if (paths.size() == 1) return out;
+    return {.name = text("{} and {} more", out.name, paths.size() - 1), .key = joined(paths, "\n")};
+  }
+  return {};
+}
+
+}  // namespace orrery::gui

@@ -1,0 +1,90 @@
+// Describes the runs that are open side by side, like the documents of an editor, and the branches of one run.
+// Front ends read OpenRun and BranchRow. RunDocument is the controller's own state for each open run.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <memory>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "course/file_session.h"
+#include "gui/session/lesson.h"
+#include "script/console/runs/incremental_save.h"
+
+namespace orrery::gui {
+
+using RunId = std::uint64_t;
+
+struct OpenRun {
+  RunId id = 0;
+  std::string name;
+  std::string file;        // where Save writes; empty if the user must be asked
+  bool is_edited = false;  // it has work that is neither in a file nor in a lab's record
+  bool is_current = false;
+  bool is_lab = false;
+
+  friend bool operator==(const OpenRun&, const OpenRun&) = default;
+};
+
+// What closing a run does with unsaved work. Discard is for after the user has confirmed it.
+enum class Unsaved : std::uint8_t { Keep, Discard };
+
+struct BranchRow {
+  sim::BranchNo no = 0;
+  std::string name;
+  std::string parent;  // empty for the root
+  std::size_t fork = 0;
+  std::size_t length = 0;
+  std::string first_command;  // what made it differ from its parent; empty if it has no steps yet
+  bool is_current = false;
+
+  friend bool operator==(const BranchRow&, const BranchRow&) = default;
+};
+
+std::vector<BranchRow> branch_rows(const sim::Timeline& timeline);
+
+// Identifies a version of one run. A timeline only grows, so counting its steps and branches is enough. As in an
+// editor, moving the cursor is no edit.
+struct RunVersion {
+  std::uint64_t timelines = 0;
+  std::size_t steps = 0;
+  std::size_t branches = 0;
+  script::RecordedSetup setup;
+
+  friend bool operator==(const RunVersion&, const RunVersion&) = default;
+};
+
+RunVersion version_of(const script::Interpreter& run);
+// Whether the user has done more since `then` than to let the default schedule run.
+bool has_own_work(const script::Interpreter& run, const RunVersion& then);
+
+// How a run came to be open.
+struct RunOrigin {
+  std::string name = {};  // empty = untitled
+  std::string file = {};
+  // What opens the same run again, such as a path. An unedited run gives way to a newer one with the same key.
+  std::string key = {};
+};
+
+// The origin of the run with which this command has replaced another.
+RunOrigin origin_of(const script::Command& command);
+RunOrigin origin_of_file(const std::string& path);
+
+struct RunDocument {
+  RunId id = 0;
+  RunOrigin origin = {};
+  std::optional<RunVersion> saved = {};  // empty if no version of it is safe
+  std::optional<script::IncrementalSave> draft = {};
+
+  // The controller holds these while the run is current.
+  std::unique_ptr<course::FileSession> run = {};  // null for a lab
+  std::unique_ptr<Lesson> lesson = {};
+  LabState lab = {};
+  std::string findings = {};
+  std::vector<CursorPosition> undo_stack = {};
+  bool has_strayed = false;
+};
+
+}  // namespace orrery::gui

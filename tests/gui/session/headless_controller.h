@@ -1,0 +1,102 @@
+// Provides a Controller without a front end, and a description of a run for comparing it with a reopened one.
+#pragma once
+
+#include <functional>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include "base/strings/split.h"
+#include "base/text.h"
+#include "gui/session/controller.h"
+#include "platform/files.h"
+#include "platform/temp_directory.h"
+
+namespace orrery::gui {
+
+class HeadlessController : public Controller {
+ public:
+  HeadlessController() : Controller({}) {}
+
+  // Executes the commands between the bars, each of which must succeed.
+  void type(std::string_view lines) {
+    for (const std::string_view line : words_in(lines, "|")) {
+      EXPECT_TRUE(execute(line)) << line << ": " << complaint();
+    }
+  }
+  std::string output_of(std::string_view line) {
+    console.clear();
+    execute(line);
+    return console.substr(console.find('\n') + 1);
+  }
+  std::string path(std::string_view name) const { return text("{}/{}", scratch_.folder(), name); }
+  std::string write(std::string_view name, std::string_view bytes) const {
+    EXPECT_TRUE(platform::write_file(path(name), bytes, {.is_synced = false}));
+    return path(name);
+  }
+  std::vector<std::string> run_names() const {
+    std::vector<std::string> out;
+    for (const OpenRun& one : open_runs()) out.push_back(one.name + (one.is_edited ? "*" : ""));
+    return out;
+  }
+
+  std::string console;
+  int runs_notifications = 0;
+
+ private:
+  void print(LineKind /*kind*/, const std::string& words) override { console += words + "\n"; }
+  void notify(Change change) override { runs_notifications += change == Change::Runs ? 1 : 0; }
+  void defer(std::function<void()> /*task*/) override {}
+  void report_progress(std::uint64_t /*done*/, std::uint64_t /*all*/) override {}
+  Result<std::string> listen(const script::Listen& /*command*/,
+                             script::Interpreter& /*run*/) override {
+    return fail(Errc::WrongUse, "the tests do not listen");
+  }
+
+  platform::TempDirectory scratch_;
+};
+
+// Everything that saving must keep, read from the interpreter and not from the code that saves.
+inline std::string contents_of(const Controller& controller) {
+  const script::Interpreter& run = controller.interpreter();
+  std::string out = text("at {} {} {:x}\n", controller.branch().name, controller.position(),
+                         controller.world().digest());
+  sim::Timeline copy = controller.timeline();
+  for (const BranchRow& one : controller.branches()) {
+    EXPECT_TRUE(copy.switch_to(one.name));
+    out += text("branch {} of {}, {} to {}, {:x}\n", one.name, one.parent, one.fork, one.length,
+                copy.world().digest());
+  }
+  for (const auto& one : run.marks())
+    out += text("mark {} {} {}\n", one.name, one.branch, one.position);
+  for (const auto& one : run.breakpoints()) {
+    out += text("break {} from hit {}: {}\n", one.number, one.stops_from,
+                script::to_text(one.trigger));
+  }
+  for (const auto& one : run.pins())
+    out += text("pin {} {}\n", one.number, script::to_text(one.expression));
+  for (const auto& one : run.invariants())
+    out += text("always {} {}\n", one.name, script::to_text(one.invariant));
+  return out;
+}
+
+inline constexpr std::string_view kTwoPartLab = R"(cluster 3
+until leader != none
+say A leader is elected.
+put a 1
+say It is written.
+task Write b.
+put b 2
+goal any m: m.value("b") == "2"
+
+# Part 2
+task Write c.
+put c 3
+goal any m: m.value("c") == "3"
+)";
+
+}  // namespace orrery::gui

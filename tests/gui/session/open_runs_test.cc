@@ -1,0 +1,125 @@
+// Tests that runs open beside each other, and that only a confirmed close discards work.
+#include "tests/gui/session/headless_controller.h"
+
+namespace orrery::gui {
+namespace {
+
+using ::testing::ElementsAre;
+
+TEST(OpenRuns, EveryCommandThatReplacesARunLeavesTheOldOneOpen) {
+  HeadlessController on;
+  on.type("step 5 | save " + on.path("a.orrery"));
+  const std::string script = on.write("a.crank", "cluster 1\nstep\ncluster 5\nstep 2\n");
+  const std::string failing = on.write("b.crank", "cluster 1\nexpect steps == 9\n");
+  for (const std::string& line :
+       std::vector<std::string>{"cluster 5", "quietly cluster 1", "repeat 2 cluster 1",
+                                "counterexample commit_own_term at 0",
+                                "load " + on.path("a.orrery"), "open " + on.path("a.orrery"),
+                                "load " + script, "include " + script, "include " + failing}) {
+    on.begin_again();
+    on.type("step 9 | mark m | back 2 | crash n1");
+    const RunId mine = on.current_run().id;
+    const std::string contents = contents_of(on);
+    on.execute(line);
+    EXPECT_NE(on.current_run().id, mine) << line;
+    EXPECT_FALSE(on.has_unsaved()) << line;
+    EXPECT_TRUE(on.undo());
+    EXPECT_EQ(on.current_run().id, mine) << line;
+    EXPECT_EQ(contents_of(on), contents) << line;
+    EXPECT_TRUE(on.has_unsaved()) << line;
+  }
+}
+
+TEST(OpenRuns, AnUntouchedEmptyClusterGivesWayAndSoDoesAnUneditedCopyOfTheSameRun) {
+  HeadlessController on;
+  on.type("cluster 5 | counterexample commit_own_term | counterexample commit_own_term at 3");
+  EXPECT_THAT(on.run_names(), ElementsAre("Without commit_own_term"));
+  on.type("mark m | counterexample commit_own_term");
+  EXPECT_THAT(on.run_names(),
+              ElementsAre("Without commit_own_term*", "Without commit_own_term (2)"));
+}
+
+TEST(OpenRuns, AnEditedRunIsClosedOnlyWhenTheCallerConfirms) {
+  HeadlessController on;
+  on.type("step 3");
+  const RunId first = on.current_run().id;
+  on.open_beside(on.timeline(), "Shrunk");
+  const RunId second = on.current_run().id;
+  EXPECT_THAT(on.run_names(), ElementsAre("Untitled*", "Shrunk*"));
+  EXPECT_FALSE(on.close_run(first));
+  EXPECT_EQ(on.complaint(), "Untitled has unsaved work.");
+  EXPECT_TRUE(on.close_run(second, Unsaved::Discard));
+  EXPECT_EQ(on.current_run().id, first);
+  EXPECT_FALSE(on.switch_run(second));
+  EXPECT_TRUE(on.close_run(first, Unsaved::Discard));
+  EXPECT_THAT(on.run_names(), ElementsAre("Untitled"));
+  EXPECT_EQ(on.position(), 0U);
+}
+
+TEST(OpenRuns, ARunWhoseFileIsOverwrittenByAnotherBecomesEdited) {
+  HeadlessController on;
+  on.type("step 3 | save " + on.path("a.orrery") + " | cluster 1 | save " + on.path("a.orrery"));
+  EXPECT_THAT(on.run_names(), ElementsAre("a.orrery (earlier)*", "a.orrery"));
+  EXPECT_EQ(on.open_runs()[0].file, "");
+}
+
+TEST(OpenRuns, ALabOpensBesideTheRunAndIsFoundAsItWasLeft) {
+  HeadlessController on;
+  on.type("step 3");
+  const RunId mine = on.current_run().id;
+  ASSERT_TRUE(on.open_lab("1", Stepping::Reader));
+  on.continue_lab();
+  EXPECT_THAT(on.run_names(), ElementsAre("Untitled*", "Lab 1"));
+  const RunId lab = on.current_run().id;
+  const LabState state = on.lab();
+  const std::string contents = contents_of(on);
+  ASSERT_TRUE(on.switch_run(mine));
+  EXPECT_FALSE(on.lab().is_open());
+  ASSERT_TRUE(on.switch_run(lab));
+  EXPECT_EQ(on.lab(), state);
+  EXPECT_EQ(contents_of(on), contents);
+  ASSERT_TRUE(on.open_lab("2", Stepping::Reader));
+  EXPECT_THAT(on.run_names(), ElementsAre("Untitled*", "Lab 2"));
+}
+
+TEST(OpenRuns, WorkDoneWhileAScriptSpeaksStaysOpenWhenItContinues) {
+  HeadlessController on;
+  ASSERT_TRUE(on.open({on.write("a.crank", kTwoPartLab)}));
+  on.continue_lab();
+  on.type("step 3");
+  on.continue_lab();
+  EXPECT_EQ(on.open_runs().size(), 1U) << "stepping alone is no work";
+  on.type("crash n2");
+  const std::string contents = contents_of(on);
+  on.continue_lab();
+  ASSERT_EQ(on.open_runs().size(), 2U);
+  EXPECT_TRUE(on.world().member(2).up());
+  ASSERT_TRUE(on.switch_run(on.open_runs()[1].id));
+  EXPECT_EQ(contents_of(on), contents);
+  EXPECT_TRUE(on.has_unsaved());
+  EXPECT_FALSE(on.interpreter().in_lab());
+}
+
+TEST(OpenRuns, TheExampleClusterHasALeaderKeysAndRangeWatchersAndIsNotEdited) {
+  HeadlessController on;
+  on.explore();
+  EXPECT_THAT(on.run_names(), ElementsAre("Example cluster"));
+  on.type("expect leader != none and settled and leader.keys == 4 and violations == 0");
+  on.type(text("expect n{}.watchers(synced) == 4 and events(w1) == 3", on.shown_member()));
+  EXPECT_FALSE(on.has_unsaved());
+  on.begin_again();
+  EXPECT_EQ(on.position(), 0U);
+}
+
+TEST(OpenRuns, BranchesAreListedAndSwitched) {
+  HeadlessController on;
+  on.type("step 9 | back 4 | crash n1");
+  EXPECT_THAT(on.branches(), ElementsAre(BranchRow{0, "main", "", 0, 9, "step 9", false},
+                                         BranchRow{1, "at-5", "main", 5, 6, "crash n1", true}));
+  EXPECT_TRUE(on.switch_branch("main"));
+  EXPECT_EQ(on.position(), 9U);
+  EXPECT_FALSE(on.switch_branch("other"));
+}
+
+}  // namespace
+}  // namespace orrery::gui

@@ -1,0 +1,223 @@
+// Tests that a saved run keeps everything, that older readers and scripts keep working, and that damage is reported.
+#include "script/console/debugger/source_file.h"
+#include "script/console/runs/run_file.h"
+#include "tests/gui/session/headless_controller.h"
+
+namespace orrery::gui {
+namespace {
+
+using ::testing::HasSubstr;
+using ::testing::StartsWith;
+
+constexpr std::string_view kTwoBranches =
+    "until leader != none | put a 1 | mark m | pin n1.commit | break n1.term > 5 | back 5 | put b "
+    "2 | back 3";
+
+std::string saved_bytes(HeadlessController& on, std::string_view name = "a.orrery") {
+  EXPECT_TRUE(on.save_as(on.path(name)));
+  return platform::read_file(on.path(name)).value_or("");
+}
+
+std::string with_replaced(std::string bytes, std::string_view old, std::string_view with) {
+  const std::size_t at = bytes.find(old);
+  EXPECT_NE(at, std::string::npos) << old << " in " << bytes;
+  return at == std::string::npos ? bytes : bytes.replace(at, old.size(), with);
+}
+
+const script::SourceSite& commit_site() {
+  return script::find_place("commit.cc")->file->sites().back();
+}
+
+TEST(Saving, BranchesMarksPinsBreakpointsAndThePositionAreReopened) {
+  HeadlessController first;
+  first.type(kTwoBranches);
+  const std::string bytes = saved_bytes(first);
+  EXPECT_THAT(bytes, StartsWith("orrery 2\n"));
+
+  HeadlessController second;
+  ASSERT_TRUE(second.open({first.path("a.orrery")}));
+  EXPECT_EQ(contents_of(second), contents_of(first));
+  EXPECT_EQ(second.branches().size(), 2U);
+  EXPECT_EQ(second.branches()[1].first_command, "put b 2");
+  EXPECT_EQ(saved_bytes(second), bytes);
+  second.type("jump m");
+  EXPECT_EQ(second.branch().name, "main");
+  EXPECT_THAT(second.output_of("pin n2.commit"), HasSubstr("pin 2"));
+}
+
+TEST(Saving, EveryKindOfBreakpointIsReopenedWithItsNumber) {
+  HeadlessController first;
+  first.type(R"(until leader != none | break violation | break key "a b\n\xff" on n2 | delete 1)");
+  first.type("break hit 3 change n1.commit | break message MsgApp n1->n2 | break violation");
+  first.type(R"(break n1.value("x y") in ["1", "2"] | always safe: all m: m.term < 9)");
+  first.type("break hit 2 " + script::to_text(commit_site()) + " on n1");
+  saved_bytes(first);
+
+  HeadlessController second;
+  second.type("load " + first.path("a.orrery"));
+  EXPECT_EQ(contents_of(second), contents_of(first));
+  EXPECT_EQ(second.breakpoints().size(), 6U);
+}
+
+TEST(Saving, ARestoredBreakpointStopsTheRun) {
+  HeadlessController on;
+  on.type("break leader != none");
+  saved_bytes(on);
+  ASSERT_TRUE(on.open({on.path("a.orrery")}));
+  EXPECT_THAT(on.output_of("continue"), HasSubstr("breakpoint 1 at step"));
+}
+
+TEST(Saving, ASourceBreakpointFollowsItsFunctionWhenLinesHaveMoved) {
+  HeadlessController on;
+  const std::string line = script::to_text(commit_site());
+  on.type("break " + line);
+  const std::string bytes = saved_bytes(on);
+  ASSERT_TRUE(on.open({on.write("moved.orrery", with_replaced(bytes, line, "commit.cc:900"))}));
+  ASSERT_EQ(on.breakpoints().size(), 1U);
+  EXPECT_EQ(on.breakpoints()[0].trigger.site, commit_site());
+
+  ASSERT_TRUE(on.open(
+      {on.write("gone.orrery", with_replaced(bytes, "source-break 1 ", "source-break 1 x"))}));
+  EXPECT_TRUE(on.breakpoints().empty());
+  EXPECT_THAT(on.console, HasSubstr("breakpoint 1 was not restored: this release has no function"));
+}
+
+TEST(Saving, ARunWithOneBranchAndNothingElseStaysInVersion1) {
+  HeadlessController on;
+  on.type("until leader != none | put a 1");
+  EXPECT_EQ(saved_bytes(on), script::to_text(script::record(on.timeline())));
+  EXPECT_THAT(saved_bytes(on), StartsWith("orrery 1\n"));
+}
+
+TEST(Saving, TheBranchFlagWritesVersion1AndLeavesTheRunEdited) {
+  HeadlessController on;
+  on.type(kTwoBranches);
+  on.type("save --branch " + on.path("one.orrery"));
+  EXPECT_EQ(platform::read_file(on.path("one.orrery")),
+            script::to_text(script::record(on.timeline())));
+  EXPECT_TRUE(on.has_unsaved());
+  on.type("save " + on.path("one.crank"));
+  EXPECT_TRUE(on.has_unsaved());
+  EXPECT_EQ(on.current_run().file, "");
+}
+
+TEST(Saving, ToolsReadTheCurrentBranchToItsEndAsBefore) {
+  HeadlessController on;
+  on.type(kTwoBranches);
+  saved_bytes(on);
+  const auto read = course::read_and_replay(on.path("a.orrery"));
+  ASSERT_TRUE(read) << read.error().detail;
+  EXPECT_EQ(read->position(), on.branch().length());
+  EXPECT_EQ(script::record(*read), script::record(on.timeline()));
+}
+
+TEST(Saving, LoadInAScriptContinuesTheSavedBranchWithoutBreakpoints) {
+  HeadlessController on;
+  on.type(kTwoBranches);
+  saved_bytes(on);
+  const std::size_t length = on.branch().length();
+  on.type("include " + on.write("a.crank", "load a.orrery\n"));
+  EXPECT_EQ(on.position(), length);
+  EXPECT_EQ(on.branches().size(), 1U);
+  EXPECT_TRUE(on.breakpoints().empty());
+  EXPECT_THAT(on.console, HasSubstr("also restores the other branches"));
+}
+
+TEST(Saving, DamageIsReportedWithItsLineAndTheCurrentRunStays) {
+  HeadlessController on;
+  on.type(kTwoBranches);
+  const std::string bytes = saved_bytes(on);
+  const std::string branch = text("branch {} main {}", on.branch().name, on.branch().fork);
+  const std::string position = text("position {} {}\n", on.branch().name, on.position());
+  const std::vector<std::array<std::string, 3>> rows{
+      {branch, "branch b other 3", R"(expected "main" or a branch from an earlier line)"},
+      {branch, "branch b main 99999", "expected a step of main, from 0 to"},
+      {branch, "branch main main 3", "expected a name that no other branch has"},
+      {branch, "branch b", R"(expected "branch NAME PARENT STEP")"},
+      {branch, text("branch {} main {}", on.branch().name, on.branch().fork + 1),
+       "the replay diverges"},
+      {"mark m main", "mark m nowhere", "a branch from an earlier line"},
+      {"pin 1 n1.commit", "pin 1 n1.commit +", "expected a term"},
+      {"pin 1 n1.commit", "pin one n1.commit", "expected a number that no other pin has"},
+      {"pin 1 n1.commit", "pin 1", "a number and an expression"},
+      {"pin 1 n1.commit", "break 1 violation", "no other breakpoint has"},
+      {"pin 1 n1.commit", "source-break 2 violation", "expected"},
+      {"pin 1 n1.commit", "> put a 1", R"(or "position")"},
+      {position, "position main -1\n", "expected a step of main"},
+      {position, "", R"(expected a "position" line)"},
+      {"orrery 2", "orrery 1", "expected a command"},
+  };
+  const std::string before = contents_of(on);
+  for (const auto& [old, with, error] : rows) {
+    const auto opened = on.open({on.write("bad.orrery", with_replaced(bytes, old, with))});
+    ASSERT_FALSE(opened) << with;
+    EXPECT_THAT(opened.error().detail, HasSubstr(error));
+    EXPECT_THAT(opened.error().detail, ::testing::ContainsRegex("bad.orrery:[0-9]+:[0-9]+: "));
+    EXPECT_FALSE(on.execute("load " + on.path("bad.orrery")));
+  }
+  EXPECT_EQ(contents_of(on), before);
+  EXPECT_EQ(on.open_runs().size(), 1U);
+}
+
+TEST(Saving, AFileThatIsCutShortAnywhereIsRefused) {
+  HeadlessController on;
+  on.type(kTwoBranches);
+  const std::string bytes = saved_bytes(on);
+  for (std::size_t size = 0; size + 1 < bytes.size(); ++size) {
+    EXPECT_FALSE(script::read_run("a.orrery", bytes.substr(0, size))) << size;
+  }
+}
+
+TEST(Saving, SaveWritesInPlaceOnceTheRunHasAFile) {
+  HeadlessController on;
+  on.type("step 3");
+  EXPECT_FALSE(on.save());
+  saved_bytes(on, "my run.orrery");
+  EXPECT_THAT(on.run_names(), ::testing::ElementsAre("my run.orrery"));
+  on.type("back");
+  EXPECT_FALSE(on.has_unsaved()) << "moving the cursor is no edit";
+  for (const char* edit :
+       {"mark m", "pin n1.term", "break violation", "branch b", "step", "unpin"}) {
+    const int notified = on.runs_notifications;
+    on.type(edit);
+    EXPECT_TRUE(on.has_unsaved()) << edit;
+    EXPECT_GT(on.runs_notifications, notified);
+    ASSERT_TRUE(on.save());
+    EXPECT_FALSE(on.has_unsaved());
+  }
+  HeadlessController other;
+  ASSERT_TRUE(other.open({on.path("my run.orrery")}));
+  EXPECT_EQ(contents_of(other), contents_of(on));
+}
+
+TEST(Saving, AFailedSaveLeavesTheRunEdited) {
+  HeadlessController on;
+  on.type("step 3");
+  const auto saved = on.save_as(on.path("missing/a.orrery"));
+  ASSERT_FALSE(saved);
+  EXPECT_THAT(saved.error().detail, HasSubstr("missing/a.orrery"));
+  EXPECT_THAT(on.run_names(), ::testing::ElementsAre("Untitled*"));
+}
+
+TEST(Saving, ADraftThatIsRecordedInSlicesEqualsTheSavedRunAndIsRecoveredAsEdited) {
+  HeadlessController on;
+  on.type("until leader != none");
+  const RunId id = on.current_run().id;
+  EXPECT_EQ(on.draft(id, 10), std::nullopt);
+  on.type(kTwoBranches);
+  on.type("switch main | put c 3");
+  const std::string contents = contents_of(on);
+  const Result<std::string> whole = on.saved_text();
+  on.begin_again();
+  std::optional<std::string> draft;
+  while (!draft) draft = on.draft(id, 50);
+  EXPECT_EQ(*draft, whole);
+
+  ASSERT_TRUE(on.recover(on.write("123.orrery", *draft)));
+  EXPECT_EQ(contents_of(on), contents);
+  EXPECT_TRUE(on.has_unsaved());
+  EXPECT_EQ(on.current_run().file, "");
+}
+
+}  // namespace
+}  // namespace orrery::gui

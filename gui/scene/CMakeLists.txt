@@ -15,6 +15,8 @@ add_library(orrery_scene STATIC
   views/key_index_view.cc views/leases_view.cc
   views/members_table_view.cc views/v2_watch_view.cc views/pages_view.cc views/partition_view.cc views/view_registry.cc
   views/external_nodes_view.cc views/metrics_view.cc views/timeline_view.cc
+  cluster/cause_markers.cc
+  debugger/scroll_window.cc
   debugger/canvas.cc debugger/cluster_overview.cc debugger/entry_effects.cc debugger/folded_tree.cc
   debugger/interval_tree_view.cc debugger/key_axis.cc debugger/key_labels.cc debugger/log_window.cc
   debugger/member_status.cc debugger/raft_logs_view.cc debugger/revision_window.cc debugger/revisions_view.cc

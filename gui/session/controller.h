@@ -145,7 +145,7 @@ class Controller : public scene::RunFacts {
 
   // -- Queries
   const script::Interpreter& interpreter() const { return run_->interpreter(); }
-  const sim::Timeline& timeline() const { return interpreter().timeline(); }
+  const sim::Timeline& timeline() const override { return interpreter().timeline(); }
   const sim::World& world() const { return timeline().world(); }
   // What views compare world() with: the world before the last action, or the pinned one.
   const sim::World& base() const { return base_; }
@@ -182,7 +182,7 @@ class Controller : public scene::RunFacts {
   const CursorNarration& told() const;
   std::vector<SmallerStep> smaller_steps() const;
   // Covers the current branch. After a long command it catches up in deferred slices.
-  const narration::BranchSummary& branch_summary() const { return branch_summary_; }
+  const narration::BranchSummary& branch_summary() const override { return branch_summary_; }
   const std::vector<scene::CheckLight>& checks() const override;
   const scene::StepIndex& steps() const { return steps_; }
   // The member that was last selected, directly or through one of its items; 0 if none.

@@ -49,7 +49,12 @@ constexpr std::array kParts{
     PartRow{"parted",
             "The logs of the opened members, side by side. Entries that diverge have a red "
             "background."},
-    PartRow{"cluster", "Every member with its indexes, its links and the messages in flight."},
+    PartRow{"cluster",
+            "The members, their links and the messages in flight. Click one to act on it."},
+    PartRow{"messages", "A sequence diagram of the messages that led to this step."},
+    PartRow{"storage", "One member's write path: requests, log and store, in memory and on disk."},
+    PartRow{"metrics", "The members' metrics side by side, and charted over time."},
+    PartRow{"compare", "What differs between the current branch and another one."},
     PartRow{"cluster-overview",
             "The members, their roles and the links between them, at a glance."},
     PartRow{"raft-logs", "Each member's Raft log, aligned by index to show where the logs match."},

@@ -15,6 +15,15 @@ namespace orrery::scene {
 
 class StepIndex;
 
+// One cause in the answer to "Why?", and the member or client at which it happened.
+struct CauseMarker {
+  server::Address at;
+  std::size_t number = 0;  // in the list of causes
+  bool is_chosen = false;
+
+  friend bool operator==(const CauseMarker&, const CauseMarker&) = default;
+};
+
 struct Scene {
   const sim::World& now;
   const sim::World& before;  // to compare with
@@ -23,11 +32,12 @@ struct Scene {
   StepGranularity detail = StepGranularity::Engineer;
   std::vector<std::string> badges = {};  // hash of each member's keys, n1 first; may be empty
   Metrics metrics = {};
-  Size room = {};                    // the viewport
-  Rect visible = {};                 // the part of the picture that is seen
-  ViewState view = {};               // of the panel that shows the picture
-  const StepIndex* steps = nullptr;  // of the run that led to `now`; null if there is none
-  bool hides_commit = false;         // a lab is asking the student for commitIndex
+  Size room = {};                        // the viewport
+  Rect visible = {};                     // the part of the picture that is seen
+  ViewState view = {};                   // of the panel that shows the picture
+  const StepIndex* steps = nullptr;      // of the run that led to `now`; null if there is none
+  bool hides_commit = false;             // a lab is asking the student for commitIndex
+  std::vector<CauseMarker> causes = {};  // while "Why?" is open; see cluster/cause_markers.h
 
   // Null while the member is down.
   const server::VolatileState* running(std::uint32_t no) const {

@@ -122,7 +122,7 @@ void Canvas::button(Rect& line, Icon icon, const std::string& gesture, const std
 void Canvas::controls(Rect& line) {
   const auto can = [&](const char* gesture) { return picture_.gestures.contains(gesture); };
   // Both buttons of a pair stay in place, so that repeated clicks keep hitting the same one.
-  if (line.width() >= px(360)) {
+  if (line.width() >= px(360) && (can("zoom-in") || can("zoom-out"))) {
     button(line, Icon::Plus, "zoom-in", "Zoom in");
     button(line, Icon::Minus, "zoom-out", "Zoom out");
   }

@@ -10,18 +10,11 @@
 #include <vector>
 
 #include "gui/scene/base/scene.h"
-#include "sim/narration/why/why.h"
+#include "gui/scene/cluster/cause_markers.h"
 
 namespace orrery::scene {
 
-// One cause in the answer to "Why?", and the member or client at which it happened.
-struct StageMark {
-  server::Address at;
-  std::size_t number = 0;  // in the list of causes
-  bool is_chosen = false;
-
-  friend bool operator==(const StageMark&, const StageMark&) = default;
-};
+using StageMark = CauseMarker;
 
 struct StageView {
   bool is_lecture = false;  // for a projector; draw with text at 200%
@@ -32,9 +25,6 @@ struct StageView {
 };
 
 Picture draw_stage(const Scene& scene, const StageView& view = {});
-
-// The markers for an answer's causes, numbered in list order.
-std::vector<StageMark> marks_of(const narration::Answer& answer, std::size_t position);
 
 // The minimum height that shows three members in full at the measurer's text size.
 // units: pixels

@@ -5,21 +5,12 @@
 #include <cstdint>
 #include <span>
 #include <string_view>
-#include <vector>
 
 #include "gui/scene/queries/followed_member.h"
+#include "gui/scene/views/run_facts.h"
 #include "gui/scene/views/views.h"
 
 namespace orrery::scene {
-
-// Facts about the whole run. They are computed on demand, because few views need them.
-class RunFacts {
- public:
-  virtual ~RunFacts() = default;
-
-  virtual const Series& series() const = 0;
-  virtual const std::vector<CheckLight>& checks() const = 0;
-};
 
 // Which edge to scroll into view after each step, as a growing log needs.
 enum class Follow : std::uint8_t { Nothing, Bottom, Right };
@@ -33,10 +24,12 @@ struct PictureRow {
   MemberTopic topic = MemberTopic::Other;  // in the Debugger, it follows the steps that touch this
   // The picture is exactly as large as Scene::room and scrolls through its ViewState, so the panel
   // needs no scroll bars.
-  bool fits = false;
+  bool fits = true;
 };
 
 std::span<const PictureRow> picture_rows();
+// Also accepts the names of earlier releases. Returns null if there is no such view.
+const PictureRow* find_picture_row(std::string_view name);
 // requires: a view with this name exists
 const PictureRow& picture_row(std::string_view name);
 

@@ -12,7 +12,7 @@
 
 namespace orrery::scene {
 
-// The stage in detail.
+// The members, their links and clients, and the messages in flight, at any size.
 Picture draw_cluster(const Scene& scene);
 
 // The debugger's views (gui/scene/debugger) are exactly as large as Scene::room and read Scene::view.

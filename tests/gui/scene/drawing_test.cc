@@ -62,8 +62,14 @@ class Facts : public RunFacts {
  public:
   const Series& series() const override { return sampler_.update(played().timeline()); }
   const std::vector<CheckLight>& checks() const override { return checks_; }
+  const sim::Timeline& timeline() const override { return played().timeline(); }
+  const narration::BranchSummary& branch_summary() const override {
+    summary_.follow(timeline(), timeline().position());
+    return summary_;
+  }
 
  private:
+  mutable narration::BranchSummary summary_;
   mutable Sampler sampler_;
   std::vector<CheckLight> checks_;
 };

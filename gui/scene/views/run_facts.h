@@ -1,0 +1,25 @@
+// RunFacts gives a view what it needs to know about the whole run, beyond the two worlds of its Scene.
+#pragma once
+
+#include <vector>
+
+#include "gui/scene/queries/cluster_checks.h"
+#include "gui/scene/queries/metric_samples.h"
+#include "sim/narration/branch_summary.h"
+#include "sim/timeline.h"
+
+namespace orrery::scene {
+
+// The facts are computed on demand, because few views need them.
+class RunFacts {
+ public:
+  virtual ~RunFacts() = default;
+
+  virtual const sim::Timeline& timeline() const = 0;
+  // Of the current branch. After a long command it may lag behind the timeline.
+  virtual const narration::BranchSummary& branch_summary() const = 0;
+  virtual const Series& series() const = 0;
+  virtual const std::vector<CheckLight>& checks() const = 0;
+};
+
+}  // namespace orrery::scene

@@ -116,7 +116,7 @@ scene::Ref ref_of(const nlohmann::json& value) {
   if (!value.is_array() || value.size() != 4) return {};
   scene::Ref out;
   const auto kind = value[0].get<unsigned>();
-  if (kind > static_cast<unsigned>(scene::Ref::Kind::Lease)) return {};
+  if (kind > static_cast<unsigned>(scene::Ref::Kind::Request)) return {};
   out.kind = static_cast<scene::Ref::Kind>(kind);
   out.member = value[1].get<std::uint32_t>();
   out.number = leading_number(value[2].get<std::string>());

@@ -153,6 +153,7 @@ bool choose(SelectedItem& out, const Ref& ref) {
     case Ref::Kind::Lane: return choose_lane(out, ref);
     case Ref::Kind::Nothing:
     case Ref::Kind::Lease:
+    case Ref::Kind::Request:
     case Ref::Kind::File:
     case Ref::Kind::Record:
     case Ref::Kind::Page:

@@ -64,7 +64,7 @@ SelectionLinks link_selection(const Scene& scene) {
   const Ref& ref = scene.selected;
   const server::VolatileState* owner = sim::find_running(scene.now, ref.member);
   const server::VolatileState* shown = sim::find_running(scene.now, scene.member);
-  if (ref.kind == Ref::Kind::Entry) {
+  if (ref.kind == Ref::Kind::Entry || (ref.kind == Ref::Kind::Request && ref.number != 0)) {
     out.entry = ref.number;
     if (shown != nullptr) link_entry(*shown, ref.number, out);
     return out;

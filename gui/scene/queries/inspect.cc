@@ -247,6 +247,7 @@ bool has_ends(const sim::World& world, const std::string& link) {
 bool is_there(const sim::World& world, const Ref& ref) {
   switch (ref.kind) {
     case Ref::Kind::Nothing: return true;
+    case Ref::Kind::Request: return true;
     case Ref::Kind::Link: return has_ends(world, ref.text);
     case Ref::Kind::Member: return ref.member >= 1 && ref.member <= world.member_count();
     case Ref::Kind::Message: return flying(world, ref.text) != nullptr;
@@ -285,6 +286,7 @@ InspectorNode inspect(const sim::World& world, const Ref& ref) {
     case Ref::Kind::Record:
     case Ref::Kind::Page: return inspect_disk(world, ref);
     case Ref::Kind::Nothing: return {.name = "nothing is selected"};
+    case Ref::Kind::Request:
     case Ref::Kind::Link:
     case Ref::Kind::Step:
     case Ref::Kind::Action:

@@ -177,6 +177,21 @@ void add_earlier_violations(std::vector<CheckLight>& lights, const script::Repor
   }
 }
 
+InvariantSummary summarize_invariants(const std::vector<CheckLight>& lights) {
+  const auto count = [&](CheckLight::State state) {
+    return std::ranges::count(lights, state, &CheckLight::state);
+  };
+  const auto violated = count(CheckLight::State::Broken) + count(CheckLight::State::Healed);
+  const auto holding = count(CheckLight::State::Holds);
+  const auto unknown = count(CheckLight::State::Unknown);
+  if (violated > 0) {
+    return {text("Invariants: {} violated", violated), text("{} violated", violated), true};
+  }
+  if (unknown == 0) return {text("Invariants: all {} hold", holding), "Invariants hold"};
+  return {text("Invariants: {} hold, {} not checked yet", holding, unknown),
+          text("{} invariants hold", holding)};
+}
+
 std::vector<CheckLight> lights_of(script::Interpreter& run, HashCache& hashes) {
   const sim::World& world = run.timeline().world();
   std::vector<CheckLight> out = check_lights(world, hashes);

@@ -24,6 +24,15 @@ std::vector<CheckLight> invariant_lights(const std::optional<script::Report>& re
 // external node, is known only to the report; this function marks it in `lights`.
 void add_earlier_violations(std::vector<CheckLight>& lights, const script::Report& report);
 
+// One line for a panel's header, and a shorter form of it: "Invariants: 15 hold, 4 not checked yet".
+// It says that all hold only if every invariant was checked and none was ever violated.
+struct InvariantSummary {
+  std::string text;
+  std::string brief;
+  bool is_violated = false;
+};
+InvariantSummary summarize_invariants(const std::vector<CheckLight>& lights);
+
 // All lights: for the current world, for the whole run, and for the user's own invariants.
 std::vector<CheckLight> lights_of(script::Interpreter& run, HashCache& hashes);
 

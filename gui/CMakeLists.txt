@@ -9,29 +9,25 @@ add_library(orrery_gui STATIC
   qt/panels/choice_menu.cc qt/panels/console_panel.cc qt/panels/debugger_panels.cc qt/panels/refresh_coalescer.cc
   qt/panels/inspector_model.cc qt/panels/inspector_panel.cc
   qt/panels/next_steps_model.cc qt/panels/next_steps_panel.cc
-  qt/panels/picture_panel.cc qt/panels/row_style.cc qt/panels/source_panels.cc
+  qt/panels/picture_panel.cc qt/panels/row_style.cc qt/panels/source_panels.cc qt/panels/why_panel.cc
   qt/controls/button.cc qt/controls/flow_layout.cc qt/controls/notice_bar.cc qt/controls/layout_helpers.cc
   qt/controls/save_dialog.cc qt/controls/background_widget.cc
   qt/lab_guide/action_buttons.cc qt/lab_guide/double_click_guard.cc
-  qt/lab_guide/getting_started_hints.cc qt/lab_guide/guide.cc qt/lab_guide/selection_panel.cc
-  qt/lab_guide/lab_list.cc qt/lab_guide/lab_panel.cc qt/lab_guide/lab_text.cc qt/lab_guide/parts_bar.cc
+  qt/lab_guide/guide.cc qt/lab_guide/lab_panel.cc qt/lab_guide/lab_text.cc qt/lab_guide/parts_bar.cc
   qt/lab_guide/answer_reveal.cc qt/lab_guide/question.cc qt/lab_guide/task_card.cc
   qt/reports/history_page.cc qt/reports/divergence_page.cc qt/reports/report_page.cc
-  qt/timeline/fork_view.cc qt/timeline/overview.cc qt/timeline/message_sequence_view.cc
-  qt/member_detail/detail_panel_catalog.cc qt/member_detail/detail_view.cc qt/member_detail/member_header.cc qt/member_detail/panel_list.cc
-  qt/member_detail/storage_view.cc qt/member_detail/toggle.cc
   qt/start_page/cards.cc qt/start_page/election_demo.cc qt/start_page/lab_grid.cc qt/start_page/start_page.cc
   qt/start_page/symptoms_page.cc
   qt/code_editor/code_card.cc qt/code_editor/code_editor.cc
-  qt/pages/command_dialog.cc qt/pages/detail_panel_bar.cc qt/pages/key_events_panel.cc qt/pages/lecture_page.cc
-  qt/pages/program_prompt.cc
+  qt/pages/form_dialog.cc qt/pages/program_prompt.cc qt/pages/result_text.cc
   qt/pages/ui_tour.cc qt/pages/violation_banner.cc qt/pages/result_page.cc
-  qt/pages/result_text.cc qt/pages/search_box.cc qt/pages/narration_line.cc qt/pages/story_page.cc
-  qt/pages/form_dialog.cc qt/pages/step_summary_line.cc qt/pages/tool_bar.cc qt/pages/why_panel.cc
-  qt/dock/dock_area.cc qt/dock/workspace_layouts.cc qt/dock/debugger_view.cc qt/dock/dock_layout.cc
+  qt/shell/headline.cc qt/shell/search_box.cc qt/shell/shell.cc qt/shell/shell_layouts.cc qt/shell/shell_panels.cc
+  qt/shell/timeline_bar.cc qt/shell/tool_bar.cc
+  qt/dock/dock_area.cc qt/dock/dock_layout.cc
   qt/dock/dock_geometry.cc qt/dock/dock_layout_json.cc qt/dock/panel_stack.cc
   qt/commands.cc qt/files.cc qt/key_help.cc qt/keyboard_shortcuts.cc qt/progress.cc qt/main_window.cc
-  qt/notices.cc qt/open_dialog.cc qt/saved_settings.cc qt/render.cc qt/run_commands.cc qt/classroom_client.cc)
+  qt/notices.cc qt/open_dialog.cc qt/open_runs.cc
+  qt/saved_settings.cc qt/render.cc qt/run_commands.cc qt/classroom_client.cc)
 set_target_properties(orrery_gui PROPERTIES AUTOMOC ON AUTOGEN_ORIGIN_DEPENDS OFF)
 orrery_unity(orrery_gui)
 # Two thirds of a unit's time would go to these.

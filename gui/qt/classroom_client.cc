@@ -15,7 +15,6 @@
 #include "platform/files.h"
 #include "platform/sandbox/filesystem_jail.h"
 #include "platform/user_directories.h"
-#include "script/console/runs/run_file.h"
 
 namespace orrery::gui {
 
@@ -172,8 +171,8 @@ void ClassroomClient::do_line(const QString& line) {
 }
 
 void ClassroomClient::save(const QString& file) {
-  const std::string run = script::to_text(script::record(session_->timeline()));
-  const auto saved = platform::write_file(file.toStdString(), run);
+  const Result<std::string> run = session_->saved_text();
+  const auto saved = run ? platform::write_file(file.toStdString(), *run) : fail(run.error());
   if (!saved) window_->notices().complain(saved.error());
 }
 
@@ -189,7 +188,7 @@ void ClassroomClient::visit(const QString& file) {
   is_opening_ = false;
   if (!is_open) return;
   is_visiting_ = true;
-  window_->show_view(WindowView::Story);
+  window_->show_view(WindowView::Overview);
   window_->notices().tell({.topic = Notice::Topic::Visit,
                            .words = phrase("This is your teacher's run. Yours is kept."),
                            .act = phrase("Back to mine"),

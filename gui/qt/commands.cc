@@ -4,16 +4,14 @@
 #include <QApplication>
 #include <QMenuBar>
 
-#include "gui/qt/dock/debugger_view.h"
 #include "gui/qt/main_window.h"
 #include "gui/qt/paint/qt_strings.h"
 #include "gui/qt/panels/choice_menu.h"
 #include "gui/qt/panels/console_panel.h"
-#include "gui/qt/panels/inspector_panel.h"
-#include "gui/qt/panels/next_steps_panel.h"
 #include "gui/qt/reports/report_page.h"
+#include "gui/qt/shell/headline.h"
+#include "gui/qt/shell/timeline_bar.h"
 #include "gui/scene/base/panel_help.h"
-#include "gui/scene/views/view_registry.h"
 
 namespace orrery::gui {
 
@@ -32,48 +30,23 @@ constexpr std::array kMenus{MenuRow{Menu::File, "&File"},     MenuRow{Menu::Run,
                             MenuRow{Menu::Client, "&Client"}, MenuRow{Menu::Faults, "Fa&ults"},
                             MenuRow{Menu::View, "&View"},     MenuRow{Menu::Help, "&Help"}};
 
-struct LayoutWords {
-  Layout layout;
-  const char* words;
-  const char* key;
-};
-
-constexpr std::array kLayouts{LayoutWords{Layout::Start, "Default", "Ctrl+1"},
-                              LayoutWords{Layout::Raft, "Raft", "Ctrl+2"},
-                              LayoutWords{Layout::Watch, "Watch", "Ctrl+3"},
-                              LayoutWords{Layout::Storage, "Disk and pages", "Ctrl+4"},
-                              LayoutWords{Layout::Services, "Auth and leases", "Ctrl+5"},
-                              LayoutWords{Layout::Fuzz, "Diagnosis", "Ctrl+6"}};
-
-struct PanelWords {
-  const char* name;
-  const char* words;
-};
-
-// The panels that are not in the view registry.
-constexpr std::array kOtherPanels{PanelWords{"cluster", "Messages in flight"},
-                                  PanelWords{"landmarks", "Timeline"},
-                                  PanelWords{"timeline", "Steps by lane"},
-                                  PanelWords{"next-steps", "Next steps"},
-                                  PanelWords{"console", "Console"},
-                                  PanelWords{"lab", "Lab"},
-                                  PanelWords{"inspector", "Inspector"},
-                                  PanelWords{"source", "Source"},
-                                  PanelWords{"checks", "Invariants"},
-                                  PanelWords{"breakpoints", "Breakpoints"},
-                                  PanelWords{"pinned", "Pinned values"},
-                                  PanelWords{"server-log", "Server log"}};
-
 struct GranularityWords {
+  StepGranularity granularity;
   const char* name;
   const char* description;
 };
 
-// In the order of Detail.
+// From the coarsest to the finest.
 constexpr std::array kGranularities{
-    GranularityWords{"by event", "Event: a message, a commit, a reply or a fault"},
-    GranularityWords{"by write", "Disk write: every event, WAL write, fsync and backend commit"},
-    GranularityWords{"by phase", "Phase: every step of every goroutine"}};
+    GranularityWords{
+        StepGranularity::Notable, "notable",
+        "Notable event: an election, a commit, a watcher changing group, a snapshot or an error"},
+    GranularityWords{StepGranularity::Student, "by event",
+                     "Event: a message, a commit, a reply or a fault"},
+    GranularityWords{StepGranularity::Storage, "by write",
+                     "Disk write: every event, WAL write, fsync and backend commit"},
+    GranularityWords{StepGranularity::Engineer, "by phase",
+                     "Phase: every step of every goroutine"}};
 
 }  // namespace
 
@@ -83,13 +56,12 @@ void MainWindow::make_commands() {
   add_run_commands();
   add_client_commands();
   add_fault_commands();
+  add_layout_commands();
   add_view_commands();
-  add_panel_commands();
   add_help_commands();
 }
 
-// Shortcuts are only displayed here. keyboard_shortcuts.cc routes them, so that letters do not fire inside a text
-// field.
+// Shortcuts are only displayed here. keyboard_shortcuts.cc routes them, so that text fields keep their keys.
 void MainWindow::fill_menu(QMenu* menu, Menu which) {
   std::map<QString, QMenu*> groups;
   for (const WindowCommand& command : commands_) {
@@ -117,7 +89,7 @@ void MainWindow::fill_menu(QMenu* menu, Menu which) {
 // A command that acts on the cluster first switches to a page that shows it.
 void MainWindow::leave_start_for(Menu which) {
   const bool acts = which == Menu::Run || which == Menu::Client || which == Menu::Faults;
-  if (acts && (!has_cluster() || view_ == WindowView::Result)) show_view(WindowView::Story);
+  if (acts && !shows_shell()) show_shell();
 }
 
 void MainWindow::make_menus() {
@@ -125,6 +97,7 @@ void MainWindow::make_menus() {
     QMenu* menu = menuBar()->addMenu(phrase(row.words));
     fill_menu(menu, row.menu);
     if (row.menu == Menu::Run) add_every_command(menu);
+    if (row.menu == Menu::View) fill_panels(menu);
     if (row.menu == Menu::File) fill_recent(menu);
     if (row.menu != Menu::Faults) continue;
     connect(menu, &QMenu::aboutToShow, this, [this, menu] { fill_faults(menu); });
@@ -145,16 +118,8 @@ void MainWindow::fill_faults(QMenu* menu) {
 
 void MainWindow::add_view_commands() {
   const MenuPart view{commands_, Menu::View};
-  view.add("Story", {u"F5"_s}, [this] { show_view(WindowView::Story); });
-  view.add("Storage", {u"F6"_s}, [this] { show_view(WindowView::Storage); });
-  view.add("Debugger", {u"F7"_s}, [this] { show_view(WindowView::Debugger); });
-  view.add("Source", {u"Shift+F7"_s}, [this] { show_view(WindowView::Source); });
-  view.add("Lecture", {u"F11"_s}, [this] {
-    show_view(view_ == WindowView::Lecture ? before_lecture_ : WindowView::Lecture);
-  });
-  view.add_line();
   view.add("Search\u2026", {u"Ctrl+F"_s, u"/"_s}, [this] {
-    if (!tools_->isVisibleTo(this)) show_view(WindowView::Story);
+    if (!tools_->isVisibleTo(this)) show_shell();
     tools_->search()->begin();
   });
   const auto look_again = [this](int by) {
@@ -163,46 +128,58 @@ void MainWindow::add_view_commands() {
   };
   view.add("Previous selection", {u"Alt+Left"_s}, [look_again] { look_again(-1); });
   view.add("Next selection", {u"Alt+Right"_s}, [look_again] { look_again(1); });
-  view.add("Why?", {u"Y"_s}, [this] {
-    if (view_ != WindowView::Debugger) {
-      if (view_ != WindowView::Story) show_view(WindowView::Story);
-      return story().show_why();
-    }
-    debugger().show_why();
+  view.add("Why?", {u"F4"_s}, [this] {
+    if (!shows_shell()) show_shell();
+    shell().toggle_why();
   });
-  view.add("Compare two branches", {u"Shift+F"_s}, [this] { show_branches(); });
+  view.add("Compare two branches", {}, [this] { show_branches(); });
+  view.add("Focus the next panel", {u"F6"_s, u"Ctrl+F6"_s}, [this] {
+    if (shows_shell()) shell().focus_next_panel();
+  });
   view.add_line();
-  view.add("Light", {}, [this] { set_theme(Theme(Theme::Mode::Light, theme_.scale())); });
-  view.add("Dark", {}, [this] { set_theme(Theme(Theme::Mode::Dark, theme_.scale())); });
+  view.add("Light", {}, [this] { set_theme(Theme(Theme::Mode::Light, text_percent_)); });
+  view.add("Dark", {}, [this] { set_theme(Theme(Theme::Mode::Dark, text_percent_)); });
   view.add("Larger text", {u"Ctrl++"_s, u"Ctrl+="_s},
-           [this] { set_theme(Theme(theme_.mode(), theme_.scale() + 10)); });
+           [this] { set_theme(Theme(theme_.mode(), text_percent_ + 10)); });
   view.add("Smaller text", {u"Ctrl+-"_s},
-           [this] { set_theme(Theme(theme_.mode(), theme_.scale() - 10)); });
+           [this] { set_theme(Theme(theme_.mode(), text_percent_ - 10)); });
   view.add("Reduce motion", {}, [this] { set_motion(Motion::Rings); });
   view.add("Animate messages", {}, [this] { set_motion(Motion::Moves); });
   view.add_line();
 }
 
-void MainWindow::add_panel_commands() {
-  const MenuPart layouts{commands_, Menu::View, phrase("Layouts")};
-  for (const LayoutWords& row : kLayouts) {
-    layouts.add(row.words, {q(row.key)}, [this, layout = row.layout] {
-      if (view() != WindowView::Debugger) show_view(WindowView::Debugger);
-      debugger().set_layout(layout);
-      follow_question();
+void MainWindow::add_layout_commands() {
+  const MenuPart view{commands_, Menu::View};
+  int number = 0;
+  for (const LayoutSpec& layout : layouts()) {
+    QStringList keys{u"Ctrl+"_s + q(++number)};
+    if (layout.name == "debugger") keys << u"F7"_s;
+    if (layout.name == "source") keys << u"Shift+F7"_s;
+    view.add(std::string(layout.title).c_str(), keys, [this, &layout] {
+      const bool leaves = view_ == WindowView::Lecture && view_of(layout) == view_;
+      show_view(leaves ? before_lecture_ : view_of(layout));
     });
   }
-  const MenuPart panels{commands_, Menu::View, phrase("Panels")};
-  const auto panel = [&](const QString& name, const char* title) {
-    panels.add(title, {}, [this, name] {
-      show_view(WindowView::Debugger);
-      debugger().raise_panel(name);
-    });
-  };
-  for (const PictureRow& row : picture_rows()) panel(q(row.name), row.title);
-  for (const auto& [name, title] : kOtherPanels) panel(q(name), title);
-  panels.add("Focus the next panel", {u"Ctrl+F6"_s}, [this] {
-    if (view_ == WindowView::Debugger) debugger().focus_next_panel();
+  view.add("Reset this layout", {u"Ctrl+0"_s}, [this] {
+    show_shell();
+    shell().reset_layout();
+  });
+  view.add_line();
+}
+
+// The shell is created only when it is needed, so its panels are listed when the menu opens.
+void MainWindow::fill_panels(QMenu* menu) {
+  QMenu* panels = menu->addMenu(phrase("Panels"));
+  connect(panels, &QMenu::aboutToShow, this, [this, panels] {
+    if (!panels->isEmpty()) return;
+    std::map<QString, QString> by_title;
+    for (const QString& name : shell().panel_names()) by_title[shell().title_of(name)] = name;
+    for (const auto& [title, name] : by_title) {
+      panels->addAction(title, this, [this, panel = name] {
+        show_shell();
+        shell().add_to_layout(panel);
+      });
+    }
   });
 }
 
@@ -212,14 +189,10 @@ void MainWindow::add_help_commands() {
   help.add("Keyboard shortcuts", {u"?"_s}, [this] { show_keys(); });
   help.add("Explain the focused panel", {u"F1"_s}, [this] { explain_focus(); });
   help.add("Tour of the window", {u"Shift+F1"_s}, [this] { tour_->begin(parts_on_screen()); });
-  help.add("Type a command", {u"Ctrl+G"_s}, [this] {
-    if (view() != WindowView::Source) show_view(WindowView::Debugger);
-    debugger().type_in_console({});
-  });
+  help.add("Type a command", {u"Ctrl+G"_s}, [this] { draft({}); });
   help.add("Console commands", {}, [this] {
-    if (view() != WindowView::Source) show_view(WindowView::Debugger);
-    debugger().raise_panel(u"console"_s);
-    Q_EMIT debugger().console()->transcript_wanted(true);
+    draft({});
+    shell().console()->show_transcript(true);
     session_->execute(u"help"_s);
   });
   help.add("About Orrery", {}, [this] {
@@ -238,8 +211,8 @@ void MainWindow::show_branches() {
     return;
   }
   const std::size_t other = timeline.branch() + 1 == count ? count - 2 : count - 1;
-  show_view(WindowView::Story);
-  story().show_fork(q(timeline.branches()[other].name));
+  show_shell();
+  shell().compare_with(q(timeline.branches()[other].name));
 }
 
 std::vector<ScreenPart> MainWindow::parts_on_screen() {
@@ -268,17 +241,10 @@ std::vector<ScreenPart> MainWindow::parts_on_screen() {
     return out;
   }
   part(tools_, u"tools"_s);
-  if (view_ == WindowView::Debugger) {
-    for (const QString& name : debugger().panel_names()) part(debugger().panel(name), name);
-    return out;
-  }
-  StoryPage& page = story();
-  part(page.stage(), u"stage"_s);
-  if (page.inside() != nullptr) part(page.inside(), page.inside()->shown());
-  part(page.line(), u"story-line"_s);
-  part(page.landmarks(), u"landmarks"_s);
-  part(page.inside_bar(), u"inside-bar"_s);
-  part(guide_, u"guide"_s);
+  part(shell().headline(), u"headline"_s);
+  for (const QString& name : shell().panel_names()) part(shell().panel(name), name);
+  part(shell().timeline(), u"landmarks"_s);
+  part(shell().console(), u"console"_s);
   return out;
 }
 
@@ -292,33 +258,23 @@ void MainWindow::explain_focus() {
   tour_->begin(parts.empty() ? all : parts);
 }
 
-// Applies only to the Debugger; Story and Storage each have a fixed granularity.
+// Each layout has its own granularity.
 void MainWindow::set_granularity(StepGranularity detail) {
-  debugger_detail_ = detail;
-  tools_->show_granularity(phrase(kGranularities[static_cast<std::size_t>(detail)].name));
-  if (view_ == WindowView::Debugger) session_->set_detail(detail);
-}
-
-void MainWindow::change_detail(int by) {
-  if (view_ != WindowView::Debugger) return;
-  set_granularity(static_cast<StepGranularity>(std::clamp(
-      static_cast<int>(debugger_detail_) + by, 0, static_cast<int>(StepGranularity::Engineer))));
+  granularities_[shell_view_] = detail;
+  tools_->show_granularity(
+      phrase(std::ranges::find(kGranularities, detail, &GranularityWords::granularity)->name));
+  session_->set_detail(detail);
 }
 
 void MainWindow::show_granularity_menu() {
   auto* menu = new_popup(this);
-  for (const StepGranularity detail :
-       {StepGranularity::Student, StepGranularity::Storage, StepGranularity::Engineer}) {
-    QAction* action =
-        menu->addAction(phrase(kGranularities[static_cast<std::size_t>(detail)].description), this,
-                        [this, detail] { set_granularity(detail); });
+  for (const GranularityWords& row : kGranularities) {
+    QAction* action = menu->addAction(phrase(row.description), this,
+                                      [this, &row] { set_granularity(row.granularity); });
     action->setCheckable(true);
-    action->setChecked(detail == debugger_detail_);
+    action->setChecked(row.granularity == granularity());
   }
-  menu->addSeparator();
-  menu->addMenu(goals_);
-  const Button* button = tools_->granularity();
-  menu->popup(button->mapToGlobal(QPoint(0, button->height() + 2)));
+  drop_down(*menu, *tools_->granularity());
 }
 
 }  // namespace orrery::gui

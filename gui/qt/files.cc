@@ -1,8 +1,9 @@
-// Defines the File menu: opening, saving, exporting and the list of recent files.
+// Defines the File menu: opening, exporting and the list of recent files.
 #include "platform/files.h"
 
 #include <algorithm>
 #include <initializer_list>
+#include <ranges>
 
 #include <QApplication>
 #include <QClipboard>
@@ -15,13 +16,11 @@
 #include "base/text.h"
 #include "course/function_grader/failure_replay.h"
 #include "gui/qt/controls/save_dialog.h"
-#include "gui/qt/lab_guide/lab_panel.h"
 #include "gui/qt/main_window.h"
 #include "gui/qt/open_dialog.h"
 #include "gui/qt/paint/painter.h"
 #include "gui/qt/paint/qt_strings.h"
 #include "gui/qt/paint/svg_device.h"
-#include "gui/qt/panels/console_panel.h"
 #include "gui/qt/reports/report_page.h"
 #include "gui/scene/timeline/imported_members.h"
 #include "platform/user_directories.h"
@@ -67,21 +66,20 @@ Print print_of(const Picture& picture, const Theme& theme) {
 void MainWindow::add_file_commands() {
   const MenuPart file{commands_, WindowCommand::Menu::File};
   file.add("Start page", {u"Ctrl+Home"_s}, [this] { show_view(WindowView::Start); });
-  file.add("New cluster", {u"Ctrl+N"_s},
-           [this] { new_cluster(view_ == WindowView::Debugger ? view_ : WindowView::Story); });
+  file.add("Explore a cluster", {}, [this] { explore(); });
+  file.add("New empty cluster", {u"Ctrl+N"_s}, [this] { new_cluster(); });
   file.add("New cluster with options\u2026", {u"Ctrl+Shift+N"_s},
-           [this] { when_saved([this] { show_form(u"cluster"_s); }); });
+           [this] { show_form(u"cluster"_s); });
   file.add("Open a run, a script, a snapshot, a history\u2026", {u"Ctrl+O"_s},
            [this] { ask_what_to_open(); });
   file.add("Open a lab or members' data directories\u2026", {u"Ctrl+Shift+O"_s},
            [this] { ask_what_to_open(q(platform::share_folder()) + u"/labs"_s); });
-  file.add("Labs", {u"Shift+L"_s}, [this] {
-    if (view_ != WindowView::Debugger) return show_view(WindowView::Start);
-    debugger().raise_panel(u"lab"_s);
-    debugger().lab()->show_labs();
-  });
   file.add_line();
-  file.add("Save run\u2026", {u"Ctrl+S"_s}, [this] { save_run(); });
+  file.add("Next open run", {u"Ctrl+Tab"_s}, [this] { show_next_run(); });
+  file.add("Close this run", {u"Ctrl+W"_s}, [this] { close_run(); });
+  file.add_line();
+  file.add("Save", {u"Ctrl+S"_s}, [this] { save_run(); });
+  file.add("Save as\u2026", {u"Ctrl+Shift+S"_s}, [this] { save_run_as(); });
   file.add("Save as script\u2026", {}, [this] { save_script(); });
   file.add("Save picture\u2026", {}, [this] { save_picture(); });
   add_export_commands();
@@ -98,28 +96,33 @@ void MainWindow::add_file_commands() {
 
 // Inserts the Recent submenu above the menu's first separator.
 void MainWindow::fill_recent(QMenu* menu) {
+  const QList<QAction*> actions = menu->actions();
   auto* recent = new QMenu(phrase("Recent"), menu);
-  menu->insertMenu(menu->actions().value(4), recent);
+  menu->insertMenu(*std::ranges::find_if(actions, &QAction::isSeparator), recent);
   connect(recent, &QMenu::aboutToShow, this, [this, recent] {
     recent->clear();
     for (const QString& file : recent_) {
       const QString words = QString(file).replace(u"&"_s, u"&&"_s).replace(u"\n"_s, u", "_s);
-      recent->addAction(words, this, [this, file] { open_when_saved(file.split(u'\n')); });
+      recent->addAction(words, this, [this, file] { open(file.split(u'\n')); });
     }
     if (recent_.isEmpty())
       recent->addAction(phrase("Nothing has been opened yet"))->setEnabled(false);
   });
 }
 
-void MainWindow::new_cluster(WindowView view) {
-  when_saved([this, view] {
-    session_->begin_again();
-    show_view(view);
-  });
+void MainWindow::explore() {
+  player_->stop();
+  session_->explore();
+  show_view(WindowView::Debugger);
+  notices_->tell({.words = phrase("This cluster has a leader, a few keys and range watchers."),
+                  .act = phrase("Start with an empty cluster"),
+                  .on_act = [this] { new_cluster(); }});
 }
 
-void MainWindow::open_when_saved(const QStringList& paths) {
-  when_saved([this, paths] { open(paths); });
+void MainWindow::new_cluster() {
+  player_->stop();
+  session_->begin_again();
+  show_shell();
 }
 
 bool MainWindow::open(const QString& path) {
@@ -162,7 +165,9 @@ bool MainWindow::open(const QStringList& paths) {
   notices_->dismiss(Notice::Topic::Trouble);
   if (session_->lab().number == 0) note_opened(paths);
   show_record();
-  if (!has_cluster()) show_view(WindowView::Story);
+  // A lab starts in Overview, which has room for the panel that each part is about.
+  if (session_->lab().number != 0) shell_view_ = WindowView::Overview;
+  show_shell();
   tell_findings();
   return true;
 }
@@ -187,15 +192,14 @@ void MainWindow::tell_findings() {
   const bool is_one = session_->world().member_count() == 1;
   notices_->tell({.words = session_->findings(),
                   .act = is_one ? phrase("Show the member") : phrase("Compare the members"),
-                  .on_act = [this] { look_at(u"members"_s); }});
+                  .on_act = [this] {
+                    show_shell();
+                    shell().feature_panel(u"metrics"_s);
+                  }});
 }
 
 void MainWindow::open_lab(const QString& folder, std::size_t part) {
-  when_saved([this, folder, part] {
-    if (!open(folder)) return;
-    if (part > 0) session_->begin_part(part);
-    if (view_ == WindowView::Result) show_view(WindowView::Story);
-  });
+  if (open(folder) && part > 0) session_->begin_part(part);
 }
 
 void MainWindow::ask_what_to_open(const QString& folder) {
@@ -204,20 +208,12 @@ void MainWindow::ask_what_to_open(const QString& folder) {
   if (!folder.isEmpty()) dialog->setDirectory(folder);
   // Queued, because a long open processes events and would delete the dialog while it is still signaling.
   connect(
-      dialog, &OpenDialog::chosen, this,
-      [this](const QStringList& paths) { open_when_saved(paths); }, Qt::QueuedConnection);
+      dialog, &OpenDialog::chosen, this, [this](const QStringList& paths) { open(paths); },
+      Qt::QueuedConnection);
   dialog->open();
 }
 
-// -- saving and exporting
-
-void MainWindow::save_run(const std::function<void()>& then) {
-  ask_where_to_save(this, {phrase("Save run"), u"my.orrery"_s, phrase("Runs (*.orrery)")},
-                    [this, then](const QString& file) {
-                      const QString line = u"save "_s + q(script::word_text(file.toStdString()));
-                      if (session_->execute(line) && then) then();
-                    });
-}
+// -- exporting
 
 void MainWindow::save_script() {
   const auto save = [this](const QString& file) {
@@ -277,12 +273,9 @@ void MainWindow::add_export_commands() {
 
 void MainWindow::copy_run() {
   if (session_->is_busy()) return;
-  std::string text;
-  session_->work(phrase("Copying the run."), [&](const ProgressCallback& progress_callback) {
-    const script::SavedRun run = script::record(session_->timeline(), progress_callback);
-    if (progress_callback.lasts(0, 0)) text = script::to_text(run);
-  });
-  if (text.empty()) return;
+  const Result<std::string> saved = session_->saved_text();
+  if (!saved) return notices_->complain(saved.error());
+  const std::string& text = *saved;
   QApplication::clipboard()->setText(q(text));
   notices_->tell(
       {.words = phrase("The run is on the clipboard, %1 lines. Anyone who saves it as a file that "
@@ -302,7 +295,7 @@ void MainWindow::dropEvent(QDropEvent* event) {
   event->acceptProposedAction();
   QStringList paths;
   for (const QUrl& url : urls) paths << (url.isLocalFile() ? url.toLocalFile() : url.toString());
-  open_when_saved(paths);
+  open(paths);
 }
 
 // -- crash recovery
@@ -310,21 +303,22 @@ void MainWindow::dropEvent(QDropEvent* event) {
 void MainWindow::keep_run(const QString& folder) {
   kept_ = new Autosave(session_, folder, this);
   const QStringList left = kept_->left_behind();
-  if (!left.isEmpty()) offer_left_run(left.front());
+  if (left.isEmpty()) return;
+  notices_->tell({.words = phrase("Orrery exited unexpectedly. Its unsaved work was kept."),
+                  .act = phrase("Open it"),
+                  .on_act = [this, left] { recover_runs(left); }});
 }
 
-// The recovered run is autosaved under this process's name before the old file is deleted.
-void MainWindow::offer_left_run(const QString& file) {
-  notices_->tell({.words = phrase("Orrery exited unexpectedly. Its last run was saved."),
-                  .act = phrase("Open it"),
-                  .on_act = [this, file] {
-                    const auto opened = session_->open(file);
-                    if (!opened)
-                      return notices_->complain(opened.error(), phrase("This can't be opened. "));
-                    kept_->write_now();
-                    Autosave::discard(file);
-                    if (!has_cluster()) show_view(WindowView::Story);
-                  }});
+// A recovered run is autosaved under this process's name before the old file is deleted.
+void MainWindow::recover_runs(const QStringList& files) {
+  for (const QString& file : files | std::views::reverse) {
+    if (const auto opened = session_->recover(file.toStdString()); !opened) {
+      notices_->complain(opened.error(), phrase("This can't be opened. "));
+      continue;
+    }
+    if (kept_->write_now()) Autosave::discard(file);
+    show_shell();
+  }
 }
 
 // -- the start page
@@ -348,7 +342,7 @@ void MainWindow::watch_function(const QString& run, const QString& why) {
   const auto written = platform::write_file(file.toStdString(), script::to_text(*agreed));
   const auto opened = written ? session_->open(file) : fail(written.error());
   if (!opened) return notices_->complain(opened.error());
-  show_view(WindowView::Story);
+  show_view(WindowView::Overview);
   const auto& lines = session_->branch().commands;
   const auto begin = std::ranges::find(lines, course::code::kBegin, &sim::CommandMark::line);
   if (begin != lines.end()) session_->scrub(begin->at);
@@ -374,13 +368,13 @@ void MainWindow::take_way(const QString& way) {
                                     "GUI, and orrery help lists the other commands.")});
     return;
   }
-  show_view(way == u"door"_s ? WindowView::Story : WindowView::Debugger);
+  show_view(way == u"door"_s ? WindowView::Overview : WindowView::Debugger);
   if (way == u"door"_s) {
     if (!session_->execute(u"door open"_s)) return;
     notices_->tell({.words = phrase("etcdctl --endpoints=%1 talks to this cluster now.")
                                  .arg(session_->api_endpoints().join(u","_s))});
   } else {
-    debugger().console()->line()->setFocus();
+    shell().type_in_console({});
   }
 }
 

@@ -2,15 +2,14 @@
 //   orrery-gui [PATH...]
 //     Opens a lab, run, script, snapshot, history or data directories (also --scenario PATH), or the start page.
 //   orrery-gui --render OUT.png [PATH...] [--at STEP] [--part N]
-//              [--view start|story|storage|debugger|source|lecture|result|symptoms] [--panel NAME] [--size WxH]
-//              [--theme light|dark] [--text PERCENT] [--select n2]
-//              [--layout start|raft|watch|storage|services|diagnosis]
-//     Saves a screenshot. --layout applies to the Debugger workspace.
+//              [--view start|overview|debugger|requests|storage|source|lecture|result|symptoms] [--panel NAME]
+//              [--size WxH] [--theme light|dark] [--text PERCENT] [--select n2]
+//     Saves a screenshot.
 //   orrery-gui --pictures FOLDER LAB
 //     Saves a screenshot of each text, question and task of the lab, with the same options.
 //   orrery-gui --seat FOLDER [--disk-quota MB]
 //     Runs one student's debugger for `orrery classroom`.
-// `--view engine` and `--layout hunt` are aliases of `debugger` and `diagnosis`.
+// --layout, and the views of earlier releases, open the nearest layout (gui/session/layouts.h).
 // Exit status: 0 for success, 2 for wrong usage, unreadable input or no display.
 #include <algorithm>
 #include <array>
@@ -65,15 +64,13 @@ void add_options(QCommandLineParser& parser) {
       {u"part"_s, phrase("start the lab at part N; with --render, draw the end of part N"), u"N"_s},
       {u"panel"_s, phrase("draw only this panel instead of the whole window"), u"NAME"_s},
       {u"view"_s,
-       phrase("the view to show: start, story, storage, debugger, source, lecture, result or "
-              "symptoms"),
+       phrase("the layout or page to show: overview, debugger, requests, storage, source, lecture, "
+              "start, result or symptoms"),
        u"VIEW"_s},
       {u"size"_s, phrase("window size in pixels"), u"WxH"_s, u"1280x800"_s},
       {u"theme"_s, phrase("light or dark"), u"THEME"_s, u"light"_s},
       {{u"text"_s, u"scale"_s}, phrase("text size in percent, 80 to 200"), u"PERCENT"_s, u"100"_s},
-      {u"layout"_s,
-       phrase("the Debugger's layout: start, raft, watch, storage, services or diagnosis"),
-       u"LAYOUT"_s},
+      {u"layout"_s, phrase("like --view, for layouts only"), u"LAYOUT"_s},
       {u"select"_s, phrase("the member to select"), u"MEMBER"_s},
       {u"seat"_s,
        phrase("run as a student's window for `orrery classroom`; the student can use only this "
@@ -84,13 +81,28 @@ void add_options(QCommandLineParser& parser) {
   });
 }
 
-// Returns the index of a word in a list, if it is there.
-template <std::size_t kCount>
-std::optional<std::size_t> place_in(const std::array<const char*, kCount>& names,
-                                    const QString& word) {
-  const auto at = std::ranges::find(names, word.toStdString());
-  if (at == names.end()) return std::nullopt;
-  return static_cast<std::size_t>(at - names.begin());
+// Returns an error message, or an empty string on success.
+QString read_view(const QCommandLineParser& parser, RenderOrder& order) {
+  const std::string view = parser.value(u"view"_s).toStdString();
+  const auto page = std::ranges::find(kViewNames, view);
+  if (page != kViewNames.end()) {
+    order.view = static_cast<WindowView>(page - kViewNames.begin());
+  } else if (const auto old = find_layout(view)) {
+    order.view = view_of(*old->layout);
+  } else if (parser.isSet(u"view"_s)) {
+    return phrase(
+        "--view: expected overview, debugger, requests, storage, source, lecture, start, result or "
+        "symptoms");
+  }
+  if (!parser.isSet(u"layout"_s)) return {};
+  const auto chosen = find_layout(parser.value(u"layout"_s).toStdString());
+  if (!chosen)
+    return phrase("--layout: expected overview, debugger, requests, storage, source or lecture");
+  // --layout used to choose among the layouts of --view debugger.
+  if (order.view.value_or(WindowView::Debugger) != WindowView::Debugger) return {};
+  order.view = view_of(*chosen->layout);
+  order.focus = q(chosen->focus);
+  return {};
 }
 
 // Returns an error message, or an empty string on success.
@@ -109,22 +121,7 @@ QString read_look(const QCommandLineParser& parser, RenderOrder& order) {
   if (!fine || !one || order.size.isEmpty()) {
     return phrase("--size: expected WIDTHxHEIGHT, such as 1280x800");
   }
-  if (parser.isSet(u"view"_s)) {
-    const QString view_name = parser.value(u"view"_s);
-    const auto view = place_in(kViewNames, view_name == u"engine"_s ? u"debugger"_s : view_name);
-    if (!view) {
-      return phrase(
-          "--view: expected start, story, storage, debugger, source, lecture, result or symptoms");
-    }
-    order.view = static_cast<WindowView>(*view);
-  }
-  if (!parser.isSet(u"layout"_s)) return {};
-  const QString name = parser.value(u"layout"_s);
-  const auto layout = place_in(kLayoutNames, name == u"hunt"_s ? u"diagnosis"_s : name);
-  if (!layout)
-    return phrase("--layout: expected start, raft, watch, storage, services or diagnosis");
-  order.layout = static_cast<Layout>(*layout);
-  return {};
+  return read_view(parser, order);
 }
 
 QString read_order(const QCommandLineParser& parser, RenderOrder& order) {
@@ -165,12 +162,6 @@ int render_lab(const QCommandLineParser& parser, const RenderOrder& order) {
   return 0;
 }
 
-// Never larger than the screen.
-QSize fitting_size() {
-  const QSize room = QGuiApplication::primaryScreen()->availableSize();
-  return QSize(1440, 900).boundedTo(room);
-}
-
 // Sandboxes the process (no sockets, no child processes) and puts a quota on its folder.
 int open_classroom_client(const QCommandLineParser& parser) {
   bool fine = true;
@@ -196,7 +187,7 @@ int open_window(const QCommandLineParser& parser, const RenderOrder& order) {
   const Theme theme(order.mode, order.scale);
   apply_theme(theme);
   MainWindow window(&session, theme);
-  window.resize(fitting_size());
+  window.resize(first_window_size(QGuiApplication::primaryScreen()->availableSize()));
   window.remember_settings();
   // Command-line options override saved settings.
   if (parser.isSet(u"size"_s)) window.resize(order.size);
@@ -213,6 +204,7 @@ int open_window(const QCommandLineParser& parser, const RenderOrder& order) {
   if (!home.isEmpty()) window.keep_run(home + u"/orrery/open"_s);
   if (order.stop && *order.stop > 0) session.begin_part(*order.stop - 1);
   if (order.view) window.show_view(*order.view);
+  if (!order.focus.isEmpty()) window.shell().feature_panel(order.focus);
   window.ask_before_losing();
   window.show();
   return QApplication::exec();

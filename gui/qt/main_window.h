@@ -2,7 +2,8 @@
 // Every command is listed once in commands(), from which the menus, the shortcuts and the key reference are built.
 // Pages do not know each other and are created when they are first shown.
 //   files: main_window.cc (pages), commands.cc and run_commands.cc (menus), keyboard_shortcuts.cc (key routing),
-//          key_help.cc, files.cc (open, save, drop), progress.cc (long operations), notices.cc, saved_settings.cc
+//          key_help.cc, files.cc (open, export, drop), open_runs.cc (title, save, close),
+//          progress.cc (long operations), notices.cc, saved_settings.cc
 #pragma once
 
 #include <optional>
@@ -12,42 +13,44 @@
 
 #include "gui/qt/command.h"
 #include "gui/qt/controls/notice_bar.h"
-#include "gui/qt/dock/debugger_view.h"
 #include "gui/qt/lab_guide/guide.h"
-#include "gui/qt/pages/command_dialog.h"
-#include "gui/qt/pages/lecture_page.h"
 #include "gui/qt/pages/result_page.h"
-#include "gui/qt/pages/story_page.h"
-#include "gui/qt/pages/tool_bar.h"
 #include "gui/qt/pages/ui_tour.h"
 #include "gui/qt/reports/divergence_page.h"
-#include "gui/qt/reports/history_page.h"
 #include "gui/qt/session/autosave.h"
 #include "gui/qt/session/player.h"
+#include "gui/qt/shell/shell.h"
+#include "gui/qt/shell/tool_bar.h"
 #include "gui/qt/start_page/start_page.h"
 #include "gui/qt/start_page/symptoms_page.h"
 #include "tools/export/formats.h"
 
 namespace orrery::gui {
 
-// Result shows a lab's score, Symptoms suggests matching bugs, and History shows an imported client history.
+// A page of the window, or a layout of the shell. Result shows a lab's score, Symptoms suggests matching bugs, and
+// History shows an imported client history. A classroom seat stores the number, so new values go after Requests.
 enum class WindowView : std::uint8_t {
   Start,
-  Story,
+  Overview,
   Storage,
   Debugger,
   Lecture,
   Result,
   Symptoms,
   Source,
+  Requests,
   History,
   Diverged,  // imported members whose data differs
   Report     // a report of etcd's robustness tests
 };
 
 // The names for --view, in the order of WindowView. The last three views are reached only by opening files.
-inline constexpr std::array kViewNames{"start",   "story",  "storage",  "debugger",
-                                       "lecture", "result", "symptoms", "source"};
+inline constexpr std::array kViewNames{"start",  "overview", "storage", "debugger", "lecture",
+                                       "result", "symptoms", "source",  "requests"};
+
+WindowView view_of(const LayoutSpec& layout);
+// The size of a first window on a screen with this much room. It leaves space for the window's frame.
+QSize first_window_size(QSize room);
 
 class ReportPage;
 
@@ -57,8 +60,8 @@ class MainWindow : public QMainWindow {
   ~MainWindow() override;
 
   void show_view(WindowView view);
-  WindowView view() const;
-  // Sets the colors and the text size.
+  WindowView view() const { return view_; }
+  // Sets the colors and the text size, which the lecture layout enlarges.
   void set_theme(const Theme& theme);
   const Theme& theme() const { return theme_; }
   void set_motion(Motion motion);
@@ -73,29 +76,27 @@ class MainWindow : public QMainWindow {
   void show_form(const QString& id);
 
   // Each page is created on first use.
-  StoryPage& story();
-  DebuggerView& debugger();
-  LecturePage& lecture();
+  Shell& shell();
   ResultPage& result();
   StartPage& start();
   SymptomsPage& symptoms();
   HistoryPage& history();
   DivergencePage& diverged();
   ReportPage& report();
-  // Returns the guide beside the stage or, in the Debugger, that of the Lab panel.
   Guide& guide();
+  // Names the current run, and lists the open ones.
+  Button& runs() { return *runs_; }
   ToolBar& tools() { return *tools_; }
   NoticeBar& notices() { return *notices_; }
-  DraftDialog& draft() { return *draft_; }
   PartsTour& tour() { return *tour_; }
   Player& player() { return *player_; }
   const std::vector<WindowCommand>& commands() const { return commands_; }
 
   // Loads the user's settings and saves them on exit. Tests and --render do not call it.
   void remember_settings();
-  // Asks before an unsaved run is replaced or the window closes.
+  // Asks about the edited runs before the window closes.
   void ask_before_losing() { asks_ = true; }
-  // Autosaves the run in this folder, and offers to recover one that a crash left there.
+  // Autosaves the edited runs in this folder, and offers to recover those that a crash left there.
   void keep_run(const QString& folder);
 
  protected:
@@ -111,20 +112,28 @@ class MainWindow : public QMainWindow {
   void dress_menu();
   void connect_tools();
   void connect_session();
-  void connect_guide(Guide& guide);
-  void place_guide();
   void look_at(const QString& panel);
   void follow_question();
-  void refresh_title();
   QWidget* page_in_view();
   QWidget* main_part();
-  bool tells_story() const { return view_ == WindowView::Story || view_ == WindowView::Storage; }
-  // Whether the current page shows a cluster.
-  bool has_cluster() const {
-    return view_ != WindowView::Start && view_ != WindowView::Symptoms &&
-           view_ != WindowView::History && view_ != WindowView::Diverged &&
-           view_ != WindowView::Report;
-  }
+  bool shows_shell() const { return view_ == shell_view_; }
+  // Returns to the layout that was shown last.
+  void show_shell() { show_view(shell_view_); }
+  void apply_look();
+  void feature_panel(const QString& panel);
+
+  // -- open_runs.cc
+  void refresh_title();
+  void follow_runs();
+  void show_run(RunId id);
+  void show_next_run();
+  void show_open_runs();
+  void save_run(const std::function<void()>& then = {});
+  void save_run_as(const std::function<void()>& then = {});
+  void when_saved(const std::function<void()>& then);
+  void close_run();
+  // Returns true if no edited run is left to ask about. Otherwise it asks, and closes the window in the end.
+  bool may_quit(std::vector<RunId> settled = {});
 
   // -- notices.cc
   void place_notices();
@@ -138,10 +147,11 @@ class MainWindow : public QMainWindow {
   void fill_faults(QMenu* menu);
   void leave_start_for(WindowCommand::Menu which);
   void add_view_commands();
-  void add_panel_commands();
+  void add_layout_commands();
+  void fill_panels(QMenu* menu);
   void add_help_commands();
   void set_granularity(StepGranularity detail);
-  void change_detail(int by);
+  StepGranularity granularity() const;
   void show_granularity_menu();
   void show_branches();
   std::vector<ScreenPart> parts_on_screen();
@@ -158,7 +168,9 @@ class MainWindow : public QMainWindow {
   void make_goals();
   void add_every_command(QMenu* menu);
   void show_goals();
-  void draft_or_console(const QString& words, const QString& line);
+  void draft(const QString& line);
+  void crash_before_selected();
+  void step_one_phase();
 
   // -- key_help.cc
   void show_keys();
@@ -170,12 +182,9 @@ class MainWindow : public QMainWindow {
   std::optional<bool> on_key_while_typing(int key, bool is_text);
   std::optional<bool> on_plain_key(int key);
   bool on_escape();
-  bool on_question_key(int key);
   bool on_enter();
   bool on_digit(int number);
-  bool on_choice_key(const QString& key);
   bool on_lecture_key(int key);
-  void crash_before_selected();
 
   // -- progress.cc
   void look_up();
@@ -184,25 +193,23 @@ class MainWindow : public QMainWindow {
   void write_out(const QString& file, const std::string& bytes);
 
   // -- saved_settings.cc
-  void when_saved(const std::function<void()>& then);
   void note_lab();
   void keep_labs() const;
   void show_record();
 
   // -- files.cc
   void add_file_commands();
-  void new_cluster(WindowView view);
-  void open_when_saved(const QStringList& paths);
+  void explore();
+  void new_cluster();
   bool open_history(const QString& file);
   void note_opened(const QStringList& paths);
   // An empty folder means the one that was used last.
   void ask_what_to_open(const QString& folder = {});
-  void save_run(const std::function<void()>& then = {});
   void save_script();
   void save_picture();
   void add_export_commands();
   void export_to(const QString& file, const narration::Format& format);
-  void offer_left_run(const QString& file);
+  void recover_runs(const QStringList& files);
   void copy_run();
   // Plays the lab up to the part.
   void open_lab(const QString& folder, std::size_t part);
@@ -215,34 +222,35 @@ class MainWindow : public QMainWindow {
   Session* session_;
   Theme theme_;
   Motion motion_ = Motion::None;
-  WindowView view_ = WindowView::Start;  // Debugger for Source too, which shares its page
-  WindowView before_lecture_ = WindowView::Story;
+  int text_percent_;  // the user's choice
+  WindowView view_ = WindowView::Start;
+  WindowView shell_view_ = WindowView::Overview;
+  WindowView before_lecture_ = WindowView::Overview;
   WindowView before_history_ = WindowView::Start;
-  StepGranularity debugger_detail_ = StepGranularity::Engineer;
+  std::map<WindowView, StepGranularity> granularities_;  // that the user chose
   std::vector<WindowCommand> commands_;
   Player* player_;
   NoticeBar* notices_;
-  QStackedWidget* pages_;  // start page, symptoms, workspaces, lecture
-  QWidget* dock_area_;     // tools, the views, the guide
-  QBoxLayout* beside_;     // the views and the guide
+  QStackedWidget* pages_;
+  QWidget* workspace_;  // the toolbar, and the shell or a lab's result
   ToolBar* tools_;
-  QStackedWidget* views_;  // Story, Debugger, results
-  Guide* guide_;
-  DraftDialog* draft_;
+  QStackedWidget* views_;
+  Button* runs_;
+  QWidget* blank_;  // covers the window during a lecture
   PartsTour* tour_;
   QMenu* goals_ = nullptr;
   StartPage* start_ = nullptr;
   SymptomsPage* symptoms_ = nullptr;
-  StoryPage* story_ = nullptr;
-  DebuggerView* debugger_ = nullptr;
+  Shell* shell_ = nullptr;
   QPointer<QDialog> form_;
-  LecturePage* lecture_ = nullptr;
   ResultPage* result_ = nullptr;
   HistoryPage* history_ = nullptr;
   DivergencePage* diverged_ = nullptr;
   ReportPage* report_ = nullptr;
   QElapsedTimer busy_since_;
-  QByteArray saved_layout_;
+  QVariantMap saved_layouts_;
+  RunId shown_run_ = 0;
+  std::size_t run_count_ = 1;
   QStringList recent_;
   QVariantMap played_;  // completed parts, by lab
   QString last_lab_;

@@ -19,18 +19,20 @@ bool external_client_waits(const sim::World& world) {
 
 }  // namespace
 
-// Uses the free space in the menu bar, or the top edge if there is no menu bar.
+// The name of the run is at the right of the menu bar, and notices use the space between it and the menus.
 void MainWindow::place_notices() {
-  const bool has_menus = view_ != WindowView::Lecture;
-  QWidget* line = has_menus ? static_cast<QWidget*>(menuBar()) : centralWidget();
-  const QList<QAction*> menus = menuBar()->actions();
-  const int left =
-      has_menus && !menus.isEmpty() ? menuBar()->actionGeometry(menus.back()).right() + 16 : 0;
+  QMenuBar* bar = menuBar();
+  const QList<QAction*> menus = bar->actions();
+  const int left = menus.isEmpty() ? 0 : bar->actionGeometry(menus.back()).right() + 16;
   // Large text needs more than the menus do.
   const int least = notices_->minimumSizeHint().height();
-  if (has_menus) line->setMinimumHeight(least);
-  const int high = has_menus ? std::max(line->height(), least) : whole(theme_, 32);
-  notices_->stand_in(line, QRect(left, 0, std::max(0, line->width() - left), high));
+  bar->setMinimumHeight(least);
+  const int high = std::max(bar->height(), least);
+  const int room = std::max(0, bar->width() - left);
+  const int name = runs_->isHidden() ? 0 : std::min(room, runs_->sizeHint().width() + 8);
+  runs_->setGeometry(bar->width() - name, 1, std::max(0, name - 8), high - 3);
+  // In a narrow window a notice covers the name.
+  notices_->stand_in(bar, QRect(left, 0, name > room / 3 ? room : room - name, high));
 }
 
 void MainWindow::follow_console() {
@@ -38,9 +40,8 @@ void MainWindow::follow_console() {
   notices_->dismiss(Notice::Topic::Trouble);
   notices_->dismiss(Notice::Topic::Hint);
   if (watched_run_ != session_->runs()) notices_->dismiss(Notice::Topic::Watched);
-  if (view_ == WindowView::Debugger || draft_->isVisible())
-    return;  // the console or the command dialog shows it
-  if (!session_->complaint().isEmpty()) {
+  // In the shell, the console shows the error.
+  if (!session_->complaint().isEmpty() && !shows_shell()) {
     notices_->tell({.topic = Notice::Topic::Trouble, .words = session_->complaint()});
   } else if (session_->has_just_branched()) {
     notices_->tell({.topic = Notice::Topic::Hint,
@@ -56,8 +57,7 @@ void MainWindow::follow_callers() {
   if (!waits) return notices_->dismiss(Notice::Topic::Waiting);
   notices_->tell(
       {.topic = Notice::Topic::Waiting,
-       .words =
-           phrase("etcdctl is waiting for a response. Press Play, or step through the request."),
+       .words = phrase("etcdctl is waiting for a response. Play, or step through the request."),
        .act = phrase("Play"),
        .on_act = [this] { player_->toggle(); }});
 }

@@ -9,6 +9,8 @@
 
 #include "gui/qt/paint/qt_strings.h"
 #include "gui/qt/paint/svg_device.h"
+#include "gui/qt/panels/console_panel.h"
+#include "gui/qt/shell/timeline_bar.h"
 
 namespace orrery::gui {
 namespace {
@@ -54,23 +56,21 @@ void settle_events() {
 }
 
 // Diverged members and reports open on their own pages.
-WindowView view_of(const RenderOrder& order, const MainWindow& window) {
+WindowView view_to_render(const RenderOrder& order, const MainWindow& window) {
   if (order.view) return *order.view;
-  if (order.layout) return WindowView::Debugger;
   const bool has_own_page =
       window.view() == WindowView::Diverged || window.view() == WindowView::Report;
   if (has_own_page && !order.at) return window.view();
-  return order.scenario.isEmpty() && !order.at ? WindowView::Start : WindowView::Story;
+  return order.scenario.isEmpty() && !order.at ? WindowView::Start : WindowView::Overview;
 }
 
 void show(MainWindow& window, const RenderOrder& order) {
-  const WindowView view = view_of(order, window);
+  const WindowView view = view_to_render(order, window);
   window.resize(order.size);
   window.show_view(view);
   window.show();
   settle_events();
-  if (view == WindowView::Debugger)
-    window.debugger().set_layout(order.layout.value_or(Layout::Start));
+  if (!order.focus.isEmpty()) window.shell().feature_panel(order.focus);
   if (view == WindowView::Start) {
     Election& election = window.start().election();
     election.set_playing(false);
@@ -88,6 +88,14 @@ void highlight_last_command(Session& session) {
   }
   session.scrub(start);
   session.scrub(end);
+}
+
+// A panel, or one of the shell's fixed parts.
+QWidget* part_named(Shell& shell, const QString& name) {
+  if (name == u"timeline" || name == u"landmarks") return shell.timeline()->landmarks();
+  if (name != u"console") return shell.panel(name);
+  shell.console()->show_transcript(true);
+  return shell.console();
 }
 
 // Opens and shows what the order asks for, then lets `take` capture it.
@@ -125,17 +133,17 @@ Result<void> show_to(const RenderOrder& order, const std::function<void(QWidget&
     take(window);
     return {};
   }
-  DebuggerView& debugger = window.debugger();
-  if (debugger.panel(order.panel) == nullptr) {
-    return fail(Errc::WrongUse,
-                "there is no panel " + order.panel.toStdString() + "; there are " +
-                    debugger.panel_names().join(QStringLiteral(", ")).toStdString());
+  Shell& shell = window.shell();
+  QWidget* panel = part_named(shell, order.panel);
+  if (panel == nullptr) {
+    return fail(Errc::WrongUse, "there is no panel " + order.panel.toStdString() + "; there are " +
+                                    shell.panel_names().join(QStringLiteral(", ")).toStdString() +
+                                    ", timeline, console");
   }
   window.show_view(WindowView::Debugger);
   window.show();
   settle_events();
-  QWidget* panel = debugger.panel(order.panel);
-  debugger.raise_panel(order.panel);
+  shell.raise_panel(order.panel);
   panel->setParent(nullptr);
   // A panel with a fixed height in the window gets the whole image here.
   panel->setMinimumHeight(0);
@@ -144,7 +152,7 @@ Result<void> show_to(const RenderOrder& order, const std::function<void(QWidget&
   panel->show();
   settle_events();
   take(*panel);
-  delete panel;
+  panel->setParent(&shell);
   return {};
 }
 

@@ -22,10 +22,10 @@ struct RenderOrder {
   QSize size{1280, 800};
   Theme::Mode mode = Theme::Mode::Light;
   int scale = 100;
-  // Unset = Story, or the start page where nothing is opened.
+  // Unset = Overview, or the start page where nothing is opened.
   std::optional<WindowView> view = {};
-  std::optional<Layout> layout = {};  // of the Debugger; setting it selects that view
-  QString select;                     // "n2": what is selected; empty = nothing
+  QString focus = {};  // a panel to bring to the front
+  QString select;      // "n2": what is selected; empty = nothing
 };
 
 // Plays the open lab as far as `order` says, answering its questions.

@@ -3,11 +3,11 @@
 
 #include <QMenu>
 
-#include "gui/qt/dock/debugger_view.h"
 #include "gui/qt/main_window.h"
 #include "gui/qt/pages/form_dialog.h"
 #include "gui/qt/paint/qt_strings.h"
 #include "gui/qt/panels/next_steps_panel.h"
+#include "gui/scene/actions/forms.h"
 #include "gui/scene/actions/run_until_targets.h"
 #include "script/language/command_table.h"
 
@@ -33,22 +33,24 @@ QString cut_short(const QString& words) {
 }  // namespace
 
 void MainWindow::show_goals() {
-  const Button* button = tools_->run_to();
-  const QPoint place(0, button->height() + 2);
-  goals_->popup(button->isVisible() ? button->mapToGlobal(place) : mapToGlobal(rect().center()));
+  auto* menu = new_popup(this);
+  menu->addAction(
+      player_->is_playing() ? phrase("Pause\tSpace") : phrase("Play step by step\tSpace"), player_,
+      &Player::toggle);
+  menu->addSeparator();
+  menu->addAction(phrase("Run to"))->setEnabled(false);
+  menu->addActions(goals_->actions());
+  drop_down(*menu, *tools_->continue_button());
 }
 
-// The Debugger has a console; the other workspaces edit the command in a dialog.
-void MainWindow::draft_or_console(const QString& words, const QString& line) {
-  if (view_ == WindowView::Debugger) {
-    debugger().type_in_console(line);
-  } else {
-    draft_->begin(words, line);
-  }
+void MainWindow::draft(const QString& line) {
+  if (!shows_shell()) show_shell();
+  shell().type_in_console(line);
 }
 
 void MainWindow::make_goals() {
   goals_ = new QMenu(phrase("Run to"), this);
+  goals_->addAction(phrase("the next notable event"), this, [this] { session_->step_notable(); });
   goals_->addAction(phrase("the next event marked on the timeline"), this,
                     [this] { session_->step_to(narration::Rank::Landmark); });
   for (const scene::RunUntilTarget& goal : scene::goals()) {
@@ -57,9 +59,8 @@ void MainWindow::make_goals() {
     });
     if (goal.ends_group) goals_->addSeparator();
   }
-  goals_->addAction(phrase("a custom condition\u2026"), this, [this] {
-    draft_or_console(phrase("Run until"), QString::fromLatin1(scene::kOwnGoal));
-  });
+  goals_->addAction(phrase("a custom condition\u2026"), this,
+                    [this] { draft(QString::fromLatin1(scene::kOwnGoal)); });
 }
 
 // Lists the language's commands. One without arguments runs at once; the others open their example for editing.
@@ -75,12 +76,12 @@ void MainWindow::add_every_command(QMenu* menu) {
     shown = row.group;
     const QString example = q(row.example).section(u'\n', 0, 0);
     const QString help = q(row.help);
-    const auto act = [this, example, help, is_whole = row.usage.empty()] {
+    const auto act = [this, example, is_whole = row.usage.empty()] {
       leave_start_for(Menu::Run);
       if (is_whole) {
         session_->execute(example);
       } else {
-        draft_or_console(help, example);
+        draft(example);
       }
     };
     // An ampersand is no mnemonic.
@@ -94,27 +95,33 @@ void MainWindow::add_run_commands() {
   const auto line = [&](const char* words, const QStringList& keys, const QString& text) {
     run.add(words, keys, [this, text] { session_->execute(text); });
   };
-  run.add("Step", {u"N"_s, u"Right"_s}, [this] { session_->step(); });
-  run.add("Back", {u"P"_s, u"Left"_s}, [this] { session_->back(); });
-  run.add("Continue", {u"F8"_s}, [this] { continue_or_pause(); });
-  run.add("Reverse continue", {u"Shift+F8"_s}, [this] { tools_->reverse()->click(); });
-  run.add("Play and pause", {u"Space"_s}, [this] { player_->toggle(); });
-  run.add("Run to", {u"G"_s}, [this] {
-    show_goals();
-    goals_->setActiveAction(goals_->actions().value(0));
-  });
+  run.add("Continue", {u"F5"_s, u"F8"_s}, [this] { continue_or_pause(); });
+  run.add("Reverse continue", {u"Shift+F5"_s, u"Shift+F8"_s},
+          [this] { tools_->reverse()->click(); });
+  run.add("Step", {u"F10"_s, u"Right"_s}, [this] { session_->step(); });
+  run.add("Back", {u"Ctrl+F10"_s, u"Left"_s}, [this] { session_->back(); });
+  run.add("Step into: one phase, the smallest step", {u"F11"_s}, [this] { step_one_phase(); });
+  run.add("Step out: to the next notable event", {u"Shift+F11"_s},
+          [this] { session_->step_notable(); });
+  run.add("Step size\u2026", {}, [this] { show_granularity_menu(); });
+  run.add("Play and pause", {u"Space"_s, u"Ctrl+Space"_s}, [this] { player_->toggle(); });
+  run.add("Run to", {u"Ctrl+F5"_s}, [this] { show_goals(); });
   commands_.back().more = goals_;
   run.add("Slower", {u"Ctrl+["_s}, [this] { player_->set_pace(player_->pace() - 1); });
   run.add("Faster", {u"Ctrl+]"_s}, [this] { player_->set_pace(player_->pace() + 1); });
   run.add_line();
-  line("Settle: run until all requests are answered and applied", {u"S"_s}, u"settle"_s);
-  line("Step one phase (the smallest step)", {}, u"step phase"_s);
+  line("Settle: run until all requests are answered and applied", {}, u"settle"_s);
   line("Step one event: all of a member's work for one input", {}, u"step event"_s);
   line("Step one round: everything due at the current time", {}, u"step round"_s);
   run.add_line();
   add_breakpoint_commands();
   add_lab_commands();
   add_past_commands();
+}
+
+// In the past it follows the recorded steps, as Step does, instead of starting a branch.
+void MainWindow::step_one_phase() {
+  session_->execute(session_->timeline().at_tip() ? u"step phase"_s : u"forward"_s);
 }
 
 void MainWindow::continue_or_pause() {
@@ -124,8 +131,7 @@ void MainWindow::continue_or_pause() {
 
 void MainWindow::add_breakpoint_commands() {
   const MenuPart run{commands_, Menu::Run};
-  run.add("Add a breakpoint\u2026", {u"B"_s},
-          [this] { draft_or_console(phrase("Break when"), u"break leader != none"_s); });
+  run.add("Add a breakpoint\u2026", {u"F9"_s}, [this] { draft(u"break leader != none"_s); });
   run.add("Delete all breakpoints", {}, [this] { session_->execute(u"delete"_s); });
   run.add_line();
 }
@@ -136,7 +142,7 @@ void MainWindow::show_form(const QString& id) {
   auto form = make_form(id.toStdString(), session_->world(), session_->selected());
   if (!form) return notices_->complain(form.error());
   if (form_ != nullptr) form_->close();
-  if (!has_cluster()) show_view(WindowView::Debugger);
+  if (!shows_shell()) show_shell();
   form_ = new FormDialog(*std::move(form), session_, &theme_, this);
   form_->move(
       mapToGlobal(QPoint((width() - form_->width()) / 2, views_->mapTo(this, QPoint()).y() + 8)));
@@ -146,22 +152,13 @@ void MainWindow::show_form(const QString& id) {
 
 void MainWindow::add_client_commands() {
   const MenuPart client{commands_, Menu::Client};
-  const auto form = [&](const char* label, const QStringList& keys, const QString& id) {
-    client.add(label, keys, [this, id] { show_form(id); });
-  };
-  form("Put\u2026", {}, u"put"_s);
-  form("Get\u2026", {}, u"get"_s);
-  form("Delete\u2026", {}, u"delete"_s);
-  form("Watch\u2026", {u"Shift+W"_s}, u"watch"_s);
-  form("Compact\u2026", {u"Shift+C"_s}, u"compact"_s);
-  form("Users and roles\u2026", {}, u"auth"_s);
+  for (const RequestMenuEntry& entry : request_menu()) {
+    if (entry.starts_group) client.add_line();
+    client.add((std::string(entry.label) + "\u2026").c_str(), {},
+               [this, id = q(entry.form)] { show_form(id); });
+  }
   client.add_line();
-  form("Sample workload\u2026", {}, u"workload"_s);
-  client.add_line();
-  client.add("Type a request\u2026", {u"C"_s},
-             [this] { draft_or_console(phrase("Send a request"), u"put hello world1 &"_s); });
-  client.add("Type a watch\u2026", {u"W"_s},
-             [this] { draft_or_console(phrase("Start a watch"), u"watch hello --rev=1 &"_s); });
+  client.add("Compact\u2026", {}, [this] { show_form(u"compact"_s); });
 }
 
 void MainWindow::add_lab_commands() {
@@ -169,11 +166,11 @@ void MainWindow::add_lab_commands() {
   const auto act = [&](const char* words, const char* key, const std::function<void()>& what) {
     run.add(words, {q(key)}, [this, what] {
       if (session_->lab().is_open()) return what();
-      notices_->tell({.words = phrase("No lab is open. Shift+L lists them.")});
+      notices_->tell({.words = phrase("No lab is open. File > Start page lists them.")});
     });
   };
-  act("Continue the lab", "L", [this] {
-    if (story_ != nullptr) story_->why()->hide();  // it covers the lab
+  act("Continue the lab", "Ctrl+Return", [this] {
+    shell().raise_panel(q(kGuidePanel));
     guide().go_on();
   });
   act("Restart this part of the lab", "Ctrl+L", [this] { session_->begin_task_again(); });
@@ -188,11 +185,16 @@ void MainWindow::add_past_commands() {
   past.add("Go to the first step", {u"Home"_s}, [this] { session_->jump(0); });
   past.add("Go to the last step", {u"End"_s},
            [this] { session_->jump(session_->steps().marks().size()); });
-  past.add("Branch here", {u"F"_s}, [this] { session_->execute(u"branch"_s); });
+  past.add("Branch here", {}, [this] { session_->execute(u"branch"_s); });
   past.add("Compare with this step from now on", {}, [this] { session_->pin_base(); });
   past.add("Compare with the previous step", {}, [this] { session_->unpin_base(); });
-  past.add("Coarser steps in the Debugger", {u"["_s}, [this] { change_detail(-1); });
-  past.add("Finer steps in the Debugger", {u"]"_s}, [this] { change_detail(1); });
+}
+
+// Crashes the member that would take the selected step or receive the selected message.
+void MainWindow::crash_before_selected() {
+  const NextRow* row = shell().next_steps()->chosen();
+  const std::uint32_t member = row == nullptr ? session_->selected().member : row->ref.member;
+  session_->execute(u"crash n"_s + q(member == 0 ? session_->shown_member() : member));
 }
 
 // fill_faults() adds the items for individual members when the menu opens.
@@ -201,31 +203,17 @@ void MainWindow::add_fault_commands() {
   faults.add("Crash a member\u2026", {}, [this] { show_form(u"crash"_s); });
   faults.add("Restart a member\u2026", {}, [this] { show_form(u"restart"_s); });
   faults.add("Partition\u2026", {}, [this] { show_form(u"partition"_s); });
-  faults.add("Isolate the shown member", {u"I"_s},
+  faults.add("Isolate the shown member", {},
              [this] { session_->execute(u"partition n"_s + q(session_->shown_member())); });
-  faults.add("Heal all links", {u"M"_s}, [this] { session_->execute(u"heal"_s); });
-  faults.add("Connectivity matrix\u2026", {u"Shift+I"_s}, [this] {
-    look_at(u"partition"_s);
-    if (view_ == WindowView::Debugger) debugger().panel(u"partition"_s)->setFocus();
-  });
-  faults.add("Crash just before the selected step", {u"Shift+X"_s},
-             [this] { crash_before_selected(); });
-  faults.add("Delay a message\u2026", {}, [this] {
-    draft_or_console(phrase("Delay a message"), u"delay n1->n2 MsgApp 200ms"_s);
-  });
-  faults.add("Save an etcd snapshot\u2026", {}, [this] {
-    draft_or_console(phrase("Save an etcd snapshot"), u"snapshot save backup.db"_s);
-  });
-  faults.add("Restore an etcd snapshot\u2026", {}, [this] {
-    draft_or_console(phrase("Restore an etcd snapshot"), u"snapshot restore backup.db"_s);
-  });
-  faults.add("Downgrade the cluster\u2026", {}, [this] {
-    draft_or_console(phrase("Downgrade the cluster"), u"downgrade enable 3.5"_s);
-  });
-  faults.add("New cluster with a small backend quota\u2026", {}, [this] {
-    draft_or_console(phrase("Start a cluster with a small backend quota"),
-                     u"cluster 3 --quota-backend-bytes=200000"_s);
-  });
+  faults.add("Heal all links", {}, [this] { session_->execute(u"heal"_s); });
+  faults.add("Crash just before the selected step", {}, [this] { crash_before_selected(); });
+  faults.add("Delay a message\u2026", {}, [this] { draft(u"delay n1->n2 MsgApp 200ms"_s); });
+  faults.add("Save an etcd snapshot\u2026", {}, [this] { draft(u"snapshot save backup.db"_s); });
+  faults.add("Restore an etcd snapshot\u2026", {},
+             [this] { draft(u"snapshot restore backup.db"_s); });
+  faults.add("Downgrade the cluster\u2026", {}, [this] { draft(u"downgrade enable 3.5"_s); });
+  faults.add("New cluster with a small backend quota\u2026", {},
+             [this] { draft(u"cluster 3 --quota-backend-bytes=200000"_s); });
 }
 
 }  // namespace orrery::gui

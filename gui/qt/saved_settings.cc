@@ -1,9 +1,7 @@
-// Saves and restores the window's settings, and asks before an unsaved run is lost.
+// Saves and restores the window's settings and the student's progress.
 #include <algorithm>
 
 #include <QCloseEvent>
-#include <QMessageBox>
-#include <QPushButton>
 #include <QSettings>
 
 #include "gui/qt/main_window.h"
@@ -18,11 +16,14 @@ void MainWindow::remember_settings() {
   const QSettings settings(u"orrery"_s, u"orrery-gui"_s);
   const bool dark = settings.value(u"dark"_s, theme_.mode() == Theme::Mode::Dark).toBool();
   set_theme(Theme(dark ? Theme::Mode::Dark : Theme::Mode::Light,
-                  settings.value(u"scale"_s, theme_.scale()).toInt()));
-  set_granularity(static_cast<StepGranularity>(std::clamp(
-      settings.value(u"detail"_s, 2).toInt(), 0, static_cast<int>(StepGranularity::Engineer))));
+                  settings.value(u"scale"_s, text_percent_).toInt()));
+  granularities_[WindowView::Debugger] = static_cast<StepGranularity>(std::clamp(
+      settings.value(u"detail"_s, 2).toInt(), 0, static_cast<int>(StepGranularity::Notable)));
   restoreGeometry(settings.value(u"window"_s).toByteArray());
-  saved_layout_ = settings.value(u"panels"_s).toByteArray();
+  // Earlier releases saved only the Debugger's layout.
+  const QVariantMap old_layouts{{u"debugger"_s, settings.value(u"panels"_s)}};
+  saved_layouts_ = settings.value(u"layouts"_s, old_layouts).toMap();
+  if (shell_ != nullptr) shell_->restore_layouts(saved_layouts_);
   recent_ = settings.value(u"recent"_s).toStringList();
   played_ = settings.value(u"labs"_s).toMap();
   last_lab_ = settings.value(u"lab"_s).toString();
@@ -39,39 +40,19 @@ void MainWindow::closeEvent(QCloseEvent* event) {
     QMetaObject::invokeMethod(this, [this] { close(); }, Qt::QueuedConnection);
     return event->ignore();
   }
-  if (asks_ && session_->has_unsaved()) {
-    event->ignore();
-    return when_saved([this] {
-      asks_ = false;
-      close();
-    });
-  }
+  if (asks_ && !may_quit()) return event->ignore();
   if (kept_ != nullptr) kept_->end();
   if (remembers_) {
     QSettings settings(u"orrery"_s, u"orrery-gui"_s);
     settings.setValue(u"window"_s, saveGeometry());
-    if (debugger_ != nullptr) settings.setValue(u"panels"_s, debugger_->arrangement());
+    if (shell_ != nullptr) settings.setValue(u"layouts"_s, shell_->saved_layouts());
     settings.setValue(u"dark"_s, theme_.mode() == Theme::Mode::Dark);
-    settings.setValue(u"scale"_s, theme_.scale());
-    settings.setValue(u"detail"_s, static_cast<int>(debugger_detail_));
+    settings.setValue(u"scale"_s, text_percent_);
+    settings.setValue(u"detail"_s, static_cast<int>(granularities_.at(WindowView::Debugger)));
     settings.setValue(u"recent"_s, recent_);
     keep_labs();
   }
   QMainWindow::closeEvent(event);
-}
-
-// Offers to save the current run before `then` replaces it.
-void MainWindow::when_saved(const std::function<void()>& then) {
-  if (!asks_ || !session_->has_unsaved()) return then();
-  auto* box = new QMessageBox(QMessageBox::NoIcon, phrase("Orrery"),
-                              phrase("This run has not been saved."), QMessageBox::Cancel, this);
-  box->setAttribute(Qt::WA_DeleteOnClose);
-  auto* save = box->addButton(phrase("Save\u2026"), QMessageBox::AcceptRole);
-  auto* go_on = box->addButton(phrase("Don't save"), QMessageBox::DestructiveRole);
-  box->setDefaultButton(save);
-  connect(save, &QAbstractButton::clicked, this, [this, then] { save_run(then); });
-  connect(go_on, &QAbstractButton::clicked, this, [then] { then(); }, Qt::QueuedConnection);
-  box->open();
 }
 
 void MainWindow::note_lab() {

@@ -3,7 +3,7 @@ if(NOT ORRERY_GUI)
 endif()
 
 find_package(Qt6 6.4 REQUIRED COMPONENTS Test)
-# What pictures show, and the story page as people use it.
+# What pictures show, and the shell as people use it.
 orrery_test(gui
   SOURCES views_test.cc service_views_test.cc storage_views_test.cc storage_picture_test.cc
           inside_test.cc watch_pictures_test.cc stage_test.cc
@@ -15,13 +15,14 @@ orrery_test(window
           qt/lab_test.cc qt/lab_hands_test.cc qt/classroom_client_test.cc qt/museum_pictures_test.cc qt/screens_test.cc qt/api_server_test.cc qt/files_test.cc
           qt/history_test.cc qt/articles_test.cc qt/long_work_test.cc qt/under_hand_test.cc qt/why_panel_test.cc
           qt/newcomer_test.cc qt/debugger_test.cc qt/menu_entries_test.cc qt/untrusted_files_test.cc qt/source_test.cc
+          qt/open_runs_test.cc qt/whole_lab_test.cc qt/inspector_test.cc
   USES gui LINKS Qt6::Test)
 # Anything anywhere; by itself, since it lets no socket out of the program.
 orrery_test(any_events SOURCES qt/any_events_test.cc USES gui LINKS Qt6::Test)
 target_compile_definitions(window_test PRIVATE ORRERY_STOCK_FOLDER="${PROJECT_BINARY_DIR}/stock")
 # Once on a real X server.
 add_test(NAME gui_under_xvfb
-  COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/under_xvfb $<TARGET_FILE:orrery-gui>)
+  COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/under_xvfb $<TARGET_FILE:orrery-gui> $<TARGET_FILE:window_test>)
 set_tests_properties(gui_under_xvfb PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT 600)
 add_test(NAME gui_without_a_display
   COMMAND ${CMAKE_COMMAND} -E env --unset=DISPLAY --unset=WAYLAND_DISPLAY --unset=QT_QPA_PLATFORM
@@ -37,6 +38,8 @@ add_test(NAME gui_render_is_silent
   COMMAND sh -c "! $<TARGET_FILE:orrery-gui> --render silent.png --scenario first-watch 2>&1 | grep .")
 add_test(NAME gui_renders_the_debugger_by_both_names
   COMMAND sh -c "for view in debugger engine; do $<TARGET_FILE:orrery-gui> --render $view.svg --scenario first-watch --view $view || exit 1; done; grep -q 'Interval tree' debugger.svg && cmp debugger.svg engine.svg")
+add_test(NAME gui_renders_old_views_and_layouts_as_the_nearest_layout
+  COMMAND sh -c "draw() { $<TARGET_FILE:orrery-gui> --render $1.svg --scenario 9 --part 1 $2 $3; }; draw overview --view overview && draw story --view story && draw requests --view requests && draw services --layout services && grep -q 'Lab guide' overview.svg && cmp overview.svg story.svg && cmp requests.svg services.svg")
 # What --scenario names is opened, with a picture or without: what isn't there ends the program.
 add_test(NAME gui_opens_the_scenario COMMAND orrery-gui --scenario no-such-lab)
 set_tests_properties(gui_opens_the_scenario PROPERTIES TIMEOUT 30 ENVIRONMENT QT_QPA_PLATFORM=offscreen

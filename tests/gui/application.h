@@ -29,7 +29,8 @@ inline QApplication& application() {
   static std::string name = "gui_test";
   static std::array<char*, 2> arguments{name.data(), nullptr};
   static QApplication* app = [] {
-    qputenv("QT_QPA_PLATFORM", "offscreen");
+    // tests/gui/under_xvfb sets ORRERY_X11 for its own display.
+    qputenv("QT_QPA_PLATFORM", qEnvironmentVariableIsSet("ORRERY_X11") ? "xcb" : "offscreen");
     qInstallMessageHandler([](QtMsgType, const QMessageLogContext&, const QString& words) {
       if (!is_of_platform(words)) QTextStream(stderr) << words << "\n";
     });

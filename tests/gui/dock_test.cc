@@ -13,15 +13,12 @@ namespace {
 using namespace Qt::Literals::StringLiterals;
 using testing::ProgramApi;
 
-constexpr std::array kAllLayouts{Layout::Start,   Layout::Raft,     Layout::Watch,
-                                 Layout::Storage, Layout::Services, Layout::Fuzz};
-
 // Each panel with where it is seen, or that it has a window of its own.
 std::string look_of(MainWindow& window) {
   ProgramApi::settle();
   QStringList out;
-  DockArea* dock_area = window.debugger().dock_area();
-  for (const QString& name : window.debugger().panel_names()) {
+  DockArea* dock_area = window.shell().dock_area();
+  for (const QString& name : window.shell().panel_names()) {
     const PanelStack* card = dock_area->card_of(name);
     if (card == nullptr) {
       out << name + u": closed"_s;
@@ -33,14 +30,14 @@ std::string look_of(MainWindow& window) {
                .arg(at.y())
                .arg(at.width())
                .arg(at.height())
-               .arg(window.debugger().panel(name)->isVisible() ? u"seen"_s : u"behind"_s);
+               .arg(window.shell().panel(name)->isVisible() ? u"seen"_s : u"behind"_s);
   }
   return out.join(u'\n').toStdString();
 }
 
 // By the name on its card, to a place in the window.
 void drag(MainWindow& window, const QString& panel, QPoint to) {
-  const PanelStack* card = window.debugger().dock_area()->card_of(panel);
+  const PanelStack* card = window.shell().dock_area()->card_of(panel);
   ASSERT_NE(card, nullptr);
   CardSign* tab = card->tab(panel);
   ASSERT_NE(tab, nullptr) << panel.toStdString();
@@ -56,7 +53,7 @@ void drag(MainWindow& window, const QString& panel, QPoint to) {
 }
 
 QPoint place_in(MainWindow& window, const QString& panel, double across, double down) {
-  const PanelStack* card = window.debugger().dock_area()->card_of(panel);
+  const PanelStack* card = window.shell().dock_area()->card_of(panel);
   return card->mapTo(&window, QPoint(static_cast<int>(card->width() * across),
                                      static_cast<int>(card->height() * down)));
 }
@@ -100,18 +97,18 @@ TEST_F(SavedLayout, WhatWasMovedStackedFloatedAndClosedIsFoundAgain) {
     const std::string untouched = look_of(*window);
     // Out of its stack, to the right of the interval tree.
     drag(*window, u"server-log"_s, place_in(*window, u"interval-tree"_s, 0.95, 0.6));
-    EXPECT_TRUE(window->debugger().panel(u"server-log"_s)->isVisible());
+    EXPECT_TRUE(window->shell().panel(u"server-log"_s)->isVisible());
     // Onto another card.
     drag(*window, u"pinned"_s, place_in(*window, u"next-steps"_s, 0.5, 0.5));
-    DockArea* dock_area = window->debugger().dock_area();
+    DockArea* dock_area = window->shell().dock_area();
     EXPECT_EQ(dock_area->card_of(u"pinned"_s), dock_area->card_of(u"next-steps"_s));
     // Into a window of its own, and one closed.
-    window->debugger().raise_panel(u"pages"_s);
+    window->shell().raise_panel(u"pages"_s);
     choose_in_panel_menu(*dock_area, u"pages"_s, u"Float"_s);
     ProgramApi::settle();
     ASSERT_TRUE(dock_area->card_of(u"pages"_s)->isWindow());
     dock_area->card_of(u"pages"_s)->setGeometry(300, 200, 500, 400);
-    window->debugger().raise_panel(u"disk"_s);
+    window->shell().raise_panel(u"disk"_s);
     choose_in_panel_menu(*dock_area, u"disk"_s, u"Close"_s);
     EXPECT_EQ(dock_area->card_of(u"disk"_s), nullptr);
     left = look_of(*window);
@@ -121,10 +118,10 @@ TEST_F(SavedLayout, WhatWasMovedStackedFloatedAndClosedIsFoundAgain) {
   auto again = start();
   EXPECT_EQ(look_of(*again), left);
   // And each goes back to where it had been.
-  DockArea* dock_area = again->debugger().dock_area();
+  DockArea* dock_area = again->shell().dock_area();
   QTest::mouseClick(dock_area->card_of(u"pages"_s)->maximize_button(), Qt::LeftButton);
   EXPECT_EQ(dock_area->card_of(u"pages"_s), dock_area->card_of(u"revisions"_s));
-  again->debugger().raise_panel(u"disk"_s);
+  again->shell().raise_panel(u"disk"_s);
   EXPECT_EQ(dock_area->card_of(u"disk"_s), dock_area->card_of(u"revisions"_s));
   again->close();
 }
@@ -140,6 +137,7 @@ TEST_F(SavedLayout, AGarbledOrOldStateChangesNothing) {
   for (const QByteArray& state :
        {QByteArray(), QByteArray(1, '\5'), of_qt, QByteArray("{\"panels\":{\"share\":1}}"),
         QByteArray(100'000, '['), QByteArray("\xff\xfe\x00", 3)}) {
+    QSettings(u"orrery"_s, u"orrery-gui"_s).remove(u"layouts"_s);
     QSettings(u"orrery"_s, u"orrery-gui"_s).setValue(u"panels"_s, state);
     auto window = start();
     EXPECT_EQ(look_of(*window), untouched) << state.left(40).toHex().toStdString();
@@ -147,9 +145,47 @@ TEST_F(SavedLayout, AGarbledOrOldStateChangesNothing) {
   }
 }
 
+TEST_F(SavedLayout, ACustomLayoutOfAnEarlierReleaseOpensWithTodaysPanels) {
+  const Area old =
+      column_of({row_of({stack_of({u"cluster-overview"_s}), stack_of({u"members"_s, u"disk"_s})}),
+                 stack_of({u"landmarks"_s}), stack_of({u"console"_s})});
+  QSettings(u"orrery"_s, u"orrery-gui"_s).setValue(u"panels"_s, to_bytes({.root = old}));
+  const auto window = start();
+  Shell& shell = window->shell();
+  EXPECT_TRUE(shell.cluster()->isVisible() && shell.panel(u"metrics"_s)->isVisible());
+  EXPECT_EQ(shell.dock_area()->card_of(u"disk"_s), shell.dock_area()->card_of(u"metrics"_s));
+  EXPECT_EQ(stacks_in(shell.dock_area()->plan().root).size(), 2U);
+}
+
+TEST_F(SavedLayout, APresetOfAnEarlierReleaseOpensAsTheDebuggerLayout) {
+  const std::string untouched = look_of(*start());
+  const Area old = row_of(
+      {stack_of({u"next-steps"_s}),
+       column_of({stack_of({u"cluster"_s}), stack_of({u"timeline"_s}), stack_of({u"console"_s})}),
+       stack_of({u"auth"_s})});
+  QSettings(u"orrery"_s, u"orrery-gui"_s).setValue(u"panels"_s, to_bytes({.root = old}));
+  EXPECT_EQ(look_of(*start()), untouched);
+}
+
+TEST_F(SavedLayout, EachLayoutKeepsItsOwnChangesUntilItIsReset) {
+  {
+    const auto window = start();
+    window->shell().add_to_layout(u"leases"_s);
+    window->show_view(WindowView::Overview);
+    window->shell().dock_area()->close_panel(u"messages"_s);
+    window->close();
+  }
+  const auto window = start();
+  EXPECT_TRUE(window->shell().panel(u"leases"_s)->isVisible());
+  window->show_view(WindowView::Overview);
+  EXPECT_FALSE(window->shell().panel(u"messages"_s)->isVisible());
+  window->shell().reset_layout();
+  EXPECT_TRUE(window->shell().panel(u"messages"_s)->isVisible());
+}
+
 TEST_F(SavedLayout, ASeamThatWasDraggedStaysThere) {
   auto window = start();
-  DockArea* dock_area = window->debugger().dock_area();
+  DockArea* dock_area = window->shell().dock_area();
   const int before = dock_area->card_of(u"next-steps"_s)->width();
   const QRect card = dock_area->card_of(u"next-steps"_s)->geometry();
   const QPoint seam(card.right() + 4, card.center().y());
@@ -171,54 +207,35 @@ TEST_F(SavedLayout, ASeamThatWasDraggedStaysThere) {
 
 // -- every panel that the window has ever had
 
-const QStringList kPanelsThereWere{
-    u"cluster"_s,   u"raft-logs"_s, u"revisions"_s, u"watchers"_s,   u"interval-tree"_s,
-    u"key-index"_s, u"frames"_s,    u"old-watch"_s, u"members"_s,    u"leases"_s,
-    u"auth"_s,      u"clients"_s,   u"evidence"_s,  u"disk"_s,       u"pages"_s,
-    u"partition"_s, u"timeline"_s,  u"console"_s,   u"next-steps"_s, u"lab"_s,
-    u"inspector"_s, u"source"_s,    u"checks"_s};
+const QStringList kPanelsThereWere{u"cluster"_s,    u"raft-logs"_s,     u"revisions"_s,
+                                   u"watchers"_s,   u"interval-tree"_s, u"key-index"_s,
+                                   u"frames"_s,     u"old-watch"_s,     u"members"_s,
+                                   u"leases"_s,     u"auth"_s,          u"clients"_s,
+                                   u"evidence"_s,   u"disk"_s,          u"pages"_s,
+                                   u"partition"_s,  u"timeline"_s,      u"cluster-overview"_s,
+                                   u"next-steps"_s, u"lab"_s,           u"inspector"_s,
+                                   u"source"_s,     u"checks"_s};
 
-TEST(Debugger, EveryPanelOpensFromTheMenuInEveryLayoutWithRoomToReadIt) {
+TEST(Shell, EveryPanelOpensInEveryLayoutWithRoomToReadIt) {
   ProgramApi hands;
-  hands.session().begin_again();
   hands.session().execute(u"until leader != none"_s);
-  hands.window().show_view(WindowView::Debugger);
-  DebuggerView& debugger = hands.window().debugger();
-  for (const Layout layout : kAllLayouts) {
-    for (const QString& name : kPanelsThereWere) {
-      debugger.set_layout(layout);
-      const QString title = debugger.title_of(name);
-      const auto command = std::ranges::find_if(
-          hands.window().commands(),
-          [&](const WindowCommand& one) { return one.group == u"Panels"_s && one.words == title; });
-      ASSERT_NE(command, hands.window().commands().end()) << title.toStdString();
-      const auto act = command->act;
-      act();
+  Shell& shell = hands.window().shell();
+  for (const QString& name : kPanelsThereWere)
+    EXPECT_NE(shell.panel(name), nullptr) << name.toStdString();
+  for (const LayoutSpec& layout : layouts()) {
+    hands.window().show_view(view_of(layout));
+    for (const QString& name : shell.panel_names()) {
+      SCOPED_TRACE(name.toStdString() + " in " + std::string(layout.name));
+      shell.reset_layout();
+      shell.add_to_layout(name);
       ProgramApi::settle();
-      const QWidget* panel = debugger.panel(name);
-      EXPECT_TRUE(panel->isVisible()) << name.toStdString() << " in " << static_cast<int>(layout);
-      EXPECT_GE(panel->width(), 200) << name.toStdString() << " in " << static_cast<int>(layout);
-      // The console is one line high in the default layout.
-      const bool is_strip = name == u"console"_s && layout == Layout::Start;
-      EXPECT_GE(panel->height(), is_strip ? 28 : 80)
-          << name.toStdString() << " in " << static_cast<int>(layout);
+      const QWidget* panel = shell.panel(name);
+      EXPECT_TRUE(panel->isVisible());
+      EXPECT_GE(panel->width(), 200);
+      EXPECT_GE(panel->height(), 56);
     }
   }
-}
-
-// What each of them did, by the words in the menus or in the list of keys.
-TEST(Debugger, EveryKeyThatTheWindowHadIsInTheListOfKeys) {
-  ProgramApi hands;
-  QStringList keys;
-  for (const WindowCommand& command : hands.window().commands()) keys << command.keys;
-  for (const char* key :
-       {"N",       "P",       "L",       "Space",  "S",       "I",       "M",
-        "F",       "Home",    "End",     "C",      "B",       "G",       "/",
-        "[",       "]",       "W",       "Y",      "?",       "Shift+X", "Shift+C",
-        "Shift+W", "Shift+L", "Shift+I", "Ctrl+Z", "Ctrl+Q",  "Ctrl+1",  "Ctrl+2",
-        "Ctrl+3",  "Ctrl+4",  "Ctrl+5",  "Ctrl+6", "Ctrl+F6", "Ctrl++",  "Ctrl+-"}) {
-    EXPECT_TRUE(keys.contains(QString::fromLatin1(key))) << key;
-  }
+  apply_theme(Theme());
 }
 
 // -- whose
@@ -233,23 +250,22 @@ TEST(Debugger, PanelsOfOneMemberShowTheChosenOneAndSayWhose) {
     ASSERT_TRUE(hands.session().execute(line)) << line.toStdString();
   }
   hands.window().show_view(WindowView::Debugger);
-  DebuggerView& debugger = hands.window().debugger();
+  Shell& shell = hands.window().shell();
   std::map<QString, std::set<QString>> told;
   for (std::uint32_t no = 1; no <= 3; ++no) {
     hands.session().select({.kind = Ref::Kind::Member, .member = no});
     for (const PictureRow& row : picture_rows()) {
       if (!row.of_one) continue;
       const QString name = QString::fromLatin1(row.name);
-      debugger.raise_panel(name);
+      shell.raise_panel(name);
       ProgramApi::settle();
-      EXPECT_EQ(debugger.dock_area()->faces().at(name).link.text, u"n%1, pinned"_s.arg(no));
-      auto* panel = qobject_cast<PicturePanel*>(debugger.panel(name));
+      EXPECT_EQ(shell.dock_area()->faces().at(name).link.text, u"n%1, pinned"_s.arg(no));
+      auto* panel = qobject_cast<PicturePanel*>(shell.panel(name));
       const QSizeF room = panel->viewport()->size();
       Scene scene =
           scene_of(hands.session(), hands.window().theme(), room, QRectF(QPointF(), room));
       scene.member = no;
       told[name].insert(q(panel->picture().text_twin()));
-      if (!row.fits && row.follow != PicturePanel::Follow::Nothing) continue;
       EXPECT_EQ(panel->picture().text_twin(), row.draw(hands.session(), scene).text_twin())
           << row.name << " of n" << no;
     }
@@ -270,9 +286,8 @@ TEST(Debugger, WhatIsNotSeenIsNotDrawn) {
       ++drawn[name];
       return Picture{.size = plain(QSizeF(10, 10))};
     };
-    dock_area.add(name, {.title = name,
-                         .widget = new PicturePanel(&session, &theme, draw,
-                                                    PicturePanel::Follow::Nothing, &dock_area)});
+    dock_area.add(name,
+                  {.title = name, .widget = new PicturePanel(&session, &theme, draw, &dock_area)});
   }
   dock_area.set_plan({.root = stack_of({u"seen"_s, u"behind"_s})});
   dock_area.resize(600, 400);
@@ -292,8 +307,8 @@ TEST(Debugger, TheFrontPanelsNameIsSeenWithLargeTextToo) {
   hands.window().show_view(WindowView::Debugger);
   hands.window().set_theme(Theme(Theme::Mode::Light, 200));
   ProgramApi::settle();
-  for (const QString& name : hands.window().debugger().panel_names()) {
-    const PanelStack* card = hands.window().debugger().dock_area()->card_of(name);
+  for (const QString& name : hands.window().shell().panel_names()) {
+    const PanelStack* card = hands.window().shell().dock_area()->card_of(name);
     if (card == nullptr || card->front() != name || card->tab(name) == nullptr) continue;
     const CardSign* tab = card->tab(name);
     if (!tab->isVisible()) continue;  // the timeline has no names
@@ -304,11 +319,11 @@ TEST(Debugger, TheFrontPanelsNameIsSeenWithLargeTextToo) {
 TEST(Debugger, TheLabsQuestionIsSeenWhereverTheLabStood) {
   ProgramApi hands;
   hands.window().show_view(WindowView::Debugger);
-  hands.window().debugger().dock_area()->close_panel(u"lab"_s);
+  hands.window().shell().dock_area()->close_panel(u"lab"_s);
   ASSERT_TRUE(hands.session().open_lab(testing::lab_path("01-first-watch")));
   while (!hands.session().lab().waits_for_answer()) ASSERT_TRUE(hands.session().continue_lab());
   ProgramApi::settle();
-  EXPECT_TRUE(hands.window().debugger().panel(u"lab"_s)->isVisible());
+  EXPECT_TRUE(hands.window().shell().panel(u"lab"_s)->isVisible());
 }
 
 }  // namespace

@@ -135,22 +135,16 @@ constexpr const char* kLargeCluster =
     "/registry/pods/default/web-% Running &";
 
 constexpr std::array kScenes{
-    Scene{"debugger/keys_200_watchers_50", WindowView::Debugger, kOrdinaryCluster},
     Scene{"debugger/keys_10000_watchers_10000", WindowView::Debugger, kLargeCluster},
-    Scene{"story/class", WindowView::Story, kClass},
-    Scene{"storage/class", WindowView::Storage, kClass},
-    Scene{"debugger/class", WindowView::Debugger, kClass},
-    Scene{"story/steps_100000", WindowView::Story, kLong},
-    Scene{"debugger/steps_100000", WindowView::Debugger, kLong},
-    Scene{"story/revisions_100000", WindowView::Story, kManyRevisions},
+    Scene{"overview/revisions_100000", WindowView::Overview, kManyRevisions},
     Scene{"debugger/revisions_100000", WindowView::Debugger, kManyRevisions},
-    Scene{"story/watchers_10000", WindowView::Story, kManyWatchers},
+    Scene{"overview/watchers_10000", WindowView::Overview, kManyWatchers},
     Scene{"debugger/watchers_10000", WindowView::Debugger, kManyWatchers},
 };
 
 void click_to_paint(benchmark::State& state, const Scene& scene) {
   Person person(scene.view);
-  if (scene.view == WindowView::Debugger) person.window().resize(1440, 900);
+  person.window().resize(1440, 900);
   if (!person.prepare(scene.lines)) return state.SkipWithError("a command of the scene failed");
   std::vector<double> times;
   Painted painted(person.window());
@@ -162,6 +156,7 @@ void click_to_paint(benchmark::State& state, const Scene& scene) {
     times.push_back(work_done() - before);
     if (!painted.take()) return state.SkipWithError("a click changed nothing that is seen");
   }
+  apply_theme(Theme());  // the lecture layout enlarges the application's font
   state.counters["steps"] = static_cast<double>(person.session().position());
   state.counters["median_ms"] = quantile(times, 0.5);
   state.counters["p95_ms"] = quantile(times, 0.95);
@@ -220,9 +215,9 @@ void panels_of_much(benchmark::State& state) {
     return static_cast<double>(timer.nsecsElapsed()) / 1e6;
   };
   for (auto _ : state) {
-    for (const QString& name : window.debugger().panel_names()) {
+    for (const QString& name : window.shell().panel_names()) {
       const std::string panel = name.toStdString();
-      state.counters[panel + "_open_ms"] = timed([&] { window.debugger().raise_panel(name); });
+      state.counters[panel + "_open_ms"] = timed([&] { window.shell().raise_panel(name); });
       std::vector<double> steps;
       steps.reserve(10);
       for (int i = 0; i < 10; ++i) steps.push_back(timed([&] { session.step(); }));
@@ -247,7 +242,9 @@ void start(benchmark::State& state, WindowView view) {
 BENCHMARK_CAPTURE(start, start_page, WindowView::Start)
     ->Iterations(5)
     ->Unit(benchmark::kMillisecond);
-BENCHMARK_CAPTURE(start, story, WindowView::Story)->Iterations(5)->Unit(benchmark::kMillisecond);
+BENCHMARK_CAPTURE(start, overview, WindowView::Overview)
+    ->Iterations(5)
+    ->Unit(benchmark::kMillisecond);
 BENCHMARK_CAPTURE(start, debugger, WindowView::Debugger)
     ->Iterations(5)
     ->Unit(benchmark::kMillisecond);
@@ -287,7 +284,7 @@ void opened_directory(benchmark::State& state) {
     person.wait(200);
     state.counters["open_ms"] = work_done() - before;
     for (const auto& [name, view] :
-         {std::pair("story", WindowView::Story), std::pair("storage", WindowView::Storage),
+         {std::pair("overview", WindowView::Overview), std::pair("storage", WindowView::Storage),
           std::pair("debugger", WindowView::Debugger)}) {
       const double left = work_done();
       person.window().show_view(view);
@@ -350,8 +347,9 @@ void play(Person& person) {
 }
 
 void switch_views(Person& person) {
-  for (const Qt::Key key : {Qt::Key_F5, Qt::Key_F6, Qt::Key_F7, Qt::Key_F11, Qt::Key_Escape}) {
-    person.press(key);
+  for (const Qt::Key key :
+       {Qt::Key_1, Qt::Key_2, Qt::Key_3, Qt::Key_4, Qt::Key_5, Qt::Key_6, Qt::Key_1}) {
+    person.press(key, Qt::ControlModifier);
     person.wait(100);
   }
 }
@@ -397,23 +395,23 @@ void export_all(Person& person) {
 }
 
 constexpr std::array kDoings{
-    Doing{"export_100000_steps", WindowView::Story, kLong, export_all},
-    Doing{"save_100000_steps", WindowView::Story, kLong,
-          [](Person& person) { write_a_file(person, "Save run\u2026", "all.orrery"); }},
+    Doing{"export_100000_steps", WindowView::Overview, kLong, export_all},
+    Doing{"save_100000_steps", WindowView::Overview, kLong,
+          [](Person& person) { write_a_file(person, "Save as\u2026", "all.orrery"); }},
     Doing{"open_a_lab", WindowView::Start, "", open_a_lab},
-    Doing{"step", WindowView::Story, kClass,
-          [](Person& person) { press_often(40, person, Qt::Key_N); }},
-    Doing{"back", WindowView::Story, kLong,
-          [](Person& person) { press_often(40, person, Qt::Key_P); }},
+    Doing{"step", WindowView::Overview, kClass,
+          [](Person& person) { press_often(40, person, Qt::Key_F10); }},
+    Doing{"back", WindowView::Overview, kLong,
+          [](Person& person) { press_often(40, person, Qt::Key_Left); }},
     Doing{"step_in_debugger", WindowView::Debugger, kClass,
-          [](Person& person) { press_often(40, person, Qt::Key_N); }},
-    Doing{"play", WindowView::Story, kClass, play},
+          [](Person& person) { press_often(40, person, Qt::Key_F10); }},
+    Doing{"play", WindowView::Overview, kClass, play},
     Doing{"play_in_debugger", WindowView::Debugger, kClass, play},
-    Doing{"run_20000s", WindowView::Story, "", run_20000s},
-    Doing{"jump", WindowView::Story, kLong, jump},
+    Doing{"run_20000s", WindowView::Overview, "", run_20000s},
+    Doing{"jump", WindowView::Overview, kLong, jump},
     Doing{"jump_in_debugger", WindowView::Debugger, kLong, jump},
     Doing{"switch_views", WindowView::Start, kClass, switch_views},
-    Doing{"search", WindowView::Story, kManyRevisions, search},
+    Doing{"search", WindowView::Overview, kManyRevisions, search},
     Doing{"open_a_run_of_100000_steps", WindowView::Start,
           "until leader != none within 5s;run 600s;save long.orrery;cluster 3", open_a_run},
 };
@@ -430,7 +428,51 @@ void longest_silence(benchmark::State& state, const Doing& doing) {
   state.counters["longest_ms"] = longest;
 }
 
+// The target is 3 s, up to the first picture.
+void open_branched_run(benchmark::State& state) {
+  Person person(WindowView::Debugger);
+  bool is_made = person.prepare("until leader != none within 5s;step 100000");
+  for (int branch = 1; branch < 20; ++branch) {
+    is_made = is_made &&
+              person.prepare(
+                  text("switch main;jump {};put k {};step 200", branch * 5'000, branch).c_str());
+  }
+  if (!is_made || !person.prepare("switch main;jump 100000;save branched.orrery")) {
+    return state.SkipWithError("a command of the scene failed");
+  }
+  const QString file = QDir::current().absoluteFilePath(u"branched.orrery"_s);
+  for (auto _ : state) {
+    Person reader(WindowView::Debugger);
+    const double before = work_done();
+    if (!reader.window().open(file)) return state.SkipWithError("it can't be opened");
+    reader.window().repaint();
+    state.counters["open_ms"] = work_done() - before;
+    state.counters["branches"] = static_cast<double>(reader.session().branches().size());
+  }
+}
+
+BENCHMARK(open_branched_run)
+    ->Name("OpenRun/branches_20_steps_100000")
+    ->Iterations(1)
+    ->Unit(benchmark::kMillisecond);
+
+// In every layout: 16 ms for the first two, and 50 ms for the others, at the 95th percentile.
+constexpr std::array kLayoutScenes{
+    std::pair("class", kClass), std::pair("keys_200_watchers_50", kOrdinaryCluster),
+    std::pair("steps_100000", kLong),
+    std::pair("keys_200_steps_100000",
+              "cluster 5;until leader != none within 5s;workload --keys 200 --watchers 50;step "
+              "100000;repeat 10 put /registry/pods/default/web-% Running &")};
+
 const bool kAllAreKnown = [] {
+  for (const LayoutSpec& layout : layouts()) {
+    for (const auto& [name, lines] : kLayoutScenes) {
+      benchmark::RegisterBenchmark(text("StepInLayout/{}/{}", layout.name, name).c_str(),
+                                   click_to_paint, Scene{name, view_of(layout), lines})
+          ->Iterations(200)
+          ->Unit(benchmark::kMillisecond);
+    }
+  }
   for (const Scene& scene : kScenes) {
     benchmark::RegisterBenchmark((std::string("ClickToPaint/") + scene.name).c_str(),
                                  click_to_paint, scene)

@@ -1,5 +1,4 @@
-// Tests the lab guide and the controls around the stage: statements are true, answers are proven, and the timeline
-// zooms out.
+// Tests the lab guide and the shell around it: statements are true, answers are proven, and the goal stays in view.
 #include <algorithm>
 
 #include <QFile>
@@ -10,13 +9,11 @@
 #include <gtest/gtest.h>
 
 #include "gui/qt/lab_guide/lab_panel.h"
-#include "gui/qt/member_detail/detail_view.h"
 #include "gui/qt/paint/glossary.h"
 #include "gui/qt/paint/inline_code.h"
+#include "gui/qt/panels/why_panel.h"
 #include "gui/scene/stage/cluster_summary.h"
-#include "gui/scene/timeline/branch_comparison.h"
 #include "gui/scene/timeline/key_events_line.h"
-#include "gui/scene/timeline/message_sequence.h"
 #include "tests/gui/hands.h"
 #include "tests/gui/small_lab.h"
 #include "tests/gui/words.h"
@@ -52,7 +49,8 @@ class Student : public ProgramApi {
   const OpenLab& lab() { return session().lab(); }
 
   void go_on_to_question() {
-    for (int i = 0; i < 9 && !lab().waits_for_answer(); ++i) press(Qt::Key_L);
+    for (int i = 0; i < 9 && !lab().waits_for_answer(); ++i)
+      press(Qt::Key_Return, Qt::ControlModifier);
     ASSERT_TRUE(lab().waits_for_answer());
   }
 
@@ -67,10 +65,11 @@ class Student : public ProgramApi {
   void go_on_to_task() {
     for (int i = 0; i < 9 && !lab().task; ++i) {
       if (lab().waits_for_answer()) {
-        press(Qt::Key_B);
-        press(Qt::Key_Space);
+        answer(2);
+        guide().proof().finish();
+        settle();
       } else {
-        press(Qt::Key_L);
+        press(Qt::Key_Return, Qt::ControlModifier);
       }
     }
     ASSERT_TRUE(lab().task);
@@ -78,11 +77,8 @@ class Student : public ProgramApi {
 
   // "b 2": what a client is to put.
   void put(const QString& words) {
-    press(Qt::Key_C);
-    QTest::keyClicks(QApplication::focusWidget(), words);
-    press(Qt::Key_Return);
-    window().activateWindow();
-    press(Qt::Key_S);
+    enter(u"put "_s + words);
+    enter(u"settle"_s);
   }
 
  private:
@@ -105,7 +101,7 @@ TEST(GuideOfALab, ProvesAnAnswerStepByStepAndThenSaysWhoWasRight) {
   Guide& guide = hands.guide();
   const script::Ask ask = *hands.lab().question;
   const std::size_t asked_at = hands.session().position();
-  hands.press(Qt::Key_A);
+  hands.answer(1);
   ASSERT_TRUE(guide.proof().is_playing());
   EXPECT_TRUE(is_seen(guide.question())) << "what was asked stands there while it is shown";
   EXPECT_FALSE(is_seen(&guide.verdict())) << "first the world, then the words";
@@ -120,7 +116,7 @@ TEST(GuideOfALab, ProvesAnAnswerStepByStepAndThenSaysWhoWasRight) {
   EXPECT_TRUE(is_seen(&guide.verdict()));
   EXPECT_TRUE(guide.verdict().words().contains(u"two or three"_s));
   EXPECT_EQ(guide.verdict().explanation(), q(ask.explanation));
-  hands.press(Qt::Key_L);
+  hands.press(Qt::Key_Return, Qt::ControlModifier);
   EXPECT_FALSE(is_seen(&guide.verdict()));
 }
 
@@ -128,27 +124,27 @@ TEST(GuideOfALab, GivesTheCrankToItsReaderAndSaysWhenTheTaskIsDone) {
   Student hands;
   hands.go_on_to_task();
   Guide& guide = hands.guide();
-  EXPECT_TRUE(is_seen(guide.task()));
-  EXPECT_EQ(guide.task()->words(), u"Write b = 2, until every member has it."_s);
+  EXPECT_TRUE(is_seen(guide.goal()));
+  EXPECT_EQ(guide.goal()->words(), u"Write b = 2, until every member has it."_s);
   EXPECT_EQ(guide.continue_button()->text(), u"Not done yet"_s);
   EXPECT_EQ(guide.task()->closing(), QString());
   hands.put(u"b 2"_s);
-  EXPECT_EQ(guide.task()->state(), u"Done: this is what the task asks for."_s);
+  EXPECT_EQ(guide.goal()->state(), u"Done: this is what the task asks for."_s);
   EXPECT_EQ(guide.task()->closing(), u"Every member has it."_s) << "as to who was shown it";
   EXPECT_EQ(guide.continue_button()->text(), u"Continue"_s);
 
   const std::size_t done_at = hands.session().position();
-  hands.press(Qt::Key_P);
+  hands.press(Qt::Key_F10, Qt::ControlModifier);
   for (int i = 0; i < 9 && hands.lab().task->state == TaskState::State::Done; ++i) {
-    hands.press(Qt::Key_P);
+    hands.press(Qt::Key_F10, Qt::ControlModifier);
   }
-  EXPECT_TRUE(guide.task()->state().startsWith(u"The task's goal was met at step"_s))
-      << "what it says holds where the reader is: " << guide.task()->state().toStdString();
+  EXPECT_TRUE(guide.goal()->state().startsWith(u"The task's goal was met at step"_s))
+      << "what it says holds where the reader is: " << guide.goal()->state().toStdString();
   hands.click(guide.task()->to_done());
   EXPECT_LE(hands.session().position(), done_at);
   EXPECT_EQ(hands.lab().task->state, TaskState::State::Done);
 
-  hands.press(Qt::Key_L);
+  hands.press(Qt::Key_Return, Qt::ControlModifier);
   EXPECT_EQ(hands.lab().part(), 1U);
   EXPECT_TRUE(hands.lab().done[0]);
 }
@@ -156,9 +152,9 @@ TEST(GuideOfALab, GivesTheCrankToItsReaderAndSaysWhenTheTaskIsDone) {
 TEST(GuideOfALab, ATaskCanBeLeftOpenAndItSaysSo) {
   Student hands;
   hands.go_on_to_task();
-  hands.press(Qt::Key_L);
+  hands.press(Qt::Key_Return, Qt::ControlModifier);
   EXPECT_EQ(hands.lab().part(), 0U);
-  EXPECT_TRUE(hands.guide().task()->state().startsWith(u"Not done yet"_s));
+  EXPECT_TRUE(hands.guide().goal()->state().startsWith(u"Not done yet"_s));
   EXPECT_EQ(hands.guide().continue_button()->text(), u"Skip it: costs 1 point"_s);
   hands.click(hands.guide().continue_button());
   EXPECT_EQ(hands.lab().part(), 1U);
@@ -173,9 +169,9 @@ TEST(GuideOfALab, AOperationProvesWhatWasAskedBeforeIt) {
   hands.session().begin_part(1);
   ProgramApi::settle();
   ASSERT_TRUE(hands.lab().waits_for_answer());
-  hands.press(Qt::Key_B);
+  hands.answer(2);
   Guide& guide = hands.guide();
-  EXPECT_TRUE(is_seen(guide.task()));
+  EXPECT_TRUE(is_seen(guide.goal()));
   EXPECT_FALSE(is_seen(&guide.verdict())) << "first the world, then the words";
   hands.put(u"c 3"_s);
   EXPECT_EQ(hands.lab().task->state, TaskState::State::Done);
@@ -208,7 +204,7 @@ TEST(GuideOfALab, ATaskThatOnlyAsksIsDoneByItsAnswer) {
   hands.session().begin_part(1);
   ProgramApi::settle();
   hands.go_on_to_question();
-  hands.press(Qt::Key_Space);
+  hands.guide().proof().finish();
   ProgramApi::settle();
   auto* const field = hands.guide().question()->findChild<QLineEdit*>();
   ASSERT_TRUE(field != nullptr && field->isVisible());
@@ -232,10 +228,10 @@ TEST(GuideOfALab, BeginsAPartAgainAndShowsOneWay) {
   hands.press(Qt::Key_L, Qt::ControlModifier | Qt::ShiftModifier);
   EXPECT_FALSE(hands.lab().task);
   EXPECT_EQ(hands.guide().text(), u"Every member has it."_s);
-  hands.press(Qt::Key_L);
+  hands.press(Qt::Key_Return, Qt::ControlModifier);
   EXPECT_TRUE(hands.guide().text().startsWith(u"That was one possible solution."_s));
   EXPECT_FALSE(hands.lab().done[0]) << "the lab has done it";
-  hands.press(Qt::Key_L);
+  hands.press(Qt::Key_Return, Qt::ControlModifier);
   EXPECT_EQ(hands.lab().part(), 1U);
 }
 
@@ -269,32 +265,37 @@ TEST(GuideOfALab, WhatIsToBeDoneIsSeenWhereTextAndTaskDontFit) {
   hands.go_on_to_task();
   const Guide& guide = hands.guide();
   EXPECT_TRUE(guide.text().startsWith(u"The first of many words."_s)) << "none of it is left out";
-  const QRegion seen = hands.guide().task()->visibleRegion();
-  EXPECT_EQ(seen.boundingRect(), hands.guide().task()->rect());
+  const GoalCard* goal = hands.guide().goal();
+  for (QScrollArea* area : guide.findChildren<QScrollArea*>(Qt::FindDirectChildrenOnly)) {
+    for (const int place : {0, 10'000}) {
+      area->verticalScrollBar()->setValue(place);
+      EXPECT_EQ(goal->visibleRegion().boundingRect(), goal->rect());
+    }
+  }
+  EXPECT_GT(goal->height(), 200);
 }
 
-TEST(GuideOfALab, ANewPartFindsTheHandEmpty) {
+TEST(GuideOfALab, ANewPartClearsTheSelection) {
   Student hands;
   hands.go_on_to_task();
   hands.session().select({.kind = Ref::Kind::Link, .text = "c1->n1"});
   ProgramApi::settle();
-  EXPECT_FALSE(hands.guide().hand()->is_empty());
+  ASSERT_EQ(hands.session().selected().kind, Ref::Kind::Link);
   hands.session().begin_part(1);
   ProgramApi::settle();
-  EXPECT_TRUE(hands.guide().hand()->is_empty());
+  EXPECT_EQ(hands.session().selected().kind, Ref::Kind::Nothing);
 }
 
-TEST(GuideOfALab, TheQuestionBehindATaskThatWasLeftOpenIsAnsweredByItsLetter) {
+TEST(GuideOfALab, TheQuestionBehindATaskThatWasLeftOpenIsAnsweredByKeyboard) {
   Student hands;
   hands.go_on_to_task();
-  hands.press(Qt::Key_L);
-  hands.press(Qt::Key_L);
+  hands.press(Qt::Key_Return, Qt::ControlModifier);
+  hands.press(Qt::Key_Return, Qt::ControlModifier);
   ASSERT_EQ(hands.lab().part(), 1U);
   ASSERT_TRUE(hands.lab().waits_for_answer());
   EXPECT_TRUE(hands.guide().question()->has_keyboard());
-  hands.press(Qt::Key_B);
+  hands.answer(2);
   EXPECT_FALSE(hands.lab().waits_for_answer());
-  EXPECT_FALSE(hands.window().draft().isVisible());
 }
 
 constexpr const char* kMarked = R"(# For tests.
@@ -326,7 +327,7 @@ int raw_marks(const QWidget& part) {
 TEST(GuideOfALab, CodeIsShownAsCodeWhereverTheLabSpeaks) {
   Student hands(kMarked);
   Guide& guide = hands.guide();
-  const LabPanel& panel = *hands.window().debugger().lab();
+  const LabPanel& panel = *hands.window().shell().lab();
   const auto expect_no_marks = [&](const char* when) {
     ProgramApi::settle();
     EXPECT_EQ(raw_marks(guide), 0) << when;
@@ -335,7 +336,7 @@ TEST(GuideOfALab, CodeIsShownAsCodeWhereverTheLabSpeaks) {
   ASSERT_TRUE(hands.lab().waits_for_answer());
   EXPECT_EQ(guide.question()->words(), u"What comes of `campaign n2`?"_s);
   expect_no_marks("asked");
-  hands.press(Qt::Key_B);
+  hands.answer(2);
   expect_no_marks("answered");
   hands.session().execute(u"campaign n2"_s);
   hands.session().execute(u"until leader == n2 within 1s"_s);
@@ -368,10 +369,10 @@ TEST(GuideOfALab, ItsButtonNeverMoves) {
   const QPoint place = button->mapTo(&hands.window(), QPoint());
   for (int i = 0; i < 20 && !hands.lab().is_over(); ++i) {
     if (hands.lab().waits_for_answer()) {
-      hands.press(Qt::Key_A);
-      hands.press(Qt::Key_Space);
+      hands.answer(1);
+      hands.guide().proof().finish();
     } else {
-      hands.press(Qt::Key_L);
+      hands.press(Qt::Key_Return, Qt::ControlModifier);
     }
     if (hands.lab().is_over()) break;
     EXPECT_EQ(button->mapTo(&hands.window(), QPoint()), place);
@@ -380,15 +381,24 @@ TEST(GuideOfALab, ItsButtonNeverMoves) {
   EXPECT_TRUE(hands.lab().is_over());
 }
 
-TEST(GuideOfALab, StandsBelowTheStageWhereTextIsLargeAndTheStageIsStillSeen) {
+TEST(GuideOfALab, TheGoalIsOnScreenInEveryLayoutBesideWhyAndBesideAMaximizedPanel) {
   Student hands;
-  for (const int scale : {150, 200}) {
-    hands.window().set_theme(Theme(Theme::Mode::Light, scale));
+  hands.go_on_to_task();
+  const auto expect_goal = [&](std::string_view where) {
     ProgramApi::settle();
-    Guide& guide = hands.guide();
-    EXPECT_EQ(hands.window().size(), QSize(1280, 800)) << scale;
-    EXPECT_GT(guide.mapTo(&hands.window(), QPoint()).y(), 300) << scale;
-    EXPECT_GE(hands.window().story().stage()->height(), 180) << scale;
+    const LabText* text = hands.guide().goal()->text();
+    EXPECT_EQ(text->visibleRegion().boundingRect(), text->rect()) << where;
+    EXPECT_TRUE(is_seen(hands.window().shell().console()->line())) << where;
+  };
+  for (const LayoutSpec& layout : layouts()) {
+    hands.window().show_view(view_of(layout));
+    expect_goal(layout.name);
+    hands.press(Qt::Key_F4);
+    ASSERT_TRUE(is_seen(hands.window().shell().why()));
+    expect_goal(layout.name);
+    hands.window().shell().dock_area()->toggle_maximized(u"why"_s);
+    expect_goal(layout.name);
+    hands.press(Qt::Key_F4);
   }
   apply_theme(Theme());
 }
@@ -429,10 +439,8 @@ TEST(GuideOfALab, OpensTheViewOfEachPartAndSelectsItsItem) {
   hands.open_lab("05-commit-rule");
   hands.session().begin_part(1);
   ProgramApi::settle();
-  InsideView* inside = hands.window().story().inside();
-  ASSERT_NE(inside, nullptr);
+  const QWidget* inside = hands.window().shell().panel(u"raft-logs"_s);
   EXPECT_TRUE(is_seen(inside));
-  EXPECT_EQ(inside->shown(), u"raft-logs"_s);
   EXPECT_EQ(hands.session().selected(), (Ref{.kind = Ref::Kind::Entry, .member = 1, .number = 7}));
   hands.go_on_to_question();
   EXPECT_TRUE(is_seen(hands.guide().question()));
@@ -441,25 +449,11 @@ TEST(GuideOfALab, OpensTheViewOfEachPartAndSelectsItsItem) {
   EXPECT_FALSE(is_seen(inside)) << "this lab is about the cluster";
 }
 
-TEST(GuideOfALab, AQuestionHidesTheActionsOfTheItemThatTheLabSelected) {
-  Student hands;
-  hands.open_lab("05-commit-rule");
-  EXPECT_FALSE(hands.guide().hand()->isHidden());
-
-  hands.go_on_to_question();
-  ProgramApi::settle();
-  EXPECT_TRUE(hands.guide().hand()->isHidden());
-
-  hands.session().select({.kind = Ref::Kind::Member, .member = 2});
-  ProgramApi::settle();
-  EXPECT_FALSE(hands.guide().hand()->isHidden());
-}
-
 TEST(GuideOfALab, EndsWithTheKeyTerms) {
   Student hands;
   hands.open_lab("23-a-vote-kept");
   hands.go_on_to_question();
-  hands.press(Qt::Key_B);
+  hands.answer(2);
   ASSERT_TRUE(hands.lab().task);
   EXPECT_TRUE(hands.guide().review().isEmpty());
   for (const char* line : {"crash n2", "restart n2", "campaign n3", "run 20ms"}) {
@@ -543,82 +537,27 @@ TEST(Landmarks, EachCallAndEachLeaderHasItsLabel) {
   EXPECT_TRUE(written.contains(u"now"_s));
 }
 
-TEST(Branches, StandSideBySideFromWhereTheyPart) {
+TEST(Branches, TheTimelineListsThemSwitchesAndCompares) {
   ProgramApi hands;
   hands.press(Qt::Key_N, Qt::ControlModifier);
-  hands.session().execute(u"until leader != none within 5s"_s);
-  hands.session().execute(u"settle"_s);
-  const std::size_t fork = hands.session().position();
-  hands.session().execute(u"crash n1"_s);
-  hands.session().execute(u"jump "_s + q(fork));
-  hands.session().execute(u"crash n2"_s);
-  const BranchComparison found = fork_between(hands.session().timeline(), "main");
-  EXPECT_EQ(found.shared, fork);
-  ASSERT_FALSE(found.own.empty() || found.other.empty());
-  EXPECT_TRUE(found.own.front().words.starts_with("n2 crashes"));
-  EXPECT_TRUE(found.other.front().words.starts_with("n1 crashes"));
-
-  PicturePanel* landmarks = hands.window().story().landmarks();
-  ProgramApi::settle();
-  for (const Item& item : landmarks->picture().items) {
-    if (!item.command.starts_with("switch")) continue;
-    hands.click_at(landmarks->mapTo(&hands.window(), q(item.area.centre()).toPoint()));
-    break;
+  for (const char* line :
+       {"until leader != none within 5s", "settle", "mark calm", "crash n1", "back", "crash n2"}) {
+    hands.enter(q(line));
   }
-  ForkView& view = hands.window().story().fork();
-  ASSERT_TRUE(is_seen(&view));
-  EXPECT_TRUE(view.text().contains(u"n1 crashes"_s) && view.text().contains(u"n2 crashes"_s))
-      << view.text().toStdString();
-  hands.click(view.go());
+  Shell& shell = hands.window().shell();
+  EXPECT_TRUE(shell.timeline()->branches()->text().endsWith(u"(1 more)"_s));
+  hands.click(shell.timeline()->branches());
+  hands.choose(u"main: "_s);
   EXPECT_FALSE(hands.world().member(1).up());
   EXPECT_TRUE(hands.world().member(2).up());
-  hands.press(Qt::Key_Escape);
-  EXPECT_TRUE(hands.window().story().shows_cluster());
-}
-
-TEST(Traffic, TellsWhatLedToACommitFromWhatHadNoPartInIt) {
-  Session session;
-  session.execute(u"until leader != none within 5s"_s);
-  session.execute(u"settle"_s);
-  const std::size_t from = session.position();
-  session.execute(u"put hello world1 &"_s);
-  session.execute(u"until leader.last > leader.commit within 1s"_s);
-  session.execute(u"until leader.commit == leader.last within 1s"_s);
-  const std::size_t now = session.position();
-  session.execute(u"settle"_s);
-  const std::size_t to = session.position();
-  session.execute(u"jump "_s + q(now));
-  const Traffic traffic = traffic_between(session.timeline(), from, to);
-  ASSERT_EQ(traffic.parties.size(), 4U);
-  EXPECT_EQ(to_text(traffic.parties.front()), "c1");
-  std::size_t copies = 0;
-  for (const MessageArrow& one : traffic.letters) {
-    const bool is_copy =
-        one.words == "AppendEntries 5" && one.to.kind == server::Address::Kind::Member;
-    if (is_copy && one.tie == Causality::Cause) ++copies;
-  }
-  EXPECT_GE(copies, 1U) << "on one disk more it was committed";
-  const bool has_other = std::ranges::any_of(
-      traffic.operations, [](const TrafficEvent& one) { return one.tie == Causality::None; });
-  EXPECT_TRUE(has_other) << "the third disk came later";
-  EXPECT_GT(traffic.causes, 3U);
-  EXPECT_GT(traffic.effects, 1U);
-}
-
-TEST(Traffic, IsOpenedFromTheRowBelowAndZoomed) {
-  ProgramApi hands;
-  hands.press(Qt::Key_N, Qt::ControlModifier);
-  hands.session().execute(u"until leader != none within 5s"_s);
-  StoryPage& page = hands.window().story();
-  hands.click(page.inside_bar()->button(kInside.size() - 2));
-  TrafficView& view = page.traffic();
-  ASSERT_TRUE(is_seen(&view));
-  const std::size_t few = view.panel()->picture().items.size();
-  EXPECT_GT(few, 3U);
-  hands.click(view.nearer());
-  EXPECT_LT(view.panel()->picture().items.size(), few);
-  hands.click(view.back());
-  EXPECT_TRUE(page.shows_cluster());
+  hands.run_menu_item(u"Compare two branches"_s);
+  auto* comparison = qobject_cast<PicturePanel*>(shell.panel(u"compare"_s));
+  ASSERT_TRUE(is_seen(comparison));
+  const QString text = q(comparison->picture().text_twin());
+  EXPECT_TRUE(text.contains(u"n1"_s) && text.contains(u"n2"_s)) << text.toStdString();
+  hands.click(shell.timeline()->branches());
+  hands.choose(u"Mark calm"_s);
+  EXPECT_TRUE(hands.world().member(1).up());
 }
 
 // -- an invariant violation
@@ -649,7 +588,7 @@ TEST(AViolation, IsSaidOverThePageWithTheWayToItsMoment) {
   file.write(kForgetful);
   file.close();
   ASSERT_TRUE(hands.window().open(script));
-  ViolationBanner* banner = hands.window().story().banner();
+  ViolationBanner* banner = hands.window().shell().banner();
   ProgramApi::settle();
   EXPECT_FALSE(is_seen(banner)) << "all promises hold at the beginning";
   while (hands.session().continue_lab()) ProgramApi::settle();
@@ -672,14 +611,14 @@ TEST(AViolation, IsSaidOverThePageWithTheWayToItsMoment) {
   hands.click(banner->to_moment());
   EXPECT_LT(hands.session().position(), end);
   EXPECT_TRUE(is_seen(banner));
-  hands.press(Qt::Key_P);
+  hands.press(Qt::Key_F10, Qt::ControlModifier);
   EXPECT_FALSE(is_seen(banner)) << "it wasn't broken yet";
 }
 
 TEST(AViolation, IsNotGivenAwayInALabBeforeItsTaskIsDone) {
   Student hands;
   hands.open_lab("17-lost-delete");
-  const ViolationBanner* banner = hands.window().story().banner();
+  const ViolationBanner* banner = hands.window().shell().banner();
   EXPECT_FALSE(is_seen(banner)) << "it opens with an invariant violation, and asks which";
   hands.go_on_to_task();
   EXPECT_FALSE(is_seen(banner));
@@ -690,49 +629,17 @@ TEST(AViolation, IsNotGivenAwayInALabBeforeItsTaskIsDone) {
   EXPECT_TRUE(is_seen(banner));
 }
 
-// -- a line of the reader's
-
-TEST(ADraft, WhatAClientAnswersIsReadInItAndEnterLeavesIt) {
-  ProgramApi hands;
-  hands.click(hands.window().start().invitations()[1]);
-  hands.session().execute(u"until leader != none within 5s"_s);
-  hands.session().execute(u"put hello world1"_s);
-  DraftDialog& draft = hands.window().draft();
-  const auto ask = [&](const QString& line) {
-    draft.begin(u"A client asks"_s, line);
-    ProgramApi::settle();
-    QTest::keyClick(draft.line(), Qt::Key_Return);
-    ProgramApi::settle();
-  };
-  ask(u"member list"_s);
-  EXPECT_TRUE(draft.isVisible());
-  EXPECT_TRUE(draft.answer().contains(u"started, n2"_s)) << draft.answer().toStdString();
-  ask(u"get hello -w fields"_s);
-  EXPECT_TRUE(draft.answer().contains(u"\"ModRevision\" : 2"_s)) << draft.answer().toStdString();
-  ask(u"show members"_s);
-  EXPECT_TRUE(draft.isVisible());
-  QTest::keyClick(draft.line(), Qt::Key_Return);
-  EXPECT_FALSE(draft.isVisible()) << "there is nothing more to send";
-  ask(u"put hello world2"_s);
-  EXPECT_FALSE(draft.isVisible()) << "that it is done is seen on the stage";
-}
-
 // -- a lecture
 
-TEST(ALecture, HasNoBarsAndNoSmallWords) {
+TEST(ALecture, EnlargesTheTextOnlyWhileItLasts) {
   ProgramApi hands(QSize(1920, 1080));
-  hands.session().execute(u"until leader != none within 5s"_s);
-  hands.session().execute(u"put hello world1 &"_s);
-  hands.press(Qt::Key_F11);
-  PicturePanel* stage = hands.window().lecture().stage();
-  for (const QScrollBar* bar : stage->findChildren<QScrollBar*>()) {
-    EXPECT_FALSE(is_seen(bar));
-  }
-  const Theme large(Theme::Mode::Light, 200);
-  for (const Shape& one : stage->picture().shapes) {
-    if (one.words.empty()) continue;
-    EXPECT_GE(large.font(one.face).pixelSize(), 28) << one.words;
-  }
+  hands.press(Qt::Key_6, Qt::ControlModifier);
+  ASSERT_EQ(hands.window().view(), WindowView::Lecture);
+  EXPECT_EQ(hands.window().theme().scale(), 150);
+  EXPECT_GT(hands.window().shell().cluster()->width(), 1800);
+  hands.press(Qt::Key_Escape);
+  EXPECT_EQ(hands.window().view(), WindowView::Overview);
+  EXPECT_EQ(hands.window().theme().scale(), 100);
 }
 
 }  // namespace

@@ -7,13 +7,18 @@
 #include <memory>
 
 #include <QMenu>
+#include <QScrollArea>
 #include <QWindow>
 #include <QtTest>
 #include <gtest/gtest.h>
 
 #include "gui/qt/main_window.h"
+#include "gui/qt/pages/violation_banner.h"
 #include "gui/qt/paint/qt_strings.h"
+#include "gui/qt/panels/console_panel.h"
 #include "gui/qt/panels/picture_panel.h"
+#include "gui/qt/shell/headline.h"
+#include "gui/qt/shell/timeline_bar.h"
 #include "tests/gui/application.h"
 
 namespace orrery::gui::testing {
@@ -45,7 +50,7 @@ class ProgramApi {
   MainWindow& window() { return *window_; }
   const sim::World& world() const { return session_->world(); }
   int acts() const { return acts_; }
-  QString sentence() { return window_->story().line()->sentence(); }
+  QString sentence() { return window_->shell().headline()->sentence(); }
 
   static void settle() {
     for (int i = 0; i < 6; ++i) QCoreApplication::processEvents();
@@ -64,10 +69,48 @@ class ProgramApi {
     press(Qt::Key_Return);
   }
 
+  // Types a command wherever the focus is, which sends it to the console.
+  void enter(const QString& line) {
+    for (const QChar letter : line) QTest::keyClicks(QApplication::focusWidget(), QString(letter));
+    press(Qt::Key_Return);
+  }
+
+  // Picks a choice of the lab's question, from 1, by keyboard.
+  void answer(std::uint32_t choice) {
+    ASSERT_TRUE(window_->guide().question()->has_keyboard());
+    for (std::uint32_t i = 0; i < choice; ++i)
+      QTest::keyClick(QApplication::focusWidget(), Qt::Key_Down);
+    press(Qt::Key_Return);
+  }
+
+  // Runs the menu item that begins with these words.
+  void run_menu_item(const QString& words) {
+    const auto& all = window_->commands();
+    const auto found = std::ranges::find_if(
+        all, [&](const WindowCommand& one) { return one.words.startsWith(words); });
+    ASSERT_NE(found, all.end()) << words.toStdString();
+    found->act();
+    end_act();
+  }
+
+  // Clicks an item of the cluster view, and then one of its actions.
+  void act_in_cluster(const Ref& ref, const QString& action) {
+    click_in_cluster(ref);
+    choose(action);
+  }
+
   void click_at(QPoint place, Qt::MouseButton button = Qt::LeftButton) {
     ASSERT_TRUE(window_->rect().contains(place)) << place.x() << "," << place.y();
     QTest::mouseClick(window_->windowHandle(), button, Qt::NoModifier, place);
     end_act();
+  }
+
+  // Scrolls to the widget first, as a user would.
+  void click(QWidget* widget) {
+    for (QWidget* in = widget->parentWidget(); in != nullptr; in = in->parentWidget()) {
+      if (auto* area = qobject_cast<QScrollArea*>(in)) area->ensureWidgetVisible(widget);
+    }
+    click(static_cast<const QWidget*>(widget));
   }
 
   void click(const QWidget* widget) {
@@ -91,8 +134,8 @@ class ProgramApi {
     FAIL() << words.toStdString() << " is not in the menu";
   }
 
-  // A thing on the stage, by what it stands for.
-  void click_on_stage(const Ref& ref) { click_item(*window_->story().stage(), ref); }
+  // An item of the cluster view, by what it stands for.
+  void click_in_cluster(const Ref& ref) { click_item(*window_->shell().cluster(), ref); }
 
   void click_item(PicturePanel& panel, const Ref& ref) {
     for (const Item& item : panel.picture().items) {
@@ -102,7 +145,7 @@ class ProgramApi {
       const QPointF place = q(item.area.centre());
       return click_at(panel.viewport()->mapTo(window_.get(), place.toPoint()));
     }
-    FAIL() << "it is not on the stage";
+    FAIL() << "the panel does not show the item";
   }
 
  private:

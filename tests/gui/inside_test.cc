@@ -104,7 +104,7 @@ TEST(Inside, EveryPanelOfOneMemberShowsTheChosenOne) {
   ProgramApi hands;
   hands.session().begin_again();
   play(hands.session());
-  hands.window().show_view(WindowView::Story);
+  hands.window().show_view(WindowView::Overview);
   for (const InsidePanel& row : all_panels()) {
     if (!row.of_one) continue;
     for (std::uint32_t no = 1; no <= 3; ++no) {
@@ -130,7 +130,7 @@ TEST(Inside, EveryPanelOfOneMemberShowsTheChosenOne) {
 TEST(Inside, TheListLeadsToEveryPanelAndEscapeBack) {
   ProgramApi hands;
   hands.session().begin_again();
-  hands.window().show_view(WindowView::Story);
+  hands.window().show_view(WindowView::Overview);
   for (std::size_t i = 0; i < all_panels().size(); ++i) {
     hands.session().take(
         {.words = {}, .look = QString(QString::fromLatin1(kAllPanels)).toStdString()});

@@ -3,7 +3,6 @@
 
 #include <gtest/gtest.h>
 
-#include "gui/qt/dock/debugger_view.h"
 #include "gui/qt/dock/dock_geometry.h"
 #include "gui/qt/dock/dock_layout.h"
 
@@ -12,9 +11,11 @@ namespace {
 
 using namespace Qt::Literals::StringLiterals;
 
-constexpr std::array kEveryLayout{Layout::Start,   Layout::Raft,     Layout::Watch,
-                                  Layout::Storage, Layout::Services, Layout::Fuzz};
 constexpr QRect kFreePlace(12, 12, 1896, 900);
+
+Area root_of(const LayoutSpec& layout, bool has_guide = false) {
+  return area_of(arrange(layout, [](std::string_view) { return true; }, {.has_guide = has_guide}));
+}
 
 QSize least(const Area&) {
   return {150, 100};
@@ -42,8 +43,8 @@ QStringList all_panels_of(const Area& root) {
 }
 
 TEST(DockLayout, WhatIsClosedAndOpenedAgainStandsWhereItStood) {
-  for (const Layout layout : kEveryLayout) {
-    const Area root = arrangement_for(layout, false).root;
+  for (const LayoutSpec& layout : layouts()) {
+    const Area root = root_of(layout);
     for (const QString& panel : all_panels_of(root)) {
       DockLayout plan{.root = root};
       take_out(plan, panel);
@@ -54,10 +55,33 @@ TEST(DockLayout, WhatIsClosedAndOpenedAgainStandsWhereItStood) {
       for (const auto& [name, at] : places(plan.root)) {
         EXPECT_TRUE(is_near(at, before.at(name)))
             << name.toStdString() << " after " << panel.toStdString() << " was closed, in layout "
-            << static_cast<int>(layout);
+            << layout.name;
       }
     }
   }
+}
+
+TEST(Layouts, MissingPanelsLeaveNoEmptyArea) {
+  const LayoutNode root = arrange(*find_layout("requests")->layout,
+                                  [](std::string_view panel) { return panel == "leases"; });
+  EXPECT_EQ(root.kind, LayoutNode::Kind::Stack);
+  EXPECT_EQ(root.panels, std::vector<std::string>{"leases"});
+}
+
+TEST(Layouts, EveryOldNameLeadsToALayout) {
+  for (const auto& [old, now] : std::map<std::string, std::string>{{"story", "overview"},
+                                                                   {"engine", "debugger"},
+                                                                   {"start", "debugger"},
+                                                                   {"raft", "debugger"},
+                                                                   {"watch", "debugger"},
+                                                                   {"storage", "storage"},
+                                                                   {"services", "requests"},
+                                                                   {"diagnosis", "debugger"},
+                                                                   {"hunt", "debugger"}}) {
+    ASSERT_TRUE(find_layout(old)) << old;
+    EXPECT_EQ(find_layout(old)->layout->name, now);
+  }
+  EXPECT_FALSE(find_layout("nope"));
 }
 
 TEST(DockLayout, APanelIsPutBesideAnotherAndAmongItsTabs) {
@@ -83,8 +107,8 @@ TEST(DockLayout, TheLastPanelCanBeClosedAndAnyOneOpened) {
 // Whatever a reader does, in any order.
 TEST(DockLayout, AnyOrderOfActsKeepsEachPanelOnceAndCanBeReadBack) {
   std::mt19937 random(7);
-  const QStringList names = all_panels_of(arrangement_for(Layout::Start, false).root);
-  DockLayout plan{.root = arrangement_for(Layout::Start, false).root};
+  const QStringList names = all_panels_of(root_of(*find_layout("debugger")->layout));
+  DockLayout plan{.root = root_of(*find_layout("debugger")->layout)};
   const auto any = [&](qsizetype count) {
     return static_cast<qsizetype>(random() % 1'000) % count;
   };
@@ -114,7 +138,7 @@ TEST(DockLayout, AnyOrderOfActsKeepsEachPanelOnceAndCanBeReadBack) {
 }
 
 TEST(DockLayout, WhatIsNoPlanIsRefusedAsAWhole) {
-  const Area root = arrangement_for(Layout::Fuzz, false).root;
+  const Area root = root_of(*find_layout("debugger")->layout);
   const QStringList known = all_panels_of(root);
   const QByteArray good = to_bytes({.root = root});
   ASSERT_TRUE(read_plan(good, known));
@@ -125,9 +149,9 @@ TEST(DockLayout, WhatIsNoPlanIsRefusedAsAWhole) {
   EXPECT_FALSE(read_plan(old_state, known));
   for (const char* wrong :
        {"{}", "[]", "3", R"({"panels":{"share":1,"tabs":[]}})",
-        R"({"panels":{"share":1,"row":[]}})", R"({"panels":{"share":-1,"tabs":["checks"]}})",
+        R"({"panels":{"share":1,"row":[]}})", R"({"panels":{"share":-1,"tabs":["pinned"]}})",
         R"({"panels":{"share":1,"tabs":["nobody"]}})",
-        R"({"panels":{"share":1,"tabs":["checks"]},"windows":{"pages":[1,2,0,0]}})"}) {
+        R"({"panels":{"share":1,"tabs":["pinned"]},"windows":{"watchers":[1,2,0,0]}})"}) {
     EXPECT_FALSE(read_plan(wrong, known)) << wrong;
   }
   // Any byte may be another one: then it is refused, or it is a plan.
@@ -145,8 +169,8 @@ TEST(DockLayout, WhatIsNoPlanIsRefusedAsAWhole) {
 }
 
 TEST(DockLayout, StacksFillTheRoomAndNeverLieOnEachOther) {
-  for (const Layout layout : kEveryLayout) {
-    const Area root = arrangement_for(layout, true).root;
+  for (const LayoutSpec& layout : layouts()) {
+    const Area root = root_of(layout, true);
     for (const QRect& room : {kFreePlace, QRect(8, 8, 1264, 600), QRect(0, 0, 500, 300)}) {
       const DockGeometry geometry = lay_out_plan(root, room, 12, least);
       for (std::size_t i = 0; i < geometry.stacks.size(); ++i) {

@@ -41,31 +41,29 @@ class LabPoints : public ::testing::Test {
   ProgramApi& hands() { return *hands_; }
   const OpenLab& lab() { return hands_->session().lab(); }
 
-  void go_to_task(Qt::Key answer) {
+  void go_to_task(std::uint32_t answer) {
     for (int i = 0; i < 9 && !lab().task; ++i) {
-      hands_->press(lab().waits_for_answer() ? answer : Qt::Key_L);
+      lab().waits_for_answer() ? hands_->answer(answer)
+                               : hands_->press(Qt::Key_Return, Qt::ControlModifier);
       if (hands_->window().guide().proof().is_playing()) hands_->press(Qt::Key_Space);
     }
     ASSERT_TRUE(lab().task);
   }
 
   void put(const QString& words) {
-    hands_->press(Qt::Key_C);
-    QTest::keyClicks(QApplication::focusWidget(), words);
-    hands_->press(Qt::Key_Return);
-    hands_->window().activateWindow();
-    hands_->press(Qt::Key_S);
+    hands_->enter(u"put "_s + words);
+    hands_->enter(u"settle"_s);
   }
 
   // Plays part 1 with a wrong answer and the right action, leaves part 2 open, and crashes the wrong member in part 3.
   void play_badly() {
-    go_to_task(Qt::Key_A);
+    go_to_task(1);
     put(u"b 2"_s);
-    hands_->press(Qt::Key_L);
-    go_to_task(Qt::Key_A);
-    hands_->press(Qt::Key_L);
-    hands_->press(Qt::Key_L);
-    go_to_task(Qt::Key_A);
+    hands_->press(Qt::Key_Return, Qt::ControlModifier);
+    go_to_task(1);
+    hands_->press(Qt::Key_Return, Qt::ControlModifier);
+    hands_->press(Qt::Key_Return, Qt::ControlModifier);
+    go_to_task(1);
     hands_->session().execute(u"crash n1"_s);
     hands_->session().execute(u"until leader != none within 5s"_s);
     hands_->session().execute(u"restart n1"_s);
@@ -112,7 +110,7 @@ TEST_F(LabPoints, ALostPointLeadsToItsStep) {
   const course::LostPoint& lost = grade.parts[2].lost.front();
   ASSERT_GT(lost.step, 0U) << lost.why;
   hands().click(hands().window().result().parts()[2]->ways().front());
-  EXPECT_EQ(hands().window().view(), WindowView::Story);
+  EXPECT_EQ(hands().window().view(), WindowView::Overview);
   EXPECT_EQ(hands().session().position(), lost.step);
   EXPECT_TRUE(hands().world().member(2).up()) << "there it can be seen";
   EXPECT_EQ(grade_by_terminal().points(), grade.points()) << "who looks back changes nothing";
@@ -124,8 +122,8 @@ TEST_F(LabPoints, ALostPointLeadsToItsStep) {
 
 TEST_F(LabPoints, ComesByItselfWhenTheLabIsOver) {
   play_badly();
-  hands().press(Qt::Key_L);
-  hands().press(Qt::Key_L);
+  hands().press(Qt::Key_Return, Qt::ControlModifier);
+  hands().press(Qt::Key_Return, Qt::ControlModifier);
   ASSERT_TRUE(lab().is_over());
   EXPECT_EQ(hands().window().view(), WindowView::Result);
   const QTemporaryDir folder;
@@ -135,20 +133,20 @@ TEST_F(LabPoints, ComesByItselfWhenTheLabIsOver) {
   ASSERT_TRUE(page.open(QIODevice::ReadOnly));
   EXPECT_TRUE(QString::fromUtf8(page.readAll()).contains(u"Lab 77"_s));
   hands().press(Qt::Key_Escape);
-  EXPECT_EQ(hands().window().view(), WindowView::Story);
+  EXPECT_EQ(hands().window().view(), WindowView::Overview);
 }
 
 // -- points are never taken back
 
 TEST_F(LabPoints, OnlyWhatIsMissingIsVisitedAndTheRestStays) {
-  go_to_task(Qt::Key_B);
+  go_to_task(2);
   put(u"b 2"_s);
-  hands().press(Qt::Key_L);
-  go_to_task(Qt::Key_A);
-  hands().press(Qt::Key_L);
+  hands().press(Qt::Key_Return, Qt::ControlModifier);
+  go_to_task(1);
+  hands().press(Qt::Key_Return, Qt::ControlModifier);
   EXPECT_EQ(hands().window().guide().continue_button()->text(), u"Skip it: costs 1 point"_s);
-  hands().press(Qt::Key_L);
-  go_to_task(Qt::Key_A);
+  hands().press(Qt::Key_Return, Qt::ControlModifier);
+  go_to_task(1);
   hands().session().execute(u"crash n2"_s);
   hands().session().execute(u"until leader != none within 5s"_s);
   ProgramApi::settle();
@@ -158,16 +156,16 @@ TEST_F(LabPoints, OnlyWhatIsMissingIsVisitedAndTheRestStays) {
 
   hands().click(hands().window().result().again());
   EXPECT_EQ(lab().part(), 1U);
-  go_to_task(Qt::Key_B);  // wrong this time, and it was right before
+  go_to_task(2);  // wrong this time, and it was right before
   put(u"c 3"_s);
-  hands().press(Qt::Key_L);
+  hands().press(Qt::Key_Return, Qt::ControlModifier);
   EXPECT_TRUE(lab().is_over()) << "part 3 has all its points";
   EXPECT_EQ(hands().window().view(), WindowView::Result);
   EXPECT_EQ(grade_by_terminal().points(), before.most());
 }
 
 TEST_F(LabPoints, WhatWasDoneIsStillMarkedAfterARestart) {
-  go_to_task(Qt::Key_B);
+  go_to_task(2);
   put(u"b 2"_s);
   EXPECT_TRUE(lab().done[0]);
   hands().session().keep_record();
@@ -178,7 +176,7 @@ TEST_F(LabPoints, WhatWasDoneIsStillMarkedAfterARestart) {
   EXPECT_TRUE(lab().done[0]) << "who looks again loses nothing";
   begin_again();
   EXPECT_TRUE(lab().done[0]);
-  go_to_task(Qt::Key_A);
+  go_to_task(1);
   EXPECT_EQ(hands().window().guide().continue_button()->text(), u"Go on to part 2"_s);
   EXPECT_EQ(grade_by_terminal().points(), points);
 }
@@ -199,7 +197,7 @@ TEST_F(LabPoints, ADoubleClickOnContinueSkipsNothing) {
 }
 
 TEST_F(LabPoints, ToSeeAnAnswerWithoutAGuessCostsWhatItSays) {
-  while (!lab().waits_for_answer()) hands().press(Qt::Key_L);
+  while (!lab().waits_for_answer()) hands().press(Qt::Key_Return, Qt::ControlModifier);
   QuestionCard* question = hands().window().guide().question();
   EXPECT_EQ(question->skip()->text(), u"Show me (costs 1 point)"_s);
   hands().window().guide().proof().finish();
@@ -208,7 +206,7 @@ TEST_F(LabPoints, ToSeeAnAnswerWithoutAGuessCostsWhatItSays) {
 }
 
 TEST_F(LabPoints, SaysWhyInWordsAndCodeWithoutTheMarksBetweenThem) {
-  go_to_task(Qt::Key_A);
+  go_to_task(1);
   hands().press(Qt::Key_L, Qt::ControlModifier | Qt::ShiftModifier);
   hands().press(Qt::Key_R, Qt::ControlModifier);
   ResultPage& page = hands().window().result();

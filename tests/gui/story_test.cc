@@ -33,7 +33,7 @@ Ref member_ref(std::uint32_t member) {
 // A cluster with a leader: three acts.
 void begin_with_leader(ProgramApi& hands) {
   hands.press(Qt::Key_N, Qt::ControlModifier);
-  ASSERT_EQ(hands.window().view(), WindowView::Story);
+  ASSERT_EQ(hands.window().view(), WindowView::Overview);
   hands.click(hands.window().tools().run_to());
   hands.choose(u"a new leader"_s);
   ASSERT_NE(leader_of(hands.world()), 0U);
@@ -54,13 +54,12 @@ TEST(Tales, APutIsLostWithItsLeaderAndTheNextOneIsNot) {
   ProgramApi hands;
   begin_with_leader(hands);
   const std::uint32_t leader = leader_of(hands.world());
-  hands.click_on_stage(member_ref(leader));
-  hands.press(Qt::Key_C);
+  hands.act_in_cluster(member_ref(leader), u"Send a request"_s);
   hands.press(Qt::Key_Return);
   while (!hands.sentence().endsWith(u"receives c1's request."_s) && hands.acts() < kMostActs) {
-    hands.press(Qt::Key_N);
+    hands.press(Qt::Key_F10);
   }
-  hands.press(Qt::Key_X);
+  hands.act_in_cluster(member_ref(leader), u"Crash"_s);
   ASSERT_FALSE(hands.world().member(leader).up());
   run_to(hands, u"a new leader"_s);
   const std::uint32_t next = leader_of(hands.world());
@@ -70,8 +69,7 @@ TEST(Tales, APutIsLostWithItsLeaderAndTheNextOneIsNot) {
   EXPECT_TRUE(first.calls().last()->second.answer->error) << "nobody was promised it";
   EXPECT_FALSE(has_key(hands.world(), next, "hello"));
 
-  hands.press(Qt::Key_C);
-  hands.press(Qt::Key_Return);
+  hands.enter(u"put hello world1 &"_s);
   run_to(hands, u"a response to a client"_s);
   EXPECT_LE(hands.acts(), kMostActs);
   ASSERT_TRUE(has_answer(hands.world(), 2));
@@ -84,16 +82,14 @@ TEST(Tales, AnAnsweredPutOutlivesItsLeader) {
   ProgramApi hands;
   begin_with_leader(hands);
   const std::uint32_t leader = leader_of(hands.world());
-  hands.press(Qt::Key_C);
-  hands.press(Qt::Key_Return);
+  hands.enter(u"put hello world1 &"_s);
   run_to(hands, u"a response to a client"_s);
-  hands.click_on_stage(member_ref(leader));
-  hands.press(Qt::Key_X);
+  hands.act_in_cluster(member_ref(leader), u"Crash"_s);
   run_to(hands, u"a new leader"_s);
   EXPECT_LE(hands.acts(), kMostActs);
   const std::uint32_t next = leader_of(hands.world());
   ASSERT_TRUE(next != 0 && next != leader);
-  hands.press(Qt::Key_S);
+  hands.enter(u"settle"_s);
   EXPECT_TRUE(has_key(hands.world(), next, "hello"));
 }
 
@@ -102,8 +98,7 @@ TEST(Tales, VotesSplitAndNobodyWinsThenSomebodyDoes) {
   ProgramApi hands;
   hands.press(Qt::Key_N, Qt::ControlModifier);
   for (std::uint32_t no = 1; no <= 3; ++no) {
-    hands.click_on_stage(member_ref(no));
-    hands.press(Qt::Key_T);
+    hands.act_in_cluster(member_ref(no), u"election timeout"_s);
     EXPECT_EQ(
         hands.sentence(),
         u"n%1's election timeout fires. It becomes a pre-candidate and sends PreVote."_s.arg(no));
@@ -119,11 +114,9 @@ TEST(Tales, VotesSplitAndNobodyWinsThenSomebodyDoes) {
 TEST(Tales, AWatchFromThePastIsBehindAndCatchesUp) {
   ProgramApi hands;
   begin_with_leader(hands);
-  hands.press(Qt::Key_C);
-  hands.press(Qt::Key_Return);
+  hands.enter(u"put hello world1 &"_s);
   run_to(hands, u"a response to a client"_s);
-  hands.press(Qt::Key_W);
-  hands.press(Qt::Key_Return);
+  hands.enter(u"watch hello --rev=1 &"_s);
   const auto pool = [&](auto&& of) {
     std::size_t count = 0;
     for (std::uint32_t no = 1; no <= 3; ++no)
@@ -131,7 +124,7 @@ TEST(Tales, AWatchFromThePastIsBehindAndCatchesUp) {
     return count;
   };
   const auto behind = [&] { return pool([](const auto& w) { return w.unsynced().size(); }); };
-  while (behind() == 0 && hands.acts() < kMostActs) hands.press(Qt::Key_N);
+  while (behind() == 0 && hands.acts() < kMostActs) hands.press(Qt::Key_F10);
   EXPECT_EQ(behind(), 1U) << hands.sentence().toStdString();
   run_to(hands, u"the next watch event"_s);
   EXPECT_EQ(behind(), 0U);
@@ -146,8 +139,8 @@ TEST(Tales, AWatchFromThePastIsBehindAndCatchesUp) {
 TEST(Regression, EnterActsOnTheChosenMessageAndOnNoOtherAfterIt) {
   ProgramApi hands;
   begin_with_leader(hands);
-  hands.press(Qt::Key_C);
-  hands.press(Qt::Key_Return);
+  hands.enter(u"put hello world1 &"_s);
+  hands.press(Qt::Key_Escape);
   hands.press(Qt::Key_1);
   ASSERT_EQ(hands.session().selected().kind, Ref::Kind::Message);
   const std::size_t before = hands.session().position();
@@ -156,7 +149,6 @@ TEST(Regression, EnterActsOnTheChosenMessageAndOnNoOtherAfterIt) {
   EXPECT_EQ(hands.session().selected().kind, Ref::Kind::Nothing) << "it has arrived";
   hands.press(Qt::Key_Return);
   EXPECT_EQ(hands.session().position(), before + 1) << "Enter took another one";
-  EXPECT_TRUE(hands.window().notices().words().startsWith(u"No step is selected"_s));
 }
 
 TEST(Regression, ALongRunLeavesTheWindowAliveAndEscapeStopsIt) {
@@ -177,21 +169,17 @@ TEST(Regression, ALongRunLeavesTheWindowAliveAndEscapeStopsIt) {
   EXPECT_TRUE(hands.session().execute(u"step 3"_s)) << "the cluster goes on";
 }
 
-TEST(Regression, LettersDoNothingWhileAQuestionHasTheKeyboard) {
+TEST(Regression, TypingWhileAQuestionHasTheKeyboardAnswersNothing) {
   ProgramApi hands;
   hands.click(hands.window().start().invitations()[0]);
-  while (!hands.session().lab().waits_for_answer()) hands.press(Qt::Key_L);
+  while (!hands.session().lab().waits_for_answer())
+    hands.press(Qt::Key_Return, Qt::ControlModifier);
   ASSERT_TRUE(hands.window().guide().question()->has_keyboard());
-  const std::size_t before = hands.session().position();
-  for (const Qt::Key key : {Qt::Key_N, Qt::Key_X, Qt::Key_S, Qt::Key_M, Qt::Key_Space}) {
-    hands.press(key);
-  }
-  EXPECT_EQ(hands.session().position(), before);
+  hands.enter(u"break leader == n1"_s);
   EXPECT_TRUE(hands.session().lab().waits_for_answer());
-  hands.press(Qt::Key_B);
+  EXPECT_EQ(hands.session().breakpoints().size(), 1U);
+  hands.enter(u"answer 2"_s);
   EXPECT_FALSE(hands.session().lab().waits_for_answer());
-  hands.press(Qt::Key_N);
-  EXPECT_GT(hands.session().position(), before);
 }
 
 TEST(Regression, WhatIsChosenIsForgottenWhenItIsNotThereAnyMore) {
@@ -216,49 +204,12 @@ TEST(Regression, PanelsOfOneMemberShowTheOneThatWasChosenLast) {
   }
 }
 
-TEST(Regression, TheDebuggerStandsAsItWasLeft) {
-  testing::application();
-  Session session;
-  const auto look = [](MainWindow& window) {
-    ProgramApi::settle();
-    QStringList out;
-    for (const QString& name : window.debugger().panel_names()) {
-      const QWidget* panel = window.debugger().panel(name);
-      if (!panel->isVisible()) continue;
-      const QPoint place = panel->mapTo(&window, QPoint());
-      out << u"%1 %2,%3 %4x%5"_s.arg(name)
-                 .arg(place.x())
-                 .arg(place.y())
-                 .arg(panel->width())
-                 .arg(panel->height());
-    }
-    return out.join(u"\n"_s).toStdString();
-  };
-  for (const Layout layout : {Layout::Fuzz, Layout::Watch, Layout::Start}) {
-    MainWindow first(&session, Theme());
-    first.resize(1600, 1000);
-    first.show_view(WindowView::Debugger);
-    first.show();
-    ProgramApi::settle();
-    first.debugger().set_layout(layout);
-    const std::string left = look(first);
-    const QByteArray kept = first.debugger().arrangement();
-    first.close();
-    MainWindow second(&session, Theme());
-    second.resize(1600, 1000);
-    second.debugger().restore(kept);
-    second.show_view(WindowView::Debugger);
-    second.show();
-    EXPECT_EQ(look(second), left) << static_cast<int>(layout);
-  }
-}
-
 TEST(Regression, ACutIsMendedAloneByADoubleClickOnIt) {
   ProgramApi hands;
   hands.window().show_view(WindowView::Debugger);
   hands.session().execute(u"cut n1<->n2"_s);
   hands.session().execute(u"cut n1<->n3"_s);
-  auto* canvas = qobject_cast<PicturePanel*>(hands.window().debugger().panel(u"cluster"_s));
+  auto* canvas = qobject_cast<PicturePanel*>(hands.window().shell().panel(u"cluster"_s));
   for (std::size_t i = 0; i < canvas->picture().items.size(); ++i) {
     if (canvas->picture().items[i].command.starts_with("heal")) {
       canvas->act_on(static_cast<int>(i));
@@ -317,7 +268,7 @@ TEST(Opening, ASavedRunAndADataDirectoryAreOpened) {
 TEST(ByKeys, TheStageIsGoneThroughAndEverythingHasAName) {
   ProgramApi hands;
   begin_with_leader(hands);
-  PicturePanel* stage = hands.window().story().stage();
+  PicturePanel* stage = hands.window().shell().cluster();
   ASSERT_TRUE(stage->hasFocus());
   const auto count = stage->picture().items.size();
   ASSERT_GE(count, 3U);
@@ -336,7 +287,7 @@ TEST(ByKeys, TheStageIsGoneThroughAndEverythingHasAName) {
 TEST(ByKeys, APutIsLostWithItsLeaderAndTheNextOneIsNot) {
   ProgramApi hands;
   const auto step_until = [&](const auto& is_so) {
-    for (int i = 0; i < 60 && !is_so(); ++i) hands.press(Qt::Key_N);
+    for (int i = 0; i < 60 && !is_so(); ++i) hands.press(Qt::Key_F10);
     ASSERT_TRUE(is_so());
   };
   const auto is_led = [&] { return leader_of(hands.world()) != 0; };
@@ -347,41 +298,37 @@ TEST(ByKeys, APutIsLostWithItsLeaderAndTheNextOneIsNot) {
     hands.press(Qt::Key_Down);
   }
   ASSERT_EQ(hands.session().selected(), member_ref(leader));
-  hands.press(Qt::Key_C);
-  hands.press(Qt::Key_Return);
+  hands.enter(u"put hello world1 --via n%1 &"_s.arg(leader));
   step_until([&] { return hands.sentence().contains(u"hello = world1"_s); });
-  hands.press(Qt::Key_X);
+  hands.enter(u"crash n"_s + q(leader));
   ASSERT_FALSE(hands.world().member(leader).up());
   step_until(is_led);
   ASSERT_TRUE(has_answer(hands.world(), 1));
   EXPECT_FALSE(has_key(hands.world(), leader_of(hands.world()), "hello"));
-  hands.press(Qt::Key_C);
-  hands.press(Qt::Key_Return);
+  hands.enter(u"put hello world1 &"_s);
   step_until([&] { return has_answer(hands.world(), 2); });
   EXPECT_TRUE(has_key(hands.world(), leader_of(hands.world()), "hello"));
 }
 
-TEST(ByKeys, EachViewHasItsKeyAndEscapeLeadsBack) {
+TEST(ByKeys, EachLayoutHasItsKeyAndAClickerDrivesTheLecture) {
   ProgramApi hands;
-  hands.press(Qt::Key_N, Qt::ControlModifier);
-  EXPECT_EQ(hands.window().view(), WindowView::Story);
-  hands.press(Qt::Key_F6);
-  EXPECT_EQ(hands.window().view(), WindowView::Storage);
-  hands.press(Qt::Key_Escape);
-  EXPECT_EQ(hands.window().view(), WindowView::Story);
-  hands.press(Qt::Key_F7);
-  EXPECT_EQ(hands.window().view(), WindowView::Debugger);
-  hands.press(Qt::Key_F11);
-  EXPECT_EQ(hands.window().view(), WindowView::Lecture);
-  const std::size_t before = hands.session().position();
+  int key = Qt::Key_1;
+  for (const LayoutSpec& layout : layouts()) {
+    hands.press(static_cast<Qt::Key>(key++), Qt::ControlModifier);
+    EXPECT_EQ(hands.window().shell().current_layout().name, layout.name);
+  }
+  ASSERT_EQ(hands.window().view(), WindowView::Lecture);
   hands.press(Qt::Key_PageDown);
-  EXPECT_GT(hands.session().position(), before);
+  EXPECT_GT(hands.session().position(), 0U);
   hands.press(Qt::Key_PageUp);
-  EXPECT_EQ(hands.session().position(), before);
-  hands.press(Qt::Key_B);
-  EXPECT_TRUE(hands.window().lecture().is_blank());
+  EXPECT_EQ(hands.session().position(), 0U);
+  const QWidget* blank = hands.window().findChild<QWidget*>(u"blank"_s);
+  hands.press(Qt::Key_Period);
+  EXPECT_EQ(hands.window().childAt(600, 400), blank);
+  hands.press(Qt::Key_Period);
+  EXPECT_FALSE(blank->isVisible());
   hands.press(Qt::Key_Escape);
-  EXPECT_EQ(hands.window().view(), WindowView::Debugger);
+  EXPECT_EQ(hands.window().view(), WindowView::Source);
 }
 
 TEST(ByKeys, TheSearchFindsAKeyAndChoosesIt) {

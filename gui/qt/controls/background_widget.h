@@ -1,5 +1,5 @@
-// BackgroundWidget is a widget with its own background, plain or as a card. This file also has a scrolling page with side
-// margins.
+// BackgroundWidget is a widget with its own background, plain or as a card. This file also has a scrolling page with
+// side margins.
 #pragma once
 
 #include <QPainter>

@@ -151,7 +151,8 @@ double Button::words_width() const {
   if (opens_ && !bare_) width += scaled(*theme_, kArrowRoom);
   if (bare_) return width;
   // A segment keeps its width when its label becomes bold.
-  const QFont font = kind_ == Kind::Part ? theme_->font(Face::BodyStrong) : words_font();
+  QFont font = words_font();
+  if (kind_ == Kind::Part) font.setWeight(theme_->font(Face::BodyStrong).weight());
   return width + QFontMetricsF(font).horizontalAdvance(text());
 }
 
@@ -262,7 +263,11 @@ Switch::Switch(const Theme* theme, const QStringList& names, QWidget* parent)
 }
 
 void Switch::choose(int part) {
-  if (part >= 0 && part < count()) this->part(part)->setChecked(true);
+  // An exclusive group does not let its last button be unchecked.
+  QButtonGroup* group = parts_.front()->group();
+  group->setExclusive(false);
+  for (int i = 0; i < count(); ++i) this->part(i)->setChecked(i == part);
+  group->setExclusive(true);
 }
 
 int Switch::chosen() const {

@@ -93,6 +93,7 @@ class Switch : public BackgroundWidget {
  public:
   Switch(const Theme* theme, const QStringList& names, QWidget* parent);
 
+  // An index out of range chooses none.
   void choose(int part);
   int chosen() const;
   Button* part(int index) const { return parts_[static_cast<std::size_t>(index)]; }

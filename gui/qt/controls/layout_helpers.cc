@@ -85,6 +85,10 @@ QMenu* new_popup(QWidget* parent) {
   return menu;
 }
 
+QString without_mnemonics(QString label) {
+  return label.replace(u'&', QStringLiteral("&&"));
+}
+
 void announce(QWidget* widget) {
   QAccessibleEvent heard(widget, QAccessible::Alert);
   QAccessible::updateAccessibility(&heard);

@@ -39,6 +39,8 @@ void make_bars_thin(QWidget& widget);
 
 // Creates a menu for one use. It is deleted when the parent's next popup is created.
 QMenu* new_popup(QWidget* parent);
+// Escapes the ampersands of a menu label, which would otherwise mark a mnemonic.
+QString without_mnemonics(QString label);
 // Makes a screen reader announce the widget's text.
 void announce(QWidget* widget);
 // Whether the event signals a change of colors or text size.

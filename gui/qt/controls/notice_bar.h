@@ -15,7 +15,7 @@ namespace orrery::gui {
 
 struct Notice {
   // A notice replaces an older one with the same topic. A lower topic stays hidden while a higher one is shown.
-  enum class Topic : std::uint8_t { Visit, Watched, Hint, Waiting, Trouble, Busy };
+  enum class Topic : std::uint8_t { Beside, Visit, Watched, Hint, Waiting, Trouble, Busy };
   Topic topic = Topic::Hint;
   QString words = {};
   QString act = {};  // on a button; empty = none

@@ -101,15 +101,6 @@ void DockArea::show_header(const QString& name) {
   if (card != nullptr && card->front() == name) card->show_header(faces_.at(name));
 }
 
-void DockArea::set_strip_height(const QString& name, double height) {
-  faces_.at(name).strip_height = height;
-  // Dragging a splitter turns shares into pixels, which would keep the strip from shrinking.
-  for (Area& part : plan_.root.parts) {
-    if (plan_.root.kind == Area::Kind::Column && part.panels == QStringList{name}) part.share = 1;
-  }
-  show_cards();
-}
-
 QRect DockArea::room() const {
   return rect().adjusted(gap(), gap(), -gap(), -gap());
 }
@@ -119,9 +110,8 @@ int DockArea::gap() const {
 }
 
 Least DockArea::least() const {
-  return [this](const Area& stack) {
-    const double strip = stack.panels.size() == 1 ? faces_.at(stack.front).strip_height : 0;
-    return QSize(whole(*theme_, kLeastWidth), whole(*theme_, strip > 0 ? strip : kLeastHeight));
+  return [this](const Area&) {
+    return QSize(whole(*theme_, kLeastWidth), whole(*theme_, kLeastHeight));
   };
 }
 
@@ -164,14 +154,18 @@ void DockArea::follow_plan() {
   if (focus != nullptr && focus->isVisible() && !focus->hasFocus()) focus->setFocus();
 }
 
+const Area* DockArea::pinned_stack() const {
+  for (const Area* stack : stacks_in(plan_.root)) {
+    if (!stack->front.isEmpty() && faces_.at(stack->front).is_pinned) return stack;
+  }
+  return nullptr;
+}
+
 Area DockArea::shown_root() const {
   if (find_stack(plan_.root, maximized_) == nullptr) return plan_.root;
-  std::vector<Area> parts{stack_of({maximized_}, 1'000)};
-  for (const Area* stack : stacks_in(plan_.root)) {
-    const bool is_strip = stack->panels.size() == 1 && faces_.at(stack->front).strip_height > 0;
-    if (is_strip && stack->front != maximized_) parts.push_back(stack_of(stack->panels));
-  }
-  return parts.size() == 1 ? parts.front() : column_of(std::move(parts));
+  const Area* pinned = pinned_stack();
+  if (pinned == nullptr || pinned->front == maximized_) return stack_of({maximized_});
+  return row_of({stack_of({maximized_}, 3), stack_of({pinned->front})});
 }
 
 void DockArea::put_away() {
@@ -245,6 +239,10 @@ void DockArea::raise_panel(const QString& name) {
 
 // Sidebar panels share one stack. The first one opens it to the right of the group that holds the host.
 void DockArea::find_sidebar_place(const QString& name) {
+  if (pinned_stack() != nullptr) {
+    plan_.homes.erase(name);
+    return;
+  }
   const auto home = plan_.homes.find(name);
   const bool was_tab = home != plan_.homes.end() && is_in_stack(home->second.side);
   if (was_tab && find_stack(plan_.root, home->second.panel) != nullptr) return;
@@ -267,6 +265,7 @@ void DockArea::close_panel(const QString& name) {
   if (plan_.windows.contains(name)) plan_ = plan();
   take_out(plan_, name);
   follow_plan();
+  if (!faces_.at(name).is_sidebar) Q_EMIT rearranged();
 }
 
 void DockArea::toggle_floating(const QString& name) {
@@ -280,12 +279,14 @@ void DockArea::toggle_floating(const QString& name) {
     float_away(plan_, name, QRect(corner + QPoint(gap(), gap()), size));
   }
   follow_plan();
+  Q_EMIT rearranged();
 }
 
 void DockArea::move_panel(const QString& name, const Spot& spot) {
   maximized_.clear();
   put(plan_, name, spot);
   follow_plan();
+  Q_EMIT rearranged();
 }
 
 // Offers everything that dragging can do, for keyboard users.
@@ -361,6 +362,7 @@ void DockArea::drop(const QString& panel, QPoint place) {
   maximized_.clear();
   float_away(plan_, panel, window);
   follow_plan();
+  Q_EMIT rearranged();
 }
 
 // -- dragging a splitter
@@ -393,6 +395,7 @@ void DockArea::mouseMoveEvent(QMouseEvent* event) {
 }
 
 void DockArea::mouseReleaseEvent(QMouseEvent*) {
+  if (dragged_) Q_EMIT rearranged();
   dragged_.reset();
 }
 
@@ -402,9 +405,10 @@ void DockArea::paintEvent(QPaintEvent*) {
   QPainter painter(this);
   painter.fillRect(rect(), theme_->color(Color::Page));
   if (used_ > 0) return;
-  paint_text(painter, *theme_, {Face::Body, Color::Muted}, room(),
-             static_cast<int>(Qt::AlignCenter) | Qt::TextWordWrap,
-             phrase("All panels are closed. Open them with View > Panels or View > Layouts."));
+  paint_text(
+      painter, *theme_, {Face::Body, Color::Muted}, room(),
+      static_cast<int>(Qt::AlignCenter) | Qt::TextWordWrap,
+      phrase("All panels are closed. Open them with View > Panels or View > Reset this layout."));
 }
 
 void DockArea::showEvent(QShowEvent* event) {

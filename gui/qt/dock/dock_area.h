@@ -18,8 +18,7 @@ class DockArea : public QWidget {
   void add(const QString& name, const PanelFace& face);
   void set_subtitle(const QString& name, const QString& subtitle);
   void set_link(const QString& name, const HeaderLink& link);
-  // units: pixels at 100 %
-  void set_strip_height(const QString& name, double height);
+
   const std::map<QString, PanelFace>& faces() const { return faces_; }
 
   void set_plan(DockLayout plan);
@@ -30,7 +29,7 @@ class DockArea : public QWidget {
 
   void raise_panel(const QString& name);
   void close_panel(const QString& name);
-  // A maximized panel covers all others except the strips.
+  // A maximized panel covers all others except the pinned ones.
   void toggle_maximized(const QString& name);
   // Empty if no panel is maximized.
   const QString& maximized() const { return maximized_; }
@@ -43,6 +42,8 @@ class DockArea : public QWidget {
 
  Q_SIGNALS:
   void link_clicked(const QString& panel, QPoint place);
+  // The user has moved, resized, floated or closed a panel.
+  void rearranged();
 
  protected:
   void paintEvent(QPaintEvent* event) override;
@@ -56,6 +57,7 @@ class DockArea : public QWidget {
  private:
   void follow_plan();
   Area shown_root() const;
+  const Area* pinned_stack() const;
   void find_sidebar_place(const QString& name);
   void show_header(const QString& name);
   void show_cards();

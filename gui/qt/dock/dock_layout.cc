@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "gui/qt/paint/qt_strings.h"
+
 namespace orrery::gui {
 namespace {
 
@@ -79,6 +81,16 @@ Area row_of(std::vector<Area> parts, double share) {
 
 Area column_of(std::vector<Area> parts, double share) {
   return {.kind = Area::Kind::Column, .share = share, .parts = std::move(parts)};
+}
+
+Area area_of(const LayoutNode& node) {
+  QStringList panels;
+  for (const std::string& panel : node.panels) panels << q(panel);
+  if (node.kind == LayoutNode::Kind::Stack) return stack_of(panels, node.share);
+  std::vector<Area> parts;
+  for (const LayoutNode& part : node.parts) parts.push_back(area_of(part));
+  return node.kind == LayoutNode::Kind::Row ? row_of(std::move(parts), node.share)
+                                            : column_of(std::move(parts), node.share);
 }
 
 void drop_what_is_empty(Area& area) {

@@ -1,4 +1,4 @@
-// DockLayout describes the arrangement of the Debugger's panels as a plain value: rows and columns of tabbed stacks,
+// DockLayout describes the arrangement of the panels as a plain value: rows and columns of tabbed stacks,
 // plus floating windows. The same value is displayed, edited and saved, so a layout is restored exactly. A closed
 // panel remembers its neighbor, side and size.
 //   in: dock_layout.cc (edits), dock_layout_json.cc (serialization)
@@ -15,6 +15,8 @@
 #include <QString>
 #include <QStringList>
 
+#include "gui/session/layouts.h"
+
 namespace orrery::gui {
 
 struct Area {
@@ -29,6 +31,7 @@ struct Area {
 Area stack_of(QStringList panels, double share = 1);
 Area row_of(std::vector<Area> parts, double share = 1);
 Area column_of(std::vector<Area> parts, double share = 1);
+Area area_of(const LayoutNode& node);
 
 // Behind and Before insert a tab into the same stack. The others split next to it.
 enum class Side : std::uint8_t { Behind, Before, Left, Right, Above, Below };
@@ -69,7 +72,7 @@ void bring(DockLayout& plan, const QString& panel, const QString& host);
 void float_away(DockLayout& plan, const QString& panel, const QRect& place);
 
 QByteArray to_bytes(const DockLayout& plan);
-// Returns nothing if the bytes are not a valid layout. Panels that are not `known` are dropped.
+// Returns nothing if the bytes are not a valid layout. Old names become `known` ones, or are dropped.
 std::optional<DockLayout> read_plan(const QByteArray& bytes, const QStringList& known);
 
 }  // namespace orrery::gui

@@ -10,6 +10,8 @@
 #include <QJsonObject>
 
 #include "gui/qt/dock/dock_layout.h"
+#include "gui/qt/paint/qt_strings.h"
+#include "gui/session/layouts.h"
 
 namespace orrery::gui {
 namespace {
@@ -43,7 +45,8 @@ class Reader {
     DockLayout out{.root = area(object[u"panels"_s].toObject(), 0)};
     const QJsonObject windows = object[u"windows"_s].toObject();
     for (auto at = windows.begin(); at != windows.end(); ++at) {
-      if (takes(at.key())) out.windows[at.key()] = rectangle(at.value().toArray());
+      const QString name = take(at.key());
+      if (!name.isEmpty()) out.windows[name] = rectangle(at.value().toArray());
     }
     const QJsonObject homes = object[u"homes"_s].toObject();
     for (auto at = homes.begin(); at != homes.end(); ++at) {
@@ -57,7 +60,13 @@ class Reader {
   }
 
  private:
-  bool takes(const QString& panel) { return known_.contains(panel) && seen_.insert(panel).second; }
+  // Returns the panel's current name, or nothing if it is unknown or has a place already.
+  QString take(const QString& panel) {
+    if (panel.isEmpty()) return {};
+    const QString name = q(find_panel(
+        panel.toStdString(), [this](std::string_view one) { return known_.contains(q(one)); }));
+    return seen_.insert(name).second ? name : QString();
+  }
 
   double positive(const QJsonValue& value) {
     const double number = value.toDouble(-1);
@@ -73,7 +82,8 @@ class Reader {
     if (!is_fine_) return out;
     if (is_stack) {
       for (const auto& name : object[u"tabs"_s].toArray()) {
-        if (takes(name.toString())) out.panels << name.toString();
+        const QString panel = take(name.toString());
+        if (!panel.isEmpty()) out.panels << panel;
       }
       const QString front = object[u"front"_s].toString();
       out.front = out.panels.contains(front) ? front : out.panels.value(0);

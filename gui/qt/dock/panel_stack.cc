@@ -21,7 +21,6 @@ constexpr double kHeadHeight = 31;
 constexpr double kCardCorner = 8;
 constexpr double kBesideWord = 11;
 constexpr double kSignSide = 24;
-constexpr double kStripTextWidth = 190;  // of the subtitle at the right of a strip
 constexpr double kMenuButtonFrom = 320;  // narrower cards offer their menu by right click only
 
 }  // namespace
@@ -173,7 +172,6 @@ void PanelStack::show_stack(const Area& stack, const std::map<QString, PanelFace
   content_ = front.widget;
   subtitle_ = front.subtitle;
   header_link_ = front.link;
-  is_strip_ = is_alone && front.strip_height > 0 && !isWindow() && !is_maximized;
   is_sidebar_ = front.is_sidebar;
   setWindowTitle(front.title);
   const QString action = isWindow()     ? phrase("Dock")
@@ -217,7 +215,6 @@ void PanelStack::lay_out() {
   if (names_.isEmpty()) return;
   // Another card may have taken the panel already.
   if (content_ != nullptr && content_->parentWidget() != this) content_ = nullptr;
-  if (is_strip_) return lay_out_strip();
   const int high = head_height();
   const int side = maximize_->sizeHint().width();
   int right = width() - whole(*theme_, 5);
@@ -256,21 +253,6 @@ int PanelStack::place_link(int left, int right) {
   }
   link_->hide();
   return right;
-}
-
-void PanelStack::lay_out_strip() {
-  const int text = subtitle_.isEmpty() ? 0 : std::min(width() / 3, whole(*theme_, kStripTextWidth));
-  const int edge = whole(*theme_, 4);
-  subtitle_at_ = QRect(width() - text - edge, 0, std::max(0, text - 2 * edge), height());
-  for (CardSign* tab : tabs_) tab->hide();
-  for (QWidget* button : std::initializer_list<QWidget*>{more_, link_, maximize_, menu_, close_}) {
-    button->hide();
-  }
-  if (content_ != nullptr) {
-    const int high = std::min(height() - 2, content_->maximumHeight());
-    content_->setGeometry(edge, (height() - high) / 2, width() - text - 2 * edge, high);
-  }
-  update();
 }
 
 // The front tab always gets a place. Returns the right edge of the tabs.
@@ -322,11 +304,6 @@ void PanelStack::paintEvent(QPaintEvent*) {
   const double corner = isWindow() ? 0 : kCardCorner;
   paint_box(painter, inside_of(this, 0.5), corner, theme_->color(Color::Card),
             QPen(theme_->color(Color::Line), 1));
-  if (is_strip_) {
-    paint_text(painter, *theme_, {Face::Dense, Color::Muted}, subtitle_at_,
-               static_cast<int>(Qt::AlignRight | Qt::AlignVCenter), subtitle_);
-    return;
-  }
   painter.fillRect(QRect(1, head_height() - 1, width() - 2, 1), theme_->color(Color::Line));
   const QFontMetricsF metrics(theme_->font(Face::Dense));
   paint_text(painter, *theme_, {Face::Dense, Color::Muted}, subtitle_at_,
@@ -335,7 +312,7 @@ void PanelStack::paintEvent(QPaintEvent*) {
 }
 
 void PanelStack::contextMenuEvent(QContextMenuEvent* event) {
-  const bool is_head = is_strip_ || event->pos().y() < head_height();
+  const bool is_head = event->pos().y() < head_height();
   if (!is_head) return QWidget::contextMenuEvent(event);
   const QString panel = tab_at(event->pos());
   Q_EMIT menu_wanted(panel.isEmpty() ? front_ : panel, event->globalPos());

@@ -30,9 +30,8 @@ struct PanelFace {
   QPointer<QWidget> widget = {};
   QString subtitle = {};
   HeaderLink link = {};
-  // If positive, the panel is a strip: alone in its stack it has no header and needs only this height.
-  // units: pixels at 100 %
-  double strip_height = 0;
+  // The panel stays beside a maximized one. While it is open, there is no room for a sidebar.
+  bool is_pinned = false;
   // Without a place in the layout, the panel opens in a sidebar, so that it covers none of the views.
   bool is_sidebar = false;
 };
@@ -105,7 +104,6 @@ class PanelStack : public QWidget {
  private:
   CardSign* make_tab();
   void lay_out();
-  void lay_out_strip();
   int place_link(int left, int right);
   int place_tabs(int from, int to);
   void show_hidden_tabs();
@@ -117,7 +115,6 @@ class PanelStack : public QWidget {
   QString subtitle_;
   QRect subtitle_at_;
   HeaderLink header_link_;
-  bool is_strip_ = false;
   bool is_sidebar_ = false;
   std::vector<CardSign*> tabs_;  // at least as many as names_
   CardSign* more_;               // lists the tabs that do not fit

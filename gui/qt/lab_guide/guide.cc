@@ -18,11 +18,6 @@
 namespace orrery::gui {
 namespace {
 
-constexpr int kGuideMargin = 24;
-constexpr double kWideGuide = 400;        // wider than it ever is beside the stage
-constexpr double kWideFoot = 212;         // the width for the button when it is beside the text
-constexpr double kSideBySideWidth = 460;  // the width for text and actions side by side
-
 // Scrolls these widgets into view from their first line, showing as much as fits of what precedes them.
 void scroll_to(QScrollArea& area, const QWidget& first, const QWidget& last) {
   const int top = first.mapTo(area.widget(), QPoint()).y() - 8;
@@ -39,19 +34,16 @@ Guide::Guide(Session* session, const Theme* theme, QWidget* parent)
       proof_(new AnswerReveal(session, this)),
       place_(new Label(theme, Face::LabelStrong, Color::Muted, this)),
       parts_(new PartsBar(session, theme, this)),
-      title_(new WrappedLabel(theme, Face::Sentence, Color::Text, this)),
+      title_(new WrappedLabel(theme, Face::Name, Color::Text, this)),
       text_(new LabText(session, theme, Face::Body, this)),
       way_back_(new WrappedLabel(theme, Face::Label, Color::Muted, this)),
       verdict_(new VerdictCard(theme, this)),
       question_(new QuestionCard(session, theme, this)),
+      goal_(new GoalCard(session, theme, this)),
       task_(new TaskCard(session, theme, this)),
       review_(new LabText(session, theme, Face::Body, this)),
-      hand_(new SelectionPanel(session, theme, this)),
-      free_play_(new GettingStartedHints(session, theme, this)),
-      column_(new QWidget(this)),
       scroll_(new QScrollArea(this)),
-      foot_(new QWidget(this)),
-      continue_(new Button(theme, Button::Kind::Plain, Icon::None, phrase("Continue"), foot_)) {
+      continue_(new Button(theme, Button::Kind::Plain, Icon::None, phrase("Continue"), this)) {
   lay_out();
   new DoubleClickGuard(this, continue_);
   connect(continue_, &QAbstractButton::clicked, this, &Guide::go_on);
@@ -60,86 +52,45 @@ Guide::Guide(Session* session, const Theme* theme, QWidget* parent)
     if (isVisible() && session_->lab().is_open()) show_words(session_->lab());
   });
   connect(proof_, &AnswerReveal::changed, this, &Guide::refresh);
-  connect(hand_, &SelectionPanel::changed, this, &Guide::show_selection);
   spoke_at_ = session_->stand();
   spoken_ = session_->lab().told;
   refresh();
-  on_events(this, {QEvent::Resize}, [this] { fit(); });
-  // A lab can be opened before the window exists, as from the command line. Only Story changes its view then.
+  on_events(this, {QEvent::Resize, QEvent::PaletteChange}, [this] { fit(); });
+  // A lab can be opened before the guide is visible, as from the command line.
   on_events(this, {QEvent::Show}, [this] {
-    if (is_in_panel_ || !focused_part_.isEmpty()) return;
-    const auto show = [this] {
-      if (session_->detail() != StepGranularity::Storage) show_focus();
-    };
-    QMetaObject::invokeMethod(this, show, Qt::QueuedConnection);
+    follow_lab();
+    show_what_to_do();
+    QMetaObject::invokeMethod(this, [this] { show_focus(); }, Qt::QueuedConnection);
   });
 }
 
 void Guide::lay_out() {
-  whole_ = new_column(this, 0, {1, 0, 0, 0});
-  whole_->addWidget(scroll_, 1);
-  whole_->addWidget(foot_);
-  let_scroll_on_ground(*scroll_, column_);
+  auto* page = new QWidget(this);
+  to_do_ = new_column(nullptr, 10);
+  add_all(to_do_, {text_, way_back_, verdict_, question_, task_, review_});
+  auto* scrolled = new_column(page, 0, {2, 0, 2, 0});
+  scrolled->addLayout(to_do_);
+  scrolled->addStretch(1);
+  let_scroll_on_ground(*scroll_, page);
   scroll_->setFocusPolicy(Qt::NoFocus);
-  auto* told = new_column(nullptr, 8, {8, 0, 8, 0});
-  add_all(told, {place_, parts_, title_, text_, way_back_});
-  told->addStretch();
-  review_->setContentsMargins(8, 0, 8, 0);
-  to_do_ = new_column(nullptr, 12);
-  add_all(to_do_, {verdict_, question_, task_, review_, hand_, free_play_});
-  to_do_->addStretch(1);
-  parts_of_column_ = new_column(column_, 14, {kGuideMargin - 8, 20, kGuideMargin - 8, 12});
-  parts_of_column_->addLayout(told);
-  parts_of_column_->addLayout(to_do_, 1);
-  auto* foot = new QVBoxLayout(foot_);
-  foot->setContentsMargins(kGuideMargin, 18, kGuideMargin, 18);
-  foot->addStretch();
-  foot->addWidget(continue_);
-  continue_->set_key(QStringLiteral("L"));
-  continue_->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Fixed);
+  scroll_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Ignored);
+  auto* column = new_column(this, 6);
+  auto* place = new_row(nullptr, 10);
+  place->addWidget(place_);
+  place->addWidget(parts_, 1);
+  column->addLayout(place);
+  add_all(column, {title_, goal_});
+  column->addWidget(scroll_, 1);
+  column->addWidget(continue_);
+  continue_->set_key(QStringLiteral("Ctrl+Enter"));
+  continue_->set_compact(true);
+  continue_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
+  setFocusProxy(continue_);
 }
 
-// Below the cluster diagram, the guide is wide and short.
+// The goal may take all but the room for the title, the button and a few lines of text.
 void Guide::fit() {
-  const bool is_wide = !is_in_panel_ && width() > whole(*theme_, kWideGuide);
-  const auto direction = [](bool is_row) {
-    return is_row ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom;
-  };
-  whole_->setDirection(direction(is_wide));
-  // Wide enough that changing the button's label does not move it.
-  const int foot = whole(*theme_, kWideFoot);
-  const bool has_columns = is_wide && width() - foot >= whole(*theme_, kSideBySideWidth);
-  parts_of_column_->setDirection(direction(has_columns));
-  foot_->setMinimumWidth(is_wide ? foot : 0);
-  foot_->setMaximumWidth(is_wide ? foot : QWIDGETSIZE_MAX);
-  const auto is_there = [](const QWidget* one) { return !one->isHidden(); };
-  const bool has_more = is_there(verdict_) || is_there(question_) || is_there(task_) ||
-                        is_there(hand_) || is_there(free_play_);
-  parts_of_column_->setStretch(0, has_columns && is_there(text_) ? 1 : 0);
-  parts_of_column_->setStretch(1, has_columns && !has_more ? 0 : 1);
-}
-
-void Guide::set_wanted(bool wanted) {
-  wanted_ = wanted;
-  refresh();
-}
-
-void Guide::set_below(bool is_below) {
-  if (is_below == is_below_) return;
-  is_below_ = is_below;
-  refresh();
-}
-
-void Guide::stand_in_panel(QLayout* more) {
-  is_in_panel_ = true;
-  session_->disconnect(hand_);
-  whole_->removeWidget(foot_);
-  foot_->layout()->setContentsMargins({});
-  to_do_->insertWidget(to_do_->indexOf(hand_), foot_);
-  to_do_->insertLayout(to_do_->indexOf(hand_), more);
-  parts_of_column_->setContentsMargins({});
-  scroll_->setHorizontalScrollBarPolicy(Qt::ScrollBarAsNeeded);
-  on_events(this, {QEvent::Show}, [this] { show_what_to_do(); });
+  goal_->fit(width(), std::max(height() / 3, height() - whole(*theme_, 170)));
 }
 
 void Guide::go_on() {
@@ -182,11 +133,11 @@ void Guide::show_focus() {
   const auto focus = session_->lab_focus();
   if (!isVisible() || !focus || lab.told == 0) return;
   if (lab.is_over() && !focused_part_.isEmpty()) return;
-  focused_item_ = scene::focused_item(*focus);
-  if (session_->selected().kind == Ref::Kind::Nothing) session_->select(focused_item_);
+  if (session_->selected().kind == Ref::Kind::Nothing)
+    session_->select(scene::focused_item(*focus));
   const QString part = QStringLiteral("%1 %2").arg(lab.title).arg(lab.part());
   if (std::exchange(focused_part_, part) == part) return;
-  session_->take({.words = {}, .look = focus->view.empty() ? "stage" : focus->view});
+  Q_EMIT panel_wanted(q(focus->view));
   if (lab.waits_for_answer()) question_->setFocus(Qt::OtherFocusReason);
 }
 
@@ -203,7 +154,7 @@ void Guide::show_review(const OpenLab& lab) {
 void Guide::refresh() {
   const OpenLab& lab = session_->lab();
   const bool speaks = lab.has_guide();
-  for (QWidget* one : std::initializer_list<QWidget*>{place_, parts_, title_, text_, foot_}) {
+  for (QWidget* one : std::initializer_list<QWidget*>{place_, parts_, title_, text_, continue_}) {
     one->setVisible(speaks);
   }
   const bool is_proven = proof_->is_done();
@@ -212,16 +163,14 @@ void Guide::refresh() {
   question_->refresh(*proof_);
   const bool is_expected = proof_->waits_for_operation() && proof_->answered()->answer != 0;
   task_->refresh(is_expected ? proof_->answered()->words() : QString());
-  if (proof_->is_playing()) task_->hide();
-  // The actions' key hints would contradict the letters of the choices. What the student selects still shows them.
-  hand_->set_suppressed(lab.waits_for_answer() && session_->selected() == focused_item_);
+  goal_->refresh();
+  if (proof_->is_playing()) {
+    goal_->hide();
+    task_->hide();
+  }
   show_review(lab);
   way_back_->hide();
   if (speaks) show_lab(lab);
-  // Its space is reserved from the start, so that controls do not move when clicked.
-  free_play_->setVisible(!speaks && hand_->is_empty());
-  const bool has_words = speaks || !hand_->is_empty();
-  setVisible(wanted_ && (has_words || !is_below_));
   fit();
   update();
 }
@@ -282,37 +231,14 @@ void Guide::show_words(const OpenLab& lab) {
   way_back_->setVisible(is_watched || (is_elsewhere && !proof_->is_playing() && !lab.is_over()));
 }
 
-// Scrolls the selection's actions into view, however long the text is.
-void Guide::show_selection() {
-  refresh();
-  // The lab's own selection must not scroll the question away.
-  if (hand_->is_empty() || session_->selected() == focused_item_) return;
-  QMetaObject::invokeMethod(
-      this, [this] { scroll_to(*scroll_, *hand_, *hand_); }, Qt::QueuedConnection);
-}
-
-// The question or the task; in a panel else the words, and the button below them.
 void Guide::show_what_to_do() {
-  // When all is laid out.
+  // Deferred until the new texts are laid out.
   QTimer::singleShot(0, this, [this] {
-    const QWidget* next = task_->isVisible() ? static_cast<QWidget*>(task_) : question_;
     if (was_done_ && verdict_->isVisible()) return scroll_to(*scroll_, *verdict_, *task_);
+    const QWidget* next = task_->isVisible() ? static_cast<QWidget*>(task_) : question_;
     if (next->isVisible()) return scroll_to(*scroll_, *next, *next);
-    if (is_in_panel_ && text_->isVisible()) return scroll_to(*scroll_, *text_, *foot_);
     scroll_->verticalScrollBar()->setValue(0);
   });
-}
-
-void Guide::paintEvent(QPaintEvent*) {
-  if (is_in_panel_) return;
-  QPainter painter(this);
-  painter.fillRect(rect(), theme_->color(Color::Card));
-  const bool is_wide = whole_->direction() == QBoxLayout::LeftToRight;
-  painter.fillRect(is_wide ? QRect(0, 0, width(), 1) : QRect(0, 0, 1, height()),
-                   theme_->color(Color::Line));
-  if (!session_->lab().is_open()) return;
-  painter.fillRect(is_wide ? QRect(foot_->x(), 0, 1, height()) : QRect(0, foot_->y(), width(), 1),
-                   theme_->color(Color::Line));
 }
 
 }  // namespace orrery::gui

@@ -1,9 +1,8 @@
-// Guide is the side panel that shows a lab's current part, its question and a button in a fixed position, with the
-// selected item's actions below. With no lab and no selection, it gives its space to the cluster diagram.
+// Guide shows a lab's current part. Its title, its goal and the Continue button stay in place, and the text, the question
+// and the verdict scroll between them to whatever needs action.
 //
 // A lab's text describes one moment, so at other positions the guide summarizes the cluster instead, unless a task is
-// open. It scrolls to whatever needs action, and uses columns when it is wide. The button names anything that is
-// unfinished, but still lets the student continue.
+// open. The button names anything that is unfinished, but still lets the student continue.
 #pragma once
 
 #include <QBoxLayout>
@@ -13,11 +12,9 @@
 #include "gui/qt/controls/button.h"
 #include "gui/qt/controls/label.h"
 #include "gui/qt/lab_guide/answer_reveal.h"
-#include "gui/qt/lab_guide/getting_started_hints.h"
 #include "gui/qt/lab_guide/lab_text.h"
 #include "gui/qt/lab_guide/parts_bar.h"
 #include "gui/qt/lab_guide/question.h"
-#include "gui/qt/lab_guide/selection_panel.h"
 #include "gui/qt/lab_guide/task_card.h"
 #include "gui/qt/session/session.h"
 
@@ -32,6 +29,7 @@ class Guide : public QWidget {
   AnswerReveal& proof() { return *proof_; }
   const VerdictCard& verdict() const { return *verdict_; }
   QuestionCard* question() { return question_; }
+  GoalCard* goal() { return goal_; }
   TaskCard* task() { return task_; }
   PartsBar* parts() { return parts_; }
   // Continues the lab. A question takes the keyboard focus.
@@ -40,22 +38,14 @@ class Guide : public QWidget {
   QString title() const { return title_->text(); }
   QString text() const { return text_->words(); }
   QString review() const { return review_->isHidden() ? QString() : review_->words(); }
-  SelectionPanel* hand() { return hand_; }
-  GettingStartedHints* free_play() { return free_play_; }
-  // Lets another panel take the guide's place.
-  void set_wanted(bool wanted);
-  // Below the cluster diagram, the guide takes space only while a lab is open or an item is selected.
-  void set_below(bool is_below);
-  // Adapts the guide to a dock panel: everything scrolls, `more` goes at the end, and selection actions are not
-  // shown.
-  void stand_in_panel(QLayout* more);
+  // Adds links below the text.
+  void add_links(QLayout* links) { to_do_->addLayout(links); }
 
  Q_SIGNALS:
   // The lab is over, and the student asked for the grade.
   void result_wanted();
-
- protected:
-  void paintEvent(QPaintEvent* event) override;
+  // A part has begun that is about this panel.
+  void panel_wanted(const QString& panel);
 
  private:
   void lay_out();
@@ -65,7 +55,6 @@ class Guide : public QWidget {
   void show_lab(const OpenLab& lab);
   void show_words(const OpenLab& lab);
   void show_continue(const OpenLab& lab);
-  void show_selection();
   void show_what_to_do();
   void show_focus();
   void show_review(const OpenLab& lab);
@@ -80,25 +69,16 @@ class Guide : public QWidget {
   Label* way_back_;  // explains Continue after the cursor has moved away
   VerdictCard* verdict_;
   QuestionCard* question_;
+  GoalCard* goal_;
   TaskCard* task_;
   LabText* review_;  // key terms and exam questions
-  SelectionPanel* hand_;
-  GettingStartedHints* free_play_;  // where no lab is open
-  QWidget* column_;
-  QBoxLayout* parts_of_column_ = nullptr;  // the text, and the question or task
   QVBoxLayout* to_do_ = nullptr;
   QScrollArea* scroll_;
-  QWidget* foot_;
-  QBoxLayout* whole_ = nullptr;
   Button* continue_;
-  bool wanted_ = true;
-  bool is_below_ = false;
-  bool is_in_panel_ = false;
   CursorPosition spoke_at_;  // where the lab spoke last
   std::size_t spoken_ = 0;   // how often it had, then
   QString focused_part_;     // the lab and part whose view has been opened
-  Ref focused_item_;
-  bool was_done_ = false;  // the task
+  bool was_done_ = false;    // the task
 };
 
 }  // namespace orrery::gui

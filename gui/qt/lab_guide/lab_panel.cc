@@ -44,30 +44,23 @@ LabPanel::LabPanel(Session* session, const Theme* theme, QWidget* parent)
       session_(session),
       guide_(new Guide(session, theme, this)),
       text_(new QTextBrowser(this)),
-      labs_(new LabList(session, this)),
       to_guide_(new Button(theme, Button::Kind::Link, Icon::Back, phrase("Back to the lab"), this)),
       to_text_(new Button(theme, Button::Kind::Link, Icon::None, phrase("The whole text"), this)),
-      to_labs_(new Button(theme, Button::Kind::Link, Icon::None, phrase("Labs\u2026"), this)),
-      predicted_(new Label(theme, Face::Label, Color::Muted, this)) {
-  add_all(new_column(this, 4, {6, 6, 6, 2}), {to_guide_, guide_, text_, labs_});
+      predicted_(new Label(theme, Face::Label, Color::Muted, this)),
+      no_lab_(new WrappedLabel(theme, Face::Label, Color::Muted, this,
+                               phrase("No lab is open. File > Start page lists the labs."))) {
+  add_all(new_column(this, 4, {10, 6, 10, 4}), {to_guide_, guide_, text_, no_lab_});
   auto* ways = new Flow(nullptr, 8, 2);
-  add_all(ways, {to_text_, to_labs_, predicted_});
-  guide_->stand_in_panel(ways);
-  to_labs_->setToolTip(phrase("The list of labs (Shift+L)"));
+  add_all(ways, {to_text_, predicted_});
+  guide_->add_links(ways);
+  setFocusProxy(guide_);
   text_->setOpenLinks(false);
   text_->setFrameShape(QFrame::NoFrame);
   text_->setAccessibleName(phrase("text of the lab"));
   connect(to_guide_, &QAbstractButton::clicked, this, [this] { show_page(guide_); });
   connect(to_text_, &QAbstractButton::clicked, this, [this] { show_page(text_); });
-  connect(to_labs_, &QAbstractButton::clicked, this, &LabPanel::show_labs);
   connect(session_, &Session::lab_changed, this, &LabPanel::follow_lab);
   follow_lab();
-}
-
-void LabPanel::show_labs() {
-  show_page(labs_);
-  if (labs_->list()->currentRow() < 0) labs_->list()->setCurrentRow(0);
-  labs_->list()->setFocus(Qt::ShortcutFocusReason);
 }
 
 // A student who is reading the lab's text during a task stays there until the lab has something new to say.
@@ -85,17 +78,14 @@ void LabPanel::follow_lab() {
   to_text_->setVisible(!lab.text.isEmpty());
   predicted_->setText(phrase("%1 of %2 predicted").arg(lab.right).arg(lab.asked));
   predicted_->setVisible(lab.asked > 0);
-  show_page(lab.has_guide() ? static_cast<QWidget*>(guide_) : labs_);
+  show_page(lab.has_guide() ? static_cast<QWidget*>(guide_) : no_lab_);
 }
 
-// Keeps the focus from passing to another panel, where it could land in a text field.
 void LabPanel::show_page(QWidget* page) {
-  const QWidget* focus = QApplication::focusWidget();
-  if (isAncestorOf(focus) && !page->isAncestorOf(focus)) setFocus();
-  guide_->set_wanted(page == guide_);
+  guide_->setVisible(page == guide_);
   text_->setVisible(page == text_);
-  labs_->setVisible(page == labs_);
-  to_guide_->setVisible(page != guide_ && session_->lab().has_guide());
+  no_lab_->setVisible(page == no_lab_);
+  to_guide_->setVisible(page == text_);
   if (page == text_) text_->setFocus();
 }
 

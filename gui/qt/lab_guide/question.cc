@@ -4,6 +4,7 @@
 
 #include <QApplication>
 #include <QFontMetricsF>
+#include <QKeyEvent>
 #include <QPainter>
 
 #include "gui/qt/controls/background_widget.h"
@@ -98,7 +99,7 @@ QuestionCard::QuestionCard(Session* session, const Theme* theme, QWidget* parent
     : QWidget(parent),
       session_(session),
       theme_(theme),
-      column_(new_column(this, 6, {16, 14, 16, 14})),
+      column_(new_column(this, 6, {10, 10, 10, 8})),
       head_(new WrappedLabel(theme, Face::LabelStrong, Color::Muted, this)),
       words_(new MarkedLabel(theme, Face::BodyStrong, Color::Text, this)),
       below_(new MarkedLabel(theme, Face::Label, Color::Muted, this)),
@@ -144,6 +145,7 @@ void QuestionCard::show_ask(const script::Ask& ask) {
     make_choices(ask);
     typed_->clear();
     typed_->setVisible(ask.choices.empty());
+    setFocusProxy(ask.choices.empty() ? typed_ : nullptr);
   }
   asked_ = ask;
 }
@@ -176,7 +178,7 @@ void QuestionCard::show_prompts(const script::Ask& ask, bool is_open, bool is_re
   typed_->setEnabled(is_open);
   show_skip(is_open);
   const QString how = choices_.empty() ? phrase("Type your prediction and press Enter.")
-                                       : phrase("Click a choice or press its letter.");
+                                       : phrase("Click a choice or use Down and Enter.");
   below_->say(is_open        ? how
               : is_revealing ? phrase("Press any key to skip ahead.")
                              : q(ask.explanation));
@@ -187,6 +189,14 @@ bool QuestionCard::has_keyboard() const {
   const QWidget* focus = QApplication::focusWidget();
   return session_->lab().waits_for_answer() && focus != nullptr &&
          (focus == this || isAncestorOf(focus));
+}
+
+// From there on, the arrow keys move between the choices as between any buttons.
+void QuestionCard::keyPressEvent(QKeyEvent* event) {
+  const bool is_down = event->key() == Qt::Key_Down;
+  if (choices_.empty() || (!is_down && event->key() != Qt::Key_Up))
+    return QWidget::keyPressEvent(event);
+  (is_down ? choices_.front() : choices_.back())->setFocus(Qt::TabFocusReason);
 }
 
 void QuestionCard::paintEvent(QPaintEvent*) {

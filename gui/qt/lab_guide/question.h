@@ -1,5 +1,5 @@
 // QuestionCard shows a lab's prediction question, and the verdict once the simulation has revealed the answer. The
-// student answers with a click or a letter. While the card has the focus, letters do nothing else.
+// student answers with a click, or with the arrow keys and Enter.
 #pragma once
 
 #include <vector>
@@ -55,6 +55,7 @@ class QuestionCard : public QWidget {
 
  protected:
   void paintEvent(QPaintEvent* event) override;
+  void keyPressEvent(QKeyEvent* event) override;
 
  private:
   void show_ask(const script::Ask& ask);

@@ -13,36 +13,7 @@ namespace {
 // Up to this lab, tasks can be done with buttons.
 constexpr int kFirstSteps = 3;
 
-}  // namespace
-
-TaskCard::TaskCard(Session* session, const Theme* theme, QWidget* parent)
-    : QWidget(parent),
-      session_(session),
-      theme_(theme),
-      head_(new WrappedLabel(theme, Face::LabelStrong, Color::Muted, this)),
-      words_(new LabText(session, theme, Face::BodyStrong, this)),
-      operations_(new ActionButtons(session, theme, this)),
-      expected_(new WrappedLabel(theme, Face::Label, Color::Muted, this)),
-      state_(new WrappedLabel(theme, Face::Body, Color::Text, this)),
-      closing_(new LabText(session, theme, Face::Body, this)),
-      to_done_(new Button(theme, Button::Kind::Link, Icon::Back, {}, this)),
-      again_(new Button(theme, Button::Kind::Link, Icon::Restart, phrase("Start this part again"),
-                        this)),
-      show_me_(new Button(theme, Button::Kind::Link, Icon::Play,
-                          phrase("Show me (forfeits the points)"), this)) {
-  auto* column = new_column(this, 8, {16, 14, 16, 12});
-  add_all(column, {head_, words_, expected_, operations_, state_, closing_});
-  auto* ways = new Flow(nullptr, 4, 2);
-  add_all(ways, {to_done_, again_, show_me_});
-  column->addLayout(ways);
-  show_me_->setToolTip(phrase("Plays the reference solution. This attempt then earns no points."));
-  connect(again_, &QAbstractButton::clicked, this, [this] { session_->begin_task_again(); });
-  connect(show_me_, &QAbstractButton::clicked, this, [this] { session_->show_way(); });
-  connect(to_done_, &QAbstractButton::clicked, this, [this] { session_->return_to_done(); });
-  hide();
-}
-
-QString TaskCard::state_words(const OpenLab& lab) const {
+QString goal_state(const OpenLab& lab) {
   if (!lab.task) return {};
   switch (lab.task->state) {
     case TaskState::State::Free:
@@ -58,23 +29,85 @@ QString TaskCard::state_words(const OpenLab& lab) const {
              : QString();
 }
 
+}  // namespace
+
+GoalCard::GoalCard(Session* session, const Theme* theme, QWidget* parent)
+    : QWidget(parent),
+      session_(session),
+      theme_(theme),
+      page_(new QWidget(this)),
+      head_(new Label(theme, Face::LabelStrong, Color::Accent, this)),
+      state_(new WrappedLabel(theme, Face::LabelStrong, Color::Text, this)),
+      words_(new LabText(session, theme, Face::Body, this)) {
+  add_all(new_column(page_, 4, {10, 6, 8, 6}), {head_, state_, words_});
+  auto* scroll = new QScrollArea(this);
+  let_scroll_on_ground(*scroll, page_);
+  scroll->setFocusPolicy(Qt::NoFocus);
+  new_column(this, 0, {2, 2, 2, 2})->addWidget(scroll);
+  setAccessibleName(phrase("goal"));
+  hide();
+}
+
+void GoalCard::refresh() {
+  const OpenLab& lab = session_->lab();
+  setVisible(lab.task || (lab.shows_way && !lab.given.isEmpty()));
+  is_done_ = lab.task && lab.task->state == TaskState::State::Done;
+  head_->setText(lab.task ? phrase("Goal") : phrase("Reference solution"));
+  head_->set_color(is_done_ ? Color::Good : Color::Accent);
+  words_->say(lab.given);
+  state_->setText(goal_state(lab));
+  state_->set_color(is_done_ ? Color::Good : Color::Text);
+  state_->setVisible(!state_->text().isEmpty());
+  update();
+}
+
+void GoalCard::fit(int width, int most) {
+  page_->layout()->invalidate();
+  setFixedHeight(std::max(0, std::min(most, page_->layout()->heightForWidth(width - 4) + 4)));
+}
+
+void GoalCard::paintEvent(QPaintEvent*) {
+  QPainter painter(this);
+  paint_box(painter, inside_of(this, 1), 8,
+            theme_->color(is_done_ ? Color::AddedTint : Color::SelectedTint),
+            QPen(theme_->color(is_done_ ? Color::Good : Color::Accent), 1.5));
+}
+
+TaskCard::TaskCard(Session* session, const Theme* theme, QWidget* parent)
+    : QWidget(parent),
+      session_(session),
+      operations_(new ActionButtons(session, theme, this)),
+      expected_(new WrappedLabel(theme, Face::Label, Color::Muted, this)),
+      closing_(new LabText(session, theme, Face::Body, this)),
+      to_done_(new Button(theme, Button::Kind::Link, Icon::Back, {}, this)),
+      again_(new Button(theme, Button::Kind::Link, Icon::Restart, phrase("Start this part again"),
+                        this)),
+      show_me_(new Button(theme, Button::Kind::Link, Icon::Play,
+                          phrase("Show me (forfeits the points)"), this)) {
+  auto* column = new_column(this, 8);
+  add_all(column, {operations_, expected_, closing_});
+  auto* ways = new Flow(nullptr, 4, 2);
+  add_all(ways, {to_done_, again_, show_me_});
+  column->addLayout(ways);
+  show_me_->setToolTip(phrase("Plays the reference solution. This attempt then earns no points."));
+  connect(again_, &QAbstractButton::clicked, this, [this] { session_->begin_task_again(); });
+  connect(show_me_, &QAbstractButton::clicked, this, [this] { session_->show_way(); });
+  connect(to_done_, &QAbstractButton::clicked, this, [this] { session_->return_to_done(); });
+  hide();
+}
+
 void TaskCard::refresh(const QString& expected) {
   const OpenLab& lab = session_->lab();
   setVisible(lab.task || (lab.shows_way && !lab.given.isEmpty()));
   if (!lab.task && !lab.shows_way) return;
-  is_done_ = lab.task && lab.task->state == TaskState::State::Done;
-  head_->setText(lab.task ? phrase("Your turn") : phrase("Reference solution"));
-  words_->say(lab.given);
-  const bool is_first = lab.number != 0 && lab.number <= kFirstSteps && lab.task && !is_done_;
+  const bool is_done = lab.task && lab.task->state == TaskState::State::Done;
+  const bool is_first = lab.number != 0 && lab.number <= kFirstSteps && lab.task && !is_done;
   operations_->show_operations(is_first ? operations_in(lab.given) : std::vector<OfferedAction>());
   expected_->setText(expected.isEmpty()
                          ? QString()
                          : phrase("Your prediction: %1. Complete the task to check it.")
                                .arg(without_marks(expected)));
   expected_->setVisible(!expected.isEmpty());
-  state_->setText(state_words(lab));
-  state_->set_color(is_done_ ? Color::Good : Color::Text);
-  state_->setVisible(!state_->text().isEmpty());
   closing_->say(lab.task ? q(lab.task->closing) : QString());
   closing_->setVisible(!closing_->words().isEmpty());
   const bool was_done = lab.task && lab.task->state == TaskState::State::Undone;
@@ -82,14 +115,7 @@ void TaskCard::refresh(const QString& expected) {
   if (was_done) {
     to_done_->set_words(Icon::Back, phrase("Back to step %1").arg(lab.task->done_at.position));
   }
-  show_me_->setVisible(lab.task && !is_done_);
-  update();
-}
-
-void TaskCard::paintEvent(QPaintEvent*) {
-  QPainter painter(this);
-  paint_box(painter, inside_of(this, 1), 10,
-            theme_->color(is_done_ ? Color::AddedTint : Color::Page));
+  show_me_->setVisible(lab.task && !is_done);
 }
 
 }  // namespace orrery::gui

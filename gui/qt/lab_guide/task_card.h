@@ -1,7 +1,9 @@
-// TaskCard shows a lab part's task and its status, with buttons to restart the part and to show the solution. The
-// status refers to the cursor's position. If the goal held earlier but no longer does, the card says where it held.
+// GoalCard shows the task of a lab's part and whether it is done, and never scrolls out of view. TaskCard has the rest:
+// buttons for the task's commands, the closing text, and links to restart the part and to show the solution.
+// The status refers to the cursor's position. If the goal held earlier but no longer does, the card says where it held.
 #pragma once
 
+#include <QScrollArea>
 #include <QWidget>
 
 #include "gui/qt/controls/button.h"
@@ -12,6 +14,30 @@
 
 namespace orrery::gui {
 
+class GoalCard : public QWidget {
+ public:
+  GoalCard(Session* session, const Theme* theme, QWidget* parent);
+
+  void refresh();
+  // Takes the height that its text needs at this width. Only beyond `most` pixels does the text scroll.
+  void fit(int width, int most);
+  QString words() const { return words_->words(); }
+  QString state() const { return state_->text(); }
+  LabText* text() { return words_; }
+
+ protected:
+  void paintEvent(QPaintEvent* event) override;
+
+ private:
+  Session* session_;
+  const Theme* theme_;
+  QWidget* page_;
+  Label* head_;
+  Label* state_;
+  LabText* words_;
+  bool is_done_ = false;
+};
+
 class TaskCard : public QWidget {
  public:
   TaskCard(Session* session, const Theme* theme, QWidget* parent);
@@ -19,8 +45,6 @@ class TaskCard : public QWidget {
   // `expected` is the student's prediction if the task will reveal the answer, and otherwise empty.
   void refresh(const QString& expected);
 
-  QString words() const { return words_->words(); }
-  QString state() const { return state_->text(); }
   // The text shown once the task is done.
   QString closing() const { return closing_->words(); }
   ActionButtons* operations() { return operations_; }
@@ -28,24 +52,14 @@ class TaskCard : public QWidget {
   Button* again() { return again_; }
   Button* show_me() { return show_me_; }
 
- protected:
-  void paintEvent(QPaintEvent* event) override;
-
  private:
-  QString state_words(const OpenLab& lab) const;
-
   Session* session_;
-  const Theme* theme_;
-  Label* head_;
-  LabText* words_;
   ActionButtons* operations_;
   Label* expected_;
-  Label* state_;
   LabText* closing_;
   Button* to_done_;  // to the step at which it was done
   Button* again_;
   Button* show_me_;
-  bool is_done_ = false;
 };
 
 }  // namespace orrery::gui

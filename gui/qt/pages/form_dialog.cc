@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include <QAction>
 #include <QCheckBox>
 #include <QComboBox>
 #include <QGridLayout>
@@ -22,6 +23,7 @@ using namespace Qt::Literals::StringLiterals;
 
 constexpr double kFormWidth = 520;        // units: pixels at 100 %
 constexpr double kCheckListHeight = 150;  // units: pixels at 100 %
+constexpr long long kLargestStepped = 1LL << 62;
 constexpr std::size_t kMostCheckBoxes = 9;
 
 bool is_default_option(const FormField& field, const FormOption& option) {
@@ -106,6 +108,19 @@ QWidget* FormDialog::make_line_edit(const FormField& field) {
   line->setTextMargins(2, 2, 2, 2);
   connect(line, &QLineEdit::textChanged, this,
           [this, &field](const QString& text) { set_value(field.name, text); });
+  if (field.kind != FormField::Kind::Number) return line;
+  // So that a number can be set by mouse.
+  const auto add_stepper = [&](Icon icon, const char* name, int by) {
+    QAction* action = line->addAction(widget_icon(icon, theme_->color(Color::Muted)),
+                                      QLineEdit::TrailingPosition);
+    action->setText(phrase(name));
+    connect(action, &QAction::triggered, line, [line, by] {
+      line->setText(
+          q(std::clamp(line->text().toLongLong(), by < 0 ? 1LL : 0LL, kLargestStepped) + by));
+    });
+  };
+  add_stepper(Icon::Plus, "Increase", 1);
+  add_stepper(Icon::Minus, "Decrease", -1);
   return line;
 }
 

@@ -4,41 +4,31 @@
 
 #include "gui/qt/controls/layout_helpers.h"
 #include "gui/qt/controls/save_dialog.h"
-#include "gui/qt/controls/text_size.h"
-#include "gui/qt/paint/icons.h"
 #include "gui/qt/paint/qt_strings.h"
 #include "gui/session/violation_script.h"
 #include "platform/files.h"
 #include "sim/invariants/member_names.h"
 
 namespace orrery::gui {
-namespace {
 
 using namespace Qt::Literals::StringLiterals;
-
-constexpr int kBannerSide = 88;  // as the sentence of the story line
-
-}  // namespace
 
 ViolationBanner::ViolationBanner(Session* session, const Theme* theme, QWidget* parent)
     : QWidget(parent),
       session_(session),
       theme_(theme),
-      promise_(new WrappedLabel(theme, Face::Sentence, Color::Text, this)),
-      witness_(new WrappedLabel(theme, Face::Body, Color::Text, this)),
+      promise_(new WrappedLabel(theme, Face::LabelStrong, Color::Text, this)),
+      witness_(new WrappedLabel(theme, Face::Label, Color::Text, this)),
       to_moment_(
-          new Button(theme, Button::Kind::Plain, Icon::None, phrase("Go to the violation"), this)),
-      shorter_(new Button(theme, Button::Kind::Plain, Icon::None, phrase("Shrink\u2026"), this)),
-      save_(new Button(theme, Button::Kind::Plain, Icon::None, phrase("Save as script\u2026"),
-                       this)) {
-  auto* column = new_column(this, 4, {kBannerSide, 12, 32, 12});
+          new Button(theme, Button::Kind::Chip, Icon::None, phrase("Go to the violation"), this)),
+      shorter_(new Button(theme, Button::Kind::Chip, Icon::None, phrase("Shrink\u2026"), this)),
+      save_(
+          new Button(theme, Button::Kind::Chip, Icon::None, phrase("Save as script\u2026"), this)) {
+  auto* row = new_row(this, 8, {18, 4, 12, 4});
   auto* texts = new_column(nullptr, 2);
   add_all(texts, {promise_, witness_});
-  column->addLayout(texts, 1);
-  auto* acts = new_row(nullptr, 8, {0, 6, 0, 0});
-  add_all(acts, {to_moment_, shorter_, save_});
-  acts->addStretch();
-  column->addLayout(acts);
+  row->addLayout(texts, 1);
+  add_all(row, {to_moment_, shorter_, save_});
   connect(to_moment_, &QAbstractButton::clicked, this,
           [this] { session_->go_to_violation(since_); });
   connect(shorter_, &QAbstractButton::clicked, this, [this] { ask_for_file(true); });
@@ -47,16 +37,6 @@ ViolationBanner::ViolationBanner(Session* session, const Theme* theme, QWidget* 
   connect(session_, &Session::lab_changed, this, &ViolationBanner::mark);
   hide();
   mark();
-}
-
-void ViolationBanner::make_compact() {
-  is_compact_ = true;
-  auto* box = static_cast<QBoxLayout*>(layout());
-  box->setDirection(QBoxLayout::LeftToRight);
-  box->setContentsMargins(18, 4, 12, 4);
-  promise_->set_face(Face::LabelStrong);
-  witness_->set_face(Face::Label);
-  for (Button* button : {to_moment_, shorter_, save_}) button->set_kind(Button::Kind::Chip);
 }
 
 // Coalesces the signals of one action, and checks after the repaint.
@@ -120,11 +100,8 @@ bool ViolationBanner::save(const QString& file, bool shorter) {
 void ViolationBanner::paintEvent(QPaintEvent*) {
   QPainter painter(this);
   painter.fillRect(rect(), theme_->color(Color::RemovedTint));
-  painter.fillRect(QRect(0, 0, is_compact_ ? 5 : 8, height()), theme_->color(Color::Bad));
+  painter.fillRect(QRect(0, 0, 5, height()), theme_->color(Color::Bad));
   painter.fillRect(QRect(0, height() - 1, width(), 1), theme_->color(Color::Line));
-  if (is_compact_) return;
-  paint_icon(painter, Icon::Warn, square_at({52, height() / 2.0}, scaled(*theme_, 26)),
-             theme_->color(Color::Bad), 2.2);
 }
 
 }  // namespace orrery::gui

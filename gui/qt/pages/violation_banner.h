@@ -17,9 +17,6 @@ class ViolationBanner : public QWidget {
  public:
   ViolationBanner(Session* session, const Theme* theme, QWidget* parent);
 
-  // Puts the text and the buttons in one row, where the panels need the height.
-  void make_compact();
-
   QString promise() const { return promise_->text(); }
   QString witness() const { return witness_->text(); }
   Button* to_moment() { return to_moment_; }
@@ -44,7 +41,6 @@ class ViolationBanner : public QWidget {
   Button* shorter_;
   Button* save_;
   std::size_t since_ = 0;  // the step that broke it
-  bool is_compact_ = false;
   bool posted_ = false;
 };
 

@@ -16,8 +16,8 @@ namespace {
 using namespace Qt::Literals::StringLiterals;
 
 // units: pixels at 100 %
-constexpr double kTranscriptFrom = 70;
-constexpr double kToggleFrom = 700;  // a narrower console is a panel among others, not the strip
+constexpr double kPromptHeight = 32;
+constexpr double kTranscriptHeight = 180;
 
 // Returns the prefix that all candidates share.
 QString common_start(const std::vector<std::string>& words) {
@@ -124,30 +124,37 @@ void ConsoleLog::resizeEvent(QResizeEvent* event) {
 }
 
 ConsolePanel::ConsolePanel(Session* session, const Theme* theme, QWidget* parent)
-    : QWidget(parent),
+    : BackgroundWidget(theme, {Color::Card, Color::Line, 8}, parent),
       session_(session),
-      theme_(theme),
       log_(new ConsoleLog(this)),
       prompt_(new Label(theme, Face::Mono, Color::Accent, this, u">"_s)),
       line_(new CommandLine(session, this)),
+      run_(new Button(theme, Button::Kind::Link, Icon::Play, phrase("Run"), this)),
       summary_(new ElidedLabel(theme, Face::MonoDense, Color::Muted, this)),
       toggle_(new Button(theme, Button::Kind::Link, Icon::None, {}, this)) {
-  auto* column = new_column(this);
+  auto* column = new_column(this, 0, {4, 1, 4, 1});
   column->setSizeConstraint(QLayout::SetNoConstraint);
   column->addWidget(log_, 1);
   auto* row = new_row(nullptr, 4, {8, 2, 4, 2});
   row->addWidget(prompt_);
-  row->addWidget(line_, 2);
-  row->addWidget(summary_, 3);
+  row->addWidget(line_, 1);
+  row->addWidget(run_);
+  row->addWidget(summary_, 1);
   row->addWidget(toggle_);
   column->addLayout(row);
   summary_->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
+  summary_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
   toggle_->set_compact(true);
-  connect(toggle_, &QAbstractButton::clicked, this,
-          [this] { Q_EMIT transcript_wanted(log_->isHidden()); });
+  run_->set_compact(true);
+  run_->hide();
+  setFocusProxy(line_);
+  connect(run_, &QAbstractButton::clicked, line_, &QLineEdit::returnPressed);
+  connect(line_, &QLineEdit::textChanged, this,
+          [this](const QString& text) { run_->setVisible(!text.isEmpty()); });
+  connect(toggle_, &QAbstractButton::clicked, this, [this] { show_transcript(log_->isHidden()); });
   // The line's own handler runs the command first.
   connect(line_, &QLineEdit::returnPressed, this, [this] {
-    if (log_->isHidden() && last_output_is_long()) Q_EMIT transcript_wanted(true);
+    if (log_->isHidden() && last_output_is_long()) show_transcript(true);
   });
   line_->setFrame(false);
   log_->setReadOnly(true);
@@ -162,15 +169,19 @@ ConsolePanel::ConsolePanel(Session* session, const Theme* theme, QWidget* parent
   });
   restyle();
   on_events(this, {QEvent::PaletteChange}, [this] { restyle(); });
-  on_events(this, {QEvent::Resize}, [this] { fit(); });
+  make_bars_thin(*log_);
+  show_transcript(false);
+}
+
+void ConsolePanel::show_transcript(bool shown) {
+  log_->setVisible(shown);
+  summary_->setVisible(!shown);
+  toggle_->set_words(Icon::None, shown ? phrase("Hide console") : phrase("Show console"));
+  fit();
 }
 
 void ConsolePanel::fit() {
-  const bool is_strip = height() < scaled(*theme_, kTranscriptFrom);
-  log_->setVisible(!is_strip);
-  summary_->setVisible(is_strip);
-  toggle_->setVisible(is_strip || width() >= scaled(*theme_, kToggleFrom));
-  toggle_->set_words(Icon::None, is_strip ? phrase("Show console") : phrase("Hide console"));
+  setFixedHeight(whole(*theme_, shows_transcript() ? kTranscriptHeight : kPromptHeight));
 }
 
 bool ConsolePanel::last_output_is_long() const {
@@ -206,6 +217,7 @@ void ConsolePanel::restyle() {
   log_->clear();
   shown_ = 0;
   append_new();
+  fit();
 }
 
 void ConsolePanel::append_new() {

@@ -1,5 +1,5 @@
-// The console panel is where commands are typed, and where every click appears as a command.
-// As a one-line strip it shows the last command and its result beside the prompt instead of the transcript.
+// The console is where commands are typed, and where every click appears as a command. It is one line high and shows
+// the last command and its result beside the prompt, until the user opens the transcript.
 #pragma once
 
 #include <QLineEdit>
@@ -45,9 +45,7 @@ class ConsoleLog : public QPlainTextEdit {
   void resizeEvent(QResizeEvent* event) override;
 };
 
-class ConsolePanel : public QWidget {
-  Q_OBJECT
-
+class ConsolePanel : public BackgroundWidget {
  public:
   ConsolePanel(Session* session, const Theme* theme, QWidget* parent);
 
@@ -57,9 +55,10 @@ class ConsolePanel : public QWidget {
   // The last command and the last line that it printed.
   QString summary() const { return summary_->text(); }
 
- Q_SIGNALS:
-  // Asks for enough height to show the transcript, or gives it back.
-  void transcript_wanted(bool wanted);
+  // Runs the line, for users of a mouse.
+  Button* run_button() { return run_; }
+  void show_transcript(bool shown);
+  bool shows_transcript() const { return !log_->isHidden(); }
 
  private:
   void fit();
@@ -69,10 +68,10 @@ class ConsolePanel : public QWidget {
   void restyle();
 
   Session* session_;
-  const Theme* theme_;
   ConsoleLog* log_;
   Label* prompt_;
   CommandLine* line_;
+  Button* run_;
   ElidedLabel* summary_;
   Button* toggle_;
   std::size_t shown_ = 0;  // lines of the session's console

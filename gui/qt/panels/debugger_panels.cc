@@ -14,7 +14,7 @@ PicturePanel* make_interpreter_panel(Session* session, const Theme* theme, QWidg
   auto* panel = new PicturePanel(
       session, theme,
       [draw](const Session& shown, const Scene& scene) { return draw(shown.interpreter(), scene); },
-      Follow::Nothing, parent);
+      parent);
   QObject::connect(session, &Session::console_changed, panel, &PicturePanel::stale);
   return panel;
 }
@@ -35,7 +35,9 @@ PicturePanel* make_server_log_panel(Session* session, const Theme* theme, QWidge
     if (std::exchange(run, shown.runs()) != shown.runs()) log = {};
     return draw_server_log(log.lines(shown.timeline(), scene.member), scene);
   };
-  return new PicturePanel(session, theme, draw, Follow::Bottom, parent);
+  auto* panel = new PicturePanel(session, theme, draw, parent);
+  panel->follow_bottom();
+  return panel;
 }
 
 }  // namespace orrery::gui

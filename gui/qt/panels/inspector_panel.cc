@@ -6,6 +6,8 @@
 #include <QClipboard>
 #include <QFontMetricsF>
 #include <QHeaderView>
+#include <QScrollBar>
+#include <QShortcut>
 #include <QTabBar>
 
 #include "gui/qt/controls/layout_helpers.h"
@@ -25,6 +27,40 @@ constexpr double kFieldHeight = 25;
 constexpr std::size_t kMostBytes = std::size_t{64} * 1024;
 constexpr int kBytesShown = 6;  // lines
 
+// Keeps the fields whose name or value contains the text, with everything below them and the path to them.
+bool keep_matches(InspectorNode& node, const QString& text) {
+  if (q(node.name).contains(text, Qt::CaseInsensitive) ||
+      q(node.value).contains(text, Qt::CaseInsensitive))
+    return true;
+  std::vector<InspectorNode> kept;
+  for (InspectorNode& child : node.children) {
+    if (keep_matches(child, text)) kept.push_back(std::move(child));
+  }
+  node.children = std::move(kept);
+  return !node.children.empty();
+}
+
+// A new or removed structure counts as one change.
+int changes_in(const InspectorNode& node) {
+  if (node.change == Change::Added || node.change == Change::Removed) return 1;
+  int count = 0;
+  for (const InspectorNode& child : node.children) count += changes_in(child);
+  return count == 0 && node.change == Change::Changed ? 1 : count;
+}
+
+QString field_path(const InspectorModel& model, const QModelIndex& index) {
+  return index.isValid()
+             ? QString(field_path(model, index.parent()) + u'/' + q(model.node_at(index).name))
+             : QString();
+}
+
+QString tree_text(const InspectorNode& node, int depth) {
+  QString text =
+      QString(2 * qsizetype{depth}, u' ') + q(node.name) + u"  "_s + q(node.value) + u'\n';
+  for (const InspectorNode& child : node.children) text += tree_text(child, depth + 1);
+  return text;
+}
+
 // One sentence from the guard that decided.
 QString sentence(const Why& why) {
   if (why.action.isEmpty()) return phrase("This is the initial state: nothing has happened yet.");
@@ -41,6 +77,7 @@ InspectorPanel::InspectorPanel(Session* session, const Theme* theme, QWidget* pa
       theme_(theme),
       model_(new InspectorModel(theme, this)),
       tree_(new RowTree(theme, this)),
+      filter_(new QLineEdit(this)),
       why_(new QLabel(this)),
       guards_(new QListWidget(this)),
       bytes_title_(new Label(theme, Face::LabelStrong, Color::Muted, this, phrase("Bytes"))),
@@ -54,6 +91,7 @@ InspectorPanel::InspectorPanel(Session* session, const Theme* theme, QWidget* pa
   addTab(make_thing_page(), phrase("State"));
   addTab(make_why_page(), phrase("Conditions"));
   restyle();
+  setFocusProxy(tree_);
   connect(this, &QTabWidget::currentChanged, this, [this] { refresher_->mark(); });
   on_events(this, {QEvent::PaletteChange}, [this] { restyle(); });
 }
@@ -72,6 +110,23 @@ QWidget* InspectorPanel::make_thing_page() {
   bytes_->setAccessibleName(phrase("its bytes"));
   auto* page = new QWidget(this);
   auto* column = new_column(page, 2, {0, 2, 0, 0});
+  filter_->setPlaceholderText(phrase("Filter by field or value"));
+  filter_->setAccessibleName(phrase("filter"));
+  filter_->setClearButtonEnabled(true);
+  filter_->setFrame(false);
+  filter_->setTextMargins(10, 2, 10, 2);
+  connect(filter_, &QLineEdit::textChanged, this, [this] { refresher_->mark(); });
+  for (const auto& [signal, is_open] :
+       {std::pair(&QTreeView::expanded, true), std::pair(&QTreeView::collapsed, false)}) {
+    connect(tree_, signal, this, [this, opens = is_open](const QModelIndex& index) {
+      if (!is_refreshing_) folds_[field_path(*model_, index)] = opens;
+    });
+  }
+  new QShortcut(
+      QKeySequence::Copy, tree_,
+      [this] { QApplication::clipboard()->setText(tree_text(model_->root(), 0).trimmed()); },
+      Qt::WidgetShortcut);
+  column->addWidget(filter_);
   column->addWidget(tree_, 1);
   column->addWidget(bytes_title_);
   column->addWidget(bytes_);
@@ -146,16 +201,45 @@ void InspectorPanel::refresh_thing() {
   const Ref ref = inspected();
   InspectorNode now = inspect(session_->world(), ref);
   mark_changes(now, inspect(session_->base(), ref));
-  const QString name = q(now.name);
+  const int changes = changes_in(now);
+  QString summary = q(now.name) + (changes == 0   ? phrase(": unchanged")
+                                   : changes == 1 ? phrase(": 1 field changed")
+                                                  : phrase(": %1 fields changed").arg(changes));
+  if (!keep_matches(now, filter_->text())) summary = q(now.name) + phrase(": no field matches");
+  if (std::exchange(shown_, ref) != ref) folds_.clear();
+  const int scrolled = tree_->verticalScrollBar()->value();
   InspectorNode shown{.name = {}, .value = {}};
   shown.children.push_back(std::move(now));
+  is_refreshing_ = true;
   model_->show(std::move(shown));
-  tree_->expandToDepth(1);
-  Q_EMIT shows(name);
+  QModelIndex first_change;
+  open_folds({}, 0, first_change);
+  tree_->doItemsLayout();
+  tree_->verticalScrollBar()->setValue(scrolled);
+  if (first_change.isValid()) tree_->scrollTo(first_change);
+  is_refreshing_ = false;
+  Q_EMIT shows(summary);
   shown_bytes_ = bytes_of(session_->world(), ref);
   bytes_title_->setVisible(!shown_bytes_.empty());
   bytes_->setVisible(!shown_bytes_.empty());
   if (!shown_bytes_.empty()) show_bytes();
+}
+
+void InspectorPanel::open_folds(const QModelIndex& parent, int depth, QModelIndex& first_change) {
+  for (int row = 0; row < model_->rowCount(parent); ++row) {
+    const QModelIndex index = model_->index(row, 0, parent);
+    const InspectorNode& node = model_->node_at(index);
+    const bool is_whole = node.change == Change::Added || node.change == Change::Removed;
+    const bool hides_change = !is_whole && std::ranges::any_of(node.children, changes_in);
+    if (!first_change.isValid() && !hides_change && node.change != Change::Same)
+      first_change = index;
+    if (node.children.empty()) continue;
+    const auto chosen = folds_.find(field_path(*model_, index));
+    const bool opens = chosen == folds_.end() ? depth < 2 || hides_change : chosen->second;
+    if (!opens && filter_->text().isEmpty()) continue;
+    tree_->expand(index);
+    open_folds(index, depth + 1, first_change);
+  }
 }
 
 // Shows as many bytes per line as fit the panel.

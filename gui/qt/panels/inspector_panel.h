@@ -1,7 +1,11 @@
 // InspectorPanel shows the selected item as a tree with a hex dump below it, and explains the last step's outcome.
+// The tree opens the fields that the last step changed, and keeps the folds that the user has opened or closed.
 #pragma once
 
+#include <map>
+
 #include <QLabel>
+#include <QLineEdit>
 #include <QListWidget>
 #include <QPlainTextEdit>
 #include <QTabWidget>
@@ -23,13 +27,14 @@ class InspectorPanel : public QTabWidget {
 
   InspectorModel* model() { return model_; }
   QTreeView* tree() { return tree_; }
+  QLineEdit* filter() { return filter_; }
   QListWidget* guards() { return guards_; }
   QLabel* why_label() { return why_; }
   QPlainTextEdit* bytes() { return bytes_; }
   void show_why() { setCurrentIndex(1); }
 
  Q_SIGNALS:
-  // The name of the chosen thing: "entry 6".
+  // The item and how much of it changed: "n1: 3 fields changed".
   void shows(const QString& thing);
 
  protected:
@@ -44,18 +49,23 @@ class InspectorPanel : public QTabWidget {
   void refresh();
   void refresh_thing();
   void refresh_why();
+  void open_folds(const QModelIndex& parent, int depth, QModelIndex& first_change);
   void show_bytes();
 
   Session* session_;
   const Theme* theme_;
   InspectorModel* model_;
   RowTree* tree_;
+  QLineEdit* filter_;
   QLabel* why_;
   QListWidget* guards_;
   Label* bytes_title_;
   QPlainTextEdit* bytes_;
   RefreshCoalescer* refresher_;
   Bytes shown_bytes_;
+  Ref shown_;
+  std::map<QString, bool> folds_;  // by path: whether the user has left it open
+  bool is_refreshing_ = false;
 };
 
 }  // namespace orrery::gui

@@ -35,6 +35,7 @@ NextStepsPanel::NextStepsPanel(Session* session, const Theme* theme, QWidget* pa
       filter_(new QLineEdit(this)),
       model_(new NextStepsModel(session, theme, this)) {
   auto* column = new_column(this, 2, {2, 2, 2, 0});
+  setFocusProxy(view_);
   column->addWidget(view_);
   column->addWidget(filter_);
   filter_->setPlaceholderText(phrase("Filter: n2, MsgApp, commit \u2026"));

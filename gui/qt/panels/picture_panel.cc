@@ -30,7 +30,9 @@ using namespace Qt::Literals::StringLiterals;
 
 namespace {
 
-constexpr int kWheelNotch = 120;  // units: eighths of a degree
+// In a narrower cluster view a click only selects, because there it chooses the member that other panels show.
+constexpr int kActionsFrom = 280;  // units: pixels
+constexpr int kWheelNotch = 120;   // units: eighths of a degree
 
 std::string_view gesture_of_key(int key) {
   switch (key) {
@@ -69,13 +71,8 @@ Scene scene_of(const Session& session, const Theme& theme, QSizeF room, const QR
   return scene;
 }
 
-PicturePanel::PicturePanel(Session* session, const Theme* theme, Draw draw, Follow follow,
-                           QWidget* parent)
-    : QAbstractScrollArea(parent),
-      session_(session),
-      theme_(theme),
-      draw_(std::move(draw)),
-      follow_(follow) {
+PicturePanel::PicturePanel(Session* session, const Theme* theme, Draw draw, QWidget* parent)
+    : QAbstractScrollArea(parent), session_(session), theme_(theme), draw_(std::move(draw)) {
   setFrameShape(QFrame::NoFrame);
   setFocusPolicy(Qt::StrongFocus);
   viewport()->setMouseTracking(true);
@@ -94,17 +91,11 @@ PicturePanel::PicturePanel(Session* session, const Theme* theme, Draw draw, Foll
   connect(session_, &Session::lab_changed, this, &PicturePanel::stale);
   connect(session_, &Session::selection_changed, this, [this] {
     // Once the selection is cleared, Enter has nothing to act on.
-    if (is_stage_ && session_->selected().kind == Ref::Kind::Nothing) focused_ = -1;
+    if (is_cluster_ && session_->selected().kind == Ref::Kind::Nothing) focused_ = -1;
     fresh_ = false;
     viewport()->update();
   });
   on_events(this, {QEvent::PaletteChange, QEvent::FontChange}, [this] { stale(); });
-}
-
-PicturePanel::PicturePanel(Session* session, const Theme* theme, const PictureRow& row,
-                           QWidget* parent)
-    : PicturePanel(session, theme, row.draw, row.fits ? Follow::Nothing : row.follow, parent) {
-  if (row.fits) set_fits();
 }
 
 void PicturePanel::change_view(std::string_view action) {
@@ -252,8 +243,7 @@ void PicturePanel::update_bars() {
   set(verticalScrollBar(), picture_.size.height(), room.height());
   if (!follow_due_) return;
   follow_due_ = false;
-  if (follow_ == Follow::Bottom) verticalScrollBar()->setValue(verticalScrollBar()->maximum());
-  if (follow_ == Follow::Right) horizontalScrollBar()->setValue(horizontalScrollBar()->maximum());
+  if (follows_bottom_) verticalScrollBar()->setValue(verticalScrollBar()->maximum());
 }
 
 const Picture& PicturePanel::picture() {
@@ -265,7 +255,7 @@ void PicturePanel::paintEvent(QPaintEvent*) {
   refresh();
   QPainter painter(viewport());
   const QRectF seen(origin(), QSizeF(viewport()->size()));
-  painter.fillRect(viewport()->rect(), theme_->color(ground_));
+  painter.fillRect(viewport()->rect(), theme_->color(Color::Card));
   painter.translate(-origin());
   paint(painter, moment(), *theme_, seen);
   if (focused_ < 0 || !hasFocus() || is_marked_as_chosen()) return;
@@ -283,7 +273,7 @@ void PicturePanel::paintEvent(QPaintEvent*) {
 // Whether the picture itself highlights the selection, as mouse users need. The focus frame is for keyboard users.
 bool PicturePanel::is_marked_as_chosen() const {
   const Ref::Kind kind = focus_.ref.kind;
-  return is_stage_ && !came_by_key_ &&
+  return is_cluster_ && !came_by_key_ &&
          (kind == Ref::Kind::Member || kind == Ref::Kind::Message || kind == Ref::Kind::Link);
 }
 
@@ -300,7 +290,7 @@ void PicturePanel::scrollContentsBy(int, int) {
 void PicturePanel::focus(int item) {
   refresh();
   focused_ = item;
-  if (item < 0 && is_stage_) session_->select({});
+  if (item < 0 && is_cluster_) session_->select({});
   // A click on nothing clears the highlight but leaves the shown member as it is.
   if (item < 0 && fits_ && session_->selected().kind != Ref::Kind::Nothing) {
     session_->select({.kind = Ref::Kind::Nothing, .member = session_->chosen_member()});
@@ -390,8 +380,18 @@ void PicturePanel::wheelEvent(QWheelEvent* event) {
   turn(wheel_.ry(), zooms ? "zoom-in" : "up", zooms ? "zoom-out" : "down");
 }
 
-void PicturePanel::mouseReleaseEvent(QMouseEvent*) {
+bool PicturePanel::has_actions(int item) {
+  return item >= 0 &&
+         !choices_for(session_->world(), picture().items[static_cast<std::size_t>(item)].ref)
+              .rows.empty();
+}
+
+void PicturePanel::mouseReleaseEvent(QMouseEvent* event) {
   pressed_ = -1;
+  if (!is_cluster_ || width() < kActionsFrom || event->button() != Qt::LeftButton) return;
+  const int item = item_under(event->position());
+  if (item != focused_ || !has_actions(item) || acts_on_click(focus_)) return;
+  show_menu(item, event->globalPosition().toPoint() + QPoint(2, 2));
 }
 
 void PicturePanel::mouseDoubleClickEvent(QMouseEvent* event) {
@@ -405,8 +405,8 @@ void PicturePanel::mouseDoubleClickEvent(QMouseEvent* event) {
 
 bool PicturePanel::choose_by_key(int key) {
   const int count = static_cast<int>(picture().items.size());
-  const bool on = key == Qt::Key_Down || (key == Qt::Key_Right && !is_stage_);
-  const bool back = key == Qt::Key_Up || (key == Qt::Key_Left && !is_stage_);
+  const bool on = key == Qt::Key_Down || (key == Qt::Key_Right && !is_cluster_);
+  const bool back = key == Qt::Key_Up || (key == Qt::Key_Left && !is_cluster_);
   if (count == 0 || (!on && !back)) return false;
   // If the focused item is gone, the next one takes its place.
   came_by_key_ = true;
@@ -419,7 +419,8 @@ void PicturePanel::keyPressEvent(QKeyEvent* event) {
   if (event->matches(QKeySequence::Copy)) {
     QApplication::clipboard()->setText(q(picture().text_twin()));
   } else if (event->key() == Qt::Key_Return || event->key() == Qt::Key_Enter) {
-    act_on(focused_);
+    if (!act_on(focused_) && has_actions(focused_))
+      show_menu(focused_, area_on_screen(focused_).center());
   } else if (event->key() == Qt::Key_Slash && !picture().fields.empty()) {
     edit_field(TextField(picture_.fields.front()));
   } else if (!make_gesture(gesture_of_key(event->key())) && !choose_by_key(event->key())) {
@@ -444,7 +445,10 @@ void PicturePanel::add_item_actions(QMenu& menu, const Item& item) {
 void PicturePanel::contextMenuEvent(QContextMenuEvent* event) {
   const bool by_key = event->reason() == QContextMenuEvent::Keyboard;
   const int item = by_key ? focused_ : item_under(event->pos());
-  const QPoint place = by_key && item >= 0 ? area_on_screen(item).center() : event->globalPos();
+  show_menu(item, by_key && item >= 0 ? area_on_screen(item).center() : event->globalPos());
+}
+
+void PicturePanel::show_menu(int item, QPoint place) {
   auto* menu = new_popup(this);
   if (item >= 0) {
     const Item one = picture().items[static_cast<std::size_t>(item)];
@@ -466,12 +470,12 @@ bool PicturePanel::viewportEvent(QEvent* event) {
   const auto* help = static_cast<QHelpEvent*>(event);
   const Point at = plain(on_picture(help->pos()));
   const int item = picture().item_at(at);
-  const QString written = is_stage_ ? meaning_of_written(picture_, at) : QString();
+  const QString written = is_cluster_ ? meaning_of_written(picture_, at) : QString();
   if (!written.isEmpty()) {
     QToolTip::showText(help->globalPos(), written, this);
   } else if (item >= 0) {
     const Item& one = picture_.items[static_cast<std::size_t>(item)];
-    const QString meaning = is_stage_ ? meaning_of(one.ref) : QString();
+    const QString meaning = is_cluster_ ? meaning_of(one.ref) : QString();
     const QString name = q(one.name);
     QToolTip::showText(help->globalPos(), meaning.isEmpty() ? name : name + u"\n\n"_s + meaning,
                        this);
@@ -479,53 +483,6 @@ bool PicturePanel::viewportEvent(QEvent* event) {
     QToolTip::hideText();
   }
   return true;
-}
-
-// -- TimelinePanel
-
-TimelinePanel::TimelinePanel(Session* session, const Theme* theme, QWidget* parent)
-    : PicturePanel(
-          session, theme,
-          [](const Session& s, const Scene& scene) {
-            return draw_timeline(s.timeline(), s.steps(), scene);
-          },
-          Follow::Nothing, parent) {
-  setMinimumHeight(static_cast<int>(theme->metrics().line * 5));
-}
-
-std::size_t TimelinePanel::position_under(QMouseEvent* event) {
-  const auto geometry = lay_out_timeline(session().steps().marks().size(), session().position(),
-                                         plain(QSizeF(viewport()->size())), theme().metrics());
-  return geometry.position_at(on_picture(event->position()).x());
-}
-
-void TimelinePanel::mousePressEvent(QMouseEvent* event) {
-  PicturePanel::mousePressEvent(event);
-  const int item = focused_item();
-  const bool acts = item >= 0 && !picture().items[static_cast<std::size_t>(item)].command.empty();
-  dragging_ = event->button() == Qt::LeftButton && !acts;
-  if (dragging_) session().scrub(position_under(event));
-}
-
-void TimelinePanel::mouseMoveEvent(QMouseEvent* event) {
-  if (dragging_) session().scrub(position_under(event));
-}
-
-// Left and Right move the cursor, as dragging does.
-void TimelinePanel::keyPressEvent(QKeyEvent* event) {
-  const std::size_t at = session().position();
-  if (event->key() == Qt::Key_Left && at > 0) {
-    session().jump(at - 1);
-  } else if (event->key() == Qt::Key_Right && at < session().steps().marks().size()) {
-    session().jump(at + 1);
-  } else {
-    PicturePanel::keyPressEvent(event);
-  }
-}
-
-void TimelinePanel::mouseReleaseEvent(QMouseEvent* event) {
-  if (dragging_) session().jump(position_under(event));
-  dragging_ = false;
 }
 
 }  // namespace orrery::gui

@@ -34,16 +34,12 @@ class PicturePanel : public QAbstractScrollArea {
   Q_OBJECT
 
  public:
-  using Follow = scene::Follow;
+  PicturePanel(Session* session, const Theme* theme, Draw draw, QWidget* parent);
 
-  PicturePanel(Session* session, const Theme* theme, Draw draw, Follow follow, QWidget* parent);
-  // Shows a view of the registry.
-  PicturePanel(Session* session, const Theme* theme, const PictureRow& row, QWidget* parent);
-
-  // Sets the background color.
-  void set_ground(Color ground) { ground_ = ground; }
+  // Scrolls to the bottom after each step, as a growing log needs.
+  void follow_bottom() { follows_bottom_ = true; }
   void hide_bars();
-  // For a view whose picture is exactly as large as the panel; see PictureRow::fits.
+  // For a view whose picture is exactly as large as the panel and scrolls through its ViewState.
   void set_fits() {
     fits_ = true;
     hide_bars();
@@ -53,10 +49,10 @@ class PicturePanel : public QAbstractScrollArea {
   std::uint32_t member() const {
     return topic_ ? session_->member_for(*topic_) : session_->shown_member();
   }
-  // In the cluster diagram, only Up and Down move between items, and clicking the background clears the selection.
-  void set_stage(bool is_stage) { is_stage_ = is_stage; }
-  bool is_stage() const { return is_stage_; }
-
+  // In the cluster view, a click opens the item's actions, only Up and Down move between items, and clicking the
+  // background clears the selection.
+  void set_cluster() { is_cluster_ = true; }
+  bool is_cluster() const { return is_cluster_; }
   // Forces a redraw for a reason that the session does not signal.
   void stale();
   const Picture& picture();
@@ -64,7 +60,7 @@ class PicturePanel : public QAbstractScrollArea {
   // Selects an item as a click would. -1 clears the selection.
   void choose(int item) { focus(item); }
   // Acts as Enter on the item does. False = the item has no command.
-  virtual bool act_on(int item);
+  bool act_on(int item);
   void set_motion(Motion motion) { motion_ = motion; }
   QRect area_on_screen(int item);
 
@@ -118,12 +114,13 @@ class PicturePanel : public QAbstractScrollArea {
   // Returns false if the picture has no action for this gesture.
   bool make_gesture(std::string_view gesture);
   void edit_field(const TextField& field);
+  void show_menu(int item, QPoint place);
+  bool has_actions(int item);
   void add_item_actions(QMenu& menu, const Item& item);
 
   Session* session_;
   const Theme* theme_;
   Draw draw_;
-  Follow follow_;
   Picture picture_;
   ViewState view_;
   bool fits_ = false;  // the view scrolls through view_, not through the scroll bars
@@ -140,30 +137,13 @@ class PicturePanel : public QAbstractScrollArea {
   int place_ = 0;  // its index, where the arrow keys resume if it disappears
   int pressed_ = -1;
   bool came_by_key_ = true;  // the focus
-  Color ground_ = Color::Card;
-  bool is_stage_ = false;
+  bool is_cluster_ = false;
+  bool follows_bottom_ = false;
   Motion motion_ = Motion::None;
   bool cursor_moved_ = false;  // since the picture was made
   Picture before_;             // where the motion began
   Picture moment_;             // in the middle of it
   QVariantAnimation way_;
-};
-
-// Dragging anywhere in the timeline moves the cursor.
-class TimelinePanel : public PicturePanel {
- public:
-  TimelinePanel(Session* session, const Theme* theme, QWidget* parent);
-
- protected:
-  void mousePressEvent(QMouseEvent* event) override;
-  void mouseMoveEvent(QMouseEvent* event) override;
-  void mouseReleaseEvent(QMouseEvent* event) override;
-  void keyPressEvent(QKeyEvent* event) override;
-
- private:
-  std::size_t position_under(QMouseEvent* event);
-
-  bool dragging_ = false;
 };
 
 }  // namespace orrery::gui

@@ -25,7 +25,7 @@ PicturePanel* SourcePanels::make_panel(const char* name, QWidget* parent) {
     }
     return last;
   };
-  auto* panel = new PicturePanel(session_, theme_, draw, Follow::Nothing, parent);
+  auto* panel = new PicturePanel(session_, theme_, draw, parent);
   panel->set_fits();
   connect(panel, &PicturePanel::view_action_given, this,
           [this, name](const QString& action) { apply(name, action.toStdString()); });
@@ -45,13 +45,6 @@ void SourcePanels::apply(const char* panel, const std::string& action) {
 
 void SourcePanels::redraw() {
   for (PicturePanel* panel : panels_) panel->stale();
-}
-
-QWidget* make_code_panel(Session* session, const Theme* theme, QWidget* parent) {
-  auto* panels = new SourcePanels(session, theme, nullptr);
-  PicturePanel* panel = panels->make_panel("source", parent);
-  panels->setParent(panel);
-  return panel;
 }
 
 }  // namespace orrery::gui

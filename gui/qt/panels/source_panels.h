@@ -30,7 +30,4 @@ class SourcePanels : public QObject {
   QTimer playback_;
 };
 
-// The code panel alone, for the Story view.
-QWidget* make_code_panel(Session* session, const Theme* theme, QWidget* parent);
-
 }  // namespace orrery::gui

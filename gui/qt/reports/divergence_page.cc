@@ -29,7 +29,7 @@ DivergencePage::DivergencePage(Session* session, const Theme* theme, QWidget* pa
           [this](const Session&, const Scene& scene) {
             return scene::draw_diverged(strips_, scene.metrics, scene.room);
           },
-          PicturePanel::Follow::Nothing, page_)),
+          page_)),
       headline_(new WrappedLabel(theme, Face::Sentence, Color::Text, page_)),
       why_(new WrappedLabel(theme, Face::Body, Color::Muted, page_)),
       differing_(new Label(theme, Face::BodyStrong, Color::Text, page_)),

@@ -42,7 +42,7 @@ HistoryPage::HistoryPage(Session* session, const Theme* theme, QWidget* parent)
                                         .visible = scene.visible,
                                         .moment = moment_});
           },
-          PicturePanel::Follow::Nothing, this)),
+          this)),
       words_(new WrappedLabel(theme, Face::Body, Color::Muted, this)) {
   lay_out();
   show_plan({});

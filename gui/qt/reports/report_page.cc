@@ -61,7 +61,7 @@ ReportPage::ReportPage(Session* session, const Theme* theme, QWidget* parent)
                                                  .visible = view.visible,
                                                  .length = length_});
           },
-          PicturePanel::Follow::Nothing, this)),
+          this)),
       words_(new WrappedLabel(theme, Face::Body, Color::Text, this)) {
   lay_out();
   title_->setText(phrase("No robustness test report is open. Use File > Open to choose one."));

@@ -19,9 +19,6 @@ namespace {
 constexpr int kPause = 1'000;  // after an act. units: milliseconds
 constexpr int kBetweenSlices = 20;
 constexpr std::size_t kStepsAtOnce = 200;
-// A run this large, such as one with loaded disks, is too expensive to write every second.
-constexpr std::size_t kMaxAutosaveBytes = 20'000'000;
-
 const QString autosave_extension = u".orrery"_s;
 
 bool is_running(const QString& process) {
@@ -32,13 +29,18 @@ bool is_running(const QString& process) {
 
 }  // namespace
 
-Autosave::Autosave(const Session* session, QString folder, QObject* parent)
-    : QObject(parent), session_(session), folder_(std::move(folder)), follower_(kMaxAutosaveBytes) {
+Autosave::Autosave(Session* session, QString folder, QObject* parent)
+    : QObject(parent), session_(session), folder_(std::move(folder)) {
   timer_.setSingleShot(true);
   connect(&timer_, &QTimer::timeout, this, &Autosave::follow);
-  connect(session, &Session::history_changed, this, [this] {
-    if (!timer_.isActive()) timer_.start(kPause);
-  });
+  // Marks, pins and breakpoints change no world, so only the console signals them.
+  for (const auto change :
+       {&Session::history_changed, &Session::console_changed, &Session::runs_changed}) {
+    connect(session, change, this, [this] {
+      due_.insert(session_->current_run().id);
+      if (!timer_.isActive()) timer_.start(kPause);
+    });
+  }
 }
 
 QStringList Autosave::left_behind() const {
@@ -46,7 +48,7 @@ QStringList Autosave::left_behind() const {
   const QDir folder(folder_);
   for (const QFileInfo& file :
        folder.entryInfoList({u"*"_s + autosave_extension}, QDir::Files, QDir::Time)) {
-    if (!is_running(file.completeBaseName())) out << file.absoluteFilePath();
+    if (!is_running(file.completeBaseName().section(u'-', 0, 0))) out << file.absoluteFilePath();
   }
   return out;
 }
@@ -58,41 +60,54 @@ void Autosave::discard(const QString& file) {
 void Autosave::end() {
   has_ended_ = true;
   timer_.stop();
-  discard(QDir(folder_).filePath(q(::getpid()) + autosave_extension));
+  for (const RunId run : written_) discard(file_of(run));
 }
 
-void Autosave::begin_again() {
-  if (runs_ == session_->runs()) return;
-  runs_ = session_->runs();
-  follower_ = script::IncrementalSave(kMaxAutosaveBytes);
+QString Autosave::file_of(RunId run) const {
+  return QDir(folder_).filePath(q(::getpid()) + u'-' + q(run) + autosave_extension);
 }
 
 void Autosave::follow() {
   if (has_ended_) return;
   // Wait until the running command has finished.
   if (session_->is_busy()) return timer_.start(kPause);
-  begin_again();
-  const bool is_all = follower_.follow(session_->timeline(), kStepsAtOnce);
-  if (!is_all) return timer_.start(kBetweenSlices);
-  write();
-}
-
-void Autosave::write_now() {
-  begin_again();
-  while (!follower_.follow(session_->timeline(), kStepsAtOnce)) {
+  std::set<RunId> edited;
+  for (const OpenRun& run : session_->open_runs()) {
+    if (run.is_edited) edited.insert(run.id);
   }
-  write();
+  std::erase_if(written_, [&](RunId run) {
+    if (!edited.contains(run)) discard(file_of(run));
+    return !edited.contains(run);
+  });
+  std::erase_if(due_, [&](RunId run) { return !edited.contains(run); });
+  if (due_.empty()) return;
+  const RunId run = *due_.begin();
+  if (const std::optional<std::string> text = session_->draft(run, kStepsAtOnce)) {
+    // Errors are ignored, so that an unwritable location does not prompt the user every second.
+    write(run, *text);
+    due_.erase(run);
+  }
+  if (!due_.empty()) timer_.start(kBetweenSlices);
 }
 
-// A crash during the write leaves the previous file intact.
-void Autosave::write() {
-  if (follower_.has_given_up()) return;
-  const std::string text = script::to_text(follower_.run(session_->timeline(), {}));
-  if (text.size() > kMaxAutosaveBytes || !QDir().mkpath(folder_)) return;
-  const QString place = QDir(folder_).filePath(q(::getpid()) + autosave_extension);
-  // Ignore errors, so that an unwritable location does not prompt the user every second.
-  (void)platform::write_file(QFile::encodeName(place).toStdString(), text,
-                             {.is_private = true, .is_synced = false});
+bool Autosave::write_now() {
+  bool is_all = true;
+  for (const OpenRun& run : session_->open_runs()) {
+    if (!run.is_edited) continue;
+    std::optional<std::string> text;
+    while (!text) text = session_->draft(run.id, kStepsAtOnce);
+    is_all = write(run.id, *text) && is_all;
+  }
+  return is_all;
+}
+
+// A crash during the write leaves the previous file intact. The text is empty if the run is too large.
+bool Autosave::write(RunId run, const std::string& text) {
+  if (text.empty() || !QDir().mkpath(folder_)) return false;
+  written_.insert(run);
+  return platform::write_file(QFile::encodeName(file_of(run)).toStdString(), text,
+                              {.is_private = true, .is_synced = false})
+      .has_value();
 }
 
 }  // namespace orrery::gui

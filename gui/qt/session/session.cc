@@ -74,7 +74,7 @@ bool Session::take(const scene::Choice& choice) {
     return !choice.look.empty();
   }
   if (!choice.is_draft) return execute(q(choice.command));
-  Q_EMIT drafted(q(choice.words), q(choice.command));
+  Q_EMIT drafted(q(choice.command));
   return true;
 }
 
@@ -112,7 +112,7 @@ void Session::notify(Change change) {
     case Change::Console: Q_EMIT console_changed(); break;
     case Change::Selection: Q_EMIT selection_changed(); break;
     case Change::Lab: Q_EMIT lab_changed(); break;
-    case Change::Runs: break;
+    case Change::Runs: Q_EMIT runs_changed(); break;
     case Change::Idled: Q_EMIT idled(); break;
     case Change::WorkBegan: since_look_.start(); break;
     case Change::WorkEnded: Q_EMIT rested(); break;

@@ -93,12 +93,14 @@ class Session : public QObject, public Controller {
   void selection_changed();
   void lab_changed();
   void api_changed();
+  // The list of open runs, a name or an edited mark has changed.
+  void runs_changed();
   // A step let time pass, and nothing more will happen without input.
   void idled();
   // Long work has ended.
   void rested();
-  // The user should get to edit this command before it runs; `words` says what it is for.
-  void drafted(const QString& words, const QString& line);
+  // The user should get to edit this command before it runs.
+  void drafted(const QString& line);
   // The named panel should show the selection.
   void look_wanted(const QString& panel);
   void run_saved(const QString& file);

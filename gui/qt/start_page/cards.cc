@@ -122,7 +122,8 @@ void StartCard::paintEvent(QPaintEvent*) {
 RecentCard::RecentCard(const Theme* theme, QWidget* parent)
     : BackgroundWidget(theme, kBoard, parent),
       column_(new QVBoxLayout(this)),
-      new_cluster_(new Button(theme, Button::Kind::Link, Icon::None, phrase("New cluster"), this)) {
+      new_cluster_(
+          new Button(theme, Button::Kind::Link, Icon::None, phrase("Explore a cluster"), this)) {
   column_->setSpacing(0);
   auto* head = new QHBoxLayout;
   auto* title = new Label(theme, Face::Name, Color::Text, this, phrase("Recent"));

@@ -130,7 +130,8 @@ QWidget* StartPage::make_invitations() {
   }
   recent_ = new RecentCard(theme_, place);
   column->insertWidget(2, recent_, 1);
-  invitations_[1]->set_words(phrase("Explore a cluster"), phrase("Three members in the debugger"));
+  invitations_[1]->set_words(phrase("Explore a cluster"),
+                             phrase("Three members with keys and watchers"));
   invitations_[2]->set_words(phrase("Open a run or a data directory"),
                              phrase("Or drop it on this window"));
   connect(invitations_[0], &QAbstractButton::clicked, this,

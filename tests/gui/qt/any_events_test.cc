@@ -216,13 +216,13 @@ class AnyEvents {
 
   void press_something() {
     constexpr std::array kOthers{
-        Qt::Key_Left,         Qt::Key_Right,    Qt::Key_Up,     Qt::Key_Down,
-        Qt::Key_Return,       Qt::Key_Space,    Qt::Key_Escape, Qt::Key_Tab,
-        Qt::Key_Home,         Qt::Key_End,      Qt::Key_F1,     Qt::Key_F5,
-        Qt::Key_F6,           Qt::Key_F7,       Qt::Key_F11,    Qt::Key_Slash,
-        Qt::Key_PageUp,       Qt::Key_PageDown, Qt::Key_Delete, Qt::Key_Question,
-        Qt::Key_Equal,        Qt::Key_Minus,    Qt::Key_Plus,   Qt::Key_BracketLeft,
-        Qt::Key_BracketRight, Qt::Key_Backspace};
+        Qt::Key_Left,        Qt::Key_Right,        Qt::Key_Up,       Qt::Key_Down,
+        Qt::Key_Return,      Qt::Key_Space,        Qt::Key_Escape,   Qt::Key_Tab,
+        Qt::Key_Home,        Qt::Key_End,          Qt::Key_F1,       Qt::Key_F5,
+        Qt::Key_F6,          Qt::Key_F10,          Qt::Key_F11,      Qt::Key_F4,
+        Qt::Key_Slash,       Qt::Key_PageUp,       Qt::Key_PageDown, Qt::Key_Delete,
+        Qt::Key_Question,    Qt::Key_Equal,        Qt::Key_Minus,    Qt::Key_Plus,
+        Qt::Key_BracketLeft, Qt::Key_BracketRight, Qt::Key_Backspace};
     constexpr std::array kModifiers{Qt::NoModifier,  Qt::NoModifier,     Qt::NoModifier,
                                     Qt::NoModifier,  Qt::NoModifier,     Qt::ShiftModifier,
                                     Qt::AltModifier, Qt::ControlModifier};
@@ -234,11 +234,9 @@ class AnyEvents {
   }
 
   void change_the_view() {
-    constexpr std::array kKeys{QKeyCombination(Qt::Key_F5), QKeyCombination(Qt::Key_F6),
-                               QKeyCombination(Qt::Key_F7), QKeyCombination(Qt::Key_F11),
-                               QKeyCombination(Qt::ControlModifier, Qt::Key_Home)};
-    const QKeyCombination keys = one_of(kKeys);
-    press(keys.key(), keys.keyboardModifiers());
+    const int layout = any_of(static_cast<int>(layouts().size()) + 1);
+    press(layout == 0 ? Qt::Key_Home : static_cast<Qt::Key>(Qt::Key_0 + layout),
+          Qt::ControlModifier);
   }
 
   // Into whatever takes text; where nothing does, the console is asked for.
@@ -396,7 +394,7 @@ TEST(AnyEvents, LeaveTheWindowWhole) {
     std::ranges::transform(seen, events.seen(), seen.begin(), std::plus());
     if (round == rounds / 2) half = memory_held();
   }
-  for (const WindowView view : {WindowView::Start, WindowView::Story, WindowView::Storage,
+  for (const WindowView view : {WindowView::Start, WindowView::Overview, WindowView::Storage,
                                 WindowView::Debugger, WindowView::Lecture}) {
     const auto at = static_cast<std::size_t>(view);
     EXPECT_GT(seen[at], 0U) << kViewNames[at];

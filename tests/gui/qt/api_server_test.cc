@@ -65,7 +65,7 @@ class ApiServerTest : public ::testing::Test {
   }
 
   void take_picture(const char* name) {
-    window_->debugger().set_layout(Layout::Start);
+    window_->shell().reset_layout();
     QCoreApplication::processEvents();
     const QPixmap picture = window_->grab();
     EXPECT_FALSE(picture.isNull());
@@ -76,10 +76,10 @@ class ApiServerTest : public ::testing::Test {
   }
 
   const Item* find(const QString& panel, const QString& words) {
-    window_->debugger().raise_panel(panel);
+    window_->shell().raise_panel(panel);
     QCoreApplication::processEvents();
     for (const Item& item :
-         qobject_cast<PicturePanel*>(window_->debugger().panel(panel))->picture().items) {
+         qobject_cast<PicturePanel*>(window_->shell().panel(panel))->picture().items) {
       if (q(item.name).contains(words)) return &item;
     }
     return nullptr;
@@ -171,11 +171,11 @@ TEST_F(ApiServerTest, EachConnectionHasItsNameAndEveryStepCanBeLookedAtWhenItHas
     ++departures;
     ASSERT_TRUE(session_->execute(u"jump %1"_s.arg(step)));
     EXPECT_FALSE(narration::why(run, step).text.empty());
-    window_->show_view(WindowView::Story);
+    window_->show_view(WindowView::Overview);
     EXPECT_FALSE(window_->grab().isNull());
     window_->show_view(WindowView::Debugger);
-    for (const QString& panel : window_->debugger().panel_names()) {
-      window_->debugger().raise_panel(panel);
+    for (const QString& panel : window_->shell().panel_names()) {
+      window_->shell().raise_panel(panel);
       QCoreApplication::processEvents();
     }
   }

@@ -6,6 +6,7 @@
 #include <QTemporaryDir>
 #include <gtest/gtest.h>
 
+#include "gui/qt/panels/why_panel.h"
 #include "tests/gui/hands.h"
 
 namespace orrery::gui {
@@ -25,16 +26,16 @@ void type_in_console(ProgramApi& hands, std::initializer_list<const char*> lines
 
 // Follows the banner to the violation and its causes, and saves a script that violates the same invariant.
 void follow_promise(ProgramApi& hands, const QString& invariant, const QString& file) {
-  ViolationBanner* banner = hands.window().story().banner();
+  ViolationBanner* banner = hands.window().shell().banner();
   ASSERT_TRUE(banner->isVisibleTo(&hands.window()));
   if (banner->to_moment()->isVisibleTo(banner)) hands.click(banner->to_moment());
   EXPECT_TRUE(banner->isVisibleTo(&hands.window())) << "here it is broken";
   const std::size_t moment = hands.session().position();
 
-  hands.press(Qt::Key_Y);
-  ASSERT_TRUE(hands.window().story().why()->isVisibleTo(&hands.window()));
-  EXPECT_FALSE(hands.window().story().why()->answer().text.empty());
-  hands.press(Qt::Key_Y);
+  hands.press(Qt::Key_F4);
+  ASSERT_TRUE(hands.window().shell().why()->isVisibleTo(&hands.window()));
+  EXPECT_FALSE(hands.window().shell().why()->answer().text.empty());
+  hands.press(Qt::Key_F4);
   EXPECT_EQ(hands.session().position(), moment);
 
   hands.click(banner->shorter());
@@ -54,15 +55,14 @@ TEST(Articles, ADeletionThatAWatchNeverHearsOf) {
                            "--compaction-batch-limit 5"),
                           "until leader != none within 5s", "repeat 5 put k% v%", "del k1",
                           "settle", "compact 7", "run 5ms"});
-  hands.press(Qt::Key_F5);
-  hands.click_on_stage({.kind = Ref::Kind::Member, .member = 1});
-  hands.press(Qt::Key_X);
+  hands.press(Qt::Key_1, Qt::ControlModifier);
+  hands.act_in_cluster({.kind = Ref::Kind::Member, .member = 1}, u"Crash"_s);
   EXPECT_FALSE(hands.world().member(1).up());
-  hands.press(Qt::Key_R);
-  hands.press(Qt::Key_G);
+  hands.act_in_cluster({.kind = Ref::Kind::Member, .member = 1}, u"Restart"_s);
+  hands.press(Qt::Key_F5, Qt::ControlModifier);
   hands.choose(u"an invariant violation"_s);
 
-  EXPECT_TRUE(hands.window().story().banner()->witness().contains(u"the compaction at 7"_s));
+  EXPECT_TRUE(hands.window().shell().banner()->witness().contains(u"the compaction at 7"_s));
   follow_promise(hands, u"WatchResumable"_s, folder.filePath(u"lost-delete.crank"_s));
 }
 
@@ -110,9 +110,9 @@ TEST(Articles, MembersThatDivergedYearsAgoFromTheirDirectories) {
   EXPECT_TRUE(hands.window().notices().words().startsWith(u"n3 is missing revisions 4 to 5"_s))
       << hands.window().notices().words().toStdString();
   hands.click(hands.window().notices().act_button());
-  EXPECT_EQ(hands.window().story().inside()->shown(), u"members"_s);
+  EXPECT_TRUE(hands.window().shell().panel(u"metrics"_s)->isVisible());
   hands.press(Qt::Key_Escape);
-  hands.press(Qt::Key_G);
+  hands.press(Qt::Key_F5, Qt::ControlModifier);
   hands.choose(u"an invariant violation"_s);
   follow_promise(hands, u"StateEq"_s, folder.filePath(u"three-years.crank"_s));
 }

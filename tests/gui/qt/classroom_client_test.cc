@@ -104,7 +104,7 @@ TEST(ClassroomClient, ALabIsFoundAgainWhereItWasLeft) {
   EXPECT_TRUE(again.session().lab().task);
   EXPECT_EQ(script::to_text(script::record(again.session().timeline())), digest);
   EXPECT_FALSE(again.session().world().member(2).up());
-  EXPECT_EQ(again.window().view(), WindowView::Story);
+  EXPECT_EQ(again.window().view(), WindowView::Overview);
 }
 
 TEST(ClassroomClient, AClusterWithoutALabIsFoundAgain) {

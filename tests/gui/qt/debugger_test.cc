@@ -4,13 +4,12 @@
 #include <QListWidget>
 #include <QMenuBar>
 
-#include "gui/qt/member_detail/detail_view.h"
 #include "gui/qt/pages/form_dialog.h"
-#include "gui/qt/pages/step_summary_line.h"
 #include "gui/qt/pages/violation_banner.h"
 #include "gui/qt/panels/checks_panel.h"
 #include "gui/qt/panels/console_panel.h"
 #include "gui/qt/panels/inspector_panel.h"
+#include "gui/qt/shell/headline.h"
 #include "tests/gui/hands.h"
 
 namespace orrery::gui {
@@ -20,18 +19,21 @@ using namespace Qt::Literals::StringLiterals;
 
 const QStringList kFourViews{u"raft-logs"_s, u"revisions"_s, u"watchers"_s, u"interval-tree"_s};
 
-// Starts at "Explore a cluster". An action is one click on a button or item, one menu choice, or one form field set.
+// Starts at "Explore a cluster", then the empty cluster. An action is one click on a button or item, one menu choice, or one form field set.
 class Workspace : public ::testing::Test {
  protected:
-  void SetUp() override { user_.click(window().start().invitations()[1]); }
+  void SetUp() override {
+    user_.click(window().start().invitations()[1]);
+    user_.click(window().notices().act_button());
+  }
   void TearDown() override { apply_theme(Theme()); }
 
   MainWindow& window() { return user_.window(); }
   Session& session() { return user_.session(); }
-  DebuggerView& debugger() { return window().debugger(); }
-  PanelStack& card(const QString& name) { return *debugger().dock_area()->card_of(name); }
+  Shell& shell() { return window().shell(); }
+  PanelStack& card(const QString& name) { return *shell().dock_area()->card_of(name); }
   PicturePanel& view(const QString& name) {
-    return *qobject_cast<PicturePanel*>(debugger().panel(name));
+    return *qobject_cast<PicturePanel*>(shell().panel(name));
   }
   QString text_of(const QString& name) { return q(view(name).picture().text_twin()); }
   const server::VolatileState& member(std::uint32_t no) {
@@ -156,7 +158,11 @@ class Workspace : public ::testing::Test {
     window().grab().save(u"%1/%2-action-%3.png"_s.arg(folder, q(test), q(actions_)));
   }
 
-  void open_form(const QString& id) { click(window().tools().form_button(id)); }
+  void open_form(const QString& id) {
+    if (const Button* button = window().tools().form_button(id)) return click(button);
+    click(window().tools().request());
+    user_.choose(with_capital(id));
+  }
 
   const CheckLight& invariant(std::string_view name) {
     return *std::ranges::find(session().checks(), name, &CheckLight::invariant);
@@ -198,25 +204,10 @@ TEST_F(Workspace, APanelIsMaximizedAndRestored) {
   click(card(u"watchers"_s).maximize_button());
   EXPECT_GT(view(u"watchers"_s).width(), 1400);
   EXPECT_FALSE(view(u"revisions"_s).isVisible());
-  EXPECT_TRUE(debugger().console()->line()->isVisible());
+  EXPECT_TRUE(shell().console()->line()->isVisible());
   click(card(u"watchers"_s).maximize_button());
   EXPECT_EQ(view(u"watchers"_s).size(), before);
   EXPECT_TRUE(view(u"revisions"_s).isVisible());
-}
-
-TEST_F(Workspace, TheDefaultLayoutOfEarlierReleasesIsReplacedAndACustomOneIsKept) {
-  const QByteArray current = debugger().arrangement();
-  const auto stacks = [](const QStringList& names) {
-    std::vector<Area> parts;
-    for (const QString& name : names) parts.push_back(stack_of(name.split(u' ')));
-    return to_bytes({.root = column_of(parts)});
-  };
-  debugger().restore(stacks(
-      {u"next-steps"_s, u"inspector"_s, u"raft-logs members partition cluster"_s, u"checks lab"_s,
-       u"revisions disk pages watchers interval-tree"_s, u"console source"_s, u"landmarks"_s}));
-  EXPECT_EQ(debugger().arrangement(), current);
-  debugger().restore(stacks({u"disk"_s, u"console"_s}));
-  EXPECT_TRUE(debugger().panel(u"disk"_s)->isVisible());
 }
 
 TEST_F(Workspace, TheMemberChooserSwitchesThePanelsOfOneMember) {
@@ -241,13 +232,13 @@ TEST_F(Workspace, ACompactionWithACrashPointShowsTheDiskOfTheCrashedMember) {
 
 TEST_F(Workspace, TheConsoleShowsTheLastCommandAndOpensForALongAnswer) {
   click(window().tools().step());
-  EXPECT_TRUE(debugger().console()->summary().startsWith(u"step"_s));
-  EXPECT_FALSE(debugger().console()->log()->isVisible());
-  click(debugger().console()->line());
+  EXPECT_TRUE(shell().console()->summary().startsWith(u"step"_s));
+  EXPECT_FALSE(shell().console()->log()->isVisible());
+  click(shell().console()->line());
   user_.type(u"show members"_s);
-  EXPECT_TRUE(debugger().console()->log()->isVisible());
-  click(debugger().console()->toggle());
-  EXPECT_FALSE(debugger().console()->log()->isVisible());
+  EXPECT_TRUE(shell().console()->log()->isVisible());
+  click(shell().console()->toggle());
+  EXPECT_FALSE(shell().console()->log()->isVisible());
 }
 
 // -- forms
@@ -266,7 +257,7 @@ TEST_F(Workspace, AFormStaysOpenWithTheErrorOfItsCommand) {
   set(u"revision"_s, u"999"_s);
   QTest::mouseClick(form()->submit_button(), Qt::LeftButton);
   user_.settle();
-  const QString said = form() != nullptr ? form()->error() : debugger().console()->summary();
+  const QString said = form() != nullptr ? form()->error() : shell().console()->summary();
   EXPECT_TRUE(said.contains(u"future revision"_s)) << said.toStdString();
 }
 
@@ -299,12 +290,12 @@ TEST_F(Workspace, AKeyOffersBreakLastChangeAndPin) {
 
 TEST_F(Workspace, EveryInspectorValueWithAnExpressionPinsTheSameValue) {
   run({"until leader != none", "put a 1", "settle"});
-  debugger().raise_panel(u"inspector"_s);
+  shell().raise_panel(u"inspector"_s);
   user_.settle();
-  QTreeView* tree = debugger().inspector()->tree();
+  QTreeView* tree = shell().inspector()->tree();
   int pinned = 0;
   for (QModelIndex row = tree->model()->index(0, 0); row.isValid(); row = tree->indexBelow(row)) {
-    const InspectorNode node = debugger().inspector()->model()->node_at(row);
+    const InspectorNode node = shell().inspector()->model()->node_at(row);
     if (node.expression.empty()) continue;
     tree->scrollTo(row);
     open_context_menu(tree->viewport(), tree->visualRect(row).center());
@@ -353,34 +344,34 @@ TEST_F(Workspace, TheServerLogIsOneClickAway) {
 
 TEST_F(Workspace, WhyExplainsTheLastStepAndTheLocationOpensItsSource) {
   run({"until leader != none"});
-  click(debugger().sentence_line()->why());
-  EXPECT_TRUE(debugger().why()->isVisible());
-  EXPECT_FALSE(debugger().why()->causes().empty());
-  click(debugger().sentence_line()->source());
-  EXPECT_TRUE(debugger().panel(u"source"_s)->isVisible());
+  click(shell().headline()->why());
+  EXPECT_TRUE(shell().why()->isVisible());
+  EXPECT_FALSE(shell().why()->causes().empty());
+  click(shell().headline()->source());
+  EXPECT_TRUE(shell().panel(u"source"_s)->isVisible());
 }
 
 TEST_F(Workspace, EveryPanelPaintsWhileItFloats) {
-  for (const QString& name : debugger().panel_names()) {
-    debugger().dock_area()->toggle_floating(name);
+  for (const QString& name : shell().panel_names()) {
+    shell().dock_area()->toggle_floating(name);
     user_.settle();
     EXPECT_TRUE(card(name).isWindow() && card(name).updatesEnabled()) << name.toStdString();
     for (const QWidget* part : card(name).findChildren<QWidget*>()) {
       EXPECT_TRUE(!part->isVisible() || part->updatesEnabled()) << name.toStdString();
     }
-    debugger().dock_area()->close_panel(name);
+    shell().dock_area()->close_panel(name);
   }
 }
 
 TEST_F(Workspace, NoPanelStaysWhiteInTheDarkTheme) {
   run({"until leader != none", "put a 1"});
-  for (const QString& name : debugger().panel_names()) {
-    debugger().raise_panel(name);
+  for (const QString& name : shell().panel_names()) {
+    shell().raise_panel(name);
     user_.settle();
   }
   choose(u"View"_s, u"Dark"_s);
-  for (const QString& name : debugger().panel_names()) {
-    debugger().raise_panel(name);
+  for (const QString& name : shell().panel_names()) {
+    shell().raise_panel(name);
     user_.settle();
     EXPECT_LT(testing::share_of_white(card(name).grab().toImage()), 0.05) << name.toStdString();
   }
@@ -390,7 +381,7 @@ TEST_F(Workspace, AnUncheckedInvariantSaysWhyAndIsCheckedByAClick) {
   run({"until leader != none", "step 4000"});
   click(card(u"next-steps"_s).link());
   ASSERT_EQ(invariant("CiCoupled").state, CheckLight::State::Unknown);
-  click_row(*qobject_cast<QAbstractItemView*>(debugger().panel(u"checks"_s)),
+  click_row(*qobject_cast<QAbstractItemView*>(shell().panel(u"checks"_s)),
             u"not checked for the last"_s, ChecksModel::Invariant);
   EXPECT_EQ(invariant("CiCoupled").state, CheckLight::State::Holds);
 }
@@ -401,7 +392,7 @@ TEST_F(Workspace, GoingToAViolationExplainsThatStepAndSelectsItsMember) {
   ASSERT_TRUE(invariant("WatchResumable").since.has_value());
   const std::size_t step = *invariant("WatchResumable").since;
   click(window().tools().views()->part(0));
-  click(window().story().banner()->to_moment());
+  click(window().shell().banner()->to_moment());
   EXPECT_EQ(session().position(), step);
   EXPECT_EQ(session().told().position, step);
   EXPECT_EQ(session().shown_member(), 3U);
@@ -413,11 +404,10 @@ TEST(LabFocus, ALabThatWasOpenedBeforeTheWindowShowsItsView) {
   ASSERT_TRUE(session.open(u"13"_s));
   session.continue_lab();
   MainWindow window(&session, Theme());
-  window.show_view(WindowView::Story);
+  window.show_view(WindowView::Overview);
   window.show();
   testing::ProgramApi::settle();
-  ASSERT_NE(window.story().inside(), nullptr);
-  EXPECT_EQ(window.story().inside()->shown(), u"revisions"_s);
+  EXPECT_TRUE(window.shell().panel(u"revisions"_s)->isVisible());
 }
 
 // -- whole sessions, by mouse and forms alone
@@ -450,14 +440,14 @@ TEST_F(Workspace, TheTourFromWorkloadToCrashedCompactionAndBack) {
   set(u"first"_s, u"n"_s + q(leader));
   set(u"first"_s, follower);
   submit();
-  EXPECT_TRUE(text_of(u"cluster-overview"_s).contains(u"partitioned"_s));
+  EXPECT_TRUE(text_of(u"cluster"_s).contains(u"partitioned"_s));
 
   open_form(u"compact"_s);
   set(u"batch"_s, u"10"_s);
   set(u"point"_s, u"compactAfterCommitBatch"_s);
   submit();
   ASSERT_FALSE(user_.world().member(leader).up());
-  click_command(u"cluster-overview"_s, "restart");
+  click_command(u"cluster"_s, "restart");
   EXPECT_TRUE(user_.world().member(leader).up());
 
   click(window().tools().back());
@@ -481,7 +471,7 @@ TEST_F(Workspace, TheLostDeleteTakesAtMostTwentyActions) {
   set(u"batch"_s, u"1"_s);
   set(u"point"_s, u"compactBeforeSetFinishedCompact"_s);
   submit();
-  click_command(u"cluster-overview"_s, "restart");
+  click_command(u"cluster"_s, "restart");
   click(window().tools().continue_button());
   open_form(u"watch"_s);
   set(u"revision"_s, u"3"_s);
@@ -489,7 +479,7 @@ TEST_F(Workspace, TheLostDeleteTakesAtMostTwentyActions) {
 
   EXPECT_LE(actions_, 20);
   RecordProperty("actions", actions_);
-  EXPECT_TRUE(debugger().banner()->isVisible());
+  EXPECT_TRUE(shell().banner()->isVisible());
   EXPECT_EQ(invariant("WatchResumable").state, CheckLight::State::Broken);
   run({"run 1s", "expect not w1.canceled and w1.events == 0"});
 }
@@ -510,7 +500,7 @@ TEST_F(Workspace, TheAuthRevisionBugTakesAtMostTwentyActions) {
   const std::uint32_t healthy = restarted % 3 + 1;
   open_form(u"crash"_s);
   submit();
-  click_command(u"cluster-overview"_s, "restart");
+  click_command(u"cluster"_s, "restart");
   click(window().tools().continue_button());
   open_form(u"put"_s);
   set(u"member"_s, u"n"_s + q(healthy));

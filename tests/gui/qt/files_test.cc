@@ -71,7 +71,7 @@ TEST(Files, DroppedDirectoriesSayFirstWhatDiffersAndGoOn) {
       << hands.window().notices().words().toStdString();
   EXPECT_EQ(hands.world().member_count(), 3U);
   hands.click(hands.window().notices().act_button());
-  EXPECT_EQ(hands.window().story().inside()->shown(), u"members"_s);
+  EXPECT_TRUE(hands.window().shell().panel(u"metrics"_s)->isVisible());
   type(hands.session(), {u"until leader != none within 10s"_s, u"settle"_s});
   EXPECT_EQ(hands.world().member(3).running().store.current_revision(), 4);
 }
@@ -126,7 +126,7 @@ TEST(Files, TheStartPageOpensDirectoriesByMouse) {
   QTest::mouseClick(dialog->folder_button(), Qt::LeftButton);
   ProgramApi::settle();
 
-  EXPECT_EQ(hands.window().view(), WindowView::Story);
+  EXPECT_EQ(hands.window().view(), WindowView::Overview);
   EXPECT_EQ(hands.world().member_count(), 2U);
   EXPECT_TRUE(hands.window().notices().words().startsWith(u"n2 is missing revisions 3 to 4"_s))
       << hands.window().notices().words().toStdString();

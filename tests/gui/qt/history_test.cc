@@ -86,7 +86,7 @@ TEST(HistoryPage, AClickNamesAnOperationAndEscapeLeadsBack) {
   const QTemporaryDir folder;
   ProgramApi hands;
   hands.press(Qt::Key_N, Qt::ControlModifier);
-  ASSERT_EQ(hands.window().view(), WindowView::Story);
+  ASSERT_EQ(hands.window().view(), WindowView::Overview);
   ASSERT_TRUE(hands.window().open(write_log(folder, kStale)));
   HistoryPage& page = hands.window().history();
   const QRectF bar = q(page.panel()->picture().items.front().area);
@@ -96,10 +96,10 @@ TEST(HistoryPage, AClickNamesAnOperationAndEscapeLeadsBack) {
   hands.press(Qt::Key_Return);
   EXPECT_TRUE(page.words().startsWith(u"process 1 reads 1"_s)) << page.words().toStdString();
   const std::size_t before = hands.session().position();
-  hands.press(Qt::Key_N);  // there is no cluster to step
+  hands.press(Qt::Key_F10);  // there is no cluster to step
   EXPECT_EQ(hands.session().position(), before);
   hands.press(Qt::Key_Escape);
-  EXPECT_EQ(hands.window().view(), WindowView::Story);
+  EXPECT_EQ(hands.window().view(), WindowView::Overview);
 }
 
 TEST(HistoryPage, WhatIsNoHistoryIsRefusedWithItsPlace) {

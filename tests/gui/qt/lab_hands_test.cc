@@ -1,5 +1,5 @@
-// Plays museum labs in the window from the lab list through the diagnosis, once by keyboard and once by mouse. Clicks
-// go to window positions, so clipped or covered widgets cannot be clicked.
+// Plays museum labs in the window through the diagnosis, once by keyboard and once by mouse. Clicks go to window
+// positions, so clipped or covered widgets cannot be clicked.
 #include <set>
 
 #include <QMenuBar>
@@ -39,12 +39,10 @@ class LabByHands : public ::testing::TestWithParam<const char*> {
     session_ = std::make_unique<Session>();
     window_ = std::make_unique<MainWindow>(session_.get(), Theme());
     window_->resize(1280, 800);
-    window_->debugger().set_layout(Layout::Start);
     window_->show_view(WindowView::Debugger);
     window_->show();
     window_->activateWindow();
-    settle_window();
-    window_->debugger().set_layout(Layout::Start);
+    ASSERT_TRUE(window_->open(q(GetParam())));
     settle_window();
   }
 
@@ -110,14 +108,14 @@ class LabByHands : public ::testing::TestWithParam<const char*> {
   // -- what is seen
 
   bool is_seen(const QString& panel) {
-    const QWidget* widget = window_->debugger().panel(panel);
+    const QWidget* widget = window_->shell().panel(panel);
     const QWidget* hit = window_->childAt(widget->mapTo(window_.get(), widget->rect().center()));
     return hit != nullptr && (hit == widget || widget->isAncestorOf(hit));
   }
 
   // What the Checks panel says, row by row, of what is in sight.
   QString checks_say() {
-    const auto* table = qobject_cast<const QTableView*>(window_->debugger().panel(u"checks"_s));
+    const auto* table = qobject_cast<const QTableView*>(window_->shell().panel(u"checks"_s));
     QString out;
     for (int row = 0; row < table->model()->rowCount(); ++row) {
       out = out + table->model()->index(row, 0).data().toString() + u" "_s +
@@ -128,23 +126,25 @@ class LabByHands : public ::testing::TestWithParam<const char*> {
 
   // From its top to its end, page by page.
   QString evidence_says() {
-    auto* panel = qobject_cast<PicturePanel*>(window_->debugger().panel(u"evidence"_s));
-    QScrollBar* bar = panel->verticalScrollBar();
+    auto* panel = qobject_cast<PicturePanel*>(window_->shell().panel(u"evidence"_s));
     QString out;
-    for (int at = 0; at == 0 || at < bar->maximum() + bar->pageStep(); at += bar->pageStep()) {
-      bar->setValue(at);
-      settle_window();
+    for (int page = 0; page < 30; ++page) {
       out = out + q(panel->picture().text_twin()) + u"\n"_s;
+      const auto down = panel->picture().gestures.find("down");
+      if (down == panel->picture().gestures.end()) break;
+      panel->change_view(down->second);
     }
-    bar->setValue(0);
-    settle_window();
+    panel->change_view("follow");
     return out;
   }
 
   bool is_broken() { return !in_state(*session_, CheckLight::State::Broken).empty(); }
 
   void expect_the_violation() {
-    EXPECT_TRUE(is_seen(u"checks"_s) && is_seen(u"evidence"_s));
+    click_menu(u"View"_s, {u"Panels"_s, u"Invariants"_s});
+    EXPECT_TRUE(is_seen(u"checks"_s));
+    click_menu(u"View"_s, {u"Panels"_s, u"Evidence"_s});
+    EXPECT_TRUE(is_seen(u"evidence"_s));
     EXPECT_TRUE(evidence_says().contains(u"Violated invariants"_s));
     for (const CheckLight& light : session_->checks()) {
       if (light.state != CheckLight::State::Broken) continue;
@@ -168,23 +168,12 @@ class LabByHands : public ::testing::TestWithParam<const char*> {
   std::unique_ptr<MainWindow> window_;
 };
 
-TEST_P(LabByHands, FromTheListToTheDiagnosisByKeys) {
-  press(Qt::Key_L, Qt::ShiftModifier);
-  QListWidget* list = window().debugger().lab()->labs()->list();
-  ASSERT_EQ(QApplication::focusWidget(), list);
-  const QString title = QString::fromLatin1(GetParam());
-  for (int i = 0; i < 30 && !list->currentItem()->text().startsWith(title); ++i) {
-    press(Qt::Key_Down);
-  }
-  press(Qt::Key_Return);
-  ASSERT_TRUE(session().lab().is_open());
-
+TEST_P(LabByHands, ToTheDiagnosisByKeys) {
   bool diagnosed = false;
   for (int presses = 0; presses < 200 && !session().lab().is_over(); ++presses) {
     // The cluster shows an answer: any key goes to the end.
     if (window().guide().proof().is_playing()) press(Qt::Key_Space);
     if (!diagnosed && is_broken()) {
-      press(Qt::Key_6, Qt::ControlModifier);
       expect_the_violation();
       diagnosed = true;
     }
@@ -194,34 +183,23 @@ TEST_P(LabByHands, FromTheListToTheDiagnosisByKeys) {
     }
     const bool asks = session().lab().waits_for_answer();
     const std::uint32_t right = asks ? session().lab().question->right : 0;
-    press(static_cast<Qt::Key>(asks ? Qt::Key_A + static_cast<int>(right) - 1
-                                    : static_cast<int>(Qt::Key_L)));
+    press(Qt::Key_Return, Qt::ControlModifier);  // goes on, or focuses the question
+    for (std::uint32_t i = 0; i < right; ++i) press(Qt::Key_Down);
+    if (asks) press(Qt::Key_Return);
     ASSERT_NE(said(), "The scenario stopped; the console shows the reason.");
   }
   EXPECT_TRUE(diagnosed);
   expect_the_repair();
 }
 
-TEST_P(LabByHands, FromTheListToTheDiagnosisByClicks) {
-  click_menu(u"View"_s, {u"Panels"_s, u"Lab"_s});
-  ASSERT_TRUE(is_seen(u"lab"_s));
-  LabPanel& panel = *window().debugger().lab();
-  QListWidget* list = panel.labs()->list();
-  const auto found = list->findItems(QString::fromLatin1(GetParam()), Qt::MatchStartsWith);
-  ASSERT_EQ(found.size(), 1);
-  list->scrollToItem(found[0]);
-  click_at(list->viewport()->mapTo(&window(), list->visualItemRect(found[0]).center()));
-  click(panel.labs()->open_button());
-  ASSERT_TRUE(session().lab().is_open());
-
+TEST_P(LabByHands, ToTheDiagnosisByClicks) {
+  LabPanel& panel = *window().shell().lab();
   bool diagnosed = false;
   for (int clicks = 0; clicks < 200 && !session().lab().is_over(); ++clicks) {
     // The cluster shows an answer: any click goes to the end.
     if (panel.guide().proof().is_playing()) click(&panel);
     if (!diagnosed && is_broken()) {
-      click_menu(u"View"_s, {u"Layouts"_s, u"Diagnosis"_s});
       expect_the_violation();
-      click_menu(u"View"_s, {u"Layouts"_s, u"Default"_s});
       diagnosed = true;
     }
     if (session().lab().task) {
@@ -236,13 +214,7 @@ TEST_P(LabByHands, FromTheListToTheDiagnosisByClicks) {
     ASSERT_NE(said(), "The scenario stopped; the console shows the reason.");
   }
   EXPECT_TRUE(diagnosed);
-  click_menu(u"View"_s, {u"Layouts"_s, u"Diagnosis"_s});
   expect_the_repair();
-  click_menu(u"View"_s, {u"Layouts"_s, u"Default"_s});
-  click_menu(u"View"_s, {u"Panels"_s, u"Lab"_s});
-  EXPECT_TRUE(is_seen(u"lab"_s));
-  click(panel.labs_button());
-  EXPECT_TRUE(is_seen(u"lab"_s) && list->isVisible());
 }
 
 // Only a cluster with members of two releases violates these invariants.
@@ -261,7 +233,7 @@ TEST(MuseumInvariants, AnUpgradeThatSplitsTheClusterBreaksFivePromises) {
                              "LinearizableReads", "ReadsTellTheTruth"}));
 }
 
-INSTANTIATE_TEST_SUITE_P(Museum, LabByHands, ::testing::Values("Lab 17", "Lab 18", "Lab 19"));
+INSTANTIATE_TEST_SUITE_P(Museum, LabByHands, ::testing::Values("17", "18", "19"));
 
 }  // namespace
 }  // namespace orrery::gui

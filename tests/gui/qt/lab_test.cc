@@ -30,21 +30,17 @@ QString errors_of(const Session& session) {
 }
 
 TEST_P(LabTest, IsPlayedToItsEndByKeys) {
-  Session session;
+  testing::ProgramApi hands;
+  Session& session = hands.session();
+  MainWindow& window = hands.window();
   ASSERT_TRUE(session.open_lab(testing::lab_path(GetParam())));
-  MainWindow window(&session, Theme());
-  window.resize(1280, 800);
   window.show_view(WindowView::Debugger);
-  window.show();
-  window.debugger().next_steps()->view()->setFocus();
+  testing::ProgramApi::settle();
   for (int presses = 0; presses < 200 && !session.lab().is_over(); ++presses) {
-    if (presses == 199) ADD_FAILURE() << "it doesn't end";
-    const bool asks = session.lab().waits_for_answer();
-    const std::uint32_t right = asks ? session.lab().question->right : 0;
-    const int code = asks ? Qt::Key_A + static_cast<int>(right) - 1 : static_cast<int>(Qt::Key_L);
-    QWidget* focus = QApplication::focusWidget();
-    QTest::keyClick(focus != nullptr ? focus : &window, static_cast<Qt::Key>(code));
-    QCoreApplication::processEvents();
+    window.guide().proof().finish();
+    testing::ProgramApi::settle();
+    session.lab().waits_for_answer() ? hands.answer(session.lab().question->right)
+                                     : hands.press(Qt::Key_Return, Qt::ControlModifier);
     ASSERT_NE(session.lab().said, u"The scenario stopped; the console shows the reason."_s)
         << errors_of(session).toStdString();
   }
@@ -92,13 +88,13 @@ TEST_P(AnyLabTest, TheChoicesOfTheQuestionAtHandAreShownAndNoOthers) {
     }
     const auto choices = static_cast<std::ptrdiff_t>(session.lab().question->choices.size());
     QCoreApplication::processEvents();
-    EXPECT_EQ(choices_shown(*window.debugger().lab()), choices);
+    EXPECT_EQ(choices_shown(*window.shell().lab()), choices);
     session.answer_lab(1);
-    EXPECT_EQ(choices_shown(*window.debugger().lab()), choices);
+    EXPECT_EQ(choices_shown(*window.shell().lab()), choices);
     QCoreApplication::processEvents();
     // They stay while the cluster shows the answer.
     if (window.guide().proof().is_playing()) {
-      EXPECT_EQ(choices_shown(*window.debugger().lab()), choices);
+      EXPECT_EQ(choices_shown(*window.shell().lab()), choices);
     }
     window.guide().proof().finish();
     ++asked;
@@ -106,12 +102,12 @@ TEST_P(AnyLabTest, TheChoicesOfTheQuestionAtHandAreShownAndNoOthers) {
   EXPECT_GE(asked, 1);
 }
 
-TEST(LabInDebugger, ItsWholeTextAndTheListAreOneClickAwayAndSoIsTheWayBack) {
+TEST(LabInDebugger, ItsWholeTextIsOneClickAwayAndSoIsTheWayBack) {
   testing::ProgramApi hands;
   ASSERT_TRUE(hands.window().open(testing::lab_path("01-first-watch")));
   hands.window().show_view(WindowView::Debugger);
   testing::ProgramApi::settle();
-  LabPanel& panel = *hands.window().debugger().lab();
+  LabPanel& panel = *hands.window().shell().lab();
   EXPECT_EQ(&hands.window().guide(), &panel.guide());
   EXPECT_TRUE(panel.guide().isVisible());
 
@@ -120,13 +116,8 @@ TEST(LabInDebugger, ItsWholeTextAndTheListAreOneClickAwayAndSoIsTheWayBack) {
   EXPECT_TRUE(panel.text()->toPlainText().contains(hands.session().lab().parts.back()));
   panel.back_button()->click();
   EXPECT_TRUE(panel.guide().isVisible() && !panel.text()->isVisible());
-  panel.labs_button()->click();
-  EXPECT_TRUE(panel.labs()->isVisible() && !panel.guide().isVisible());
-  panel.back_button()->click();
-  EXPECT_TRUE(panel.guide().isVisible() && !panel.labs()->isVisible());
-
   panel.text_button()->click();
-  hands.press(Qt::Key_L);
+  hands.press(Qt::Key_Return, Qt::ControlModifier);
   EXPECT_TRUE(panel.guide().isVisible()) << "what the lab says next is seen";
 }
 
@@ -141,8 +132,8 @@ class Typist {
     window_->show_view(WindowView::Debugger);
     window_->show();
     QCoreApplication::processEvents();
-    window_->debugger().next_steps()->view()->setFocus();
-    press(Qt::Key_2, Qt::ControlModifier);  // a layout that shows the cluster
+    window_->shell().next_steps()->view()->setFocus();
+    press(Qt::Key_1, Qt::ControlModifier);  // a layout that shows the cluster
   }
 
   void press(Qt::Key code, Qt::KeyboardModifiers modifiers = Qt::NoModifier) {
@@ -153,7 +144,7 @@ class Typist {
   // A line for the console: Ctrl+G leads there, Escape back.
   void type(const QString& line) {
     press(Qt::Key_G, Qt::ControlModifier);
-    ASSERT_EQ(QApplication::focusWidget(), window_->debugger().console()->line());
+    ASSERT_EQ(QApplication::focusWidget(), window_->shell().console()->line());
     press(Qt::Key_A, Qt::ControlModifier);
     QTest::keyClicks(QApplication::focusWidget(), line);
     press(Qt::Key_Return);
@@ -163,15 +154,28 @@ class Typist {
 
   // Ctrl+F6 to the canvas, then from card to card.
   void choose(std::uint32_t member) {
-    for (int i = 0;
-         i < 20 && QApplication::focusWidget() != window_->debugger().panel(u"cluster"_s); ++i) {
+    for (int i = 0; i < 20 && QApplication::focusWidget() != window_->shell().panel(u"cluster"_s);
+         ++i) {
       press(Qt::Key_F6, Qt::ControlModifier);
     }
     const auto chosen = [&] {
       return session_.selected().kind == Ref::Kind::Member && session_.selected().member == member;
     };
-    for (int i = 0; i < 50 && !chosen(); ++i) press(Qt::Key_Right);
+    for (int i = 0; i < 50 && !chosen(); ++i) press(Qt::Key_Down);
     EXPECT_TRUE(chosen());
+  }
+
+  // Opens the selected member's actions with Enter, and takes one.
+  void act(const QString& words) {
+    press(Qt::Key_Return);
+    auto* menu = qobject_cast<QMenu*>(QApplication::activePopupWidget());
+    ASSERT_NE(menu, nullptr);
+    for (int i = 0; i < 20; ++i) {
+      if (menu->activeAction() != nullptr && menu->activeAction()->text().startsWith(words)) break;
+      QTest::keyClick(menu, Qt::Key_Down);
+    }
+    QTest::keyClick(menu, Qt::Key_Return);
+    QCoreApplication::processEvents();
   }
 
   void expect(const QString& invariant) {
@@ -192,28 +196,28 @@ TEST(LabByHand, TheCutAndTheCrashAreMadeByKeysAndNothingAcknowledgedIsLost) {
   hands.type(u"cluster 3 --seed 1 --as v3.6.0"_s);
   hands.type(u"until leader != none within 5s"_s);
   hands.type(u"put account alice"_s);
-  hands.press(Qt::Key_S);
+  hands.type(u"settle"_s);
   hands.expect(u"leader == n3"_s);
 
   hands.choose(3);
-  hands.press(Qt::Key_I);
+  hands.act(u"Partition"_s);
   hands.type(u"put account mallory --via=n3 --client=c2 &"_s);
   hands.type(u"until any m in [n1, n2]: m.role == leader within 5s"_s);
   hands.expect(u"leader != n3 and n3.role == leader and n3.last > n3.commit"_s);
   hands.type(u"put account bob --via=n1"_s);
   hands.expect(u"c1.error == \"\""_s);
-  hands.press(Qt::Key_M);
+  hands.type(u"heal"_s);
   hands.type(u"until all m: m.value(\"account\") == \"bob\" within 5s"_s);
   hands.type(u"put balance 100"_s);
 
   hands.choose(1);
-  hands.press(Qt::Key_X);
+  hands.act(u"Crash"_s);
   EXPECT_FALSE(hands.session().world().member(1).up());
   hands.type(u"until leader != none and leader != n1 within 9s"_s);
   hands.expect(u"leader.value(\"balance\") == \"100\""_s);
   hands.choose(1);
-  hands.press(Qt::Key_R);
-  hands.press(Qt::Key_S);
+  hands.act(u"Restart"_s);
+  hands.type(u"settle"_s);
 
   hands.expect(u"all m: m.value(\"balance\") == \"100\" and m.value(\"account\") == \"bob\""_s);
   hands.expect(u"hashkv(n1) == hashkv(n2) and hashkv(n2) == hashkv(n3)"_s);

@@ -6,7 +6,7 @@
 #include <gtest/gtest.h>
 
 #include "gui/qt/pages/form_dialog.h"
-#include "gui/qt/pages/why_panel.h"
+#include "gui/qt/panels/why_panel.h"
 #include "script/language/parser.h"
 #include "tests/gui/hands.h"
 
@@ -32,6 +32,11 @@ void gather_entries(const QList<QAction*>& entries, const EntryPath& before,
     Q_EMIT entry->menu()->aboutToShow();
     gather_entries(entry->menu()->actions(), path, out);
   }
+}
+
+// Leaves an empty cluster.
+void close_all_runs(Session& session) {
+  for (const OpenRun& run : session.open_runs()) session.close_run(run.id, Unsaved::Discard);
 }
 
 class MenuEntries : public ::testing::Test {
@@ -63,13 +68,14 @@ class MenuEntries : public ::testing::Test {
   void begin_again(WindowView view, Theme::Mode mode) {
     close_everything();
     MainWindow& window = hands_->window();
-    hands_->session().begin_again();
+    close_all_runs(hands_->session());
     hands_->session().execute(u"until leader != none within 5s"_s);
     hands_->session().execute(u"put hello world1 &"_s);
     window.show();
     window.activateWindow();
     if (window.theme().mode() != mode) window.set_theme(Theme(mode));
     window.show_view(view);
+    window.shell().reset_layout();
     ProgramApi::settle();
   }
 
@@ -95,13 +101,10 @@ class MenuEntries : public ::testing::Test {
     for (const QDialog* dialog : window.findChildren<QDialog*>()) {
       if (dialog->isVisible()) out << dialog->windowTitle() << u"dialog"_s;
     }
-    if (window.view() == WindowView::Debugger) {
-      for (const QString& name : window.debugger().panel_names()) {
-        if (!window.debugger().panel(name)->visibleRegion().isEmpty()) out << name;
-      }
+    for (const QString& name : window.shell().panel_names()) {
+      if (!window.shell().panel(name)->visibleRegion().isEmpty()) out << name;
     }
-    if (window.view() == WindowView::Debugger && window.debugger().why()->isVisible())
-      out << u"why"_s;
+    out << q(session.runs()) << q(QApplication::activePopupWidget() == nullptr ? 0 : 1);
     return out.join(u'|');
   }
 
@@ -167,12 +170,13 @@ class MenuEntries : public ::testing::Test {
 };
 
 TEST_F(MenuEntries, EachDoesWhatItSaysWhenItIsClicked) {
-  begin_again(WindowView::Story, Theme::Mode::Light);
+  begin_again(WindowView::Overview, Theme::Mode::Light);
   std::vector<EntryPath> all;
   gather_entries(hands_->window().menuBar()->actions(), {}, all);
   EXPECT_GT(all.size(), 100U);
-  // Motion is seen when something moves.
-  const QStringList unseen{u"Reduce motion"_s, u"Animate messages"_s};
+  // These need something that moves, a changed layout or a second run, and have tests of their own.
+  const QStringList unseen{u"Reduce motion"_s, u"Animate messages"_s,
+                           u"Reset this layout\tCtrl+0"_s, u"Next open run\tCtrl+Tab"_s};
   for (const EntryPath& path : all) {
     if (unseen.contains(path.back())) continue;
     EXPECT_TRUE(does_something(path)) << path.join(u" > "_s).toStdString();
@@ -192,7 +196,7 @@ class EveryControl : public MenuEntries, public ::testing::WithParamInterface<Se
     MainWindow& window = hands_->window();
     Session& session = hands_->session();
     if (run_ != session.runs()) {
-      session.begin_again();
+      close_all_runs(session);
       if (GetParam().is_large) {
         for (const char* line :
              {"cluster 5", "until leader != none", "workload", "break key none", "pin leader"}) {
@@ -210,8 +214,8 @@ class EveryControl : public MenuEntries, public ::testing::WithParamInterface<Se
       window.set_theme(Theme(GetParam().mode));
     }
     window.show_view(WindowView::Debugger);
-    window.debugger().why()->hide();
-    window.debugger().set_layout(Layout::Start);
+    window.shell().reset_layout();
+    window.shell().console()->show_transcript(false);
     ProgramApi::settle();
   }
 

@@ -126,13 +126,17 @@ TEST_P(MuseumPictures, SixPanelsTellTheStory) {
     window.show_view(WindowView::Debugger);
     window.show();
     settle_events();
-    window.debugger().set_layout(Layout::Fuzz);
-    settle_events();
+
     for (const Said& said : GetParam().said) {
       const QString name = QString::fromLatin1(said.panel);
-      window.debugger().raise_panel(name);
+      window.shell().reset_layout();
+      window.shell().raise_panel(name);
+      window.shell().dock_area()->toggle_maximized(
+          q(find_panel(said.panel, [&](std::string_view one) {
+            return window.shell().panel_names().contains(q(one));
+          })));
       settle_events();
-      const QString words = in_sight_at_both_ends(window.debugger().panel(name));
+      const QString words = in_sight_at_both_ends(window.shell().panel(name));
       EXPECT_TRUE(words.contains(QString::fromUtf8(said.words)))
           << look.name << ", " << said.panel << " lacks \"" << said.words << "\":\n"
           << words.toStdString();

@@ -15,10 +15,10 @@ using namespace Qt::Literals::StringLiterals;
 
 using testing::ProgramApi;
 
-class JoiningMember : public ::testing::Test {
+class Newcomer : public ::testing::Test {
  protected:
-  JoiningMember() {
-    hands_.window().show_view(WindowView::Story);
+  Newcomer() {
+    hands_.window().show_view(WindowView::Overview);
     ProgramApi::settle();
   }
 
@@ -30,7 +30,7 @@ class JoiningMember : public ::testing::Test {
   }
 
   QString notice() { return hands_.window().notices().words(); }
-  StoryPage& page() { return hands_.window().story(); }
+  Shell& shell() { return hands_.window().shell(); }
 
   QRect place_of(const QWidget* widget) {
     return {widget->mapTo(&hands_.window(), QPoint()), widget->size()};
@@ -39,14 +39,14 @@ class JoiningMember : public ::testing::Test {
   ProgramApi hands_;
 };
 
-TEST_F(JoiningMember, IsToldOfTheKeptPastOnceAndNotInTheNextCluster) {
+TEST_F(Newcomer, IsToldOfTheKeptPastOnceAndNotInTheNextCluster) {
   type({"crash n2", "back", "crash n3"});
   EXPECT_TRUE(notice().startsWith(u"You acted at an earlier step"_s)) << notice().toStdString();
   hands_.press(Qt::Key_N, Qt::ControlModifier);
-  EXPECT_EQ(notice(), QString());
+  EXPECT_TRUE(notice().endsWith(u"is still open."_s)) << notice().toStdString();
 }
 
-TEST_F(JoiningMember, StartsALabsPartAgainWithoutAWarning) {
+TEST_F(Newcomer, StartsALabsPartAgainWithoutAWarning) {
   ASSERT_TRUE(hands_.window().open(testing::lab_path("03-voting")));
   Session& session = hands_.session();
   for (int i = 0; i < 9 && !session.lab().task; ++i) {
@@ -64,17 +64,18 @@ TEST_F(JoiningMember, StartsALabsPartAgainWithoutAWarning) {
   EXPECT_EQ(notice(), QString()) << "the lab goes on, and nobody has acted";
 }
 
-TEST_F(JoiningMember, HearsThatNothingMoreWillHappenByItself) {
+TEST_F(Newcomer, HearsThatNothingMoreWillHappenByItself) {
   type({"until leader != none within 5s", "settle"});
-  for (int i = 0; i < 30 && notice().isEmpty(); ++i) hands_.press(Qt::Key_N);
+  for (int i = 0; i < 30 && notice().isEmpty(); ++i) hands_.press(Qt::Key_F10);
   EXPECT_TRUE(notice().startsWith(u"The cluster is idle"_s)) << notice().toStdString();
 }
 
-TEST_F(JoiningMember, KeepsTheChosenMemberInHandWhateverIsDrawnOfIt) {
-  hands_.click_on_stage({.kind = Ref::Kind::Member, .member = 3});
+TEST_F(Newcomer, KeepsTheChosenMemberInHandWhateverIsDrawnOfIt) {
+  hands_.click_in_cluster({.kind = Ref::Kind::Member, .member = 3});
+  hands_.press(Qt::Key_Escape);  // closes its menu
   const auto chosen = [this] {
-    const int item = page().stage()->focused_item();
-    const auto& items = page().stage()->picture().items;
+    const int item = shell().cluster()->focused_item();
+    const auto& items = shell().cluster()->picture().items;
     return item < 0 ? std::string() : items.at(static_cast<std::size_t>(item)).name;
   };
   EXPECT_TRUE(chosen().starts_with("n3, ")) << chosen();
@@ -86,24 +87,24 @@ TEST_F(JoiningMember, KeepsTheChosenMemberInHandWhateverIsDrawnOfIt) {
   EXPECT_EQ(hands_.session().position(), position) << "nothing is chosen any more";
 }
 
-TEST_F(JoiningMember, ReadsWhyInTheGuidesPlaceAndNothingElseMoves) {
+TEST_F(Newcomer, ReadsWhyAndItsButtonAndTheConsoleStayInPlace) {
   type({"until leader != none within 5s"});
-  const QRect stage = place_of(page().stage());
-  const QRect button = place_of(page().line()->why());
-  hands_.click(page().line()->why());
-  ASSERT_TRUE(page().why()->isVisible());
-  EXPECT_EQ(place_of(page().stage()), stage);
-  EXPECT_EQ(place_of(page().line()->why()), button);
-  EXPECT_FALSE(hands_.window().guide().isVisible());
-  hands_.click_on_stage({.kind = Ref::Kind::Member, .member = 1});
-  EXPECT_TRUE(hands_.window().guide().hand()->isVisible()) << "what can be done is seen at once";
-  hands_.click(page().line()->why());
-  hands_.press(Qt::Key_N, Qt::ControlModifier);
-  EXPECT_FALSE(page().why()->isVisible()) << "that was asked of another run";
+  for (const WindowView view : {WindowView::Overview, WindowView::Requests}) {
+    hands_.window().show_view(view);
+    const QRect console = place_of(shell().console()->line());
+    const QRect button = place_of(shell().headline()->why());
+    hands_.click(shell().headline()->why());
+    ASSERT_TRUE(shell().panel(u"why"_s)->isVisible());
+    EXPECT_EQ(place_of(shell().console()->line()), console);
+    EXPECT_EQ(place_of(shell().headline()->why()), button);
+    EXPECT_GT(console.width(), 500);
+    hands_.press(Qt::Key_Escape);
+    EXPECT_FALSE(shell().panel(u"why"_s)->isVisible());
+  }
 }
 
-TEST_F(JoiningMember, FindsTheWordsOfTheStageExplained) {
-  PicturePanel* stage = page().stage();
+TEST_F(Newcomer, FindsTheWordsOfTheStageExplained) {
+  PicturePanel* stage = shell().cluster();
   const auto& shapes = stage->picture().shapes;
   const auto term = std::ranges::find(shapes, std::string("term 1"), &Shape::words);
   ASSERT_NE(term, shapes.end());
@@ -114,44 +115,45 @@ TEST_F(JoiningMember, FindsTheWordsOfTheStageExplained) {
   QToolTip::hideText();
 }
 
-TEST_F(JoiningMember, SendsALineWithTheMouseAlone) {
-  hands_.click(hands_.window().guide().free_play()->operations().buttons().front());
-  ASSERT_TRUE(hands_.window().draft().isVisible());
-  hands_.window().draft().act()->click();
-  ProgramApi::settle();
-  EXPECT_FALSE(hands_.window().draft().isVisible());
+TEST_F(Newcomer, SendsALineWithTheMouseAlone) {
+  hands_.act_in_cluster({.kind = Ref::Kind::Member, .member = 1}, u"Send a request"_s);
+  hands_.click(shell().console()->run_button());
   EXPECT_EQ(hands_.world().clients().size(), 1U);
 }
 
-TEST_F(JoiningMember, TakesOneLineOfATaskAfterTheOtherAndStillReadsIt) {
+TEST_F(Newcomer, CrashesAndRestartsAMemberByClickingIt) {
+  const Ref n2{.kind = Ref::Kind::Member, .member = 2};
+  hands_.act_in_cluster(n2, u"Crash n2"_s);
+  EXPECT_FALSE(hands_.world().member(2).up());
+  hands_.act_in_cluster(n2, u"Restart n2"_s);
+  EXPECT_TRUE(hands_.world().member(2).up());
+}
+
+TEST_F(Newcomer, TakesOneLineOfATaskAfterTheOtherAndStillReadsIt) {
   ASSERT_TRUE(hands_.window().open(testing::lab_path("07-timed-out")));
   ProgramApi::settle();
-  const DraftDialog& draft = hands_.window().draft();
   const Guide& guide = hands_.window().guide();
   for (const char* line : {"put ticket ann --via=n1 &", "run 6s"}) {
     hands_.session().take({.words = "From the lab", .command = line, .is_draft = true});
     ProgramApi::settle();
-    ASSERT_TRUE(draft.isVisible());
-    EXPECT_FALSE(draft.isModal());
-    EXPECT_EQ(hands_.window().draft().line()->text(), QString::fromLatin1(line));
-    const QRect task(guide.mapToGlobal(QPoint()), guide.size());
-    EXPECT_FALSE(draft.frameGeometry().intersects(task)) << line;
+    EXPECT_EQ(shell().console()->line()->text(), QString::fromLatin1(line));
+    EXPECT_TRUE(guide.isVisible()) << line;
   }
 }
 
-TEST_F(JoiningMember, HearsThatNoLabIsOpen) {
+TEST_F(Newcomer, HearsThatNoLabIsOpen) {
   for (const auto& [key, with] :
-       {std::pair(Qt::Key_L, Qt::NoModifier), std::pair(Qt::Key_L, Qt::ControlModifier),
+       {std::pair(Qt::Key_Return, Qt::ControlModifier), std::pair(Qt::Key_L, Qt::ControlModifier),
         std::pair(Qt::Key_R, Qt::ControlModifier)}) {
     hands_.press(key, with);
     EXPECT_TRUE(notice().startsWith(u"No lab is open"_s)) << notice().toStdString();
-    EXPECT_EQ(hands_.window().view(), WindowView::Story);
+    EXPECT_EQ(hands_.window().view(), WindowView::Overview);
   }
 }
 
-TEST_F(JoiningMember, SeesWhichMessagesAreHeld) {
+TEST_F(Newcomer, SeesWhichMessagesAreHeld) {
   const auto held = [this] {
-    return std::ranges::count_if(page().stage()->picture().items, [](const Item& item) {
+    return std::ranges::count_if(shell().cluster()->picture().items, [](const Item& item) {
       return item.name.ends_with("held until you release it");
     });
   };
@@ -161,9 +163,9 @@ TEST_F(JoiningMember, SeesWhichMessagesAreHeld) {
   EXPECT_EQ(held(), 0);
 }
 
-TEST_F(JoiningMember, IsNotToldThatALeaderHasTooFewVotes) {
+TEST_F(Newcomer, IsNotToldThatALeaderHasTooFewVotes) {
   const auto leader = [this] {
-    const auto& items = page().stage()->picture().items;
+    const auto& items = shell().cluster()->picture().items;
     const auto at =
         std::ranges::find_if(items, [](const Item& item) { return item.name.starts_with("n1, "); });
     return at == items.end() ? std::string() : at->name;
@@ -174,7 +176,7 @@ TEST_F(JoiningMember, IsNotToldThatALeaderHasTooFewVotes) {
   EXPECT_EQ(leader().find(" votes"), std::string::npos) << leader();
 }
 
-TEST_F(JoiningMember, GoesOnWithTheNextLabFromThePageOfPoints) {
+TEST_F(Newcomer, GoesOnWithTheNextLabFromThePageOfPoints) {
   ASSERT_TRUE(hands_.window().open(testing::lab_path("01-first-watch")));
   ProgramApi::settle();
   hands_.press(Qt::Key_R, Qt::ControlModifier);
@@ -184,19 +186,19 @@ TEST_F(JoiningMember, GoesOnWithTheNextLabFromThePageOfPoints) {
   EXPECT_EQ(hands_.session().lab().number, 2);
 }
 
-TEST_F(JoiningMember, WatchesOnTheStageWhereAFunctionDecidesOtherwise) {
+TEST_F(Newcomer, WatchesOnTheStageWhereAFunctionDecidesOtherwise) {
   const QTemporaryDir folder;
   const QString run = folder.filePath(u"lost.orrery"_s);
   type({"campaign n1", "mark begin", "settle"});
   ASSERT_TRUE(hands_.session().execute(u"save "_s + run));
   Q_EMIT hands_.window().result().run_wanted(run, u"Asked by n2, it said no."_s);
   ProgramApi::settle();
-  EXPECT_EQ(hands_.window().view(), WindowView::Story);
+  EXPECT_EQ(hands_.window().view(), WindowView::Overview);
   EXPECT_TRUE(notice().startsWith(u"The replay stops"_s)) << notice().toStdString();
   EXPECT_TRUE(notice().endsWith(u"it said no."_s)) << notice().toStdString();
 }
 
-TEST_F(JoiningMember, OpensAScriptWithoutWordsAndPlaysOn) {
+TEST_F(Newcomer, OpensAScriptWithoutWordsAndPlaysOn) {
   const QTemporaryDir folder;
   const QString script = folder.filePath(u"mine.crank"_s);
   QFile file(script);
@@ -207,7 +209,7 @@ TEST_F(JoiningMember, OpensAScriptWithoutWordsAndPlaysOn) {
   while (hands_.session().continue_lab()) {
   }
   ProgramApi::settle();
-  EXPECT_TRUE(hands_.window().guide().free_play()->isVisible());
+  EXPECT_FALSE(shell().panel(u"lab"_s)->isVisible());
 }
 
 }  // namespace

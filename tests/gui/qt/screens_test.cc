@@ -8,7 +8,6 @@
 #include <gtest/gtest.h>
 
 #include "gui/qt/main_window.h"
-#include "gui/qt/member_detail/storage_view.h"
 #include "gui/qt/paint/qt_strings.h"
 #include "gui/scene/queries/search_by_name.h"
 #include "platform/files.h"
@@ -73,8 +72,8 @@ QString history_file() {
   return folder.filePath(u"clients.log"_s);
 }
 
-void show_story(MainWindow& window) {
-  window.show_view(WindowView::Story);
+void show_overview(MainWindow& window) {
+  window.show_view(WindowView::Overview);
 }
 
 const std::vector<Screen>& screens() {
@@ -87,12 +86,12 @@ const std::vector<Screen>& screens() {
          window.symptoms().seen()[1]->click();
          window.symptoms().release()->setText(u"v3.5.4"_s);
        }},
-      {"02-story",
+      {"02-overview",
        [](Session& session) {
          open_lab(session, "01-first-watch", 1);
          type(session, {"put hello world2 --via=n1 &", "step story 2"});
        },
-       show_story},
+       show_overview},
       {"03-cut",
        [](Session& session) {
          elect(session);
@@ -100,14 +99,14 @@ const std::vector<Screen>& screens() {
                         "until n1.role == leader or n2.role == leader within 5s"});
          session.select({.kind = Ref::Kind::Member, .member = 3});
        },
-       show_story},
+       show_overview},
       {"04-message",
        [](Session& session) {
          elect(session);
          type(session, {"put hello world2 &", "until messages(n3->n1, MsgApp) == 1 within 1s"});
          find(session, u"MsgApp"_s);
        },
-       show_story},
+       show_overview},
       {"05-watch",
        [](Session& session) {
          elect(session);
@@ -117,8 +116,8 @@ const std::vector<Screen>& screens() {
          session.select({.kind = Ref::Kind::Member, .member = 1});
        },
        [](MainWindow& window) {
-         window.show_view(WindowView::Story);
-         window.story().show_inside(u"watchers"_s);
+         window.show_view(WindowView::Overview);
+         window.shell().feature_panel(u"watchers"_s);
        }},
       {"06-storage",
        [](Session& session) {
@@ -126,14 +125,10 @@ const std::vector<Screen>& screens() {
          type(session, {"put hello world2 &", "step 12"});
        },
        [](MainWindow& window) { window.show_view(WindowView::Storage); }},
-      {"06-storage-crash",
-       [](Session& session) {
-         elect(session);
-         type(session, {"put hello world2 &", "step 12"});
-       },
+      {"06-requests-why", elect,
        [](MainWindow& window) {
-         window.show_view(WindowView::Storage);
-         window.findChild<StorageView*>()->crash_switch()->click();
+         window.show_view(WindowView::Requests);
+         window.shell().toggle_why();
        }},
       {"07-engine", [](Session& session) { open_lab(session, "01-first-watch", 1); },
        [](MainWindow& window) { window.show_view(WindowView::Debugger); }},
@@ -144,7 +139,7 @@ const std::vector<Screen>& screens() {
                "settle", "repeat 5 put k% v%", "del k1", "settle", "hold n1 compact", "compact 7",
                "repeat 7 fire n1 compact", "crash n1", "restart n1", "release", "settle"});
        },
-       show_story},
+       show_overview},
       {"08-fork",
        [](Session& session) {
          elect(session);
@@ -153,8 +148,8 @@ const std::vector<Screen>& screens() {
          type(session, {"crash n2", "run 2s"});
        },
        [](MainWindow& window) {
-         window.show_view(WindowView::Story);
-         window.story().show_fork(u"main"_s);
+         window.show_view(WindowView::Overview);
+         window.shell().compare_with(u"main"_s);
        }},
       {"09-time",
        [](Session& session) {
@@ -162,8 +157,8 @@ const std::vector<Screen>& screens() {
          type(session, {"put hello world2", "crash n3", "run 3s", "put hello world3"});
        },
        [](MainWindow& window) {
-         window.show_view(WindowView::Story);
-         window.story().show_traffic();
+         window.show_view(WindowView::Overview);
+         window.shell().feature_panel(u"messages"_s);
        }},
       {"10-lecture",
        [](Session& session) {
@@ -189,7 +184,7 @@ const std::vector<Screen>& screens() {
        },
        [](MainWindow& window) {
          ASSERT_TRUE(window.open(members_folder()));
-         window.story().show_inside(u"members"_s);
+         window.shell().feature_panel(u"members"_s);
        }},
       {"15-history",
        [](Session&) { ASSERT_TRUE(platform::write_file(history_file().toStdString(), kClients)); },

@@ -53,12 +53,14 @@ TEST(Menus, AreSixAndHoldWhatTheirNamesPromise) {
   ProgramApi hands;
   const std::map<QString, QStringList> wanted{
       {u"File"_s,
-       {u"New cluster"_s, u"Recent"_s, u"Save run\u2026"_s, u"Save as script\u2026"_s,
-        u"Save picture\u2026"_s, u"Share: copy the run"_s, u"Quit"_s}},
+       {u"New empty cluster"_s, u"Recent"_s, u"Save"_s, u"Save as\u2026"_s,
+        u"Save as script\u2026"_s, u"Save picture\u2026"_s, u"Share: copy the run"_s, u"Quit"_s}},
       {u"Run"_s, {u"Step"_s, u"Back"_s, u"Play and pause"_s, u"Run to"_s, u"a new leader"_s}},
       {u"Client"_s, {u"Put\u2026"_s, u"Watch\u2026"_s, u"Compact\u2026"_s}},
       {u"Faults"_s, {u"Crash"_s, u"Partition or heal"_s, u"Clock"_s, u"Heal all links"_s}},
-      {u"View"_s, {u"Story"_s, u"Storage"_s, u"Debugger"_s, u"Lecture"_s, u"Panels"_s, u"Dark"_s}},
+      {u"View"_s,
+       {u"Overview"_s, u"Requests"_s, u"Storage"_s, u"Debugger"_s, u"Lecture"_s, u"Panels"_s,
+        u"Dark"_s}},
       {u"Help"_s,
        {u"First lab"_s, u"Keyboard shortcuts"_s, u"Tour of the window"_s, u"About Orrery"_s}}};
   EXPECT_EQ(hands.window().menuBar()->actions().size(), 6);
@@ -75,10 +77,10 @@ TEST(Menus, AreSixAndHoldWhatTheirNamesPromise) {
 TEST(Menus, WhatIsDoneFromTheStartPageIsSeen) {
   ProgramApi hands;
   for (QAction* action : menu_of(hands.window(), u"Run"_s)->actions()) {
-    if (action->text().startsWith(u"Step"_s)) action->trigger();
+    if (action->text().startsWith(u"Step\t"_s)) action->trigger();
   }
   EXPECT_GT(hands.session().position(), 0U);
-  EXPECT_EQ(hands.window().view(), WindowView::Story);
+  EXPECT_EQ(hands.window().view(), WindowView::Overview);
 }
 
 TEST(Keys, TheListNamesEveryKeyThereIs) {
@@ -89,21 +91,74 @@ TEST(Keys, TheListNamesEveryKeyThereIs) {
   QStringList keys;
   for (const QString& line : text->toPlainText().split(u'\n'))
     keys += line.trimmed().split(u", "_s);
-  for (const char* key :
-       {"N",  "Right", "P",  "Left", "Space",  "Enter",  "1 to 9", "G",      "W",       "L",
-        "F1", "F5",    "F6", "F7",   "F11",    "X",      "R",      "T",      "K",       "D",
-        "U",  "H",     "C",  "Y",    "A",      "Ctrl+F", "Ctrl+O", "Ctrl+S", "Ctrl+Z",  "?",
-        "S",  "M",     "I",  "F",    "Ctrl+6", "[",      "]",      "Home",   "Shift+X", "End"}) {
+  for (const char* key : {"Right",  "Left",   "Space",  "Enter", "1 to 9", "F1",     "F4",
+                          "F5",     "F6",     "F9",     "F10",   "F11",    "Ctrl+F", "Ctrl+O",
+                          "Ctrl+S", "Ctrl+W", "Ctrl+Z", "?",     "Ctrl+6", "Home",   "End"}) {
     EXPECT_TRUE(keys.contains(q(key))) << key;
   }
 }
 
-TEST(Keys, GOpensWhatCanBeRunTo) {
+TEST(Keys, CtrlF5OpensWhatCanBeRunTo) {
   ProgramApi hands;
   hands.press(Qt::Key_N, Qt::ControlModifier);
-  hands.press(Qt::Key_G);
+  hands.press(Qt::Key_F5, Qt::ControlModifier);
   hands.choose(u"a new leader"_s);
   EXPECT_GT(hands.session().position(), 0U);
+}
+
+TEST(Keys, NoShortcutIsABareLetter) {
+  ProgramApi hands;
+  for (const WindowCommand& command : hands.window().commands()) {
+    for (const QString& key : command.keys) {
+      EXPECT_FALSE(QString(key).remove(u"Shift+"_s).contains(QRegularExpression(u"^[A-Z]$"_s)))
+          << key.toStdString();
+    }
+  }
+}
+
+TEST(Keys, TypingReachesTheConsoleFromEveryPanelOfEveryLayout) {
+  ProgramApi hands;
+  int count = 0;
+  for (const LayoutSpec& layout : layouts()) {
+    hands.window().show_view(view_of(layout));
+    for (int i = 0; i < 9; ++i) {
+      hands.window().shell().main_part()->setFocus();
+      for (int j = 0; j < i; ++j) hands.window().shell().focus_next_panel();
+      const QString line = u"mark hello_world%1"_s.arg(++count);
+      hands.enter(line);
+      ASSERT_EQ(hands.session().typed().size(), count) << layout.name << " " << i;
+      EXPECT_EQ(hands.session().typed().back(), line);
+    }
+  }
+  EXPECT_EQ(hands.session().position(), 0U);
+  apply_theme(Theme());
+}
+
+TEST(Keys, F5ContinuesF10StepsAndF11StepsIntoEvenFromTheConsole) {
+  ProgramApi hands;
+  hands.press(Qt::Key_N, Qt::ControlModifier);
+  hands.enter(u"break leader != none"_s);
+  hands.press(Qt::Key_F11);
+  EXPECT_EQ(hands.session().position(), 1U);
+  hands.press(Qt::Key_F10);
+  EXPECT_GT(hands.session().position(), 2U);
+  hands.press(Qt::Key_F5);
+  EXPECT_EQ(hands.session().breakpoints().front().hits, 1U);
+  const std::size_t elected = hands.session().position();
+  hands.press(Qt::Key_F11, Qt::ShiftModifier);
+  EXPECT_GT(hands.session().position(), elected);
+  hands.press(Qt::Key_F5, Qt::ShiftModifier);
+  EXPECT_EQ(hands.session().position(), elected);
+}
+
+TEST(Size, TheFirstWindowFitsTheScreenWithItsFrame) {
+  for (const QSize screen :
+       {QSize(1024, 768), QSize(1366, 768), QSize(1440, 900), QSize(2560, 1440)}) {
+    ProgramApi hands(first_window_size(screen));
+    hands.click(hands.window().start().invitations()[1]);
+    EXPECT_LE(hands.window().height() + 40, screen.height());
+    EXPECT_LT(hands.window().width(), screen.width());
+  }
 }
 
 TEST(Keys, TheSearchFindsMembersEntriesAndMessages) {
@@ -144,7 +199,7 @@ TEST(Keys, TheSearchFindsAKeyBehindManyOthers) {
 TEST(LongRun, TypedInTheConsoleItShowsHowFarItIsAndEscapeStopsIt) {
   ProgramApi hands;
   hands.press(Qt::Key_F7);
-  CommandLine* line = hands.window().debugger().console()->line();
+  CommandLine* line = hands.window().shell().console()->line();
   line->setFocus();
   QTest::keyClicks(line, u"run 2000000s"_s);
   QString shown;
@@ -177,8 +232,8 @@ TEST(Inspector, ForgetsWhatWasChosenWhenAJumpLeadsToATimeWithoutIt) {
   hands.session().execute(u"until leader != none within 5s"_s);
   hands.session().execute(u"put hello world1"_s);
   hands.session().execute(u"settle"_s);
-  InspectorPanel& inspector = *hands.window().debugger().inspector();
-  hands.window().debugger().raise_panel(u"inspector"_s);
+  InspectorPanel& inspector = *hands.window().shell().inspector();
+  hands.window().shell().raise_panel(u"inspector"_s);
   hands.session().select({.kind = Ref::Kind::Entry, .member = 1, .number = 5});
   ProgramApi::settle();
   const QString chosen = first_rows(inspector);
@@ -208,31 +263,9 @@ class Remembered : public ::testing::Test {
     return window;
   }
 
-  static std::string look_of_engine(MainWindow& window) {
-    QTest::keyClick(&window, Qt::Key_F7);
-    QTest::qWait(100);
-    QStringList out;
-    for (const QString& name : window.debugger().panel_names()) {
-      if (window.debugger().panel(name)->isVisible()) out << name;
-    }
-    return out.join(u"\n"_s).toStdString();
-  }
-
   QTemporaryDir folder_;
   Session session_;
 };
-
-TEST_F(Remembered, TheDebuggersLayoutIsKept) {
-  for (const Qt::Key layout : {Qt::Key_6, Qt::Key_3, Qt::Key_1}) {
-    auto first = start();
-    look_of_engine(*first);
-    QTest::keyClick(first.get(), layout, Qt::ControlModifier);
-    const std::string left = look_of_engine(*first);
-    first->close();
-    first.reset();
-    EXPECT_EQ(look_of_engine(*start()), left) << layout;
-  }
-}
 
 TEST_F(Remembered, WhereALabWasLeftIsKeptThoughTheWindowNeverCloses) {
   auto first = start();
@@ -272,7 +305,7 @@ TEST(Size, NoPageMakesTheWindowLargerThanItsScreen) {
     MainWindow window(&session, theme);
     window.resize(1024, 700);
     window.show();
-    for (const WindowView view : {WindowView::Start, WindowView::Story, WindowView::Storage,
+    for (const WindowView view : {WindowView::Start, WindowView::Overview, WindowView::Storage,
                                   WindowView::Debugger, WindowView::Lecture}) {
       window.show_view(view);
       ProgramApi::settle();

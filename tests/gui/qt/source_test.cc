@@ -1,6 +1,6 @@
 // Tests the Source workspace by mouse, in the real window. With ORRERY_PICTURES set, each click leaves a screenshot.
-#include "gui/qt/pages/step_summary_line.h"
 #include "gui/qt/paint/qt_strings.h"
+#include "gui/qt/shell/headline.h"
 #include "tests/gui/hands.h"
 
 namespace orrery::gui {
@@ -15,10 +15,10 @@ class SourceWindow : public ::testing::Test {
   MainWindow& window() { return user_.window(); }
   Session& session() { return user_.session(); }
   PicturePanel& view(const QString& name) {
-    return *qobject_cast<PicturePanel*>(window().debugger().panel(name));
+    return *qobject_cast<PicturePanel*>(window().shell().panel(name));
   }
   std::string text_of(const QString& name) { return view(name).picture().text_twin(); }
-  QString link() { return window().debugger().sentence_line()->source()->text(); }
+  QString link() { return window().shell().headline()->source()->text(); }
 
   void click(const QString& panel, std::string_view words) {
     for (const Item& item : view(panel).picture().items) {
@@ -84,17 +84,15 @@ TEST_F(SourceWindow, WithoutTheCommitRuleFigure8LosesACommittedEntry) {
 
 TEST_F(SourceWindow, TheSentenceLinksToTheWorkAndEachWorkspaceKeepsItsLayout) {
   ASSERT_TRUE(session().execute(u"put a 1 &"_s) && session().execute(u"until leader.commit > 4"_s));
-  window().debugger().raise_panel(u"inspector"_s);
+  window().shell().raise_panel(u"inspector"_s);
   user_.settle();
-  const QByteArray layout = window().debugger().arrangement();
   EXPECT_TRUE(link().startsWith(u"commit.cc:"_s)) << link().toStdString();
-  user_.click(window().debugger().sentence_line()->source());
+  user_.click(window().shell().headline()->source());
   EXPECT_EQ(window().view(), WindowView::Source);
   EXPECT_EQ(view(u"source"_s).picture().subtitle, "core/cluster/raft/rules/commit.cc");
-  EXPECT_FALSE(window().debugger().panel(u"inspector"_s)->isVisible());
-  EXPECT_EQ(window().debugger().arrangement(), layout);
+  EXPECT_FALSE(window().shell().panel(u"inspector"_s)->isVisible());
   user_.press(Qt::Key_F7);
-  EXPECT_TRUE(window().debugger().panel(u"inspector"_s)->isVisible());
+  EXPECT_TRUE(window().shell().panel(u"inspector"_s)->isVisible());
   user_.press(Qt::Key_F7, Qt::ShiftModifier);
   EXPECT_EQ(window().view(), WindowView::Source);
 }

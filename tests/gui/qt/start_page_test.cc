@@ -113,7 +113,7 @@ TEST(StartPage, GoesOnWhereTheLabWasLeft) {
   page.show_record({.lab = u"01-first-watch"_s, .done = {{u"01-first-watch"_s, 2}}, .files = {}});
   EXPECT_EQ(page.invitations()[0]->text(), u"Continue: lab 1, part 3"_s);
   hands.press(Qt::Key_Return);
-  EXPECT_EQ(hands.window().view(), WindowView::Story);
+  EXPECT_EQ(hands.window().view(), WindowView::Overview);
   EXPECT_EQ(hands.session().lab().title, u"01-first-watch"_s);
   EXPECT_EQ(hands.session().lab().part(), 2U);
 }
@@ -155,7 +155,7 @@ TEST(StartPage, WhatWasOpenedLastIsAClickAway) {
   ASSERT_EQ(recent.files().size(), 1U);
   EXPECT_EQ(recent.files()[0]->text(), u"a.orrery"_s);
   hands.click(recent.files()[0]);
-  EXPECT_EQ(hands.window().view(), WindowView::Story);
+  EXPECT_EQ(hands.window().view(), WindowView::Overview);
   EXPECT_EQ(hands.session().position(), 20U);
 
   hands.window().show_view(WindowView::Start);

@@ -57,7 +57,7 @@ TEST_F(SymptomsPageTest, AKnownBugPlaysAtAClickAndItsPromiseBreaks) {
   hands_.click(page().facts()[3]->part(1));
   ASSERT_FALSE(page().known_bugs().empty());
   hands_.click(page().known_bugs().front()->play());
-  EXPECT_EQ(hands_.window().view(), WindowView::Story);
+  EXPECT_EQ(hands_.window().view(), WindowView::Overview);
   EXPECT_GT(hands_.session().position(), 0U);
   EXPECT_TRUE(QTest::qWaitFor([&] {
     auto* banner = hands_.window().findChild<ViolationBanner*>();
@@ -79,7 +79,7 @@ TEST_F(SymptomsPageTest, KeysAnswerAndLeadBack) {
   hands_.press(Qt::Key_Return);
   EXPECT_FALSE(page().seen()[0]->isChecked()) << "one symptom at a time";
   EXPECT_TRUE(page().seen()[1]->isChecked());
-  hands_.press(Qt::Key_N);
+  hands_.press(Qt::Key_F10);
   EXPECT_EQ(hands_.session().position(), 0U) << "letters do nothing to a cluster that isn't seen";
   hands_.press(Qt::Key_Escape);
   EXPECT_EQ(hands_.window().view(), WindowView::Start);

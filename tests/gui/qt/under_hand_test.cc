@@ -2,7 +2,6 @@
 #include <algorithm>
 
 #include <QMenuBar>
-#include <QMessageBox>
 #include <QTemporaryDir>
 #include <QWheelEvent>
 
@@ -19,62 +18,27 @@ using testing::ProgramApi;
 class Explorer : public ProgramApi {
  public:
   Explorer() {
-    window().show_view(WindowView::Story);
+    window().show_view(WindowView::Overview);
     settle();
   }
 
   QRect place_of(const QWidget* widget) {
     return {widget->mapTo(&window(), QPoint()), widget->size()};
   }
-
-  QMessageBox* question() { return window().findChild<QMessageBox*>(); }
-
-  void answer(const QString& words) {
-    ASSERT_NE(question(), nullptr);
-    for (QAbstractButton* one : question()->buttons()) {
-      if (one->text().contains(words)) one->click();
-    }
-    settle();
-  }
 };
 
 TEST(UnderTheHand, NothingMovesWhenSomethingIsChosenOrSaid) {
   Explorer hands;
-  const PicturePanel* stage = hands.window().story().stage();
+  const PicturePanel* stage = hands.window().shell().cluster();
   const QRect before = hands.place_of(stage);
   const QRect step = hands.place_of(hands.window().tools().step());
-  hands.click_on_stage({.kind = Ref::Kind::Member, .member = 1});
+  hands.click_in_cluster({.kind = Ref::Kind::Member, .member = 1});
   EXPECT_EQ(hands.place_of(stage), before);
-  hands.session().execute(u"crash n9"_s);
-  ProgramApi::settle();
-  ASSERT_TRUE(hands.window().notices().isVisible());
+  hands.press(Qt::Key_Escape);
+  hands.enter(u"crash n9"_s);
+  ASSERT_TRUE(hands.window().shell().console()->summary().contains(u"n9"_s));
   EXPECT_EQ(hands.place_of(stage), before);
   EXPECT_EQ(hands.place_of(hands.window().tools().step()), step);
-}
-
-TEST(UnderTheHand, ExploringBeginsWithHowToWriteAKey) {
-  Explorer hands;
-  GettingStartedHints* free = hands.window().guide().free_play();
-  ASSERT_TRUE(free->isVisible());
-  hands.click(free->operations().buttons().front());
-  EXPECT_TRUE(hands.window().draft().isVisible());
-  EXPECT_TRUE(hands.window().draft().line()->text().startsWith(u"put hello"_s));
-  hands.window().draft().reject();
-}
-
-TEST(UnderTheHand, WhatIsNotSavedIsAskedForAndCanBeHadBack) {
-  Explorer hands;
-  hands.window().ask_before_losing();
-  hands.press(Qt::Key_N, Qt::ControlModifier);
-  EXPECT_EQ(hands.question(), nullptr) << "nothing has been done yet";
-  hands.session().execute(u"crash n2"_s);
-  hands.press(Qt::Key_N, Qt::ControlModifier);
-  ASSERT_NE(hands.question(), nullptr);
-  EXPECT_FALSE(hands.world().member(2).up()) << "until it is answered";
-  hands.answer(u"Don't save"_s);
-  EXPECT_TRUE(hands.world().member(2).up());
-  hands.press(Qt::Key_Z, Qt::ControlModifier);
-  EXPECT_FALSE(hands.world().member(2).up());
 }
 
 TEST(UnderTheHand, ASavedRunIsAmongTheRecentOnes) {
@@ -108,33 +72,12 @@ TEST(UnderTheHand, MenusAndSearchFollowTheThemeAtOnce) {
   apply_theme(Theme());
 }
 
-void turn_wheel(QWidget* widget, int by) {
-  const QPointF middle = widget->rect().center();
-  QWheelEvent event(middle, widget->mapToGlobal(middle), QPoint(), QPoint(0, by), Qt::NoButton,
-                    Qt::NoModifier, Qt::NoScrollPhase, false);
-  QCoreApplication::sendEvent(widget, &event);
-  ProgramApi::settle();
-}
-
-TEST(UnderTheHand, TheWheelLooksAtTheTimelineFromNearerAndFarther) {
-  Explorer hands;
-  hands.session().execute(u"until leader != none within 5s"_s);
-  StoryPage& page = hands.window().story();
-  turn_wheel(page.landmarks()->viewport(), 120);
-  ASSERT_TRUE(page.traffic().isVisible());
-  for (int i = 0; i < 9 && page.traffic().isVisible(); ++i) {
-    turn_wheel(page.traffic().panel()->viewport(), -120);
-  }
-  EXPECT_FALSE(page.traffic().isVisible());
-  EXPECT_TRUE(page.stage()->isVisible());
-}
-
 TEST(UnderTheHand, HelpOnWhatHasTheKeyboardIsWhole) {
   Explorer hands;
   for (const int scale : {100, 200}) {
     hands.window().set_theme(Theme(Theme::Mode::Light, scale));
     ProgramApi::settle();
-    hands.window().story().stage()->setFocus();
+    hands.window().shell().cluster()->setFocus();
     hands.press(Qt::Key_F1);
     ASSERT_TRUE(hands.window().tour().isVisible()) << scale;
     for (const QLabel* one : hands.window().tour().findChildren<QLabel*>()) {
@@ -143,24 +86,6 @@ TEST(UnderTheHand, HelpOnWhatHasTheKeyboardIsWhole) {
     hands.press(Qt::Key_Escape);
   }
   apply_theme(Theme());
-}
-
-TEST(UnderTheHand, TheIntervalTreeIsOnePressFromTheWatchers) {
-  Explorer hands;
-  StoryPage& page = hands.window().story();
-  page.show_inside(u"watchers"_s);
-  ProgramApi::settle();
-  hands.click(page.inside()->related());
-  EXPECT_EQ(page.inside()->shown(), u"interval-tree"_s);
-}
-
-TEST(UnderTheHand, BranchesStandSideBySideByOneKey) {
-  Explorer hands;
-  hands.session().execute(u"crash n2"_s);
-  hands.session().execute(u"back"_s);
-  hands.session().execute(u"crash n3"_s);
-  hands.press(Qt::Key_F, Qt::ShiftModifier);
-  EXPECT_TRUE(hands.window().story().fork().isVisible());
 }
 
 TEST(UnderTheHand, APartThatIsAskedForIsThePartThatIsShown) {
@@ -191,7 +116,7 @@ TEST(UnderTheHand, ABrokenPromiseIsSaidAsSoonAsTheRunIsOpen) {
   Explorer hands;
   ASSERT_TRUE(hands.window().open(file));
   ProgramApi::settle();
-  EXPECT_TRUE(hands.window().story().banner()->isVisible());
+  EXPECT_TRUE(hands.window().shell().banner()->isVisible());
 }
 
 }  // namespace

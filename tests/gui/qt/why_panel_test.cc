@@ -1,9 +1,12 @@
-// Tests "Why?" in the Story view: the answer, its numbered causes on the stage, and the same step without the fault.
+// Tests "Why?": the answer, its numbered causes in the cluster view, and the same step without the fault.
+#include "gui/qt/panels/why_panel.h"
+
 #include <algorithm>
 
 #include <gtest/gtest.h>
 
-#include "gui/qt/pages/story_page.h"
+#include "gui/qt/shell/headline.h"
+#include "gui/qt/shell/shell.h"
 #include "tests/gui/application.h"
 
 namespace orrery::gui {
@@ -11,11 +14,11 @@ namespace {
 
 using namespace Qt::Literals::StringLiterals;
 
-class WhyInTheStory : public ::testing::Test {
+class WhyInOverview : public ::testing::Test {
  protected:
-  WhyInTheStory() {
-    page_.resize(1100, 700);
-    page_.show();
+  WhyInOverview() {
+    shell_.resize(1100, 700);
+    shell_.show();
     for (const QString& line :
          {u"until leader != none within 5s"_s, u"settle"_s, u"as c1: put hello world2 &"_s,
           u"until leader.last > leader.commit within 1s"_s}) {
@@ -28,7 +31,7 @@ class WhyInTheStory : public ::testing::Test {
   }
 
   bool has_mark(const char* number) {
-    const auto& parts = page_.stage()->picture().parts;
+    const auto& parts = shell_.cluster()->picture().parts;
     return std::ranges::any_of(
         parts, [&](const ShapeGroup& part) { return part.name == std::string("cause ") + number; });
   }
@@ -36,44 +39,44 @@ class WhyInTheStory : public ::testing::Test {
   QApplication& application_ = testing::application();
   Session session_;
   Theme theme_;
-  StoryPage page_{&session_, &theme_, nullptr};
+  Shell shell_{&session_, &theme_, nullptr};
   std::uint32_t leader_ = 0;
 };
 
-TEST_F(WhyInTheStory, TheAnswerStaysWhileOneWalksFromCauseToCause) {
+TEST_F(WhyInOverview, TheAnswerStaysWhileOneWalksFromCauseToCause) {
   const std::size_t crashed = session_.position();
-  page_.line()->why()->click();
-  ASSERT_TRUE(page_.why()->isVisible());
-  EXPECT_FALSE(page_.why()->answer().text.empty());
-  ASSERT_GE(page_.why()->causes().size(), 3U);
+  shell_.headline()->why()->click();
+  ASSERT_TRUE(shell_.why()->isVisible());
+  EXPECT_FALSE(shell_.why()->answer().text.empty());
+  ASSERT_GE(shell_.why()->causes().size(), 3U);
   EXPECT_TRUE(has_mark("1"));
 
-  page_.why()->causes().front()->click();
+  shell_.why()->causes().front()->click();
 
-  EXPECT_EQ(session_.position(), page_.why()->answer().causes.front().position);
-  EXPECT_EQ(page_.why()->answer().causes.back().position, crashed);
+  EXPECT_EQ(session_.position(), shell_.why()->answer().causes.front().position);
+  EXPECT_EQ(shell_.why()->answer().causes.back().position, crashed);
 
-  page_.line()->why()->click();
-  EXPECT_FALSE(page_.why()->isVisible());
+  shell_.headline()->why()->click();
+  EXPECT_FALSE(shell_.why()->isVisible());
   EXPECT_FALSE(has_mark("1"));
 }
 
-TEST_F(WhyInTheStory, LongAnswersWrapInsteadOfLeavingThePanel) {
-  page_.line()->why()->click();
+TEST_F(WhyInOverview, LongAnswersWrapInsteadOfLeavingThePanel) {
+  shell_.headline()->why()->click();
   QApplication::processEvents();
 
-  const WhyPanel& panel = *page_.why();
+  const WhyPanel& panel = *shell_.why();
   ASSERT_FALSE(panel.causes().empty());
   for (const CauseRow* row : panel.causes()) {
     EXPECT_LE(row->mapTo(&panel, QPoint(row->width(), 0)).x(), panel.width());
   }
 }
 
-TEST_F(WhyInTheStory, WhatIfPlaysTheSameMomentWithoutTheCrash) {
-  page_.line()->why()->click();
-  ASSERT_EQ(page_.why()->what_if().size(), 1U);
+TEST_F(WhyInOverview, WhatIfPlaysTheSameMomentWithoutTheCrash) {
+  shell_.headline()->why()->click();
+  ASSERT_EQ(shell_.why()->what_if().size(), 1U);
 
-  page_.why()->what_if().front()->click();
+  shell_.why()->what_if().front()->click();
 
   EXPECT_EQ(session_.timeline().branch(), 1U);
   EXPECT_TRUE(session_.world().member(leader_).up());

@@ -9,12 +9,13 @@
 
 #include "gui/qt/lab_guide/lab_panel.h"
 #include "gui/qt/main_window.h"
-#include "gui/qt/pages/why_panel.h"
 #include "gui/qt/panels/console_panel.h"
 #include "gui/qt/panels/inspector_panel.h"
 #include "gui/qt/panels/next_steps_panel.h"
 #include "gui/qt/panels/picture_panel.h"
+#include "gui/qt/panels/why_panel.h"
 #include "gui/qt/render.h"
+#include "gui/qt/shell/timeline_bar.h"
 #include "tests/gui/application.h"
 
 namespace orrery::gui {
@@ -33,7 +34,7 @@ class WindowTest : public ::testing::Test {
     window_->show();
     // Let the panels finish their layout before clicking.
     for (int i = 0; i < 6; ++i) QCoreApplication::processEvents();
-    window_->debugger().next_steps()->view()->setFocus();
+    window_->shell().next_steps()->view()->setFocus();
   }
 
   void key(Qt::Key code, Qt::KeyboardModifiers modifiers = Qt::NoModifier) {
@@ -42,17 +43,8 @@ class WindowTest : public ::testing::Test {
     QCoreApplication::processEvents();
   }
 
-  PicturePanel& picture(const QString& name) {
-    window_->debugger().raise_panel(name);
-    QCoreApplication::processEvents();
-    return *qobject_cast<PicturePanel*>(window_->debugger().panel(name));
-  }
-
-  const Item* find(PicturePanel& panel, const QString& words) {
-    for (const Item& item : panel.picture().items) {
-      if (q(item.name).contains(words)) return &item;
-    }
-    return nullptr;
+  void run_menu_item(const QString& words) {
+    std::ranges::find(window_->commands(), words, &WindowCommand::words)->act();
   }
 
   std::unique_ptr<Session> session_;
@@ -69,12 +61,11 @@ TEST_F(WindowTest, TheConsolesLastLineStaysWholeInEveryLayout) {
   ASSERT_TRUE(session_->open_lab(testing::lab_path("01-first-watch")));
   while (session_->continue_lab()) {
     if (session_->lab().waits_for_answer()) session_->answer_lab(session_->lab().question->right);
-    for (const Layout layout : {Layout::Start, Layout::Raft, Layout::Watch, Layout::Storage,
-                                Layout::Services, Layout::Fuzz}) {
-      window_->debugger().set_layout(layout);
-      Q_EMIT window_->debugger().console()->transcript_wanted(true);
+    for (const WindowView view : {WindowView::Overview, WindowView::Debugger}) {
+      window_->show_view(view);
+      window_->shell().console()->show_transcript(true);
       for (int i = 0; i < 4; ++i) QCoreApplication::processEvents();
-      EXPECT_TRUE(shows_its_end(*window_->debugger().console()->log())) << static_cast<int>(layout);
+      EXPECT_TRUE(shows_its_end(*window_->shell().console()->log())) << static_cast<int>(view);
     }
   }
 }
@@ -84,8 +75,8 @@ TEST_F(WindowTest, HasAFont) {
 }
 
 TEST_F(WindowTest, ADoubleClickPerformsANextStepAndASingleClickDoesNot) {
-  QTreeView* view = window_->debugger().next_steps()->view();
-  const QModelIndex row = window_->debugger().next_steps()->model()->index_of(1);
+  QTreeView* view = window_->shell().next_steps()->view();
+  const QModelIndex row = window_->shell().next_steps()->model()->index_of(1);
   ASSERT_TRUE(row.isValid());
   const QString command = row.data(NextStepsModel::CommandRole).toString();
   const QPoint at = view->visualRect(row).center();
@@ -98,26 +89,26 @@ TEST_F(WindowTest, ADoubleClickPerformsANextStepAndASingleClickDoesNot) {
 
 // Qt opens it all the same.
 TEST_F(WindowTest, PlusAndMinusOnASingleNextStepDoNothing) {
-  NextStepsModel* model = window_->debugger().next_steps()->model();
+  NextStepsModel* model = window_->shell().next_steps()->model();
   const QModelIndex row = model->index_of(1);
   ASSERT_EQ(model->group_at(row), nullptr);
-  window_->debugger().next_steps()->view()->setCurrentIndex(row);
+  window_->shell().next_steps()->view()->setCurrentIndex(row);
   for (const Qt::Key code : {Qt::Key_Plus, Qt::Key_Minus, Qt::Key_Asterisk}) key(code);
   EXPECT_EQ(session_->position(), 0U);
 }
 
-TEST_F(WindowTest, NAndPStepAndGoBack) {
-  key(Qt::Key_N);
-  key(Qt::Key_N);
+TEST_F(WindowTest, F10StepsAndCtrlF10GoesBack) {
+  key(Qt::Key_F10);
+  key(Qt::Key_F10);
   EXPECT_EQ(session_->position(), 2U);
-  key(Qt::Key_P);
+  key(Qt::Key_F10, Qt::ControlModifier);
   EXPECT_EQ(session_->position(), 1U);
-  key(Qt::Key_N);
+  key(Qt::Key_F10);
   EXPECT_EQ(session_->timeline().branches().size(), 1U) << "going forward again is no branch";
 }
 
 TEST_F(WindowTest, ADigitChoosesTheNumberedRowAndEnterPerformsIt) {
-  const NextRow* row = window_->debugger().next_steps()->model()->numbered(2);
+  const NextRow* row = window_->shell().next_steps()->model()->numbered(2);
   ASSERT_NE(row, nullptr);
   const QString command = row->command;
   key(Qt::Key_2);
@@ -127,81 +118,44 @@ TEST_F(WindowTest, ADigitChoosesTheNumberedRowAndEnterPerformsIt) {
   EXPECT_EQ(session_->typed().back(), command);
 }
 
-TEST_F(WindowTest, XCrashesTheSelectedMemberAndRBringsItBack) {
-  session_->execute(u"until leader != none within 5s"_s);
-  PicturePanel& canvas = picture(u"cluster"_s);
-  const Item* n2 = find(canvas, u"n2, "_s);
-  ASSERT_NE(n2, nullptr);
-  QTest::mouseClick(canvas.viewport(), Qt::LeftButton, {},
-                    q(n2->area.top_left()).toPoint() + QPoint(30, 6));
-  EXPECT_EQ(session_->selected().member, 2U);
-  key(Qt::Key_X);
-  EXPECT_FALSE(session_->world().member(2).up());
-  EXPECT_NE(find(canvas, u"n2, down"_s), nullptr);
-  key(Qt::Key_R);
-  EXPECT_TRUE(session_->world().member(2).up());
-  EXPECT_EQ(find(canvas, u"n2, down"_s), nullptr);
-}
-
-TEST_F(WindowTest, APartitionIsPaintedByDragging) {
-  PicturePanel& matrix = picture(u"partition"_s);
-  const Item* first = find(matrix, u"n1->n2"_s);
-  const Item* second = find(matrix, u"n1->n3"_s);
-  ASSERT_TRUE(first != nullptr && second != nullptr);
-  const QPoint from = q(first->area.centre()).toPoint();
-  const QPoint to = q(second->area.centre()).toPoint();
-  QTest::mousePress(matrix.viewport(), Qt::LeftButton, {}, from);
-  QMouseEvent drag(QEvent::MouseMove, QPointF(to), matrix.viewport()->mapToGlobal(QPointF(to)),
-                   Qt::NoButton, Qt::LeftButton, Qt::NoModifier);
-  QCoreApplication::sendEvent(matrix.viewport(), &drag);
-  QTest::mouseRelease(matrix.viewport(), Qt::LeftButton, {}, to);
-  const auto& network = session_->world().network();
-  const auto n = [](std::uint32_t no) { return server::member_address(no); };
-  EXPECT_TRUE(network.is_cut(n(1), n(2)));
-  EXPECT_TRUE(network.is_cut(n(1), n(3)));
-  EXPECT_FALSE(network.is_cut(n(2), n(1)));
-  key(Qt::Key_M);
-  EXPECT_FALSE(session_->world().network().is_cut(n(1), n(2)));
-}
-
 TEST_F(WindowTest, TheConsoleTakesLinesAndLettersAreLettersThere) {
-  CommandLine* line = window_->debugger().console()->line();
+  CommandLine* line = window_->shell().console()->line();
   line->setFocus();
   QTest::keyClicks(line, u"step 7"_s);
   EXPECT_EQ(session_->position(), 0U) << "no letter acted";
   QTest::keyClick(line, Qt::Key_Return);
   EXPECT_EQ(session_->position(), 7U);
-  EXPECT_TRUE(window_->debugger().console()->log()->toPlainText().contains(u"> step 7"_s));
+  EXPECT_TRUE(window_->shell().console()->log()->toPlainText().contains(u"> step 7"_s));
   QTest::keyClick(line, Qt::Key_Up);
   EXPECT_EQ(line->text(), u"step 7"_s);
 }
 
 TEST_F(WindowTest, TabCompletesInTheConsole) {
-  CommandLine* line = window_->debugger().console()->line();
+  CommandLine* line = window_->shell().console()->line();
   line->setFocus();
   QTest::keyClicks(line, u"part"_s);
   QTest::keyClick(line, Qt::Key_Tab);
   EXPECT_EQ(line->text(), u"partition "_s);
 }
 
-TEST_F(WindowTest, YShowsWhyAndTheSourceOpensAtTheGuard) {
+TEST_F(WindowTest, F4ShowsWhyAndTheSourceOpensAtTheGuard) {
   session_->execute(u"until leader != none within 5s"_s);
-  key(Qt::Key_Y);
-  ASSERT_TRUE(window_->debugger().why()->isVisible());
-  const auto buttons = window_->debugger().why()->findChildren<QAbstractButton*>();
+  key(Qt::Key_F4);
+  ASSERT_TRUE(window_->shell().why()->isVisible());
+  const auto buttons = window_->shell().why()->findChildren<QAbstractButton*>();
   const auto conditions =
       std::ranges::find(buttons, u"The conditions in the code"_s, &QAbstractButton::text);
   ASSERT_NE(conditions, buttons.end());
   QTest::mouseClick(*conditions, Qt::LeftButton);
   QCoreApplication::processEvents();
   QCoreApplication::processEvents();
-  EXPECT_TRUE(window_->debugger().inspector()->why_label()->text().contains(u"decided by"_s));
-  EXPECT_GT(window_->debugger().inspector()->guards()->count(), 0);
+  EXPECT_TRUE(window_->shell().inspector()->why_label()->text().contains(u"decided by"_s));
+  EXPECT_GT(window_->shell().inspector()->guards()->count(), 0);
 }
 
 TEST_F(WindowTest, TheTimelineIsDragged) {
   session_->execute(u"step 100"_s);
-  PicturePanel& timeline = picture(u"timeline"_s);
+  PicturePanel& timeline = *window_->shell().timeline()->landmarks();
   const QPoint at(timeline.viewport()->width() / 2, 40);
   QTest::mouseClick(timeline.viewport(), Qt::LeftButton, {}, at);
   EXPECT_LT(session_->position(), 100U);
@@ -217,43 +171,37 @@ TEST_F(WindowTest, SpaceRunsAndStops) {
   EXPECT_FALSE(window_->player().is_playing());
 }
 
-TEST_F(WindowTest, EveryLayoutShowsItsPanels) {
-  for (const Layout layout :
-       {Layout::Raft, Layout::Watch, Layout::Storage, Layout::Services, Layout::Fuzz}) {
-    window_->debugger().set_layout(layout);
-    QCoreApplication::processEvents();
-    EXPECT_TRUE(window_->debugger().panel(u"next-steps"_s)->isVisible());
-    EXPECT_TRUE(window_->debugger().panel(u"timeline"_s)->isVisible());
-    EXPECT_GT(window_->debugger().panel(u"cluster"_s)->width(), 300);
+TEST_F(WindowTest, EveryLayoutShowsAllItsPanelsAndMovesNoFixedPart) {
+  Shell& shell = window_->shell();
+  const auto places = [&] {
+    std::vector<QRect> out;
+    for (const QWidget* part : std::initializer_list<QWidget*>{
+             window_->tools().step(), window_->tools().request(), window_->tools().views(),
+             shell.dock_area(), shell.timeline(), shell.console()}) {
+      EXPECT_TRUE(part->isVisible());
+      out.emplace_back(part->mapTo(window_.get(), QPoint()), part->size());
+    }
+    return out;
+  };
+  const std::vector<QRect> before = places();
+  for (const LayoutSpec& layout : layouts()) {
+    if (!layout.is_in_switcher) continue;
+    window_->show_view(view_of(layout));
+    for (int i = 0; i < 4; ++i) QCoreApplication::processEvents();
+    EXPECT_EQ(places(), before) << layout.name;
+    const Area root = shell.dock_area()->plan().root;
+    for (const Area* stack : stacks_in(root))
+      EXPECT_TRUE(shell.panel(stack->front)->isVisible()) << layout.name;
   }
-  window_->debugger().set_layout(Layout::Start);
-  for (const QString& name :
-       {u"cluster-overview"_s, u"breakpoints"_s, u"pinned"_s, u"next-steps"_s, u"raft-logs"_s,
-        u"revisions"_s, u"watchers"_s, u"interval-tree"_s, u"console"_s, u"landmarks"_s}) {
-    EXPECT_TRUE(window_->debugger().panel(name)->isVisible()) << name.toStdString();
-  }
-}
-
-TEST_F(WindowTest, ShiftPaintsBothWays) {
-  PicturePanel& matrix = picture(u"partition"_s);
-  const Item* cell = find(matrix, u"n1->n2"_s);
-  ASSERT_NE(cell, nullptr);
-  QTest::mouseClick(matrix.viewport(), Qt::LeftButton, Qt::ShiftModifier,
-                    q(cell->area.centre()).toPoint());
-  const auto& network = session_->world().network();
-  EXPECT_TRUE(network.is_cut(server::member_address(1), server::member_address(2)));
-  EXPECT_TRUE(network.is_cut(server::member_address(2), server::member_address(1)));
-  EXPECT_EQ(session_->typed().back(), u"cut n1<->n2"_s);
 }
 
 TEST_F(WindowTest, ActingInThePastSaysSoAndCtrlZReturns) {
   session_->execute(u"step 9"_s);
-  key(Qt::Key_P);
-  session_->select({.kind = Ref::Kind::Member, .member = 2});
-  key(Qt::Key_X);
+  key(Qt::Key_F10, Qt::ControlModifier);
+  session_->execute(u"crash n2"_s);
   EXPECT_EQ(session_->timeline().branches().size(), 2U);
   EXPECT_EQ(session_->timeline().branch(), 1U);
-  EXPECT_TRUE(window_->debugger().console()->log()->toPlainText().contains(u"Ctrl+Z returns"_s));
+  EXPECT_TRUE(window_->shell().console()->log()->toPlainText().contains(u"Ctrl+Z returns"_s));
   key(Qt::Key_Z, Qt::ControlModifier);
   EXPECT_EQ(session_->timeline().branch(), 0U);
   EXPECT_EQ(session_->position(), 8U);
@@ -264,23 +212,23 @@ TEST_F(WindowTest, ACoarserStepIsSeveralPhasesAndIsEchoedAsThem) {
   session_->execute(u"until leader != none within 5s"_s);
   session_->execute(u"put hello world1 &"_s);
   const std::size_t start = session_->position();
-  key(Qt::Key_BracketLeft);
+  window_->show_view(WindowView::Storage);
   EXPECT_EQ(session_->detail(), StepGranularity::Storage);
-  key(Qt::Key_BracketLeft);
+  window_->show_view(WindowView::Overview);
   EXPECT_EQ(session_->detail(), StepGranularity::Student);
-  for (int i = 0; i < 5; ++i) key(Qt::Key_N);
+  for (int i = 0; i < 5; ++i) key(Qt::Key_F10);
   const std::size_t there = session_->position();
   EXPECT_GT(there, start + 5);
   EXPECT_TRUE(session_->typed().back().startsWith(u"step "_s));
-  for (int i = 0; i < 5; ++i) key(Qt::Key_P);
+  for (int i = 0; i < 5; ++i) key(Qt::Key_F10, Qt::ControlModifier);
   EXPECT_LE(session_->position(), start + 1);
-  for (int i = 0; i < 5; ++i) key(Qt::Key_N);
+  for (int i = 0; i < 5; ++i) key(Qt::Key_F10);
   EXPECT_EQ(session_->position(), there) << "the same stops in both directions";
 }
 
-TEST_F(WindowTest, ShiftXCrashesWhoWouldTakeTheChosenStep) {
+TEST_F(WindowTest, TheFaultsMenuCrashesTheMemberThatWouldTakeTheChosenStep) {
   session_->execute(u"until leader != none within 5s"_s);
-  NextStepsModel* model = window_->debugger().next_steps()->model();
+  NextStepsModel* model = window_->shell().next_steps()->model();
   QModelIndex chosen;
   for (int g = 0; g < model->rowCount({}); ++g) {
     const QModelIndex row = model->index(g, NextStepsModel::What, {});
@@ -289,8 +237,8 @@ TEST_F(WindowTest, ShiftXCrashesWhoWouldTakeTheChosenStep) {
   }
   ASSERT_TRUE(chosen.isValid());
   const std::uint32_t member = model->row_at(chosen)->ref.member;
-  window_->debugger().next_steps()->view()->setCurrentIndex(chosen);
-  key(Qt::Key_X, Qt::ShiftModifier);
+  window_->shell().next_steps()->view()->setCurrentIndex(chosen);
+  run_menu_item(u"Crash just before the selected step"_s);
   EXPECT_FALSE(session_->world().member(member).up());
 }
 
@@ -305,15 +253,15 @@ TEST_F(WindowTest, ABreakpointIsListedWithItsHits) {
 
 TEST_F(WindowTest, AnotherThemeWritesTheConsoleAgain) {
   session_->execute(u"step 3"_s);
-  const QString text = window_->debugger().console()->log()->toPlainText();
+  const QString text = window_->shell().console()->log()->toPlainText();
   const auto color = [this] {
-    const QTextBlock first = window_->debugger().console()->log()->document()->firstBlock();
+    const QTextBlock first = window_->shell().console()->log()->document()->firstBlock();
     return first.begin().fragment().charFormat().foreground().color();
   };
   const QColor light = color();
   window_->set_theme(Theme(Theme::Mode::Dark));
   QCoreApplication::processEvents();
-  EXPECT_EQ(window_->debugger().console()->log()->toPlainText(), text);
+  EXPECT_EQ(window_->shell().console()->log()->toPlainText(), text);
   EXPECT_NE(color(), light);
   window_->set_theme(Theme());
 }
@@ -335,7 +283,7 @@ TEST_F(WindowTest, ALabHasAPicturePerPart) {
 
 TEST_F(WindowTest, RendersWindowAndEveryPanelInBothThemes) {
   for (const Theme::Mode mode : {Theme::Mode::Light, Theme::Mode::Dark}) {
-    for (const QString& name : window_->debugger().panel_names() + QStringList{QString()}) {
+    for (const QString& name : window_->shell().panel_names() + QStringList{QString()}) {
       RenderOrder order{.out = {},
                         .scenario = testing::lab_path("01-first-watch"),
                         .at = 200,
@@ -357,54 +305,6 @@ TEST_F(WindowTest, AnUnknownPanelIsAnErrorThatListsThePanels) {
       render({.out = {}, .scenario = {}, .at = {}, .stop = {}, .panel = u"nope"_s, .select = {}});
   ASSERT_FALSE(image);
   EXPECT_NE(image.error().detail.find("raft-logs"), std::string::npos);
-}
-
-// The panel is seen, and has room for what it shows.
-TEST_F(WindowTest, APanelThatTheLayoutLeavesOutOpensBesideTheLargest) {
-  // The timeline is a strip in every layout. The default layout also has a one-line console and two short lists.
-  const std::map<QString, int> low_by_default{
-      {u"console"_s, 28}, {u"breakpoints"_s, 56}, {u"pinned"_s, 56}};
-  const auto least_height = [&](Layout layout, const QString& name) {
-    if (name == u"landmarks"_s) return 56;
-    return layout == Layout::Start && low_by_default.contains(name) ? low_by_default.at(name) : 80;
-  };
-  for (const Layout layout : {Layout::Start, Layout::Raft, Layout::Watch, Layout::Storage,
-                              Layout::Services, Layout::Fuzz}) {
-    for (const QString& name : window_->debugger().panel_names()) {
-      if (name == u"cluster"_s) continue;
-      window_->debugger().set_layout(layout);
-      window_->debugger().raise_panel(name);
-      for (int i = 0; i < 4; ++i) QCoreApplication::processEvents();
-      QWidget* panel = window_->debugger().panel(name);
-      const QWidget* hit = window_->childAt(panel->mapTo(window_.get(), panel->rect().center()));
-      EXPECT_TRUE(hit != nullptr && (hit == panel || panel->isAncestorOf(hit)))
-          << name.toStdString() << static_cast<int>(layout);
-      const QWidget* dock = panel->parentWidget();
-      EXPECT_FALSE(dock->isWindow()) << name.toStdString();
-      EXPECT_GE(panel->width(), 200) << name.toStdString() << static_cast<int>(layout);
-      EXPECT_GE(panel->height(), least_height(layout, name))
-          << name.toStdString() << static_cast<int>(layout);
-    }
-  }
-}
-
-TEST_F(WindowTest, ALayoutChosenByKeysLeavesTheCursorOutOfTextFields) {
-  for (int code = Qt::Key_1; code <= Qt::Key_6; ++code) {
-    key(static_cast<Qt::Key>(code), Qt::ControlModifier);
-    const std::size_t before = session_->position();
-    key(Qt::Key_N);
-    EXPECT_GT(session_->position(), before) << code - Qt::Key_0;
-  }
-}
-
-TEST_F(WindowTest, TheListOfLabsIsShownUntilOneIsOpen) {
-  window_->debugger().raise_panel(u"lab"_s);
-  EXPECT_TRUE(window_->debugger().lab()->labs()->isVisible());
-  EXPECT_GE(window_->debugger().lab()->labs()->list()->count(), 9);
-  ASSERT_TRUE(session_->open_lab(testing::lab_path("17-lost-delete")));
-  EXPECT_FALSE(window_->debugger().lab()->labs()->isVisible());
-  key(Qt::Key_L, Qt::ShiftModifier);
-  EXPECT_TRUE(window_->debugger().lab()->labs()->isVisible());
 }
 
 TEST_F(WindowTest, ALabIsFoundByNameAndNumber) {

@@ -113,14 +113,14 @@ void check_cluster(int members, std::uint64_t count, int shape) {
   }
 }
 
-TEST(DebuggerViews, ShowTheTouchedItemAtEverySizeAndKeyShape) {
+TEST(Shells, ShowTheTouchedItemAtEverySizeAndKeyShape) {
   for (int shape = 0; shape < kKeyShapes; ++shape) {
     for (const int members : {3, 5, 9}) check_cluster(members, 12, shape);
     check_cluster(shape % 2 == 0 ? 5 : 9, 200, shape);
   }
 }
 
-TEST(DebuggerViews, TenThousandKeysAndWatchersStayReadable) {
+TEST(Shells, TenThousandKeysAndWatchersStayReadable) {
   check_cluster(3, 10'000, 0);
 }
 
@@ -128,7 +128,7 @@ bool has_label(const Picture& picture, std::string_view words) {
   return std::ranges::find(picture.shapes, words, &Shape::words) != picture.shapes.end();
 }
 
-TEST(DebuggerViews, ATallRevisionsViewHasALegend) {
+TEST(Shells, ATallRevisionsViewHasALegend) {
   Stepping stepping;
   stepping.run("cluster 1\nsettle\nput a 1\nput a 2");
   const auto revisions = [&](Size room) {
@@ -147,7 +147,7 @@ TEST(DebuggerViews, ATallRevisionsViewHasALegend) {
   expect_inside(revisions(story));
 }
 
-TEST(DebuggerViews, TheLogLegendExplainsTheBlueOutlineOnlyIfThereIsOne) {
+TEST(Shells, TheLogLegendExplainsTheBlueOutlineOnlyIfThereIsOne) {
   Stepping stepping;
   stepping.run("cluster 3\nsettle");
   const sim::World before = stepping.interpreter.world();
@@ -160,7 +160,7 @@ TEST(DebuggerViews, TheLogLegendExplainsTheBlueOutlineOnlyIfThereIsOne) {
   EXPECT_EQ(std::ranges::count(untouched.shapes, kTouchedTint, &Shape::fill), 0);
 }
 
-TEST(DebuggerViews, TheLostDeleteIsARecordThatTheIndexLacks) {
+TEST(Shells, TheLostDeleteIsARecordThatTheIndexLacks) {
   Stepping stepping;
   stepping.run(
       "cluster 1 --bug mvcc_restore_ignores_lone_tombstone --compaction-batch-limit 5\n"
@@ -177,7 +177,7 @@ TEST(DebuggerViews, TheLostDeleteIsARecordThatTheIndexLacks) {
   EXPECT_TRUE(says(revisions(), "k1 at revision 7, deleted; acknowledged"));
 }
 
-TEST(DebuggerViews, TheAuthRevisionBugIsAnEntryThatOneMemberRefused) {
+TEST(Shells, TheAuthRevisionBugIsAnEntryThatOneMemberRefused) {
   Stepping stepping;
   stepping.run(
       "cluster 3 --as v3.4.3 --bug auth_ops_skip_ci_save --seed 2\n"
@@ -191,7 +191,7 @@ TEST(DebuggerViews, TheAuthRevisionBugIsAnEntryThatOneMemberRefused) {
   EXPECT_TRUE(says(draw_revisions(panel_scene(world, world)), "n3 has diverged"));
 }
 
-TEST(DebuggerViews, SelectingAnEntryHighlightsItsRevisionWatcherAndRange) {
+TEST(Shells, SelectingAnEntryHighlightsItsRevisionWatcherAndRange) {
   Stepping stepping = script::elected();
   stepping.run("watch a --prefix --via n1 &\nwatch b --prefix --via n1 &\nsettle");
   stepping.run("put a1 x\nput b1 y\nsettle");

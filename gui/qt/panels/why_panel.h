@@ -1,4 +1,4 @@
-// WhyPanel shows the answer to "Why?" next to the cluster diagram: an explanation, the steps that caused it, and what
+// WhyPanel shows the answer to "Why?" : an explanation, the steps that caused it, and what
 // would have happened otherwise. Clicking a cause moves the cursor there and keeps the answer. Moving anywhere else
 // asks the question again for that step.
 #pragma once
@@ -8,7 +8,7 @@
 #include "gui/qt/controls/button.h"
 #include "gui/qt/controls/label.h"
 #include "gui/qt/session/session.h"
-#include "gui/scene/stage/stage.h"
+#include "sim/narration/why/why.h"
 
 class QVBoxLayout;
 
@@ -36,25 +36,22 @@ class WhyPanel : public QWidget {
  public:
   WhyPanel(Session* session, const Theme* theme, QWidget* parent);
 
-  void setVisible(bool visible) override;
-  // Asks "Why?" about the step at the cursor.
-  void ask();
   const narration::Answer& answer() const { return answer_; }
   const std::vector<CauseRow*>& causes() const { return causes_; }
   const std::vector<Button*>& what_if() const { return what_if_; }
-  // The cause markers for the cluster diagram. Empty while the panel is hidden.
-  std::vector<StageMark> marks() const;
 
  Q_SIGNALS:
   // The conditions that decided the step, by their names in the code.
   void conditions_wanted();
-  // Or hidden.
-  void shown();
+  // The answer has changed, appeared or disappeared.
+  void changed();
 
  protected:
-  void paintEvent(QPaintEvent* event) override;
+  void showEvent(QShowEvent* event) override;
+  void hideEvent(QHideEvent* event) override;
 
  private:
+  void ask();
   void follow();
   void show_answer();
   void mark_here();

@@ -1,11 +1,16 @@
-#include "gui/qt/pages/tool_bar.h"
+#include "gui/qt/shell/tool_bar.h"
 
 #include <algorithm>
 #include <array>
 
+#include <QMenu>
+#include <QPainter>
+
 #include "gui/qt/controls/layout_helpers.h"
 #include "gui/qt/controls/text_size.h"
 #include "gui/qt/paint/qt_strings.h"
+#include "gui/scene/actions/forms.h"
+#include "gui/session/layouts.h"
 
 namespace orrery::gui {
 namespace {
@@ -13,24 +18,31 @@ namespace {
 // units: pixels
 constexpr int kToolBarMargin = 12;
 constexpr int kToolSpacing = 6;
-constexpr int kToolGroupGap = 10;
+constexpr int kToolGroupGap = 8;
 
-struct FormButtonSpec {
+struct FaultButton {
   const char* form;
   const char* label;
   Icon icon;
-  bool is_fault;
-  bool starts_group;
 };
 
-constexpr std::array kFormButtons{
-    FormButtonSpec{"put", "Put", Icon::Plus, false, true},
-    FormButtonSpec{"watch", "Watch", Icon::Eye, false, false},
-    FormButtonSpec{"crash", "Crash", Icon::Bolt, true, true},
-    FormButtonSpec{"partition", "Partition", Icon::Scissors, true, false},
-    FormButtonSpec{"compact", "Compact", Icon::Store, true, false}};
+constexpr std::array kFaultButtons{FaultButton{"crash", "Crash", Icon::Bolt},
+                                   FaultButton{"partition", "Partition", Icon::Scissors},
+                                   FaultButton{"compact", "Compact", Icon::Store}};
+
+QStringList switcher_titles() {
+  QStringList titles;
+  for (const LayoutSpec& layout : layouts()) {
+    if (layout.is_in_switcher) titles << q(layout.title);
+  }
+  return titles;
+}
 
 }  // namespace
+
+void drop_down(QMenu& menu, const QWidget& button) {
+  menu.popup(button.mapToGlobal(QPoint(0, button.height() + 2)));
+}
 
 ToolBar::ToolBar(Session* session, const Theme* theme, QWidget* parent)
     : QWidget(parent),
@@ -40,18 +52,20 @@ ToolBar::ToolBar(Session* session, const Theme* theme, QWidget* parent)
       step_(new Button(theme, Button::Kind::Primary, Icon::Step, phrase("Step"), this)),
       granularity_(new Button(theme, Button::Kind::Link, Icon::None, {}, this)),
       continue_(new Button(theme, Button::Kind::Plain, Icon::Play, phrase("Continue"), this)),
-      play_(new Button(theme, Button::Kind::Plain, Icon::Play, phrase("Play"), this)),
-      run_to_(new Button(theme, Button::Kind::Plain, Icon::None, phrase("Run to"), this)),
-      views_(new Switch(
-          theme, {phrase("Story"), phrase("Storage"), phrase("Debugger"), phrase("Source")}, this)),
+      run_to_(new Button(theme, Button::Kind::Link, Icon::Down, phrase("Play, or run to"), this)),
+      request_(new Button(theme, Button::Kind::Plain, Icon::Plus, phrase("Request"), this)),
+      request_menu_(new QMenu(this)),
+      views_(new Switch(theme, switcher_titles(), this)),
       search_(new SearchBox(session, theme, this)),
       row_(new_row(this, kToolSpacing, {kToolBarMargin, 7, kToolBarMargin, 8})) {
-  run_to_->set_opens(true);
   granularity_->set_opens(true);
-  reverse_->setToolTip(phrase("Reverse continue: run backward to the previous breakpoint"));
-  continue_->setToolTip(phrase("Continue: run forward to the next breakpoint"));
+  request_->set_opens(true);
+  reverse_->setToolTip(phrase("Reverse continue: run backward to a breakpoint (Shift+F5)"));
+  back_->setToolTip(phrase("Back (Ctrl+F10)"));
+  step_->setToolTip(phrase("Step (F10)"));
+  continue_->setToolTip(phrase("Continue: run forward to the next breakpoint (F5)"));
   granularity_->setToolTip(phrase("Step granularity: how far Step and Back go"));
-  add_all(row_, {reverse_, back_, step_, granularity_, continue_, play_, run_to_});
+  add_all(row_, {reverse_, back_, step_, granularity_, continue_, run_to_});
   add_form_buttons();
   for (Button* button : buttons()) button->set_compact(true);
   for (int i = 0; i < views_->count(); ++i) views_->part(i)->set_compact(true);
@@ -60,20 +74,27 @@ ToolBar::ToolBar(Session* session, const Theme* theme, QWidget* parent)
   row_->addWidget(search_, 1);
   connect(search_, &SearchBox::wants_room, this, [this](bool wants) {
     is_searching_ = wants;
-    wants ? show_buttons() : fit();
+    fit();
   });
   on_events(this, {QEvent::Resize, QEvent::PaletteChange, QEvent::FontChange}, [this] { fit(); });
-  show_buttons();
 }
 
 void ToolBar::add_form_buttons() {
-  for (const FormButtonSpec& spec : kFormButtons) {
+  for (const scene::RequestMenuEntry& entry : scene::request_menu()) {
+    if (entry.starts_group) request_menu_->addSeparator();
+    request_menu_->addAction(phrase(entry.label) + u'\u2026', this,
+                             [this, id = q(entry.form)] { Q_EMIT form_wanted(id); });
+  }
+  connect(request_, &QAbstractButton::clicked, this,
+          [this] { drop_down(*request_menu_, *request_); });
+  row_->addWidget(request_);
+  row_->addSpacing(kToolGroupGap);
+  for (const FaultButton& spec : kFaultButtons) {
     auto* button = new Button(theme_, Button::Kind::Plain, spec.icon, phrase(spec.label), this);
     button->setObjectName(q(spec.form));
-    if (spec.is_fault) button->set_color(Color::Bad);
+    button->set_color(Color::Bad);
     connect(button, &QAbstractButton::clicked, this,
             [this, button] { Q_EMIT form_wanted(button->objectName()); });
-    if (spec.starts_group) row_->addSpacing(kToolGroupGap);
     row_->addWidget(button);
     forms_.push_back(button);
   }
@@ -87,61 +108,54 @@ Button* ToolBar::form_button(const QString& id) {
 
 // In the order in which they give up their labels.
 std::vector<Button*> ToolBar::buttons() const {
-  std::vector<Button*> all{back_, reverse_, play_, continue_, step_};
-  all.insert(all.end(), forms_.begin(), forms_.end());
-  all.insert(all.end(), {run_to_, granularity_});
+  std::vector<Button*> all{run_to_, reverse_, granularity_, back_, continue_};
+  all.insert(all.end(), forms_.rbegin(), forms_.rend());
+  all.insert(all.end(), {request_, step_});
   return all;
 }
 
-void ToolBar::show_debugger_controls(bool shown) {
-  is_debugger_ = shown;
-  fit();
-}
-
 void ToolBar::show_playing(bool playing) {
-  const Icon icon = playing ? Icon::Pause : Icon::Play;
-  play_->set_words(icon, playing ? phrase("Pause") : phrase("Play"));
-  continue_->set_words(icon, playing ? phrase("Pause") : phrase("Continue"));
+  continue_->set_words(playing ? Icon::Pause : Icon::Play,
+                       playing ? phrase("Pause") : phrase("Continue"));
 }
 
+// The button is as wide as its longest name, so that a change of layout moves nothing.
 void ToolBar::show_granularity(const QString& name) {
   granularity_->set_words(Icon::None, name);
   fit();
 }
 
-void ToolBar::show_buttons() {
-  for (Button* button : buttons()) {
-    if (button == back_ || button == step_) continue;
-    const bool is_for_debugger = button != play_ && button != run_to_;
-    button->setVisible(is_for_debugger == is_debugger_ && !is_searching_);
-  }
-}
-
 bool ToolBar::overflows() const {
-  int needed = 2 * kToolBarMargin + 2 * kToolGroupGap + views_->sizeHint().width() + kToolSpacing;
+  int needed = 2 * kToolBarMargin + kToolGroupGap + views_->sizeHint().width() + kToolSpacing;
   for (const Button* button : buttons()) {
-    if (!button->isHidden()) needed += button->sizeHint().width() + kToolSpacing;
+    const int wide = std::max(button->sizeHint().width(), button->minimumWidth());
+    if (!button->isHidden()) needed += wide + kToolSpacing;
   }
   return needed + search_->least_width() > width();
 }
 
 // Gives up one label after another until the rest fits. Every hidden button also has a menu item.
 void ToolBar::fit() {
+  for (Button* button : buttons()) {
+    button->setVisible(!is_searching_ || button == back_ || button == step_);
+  }
   if (is_searching_) return;
-  show_buttons();
-  for (Button* button : buttons()) button->set_bare(false);
-  run_to_->set_words(Icon::None, run_to_->text());
+  for (Button* button : buttons()) button->set_bare(button == run_to_);
+  granularity_->set_words(Icon::None, granularity_->text());
+  granularity_->setMinimumWidth(whole(*theme_, 88));
   search_->set_bare(false);
   if (overflows()) search_->set_bare(true);
   for (Button* button : buttons()) {
-    if (!overflows() || button == granularity_) continue;
-    if (button == run_to_) button->set_words(Icon::Goal, button->text());
+    if (!overflows()) return;
     button->set_bare(true);
+    if (button != granularity_) continue;
+    button->set_words(Icon::Down, button->text());
+    button->setMinimumWidth(0);
   }
-  for (Button* button : forms_) {
+  for (Button* button :
+       {forms_[2], forms_[1], forms_[0], reverse_, request_, run_to_, granularity_}) {
     if (overflows()) button->hide();
   }
-  if (overflows()) granularity_->hide();
 }
 
 void ToolBar::paintEvent(QPaintEvent*) {

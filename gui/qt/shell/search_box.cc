@@ -1,4 +1,4 @@
-#include "gui/qt/pages/search_box.h"
+#include "gui/qt/shell/search_box.h"
 
 #include <algorithm>
 

@@ -1,6 +1,5 @@
-// The toolbar holds the run controls, the workspace switch and the search box. The Debugger workspace adds the
-// debugger loop and the buttons for client requests and faults; Story and Storage keep a smaller set.
-// When the window is narrow or the text is large, the search box shrinks first and the fault buttons last.
+// The toolbar holds the run controls, the Request menu, the fault buttons, the layout switcher and the search box. It is
+// the same in every layout. When the window is narrow or the text is large, its controls give up their labels.
 #pragma once
 
 #include <vector>
@@ -9,7 +8,9 @@
 #include <QWidget>
 
 #include "gui/qt/controls/button.h"
-#include "gui/qt/pages/search_box.h"
+#include "gui/qt/shell/search_box.h"
+
+class QMenu;
 
 namespace orrery::gui {
 
@@ -24,14 +25,16 @@ class ToolBar : public QWidget {
   Button* step() { return step_; }
   Button* granularity() { return granularity_; }
   Button* continue_button() { return continue_; }
-  Button* play() { return play_; }
+  // Opens Play and the targets of "Run to".
   Button* run_to() { return run_to_; }
+  Button* request() { return request_; }
+  QMenu* request_menu() { return request_menu_; }
   // Returns the button that opens the form with this id, or null if the toolbar has none.
   Button* form_button(const QString& id);
+  // Its parts are the first of layouts().
   Switch* views() { return views_; }
   SearchBox* search() { return search_; }
 
-  void show_debugger_controls(bool shown);
   void show_playing(bool playing);
   void show_granularity(const QString& name);
 
@@ -45,7 +48,6 @@ class ToolBar : public QWidget {
  private:
   void add_form_buttons();
   void fit();
-  void show_buttons();
   std::vector<Button*> buttons() const;
   bool overflows() const;
 
@@ -55,14 +57,17 @@ class ToolBar : public QWidget {
   Button* step_;
   Button* granularity_;
   Button* continue_;
-  Button* play_;
   Button* run_to_;
+  Button* request_;
+  QMenu* request_menu_;
   std::vector<Button*> forms_;
   Switch* views_;
   SearchBox* search_;
   QHBoxLayout* row_;
-  bool is_debugger_ = false;
   bool is_searching_ = false;  // the search box has borrowed the other controls' space
 };
+
+// Opens the menu below the button.
+void drop_down(QMenu& menu, const QWidget& button);
 
 }  // namespace orrery::gui

@@ -1,5 +1,5 @@
-// The sentence line of the Debugger workspace says what the last step did, links to the code that did its work,
-// and offers "Why?".
+// The Headline says what the last step did and why it matters. It links to the code that did the work and to the minor
+// steps before it, and offers "Why?".
 #pragma once
 
 #include <QWidget>
@@ -10,13 +10,15 @@
 
 namespace orrery::gui {
 
-class SentenceLine : public QWidget {
+class Headline : public QWidget {
   Q_OBJECT
 
  public:
-  SentenceLine(Session* session, const Theme* theme, QWidget* parent);
+  Headline(Session* session, const Theme* theme, QWidget* parent);
 
   QString sentence() const { return sentence_->text(); }
+  QString reason() const { return reason_->text(); }
+  Button* minor_steps() { return minor_steps_; }
   Button* source() { return source_; }
   Button* why() { return why_; }
 
@@ -29,12 +31,15 @@ class SentenceLine : public QWidget {
 
  private:
   void refresh();
+  void show_minor_steps();
 
   Session* session_;
   const Theme* theme_;
   narration::Tone tone_ = narration::Tone::Neutral;
   ElidedLabel* sentence_;
   Button* source_;
+  ElidedLabel* reason_;
+  Button* minor_steps_;
   Button* why_;
 };
 

@@ -1,4 +1,4 @@
-#include "gui/qt/pages/why_panel.h"
+#include "gui/qt/panels/why_panel.h"
 
 #include <algorithm>
 
@@ -15,7 +15,7 @@ namespace {
 
 using namespace Qt::Literals::StringLiterals;
 
-constexpr int kWhyWide = 300;  // units: pixels, as on every page
+constexpr int kWhyWide = 280;  // units: pixels at 100 %
 constexpr int kNumber = 24;
 constexpr int kAround = 40;  // the page's margins, and a scroll bar
 
@@ -62,17 +62,12 @@ WhyPanel::WhyPanel(Session* session, const Theme* theme, QWidget* parent)
     : QWidget(parent),
       session_(session),
       theme_(theme),
-      text_(new WrappedLabel(theme, Face::Name, Color::Text, this)),
+      text_(new WrappedLabel(theme, Face::BodyStrong, Color::Text, this)),
       what_if_title_(new Label(theme, Face::LabelStrong, Color::Muted, this, phrase("What if?"))),
       list_(new_column(nullptr, 2)),
       others_(new_column(nullptr, 6)) {
-  auto* head = new_row(nullptr, 0, {16, 0, 12, 0});
-  auto* title = new Label(theme, Face::LabelStrong, Color::Muted, this, phrase("Why?"));
-  auto* close = new Button(theme, Button::Kind::Link, Icon::None, phrase("Close"), this);
-  head->addWidget(title, 1);
-  head->addWidget(close);
   auto* page = new QWidget;
-  auto* column = new_column(page, 10, {16, 4, 12, 12});
+  auto* column = new_column(page, 10, {12, 10, 8, 12});
   text_->setMinimumSize(1, 1);
   auto* conditions =
       new Button(theme, Button::Kind::Link, Icon::None, phrase("The conditions in the code"), this);
@@ -84,19 +79,11 @@ WhyPanel::WhyPanel(Session* session, const Theme* theme, QWidget* parent)
   column->addStretch();
   auto* scroll = new QScrollArea(this);
   let_scroll_on_ground(*scroll, page);
-  auto* whole_column = new_column(this, 0, {0, 8, 0, 0});
-  whole_column->addLayout(head);
-  whole_column->addWidget(scroll, 1);
-  setMinimumWidth(whole(*theme, kWhyWide));
+  new_column(this)->addWidget(scroll);
+  setFocusProxy(conditions);
   setAccessibleName(phrase("Why?"));
-  connect(close, &QAbstractButton::clicked, this, &QWidget::hide);
   connect(conditions, &QAbstractButton::clicked, this, &WhyPanel::conditions_wanted);
   connect(session_, &Session::cursor_moved, this, &WhyPanel::follow);
-  // The actions for the selection are shown in this panel's place.
-  connect(session_, &Session::selection_changed, this, [this] {
-    if (session_->selected().kind != Ref::Kind::Nothing) hide();
-  });
-  hide();
 }
 
 void WhyPanel::ask() {
@@ -105,14 +92,13 @@ void WhyPanel::ask() {
   run_ = session_->runs();
   branch_ = timeline.branch();
   show_answer();
-  show();
+  Q_EMIT changed();
 }
 
 // The explanation stays while the user moves between its causes. Any other action makes it stale.
 void WhyPanel::follow() {
-  if (isHidden() || session_->is_busy()) return;
-  if (run_ != session_->runs()) return hide();
-  const bool is_same_run = branch_ == session_->timeline().branch();
+  if (!isVisible() || session_->is_busy()) return;
+  const bool is_same_run = run_ == session_->runs() && branch_ == session_->timeline().branch();
   const bool is_cause = std::ranges::any_of(answer_.causes, [&](const narration::Cause& one) {
     return one.position == session_->position();
   });
@@ -150,20 +136,12 @@ void WhyPanel::mark_here() {
   }
 }
 
-std::vector<StageMark> WhyPanel::marks() const {
-  return isVisible() ? marks_of(answer_, session_->position()) : std::vector<StageMark>{};
+void WhyPanel::showEvent(QShowEvent*) {
+  ask();
 }
 
-void WhyPanel::paintEvent(QPaintEvent*) {
-  QPainter painter(this);
-  painter.fillRect(rect(), theme_->color(Color::Card));
-  painter.fillRect(QRect(0, 0, 1, height()), theme_->color(Color::Line));
-}
-
-void WhyPanel::setVisible(bool visible) {
-  const bool changes = visible == isHidden();
-  QWidget::setVisible(visible);
-  if (changes) Q_EMIT shown();
+void WhyPanel::hideEvent(QHideEvent*) {
+  Q_EMIT changed();
 }
 
 }  // namespace orrery::gui

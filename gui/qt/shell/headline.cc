@@ -1,39 +1,55 @@
-#include "gui/qt/pages/step_summary_line.h"
+#include "gui/qt/shell/headline.h"
+
+#include <QMenu>
 
 #include "gui/qt/controls/layout_helpers.h"
 #include "gui/qt/paint/qt_strings.h"
 #include "gui/qt/panels/refresh_coalescer.h"
+#include "gui/qt/shell/tool_bar.h"
 #include "gui/scene/source/source_workspace.h"
 
 namespace orrery::gui {
 
 using namespace Qt::Literals::StringLiterals;
 
-SentenceLine::SentenceLine(Session* session, const Theme* theme, QWidget* parent)
+Headline::Headline(Session* session, const Theme* theme, QWidget* parent)
     : QWidget(parent),
       session_(session),
       theme_(theme),
       sentence_(new ElidedLabel(theme, Face::BodyStrong, Color::Text, this)),
       source_(new Button(theme, Button::Kind::Link, Icon::None, {}, this)),
+      reason_(new ElidedLabel(theme, Face::Label, Color::Muted, this)),
+      minor_steps_(new Button(theme, Button::Kind::Link, Icon::None, {}, this)),
       why_(new Button(theme, Button::Kind::Chip, Icon::None, phrase("Why?"), this)) {
   sentence_->setAccessibleName(phrase("last step"));
   source_->set_compact(true);
   auto* row = new_row(this, 12, {18, 3, 12, 4});
   add_all(row, {sentence_, source_});
-  row->addStretch();
-  row->addWidget(why_);
-  connect(source_, &QAbstractButton::clicked, this, &SentenceLine::source_wanted);
-  connect(why_, &QAbstractButton::clicked, this, &SentenceLine::why_wanted);
+  // The reason gets only the room that the sentence leaves.
+  reason_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
+  row->addWidget(reason_, 1);
+  add_all(row, {minor_steps_, why_});
+  minor_steps_->set_compact(true);
+  connect(minor_steps_, &QAbstractButton::clicked, this, &Headline::show_minor_steps);
+  connect(source_, &QAbstractButton::clicked, this, &Headline::source_wanted);
+  connect(why_, &QAbstractButton::clicked, this, &Headline::why_wanted);
   new RefreshCoalescer(this, session_, {&Session::cursor_moved}, [this] { refresh(); });
 }
 
-void SentenceLine::refresh() {
+void Headline::refresh() {
   const narration::Sentence& said = session_->told().telling.said;
   const bool is_new = q(said.text) != sentence_->text();
   if (std::exchange(tone_, said.tone) != said.tone) update();
   sentence_->setText(q(said.text));
   sentence_->setToolTip(
       u"<p>%1</p><p>%2</p>"_s.arg(q(said.text).toHtmlEscaped(), q(said.why).toHtmlEscaped()));
+  const bool is_by_phase = session_->detail() == StepGranularity::Engineer;
+  const std::size_t minor = is_by_phase ? 0 : session_->told().smaller;
+  reason_->setText(is_by_phase ? QString() : q(said.why));
+  reason_->setToolTip(sentence_->toolTip());
+  minor_steps_->setVisible(minor > 0);
+  minor_steps_->set_words(Icon::None, minor == 1 ? phrase("after 1 minor step")
+                                                 : phrase("after %1 minor steps").arg(minor));
   if (is_new && isVisible()) announce(sentence_);
 
   if (session_->is_busy()) return;
@@ -43,7 +59,21 @@ void SentenceLine::refresh() {
   source_->setToolTip(q(link.tooltip));
 }
 
-void SentenceLine::paintEvent(QPaintEvent*) {
+void Headline::show_minor_steps() {
+  constexpr std::size_t kMostListed = 20;
+  auto* menu = new_popup(this);
+  const std::vector<SmallerStep> steps = session_->smaller_steps();
+  for (std::size_t i = 0; i < steps.size() && i < kMostListed; ++i) {
+    menu->addAction(without_mnemonics(q(steps[i].words)), this,
+                    [this, at = steps[i].position] { session_->jump(at); });
+  }
+  if (steps.size() > kMostListed) {
+    menu->addAction(phrase("and %1 more").arg(steps.size() - kMostListed))->setEnabled(false);
+  }
+  drop_down(*menu, *minor_steps_);
+}
+
+void Headline::paintEvent(QPaintEvent*) {
   QPainter painter(this);
   painter.fillRect(rect(), theme_->color(Color::Card));
   painter.fillRect(QRect(0, height() - 1, width(), 1), theme_->color(Color::Line));

@@ -1,0 +1,136 @@
+#include "gui/qt/shell/shell.h"
+
+#include <algorithm>
+
+#include <QApplication>
+#include <QTreeView>
+
+#include "gui/qt/controls/layout_helpers.h"
+#include "gui/qt/pages/violation_banner.h"
+#include "gui/qt/paint/qt_strings.h"
+#include "gui/qt/panels/console_panel.h"
+#include "gui/qt/panels/inspector_panel.h"
+#include "gui/qt/panels/next_steps_panel.h"
+#include "gui/qt/panels/refresh_coalescer.h"
+#include "gui/qt/panels/why_panel.h"
+#include "gui/qt/shell/headline.h"
+#include "gui/qt/shell/timeline_bar.h"
+
+namespace orrery::gui {
+
+using namespace Qt::Literals::StringLiterals;
+
+Shell::Shell(Session* session, const Theme* theme, QWidget* parent)
+    : QWidget(parent),
+      session_(session),
+      theme_(theme),
+      headline_(new Headline(session, theme, this)),
+      banner_(new ViolationBanner(session, theme, this)),
+      dock_area_(new DockArea(theme, this)),
+      timeline_(new TimelineBar(session, theme, this)),
+      console_(new ConsolePanel(session, theme, this)) {
+  auto* column = new_column(this);
+  add_all(column, {headline_, banner_});
+  column->addWidget(dock_area_, 1);
+  auto* bars = new_column(nullptr, 8, {8, 0, 8, 8});
+  add_all(bars, {timeline_, console_});
+  column->addLayout(bars);
+  make_picture_panels();
+  make_other_panels();
+  connect_parts();
+  has_guide_ = session_->lab().has_guide();
+  reset_layout();
+}
+
+void Shell::connect_parts() {
+  new RefreshCoalescer(this, session_,
+                       {&Session::cursor_moved, &Session::history_changed,
+                        &Session::selection_changed, &Session::console_changed},
+                       [this] { write_headers(); });
+  connect(session_, &Session::lab_changed, this, &Shell::follow_lab);
+  connect(inspector_, &InspectorPanel::shows, this,
+          [this](const QString& item) { dock_area_->set_subtitle(u"inspector"_s, item); });
+  connect(dock_area_, &DockArea::link_clicked, this, &Shell::follow_link);
+  connect(dock_area_, &DockArea::rearranged, this, [this] { rearranged_.insert(layout_); });
+  connect(headline_, &Headline::source_wanted, this, &Shell::source_wanted);
+  connect(headline_, &Headline::why_wanted, this, &Shell::toggle_why);
+  connect(timeline_, &TimelineBar::comparison_wanted, this, &Shell::compare_with);
+  connect(why_, &WhyPanel::changed, cluster_, &PicturePanel::stale);
+  connect(why_, &WhyPanel::conditions_wanted, this, [this] {
+    raise_panel(u"inspector"_s);
+    inspector_->show_why();
+  });
+}
+
+void Shell::toggle_why() {
+  why_->isVisible() ? dock_area_->close_panel(u"why"_s) : raise_panel(u"why"_s);
+}
+
+void Shell::compare_with(const QString& branch) {
+  auto* comparison = qobject_cast<PicturePanel*>(panel(u"compare"_s));
+  feature_panel(u"compare"_s);
+  // A panel forgets its view state when it first draws a run, so it must draw before the branch is chosen.
+  comparison->picture();
+  comparison->change_view("only branch " + branch.toStdString());
+}
+
+void Shell::set_motion(Motion motion) {
+  for (const auto& [name, face] : dock_area_->faces()) {
+    if (auto* picture = qobject_cast<PicturePanel*>(face.widget)) picture->set_motion(motion);
+  }
+}
+
+bool Shell::leave_overlay() {
+  if (why_->isVisible()) {
+    toggle_why();
+  } else if (!dock_area_->maximized().isEmpty()) {
+    dock_area_->toggle_maximized(QString(dock_area_->maximized()));
+  } else if (console_->shows_transcript()) {
+    console_->show_transcript(false);
+  } else {
+    return false;
+  }
+  return true;
+}
+
+std::vector<QWidget*> Shell::focus_ring() const {
+  const DockLayout plan = dock_area_->plan();
+  std::vector<QWidget*> ring;
+  for (const Area* stack : stacks_in(plan.root)) {
+    QWidget* front = stack->front.isEmpty() ? nullptr : panel(stack->front);
+    if (front != nullptr && !front->isHidden()) ring.push_back(front);
+  }
+  ring.insert(ring.end(), {timeline_, console_});
+  return ring;
+}
+
+QWidget* Shell::main_part() {
+  const std::vector<QWidget*> ring = focus_ring();
+  for (const QString& name : {u"source"_s, u"next-steps"_s}) {
+    if (std::ranges::find(ring, panel(name)) != ring.end()) return panel(name);
+  }
+  return ring.front();
+}
+
+void Shell::focus_next_panel() {
+  const std::vector<QWidget*> ring = focus_ring();
+  const QWidget* focus = QApplication::focusWidget();
+  const auto at = std::ranges::find_if(
+      ring, [focus](const QWidget* one) { return one == focus || one->isAncestorOf(focus); });
+  QWidget* next = at == ring.end() || at + 1 == ring.end() ? ring.front() : *(at + 1);
+  next->setFocus(Qt::TabFocusReason);
+}
+
+void Shell::type_in_console(const QString& text) {
+  CommandLine* line = console_->line();
+  line->setText(text);
+  line->window()->activateWindow();
+  line->setFocus();
+  const qsizetype from = text.indexOf(u' ') + 1;
+  qsizetype to = text.indexOf(u" --"_s);
+  if (to < 0) to = text.endsWith(u" &"_s) ? text.size() - 2 : text.size();
+  if (from > 0 && to > from)
+    line->setSelection(static_cast<int>(from), static_cast<int>(to - from));
+}
+
+}  // namespace orrery::gui

@@ -1,0 +1,121 @@
+// The Shell shows a run: the headline, the panels, the timeline and the console. Only the panels change with the layout
+// (gui/session/layouts.h). Panels do not know each other; this class creates them all and gives them the session.
+//   in: shell.cc (the fixed parts and the focus), shell_layouts.cc (arranging panels), shell_panels.cc (creating them)
+#pragma once
+
+#include <map>
+#include <set>
+
+#include <QVariantMap>
+
+#include "gui/qt/dock/dock_area.h"
+#include "gui/qt/panels/picture_panel.h"
+#include "gui/qt/session/session.h"
+#include "gui/session/layouts.h"
+
+namespace orrery::gui {
+
+class ConsolePanel;
+class Headline;
+class InspectorPanel;
+class LabPanel;
+class NextStepsPanel;
+class TimelineBar;
+class ViolationBanner;
+class WhyPanel;
+
+class Shell : public QWidget {
+  Q_OBJECT
+
+ public:
+  Shell(Session* session, const Theme* theme, QWidget* parent);
+
+  // -- Layouts. Each keeps its arrangement while another is shown.
+  void show_layout(const LayoutSpec& layout);
+  const LayoutSpec& current_layout() const { return *layout_; }
+  // Undoes the user's changes to the current layout.
+  void reset_layout();
+  // The layouts that the user has rearranged, by name.
+  QVariantMap saved_layouts() const;
+  // Skips invalid entries.
+  void restore_layouts(const QVariantMap& saved);
+
+  // -- Panels. Old names work too.
+  // Returns null if there is no such panel.
+  QWidget* panel(const QString& name) const;
+  QStringList panel_names() const;
+  QString title_of(const QString& name) const { return dock_area_->faces().at(name).title; }
+  // Whether the panel is open, even as a tab in the back.
+  bool has_place_for(const QString& name) const {
+    return dock_area_->card_of(current_name(name)) != nullptr;
+  }
+  void raise_panel(const QString& name);
+  // Raises the panel, and saves the layout with it.
+  void add_to_layout(const QString& name);
+  // Gives a prominent place to the panel that a part of a lab is about.
+  void feature_panel(const QString& name);
+  void set_motion(Motion motion);
+  void toggle_why();
+  // Shows the current branch beside another one.
+  void compare_with(const QString& branch);
+
+  DockArea* dock_area() { return dock_area_; }
+  Headline* headline() { return headline_; }
+  ViolationBanner* banner() { return banner_; }
+  TimelineBar* timeline() { return timeline_; }
+  ConsolePanel* console() { return console_; }
+  PicturePanel* cluster() { return cluster_; }
+  NextStepsPanel* next_steps() { return next_steps_; }
+  LabPanel* lab() { return lab_; }
+  InspectorPanel* inspector() { return inspector_; }
+  WhyPanel* why() { return why_; }
+
+  // -- The keyboard
+  // The widget that has the focus by default.
+  QWidget* main_part();
+  // Cycles through the visible panels in reading order, then the timeline and the console.
+  void focus_next_panel();
+  // Puts a command into the console for editing, and selects its arguments.
+  void type_in_console(const QString& text);
+  // Closes "Why?", restores a maximized panel or hides the transcript. Returns false if there was nothing to leave.
+  bool leave_overlay();
+
+ Q_SIGNALS:
+  void source_wanted();
+
+ private:
+  // -- shell.cc
+  void connect_parts();
+  std::vector<QWidget*> focus_ring() const;
+  // -- shell_layouts.cc
+  HasPanel has_panel() const;
+  QString current_name(const QString& panel) const;
+  DockLayout default_plan(const QString& focus) const;
+  void show_plan(DockLayout plan);
+  void follow_lab();
+  // -- shell_panels.cc
+  void make_picture_panels();
+  void make_other_panels();
+  void add_panel(const QString& name, const char* title, PanelFace face);
+  void follow_link(const QString& panel, QPoint place);
+  void write_headers();
+
+  Session* session_;
+  const Theme* theme_;
+  Headline* headline_;
+  ViolationBanner* banner_;
+  DockArea* dock_area_;
+  TimelineBar* timeline_;
+  ConsolePanel* console_;
+  PicturePanel* cluster_ = nullptr;
+  NextStepsPanel* next_steps_ = nullptr;
+  LabPanel* lab_ = nullptr;
+  InspectorPanel* inspector_ = nullptr;
+  WhyPanel* why_ = nullptr;
+  const LayoutSpec* layout_ = &layouts().front();
+  std::map<const LayoutSpec*, DockLayout> plans_;  // of the layouts that are not shown
+  std::set<const LayoutSpec*> rearranged_;         // by the user
+  bool has_guide_ = false;
+};
+
+}  // namespace orrery::gui

@@ -1,0 +1,120 @@
+// Arranges the shell's panels: the layouts of gui/session/layouts.h, the user's changes to them, and the lab guide.
+#include <algorithm>
+#include <utility>
+
+#include "gui/qt/paint/qt_strings.h"
+#include "gui/qt/shell/shell.h"
+
+namespace orrery::gui {
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace {
+
+constexpr double kGuideRatio = 1.0 / 3;  // its width relative to the other panels
+
+bool has_place(const DockLayout& plan, const QString& panel) {
+  return plan.windows.contains(panel) || find_stack(plan.root, panel) != nullptr;
+}
+
+void add_guide(DockLayout& plan) {
+  if (has_place(plan, q(kGuidePanel))) return;
+  plan.root.share = 1;
+  plan.root = row_of({std::move(plan.root), stack_of({q(kGuidePanel)}, kGuideRatio)});
+  drop_what_is_empty(plan.root);
+}
+
+// Earlier releases saved the Debugger's layout even if it was one of their presets, which all began with Next steps.
+// Those open as today's Debugger layout.
+bool is_retired_preset(const QByteArray& bytes) {
+  const auto plan = read_plan(bytes, {u"next-steps"_s, u"cluster"_s, u"inspector"_s, u"console"_s});
+  if (!plan || !plan->windows.empty() || find_stack(plan->root, u"console"_s) == nullptr)
+    return false;
+  return stacks_in(plan->root).front()->panels.contains(u"next-steps"_s) &&
+         !bytes.contains("cluster-overview");
+}
+
+}  // namespace
+
+HasPanel Shell::has_panel() const {
+  return [this](std::string_view name) { return dock_area_->faces().contains(q(name)); };
+}
+
+QString Shell::current_name(const QString& panel) const {
+  return q(find_panel(panel.toStdString(), has_panel()));
+}
+
+DockLayout Shell::default_plan(const QString& focus) const {
+  const LayoutNeeds needs{.has_guide = has_guide_, .focus = focus.toStdString()};
+  return {.root = area_of(arrange(*layout_, has_panel(), needs))};
+}
+
+void Shell::show_plan(DockLayout plan) {
+  has_guide_ ? add_guide(plan) : take_out(plan, q(kGuidePanel));
+  dock_area_->set_host(q(layout_->host));
+  dock_area_->set_plan(std::move(plan));
+}
+
+void Shell::show_layout(const LayoutSpec& layout) {
+  if (layout_ == &layout) return;
+  plans_[std::exchange(layout_, &layout)] = dock_area_->plan();
+  auto kept = plans_.extract(layout_);
+  show_plan(kept.empty() ? default_plan({}) : std::move(kept.mapped()));
+}
+
+void Shell::reset_layout() {
+  rearranged_.erase(layout_);
+  show_plan(default_plan({}));
+}
+
+void Shell::raise_panel(const QString& name) {
+  if (panel(name) != nullptr) dock_area_->raise_panel(current_name(name));
+}
+
+void Shell::add_to_layout(const QString& name) {
+  raise_panel(name);
+  rearranged_.insert(layout_);
+}
+
+void Shell::feature_panel(const QString& name) {
+  if (panel(name) == nullptr) return;
+  if (rearranged_.contains(layout_)) return raise_panel(name);
+  show_plan(default_plan(current_name(name)));
+}
+
+void Shell::follow_lab() {
+  const OpenLab& lab = session_->lab();
+  if (std::exchange(has_guide_, lab.has_guide()) != lab.has_guide()) {
+    // The panels that another lab featured go with it.
+    std::erase_if(plans_, [this](const auto& one) { return !rearranged_.contains(one.first); });
+    show_plan(rearranged_.contains(layout_) ? dock_area_->plan() : default_plan({}));
+  }
+  // A question must be visible while it waits for an answer.
+  const PanelStack* card = dock_area_->card_of(q(kGuidePanel));
+  if (!lab.waits_for_answer() || (card != nullptr && card->front() == q(kGuidePanel))) return;
+  card == nullptr ? show_plan(dock_area_->plan()) : raise_panel(q(kGuidePanel));
+}
+
+QVariantMap Shell::saved_layouts() const {
+  QVariantMap saved;
+  for (const LayoutSpec* layout : rearranged_) {
+    saved[q(layout->name)] = to_bytes(layout == layout_ ? dock_area_->plan() : plans_.at(layout));
+  }
+  return saved;
+}
+
+void Shell::restore_layouts(const QVariantMap& saved) {
+  for (const LayoutSpec& layout : layouts()) {
+    const QByteArray bytes = saved.value(q(layout.name)).toByteArray();
+    std::optional<DockLayout> plan = read_plan(bytes, panel_names());
+    if (!plan || is_retired_preset(bytes)) continue;
+    rearranged_.insert(&layout);
+    if (&layout == layout_) {
+      show_plan(*std::move(plan));
+    } else {
+      plans_[&layout] = *std::move(plan);
+    }
+  }
+}
+
+}  // namespace orrery::gui

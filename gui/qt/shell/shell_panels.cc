@@ -1,0 +1,150 @@
+// Creates the shell's panels and writes their headers.
+#include <algorithm>
+
+#include <QMenu>
+
+#include "gui/qt/controls/layout_helpers.h"
+#include "gui/qt/lab_guide/lab_panel.h"
+#include "gui/qt/paint/qt_strings.h"
+#include "gui/qt/panels/checks_panel.h"
+#include "gui/qt/panels/choice_menu.h"
+#include "gui/qt/panels/debugger_panels.h"
+#include "gui/qt/panels/inspector_panel.h"
+#include "gui/qt/panels/next_steps_panel.h"
+#include "gui/qt/panels/source_panels.h"
+#include "gui/qt/panels/why_panel.h"
+#include "gui/qt/shell/shell.h"
+#include "gui/scene/actions/value_actions.h"
+#include "gui/scene/cluster/cause_markers.h"
+#include "gui/scene/queries/invariant_status.h"
+#include "gui/scene/views/view_registry.h"
+
+namespace orrery::gui {
+
+using namespace Qt::Literals::StringLiterals;
+
+namespace {
+
+bool shows_one_member(const QString& panel) {
+  return panel == u"server-log"_s ||
+         std::ranges::any_of(picture_rows(), [&](const PictureRow& row) {
+           return row.of_one && panel == QLatin1String(row.name);
+         });
+}
+
+QString member_label(const sim::World& world, std::uint32_t no) {
+  const server::Member& member = world.member(no);
+  const QString state = !member.up()                        ? phrase(" (down)")
+                        : member.running().raft.is_leader() ? phrase(" (leader)")
+                                                            : QString();
+  return u"n"_s + q(no) + state;
+}
+
+}  // namespace
+
+void Shell::add_panel(const QString& name, const char* title, PanelFace face) {
+  face.title = phrase(title);
+  face.widget->setObjectName(name + u"-panel"_s);
+  if (face.widget->accessibleName().isEmpty()) face.widget->setAccessibleName(face.title);
+  dock_area_->add(name, face);
+  if (const auto* picture = qobject_cast<PicturePanel*>(face.widget)) {
+    connect(picture, &PicturePanel::subtitle_changed, this,
+            [this, name](const QString& subtitle) { dock_area_->set_subtitle(name, subtitle); });
+  }
+}
+
+void Shell::make_picture_panels() {
+  for (const PictureRow& row : picture_rows()) {
+    const auto draw = [this, &row](const Session& shown, Scene scene) {
+      if (why_->isVisible()) scene.causes = marks_of(why_->answer(), shown.position());
+      return row.draw(shown, scene);
+    };
+    auto* picture = new PicturePanel(session_, theme_, draw, this);
+    picture->set_fits();
+    picture->follow_topic(row.topic);
+    add_panel(q(row.name), row.title, {.widget = picture});
+  }
+  cluster_ = qobject_cast<PicturePanel*>(panel(u"cluster"_s));
+  cluster_->set_cluster();
+  auto* source = new SourcePanels(session_, theme_, this);
+  for (const auto& [name, title] : scene::kSourcePanels) {
+    add_panel(q(name), title, {.widget = source->make_panel(name, this)});
+  }
+}
+
+void Shell::make_other_panels() {
+  next_steps_ = new NextStepsPanel(session_, theme_, this);
+  add_panel(u"next-steps"_s, "Next steps", {.widget = next_steps_});
+  lab_ = new LabPanel(session_, theme_, this);
+  add_panel(q(kGuidePanel), "Lab guide", {.widget = lab_, .is_pinned = true});
+  why_ = new WhyPanel(session_, theme_, this);
+  add_panel(u"why"_s, "Why?", {.widget = why_, .is_sidebar = true});
+  inspector_ = new InspectorPanel(session_, theme_, this);
+  add_panel(u"inspector"_s, "Inspector", {.widget = inspector_, .is_sidebar = true});
+  add_panel(u"checks"_s, "Invariants",
+            {.widget = new ChecksPanel(session_, theme_, this), .is_sidebar = true});
+  const HeaderLink add{.text = phrase("Add"), .short_text = u"+"_s, .opens_menu = true};
+  add_panel(u"breakpoints"_s, "Breakpoints",
+            {.widget = make_breakpoints_panel(session_, theme_, this), .link = add});
+  add_panel(u"pinned"_s, "Pinned values",
+            {.widget = make_pinned_values_panel(session_, theme_, this), .link = add});
+  PicturePanel* log = make_server_log_panel(session_, theme_, this);
+  log->follow_topic(MemberTopic::Other);
+  add_panel(u"server-log"_s, "Server log", {.widget = log});
+}
+
+QWidget* Shell::panel(const QString& name) const {
+  const auto at = dock_area_->faces().find(current_name(name));
+  return at == dock_area_->faces().end() ? nullptr : at->second.widget.data();
+}
+
+QStringList Shell::panel_names() const {
+  QStringList out;
+  for (const auto& [name, face] : dock_area_->faces()) out << name;
+  return out;
+}
+
+void Shell::follow_link(const QString& panel, QPoint place) {
+  if (panel == u"next-steps"_s) return raise_panel(u"checks"_s);
+  auto* menu = new_popup(this);
+  const std::uint32_t shown = session_->shown_member();
+  if (shows_one_member(panel)) {
+    QAction* follow =
+        menu->addAction(phrase("Follow the steps"), this, [this] { session_->select({}); });
+    follow->setCheckable(true);
+    follow->setChecked(session_->pinned_member() == 0);
+    menu->addSeparator();
+    for (std::uint32_t no = 1; no <= session_->world().member_count(); ++no) {
+      QAction* action = menu->addAction(member_label(session_->world(), no), this, [this, no] {
+        session_->select({.kind = Ref::Kind::Member, .member = no});
+      });
+      action->setCheckable(true);
+      action->setChecked(no == session_->pinned_member());
+    }
+  } else {
+    add_choices(*menu, panel == u"pinned"_s ? pin_choices(shown) : breakpoint_choices(shown),
+                *theme_, [this](const scene::Choice& choice) { session_->take(choice); });
+  }
+  menu->popup(place);
+}
+
+void Shell::write_headers() {
+  if (session_->is_busy()) return;
+  for (const auto& [name, face] : dock_area_->faces()) {
+    if (!shows_one_member(name)) continue;
+    const std::uint32_t no = qobject_cast<PicturePanel*>(face.widget)->member();
+    const QString member = u"n"_s + q(no);
+    dock_area_->set_link(
+        name, {.text = no == session_->pinned_member() ? phrase("%1, pinned").arg(member) : member,
+               .short_text = member,
+               .opens_menu = true});
+  }
+  const auto invariants = summarize_invariants(session_->checks());
+  dock_area_->set_link(u"next-steps"_s,
+                       {.text = q(invariants.text),
+                        .short_text = q(invariants.brief),
+                        .color = invariants.is_violated ? Color::Bad : Color::Accent});
+  dock_area_->set_subtitle(u"checks"_s, q(invariants.text));
+}
+
+}  // namespace orrery::gui

@@ -1,0 +1,224 @@
+// Completes lab 9 at 1280x800 by mouse alone and by keyboard alone, and checks after every action that the goal is on
+// screen. Under tests/gui/under_xvfb the input comes from xdotool through the X server.
+#include <QCheckBox>
+#include <QProcess>
+#include <QToolButton>
+#include <QUrl>
+#include <gtest/gtest.h>
+
+#include "gui/qt/pages/form_dialog.h"
+#include "tests/gui/hands.h"
+
+namespace orrery::gui {
+namespace {
+
+using namespace Qt::Literals::StringLiterals;
+
+class WholeLab : public ::testing::Test {
+ protected:
+  void SetUp() override {
+    user_.window().move(0, 0);
+    ASSERT_TRUE(!is_real() || QTest::qWaitForWindowActive(&user_.window()));
+  }
+
+  static bool is_real() { return QGuiApplication::platformName() == u"xcb"_s; }
+  const OpenLab& lab() { return user_.session().lab(); }
+  Guide& guide() { return user_.window().guide(); }
+  bool is_done() { return lab().task && lab().task->state == TaskState::State::Done; }
+
+  static void xdotool(const QStringList& arguments) {
+    ASSERT_EQ(QProcess::execute(u"xdotool"_s, arguments), 0);
+    QGuiApplication::sync();
+    QTest::qWait(60);
+  }
+
+  void expect_goal_on_screen() {
+    user_.settle();
+    ++actions_;
+    const QString folder = qEnvironmentVariable("ORRERY_PICTURES");
+    if (!folder.isEmpty()) user_.window().grab().save(u"%1/lab-%2.png"_s.arg(folder, q(actions_)));
+    if (!lab().task || guide().proof().is_playing()) return;
+    const LabText* text = guide().goal()->text();
+    EXPECT_EQ(text->words(), lab().given);
+    EXPECT_EQ(text->visibleRegion().boundingRect(), text->rect()) << "action " << actions_;
+  }
+
+  // -- the mouse
+
+  void click(QWidget* widget, QPoint place) {
+    if (is_real()) {
+      const QPoint at = widget->mapToGlobal(place);
+      xdotool({u"mousemove"_s, q(at.x()), q(at.y()), u"click"_s, u"1"_s});
+      QTest::qWait(QApplication::doubleClickInterval());
+    } else if (qobject_cast<QMenu*>(widget) != nullptr) {
+      QTest::mouseClick(widget, Qt::LeftButton, {}, place);
+    } else {
+      QTest::mouseClick(widget->window()->windowHandle(), Qt::LeftButton, {},
+                        widget->mapTo(widget->window(), place));
+    }
+    expect_goal_on_screen();
+  }
+
+  void click(QWidget* widget) {
+    ASSERT_NE(widget, nullptr);
+    // What the wheel would do.
+    for (QWidget* in = widget->parentWidget(); in != nullptr; in = in->parentWidget()) {
+      if (auto* area = qobject_cast<QScrollArea*>(in)) area->ensureWidgetVisible(widget);
+    }
+    click(widget, widget->rect().center());
+  }
+
+  void choose(const QString& words) {
+    auto* menu = qobject_cast<QMenu*>(QApplication::activePopupWidget());
+    ASSERT_NE(menu, nullptr);
+    for (QAction* action : menu->actions()) {
+      if (action->text().startsWith(words))
+        return click(menu, menu->actionGeometry(action).center());
+    }
+    FAIL() << words.toStdString() << " is not in the menu";
+  }
+
+  // Clicks a command in the goal's text, and then the console's Run button.
+  void run_link(const QString& command) {
+    LabText* text = guide().goal()->text();
+    QString hovered;
+    const QObject listener;
+    QObject::connect(text, &QLabel::linkHovered, &listener, [&](const QString& link) {
+      hovered = QUrl::fromPercentEncoding(link.toLatin1());
+    });
+    for (QPoint at(0, 9); at.y() < text->height();
+         at = at.x() > text->width() ? QPoint(0, at.y() + 9) : at + QPoint(6, 0)) {
+      QMouseEvent moves(QEvent::MouseMove, at, text->mapToGlobal(at), Qt::NoButton, {}, {});
+      QCoreApplication::sendEvent(text, &moves);
+      if (hovered != command) continue;
+      click(text, at + QPoint(2, 0));
+      ASSERT_EQ(user_.window().shell().console()->line()->text(), command);
+      return click(user_.window().shell().console()->run_button());
+    }
+    FAIL() << "the goal has no link " << command.toStdString();
+  }
+
+  FormDialog* form() {
+    for (QDialog* dialog : user_.window().findChildren<QDialog*>()) {
+      if (dialog->isVisible()) return dynamic_cast<FormDialog*>(dialog);
+    }
+    return nullptr;
+  }
+
+  void watch_by_form(int revision) {
+    click(user_.window().tools().request());
+    choose(u"Watch"_s);
+    ASSERT_NE(form(), nullptr);
+    for (QToolButton* button :
+         form()->findChild<QLineEdit*>(u"revision"_s)->findChildren<QToolButton*>()) {
+      if (button->defaultAction()->text() != u"Increase"_s) continue;
+      for (int i = 0; i < revision; ++i) click(button);
+    }
+    for (QCheckBox* box : form()->findChildren<QCheckBox*>()) {
+      if (!form()->preview().endsWith(u'&') && box->objectName() == u"background"_s)
+        click(box, QPoint(8, box->height() / 2));
+    }
+    ASSERT_TRUE(form()->preview().endsWith(u'&')) << form()->preview().toStdString();
+    click(form()->submit_button());
+  }
+
+  void click_to_task() {
+    for (int i = 0; i < 12 && (!lab().task || is_done() || guide().proof().is_playing()); ++i) {
+      const bool asks = lab().waits_for_answer() && !guide().proof().is_playing();
+      click(asks ? static_cast<QWidget*>(guide().question()->choices()[lab().question->right - 1])
+                 : guide().continue_button());
+    }
+    ASSERT_TRUE(lab().task);
+  }
+
+  // -- the keyboard
+
+  void press(const char* name, Qt::Key key, Qt::KeyboardModifiers modifiers = {}) {
+    is_real() ? xdotool({u"key"_s, q(name)}) : user_.press(key, modifiers);
+    expect_goal_on_screen();
+  }
+
+  void enter(const char* line) {
+    if (is_real()) {
+      xdotool({u"type"_s, u"--"_s, q(line)});
+      xdotool({u"key"_s, u"Return"_s});
+    } else {
+      user_.enter(q(line));
+    }
+    expect_goal_on_screen();
+    EXPECT_EQ(user_.session().complaint().toStdString(), "") << line;
+  }
+
+  void press_to_task() {
+    for (int i = 0; i < 12 && (!lab().task || is_done() || guide().proof().is_playing()); ++i) {
+      if (!lab().waits_for_answer() || guide().proof().is_playing()) {
+        press("ctrl+Return", Qt::Key_Return, Qt::ControlModifier);
+        continue;
+      }
+      for (std::uint32_t n = lab().question->right; n > 0; --n) press("Down", Qt::Key_Down);
+      press("Return", Qt::Key_Return);
+    }
+    ASSERT_TRUE(lab().task);
+  }
+
+  void expect_full_points() {
+    EXPECT_EQ(user_.window().view(), WindowView::Result);
+    EXPECT_EQ(lab().done, std::vector<bool>(4, true));
+    EXPECT_EQ(lab().right, 3U);
+    std::cout << "lab 9 took " << actions_ << " actions\n";
+  }
+
+  testing::ProgramApi user_;
+  int actions_ = 0;
+};
+
+TEST_F(WholeLab, Lab9IsCompletedByMouseAlone) {
+  const auto& cards = user_.window().start().labs();
+  click(*std::ranges::find(cards, 9, [](const LabCard* card) { return card->words().number; }));
+  ASSERT_NO_FATAL_FAILURE(click_to_task());
+  for (const int revision : {0, 0, 2, 2}) ASSERT_NO_FATAL_FAILURE(watch_by_form(revision));
+  for (int i = 0; i < 20 && !is_done(); ++i) click(user_.window().tools().step());
+  ASSERT_TRUE(is_done());
+
+  ASSERT_NO_FATAL_FAILURE(click_to_task());
+  run_link(u"pause slow"_s);
+  for (int i = 0; i < 6 && !is_done(); ++i) run_link(u"repeat 50 put k %"_s);
+  ASSERT_TRUE(is_done());
+
+  ASSERT_NO_FATAL_FAILURE(click_to_task());
+  run_link(u"resume slow"_s);
+  run_link(u"until slow.pool != victim"_s);
+  ASSERT_TRUE(is_done());
+
+  ASSERT_NO_FATAL_FAILURE(click_to_task());
+  click(user_.window().tools().form_button(u"compact"_s));
+  click(form()->submit_button());
+  run_link(u"resume slow"_s);
+  run_link(u"quietly run 2s"_s);
+  ASSERT_TRUE(is_done());
+  click(guide().continue_button());
+  expect_full_points();
+}
+
+TEST_F(WholeLab, Lab9IsCompletedByKeyboardAlone) {
+  press("9", Qt::Key_9);
+  ASSERT_NO_FATAL_FAILURE(press_to_task());
+  for (const char* line :
+       {"watch k &", "watch k --rev=5 &", "watch k --rev=2 &", "watch k --rev=4 &"})
+    enter(line);
+  for (int i = 0; i < 20 && !is_done(); ++i) press("F10", Qt::Key_F10);
+  ASSERT_TRUE(is_done());
+  for (const auto& lines :
+       std::vector<std::vector<const char*>>{{"pause slow", "repeat 200 put k %"},
+                                             {"resume slow", "until slow.pool != victim"},
+                                             {"compact 190", "resume slow", "quietly run 2s"}}) {
+    ASSERT_NO_FATAL_FAILURE(press_to_task());
+    for (const char* line : lines) enter(line);
+    ASSERT_TRUE(is_done()) << "part " << lab().part() + 1;
+  }
+  press("ctrl+Return", Qt::Key_Return, Qt::ControlModifier);
+  expect_full_points();
+}
+
+}  // namespace
+}  // namespace orrery::gui

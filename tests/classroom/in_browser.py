@@ -110,15 +110,23 @@ class Browser:
         time.sleep(1.5)
 
 
+def press_with_control(student, key):
+    ActionChains(student.driver).key_down(Keys.CONTROL).send_keys(key).key_up(
+        Keys.CONTROL
+    ).perform()
+    time.sleep(1)
+
+
 def do_part_one(student):
     """By mouse: the first card of the start page. By keys: on, answer C, on, the client's line, settle."""
     student.click(930, 250)
-    student.press(*"lll", "c")
+    for _ in range(3):
+        press_with_control(student, Keys.RETURN)
+    student.press(Keys.DOWN, Keys.DOWN, Keys.DOWN, Keys.RETURN)
     time.sleep(6)  # the world shows who was right
-    student.press("l")
-    student.press("c")
-    student.press(Keys.RETURN)
-    student.press("s")
+    press_with_control(student, Keys.RETURN)
+    student.press("put hello world1", Keys.RETURN)
+    student.press("settle", Keys.RETURN)
 
 
 def try_the_walls(student, folder):
@@ -152,7 +160,7 @@ def try_the_walls(student, folder):
     ).stdout
     assert f"pid={window.stdout.strip()}," not in ports, ports
     print("ok: nothing else does, and no port is open")
-    student.press(Keys.F5)
+    press_with_control(student, "1")
 
 
 def main(orrery, pictures=None):

@@ -255,8 +255,14 @@ QWidget* MainWindow::main_part() {
     case WindowView::History: return history().panel();
     case WindowView::Diverged: return diverged().logs();
     case WindowView::Report: return report().panel();
-    default: return shell().main_part();
+    case WindowView::Overview:
+    case WindowView::Debugger:
+    case WindowView::Requests:
+    case WindowView::Storage:
+    case WindowView::Source:
+    case WindowView::Lecture: break;
   }
+  return shell().main_part();
 }
 
 void MainWindow::show_view(WindowView view) {

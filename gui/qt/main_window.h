@@ -17,6 +17,7 @@
 #include "gui/qt/pages/result_page.h"
 #include "gui/qt/pages/ui_tour.h"
 #include "gui/qt/reports/divergence_page.h"
+#include "gui/qt/reports/history_page.h"
 #include "gui/qt/session/autosave.h"
 #include "gui/qt/session/player.h"
 #include "gui/qt/shell/shell.h"

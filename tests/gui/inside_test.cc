@@ -4,9 +4,6 @@
 #include <QScrollBar>
 #include <gtest/gtest.h>
 
-#include "gui/qt/member_detail/detail_panel_catalog.h"
-#include "gui/qt/member_detail/panel_list.h"
-#include "gui/qt/member_detail/storage_view.h"
 #include "gui/scene/member_detail/storage_picture.h"
 #include "gui/scene/views/view_registry.h"
 #include "tests/gui/hands.h"
@@ -100,82 +97,14 @@ TEST(Inside, TheStorageViewIsReadableAtAnySize) {
   }
 }
 
-TEST(Inside, EveryPanelOfOneMemberShowsTheChosenOne) {
-  ProgramApi hands;
-  hands.session().begin_again();
-  play(hands.session());
-  hands.window().show_view(WindowView::Overview);
-  for (const InsidePanel& row : all_panels()) {
-    if (!row.of_one) continue;
-    for (std::uint32_t no = 1; no <= 3; ++no) {
-      hands.session().select({.kind = Ref::Kind::Member, .member = no});
-      hands.window().story().show_inside(QString::fromLatin1(row.name));
-      ProgramApi::settle();
-      InsideView* inside = hands.window().story().inside();
-      EXPECT_EQ(inside->head()->members()->chosen(), static_cast<int>(no) - 1);
-      auto* panel = qobject_cast<PicturePanel*>(inside->panel());
-      ASSERT_NE(panel, nullptr) << row.name;
-      panel->verticalScrollBar()->setValue(0);
-      ProgramApi::settle();
-      Scene scene = scene_of(hands.session(), hands.window().theme(), panel->viewport()->size(),
-                             QRectF(QPointF(), panel->viewport()->size()));
-      scene.member = no;
-      const auto draw = picture_row(row.name).draw;
-      EXPECT_EQ(panel->picture().text_twin(), draw(hands.session(), scene).text_twin())
-          << row.name << " of n" << no;
-    }
-  }
-}
-
-TEST(Inside, TheListLeadsToEveryPanelAndEscapeBack) {
-  ProgramApi hands;
-  hands.session().begin_again();
-  hands.window().show_view(WindowView::Overview);
-  for (std::size_t i = 0; i < all_panels().size(); ++i) {
-    hands.session().take(
-        {.words = {}, .look = QString(QString::fromLatin1(kAllPanels)).toStdString()});
-    ProgramApi::settle();
-    InsideView* inside = hands.window().story().inside();
-    auto* list = qobject_cast<PanelList*>(inside->panel());
-    ASSERT_NE(list, nullptr);
-    EXPECT_FALSE(list->cards()[i]->accessibleDescription().isEmpty()) << all_panels()[i].name;
-    list->ensureWidgetVisible(list->cards()[i]);
-    hands.click(list->cards()[i]);
-    EXPECT_EQ(inside->shown(), QString::fromLatin1(all_panels()[i].name));
-    hands.press(Qt::Key_Escape);
-    EXPECT_TRUE(hands.window().story().shows_cluster());
-  }
-}
-
-TEST(Inside, TheSwitchOfTheStorageViewAsksWhatACrashWouldLeave) {
-  ProgramApi hands;
-  hands.session().begin_again();
-  play(hands.session());
-  hands.press(Qt::Key_F6);
-  auto* view = hands.window().findChild<StorageView*>();
-  ASSERT_NE(view, nullptr);
-  const std::size_t before = hands.session().position();
-  EXPECT_FALSE(names(view->panel()->picture(), u"would"_s));
-  hands.click(view->crash_switch());
-  const auto has_ghosts = [&] {
-    return std::ranges::any_of(view->panel()->picture().shapes, [](const Shape& shape) {
-      return q(shape.words) == u"Memory: all of it would be gone"_s;
-    });
-  };
-  EXPECT_TRUE(has_ghosts());
-  EXPECT_EQ(hands.session().position(), before) << "nothing has happened";
-  hands.click(view->crash_switch());
-  EXPECT_FALSE(has_ghosts());
-}
-
 TEST(Inside, InTheStorageViewAStepIsAWriteASyncAPageOrAnEntryApplied) {
   ProgramApi hands;
   hands.session().begin_again();
   play(hands.session());
-  hands.press(Qt::Key_F6);
+  hands.press(Qt::Key_4, Qt::ControlModifier);
   QStringList kinds;
   for (int i = 0; i < 120; ++i) {
-    hands.press(Qt::Key_N);
+    hands.press(Qt::Key_F10);
     kinds << q(hands.session().told().telling.said.kind);
   }
   for (const QString& kind : {u"raft wal-write"_s, u"entries-on-disk"_s, u"holds-value"_s,

@@ -159,7 +159,7 @@ TEST(Stage, AReaderHearsMembersFirstThenClientsThenMessagesThenLinks) {
   const Theme theme;
   PicturePanel panel(
       &session, &theme, [](const Session&, const Scene& scene) { return draw_stage(scene); },
-      PicturePanel::Follow::Nothing, nullptr);
+      nullptr);
   panel.resize(952, 456);
   QAccessibleInterface* heard = QAccessible::queryAccessibleInterface(&panel);
   ASSERT_NE(heard, nullptr);
@@ -262,7 +262,7 @@ TEST(Stage, OneClickChoosesAndChangesNothing) {
   const Theme theme;
   PicturePanel panel(
       &session, &theme, [](const Session&, const Scene& scene) { return draw_stage(scene); },
-      PicturePanel::Follow::Nothing, nullptr);
+      nullptr);
   panel.resize(952, 456);
   const std::size_t position = session.position();
   std::set<Ref::Kind> chosen;
@@ -291,7 +291,7 @@ class StagePanel {
     for (const char* line : lines) EXPECT_TRUE(session_.execute(QString::fromLatin1(line))) << line;
     panel_ = std::make_unique<PicturePanel>(
         &session_, &theme_, [](const Session&, const Scene& scene) { return draw_stage(scene); },
-        PicturePanel::Follow::Nothing, nullptr);
+        nullptr);
     panel_->resize(952, 456);
     panel_->show();
     QTest::qWait(20);

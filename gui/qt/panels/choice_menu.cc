@@ -1,7 +1,7 @@
 #include "gui/qt/panels/choice_menu.h"
 
-#include "gui/qt/paint/icons.h"
 #include "gui/qt/controls/layout_helpers.h"
+#include "gui/qt/paint/icons.h"
 
 namespace orrery::gui {
 

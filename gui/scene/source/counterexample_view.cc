@@ -120,38 +120,61 @@ class StoryPainter {
                        }});
   }
 
-  void add_verdict() {
+  struct VerdictCard {
+    std::string heading;
+    std::string detail;
+    Color color = Color::Muted;
+    Color tint = Color::Card;
+    std::optional<Icon> icon = {};
+  };
+
+  // Red and green are verdicts on the run that is open. Any other run's is worded as an example.
+  VerdictCard verdict() const {
     const std::optional<script::Finding>& found = shown_.violation;
-    const std::string heading =
-        found ? found->what.invariant + " is violated" : "No invariant is violated";
-    const std::string detail =
-        found ? text("At step {}: {}", found->position, found->what.sentence)
-              : "The rule is on in this run. The text below describes what happens when it is off.";
+    if (model_.loaded == nullptr) {
+      return {"An example, not your run",
+              found ? text("Without this rule, the example violates {} at its step {}.",
+                           found->what.invariant, found->position)
+                    : "The steps below show what happens without this rule."};
+    }
+    if (found) {
+      return {found->what.invariant + " is violated",
+              text("At step {}: {}", found->position, found->what.sentence), Color::Bad,
+              Color::RemovedTint, Icon::Warn};
+    }
+    return {text("No invariant is violated up to step {}", shown_.timeline.position()),
+            "The rule is on in this run. The text below describes what happens when it is off.",
+            Color::Good, Color::AddedTint, Icon::Check};
+  }
+
+  void add_verdict() {
+    const VerdictCard card = verdict();
     const double margin = canvas_.px(8);
     const auto headings =
-        lines_of(heading, Face::DenseStrong, width_ - 2 * margin - canvas_.px(20));
-    auto details = lines_of(detail, Face::Dense, width_ - 2 * margin);
+        lines_of(card.heading, Face::DenseStrong, width_ - 2 * margin - canvas_.px(20));
+    auto details = lines_of(card.detail, Face::Dense, width_ - 2 * margin);
     constexpr std::size_t kMostLines = 4;
     if (details.size() > kMostLines) {
       details.resize(kMostLines);
       details.back() += "\u2026";
     }
-    const Color color = found ? Color::Bad : Color::Good;
-    const std::string command = found ? go_to_command(found->position) : "";
+    const std::string command = shown_.violation ? go_to_command(shown_.violation->position) : "";
     const auto draw = [=, this](const Rect& at) {
       const Rect box = at.adjusted(0, 0, 0, -canvas_.px(6));
-      canvas_.outline(box, command.empty() ? Color::AddedTint : Color::RemovedTint, color, 1,
-                      false);
+      canvas_.outline(box, card.tint, card.icon ? card.color : Color::Line, 1, false);
       Rect inner = box.adjusted(margin, canvas_.px(6), -margin, 0);
-      canvas_.picture().icon(command.empty() ? Icon::Check : Icon::Warn,
-                             {inner.left() + canvas_.px(7), inner.top() + canvas_.px(8)},
-                             canvas_.px(14), color);
-      const double below = write_lines(headings, from_x(inner, inner.left() + canvas_.px(20)),
-                                       color, Face::DenseStrong);
+      if (card.icon) {
+        canvas_.picture().icon(*card.icon,
+                               {inner.left() + canvas_.px(7), inner.top() + canvas_.px(8)},
+                               canvas_.px(14), card.color);
+      }
+      const double below =
+          write_lines(headings, from_x(inner, inner.left() + canvas_.px(card.icon ? 20 : 0)),
+                      card.color, Face::DenseStrong);
       inner.translate(0, below - inner.top());
       write_lines(details, inner, Color::Text, Face::Dense);
       canvas_.picture().item({.area = box,
-                              .name = heading + ". " + detail,
+                              .name = card.heading + ". " + card.detail,
                               .command = command,
                               .is_button = !command.empty()});
     };
@@ -199,7 +222,9 @@ class StoryPainter {
     const std::uint64_t first = last < columns ? 1 : last - columns + 1;
     const auto draw = [=, this, &world](const Rect& at) {
       Rect line(at.left(), at.top() + canvas_.px(6), at.width(), canvas_.px(kStoryLine));
-      canvas_.write(line, text("Raft logs at step {}; pale is uncommitted", world.steps()),
+      canvas_.write(line,
+                    text("{} logs at step {}; pale is uncommitted",
+                         model_.loaded != nullptr ? "Raft" : "Example's", world.steps()),
                     Color::Muted, Face::Small);
       line.translate(0, line.height());
       for (std::uint64_t index = first; index <= last; ++index) {

@@ -68,6 +68,7 @@ class SourceWorkspace::State {
 
  private:
   void begin_run(const script::Interpreter& run);
+  void follow_switches(const script::Interpreter& run);
   void show(const script::SourcePlace& place);
   void look_up(std::string_view name);
   void choose(SafetyRule rule);
@@ -93,6 +94,7 @@ class SourceWorkspace::State {
   std::map<std::string, ViewState> views_;
 
   SafetyRule rule_ = SafetyRule::CommitOwnTerm;
+  SafetyRuleSet omitted_;  // the rules that had ever been off at cursor_
   std::uint32_t member_ = 0;
   std::map<RuleState, Result<script::CounterexampleRun>> counterexamples_;  // of rule_
   std::optional<std::size_t> playing_to_;  // where the last command of the playback should end
@@ -108,6 +110,7 @@ void SourceWorkspace::State::follow(const script::Interpreter& run, std::uint64_
   const std::optional<Cursor> was = std::exchange(cursor_, now);
   if (was == now) return;
   if (!was || std::get<0>(*was) != run_id) begin_run(run);
+  follow_switches(run);
   trace_ = {};
   if (position > 0) {
     before_step_ = sim::Timeline(timeline).world_at(position - 1);
@@ -127,10 +130,26 @@ void SourceWorkspace::State::follow(const script::Interpreter& run, std::uint64_
 void SourceWorkspace::State::begin_run(const script::Interpreter& run) {
   counts_ = {};
   const SafetyRuleSet omitted = run.world().ever_omitted_rules();
-  if (script::hides_rules(run) || omitted.has(rule_)) return;
+  omitted_ = omitted.has(rule_) ? omitted : SafetyRuleSet();
+}
+
+// Chooses the rule that was switched last, so that the panel does not go on describing another one.
+void SourceWorkspace::State::follow_switches(const script::Interpreter& run) {
+  const SafetyRuleSet before = std::exchange(omitted_, run.world().ever_omitted_rules());
+  if (script::hides_rules(run)) return;
+  std::optional<SafetyRule> switched;
   for (const server::SafetyRuleRow& row : server::safety_rule_table()) {
-    if (omitted.has(row.rule)) return choose(row.rule);
+    if (!switched && omitted_.has(row.rule) && !before.has(row.rule)) switched = row.rule;
   }
+  const std::size_t position = run.timeline().position();
+  if (position > 0) {
+    const sim::Action last = run.timeline().action_before(position);
+    if (const auto* flip = get_if<sim::SetRule>(&last)) switched = flip->rule;
+  }
+  if (!switched || switched == rule_) return;
+  // A counterexample may switch other rules as part of its story.
+  const script::CounterexampleRun* loaded = rule_model(run).loaded;
+  if (loaded == nullptr || position > loaded->timeline.position()) choose(*switched);
 }
 
 void SourceWorkspace::State::show(const script::SourcePlace& place) {
@@ -191,6 +210,7 @@ std::string SourceWorkspace::State::play(RuleState state, const script::Interpre
       model.loaded_state == state && run.timeline().position() < model.loaded->timeline.position();
   if (resumes) return play_next_moment(run);
   playing_to_ = 0;
+  if (model.loaded_state == state) return "jump 0";
   return text("counterexample {}{} at 0", model.chosen.name, state == RuleState::On ? " on" : "");
 }
 

@@ -6,6 +6,7 @@
 
 #include "base/safety_rules.h"
 #include "base/text.h"
+#include "compat/safety_rule_table.h"
 #include "gui/scene/source/source_workspace.h"
 #include "tests/script/console/console_fixture.h"
 
@@ -101,6 +102,38 @@ TEST_F(SourceViews, AStoryPlaysMomentByMomentAndStopsWhenTheUserMovesTheCursor) 
   play_to_the_next_stop();
   EXPECT_TRUE(console_.interpreter.timeline().at_tip());
   EXPECT_FALSE(console_.interpreter.found_violations().empty());
+}
+
+TEST_F(SourceViews, AVerdictIsShownOnlyForTheRunThatIsOpen) {
+  for (const server::SafetyRuleRow& row : server::safety_rule_table()) {
+    apply("safety-rules", text("rule {}", row.name));
+    const std::string shown = picture("counterexample").text_twin();
+    EXPECT_TRUE(has(shown, "An example, not your run")) << shown;
+  }
+  apply("safety-rules", "rule commit_own_term");
+  EXPECT_FALSE(has(picture("counterexample").text_twin(), "is violated"));
+  click("counterexample", "An example, not your run");
+  EXPECT_TRUE(has(picture("counterexample").text_twin(), "Leader Completeness is violated"));
+  console_.run("jump 20\ncrash n1");
+  EXPECT_FALSE(has(picture("counterexample").text_twin(), "is violated"));
+}
+
+TEST_F(SourceViews, ThePanelDescribesTheRuleThatWasSwitchedLast) {
+  EXPECT_EQ(picture("counterexample").subtitle, "commit_own_term");
+  console_.run("rule one_vote_per_term off\nstep 5");
+  EXPECT_EQ(picture("counterexample").subtitle, "one_vote_per_term");
+  apply("safety-rules", "rule commit_own_term");
+  console_.run("step");
+  EXPECT_EQ(picture("counterexample").subtitle, "commit_own_term");
+  console_.run("rule one_vote_per_term on");
+  EXPECT_EQ(picture("counterexample").subtitle, "one_vote_per_term");
+}
+
+TEST_F(SourceViews, PlayingACounterexampleAgainStaysInItsRun) {
+  console_.run("counterexample commit_own_term\nmark mine");
+  click("counterexample", "Play this counterexample");
+  EXPECT_EQ(console_.interpreter.timeline().position(), 0U);
+  EXPECT_EQ(console_.interpreter.marks().size(), 1U);
 }
 
 TEST_F(SourceViews, ScrollingReachesBothEndsOfAFileAndAnySizeCanBeDrawn) {

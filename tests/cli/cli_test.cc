@@ -78,9 +78,10 @@ TEST(Program, AScriptThatCannotBeReadNamesThePlace) {
   const Ran ran = orrery("play " + file);
 
   EXPECT_EQ(ran.status, 2);
-  EXPECT_EQ(ran.err, "orrery: " + file +
-                         ":2:6: expected phase, event, round, story or a positive number, found "
-                         "\"fast\"\n");
+  EXPECT_EQ(ran.err,
+            "orrery: " + file +
+                ":2:6: expected phase, event, round, story, notable or a positive number, found "
+                "\"fast\"\n");
   ::unlink(file.c_str());
 }
 

@@ -31,7 +31,7 @@ Words words(std::string_view line) {
 
 TEST(Completion, OffersWhatMayStandAtTheCursor) {
   EXPECT_EQ(words("par"), Words{"partition"});
-  EXPECT_EQ(words("step "), (Words{"event", "phase", "round", "story"}));
+  EXPECT_EQ(words("step "), (Words{"event", "notable", "phase", "round", "story"}));
   EXPECT_EQ(words("step ev"), Words{"event"});
   EXPECT_EQ(words("cancel "), (Words{"w1", "w2"}));
   EXPECT_EQ(words("cluster 3 --bug auth_op"), Words{"auth_ops_skip_ci_save"});

@@ -136,9 +136,11 @@ TEST(Expression, AndBindsTighterThanOrAndNotTighterThanAnd) {
 
 TEST(Expression, ErrorsNameTheColumnAndWhatWasExpected) {
   const ExpressionRow rows[] = {
-      {"n1.aplied == 3", "expression:1:4: expected a term, found \"aplied\""},
-      {"n1.app == 3", "expression:1:4: expected a term, found \"app\"; did you mean applied?"},
-      {"bogus == 3", "expression:1:1: expected a term, found \"bogus\""},
+      {"n1.aplied == 3",
+       "expression:1:4: expected a property of a member, found \"aplied\"; did you mean applied?"},
+      {"n1.app == 3",
+       "expression:1:4: expected a property of a member, found \"app\"; did you mean applied?"},
+      {"bogus == 3", "expression:1:1: expected a term, found \"bogus\"; `help terms` lists them"},
       {"n1.applied = 3",
        "expression:1:12: expected == between the two values to compare, found \"=\""},
       {"n1.applied", "expression:1:4: expected a condition, found a number"},
@@ -157,7 +159,10 @@ TEST(Expression, ErrorsNameTheColumnAndWhatWasExpected) {
       {"applied(n1, 2) == 3",
        "expression:1:1: expected 1 argument of applied (as in n2.applied == 5), "
        "found 2"},
-      {"applied(w1) == 3", "expression:1:9: expected a term, found \"w1\""},
+      {"applied(w1) == 3",
+       "expression:1:9: `applied` is a property of a member (as in n2.applied == 5), but w1 is a "
+       "watch, whose properties are events, revision, revisions, values, holds, token, canceled, "
+       "pool"},
       {"rev(3) == 3", "expression:1:5: expected a member, found a number"},
       {"(true", "expression:1:6: expected \")\", found the end of the line"},
       {"count(members == 3", "expression:1:19: expected \",\" or \")\", found the end of the line"},

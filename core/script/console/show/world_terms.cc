@@ -14,6 +14,7 @@
 #include "script/console/show/stored_log.h"
 #include "script/console/show/watch_expressions.h"
 #include "script/language/expression/expression_terms.h"
+#include "script/language/expression/term_suggestions.h"
 #include "sim/invariants/member_status.h"
 
 namespace orrery::script {
@@ -359,9 +360,20 @@ Result<Value> WorldTerms::operator()(std::string_view name, const Values& argume
   }
   if (auto value = cluster_term(world_, name, arguments)) return *value;
   const Kind subject = find_term(name)->parameters.front();
-  if (subject == Kind::Client) return client_term(world_, name, arguments);
-  if (subject == Kind::Watch) return watch_term(world_, name, word(arguments.front()));
-  return member_term(world_, name, arguments);
+  if (subject != Kind::Client && subject != Kind::Watch)
+    return member_term(world_, name, arguments);
+  const std::string& who = word(arguments.front());
+  auto value = subject == Kind::Client ? client_term(world_, name, arguments)
+                                       : watch_term(world_, name, who);
+  if (value) return value;
+  // An empty name is a member that is `none`, such as the leader during an election.
+  const Kind named = who.empty() ? Kind::Member : kind_by_name(who);
+  if (named == Kind::None || named == subject) return value;
+  if (named == Kind::Member && name == "revision") {
+    return member_term(world_, "rev",
+                       {Value(who == "leader" ? member_text(leader_number(world_)) : who)});
+  }
+  return fail(Errc::WrongUse, wrong_subject_text(*find_term(name), who, named));
 }
 
 }  // namespace orrery::script

@@ -8,6 +8,7 @@
 
 #include "base/strings/excerpt.h"
 #include "base/text.h"
+#include "script/language/expression/term_suggestions.h"
 
 namespace orrery::script {
 
@@ -107,18 +108,52 @@ class Checker {
     }
     if (asks_of_members(term)) return check_members(index, term);
     const TermRow* row = find_term(term.name);
-    if (row == nullptr) return wrong(index, unknown(term));
+    const Kind subject = subject_of(term);
+    if (row == nullptr || (subject != Kind::None && parameter_count(*row) == 0)) {
+      return wrong(index, unknown(term, subject));
+    }
+    if (const auto name = misplaced_subject(*row, term)) {
+      return wrong(term.arguments.front(), wrong_subject_text(*row, *name, subject));
+    }
     const std::size_t most = parameter_count(*row);
     if (term.arguments.size() < row->required || term.arguments.size() > most) {
       return wrong(index, count_message(*row, most, term.arguments.size()));
     }
     for (std::size_t i = 0; i < term.arguments.size(); ++i) {
       const bool of_numbers = row->name == "min" || row->name == "max";
-      const Type parameter{row->parameters.at(i), of_numbers ? Kind::Integer : Kind::None};
+      Type parameter{row->parameters.at(i), of_numbers ? Kind::Integer : Kind::None};
+      // A member has a revision too. A bare name may be either, which evaluation decides.
+      if (row->name == "revision" && subject == Kind::Member && !is_bare_name(term.arguments[i])) {
+        parameter = {Kind::Member};
+      }
       const auto argument = check(term.arguments[i], parameter);
       if (!argument) return argument;
     }
     return row->result;
+  }
+
+  bool is_bare_name(NodeIndex index) {
+    const auto* term = get_if<StateTerm>(&node(index).what);
+    return term != nullptr && term->arguments.empty() && find_bound(term->name) == nullptr;
+  }
+
+  // The kind of what stands before the dot, as far as it is known before that is checked.
+  Kind subject_of(const StateTerm& term) {
+    const auto* first =
+        term.arguments.empty() ? nullptr : get_if<StateTerm>(&node(term.arguments.front()).what);
+    if (first == nullptr) return Kind::None;
+    if (const Type* bound = find_bound(first->name)) return bound->kind;
+    const TermRow* row = find_term(first->name);
+    return row != nullptr ? row->result.kind : kind_by_name(first->name);
+  }
+
+  // The name in `w1.term`. A watch may have any name, so the opposite mistake shows only in evaluation.
+  std::optional<std::string> misplaced_subject(const TermRow& row, const StateTerm& term) {
+    if (row.parameters.front() != Kind::Member || term.arguments.empty()) return std::nullopt;
+    if (!is_bare_name(term.arguments.front())) return std::nullopt;
+    const std::string& name = get<StateTerm>(node(term.arguments.front()).what).name;
+    const Kind kind = kind_by_name(name);
+    return kind == Kind::Client || kind == Kind::Watch ? std::optional(name) : std::nullopt;
   }
 
   // count(m.applied == 5), member(m.last < leader.last): a condition in which m stands for each member.
@@ -177,14 +212,20 @@ class Checker {
     return type;
   }
 
-  static std::string unknown(const StateTerm& term) {
-    const TermRow* best = nullptr;
-    for (const TermRow& row : term_table()) {
-      if (row.name.starts_with(term.name) || term.name.starts_with(row.name)) best = &row;
-    }
-    std::string out = text("expected a term, found {}", excerpt(term.name));
-    if (best != nullptr) out += text("; did you mean {}?", best->name);
-    return out;
+  static std::string unknown(const StateTerm& term, Kind subject) {
+    const bool has_properties =
+        subject == Kind::Member || subject == Kind::Client || subject == Kind::Watch;
+    const std::string out = text(
+        "expected {}, found {}",
+        has_properties ? "a property of " + to_text(Type{subject}) : "a term", excerpt(term.name));
+    const TermRow* meant = nearest_term(term.name, has_properties ? subject : Kind::None);
+    if (meant != nullptr) return text("{}; did you mean {}?", out, meant->name);
+    const Kind named = term.arguments.empty() ? kind_by_name(term.name) : Kind::None;
+    if (named == Kind::Watch)
+      return text("{}; ask for a property of it, as in {}.events", out, term.name);
+    if (named == Kind::Client)
+      return text("{}; ask for a property of it, as in {}.calls", out, term.name);
+    return out + "; `help terms` lists them";
   }
 
   static std::string count_message(const TermRow& row, std::size_t most, std::size_t given) {

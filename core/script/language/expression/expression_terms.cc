@@ -209,7 +209,8 @@ constexpr std::array kTerms{
     // -- a watch, as its client sees it
     TermRow{"events", kOfWatch, 1, kInteger, "the number of events that a watch has received",
             "events(w1) == 2"},
-    TermRow{"revision", kOfWatch, 1, kInteger, "the highest revision that a watch has received",
+    TermRow{"revision", kOfWatch, 1, kInteger,
+            "the highest revision that a watch has received; of a member, the same as `rev`",
             "w1.revision == 3"},
     TermRow{"revisions",
             kOfWatch,

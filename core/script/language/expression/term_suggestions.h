@@ -1,0 +1,21 @@
+// Words the errors for a misspelled term, and for a term that is asked of the wrong kind of subject.
+#pragma once
+
+#include <string>
+#include <string_view>
+
+#include "script/language/expression/expression_terms.h"
+
+namespace orrery::script {
+
+// The kind that a name such as n1, c2 or w3 has by convention, or None.
+Kind kind_by_name(std::string_view name);
+
+// The term that was probably meant, or null. `subject` is the kind before the dot, or None if that is unknown.
+const TermRow* nearest_term(std::string_view name, Kind subject);
+
+// For `w1.term`: says whose property the term is, and what can be asked of `name` instead.
+// requires: `kind` is Member, Client or Watch
+std::string wrong_subject_text(const TermRow& row, std::string_view name, Kind kind);
+
+}  // namespace orrery::script

@@ -38,6 +38,11 @@ int replay_one(const std::string& file, bool json, bool checks) {
     out(text("{}: {} steps, all matching the recording; the final state hash (digest) is {:016x}\n",
              file, timeline->position(), timeline->world().digest()));
   }
+  if (!json && timeline->branches().size() > 1) {
+    out(text("This is branch {}. All {} branches match the recording{}.\n",
+             timeline->branches()[timeline->branch()].name, timeline->branches().size(),
+             checks ? ", but invariants were checked on this one only" : ""));
+  }
   if (!json && !broken.empty()) out(broken + "\n");
   return broken.empty() ? kHolds : kDoesNotHold;
 }

@@ -2,3 +2,9 @@
 orrery_test(controller
   SOURCES notable_steps_test.cc open_runs_test.cc random_actions_test.cc saving_test.cc
   USES session)
+
+if(ORRERY_BENCH)
+  find_package(benchmark REQUIRED)
+  add_executable(session_bench EXCLUDE_FROM_ALL session_bench.cc)
+  target_link_libraries(session_bench PRIVATE orrery_session orrery_warnings benchmark::benchmark)
+endif()

@@ -159,6 +159,19 @@ TEST(Saving, DamageIsReportedWithItsLineAndTheCurrentRunStays) {
   EXPECT_EQ(on.open_runs().size(), 1U);
 }
 
+TEST(Saving, BlanksAndCarriageReturnsAtTheEndsOfLinesChangeNothing) {
+  HeadlessController on;
+  on.type(kTwoBranches);
+  const std::string bytes = saved_bytes(on);
+  for (const std::string_view ending : {"  \n", "\r\n", "\t\r\n"}) {
+    std::string padded;
+    for (const std::string& line : script::line_texts(bytes)) padded += line + std::string(ending);
+    const auto read = script::read_run("a.orrery", padded);
+    ASSERT_TRUE(read) << read.error().detail;
+    EXPECT_EQ(script::to_text(*read), bytes);
+  }
+}
+
 TEST(Saving, AFileThatIsCutShortAnywhereIsRefused) {
   HeadlessController on;
   on.type(kTwoBranches);

@@ -51,8 +51,12 @@ class RunReader {
     const std::size_t end = std::min(rest_.find('\n'), rest_.size());
     line_ = rest_.substr(0, end);
     if (line_.ends_with('\r')) line_.remove_suffix(1);
-    // Editors and bug trackers leave blanks on empty lines.
-    if (line_.find_first_not_of(" \t") == std::string_view::npos) line_ = {};
+    // Editors and terminals leave blanks at the ends of lines. Those of a setting or a command may be the user's own,
+    // unless the whole file was padded.
+    const std::string_view bare = line_.substr(0, line_.find_last_not_of(" \t") + 1);
+    if (number_ == 0) is_padded_ = bare != line_;
+    const bool is_text = bare.starts_with('>') || bare.starts_with('|') || bare.starts_with("set ");
+    if (!is_text || (is_padded_ && bare.size() > 1)) line_ = bare;
     rest_.remove_prefix(std::min(end + 1, rest_.size()));
     ++number_;
   }
@@ -302,7 +306,8 @@ class RunReader {
   std::uint32_t number_ = 0;
   std::uint32_t format_ = 1;
   bool is_over_ = false;
-  bool is_whole_;  // the last line ends with a newline
+  bool is_whole_;           // the last line ends with a newline
+  bool is_padded_ = false;  // the first line ends with blanks
   bool has_end_ = false;
   SavedRun run_;
 };

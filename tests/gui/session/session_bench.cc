@@ -1,0 +1,103 @@
+// Measures how long the controller takes to save and to open a run with 20 branches and 100,000 steps.
+#include <deque>
+#include <functional>
+#include <string>
+
+#include <benchmark/benchmark.h>
+
+#include "base/allocator.h"
+#include "base/assert.h"
+#include "base/text.h"
+#include "gui/session/controller.h"
+#include "platform/temp_directory.h"
+
+namespace orrery::gui {
+namespace {
+
+constexpr std::size_t kBenchBranches = 20;
+constexpr std::size_t kBenchSteps = 100'000;
+
+class BenchController : public Controller {
+ public:
+  BenchController() : Controller({}) {}
+
+  void must(const std::string& line) { check(execute(line), "the benchmark's command succeeds"); }
+  // A front end does this work in slices, after it has shown the run.
+  void run_deferred() {
+    for (; !deferred_.empty(); deferred_.pop_front()) deferred_.front()();
+  }
+
+ private:
+  void print(LineKind /*kind*/, const std::string& /*words*/) override {}
+  void notify(Change /*change*/) override {}
+  void defer(std::function<void()> task) override { deferred_.push_back(std::move(task)); }
+  void report_progress(std::uint64_t /*done*/, std::uint64_t /*all*/) override {}
+  Result<std::string> listen(const script::Listen& /*command*/,
+                             script::Interpreter& /*run*/) override {
+    return fail(Errc::WrongUse, "the benchmark does not listen");
+  }
+
+  std::deque<std::function<void()>> deferred_;
+};
+
+// Each branch forks from the end of the one before, so the last has nearly every step. That is the slowest shape,
+// because opening checks the invariants along the current branch.
+void grow_branches(BenchController& on) {
+  on.explore();
+  for (std::size_t branch = 1; branch <= kBenchBranches; ++branch) {
+    if (branch > 1) on.must("back 300");
+    while (script::total_steps(on.timeline()) < branch * kBenchSteps / kBenchBranches) {
+      on.must(text("repeat 5 put /registry/pods/default/web-{}-% {}", branch, on.position()));
+    }
+    on.must(text("mark m{}", branch));
+  }
+  on.must("pin n1.commit");
+  on.must("break n1.term > 5");
+}
+
+void count_run(benchmark::State& state, const Controller& on) {
+  state.counters["branches"] = static_cast<double>(on.branches().size());
+  state.counters["steps"] = static_cast<double>(script::total_steps(on.timeline()));
+  state.counters["position"] = static_cast<double>(on.position());
+}
+
+void save_run(benchmark::State& state) {
+  const platform::TempDirectory scratch;
+  BenchController on;
+  grow_branches(on);
+  for ([[maybe_unused]] auto turn : state) on.must("save " + scratch.folder() + "/a.orrery");
+  count_run(state, on);
+}
+
+// The run is usable once it is open. With `summarizes`, this also waits for all of the timeline's markers.
+void open_run(benchmark::State& state, bool summarizes) {
+  const platform::TempDirectory scratch;
+  const std::string file = scratch.folder() + "/a.orrery";
+  BenchController saved;
+  grow_branches(saved);
+  saved.must("save " + file);
+  for ([[maybe_unused]] auto turn : state) {
+    BenchController on;
+    check(on.open({file}).has_value(), "the saved run opens");
+    benchmark::DoNotOptimize(on.checks().size());
+    if (summarizes) on.run_deferred();
+    check(on.world().digest() == saved.world().digest(), "it opens at the saved step");
+    count_run(state, on);
+  }
+}
+
+BENCHMARK(save_run)->Unit(benchmark::kMillisecond)->Iterations(1);
+BENCHMARK_CAPTURE(open_run, until_usable, false)->Unit(benchmark::kMillisecond)->Iterations(1);
+BENCHMARK_CAPTURE(open_run, with_all_markers, true)->Unit(benchmark::kMillisecond)->Iterations(1);
+
+}  // namespace
+}  // namespace orrery::gui
+
+int main(int argc, char** argv) {
+  orrery::ask_for_large_pages();
+  benchmark::Initialize(&argc, argv);
+  if (benchmark::ReportUnrecognizedArguments(argc, argv)) return 2;
+  benchmark::RunSpecifiedBenchmarks();
+  benchmark::Shutdown();
+  return 0;
+}

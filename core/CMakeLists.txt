@@ -4,7 +4,8 @@ set(folders
   cluster/proto cluster/raft cluster/disk cluster/wal cluster/backend cluster/mvcc cluster/datadir cluster/watch
   cluster/lease cluster/auth cluster/v2watch cluster/compat cluster/server
   tools/raft_script tools/diagnose tools/robustness tools/rule_catalog
-  sim/client sim/external_node sim/model sim tools/linearizability sim/invariants sim/narration tools/export
+  sim/client sim/external_node sim/model sim tools/linearizability sim/invariants sim/narration sim/trace
+  sim/narration/why tools/export
   script/language script/etcdctl script/console tools/fuzz
   api
   platform tools/node_runner net net/etcd

@@ -15,9 +15,9 @@ orrery_library(console
     runs/saved_run_reader.cc show/describe.cc show/quiescence_check.cc show/show.cc show/show_log.cc show/show_records.cc
     show/show_story.cc show/stored_log.cc show/watch_expressions.cc show/world_terms.cc
     commands/source.cc debugger/counterexample_run.cc debugger/execution_counts.cc debugger/source_file.cc debugger/step_trace.cc
-    commands/lasting_faults.cc bit_flip_targets.cc
+    commands/lasting_faults.cc bit_flip_targets.cc commands/request_tracing.cc show/show_trace.cc
     hidden_rule.cc commands/server_flag_rows.cc commands/snapshot_restore.cc show/service_terms.cc play_lines.cc
-  USES base auth mvcc watch datadir sim invariants narration language etcdctl client rule_catalog)
+  USES base auth mvcc watch datadir sim invariants narration trace why language etcdctl client rule_catalog)
 
 # The table of commands that lang reads lines by stands here, beside the functions that its rows name.
 target_link_libraries(orrery_language PUBLIC orrery_console)

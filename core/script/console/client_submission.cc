@@ -9,6 +9,7 @@
 #include "base/strings/excerpt.h"
 #include "base/strings/split.h"
 #include "base/text.h"
+#include "script/console/member_references.h"
 #include "script/console/show/world_terms.h"
 #include "script/language/parser.h"
 #include "script/language/shell/shell_command_translation.h"
@@ -208,14 +209,6 @@ std::string line_of(PlainCommand typed) {
   return to_text(typed);
 }
 
-// Returns nothing if this is not a client command.
-std::optional<client::ClientCommand> begun_by(const CommandBody& body) {
-  const auto* typed = get_if<PlainCommand>(&body);
-  if (typed == nullptr || typed->row->begin == nullptr) return std::nullopt;
-  auto command = typed->row->begin(typed->arguments);
-  return command ? std::optional(std::move(*command)) : std::nullopt;
-}
-
 Result<sim::Submit> completed(client::ClientCommand command, PlainCommand typed,
                               const sim::World& world) {
   return visit(
@@ -255,13 +248,18 @@ client::PrintStyle style_of(const Arguments& arguments) {
 }
 
 bool is_submission(const CommandBody& body) {
-  return begun_by(body).has_value();
+  const auto* typed = get_if<PlainCommand>(&body);
+  return typed != nullptr && typed->row->begin != nullptr && typed->row->begin(typed->arguments);
 }
 
 Result<sim::Submit> submission_of(const CommandBody& body, const sim::World& world) {
-  auto command = begun_by(body);
-  if (!command) return fail(Errc::WrongUse, "expected a client command, such as put or get");
-  return completed(std::move(*command), get<PlainCommand>(body), world);
+  if (!is_submission(body))
+    return fail(Errc::WrongUse, "expected a client command, such as put or get");
+  auto typed = resolved(get<PlainCommand>(body), world);
+  if (!typed) return fail(typed.error());
+  auto command = typed->row->begin(typed->arguments);
+  if (!command) return fail(command.error());
+  return completed(std::move(*command), std::move(*typed), world);
 }
 
 Result<sim::Submit> parse_submission(std::string_view text_form, const sim::World& world) {
@@ -279,12 +277,11 @@ Result<sim::Submit> parse_submission(std::string_view text_form, const sim::Worl
   }
   const auto command = parse_command_text("", text_form.substr(blank + 1));
   if (!command) return fail(Errc::Syntax, command.error().detail);
-  auto begun = begun_by(command->body);
-  if (!begun) {
+  if (!is_submission(command->body)) {
     return fail(Errc::Syntax,
                 text("{}: expected a client command, such as put or get", excerpt(text_form)));
   }
-  auto submit = completed(std::move(*begun), get<PlainCommand>(command->body), world);
+  auto submit = submission_of(command->body, world);
   if (submit) submit->client = client;
   return submit;
 }

@@ -9,6 +9,10 @@
 #include "script/console/show/world_terms.h"
 #include "script/language/expression/evaluate.h"
 #include "script/language/text/placeholders.h"
+#include "script/language/txn_text.h"
+#include "sim/narration/key_and_entry_format.h"
+#include "sim/trace/lease_names.h"
+#include "sim/world_lookups.h"
 
 namespace orrery::script {
 
@@ -36,8 +40,13 @@ Result<std::string> member_named_by(std::string_view reference, const sim::World
 
 // What separates the names in this kind of argument. Returns nothing if it names no members.
 std::optional<std::string_view> separator_in(const Capture& argument) {
-  constexpr std::array<std::pair<std::string_view, std::string_view>, 5> kSeparators{
-      {{"MEMBER", ""}, {"PARTY", ""}, {"GROUPS", " "}, {"--via", ","}, {"--endpoints", ","}}};
+  constexpr std::array<std::pair<std::string_view, std::string_view>, 6> kSeparators{
+      {{"MEMBER", ""},
+       {"--member", ""},
+       {"PARTY", ""},
+       {"GROUPS", " "},
+       {"--via", ","},
+       {"--endpoints", ","}}};
   if (argument.name == "LINK") {
     return argument.text.find("<->") == std::string::npos ? "->" : "<->";
   }
@@ -62,6 +71,74 @@ Result<std::string> with_names(std::string_view list, std::string_view separator
   }
 }
 
+// A member that was added but has not started is known by its peer URL, or by the name in its `member add`.
+Result<NodeId> id_of_member(const std::string& name, const sim::World& world) {
+  const server::VolatileState* run = sim::find_furthest(world);
+  if (run != nullptr) {
+    for (const auto& [id, member] : run->membership.members()) {
+      if (member_text(narration::number_of(world, id)) == name) return id;
+    }
+  }
+  if (const std::uint32_t no = member_number(world, name)) return world.member(no).id();
+  std::optional<NodeId> added;
+  for (const auto& [no, client] : world.clients()) {
+    for (const auto& [number, call] : client->calls()) {
+      if (!call.answer || !call.line.starts_with(text("member add {} ", name))) continue;
+      const auto* response =
+          get_if<rpc::MemberAddResponse>(get_if<rpc::ClusterResponse>(&call.answer->response));
+      if (!call.answer->error && response != nullptr) added = response->member.id;
+    }
+  }
+  if (added) return *added;
+  return fail(Errc::WrongUse, text("there is no member {}; `member list` shows the members", name));
+}
+
+Result<std::string> member_id_for(const std::string& word, const sim::World& world) {
+  if (!is_member_name(word) && !is_member_reference(word)) return word;
+  const auto name = with_names(word, "", world);
+  if (!name) return name;
+  const auto id = id_of_member(*name, world);
+  if (!id) return fail(id.error());
+  return text("{:x}", id->value());
+}
+
+Result<std::string> lease_id_for(const std::string& word, const sim::World& world) {
+  if (!is_lease_name(word)) return word;
+  const auto id = trace::LeaseNames(world).id_of(word, world);
+  if (!id) return fail(id.error());
+  return text("{:x}", id->value());
+}
+
+Result<std::string> resolved_text(const Capture& argument, const sim::World& world) {
+  if (argument.name == "ID") return member_id_for(argument.text, world);
+  if (argument.name == "LEASE" || argument.name == "--lease")
+    return lease_id_for(argument.text, world);
+  const auto separator = separator_in(argument);
+  return separator ? with_names(argument.text, *separator, world) : argument.text;
+}
+
+// Returns true if the transaction named a lease.
+Result<bool> resolve_leases(TxnParts& parts, const sim::World& world) {
+  bool has_changed = false;
+  for (rpc::Compare& compare : parts.compares) {
+    if (compare.target != rpc::CompareTarget::Lease || compare.value.empty()) continue;
+    const auto id = trace::LeaseNames(world).id_of(compare.value.view(), world);
+    if (!id) return fail(id.error());
+    compare.number = id->value();
+    compare.value = {};
+    has_changed = true;
+  }
+  for (auto* branch : {&parts.success, &parts.failure}) {
+    for (PlainCommand& op : *branch) {
+      auto changed = with_members_resolved(op, world);
+      if (!changed) return fail(changed.error());
+      has_changed = has_changed || changed->has_value();
+      if (*changed) op = std::move(**changed);
+    }
+  }
+  return has_changed;
+}
+
 }  // namespace
 
 Result<std::optional<PlainCommand>> with_members_resolved(const PlainCommand& command,
@@ -69,18 +146,25 @@ Result<std::optional<PlainCommand>> with_members_resolved(const PlainCommand& co
   const Arguments& given = command.arguments;
   std::vector<Capture> changed;
   for (std::size_t i = 0; i < given.captures().size(); ++i) {
-    const Capture& one = given.captures()[i];
-    const auto separator = separator_in(one);
-    if (!separator) continue;
-    auto names = with_names(one.text, *separator, world);
+    auto names = resolved_text(given.captures()[i], world);
     if (!names) return fail(names.error());
-    if (*names == one.text) continue;
+    if (*names == given.captures()[i].text) continue;
     if (changed.empty()) changed = given.captures();
     changed[i].text = std::move(*names);
   }
-  if (changed.empty()) return std::nullopt;
-  return PlainCommand{.row = command.row,
-                      .arguments = Arguments(given.place(), std::move(changed), given.block())};
+  std::optional<PlainCommand> out;
+  if (!changed.empty()) {
+    out = {.row = command.row,
+           .arguments = Arguments(given.place(), std::move(changed), given.block())};
+  }
+  if (command.row->block != Block::Txn) return out;
+  auto parts = parse_txn(given);
+  const auto names_lease = parts ? resolve_leases(*parts, world) : false;
+  if (!names_lease) return fail(names_lease.error());
+  if (!*names_lease) return out;
+  if (!out) out = command;
+  out->arguments.set("TXN", to_text(*parts));
+  return out;
 }
 
 Result<PlainCommand> resolved(const PlainCommand& command, const sim::World& world) {

@@ -43,10 +43,10 @@ bool Arguments::is_on(std::string_view flag) const {
 namespace {
 
 template <class Number>
-Number number_of(const Capture* capture, Number otherwise, int base = 10) {
+Number number_of(const Capture* capture, Number otherwise) {
   if (capture == nullptr) return otherwise;
   const std::string_view word = capture->text;
-  const auto number = whole_number<Number>(word.substr(word.starts_with('#') ? 1 : 0), base);
+  const auto number = whole_number<Number>(word.substr(word.starts_with('#') ? 1 : 0));
   check(number.has_value(), "the placeholder has tested the number");
   return *number;
 }
@@ -59,10 +59,6 @@ std::int64_t Arguments::integer(std::string_view name, std::int64_t otherwise) c
 
 std::uint64_t Arguments::count(std::string_view name, std::uint64_t otherwise) const {
   return number_of<std::uint64_t>(find(name), otherwise);
-}
-
-std::int64_t Arguments::hexadecimal(std::string_view name, std::int64_t otherwise) const {
-  return number_of<std::int64_t>(find(name), otherwise, 16);
 }
 
 std::optional<Nanos> Arguments::duration(std::string_view name) const {

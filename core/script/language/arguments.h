@@ -52,7 +52,6 @@ class Arguments {
   // requires: the placeholder is numeric
   std::int64_t integer(std::string_view name, std::int64_t otherwise) const;
   std::uint64_t count(std::string_view name, std::uint64_t otherwise) const;
-  std::int64_t hexadecimal(std::string_view name, std::int64_t otherwise) const;
   std::optional<Nanos> duration(std::string_view name) const;
   // requires: the argument is mandatory in the usage line
   Expression expression(std::string_view name) const;

@@ -10,6 +10,7 @@
 #include "base/text.h"
 #include "script/language/command_table.h"
 #include "script/language/parser.h"
+#include "script/language/text/placeholders.h"
 #include "script/language/text/scanner.h"
 
 namespace orrery::script {
@@ -97,7 +98,8 @@ Result<rpc::Compare> parse_compare(const SourceLine& line) {
   }
   compare.target = target->second;
   compare.result = result->second;
-  if (compare.target == rpc::CompareTarget::Value) {
+  const bool names_lease = compare.target == rpc::CompareTarget::Lease && is_lease_name(value.text);
+  if (compare.target == rpc::CompareTarget::Value || names_lease) {
     compare.value = Blob(value.text);
     return compare;
   }
@@ -271,7 +273,7 @@ Result<TxnParts> parse_txn(const Arguments& arguments) {
 }
 
 std::string to_text(const rpc::Compare& compare) {
-  const bool is_value = compare.target == rpc::CompareTarget::Value;
+  const bool is_value = compare.target == rpc::CompareTarget::Value || !compare.value.empty();
   const std::string number = compare.target == rpc::CompareTarget::Lease
                                  ? text("{:x}", compare.number)
                                  : text("{}", compare.number);

@@ -5,6 +5,4 @@ orrery_library(narration
     sentences/external_nodes.cc sentences/network_links.cc sentences/log_replication.cc sentences/ready_and_apply_loops.cc
     sentences/message_arrivals.cc sentences/mvcc_store.cc sentences/user_actions.cc sentences/watches.cc
     fault_summary.cc sentences/lasting_faults.cc
-    why/causal_chain.cc why/causal_chain_clients.cc why/causal_chain_external_nodes.cc why/causal_chain_lanes.cc
-    why/direct_cause.cc why/error_explanations.cc why/blocking_faults.cc why/why.cc
   USES base proto raft datadir server client sim invariants)

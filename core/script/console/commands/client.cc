@@ -1,6 +1,12 @@
 #include "script/console/commands/client.h"
 
+#include "base/strings/split.h"
+
 namespace orrery::script {
+
+LeaseId lease_in(const Arguments& arguments, std::string_view name) {
+  return LeaseId(whole_number<std::int64_t>(arguments.text(name), 16).value_or(0));
+}
 
 KeyRange range_of(const Arguments& arguments) {
   const std::string key = arguments.text("KEY");

@@ -23,7 +23,7 @@ Result<client::ClientCommand> begin_put(const Arguments& arguments) {
   }
   return asks(rpc::PutRequest{.key = Blob(arguments.text("KEY")),
                               .value = Blob(arguments.text("VALUE")),
-                              .lease = LeaseId(arguments.hexadecimal("--lease", 0)),
+                              .lease = lease_in(arguments, "--lease"),
                               .prev_kv = arguments.is_on("--prev-kv"),
                               .ignore_value = keeps_value,
                               .ignore_lease = arguments.is_on("--ignore-lease")});

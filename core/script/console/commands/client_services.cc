@@ -21,7 +21,7 @@ Result<client::ClientCommand> begin_lease(const Arguments& arguments) {
   if (arguments.has("grant")) {
     return asks(LeaseRequest(rpc::LeaseGrantRequest{.ttl = arguments.integer("TTL", 0), .id = {}}));
   }
-  const LeaseId id(arguments.hexadecimal("LEASE", 0));
+  const LeaseId id = lease_in(arguments, "LEASE");
   if (arguments.has("revoke")) return asks(LeaseRequest(rpc::LeaseRevokeRequest{.id = id}));
   if (arguments.has("timetolive")) {
     return asks(
@@ -263,7 +263,7 @@ constexpr std::array kServiceCommands{
     CommandRow{.name = "move-leader",
                .usage = "ID",
                .help = "transfers the leadership to another member",
-               .example = "move-leader 9e737febb6b99eee",
+               .example = "move-leader n2",
                .begin = begin_move_leader,
                .is_call = true},
     CommandRow{.name = "downgrade",

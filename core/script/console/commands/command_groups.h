@@ -26,6 +26,7 @@ std::span<const CommandRow> moment_commands();
 std::span<const CommandRow> time_commands();
 std::span<const CommandRow> search_commands();
 std::span<const CommandRow> look_commands();
+std::span<const CommandRow> tracing_commands();
 std::span<const CommandRow> invariant_commands();
 std::span<const CommandRow> session_commands();
 std::span<const CommandRow> lab_commands();

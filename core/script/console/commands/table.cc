@@ -21,7 +21,7 @@ std::vector<CommandRow> all_commands() {
       {message_commands(), fault_commands(), lasting_fault_commands(), moment_commands()});
   add(Group::Time, {time_commands(), search_commands()});
   add(Group::Debugger, {debugger_commands(), source_commands()});
-  add(Group::Look, {look_commands()});
+  add(Group::Look, {look_commands(), tracing_commands()});
   add(Group::Invariant, {invariant_commands()});
   add(Group::Session, {session_commands()});
   add(Group::Lab, {lab_commands()});

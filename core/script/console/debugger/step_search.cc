@@ -6,9 +6,8 @@
 #include "base/assert.h"
 #include "base/text.h"
 #include "script/console/debugger/server_log.h"
-#include "script/console/show/describe.h"
 #include "script/language/text/ascii.h"
-#include "sim/narration/narration.h"
+#include "sim/trace/step_event.h"
 #include "sim/world_lookups.h"
 
 namespace orrery::script {
@@ -16,12 +15,9 @@ namespace {
 
 using MatchKind = SearchMatch::Kind;
 
-MatchKind match_kind(const sim::Action& action) {
-  if (holds_alternative<sim::Deliver>(action)) return MatchKind::Message;
-  const bool is_injected = narration::is_act_of_people(action) &&
-                           !holds_alternative<sim::Submit>(action) &&
-                           !holds_alternative<sim::Wait>(action);
-  return is_injected ? MatchKind::Fault : MatchKind::Step;
+MatchKind match_kind(trace::EventKind kind) {
+  if (kind == trace::EventKind::Message) return MatchKind::Message;
+  return kind == trace::EventKind::Fault ? MatchKind::Fault : MatchKind::Step;
 }
 
 // The errors that a client received in one step: failed calls and watches that the server canceled.
@@ -52,17 +48,14 @@ class StepSearch {
     std::ranges::transform(wanted_, wanted_.begin(), lower_case);
   }
 
-  // Performs the action on `world`.
-  void search_step(sim::World& world, const sim::Action& action, std::size_t position) {
-    std::string what = describe(world, action);
-    const server::Address party = place_of_action(action);
+  // Advances `world` by the step.
+  void search_step(sim::World& world, const sim::Timeline& timeline, std::size_t position) {
+    const server::Address party = trace::place_of_action(timeline.action_before(position));
     const std::uint32_t no = party.kind == server::Address::Kind::Client ? party.no : 0;
     const auto* shared = world.clients().find(no);
     const auto before = shared == nullptr ? std::nullopt : std::optional(*shared);
-    std::vector<std::string> notes;
-    check(world.perform(action, &notes).has_value(), "a recorded action can be performed again");
-    for (const std::string& note : notes) what += "; " + note;
-    offer({position, world.now(), match_kind(action), std::move(what)});
+    trace::Event event = trace::replay_step(timeline, position, world);
+    offer({position, event.when, match_kind(event.kind), std::move(event.text)});
     const client::Client* after = sim::find_client(world, no);
     if (!before || after == nullptr) return;
     for (std::string& error : new_errors(**before, *after)) {
@@ -109,7 +102,7 @@ SearchResult search_steps(const sim::Timeline& timeline, std::string_view wanted
   sim::World world = whole.world_at(0);
   for (std::size_t position = 0; position <= length; ++position) {
     if (position % kStepsPerReport == 0 && !progress.lasts(position, length)) break;
-    if (position > 0) search.search_step(world, whole.action_before(position), position);
+    if (position > 0) search.search_step(world, whole, position);
     for (; line != log.end() && line->position == position; ++line) {
       const bool is_panic = line->level == ServerLogLine::Level::Panic;
       search.offer({position, line->when, is_panic ? MatchKind::Error : MatchKind::Log,

@@ -24,17 +24,6 @@ namespace {
 using server::Member;
 using server::VolatileState;
 
-std::string message_about(const sim::World& world, const sim::MessageId& id) {
-  const sim::InFlight* message = world.network().find(id);
-  return message == nullptr ? "gone" : server::describe(message->payload);
-}
-
-std::string lane_about(const sim::World& world, const sim::RunLane& run) {
-  if (run.member < 1 || run.member > world.member_count()) return "no such member";
-  const Member& member = world.member(run.member);
-  return member.up() ? server::position_of(member, run.lane) : "down";
-}
-
 template <class Tag, class Rep>
 std::string number(Strong<Tag, Rep> strong) {
   return std::to_string(strong.value());
@@ -132,39 +121,6 @@ void add_client(std::uint32_t no, const client::Client& client, std::vector<Stat
 }
 
 }  // namespace
-
-std::string describe(const sim::World& world, const sim::Action& action) {
-  if (const auto* install = get_if<sim::Install>(&action)) {
-    return install->is_restored
-               ? text("install n{} (a restored snapshot)", install->member)
-               : text("install n{} (a disk of {} bytes)", install->member, install->archive.size());
-  }
-  const std::string about =
-      visit(Overloaded{[&](const sim::Deliver& a) { return message_about(world, a.message); },
-                       [&](const sim::Drop& a) { return message_about(world, a.message); },
-                       [&](const sim::Duplicate& a) { return message_about(world, a.message); },
-                       [&](const sim::Delay& a) { return message_about(world, a.message); },
-                       [&](const sim::RunLane& a) { return lane_about(world, a); },
-                       [](const auto&) { return std::string(); }},
-            action);
-  return about.empty() ? sim::to_text(action) : text("{} ({})", sim::to_text(action), about);
-}
-
-server::Address place_of_action(const sim::Action& action) {
-  if (const auto* lane = get_if<sim::RunLane>(&action)) {
-    return server::member_address(lane->member);
-  }
-  if (const auto* deliver = get_if<sim::Deliver>(&action)) return deliver->message.to;
-  if (const auto* timeout = get_if<sim::ClientTimeout>(&action)) {
-    return server::client_address(timeout->client);
-  }
-  if (const auto* wake = get_if<sim::ClientWake>(&action)) {
-    return server::client_address(wake->client);
-  }
-  if (const auto* submit = get_if<sim::Submit>(&action))
-    return server::client_address(submit->client);
-  return {};
-}
 
 std::string action_text(std::string_view described) {
   if (!described.ends_with(')')) return std::string(described);

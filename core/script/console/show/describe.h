@@ -8,15 +8,14 @@
 #include <utility>
 #include <vector>
 
+#include "sim/trace/step_event.h"
 #include "sim/world.h"
 
 namespace orrery::script {
 
-// "deliver n1->n2 append#3 (MsgApp term 2 ...)", "run n1 raft (wal-sync)". The world is the one before.
-std::string describe(const sim::World& world, const sim::Action& action);
-// The member or client at which an action happens. A fault has none.
-server::Address place_of_action(const sim::Action& action);
-// The line without its parentheses.
+using trace::describe;
+using trace::place_of_action;
+// A line of describe() without its parentheses.
 std::string action_text(std::string_view described);
 
 using StateLine = std::pair<std::string, std::string>;  // "n1 commit", "7"

@@ -57,12 +57,12 @@ bool is_integer(std::string_view word) {
   return whole_number<std::int64_t>(word).has_value();
 }
 
-bool is_hex(std::string_view word) {
-  return whole_number(word, 16).value_or(UINT64_MAX) <= INT64_MAX;
+bool is_lease(std::string_view word) {
+  return whole_number(word, 16).value_or(UINT64_MAX) <= INT64_MAX || is_lease_name(word);
 }
 
 bool is_id(std::string_view word) {
-  return whole_number(word, 16).has_value();
+  return whole_number(word, 16).has_value() || is_member_name(word) || is_member_reference(word);
 }
 
 // "auth_ops_skip_ci_save,compact_drops_tombstone_at_rev"
@@ -109,8 +109,9 @@ std::string decimal(std::string_view digits) {
   return (is_negative && digits != "0" ? "-" : "") + std::string(digits);
 }
 
-// "2A" is 2a.
+// "2A" is 2a. A name stays as it is.
 std::string hexadecimal(std::string_view digits) {
+  if (!whole_number(digits, 16)) return party(digits);
   std::string out = decimal(digits);
   std::ranges::transform(out, out.begin(), lower_case);
   return out;
@@ -134,13 +135,14 @@ constexpr auto kPlaceholders = std::to_array<Placeholder>({
     {"VALUE", "a value", is_anything, word_text},
     {"REVISION", "a revision (a whole number)", is_integer, decimal},
     {"LIMIT", "a whole number", is_integer, decimal},
-    {"LEASE", "a lease id in hexadecimal", is_hex, hexadecimal},
+    {"LEASE", "a lease id in hexadecimal, or its name (e.g. L1)", is_lease, hexadecimal},
     {"TTL", "seconds (a whole number)", is_integer, decimal},
     {"USER", "a user", is_anything, word_text},
     {"ROLE", "a role", is_anything, word_text},
-    {"ID", "a member id in hexadecimal", is_id, hexadecimal},
+    {"ID", "a member id in hexadecimal, or its name (e.g. n2)", is_id, hexadecimal},
     {"URLS", "comma-separated peer URLs", is_anything, word_text},
     {"WATCH", "the name of a watch (e.g. w1)", is_name},
+    {"REQUEST", "a request (e.g. r12) or the name of a watch", is_name},
     {"CLIENT", "the name of a client (e.g. c1)", is_name},
     {"MEMBER", "a member (e.g. n1, n2)", is_member, party},
     {"ENDPOINTS", "comma-separated members or their addresses (e.g. n1,n2)", is_endpoints},
@@ -207,6 +209,11 @@ bool is_count(std::string_view word) {
 bool is_member_name(std::string_view word) {
   return word.size() > 1 && word.size() < 10 && word.front() == 'n' && word[1] != '0' &&
          std::all_of(word.begin() + 1, word.end(), is_digit);
+}
+
+bool is_lease_name(std::string_view word) {
+  if (word.starts_with("L-")) return whole_number(word.substr(2), 16).has_value();
+  return word.starts_with('L') && is_count(word.substr(1));
 }
 
 bool is_member_reference(std::string_view word) {

@@ -22,6 +22,8 @@ const Placeholder& placeholder(std::string_view name);
 
 // n1, n2, ...
 bool is_member_name(std::string_view word);
+// "L1", "L-3a04f1": see sim/trace/lease_names.h.
+bool is_lease_name(std::string_view word);
 // An expression in place of a member's name: "leader", "n1.vote", or any other in braces.
 bool is_member_reference(std::string_view word);
 // A name, or a member reference.

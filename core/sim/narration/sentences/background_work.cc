@@ -122,6 +122,10 @@ bool compares_equal(const StepScene& s, SentenceValues& /*v*/) {
   return s.is->handlers.size() == s.was->handlers.size();
 }
 
+bool is_no_voter(const StepScene& s, SentenceValues& /*v*/) {
+  return s.is != nullptr && !s.is->raft.cluster().is_voter(s.is->raft.id());
+}
+
 }  // namespace
 
 bool is_itself_leader(const StepScene& s, SentenceValues& /*v*/) {
@@ -420,6 +424,9 @@ constexpr auto kOtherWorkRows = std::to_array<SentenceTemplate>({
     {"node tick", kQuiet, kNeutral, is_itself_leader,
      "{n}'s clock ticks toward its next heartbeat.",
      "Raft counts time in ticks. A leader sends heartbeats after a fixed number of ticks."},
+    {"node tick", kQuiet, kNeutral, is_no_voter,
+     "{n}'s clock ticks, but only a voter starts an election.",
+     "{n} is a learner, or does not know yet that it is a voter, so it has no election timeout."},
     {"node tick", kQuiet, kNeutral, kAlways, "{n}'s clock ticks toward its election timeout.",
      "Raft counts time in ticks. A follower starts an election after too many ticks without a "
      "message from a leader."},

@@ -9,10 +9,13 @@
 #include <cstddef>
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <utility>
 #include <vector>
 
+#include "sim/narration/step_context.h"
 #include "sim/timeline.h"
+#include "sim/trace/request_trace.h"
 #include "sim/world_lookups.h"
 
 namespace orrery::narration {
@@ -32,6 +35,8 @@ class CausalChain {
 
   // Returns the direct causes of a step. There are none for most user actions and timers.
   std::vector<std::size_t> causes_of(std::size_t position);
+  // Returns the fact behind the error or failed compare that the step carries, if it carries one. deciding_fact.cc
+  std::optional<trace::DecidingFact> deciding_fact(std::size_t position);
 
   const sim::World& at(std::size_t position);
   sim::Action action(std::size_t position) const { return run_.action_before(position); }
@@ -96,6 +101,8 @@ class CausalChain {
   Steps of_two_votes(std::size_t position, std::uint32_t voter,
                      std::pair<std::uint32_t, std::uint32_t> candidates);
   std::size_t of_program_lane(std::size_t position, const sim::RunLane& run);
+  std::optional<trace::DecidingFact> fact_of_request(std::size_t begun, std::size_t position);
+  std::optional<trace::DecidingFact> fact_on_member(const StepScene& scene, std::size_t position);
 
   sim::Timeline run_;                     // a copy, so that the caller's cursor does not move
   std::map<std::size_t, sim::World> at_;  // cached worlds by position

@@ -99,14 +99,6 @@ bool has_won(const StepScene& s, SentenceValues& /*v*/) {
   return s.runs() && s.is->raft.is_leader() && s.raft_message->term == s.is->raft.term();
 }
 
-bool names_trouble_of_call(const StepScene& s, SentenceValues& v) {
-  return !is_own_call(s, v) && names_trouble(s, v);
-}
-
-bool explains_refused_call(const StepScene& s, SentenceValues& v) {
-  return !is_own_call(s, v) && explains_refusal(s, v);
-}
-
 // -- clients
 
 // Returns the call that the delivered response belongs to, or null.
@@ -145,17 +137,6 @@ bool had_given_up(const StepScene& s, SentenceValues& /*v*/) {
          call->answer->error->code == Errc::Timeout;
 }
 
-bool was_refused(const StepScene& s, SentenceValues& /*v*/) {
-  const auto* answer = s.arrived<server::CallAnswer>();
-  return answer != nullptr && answer->error.has_value();
-}
-
-bool could_not_answer(const StepScene& s, SentenceValues& v) {
-  constexpr int kUnavailable = 14;
-  return was_refused(s, v) &&
-         grpc_code(s.arrived<server::CallAnswer>()->error->code) == kUnavailable;
-}
-
 template <class Is>
 bool any_watch_was(const StepScene& s, const Is& is) {
   return s.client_was != nullptr &&
@@ -188,12 +169,6 @@ constexpr auto kBetterAnswers = std::to_array<CauseTemplate>({
     {"hears-value", has_read_old_state,
      "{c} asked for a serializable read, and {m}'s store is stale: another member is already at "
      "revision {newer}."},
-    {"hears-doubt", names_obstacle, "{reason-why} The write may still take effect later."},
-    {"hears-doubt", explains_refusal, "{reason-why} The write may still take effect later."},
-    {"hears-error", explains_refusal, "{reason-why}"},
-    {"gives-up-write", names_obstacle, "{reason-why}"},
-    {"gives-up", names_obstacle, "{reason-why}"},
-    {"watch-refused", explains_refusal, "{reason-why}"},
     {"old-watch-missed", has_forgotten_at_start,
      "{m}'s v2 event history begins at its last restart, and {c} asked for earlier events."},
     {"vanishes", is_act<sim::Crash>, "Only {n} had {it}, and {n} crashed before the fsync."},
@@ -204,8 +179,6 @@ constexpr auto kBetterAnswers = std::to_array<CauseTemplate>({
     {"lease-over", lease_ran_out,
      "No keep-alive arrived within the TTL. The revocation is a log entry, so every member deletes "
      "the same keys."},
-    {"skips-entry", explains_refusal,
-     "{reason-why} The entry fails in the same way on every member."},
     {"holds-value", names_entry,
      "The entry \"{what}\" is committed, and {n} has reached it in log order."},
     {"holds-key-no-more", lease_ran_out,
@@ -219,8 +192,6 @@ constexpr auto kBetterAnswers = std::to_array<CauseTemplate>({
     {"holds-changes", goes_with_lease, "The keys were attached to a lease that a client revoked."},
     {"holds-changes", names_entry,
      "The entry \"{what}\" is committed, and {n} has reached it in log order."},
-    {"refuses-readers", names_trouble, "{reason-why}"},
-    {"refuses-readers", explains_refusal, "{reason-why}"},
     {"cannot-start", explains_panic, "{reason-why}"},
     {"crash-loses", others_have, "{n} had not fsynced {e}. {who} {it}."},
     {"crash-loses", nobody_has,
@@ -238,12 +209,6 @@ constexpr auto kBetterAnswers = std::to_array<CauseTemplate>({
     {"hears-progress", is_told_at_times,
      "{c} requested the progress of its watch, or asked for periodic notifications."},
     {"answer-for-nobody", had_given_up, "{c} had already timed out."},
-    {"asks-on", could_not_answer,
-     "{m} was unavailable. The request is safe to repeat, so {c} retries it."},
-    {"asks-on", was_refused,
-     "{m} returned an error that {c} can recover from, for example by authenticating again."},
-    {"handler", names_trouble_of_call, "{reason-why}"},
-    {"handler", explains_refused_call, "{reason-why}"},
 });
 
 }  // namespace

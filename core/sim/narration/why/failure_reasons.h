@@ -1,6 +1,6 @@
-// Declares the finders that explain why a request was rejected or got no response.
+// Declares the finders that explain why a member panicked, or lost its leader or its quorum.
 // Unless noted otherwise, each sets {reason-why} to a whole sentence, and returns false if the step shows no reason.
-//   in: error_explanations.cc, blocking_faults.cc
+//   in: panic_explanations.cc, blocking_faults.cc
 #pragma once
 
 #include <cstdint>
@@ -9,19 +9,13 @@
 
 namespace orrery::narration {
 
-// -- error_explanations.cc
+// -- panic_explanations.cc
 
-// Explains the error of a request, watch, entry or read.
-bool explains_refusal(const StepScene& s, SentenceValues& v);
 // Explains why a member panicked or failed to start.
 bool explains_panic(const StepScene& s, SentenceValues& v);
 
 // -- blocking_faults.cc
 
-// Explains a client's failure: its member is down, partitioned or without a quorum.
-bool names_obstacle(const StepScene& s, SentenceValues& v);
-// Explains a timeout that the member itself reports.
-bool names_trouble(const StepScene& s, SentenceValues& v);
 // Sets {silent} to the voters that did not reply to a leader that is stepping down.
 bool names_silent(const StepScene& s, SentenceValues& v);
 // Sets {lost} to what happened to the leader whose heartbeats stopped.

@@ -7,6 +7,7 @@
 #include <set>
 #include <utility>
 
+#include "base/strings/split.h"
 #include "base/text.h"
 #include "sim/narration/entry_durability.h"
 #include "sim/narration/key_and_entry_format.h"
@@ -133,6 +134,17 @@ std::size_t first_of_cut(const sim::Timeline& timeline, std::size_t position) {
   return position;
 }
 
+// Lets a view highlight the members that the answer names.
+void add_named_members(DirectCause& reason, const sim::World& world) {
+  std::vector<std::uint32_t>& members = reason.about.members;
+  for (const std::string_view word : words_in(reason.text, " ,.:'")) {
+    const auto no =
+        word.starts_with('n') ? whole_number<std::uint32_t>(word.substr(1)) : std::nullopt;
+    const bool is_member = no && *no >= 1 && *no <= world.member_count();
+    if (is_member && std::ranges::find(members, *no) == members.end()) members.push_back(*no);
+  }
+}
+
 }  // namespace
 
 bool is_fault(const sim::Action& action) {
@@ -151,6 +163,11 @@ Answer why(const sim::Timeline& timeline, std::size_t position) {
   const std::vector<MatchedSentence> said = spoken_of(scene);
   if (said.empty()) return {};
   DirectCause reason = because(scene, said.front());
+  const std::optional<trace::DecidingFact> fact = trail.deciding_fact(position);
+  if (fact) {
+    reason.text = fact->sentence;
+    add_named_members(reason, scene.after);
+  }
   Answer out{.text = std::move(reason.text), .causes = {}, .what_if = {}};
   std::vector<Found> found = way_back(trail, position);
   choose(found, kMostTold - 1);

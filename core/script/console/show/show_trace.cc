@@ -1,0 +1,179 @@
+#include "script/console/show/show_trace.h"
+
+#include <algorithm>
+#include <array>
+
+#include "base/text.h"
+#include "script/language/text/duration.h"
+#include "sim/narration/key_and_entry_format.h"
+#include "sim/trace/request_text.h"
+
+namespace orrery::script {
+
+namespace {
+
+using trace::Span;
+
+constexpr std::size_t kMostListed = 8;  // roles, ranges and lookups
+
+std::string first_few(std::vector<std::string> all) {
+  if (all.size() <= kMostListed) return all.empty() ? "nothing" : joined(all, ", ");
+  const std::size_t more = all.size() - kMostListed;
+  all.resize(kMostListed);
+  return text("{} and {} more", joined(all, ", "), more);
+}
+
+std::string ranges_line(const std::vector<trace::KeyRange>& ranges) {
+  std::vector<std::string> all;
+  all.reserve(ranges.size());
+  for (const trace::KeyRange& one : ranges)
+    all.push_back(narration::range_words(one.key, one.range_end));
+  return first_few(std::move(all));
+}
+
+std::string role_lines(const trace::PermissionCheck& check) {
+  const trace::Access* deciding = check.deciding();
+  std::vector<trace::RoleGrants> roles = check.user.roles;
+  std::ranges::stable_partition(roles, [&](const trace::RoleGrants& one) {
+    return deciding != nullptr &&
+           std::ranges::find(deciding->roles, one.role) != deciding->roles.end();
+  });
+  std::string out;
+  for (std::size_t i = 0; i < std::min(roles.size(), kMostListed); ++i) {
+    std::vector<std::string> grants;
+    for (const rpc::Permission& one : roles[i].permissions) {
+      grants.push_back(text("{} {}", trace::permission_text(one.type),
+                            narration::range_words(one.key, one.range_end)));
+    }
+    out += text("  role {}: {}\n", narration::shown(roles[i].role),
+                roles[i].role == auth::kRoot ? "everything" : first_few(std::move(grants)));
+  }
+  if (roles.size() > kMostListed) out += text("  and {} more roles\n", roles.size() - kMostListed);
+  return out;
+}
+
+std::string lookup_lines(const std::vector<trace::Access>& accesses) {
+  std::string out;
+  std::size_t left_out = 0;
+  for (std::size_t i = 0; i < accesses.size(); ++i) {
+    const trace::Access& one = accesses[i];
+    if (i >= kMostListed && !one.refusal) {
+      ++left_out;
+      continue;
+    }
+    out += text("  {} {}{}: {}{}\n", trace::permission_text(one.type),
+                narration::range_words(one.keys.key, one.keys.range_end),
+                one.purpose.empty() ? "" : text(" ({})", one.purpose),
+                one.refusal ? "denied, " : "", one.reason);
+  }
+  return left_out == 0 ? out : out + text("  and {} more, all allowed\n", left_out);
+}
+
+// "   ####     ": where the span lies between `first` and `last`.
+std::string bar_of(const Span& span, Nanos first, Nanos last) {
+  constexpr std::int64_t kWidth = 24;
+  const std::int64_t cell = std::max<std::int64_t>((last.value() - first.value()) / kWidth, 1);
+  const auto column = [&](Nanos time) {
+    return static_cast<std::size_t>(std::min((time.value() - first.value()) / cell, kWidth - 1));
+  };
+  std::string out(kWidth, ' ');
+  const char mark = span.state == Span::State::Done   ? '#'
+                    : span.state == Span::State::Open ? '.'
+                                                      : 'x';
+  for (std::size_t at = column(span.began); at <= column(span.ended); ++at) out[at] = mark;
+  return out;
+}
+
+std::string span_lines(const trace::Request& request, const std::vector<Span>& spans) {
+  Nanos last = request.began;
+  for (const Span& span : spans) last = std::max(last, span.ended);
+  std::string out;
+  for (const Span& span : spans) {
+    const bool is_reached = span.state != Span::State::NotReached;
+    const bool is_open = span.state == Span::State::Open;
+    const std::string steps = is_open ? text("{}-", span.first_step)
+                              : span.first_step == span.last_step
+                                  ? text("{}", span.first_step)
+                                  : text("{}-{}", span.first_step, span.last_step);
+    const std::string took = narration::time_words(span.ended - span.began.value());
+    out += text("  {:<13} {:>7} |{:<24}| {:<8}  {}{}{}\n", is_reached ? steps : "",
+                is_reached ? took : "", is_reached ? bar_of(span, request.began, last) : "",
+                span.place, std::string(static_cast<std::size_t>(span.depth), ' '), span.label,
+                !is_reached ? " (not reached)"
+                : is_open   ? " (still open)"
+                            : "");
+  }
+  return out;
+}
+
+std::string txn_lines(const trace::TxnExplanation& txn) {
+  constexpr std::array kBranches{"not evaluated yet", "took the then branch",
+                                 "took the else branch", "rejected before it ran"};
+  constexpr std::array kParts{"if", "then", "else"};
+  std::string out = text("transaction: {}{}\n", kBranches.at(static_cast<std::size_t>(txn.branch)),
+                         txn.revision == 0 ? "" : text(", made revision {}", txn.revision));
+  for (const trace::TxnLine& line : txn.lines) {
+    std::vector<std::string> details;
+    if (line.state == trace::TxnLine::State::Ran) details.emplace_back("ran");
+    if (line.state == trace::TxnLine::State::Skipped) details.emplace_back("skipped");
+    if (!line.detail.empty()) details.push_back(line.detail);
+    const std::string left =
+        text("{}{:<5}{}", std::string(static_cast<std::size_t>(line.depth) * 5, ' '),
+             line.begins_part ? kParts.at(static_cast<std::size_t>(line.part)) : "", line.text);
+    out += details.empty() ? text("  {}\n", left)
+                           : text("  {:<40}  {}\n", left, joined(details, "; "));
+  }
+  return out;
+}
+
+std::string request_line(const trace::Request& request, std::size_t position) {
+  std::string who = request.client == 0 ? "" : text(" c{}", request.client);
+  if (!request.user.empty()) who += " as " + narration::shown(request.user);
+  const std::string took =
+      request.has_ended(position)
+          ? text(" ({})", narration::time_words(request.ended - request.began.value()))
+          : "";
+  return text("{}{}: {} -> {}{}", trace::request_name(request.no), who, request.text,
+              request.result_at(position), took);
+}
+
+}  // namespace
+
+std::string show_trace(const trace::Request& request, const trace::RequestTrace& trace,
+                       std::size_t position) {
+  std::string out = text("{}\n{}{}\n", request_line(request, position), trace.cause,
+                         trace.note.empty() ? "" : " " + trace.note);
+  out += span_lines(request, trace.spans);
+  if (trace.permissions) out += show_permissions(*trace.permissions);
+  return trace.txn ? out + txn_lines(*trace.txn) : out;
+}
+
+std::string show_permissions(const trace::PermissionCheck& check) {
+  const trace::UserPermissions& user = check.user;
+  std::string out =
+      text("permissions of {} on n{}{}:\n",
+           user.user.empty() ? "a request without a user" : narration::shown(user.user),
+           check.member, check.step == 0 ? "" : text(" at step {}", check.step));
+  out += role_lines(check);
+  if (user.exists && !user.is_root) {
+    out += text("  may read: {}\n  may write: {}\n", ranges_line(user.readable),
+                ranges_line(user.writable));
+  }
+  out += lookup_lines(check.accesses);
+  std::vector<std::string> revisions;
+  if (check.step != 0) revisions.push_back(text("{} in the request", check.request_revision));
+  for (const trace::MemberVerdict& one : check.members) {
+    revisions.push_back(
+        text("{} on n{}{}", one.auth_revision, one.member, one.refusal ? " (denies)" : ""));
+  }
+  return out + text("  auth revision: {}\n", joined(revisions, ", "));
+}
+
+std::string show_event(const trace::EventIndex& index, const trace::Event& event,
+                       std::size_t position) {
+  const bool is_request = event.kind == trace::EventKind::Request;
+  return text("{:>6} {}  {:<7}  {}", event.step, clock_text(event.when), to_text(event.kind),
+              is_request ? request_line(index.requests().at(event.request), position) : event.text);
+}
+
+}  // namespace orrery::script

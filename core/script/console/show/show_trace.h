@@ -1,0 +1,21 @@
+// Formats request traces, permission checks and events as text, for the commands `trace`, `can` and `events`.
+#pragma once
+
+#include <cstddef>
+#include <string>
+
+#include "sim/trace/event_index.h"
+#include "sim/trace/request_trace.h"
+
+namespace orrery::script {
+
+// The cause, the waterfall, and the permission check and transaction if the request has them.
+std::string show_trace(const trace::Request& request, const trace::RequestTrace& trace,
+                       std::size_t position);
+// The user's roles and merged ranges, each lookup, and each member's auth revision.
+std::string show_permissions(const trace::PermissionCheck& check);
+// One line, without its line break.
+std::string show_event(const trace::EventIndex& index, const trace::Event& event,
+                       std::size_t position);
+
+}  // namespace orrery::script

@@ -26,7 +26,8 @@ target_compile_definitions(orrery_exceptions PRIVATE NDEBUG _LIBCPP_BUILDING_LIB
   _LIBUNWIND_HIDE_SYMBOLS)
 target_include_directories(orrery_exceptions PRIVATE ${abi}/include ${ORRERY_LLVM}/libunwind/include ${ORRERY_LLVM}/libcxx/src)
 
-add_executable(orrery-page core/browser_text_measurer.cc core/exports.cc core/queries.cc core/debugger_json.cc core/lesson_json.cc core/picture_json.cc core/requests.cc core/views.cc
+add_executable(orrery-page core/browser_text_measurer.cc core/exports.cc core/queries.cc core/debugger_json.cc
+  core/document_json.cc core/layout_json.cc core/lesson_json.cc core/picture_json.cc core/requests.cc core/views.cc
   core/page_session.cc core/platform_stubs.cc)
 set_target_properties(orrery-page PROPERTIES OUTPUT_NAME orrery SUFFIX .wasm)
 orrery_unity(orrery-page)

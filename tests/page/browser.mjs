@@ -47,6 +47,15 @@ export class Browser {
     await this.until('document.body?.dataset.ready === "yes"');
   }
 
+  async reload() {
+    this.doing = 'reload';
+    await this.ask('delete document.body.dataset.ready; void setTimeout(() => location.reload())');
+    // A query that meets the navigation fails or is never answered.
+    await wait(2000);
+    await this.until('document.body?.dataset.ready === "yes"');
+    return this.settle();
+  }
+
   ask(expression) {
     return this.driver.ask(expression);
   }
@@ -96,7 +105,8 @@ export class Browser {
     const next = `(() => { const [one, here] = [${found}, document.activeElement];
       if (here === one) return 'Enter';
       if (here.closest('.board, [role=menu]')?.contains(one)) return 'ArrowDown';
-      return one.compareDocumentPosition(here) === Node.DOCUMENT_POSITION_FOLLOWING ? 'Shift+Tab' : 'Tab'; })()`;
+      const board = one.closest('.things')?.closest('.board');
+      return (board ?? one).compareDocumentPosition(here) & Node.DOCUMENT_POSITION_FOLLOWING ? 'Shift+Tab' : 'Tab'; })()`;
     for (let i = 0; i < kMostTabs; ++i) {
       const key = await this.ask(next);
       if (key === 'Enter') return this.press(key);

@@ -3,8 +3,9 @@
 import { spawn } from 'node:child_process';
 import { setTimeout } from 'node:timers/promises';
 
-const kCodes = { Enter: 13, Tab: 9, Escape: 27, ArrowDown: 40, ArrowUp: 38, ' ': 32 };
+const kCodes = { Enter: 13, Tab: 9, Escape: 27, ArrowDown: 40, ArrowUp: 38, ' ': 32, F1: 112, F5: 116, F10: 121, F11: 122 };
 const kShift = 8;
+const kControl = 2;
 const kTapGapMillis = 600; // quicker taps count as a double tap, whose second click the lab guide ignores
 
 export class Chromium {
@@ -15,12 +16,13 @@ export class Chromium {
       '--disable-background-networking', '--disable-component-update', '--remote-debugging-pipe', '--window-size=1280,800', ...flags,
       `--user-data-dir=${folder}`, 'about:blank'], { stdio: ['ignore', 'ignore', 'ignore', 'pipe', 'pipe'] });
     browser.ended = new Promise((resolve) => { browser.process.on('exit', resolve); });
-    Object.assign(browser, { count: 0, waiting: new Map(), rest: '', faults: [], lastTap: 0 });
+    Object.assign(browser, { count: 0, waiting: new Map(), rest: '', faults: [], questions: 0, lastTap: 0 });
     browser.process.stdio[4].setEncoding('utf8').on('data', (data) => browser.hear(data));
     const { targetId } = await browser.send('Target.createTarget', { url: 'about:blank' });
     const { sessionId } = await browser.send('Target.attachToTarget', { targetId, flatten: true });
     browser.session = sessionId;
     await browser.send('Runtime.enable');
+    await browser.send('Page.enable');
     await browser.send('Browser.setDownloadBehavior', { behavior: 'allow', downloadPath: folder });
     if (hand === 'touch') await browser.send('Emulation.setTouchEmulationEnabled', { enabled: true });
     return browser;
@@ -37,6 +39,8 @@ export class Chromium {
     this.rest = messages.pop();
     for (const { id, result, error, method, params } of messages.map((one) => JSON.parse(one))) {
       if (method === 'Runtime.exceptionThrown') this.faults.push(params.exceptionDetails.exception?.description);
+      // "Leave this page?"
+      if (method === 'Page.javascriptDialogOpening' && ++this.questions) this.send('Page.handleJavaScriptDialog', { accept: true });
       if (!this.waiting.has(id)) continue;
       const { resolve, reject } = this.waiting.get(id);
       this.waiting.delete(id);
@@ -69,9 +73,9 @@ export class Chromium {
   // 'Enter', 'x', 'Shift+Tab'
   async key(names) {
     const key = names.split('+').at(-1);
-    const modifiers = names.startsWith('Shift+') ? kShift : 0;
-    const text = key === 'Enter' ? '\r' : key.length === 1 ? key : undefined;
-    const windowsVirtualKeyCode = kCodes[key] ?? key.toUpperCase().charCodeAt(0);
+    const modifiers = { Shift: kShift, Ctrl: kControl }[names.split('+').at(-2)] ?? 0;
+    const text = modifiers === kControl ? undefined : key === 'Enter' ? '\r' : key.length === 1 ? key : undefined;
+    const windowsVirtualKeyCode = kCodes[key] ?? (/^[a-z\d]$/i.test(key) ? key.toUpperCase().charCodeAt(0) : 0);
     await this.send('Input.dispatchKeyEvent', { type: 'keyDown', key, text, windowsVirtualKeyCode, modifiers });
     return this.send('Input.dispatchKeyEvent', { type: 'keyUp', key, windowsVirtualKeyCode, modifiers });
   }

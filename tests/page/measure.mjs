@@ -26,13 +26,14 @@ try {
   }
   console.log(`First picture after ${share(first, 0.5)} ms`);
   await page.click('#ways button', 'Explore a cluster');
-  // From the press to the first thing that is painted on the stage.
+  await page.click('#to-overview');
+  // From the press to the first thing that is painted in the cluster view.
   const pressed = await page.ask(`(async () => {
     const { show } = Painter.prototype;
     let painted = () => {};
     Painter.prototype.show = function (canvas, picture) {
       show.call(this, canvas, picture);
-      if (canvas.closest('#stage')) painted();
+      if (canvas.closest('#panel-cluster')) painted();
     };
     const out = [];
     const pause = (millis) => new Promise((resolve) => { setTimeout(resolve, millis); });

@@ -27,7 +27,7 @@ async function openBadFiles(page) {
   native('play', kScript, '--save', saved);
   const run = readFileSync(saved, 'utf8');
   const files = {
-    'newer.orrery': [run.replace('orrery 1', 'orrery 9'), /this run was saved by a later release/],
+    'newer.orrery': [run.replace(/^orrery \d+/, 'orrery 99'), /this run was saved by a later release/],
     'cut.orrery': [run.slice(0, run.length / 2), /the file is truncated/],
     'picture.png': ['\\u0000PNG', /picture.png/],
     'a<img src=x onerror=alert(1)>.crank': ['fly <b>away</b>', /fly/],

@@ -1,5 +1,5 @@
 #!/usr/bin/env node
-// Uses the Debugger workspace in Chromium, on a desktop and on a phone: forms, breakpoints, links, reload and Back.
+// Uses the Debugger layout in Chromium, on a desktop and on a phone: forms, breakpoints, links, reload and Back.
 //   use: use_debugger.mjs CHROMIUM SITE [FOLDER]      SITE is a folder or a URL; FOLDER receives screenshots
 import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
@@ -10,7 +10,7 @@ import { Browser } from './browser.mjs';
 const [program, site, screenshots] = process.argv.slice(2);
 const address = site.startsWith('http') ? site : pathToFileURL(resolve(site, 'orrery.html')).href;
 const page = await Browser.open(program, address);
-const visiblePanels = () => page.ask('[...document.querySelectorAll(".panel")].filter((one) => one.offsetParent).length');
+const visiblePanels = () => page.ask('[...document.querySelectorAll(".stack")].filter((one) => one.offsetParent).length');
 const step = async () => parseInt(await page.text('#where'), 10);
 
 async function screenshot(name) {
@@ -30,7 +30,12 @@ async function useForms() {
   await page.type('workload --keys 20 --watchers 8');
   await page.type('break key hello');
   await page.type('pin n1.rev');
-  await page.click('#actions button', 'Put');
+  await page.click('#request');
+  await page.click('#menu button', 'Put');
+  await page.until('document.getElementById("form").open');
+  await page.ask('document.querySelector("#form [name=key]").select()');
+  await page.driver.insert('hello');
+  await page.settle();
   await submit(/^> put hello /);
   assert.match(await page.text('#panel-breakpoints .stopped'), /hello/);
   await screenshot('desktop');
@@ -47,7 +52,7 @@ async function stopAtBreakpoint() {
   assert.equal(await step(), hit);
   await page.type('back 3');
   await page.click('#play');
-  await page.until('document.getElementById("play").textContent === "Play"');
+  await page.until('document.getElementById("play").ariaLabel === "Play"');
   assert.equal(await step(), hit);
 }
 
@@ -56,9 +61,7 @@ async function reloadAndGoBack() {
   const isRestored = `document.getElementById('where')?.textContent === '${where}' &&
     document.getElementById('panel-pinned').textContent.includes('n1.rev')`;
   await page.until(`location.hash.includes('step=${await step()}&')`);
-  await page.ask('document.getElementById("where").textContent = ""; setTimeout(() => location.reload())');
-  // A query that meets the navigation fails or is never answered.
-  await new Promise((resume) => setTimeout(resume, 2000));
+  await page.reload();
   await page.until(isRestored);
   assert.match(await page.text('#panel-breakpoints'), /key hello/);
   await page.ask('history.back()');
@@ -70,13 +73,29 @@ async function reloadAndGoBack() {
 async function usePhone() {
   await page.driver.resize(390, 844);
   await page.until('document.documentElement.classList.contains("narrow")');
-  await page.click('#tabs button', 'Raft logs');
+  await page.click('#tab-raft-logs');
   assert.equal(await visiblePanels(), 1);
   assert.equal(await page.ask('document.documentElement.scrollWidth'), 390);
   await screenshot('phone');
   await page.type('print leader');
   assert(await page.ask(`(() => { const { left, bottom } = document.getElementById('said').getBoundingClientRect();
     return Boolean(document.elementFromPoint(left + 30, bottom - 15)?.closest('#said')); })()`), 'the output is visible');
+}
+
+// Earlier releases named a panel in `view`, and listed breakpoints and pinned values in `do`.
+async function openOldLinks() {
+  await page.driver.resize(1280, 800);
+  const run = await page.ask(`(async () => { const core = Core.ofPage(); await core.ask('execute', { line: 'put old link' });
+    return Address.pack((await core.ask('run')).text); })()`);
+  for (const [view, layout, panel] of [['view=server-log&', 'debugger', 'server-log'], ['view=safety-rules&', 'source', 'safety-rules'],
+    ['view=cluster-overview&', 'debugger', 'cluster'], ['', 'overview', 'cluster']]) {
+    await page.ask(`location.hash = 'step=7&${view}do=pin+n2.term&run=${run}'`);
+    await page.until(`location.hash.includes('step=7&view=${layout}&run=')`);
+    assert(await page.ask(`document.getElementById('panel-${panel}').clientWidth > 0`), view);
+    assert.equal(await step(), 7);
+  }
+  await page.click('#to-debugger');
+  assert.match(await page.text('#panel-pinned'), /n2\.term/);
 }
 
 async function refuseBadLinks() {
@@ -93,9 +112,10 @@ try {
   await stopAtBreakpoint();
   await reloadAndGoBack();
   await usePhone();
+  await openOldLinks();
   await refuseBadLinks();
   assert.deepEqual(page.faults, []);
 } finally {
   await page.close();
 }
-console.log('The Debugger workspace works on a desktop and a phone, and its state survives reload and Back.');
+console.log('The Debugger layout works on a desktop and a phone, and its state survives reload and Back.');

@@ -15,13 +15,15 @@ const isThere = (selector) => `Boolean(document.querySelector('${selector}'))`;
 const address = site.startsWith('http') ? site : pathToFileURL(resolve(site, 'orrery.html')).href;
 
 async function loseWrite(page) {
-  await page.click('#ways button', 'Explore a cluster');
-  await page.click('#to-story');
-  await page.click('#stage button', 'n3, leader');
+  await page.click('#file-menu');
+  await page.click('#menu button', 'Empty cluster');
+  await page.click('#to-overview');
+  await page.type('settle');
+  await page.click('#panel-cluster .things button', 'n3, leader');
   await page.click('#menu button', 'Send a request to n3');
   await page.press('Enter');
   await page.clickUntil(says('#matters', 'only in memory'), '#step');
-  await page.click('#stage button', 'n3, leader');
+  await page.click('#panel-cluster .things button', 'n3, leader');
   await page.press('x');
   assert.match(await page.text('#told'), /n3 crashes and loses entry 5: it was not yet fsynced/);
   await page.click('#run-to');
@@ -53,7 +55,7 @@ async function askWhy(page) {
   assert.equal(await page.text('#refused'), '');
   assert.match(await page.text('#where'), /^(\d+) of \1$/);
   assert.doesNotMatch(await page.text('#told'), /crashes/);
-  await page.click('#close-why');
+  await page.click('.tabs button', 'Close Why?');
 }
 
 // What goes on ends where it is, and what was asked meanwhile is answered.

@@ -1,5 +1,5 @@
 #!/usr/bin/env node
-// Uses the Source workspace in Chromium: breaks on the commit rule, switches it off, and watches Figure 8 lose an entry.
+// Uses the Source layout in Chromium: breaks on the commit rule, switches it off, and watches Figure 8 lose an entry.
 //   use: use_source.mjs CHROMIUM SITE [FOLDER]      SITE is a folder or a URL; FOLDER receives screenshots
 import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
@@ -67,11 +67,12 @@ async function searchForAnother() {
 async function usePhone() {
   await page.driver.resize(390, 844);
   await page.until('document.documentElement.classList.contains("narrow")');
-  await page.click('#tabs button', 'Source');
+  await page.click('#tab-source');
   assert.equal(await page.ask('document.documentElement.scrollWidth'), 390);
   await screenshot('phone');
-  await page.click('#to-debugger');
-  await page.click('#tabs button', 'Raft logs');
+  await page.click('#layouts button');
+  await page.click('#menu button', 'Debugger');
+  await page.click('#tab-raft-logs');
 }
 
 try {
@@ -84,4 +85,4 @@ try {
 } finally {
   await page.close();
 }
-console.log('The Source workspace stops at the commit rule, and without the rule Figure 8 loses a committed entry.');
+console.log('The Source layout stops at the commit rule, and without the rule Figure 8 loses a committed entry.');

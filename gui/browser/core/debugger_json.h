@@ -1,4 +1,4 @@
-// Answers the requests of the web app's Debugger workspace: its side panels, the server log, search and the forms.
+// Answers the requests of the web app's debugger: its list panels, the server log, search and the forms.
 #pragma once
 
 #include <span>

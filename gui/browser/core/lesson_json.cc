@@ -58,6 +58,17 @@ Json focus_json(const PageSession& session) {
           {"ref", focus->member == 0 ? Json() : json_of(scene::focused_item(*focus))}};
 }
 
+// What resume() needs in order to return to this step after a reload.
+Json place_json(PageSession& session) {
+  const gui::Lesson& lesson = *session.lesson();
+  return {{"part", session.lab().part()},
+          {"told", lesson.told.size()},
+          {"asks", session.lab().question.has_value()},
+          {"task", session.lab().task || session.lab().shows_way},
+          {"acted", session.lab().task && lesson.has_acts()},
+          {"step", session.lab().task ? Json(session.position()) : Json()}};
+}
+
 Json lab_state_json(PageSession& session) {
   using State = gui::TaskState::State;
   static constexpr std::array kStates{"free", "open", "done", "undone"};
@@ -67,6 +78,9 @@ Json lab_state_json(PageSession& session) {
   const gui::TaskState task = lab.task.value_or(gui::TaskState{.state = State::Free});
   const bool is_open = task.state == State::Open || task.state == State::Undone;
   return {{"title", lesson.course.title()},
+          {"name", lab.record_name()},
+          {"number", lab.number},
+          {"place", place_json(session)},
           {"parts", parts_json(lesson)},
           {"part", lab.part()},
           {"said", lab.said},
@@ -98,6 +112,21 @@ Json grade_json(PageSession& session) {
   return {{"points", grade->points()}, {"most", grade->most()}, {"parts", std::move(parts)}};
 }
 
+// Replays the part up to a place_json(). The record has the student's answers and commands.
+void resume(PageSession& session, const Json& place) {
+  const gui::LabState& lab = session.lab();
+  const bool at_task = place.value("task", false);
+  const auto is_behind = [&] {
+    return at_task || place.value("asks", false) ||
+           session.lesson()->told.size() < place.value("told", std::size_t{0});
+  };
+  while (!lab.task && !session.lesson()->is_part_over && is_behind() && session.continue_lab()) {
+  }
+  if (at_task && (place.value("acted", false) || !lab.task)) session.look_back(lab.part(), 0);
+  const Json step = place.value("step", Json());
+  if (lab.task && step.is_number_unsigned()) session.scrub(step.get<std::size_t>());
+}
+
 Json open(PageSession& session, const Json& question) {
   const auto found = course::find_lab(question.at("lab").get<std::string>());
   if (!found) return {{"error", found.error().detail}};
@@ -105,7 +134,9 @@ Json open(PageSession& session, const Json& question) {
   if (!record.empty()) page_files()[kRecordFile] = record;
   const auto opened = session.open_lab(found->folder, gui::Stepping::Reader, kRecordFile);
   if (!opened) return {{"error", opened.error().detail}};
-  session.begin_part(question.value("part", std::size_t{0}));
+  // A record in which all parts are done names the part after the last.
+  if (!session.begin_part(question.value("part", std::size_t{0}))) session.begin_part(0);
+  if (question.contains("resume")) resume(session, question.at("resume"));
   return lab_state_json(session);
 }
 
@@ -136,7 +167,8 @@ Json lab_answer(PageSession& session, const Json& question) {
     return {{"text", page_files().contains(kRecordFile) ? page_files()[kRecordFile] : ""}};
   }
   if (operation == "leave") {
-    session.begin_again();
+    // Steps that are not in the record keep the lab open.
+    if (!session.close_run(session.current_run().id)) session.begin_again();
     return nullptr;
   }
   return lab_state_json(session);

@@ -8,6 +8,7 @@
 #include <functional>
 #include <map>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "gui/scene/base/view_state.h"
@@ -34,7 +35,10 @@ class PageSession : public gui::Controller {
   // Returns the lines printed since the last call.
   std::vector<PageLine> take_lines();
 
-  // Explains the narrated step, or forgets the explanation. The stage numbers its causes for as long as it is kept.
+  // Returns the files that `save` has written since the last call, for the page to download.
+  std::vector<std::string> take_saved_files() { return std::exchange(saved_files_, {}); }
+
+  // Explains the narrated step, or forgets the explanation. The cluster view numbers its causes for as long as it is kept.
   const narration::Answer& explain(bool is_wanted);
   const narration::Answer& explanation() const { return explanation_; }
   // The filter, zoom and scroll position of the panel with this name.
@@ -46,6 +50,7 @@ class PageSession : public gui::Controller {
   void notify(Change change) override;
   void defer(std::function<void()> task) override { deferred_.push_back(std::move(task)); }
   void report_progress(std::uint64_t done, std::uint64_t all) override;
+  void saved_to(const std::string& file) override { saved_files_.push_back(file); }
   // The browser is the sandbox: files exist only in the page's memory, and no program can be started.
   orrery::course::Capabilities capabilities() override {
     return orrery::course::Capabilities::all();
@@ -54,6 +59,7 @@ class PageSession : public gui::Controller {
 
   std::deque<std::function<void()>> deferred_;
   std::deque<PageLine> lines_;
+  std::vector<std::string> saved_files_;
   narration::Answer explanation_;
   std::map<std::string, scene::ViewState> view_states_;
   scene::SourceWorkspace source_;

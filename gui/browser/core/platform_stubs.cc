@@ -148,7 +148,7 @@ sim::ExternalNodeInterface NodeProcessPool::programs() const {
 
 }  // namespace node_runner
 
-namespace course {
+namespace importer {
 
 bool holds_members(const std::string& /*path*/) {
   return false;
@@ -165,5 +165,5 @@ std::string to_text(const FoundCluster& /*found*/) {
   return {};
 }
 
-}  // namespace course
+}  // namespace importer
 }  // namespace orrery

@@ -5,13 +5,17 @@
 
 #include "base/json.h"
 #include "base/text.h"
+#include "gui/browser/core/layout_json.h"
 #include "gui/browser/core/picture_json.h"
 #include "gui/browser/core/views.h"
 #include "gui/scene/actions/context_actions.h"
+#include "gui/scene/actions/forms.h"
 #include "gui/scene/actions/run_until_targets.h"
 #include "gui/scene/actions/value_actions.h"
 #include "gui/scene/base/animation.h"
+#include "gui/scene/base/panel_help.h"
 #include "gui/scene/queries/inspect.h"
+#include "gui/scene/queries/invariant_status.h"
 #include "gui/scene/queries/search_by_name.h"
 #include "script/language/completion.h"
 #include "sim/invariants/member_names.h"
@@ -109,6 +113,7 @@ Json invariants(PageSession& session, const Json&) {
              {"meaning", one.meaning},
              {"state", kStates.at(static_cast<std::size_t>(one.state))},
              {"sentence", one.sentence}};
+    if (!one.check_command.empty()) row["check"] = one.check_command;
     if (one.since) row["since"] = *one.since;
     if (one.state == scene::CheckLight::State::Broken && !one.invariant.empty()) {
       row["promise"] = sentence_json(narration::violated_invariant(
@@ -117,7 +122,8 @@ Json invariants(PageSession& session, const Json&) {
     }
     out.push_back(std::move(row));
   }
-  return {{"claims", std::move(out)}};
+  const auto summary = scene::summarize_invariants(session.checks());
+  return {{"claims", std::move(out)}, {"summary", summary.text}, {"violated", summary.is_violated}};
 }
 
 Json colors(scene::Mode mode) {
@@ -129,7 +135,7 @@ Json colors(scene::Mode mode) {
   return out;
 }
 
-// The colors, fonts, icons and views, which the page asks for once.
+// The colors, fonts, icons, views, layouts and the Request menu, which the page asks for once.
 Json look(PageSession&, const Json&) {
   Json faces = Json::array();
   for (std::size_t i = 0; i < scene::kFaces; ++i) {
@@ -140,17 +146,29 @@ Json look(PageSession&, const Json&) {
   for (std::size_t i = 0; i < scene::kIcons; ++i) {
     icons.push_back(scene::outline(static_cast<scene::Icon>(i)));
   }
+  Json requests = Json::array();
+  for (const scene::RequestMenuEntry& one : scene::request_menu()) {
+    requests.push_back({{"form", one.form}, {"label", one.label}});
+  }
+  Json help = Json::object();
+  for (const char* panel :
+       {"breakpoints", "pinned", "next-steps", "server-log", "checks", "inspector", "lab"}) {
+    help[panel] = scene::part_words(panel);
+  }
   return {{"light", colors(scene::Mode::Light)},
           {"dark", colors(scene::Mode::Dark)},
           {"muted", static_cast<int>(scene::Color::Muted)},
           {"faces", std::move(faces)},
           {"icons", std::move(icons)},
           {"views", views_json()},
+          {"layouts", layouts_json()},
+          {"requests", std::move(requests)},
+          {"help", std::move(help)},
           {"motion", {scene::kMotionMillis, scene::kRingMillis}},
           {"solid", static_cast<int>(scene::Icon::Play)}};
 }
 
-// Explains the narrated step. The stage numbers the causes until a request with "close".
+// Explains the narrated step. The cluster view numbers the causes until a request with "close".
 Json why(PageSession& session, const Json& question) {
   const narration::Answer& answer = session.explain(!question.value("close", false));
   Json causes = Json::array();

@@ -8,6 +8,8 @@
 #include "base/text.h"
 #include "course/script_player.h"
 #include "gui/browser/core/debugger_json.h"
+#include "gui/browser/core/document_json.h"
+#include "gui/browser/core/layout_json.h"
 #include "gui/browser/core/lesson_json.h"
 #include "gui/browser/core/page_files.h"
 #include "gui/browser/core/page_session.h"
@@ -38,6 +40,21 @@ Json told_json(PageSession& session) {
   return out;
 }
 
+// Each member's role and term, for the teacher's overview of a class.
+Json roles_json(const sim::World& world) {
+  Json out = Json::array();
+  for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
+    if (!world.member(no).up()) {
+      out.push_back({{"is", "down"}, {"term", 0}});
+      continue;
+    }
+    const auto& raft = world.member(no).running().raft;
+    out.push_back(
+        {{"is", raft.is_leader() ? "leader" : "follower"}, {"term", raft.term().value()}});
+  }
+  return out;
+}
+
 // The state of the run, and the lines printed since the last answer.
 Json stand_json(PageSession& session) {
   static constexpr std::array kKinds{"command", "output", "error", "note"};
@@ -52,6 +69,10 @@ Json stand_json(PageSession& session) {
           {"branch", gui::branch_of(timeline).name},
           {"clock", script::clock_text(timeline.world().now())},
           {"told", told_json(session)},
+          {"granularity", kGranularityNames.at(static_cast<std::size_t>(session.detail()))},
+          {"members", roles_json(timeline.world())},
+          {"runs", open_runs_json(session)},
+          {"saved", session.take_saved_files()},
           {"lines", std::move(lines)},
           {"refused", session.complaint()}};
 }
@@ -81,11 +102,19 @@ Json tick(PageSession& session, const Json& question) {
 
 // Sets how far Step, Back and Play go.
 Json granularity(PageSession& session, const Json& question) {
-  static constexpr std::array<std::string_view, 3> kSizes{"event", "storage", "phase"};
-  const auto found = std::ranges::find(kSizes, question.at("size").get<std::string>());
-  if (found == kSizes.end()) return {{"error", "size must be event, storage or phase"}};
-  session.set_detail(static_cast<scene::StepGranularity>(found - kSizes.begin()));
+  const auto found = std::ranges::find(kGranularityNames, question.at("size").get<std::string>());
+  if (found == kGranularityNames.end()) {
+    return {{"error", "size must be notable, event, storage or phase"}};
+  }
+  session.set_detail(static_cast<scene::StepGranularity>(found - kGranularityNames.begin()));
   return stand_json(session);
+}
+
+Json runs(PageSession& session, const Json& question) {
+  const Result<void> changed = change_runs(session, question);
+  Json out = stand_json(session);
+  if (!changed) out["refused"] = changed.error().detail;
+  return out;
 }
 
 Json back(PageSession& session, const Json&) {
@@ -164,10 +193,11 @@ Json play(PageSession&, const Json& question) {
     const orrery::course::LabScene scene = play->next();
     if (scene.outcome.error) return {{"holds", false}, {"why", scene.outcome.error->detail}};
   }
-  const sim::Timeline& timeline = play->session().interpreter().timeline();
+  const Result<std::string> saved = play->session().saved_text();
+  if (!saved) return {{"error", saved.error().detail}};
   return {{"holds", true},
-          {"steps", timeline.position()},
-          {"run", script::to_text(script::record(timeline))}};
+          {"steps", play->session().interpreter().timeline().position()},
+          {"run", *saved}};
 }
 
 constexpr std::array kActs{
@@ -187,6 +217,8 @@ constexpr std::array kActs{
     FactRow{"tick", tick},
     FactRow{"violation", violation},
     FactRow{"granularity", granularity},
+    FactRow{"runs", runs},
+    FactRow{"layout", layout_answer},
 };
 
 std::string refusal(std::string_view why) {
@@ -198,7 +230,7 @@ std::string answer(const Json& question) {
   if (name == "picture") return picture_answer(session(), question);
   if (name == "moment") return moment_answer(question);
   for (const std::span<const FactRow> some :
-       {std::span<const FactRow>(kActs), facts(), debugger_facts()}) {
+       {std::span<const FactRow>(kActs), facts(), debugger_facts(), document_facts()}) {
     const auto found = std::ranges::find(some, name, &FactRow::name);
     if (found != some.end()) return json_text(found->answer(session(), question));
   }

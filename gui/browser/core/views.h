@@ -17,7 +17,7 @@ std::string picture_answer(PageSession& session, const nlohmann::json& question)
 // picture with its changes circled.
 std::string moment_answer(const nlohmann::json& question);
 
-// The name and title of each view. Those on the "Look inside" bar come first and have an icon.
+// The name, title and help text of each view that can be a panel.
 nlohmann::json views_json();
 
 }  // namespace orrery::browser

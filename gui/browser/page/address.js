@@ -1,7 +1,8 @@
 // Keeps the page's state in the URL fragment, so that it can be shared and that reload, Back and Forward work.
-//   #lab=NAME&part=N                       a lab; the student's record stays in the browser
-//   #run=DATA&step=N&view=PANEL&do=LINE    a saved run (deflated, base64url), the cursor, breakpoints and pinned values
-//   #kept=1&step=N                         a run too large for a URL, which only this browser has
+//   #lab=NAME&part=N&view=LAYOUT      a lab; the student's record stays in the browser
+//   #run=DATA&step=N&view=LAYOUT      a saved run (deflated, base64url) and the cursor
+//   #kept=1&step=N                    a run too large for a URL, which only this browser has
+// Links of earlier releases name a panel in `view`, and have breakpoints and pinned values in `do=LINE`.
 // A link is data from a stranger. It can hold only a saved run, never a script, and only `break` and `pin` commands.
 /* exported Address */
 'use strict';
@@ -17,7 +18,7 @@ const kMostLinkedCommands = 100;
  * @property {string} [run] The text of a saved run.
  * @property {boolean} [kept]
  * @property {number} [step]
- * @property {string} [view] A panel of the Debugger workspace; absent for Story.
+ * @property {string} [view] A layout or a panel; absent for Overview.
  * @property {string[]} [setup]
  */
 
@@ -26,15 +27,14 @@ const Address = {
    * @param {PageState} state
    * @returns {Promise<string>} The fragment, with its "#".
    */
-  async encode({ lab, part, run, step, view, setup = [] }) {
+  async encode({ lab, part, run, step, view }) {
     const query = new URLSearchParams();
     if (lab) query.set('lab', lab);
     if (part) query.set('part', String(part));
     if (step !== undefined) query.set('step', String(step));
     if (view) query.set('view', view);
-    for (const line of setup) query.append('do', line);
     const packed = run ? await Address.pack(run) : '';
-    if (packed.length > kLongestLink) query.set('kept', '1');
+    if (run === '' || packed.length > kLongestLink) query.set('kept', '1');
     else if (packed) query.set('run', packed);
     return `#${query}`;
   },

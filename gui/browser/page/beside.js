@@ -22,12 +22,13 @@ class Beside {
   // `at`: a step, a mark, or "broken", where the first claim broke, or "broken StateEq"; without it the run's end.
   open({ title, name, text, at: moment }) {
     const { run } = this.page;
-    return this.page.enter(title, async () => {
+    if (title) document.title = title;
+    return this.page.enter(async () => {
       if (!await this.page.loadText(name, text)) return false;
       const isBroken = /^broken\b/.test(moment);
       const step = isBroken ? await this.firstBroken(moment.slice('broken '.length)) : moment;
       return step ? run.execute(`jump ${step}`) : true;
-    });
+    }, this.page.host.layout?.name ?? 'overview');
   }
 
   // What is broken stays so: the steps are halved until one is left.

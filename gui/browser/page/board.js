@@ -1,5 +1,5 @@
 // A picture whose things can be touched, reached by keys, and heard: each is a button above what is painted.
-//   used by: stage.js    uses: painter.js, dom.js
+//   used by: picture_panel.js, timeline.js, start.js    uses: painter.js, dom.js
 'use strict';
 
 const kLeastTarget = 24; // pixels, for a finger
@@ -7,7 +7,7 @@ const kSmallest = 70; // percent of the usual size
 const kMostThings = 600;
 
 class Board {
-  // `onPress(item, button)`: one was clicked, or chosen by a key.
+  // `onPress(item, button, event)`: one was clicked, or chosen by a key.
   constructor(place, onPress) {
     this.place = place;
     this.onPress = onPress;
@@ -48,11 +48,11 @@ class Board {
       this.put(button, item);
       button.setAttribute('aria-label', item.name);
       button.title = item.name;
-      // An entry of a log is reached by the arrows: there are many.
-      button.tabIndex = this.isOneTabStop || item.ref?.[0] === 4 || item.along ? -1 : 0;
+      // Items are reached by the arrows: there are many.
+      button.tabIndex = -1;
       button.className = item.ref?.[0] === 1 && item.at[2] === item.at[3] ? 'round' : '';
       button.setAttribute('aria-pressed', Boolean(item.ref) && JSON.stringify(item.ref) === chosen);
-      button.onclick = () => this.onPress(item, button);
+      button.onclick = (event) => this.onPress(item, button, event);
       button.oncontextmenu = this.onMenu && item.ref ? (event) => event.preventDefault() ?? this.onMenu(item, button) : null;
     }
     const hadFocus = [...old.values()].includes(document.activeElement);
@@ -87,10 +87,5 @@ class Board {
     event.preventDefault();
     const from = all.indexOf(document.activeElement);
     all.at(from < 0 ? 0 : (from + way) % all.length).focus();
-  }
-
-  // Of the thing with this ref; undefined = it isn't in the picture.
-  buttonOf(ref) {
-    return this.buttons.get(JSON.stringify(ref));
   }
 }

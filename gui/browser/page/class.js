@@ -87,7 +87,9 @@ const Class = {
     const { core } = run;
     const name = Lines.lab(lines);
     const lab = name && (await core.ask('labs')).labs.find((one) => one.name === name);
-    page.showPlace(lab ? `Lab ${lab.number}` : 'A cluster');
+    page.showRun(true);
+    await page.host.showLayout(page.host.layout?.name ?? 'overview', '');
+    page.documents.forget();
     core.worker.terminate();
     core.waiting.clear();
     run.letGo(null);
@@ -138,14 +140,14 @@ class Seat {
     const { get, set } = Kept;
     const left = labs.find(({ name }) => this.kept.left.endsWith(name));
     const text = JSON.stringify(this.record);
-    const own = { labs: Object.fromEntries(labs.map(({ name }) => [name, text])), run: this.kept.run || null,
+    const own = { labs: Object.fromEntries(labs.map(({ name }) => [name, text])), run: this.kept.run || null, drafts: {}, places: {},
       last: this.lastLab(labs) ?? left ?? null };
     Kept.get = (name, otherwise = null) => (name in own ? own[name] ?? otherwise : get(name, otherwise));
     Kept.set = (name, value) => {
       if (!(name in own)) return set(name, value);
       own[name] = value;
       if (name === 'labs') this.note(value[this.page.guide.name]);
-      if (name === 'run') this.free = value;
+      if (name === 'drafts') this.free = Documents.drafts()[0]?.[1].text;
       return true;
     };
   }
@@ -182,7 +184,20 @@ class Seat {
     };
     const isLeft = (name) => this.lines.length > 0 && Lines.lab(this.lines) === name;
     page.beginLab = (lab, record) => (!record && isLeft(lab.name) ? this.goBack() : beginLab.call(page, lab, record));
-    page.goOn = () => (isLeft(null) ? this.goBack() : goOn.call(page));
+    page.goOn = (key) => (this.isAtStart && isLeft(null) && key === Documents.drafts()[0]?.[0] ? this.goBack() : goOn.call(page, key));
+    // The run that comes to the front may be from an earlier chapter, so a new one begins with a copy of it.
+    const { documents } = page;
+    const { change } = documents;
+    documents.change = async (request) => {
+      this.readOn();
+      const went = await change.call(documents, request);
+      const { lab } = await this.core.ask('lab', { do: '' });
+      const lines = lab ? [{ ask: 'lab', do: 'open', lab: lab.name, record: Guide.kept(lab.name) || '{}', part: lab.part, resume: lab.place }]
+        : [{ ask: 'keep', files: { 'kept.orrery': await documents.textOf(documents.current.id) } }, 'load kept.orrery'];
+      this.turn();
+      this.lines = [...lines, { ask: 'granularity', size: page.run.stand.granularity }];
+      return went;
+    };
   }
 
   turn() {
@@ -277,22 +292,13 @@ class Seat {
   shown() {
     const { guide, run } = this.page;
     if (this.isAtStart) return { start: true, name: Kept.get('last')?.name ?? '' };
-    const out = { visits: this.isVisiting, members: this.members(), told: run.stand?.told.text ?? '' };
+    const out = { visits: this.isVisiting, members: run.stand?.members ?? [], told: run.stand?.told.text ?? '' };
     const { lab } = guide;
     if (!lab || this.isVisiting) return out;
     const { question } = lab;
     if (question?.right === false) this.wrong.add(`${lab.part} ${question.text}`);
     return { ...out, lab: lab.title.replace(/^\S+ \d+: /, ''), name: guide.name, number: guide.number, part: lab.part + 1,
       done: lab.parts.map(({ reached }) => reached), over: lab.over, wrong: (this.kept.shown.wrong ?? 0) + this.wrong.size };
-  }
-
-  // As the stage names them: "n1, leader of term 2, ...", "n2, follows n1 in term 2, ...".
-  members() {
-    const named = [...this.page.stage.board.buttons.values()].map((button) => button.getAttribute('aria-label'));
-    return named.filter((name) => /^n\d+, .* committed\b/.test(name)).map((name) => {
-      const [, how, term] = name.match(/(of|in) term (\d+)/) ?? [];
-      return { is: !how ? 'down' : how === 'of' ? 'leader' : 'follower', term: Number(term ?? 0) };
-    });
   }
 
   // The teacher has brought everyone there.

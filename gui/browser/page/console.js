@@ -8,6 +8,7 @@ class Console {
   constructor(run) {
     Object.assign(this, { run, typed: [], back: 0 });
     run.addEventListener('stand', () => this.print(run.stand.lines));
+    run.addEventListener('output', () => this.showSaid(true));
     at('command').onsubmit = (event) => {
       event.preventDefault();
       this.send();
@@ -22,7 +23,6 @@ class Console {
   showSaid(isShown) {
     at('said-box').hidden = !isShown;
     at('show-said').setAttribute('aria-expanded', isShown);
-    if (isShown && !document.documentElement.classList.contains('wide')) at('said-box').scrollIntoView({ block: 'nearest' });
     at('said').scrollTop = at('said').scrollHeight;
   }
 
@@ -47,11 +47,11 @@ class Console {
   }
 
   revealOutput() {
-    // What happened is told by the story.
+    // What happened is told by the headline.
     const { lines } = this.run.stand;
     const isOutput = ({ kind, text }) => kind === 'output' && !/^\s*(\d+ +[\d.]+s |OK$)/.test(text);
-    // On a phone the sentence with the error may be scrolled out of sight. etcd's errors are never in that sentence.
-    const isError = ({ kind }) => kind === 'error' && (!this.run.stand.refused || !document.documentElement.classList.contains('wide'));
+    // The headline has one line for an error. etcd's errors are never in it.
+    const isError = ({ kind }) => kind === 'error' && (!this.run.stand.refused || at('refused').scrollWidth > at('refused').clientWidth);
     if (lines.some((one) => isOutput(one) || isError(one))) this.showSaid(true);
   }
 
@@ -90,7 +90,7 @@ class Console {
     const isOffered = !at('offers').hidden;
     if (event.key === 'Tab' && !event.shiftKey && isOffered) at('offers').firstChild.click();
     else if (event.key === 'Escape' && isOffered) at('offers').hidden = true;
-    else if (event.key === 'Escape') (at('debugger').hidden ? at('stage') : at('step')).focus();
+    else if (event.key === 'Escape') at('step').focus();
     else if (event.key === 'ArrowUp' || event.key === 'ArrowDown') this.recall(event.key === 'ArrowUp' ? 1 : -1);
     else return;
     event.preventDefault();

@@ -1,4 +1,4 @@
-// Back, Step, Play and Run to.
+// Back, Step, Continue, Play and Run to.
 //   used by: page.js    uses: run.js, menu.js
 'use strict';
 
@@ -6,17 +6,30 @@
 const kPaces = [3000, 2000, 1200, 700, 300];
 
 class Crank {
-  constructor(run, menu, draft) {
-    Object.assign(this, { run, menu, draft, timer: 0, pace: 2 });
+  constructor(run, menu, draft, host) {
+    Object.assign(this, { run, menu, draft, host, timer: 0, pace: 2, chosenSize: '' });
+    run.addEventListener('stand', () => { at('granularity').value = run.stand.granularity; });
+    at('granularity').onchange = () => {
+      this.chosenSize = at('granularity').value;
+      this.followLayout();
+    };
+    // In a lab a bare `continue` means "next part", so the time limit is always given.
+    at('resume').onclick = () => this.turn('execute', { line: 'continue within 10s' });
+    at('reverse').onclick = () => this.turn('execute', { line: 'reverse-continue' });
     at('back').onclick = () => this.turn('back');
     at('step').onclick = () => this.turn('step');
     at('play').onclick = () => this.toggle();
     at('run-to').onclick = () => this.showGoals();
   }
 
-  turn(act) {
+  turn(act, more = {}) {
     this.pause();
-    return this.run.act(act);
+    return this.run.act(act, more);
+  }
+
+  // Step goes as far as suits the layout, until the user chooses.
+  followLayout() {
+    return this.run.act('granularity', { size: this.chosenSize || this.host.layout.granularity });
   }
 
   toggle() {
@@ -45,7 +58,6 @@ class Crank {
   show(icon, words) {
     at('play').dataset.icon = icon;
     at('play').setAttribute('aria-label', words);
-    at('play').querySelector('span').textContent = words;
     Icons.fill(at('crank'));
   }
 

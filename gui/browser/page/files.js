@@ -1,5 +1,5 @@
 // Files in and out of the page.
-//   used by: more.js, start.js, guide.js    uses: run.js
+//   used by: page.js, documents.js, toolbar.js, guide.js
 'use strict';
 
 const Files = {
@@ -22,11 +22,6 @@ const Files = {
     const input = make('input', { type: 'file', accept: '.orrery,.html,.crank,.json,.txt' });
     input.onchange = () => input.files[0] && onFile(input.files[0]);
     input.click();
-  },
-
-  async saveRun(run) {
-    const saved = await run.wait(run.core.ask('run'));
-    if (saved) Files.save('run.orrery', saved.text);
   },
 
   // For a slide: sharp on a large screen, and on the page's own ground.

@@ -1,10 +1,10 @@
 // Finds a key, an entry, a message or a member by its words.
-//   used by: page.js    uses: run.js, stage.js
+//   used by: page.js    uses: run.js, picture_panel.js
 'use strict';
 
 class Find {
-  constructor(run, stage) {
-    Object.assign(this, { run, stage });
+  constructor(run, itemMenu) {
+    Object.assign(this, { run, itemMenu });
     at('find').oninput = () => this.look();
     at('find').onkeydown = (event) => this.hearKey(event);
     at('found').onkeydown = (event) => this.hearKey(event);
@@ -43,8 +43,7 @@ class Find {
 
   take(ref) {
     at('found').hidden = true;
-    this.run.choose(ref);
-    return this.stage.openMenu(ref, at('debugger').hidden ? this.stage.board.buttonOf(ref) : at('find'));
+    return this.itemMenu.open(ref, at('find'));
   }
 
   hearKey(event) {
@@ -53,7 +52,7 @@ class Find {
     if (event.key === 'Escape') {
       at('find').value = '';
       at('found').hidden = true;
-      at('stage').focus();
+      at('step').focus();
     } else if (event.key === 'ArrowDown' || event.key === 'ArrowUp') {
       all.at((from + (event.key === 'ArrowDown' ? 1 : -1)) % all.length).focus();
     } else if (event.key === 'Enter' && from === 0) {

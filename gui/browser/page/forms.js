@@ -101,7 +101,7 @@ class FormDialog {
     }
     const options = field.options.map((one) => make('option', { value: one.value, selected: one.value === value }, one.label));
     const control = kind === 'one' ? make('select', { name }, ...options) : make('input', { name, value, placeholder,
-      inputMode: kind === 'number' ? 'numeric' : 'text', autocomplete: 'off', autocapitalize: 'off', spellcheck: false });
+      type: kind === 'number' && value.length < 10 ? 'number' : 'text', min: 0, autocomplete: 'off', autocapitalize: 'off', spellcheck: false });
     control.oninput = () => this.set(name, control.value);
     return make('label', { title: hint }, make('span', {}, label), control);
   }

@@ -1,4 +1,12 @@
 // Declares, for tsc --checkJs, the messages of the core and what the typed scripts use from the untyped ones.
+/// <reference path="./address.js" />
+/// <reference path="./documents.js" />
+/// <reference path="./forms.js" />
+/// <reference path="./panel_host.js" />
+/// <reference path="./picture_panel.js" />
+/// <reference path="./router.js" />
+/// <reference path="./toolbar.js" />
+/// <reference path="./view_controls.js" />
 type Ref = [kind: number, member: number, number: string, text: string];
 type Area = [left: number, top: number, width: number, height: number];
 
@@ -17,62 +25,96 @@ interface Picture {
   shapes: unknown[];
   items: Item[];
   subtitle: string;
+  moves?: boolean;
   fields: { at: Area; verb: string; text: string; placeholder: string }[];
   gestures: Record<string, string>;
 }
 
+interface ViewRow { name: string; title: string; help: string; of_one: boolean }
+interface LayoutNode { kind: 'stack' | 'row' | 'column'; share: number; panels: string[]; parts: LayoutNode[] }
+interface Layout { name: string; root: LayoutNode; host: string; focus: string; granularity: string; text_percent: number }
+interface OpenRun { id: number; name: string; edited: boolean; current: boolean; lab: boolean }
+interface Sentence { text: string; why: string; tone: number }
+interface Field { name: string; value: string; inside: Field[] }
+interface Choice { words: string; command: string; draft: boolean; look: string; more: Choice[] }
+interface MenuRow { words: string; icon?: string; then?: string; key?: string; act?: () => unknown; more?: MenuRow[] }
+
+interface Invariant {
+  name: string;
+  meaning: string;
+  state: 'holds' | 'broken' | 'mended' | 'unknown';
+  sentence: string;
+  since?: number;
+  check?: string;
+  promise?: Sentence;
+}
+
+interface PanelsAnswer {
+  breakpoints: { number: number; text: string; hits: number; stopped: boolean }[];
+  pins: { number: number; expression: string; before: string; after: string }[];
+  next: { words: string; command: string; held: boolean; default: boolean }[];
+  members: number;
+  members_shown: Record<string, number>;
+}
+
 interface RunApi extends EventTarget {
   core: { ask(request: string, more?: object): Promise<any> };
-  stand: { step: number; steps: number; refused: string; lines: { kind: string; text: string }[] };
+  stand: { step: number; steps: number; refused: string; told: Sentence & { more: Sentence[]; smaller: number }; runs: OpenRun[]; saved?: string[] };
   chosen: Ref | null;
   member: number;
+  pinned: number;
   pending: number;
   act(request: string, more?: object): Promise<boolean>;
   execute(line: string): Promise<boolean>;
   choose(ref: Ref | null): void;
+  pin(member: number): void;
+  goToViolation(step: number): Promise<void>;
   tell(event: string): void;
   wait<T>(answer: Promise<T>): Promise<T | null>;
 }
 
 interface PainterApi {
   percent: number;
+  look: { motion: [motionMillis: number, ringMillis: number] };
+  show(canvas: HTMLCanvasElement, picture: Picture): void;
 }
 
 interface BoardApi {
   place: HTMLElement;
   sheet: HTMLElement;
   canvas: HTMLCanvasElement;
-  isOneTabStop: boolean;
   onMenu?: (item: Item, button: HTMLElement) => unknown;
-  show(painter: PainterApi, picture: Picture, width: number, chosen: Ref | null): void;
-}
-
-interface MenuApi {
-  open(title: string, rows: object[], anchor: HTMLElement): void;
-}
-
-interface StageApi {
-  openMenu(ref: Ref, anchor: HTMLElement, values?: boolean): Promise<void>;
-}
-
-interface ConsoleApi {
-  draft(line: string): void;
-  revealOutput(): void;
+  show(painter: PainterApi, picture: Picture, width: number, chosen: Ref | null, paints: boolean): void;
 }
 
 interface PageApi {
   run: RunApi;
-  workspace: Debugger;
-  guide: { lab: { part: number } | null; name: string; leave(): Promise<void>; tell(request: object): Promise<boolean> };
+  host: PanelHost;
+  documents: Documents;
+  toolbar: Toolbar;
+  itemMenu: ItemMenu;
+  router?: Router;
+  painter: PainterApi;
+  menu: { open(title: string, rows: MenuRow[], anchor: HTMLElement): void };
+  console: { draft(line: string): void; revealOutput(): void };
+  crank: { pause(): void; changePace(by: number): void; followLayout(): Promise<boolean> };
+  look: { mode: string; turn(): void; resize(by: number): void };
+  guide: { lab: { part: number } | null; name: string; keepsSecret: boolean; leave(): Promise<void>;
+    open(lab: object, record?: string, part?: number): Promise<boolean> };
   showStart(): Promise<void>;
-  beginLab(lab: object): Promise<boolean>;
-  enter(title: string, begin: () => Promise<boolean>): Promise<boolean>;
-  loadText(path: string, text: string): Promise<boolean>;
+  beginFree(isEmpty?: boolean): Promise<boolean>;
+  goOn(key: string): Promise<boolean>;
+  enter(begin: () => Promise<boolean>, layout?: string): Promise<boolean>;
+  open(): void;
+  load(file: File): Promise<unknown>;
+  loadText(path: string, text: string, isDraft?: boolean): Promise<boolean>;
 }
 
-declare const Board: new (place: HTMLElement, onPress: (item: Item, button: HTMLElement) => unknown) => BoardApi;
+declare const Board: new (place: HTMLElement, onPress: (item: Item, button: HTMLElement, event: MouseEvent) => unknown) => BoardApi;
+declare const Files: { save(name: string, text: string): void; savePicture(name: string, painter: PainterApi, picture: Picture | null): void };
 declare const Icons: { make(name: string): SVGElement | null };
-declare const Kept: { get(name: string): string | null };
+declare const Kept: { get(name: string, otherwise?: unknown): any; set(name: string, value: unknown): boolean };
+declare function showHelp(page: PageApi): void;
 declare function at(id: string): HTMLElement;
 declare function make<Tag extends keyof HTMLElementTagNameMap>(
   tag: Tag, properties?: object, ...children: (Node | string | null)[]): HTMLElementTagNameMap[Tag];

@@ -1,12 +1,13 @@
-// A lab beside the stage: what it tells, its questions and tasks, and the points.
+// The lab guide, a panel: what it tells, its questions and tasks, and the points.
 //   used by: page.js    uses: run.js, words.js, kept.js, files.js
 'use strict';
 
-const kLetters = 'ABCDEFGH';
-
 class Guide {
-  constructor(run, draft) {
-    Object.assign(this, { run, draft, lab: null, number: 0, name: '', guess: '', expected: null, way: [] });
+  constructor(run, draft, host, help) {
+    Object.assign(this, { run, draft, host, lab: null, number: 0, name: '', guess: '', expected: null, way: [], runId: null });
+    this.panel = host.add(new Panel({ name: 'lab', title: 'Lab', help }, at('guide')));
+    run.addEventListener('view', () => this.showStrip());
+    at('to-guide').onclick = () => host.reveal('lab');
     run.addEventListener('stand', () => this.follow());
     at('continue').onclick = () => this.goOn();
     // The second click of a double click would land on whatever the first one brought up.
@@ -28,14 +29,21 @@ class Guide {
     return Kept.get('labs', {})[name] ?? '';
   }
 
-  // At the first part that isn't done.
-  async open({ number, name }, record = Guide.kept(name)) {
-    const part = Guide.firstOpen(name, record);
-    Object.assign(this, { number, name, lab: null, guess: '', expected: null });
-    const lab = await this.run.lab({ do: 'open', lab: name, record: record || '{}' });
-    if (!lab) return false;
-    if (part > 0 && part < lab.parts.length) return this.tell({ do: 'part', part });
-    return this.take(lab);
+  // Where the student left this lab: its part, and what `open` needs to return to the same step.
+  static place(name) {
+    return Kept.get('places', {})[name];
+  }
+
+  static nextPart(name) {
+    return Guide.place(name)?.part ?? Guide.firstOpen(name, Guide.kept(name));
+  }
+
+  // Where it was left; with a `record` from a file, at the first part that isn't done.
+  async open({ name }, record, part = record ? Guide.firstOpen(name, record) : Guide.nextPart(name)) {
+    const resume = !record && Guide.place(name)?.part === part ? Guide.place(name) : undefined;
+    Object.assign(this, { lab: null, guess: '', expected: null, way: [] });
+    const lab = await this.run.lab({ do: 'open', lab: name, record: record || Guide.kept(name) || '{}', part, resume });
+    return lab ? this.take(lab) : false;
   }
 
   static firstOpen(name, record) {
@@ -69,29 +77,48 @@ class Guide {
   }
 
   take(lab) {
-    if (lab.part !== this.lab?.part) this.run.tell('part', lab.focus);
-    this.lab = lab;
+    const isNew = lab.part !== this.lab?.part || lab.name !== this.lab?.name;
+    Object.assign(this, { lab, name: lab.name, number: lab.number, runId: this.currentRun });
+    if (isNew) this.showFocus(lab.focus);
     this.show();
     this.keep();
     return true;
   }
 
-  // After what the reader has done by himself.
+  get currentRun() {
+    return this.run.stand.runs.find(({ current }) => current).id;
+  }
+
+  // A part opens the view that it is about.
+  async showFocus(focus) {
+    this.run.pin(0);
+    this.run.choose(focus?.ref ?? null);
+    await this.host.showLayout(this.host.layout?.name ?? 'overview', focus?.view ?? '');
+    if (this.lab) await this.host.reveal('lab');
+  }
+
+  // After what the reader has done by himself, and when another run has come to the front.
   async follow() {
-    if (!this.lab?.task) return;
+    if (!this.lab?.task && this.runId === this.currentRun) return;
+    this.runId = this.currentRun;
     const turn = this.turn = (this.turn ?? 0) + 1;
     const answer = await this.run.wait(this.run.core.ask('lab', { do: '' }));
     // Of several quick acts the last one tells.
-    if (answer?.lab && this.lab && turn === this.turn) this.take(answer.lab);
+    if (!answer?.stand || turn !== this.turn) return;
+    if (answer.lab) return void this.take(answer.lab);
+    this.lab = null;
+    this.show();
   }
 
   async keep() {
+    const { name, number, lab } = this;
     const answer = await this.run.wait(this.run.core.ask('lab', { do: 'record' }));
+    Kept.set('places', { ...Kept.get('places', {}), [name]: lab.over ? undefined : lab.place });
     const text = answer?.lab?.text;
     // Who has only read has none yet.
     if (!text || text.trim() === '{}') return null;
-    Kept.set('labs', { ...Kept.get('labs', {}), [this.name]: text });
-    Kept.set('last', { number: this.number, name: this.name });
+    Kept.set('labs', { ...Kept.get('labs', {}), [name]: text });
+    Kept.set('last', { number, name });
     return text;
   }
 
@@ -105,7 +132,9 @@ class Guide {
   goOn() {
     const { lab } = this;
     if (lab.over) return this.showPoints();
-    if (lab.question && !('answered' in lab.question) && !lab.task) return at('guide-body').querySelector('.choices button, .choices input')?.focus();
+    if (lab.question && !('answered' in lab.question) && !lab.task) {
+      return this.host.reveal('lab').then(() => at('guide-body').querySelector('.choices button, .choices input')?.focus());
+    }
     // What was expected is compared with what the reader does next.
     this.expected = this.guess ? { guess: this.guess, question: lab.question } : null;
     this.guess = '';
@@ -121,19 +150,40 @@ class Guide {
 
   show() {
     const { lab } = this;
-    at('guide').hidden = !lab;
-    document.body.classList.toggle('with-guide', Boolean(lab));
-    if (!lab) return;
-    const hadFocus = at('guide-body').contains(document.activeElement);
+    if (!lab) {
+      this.host.focus = '';
+      at('goal').className = '';
+      return this.host.remove('lab');
+    }
+    const hadFocus = at('guide').contains(document.activeElement);
     const part = lab.parts[lab.part];
-    at('guide-place').textContent = `Lab ${this.number} · Part ${lab.part + 1} of ${lab.parts.length}`;
+    this.panel.setSubtitle(`part ${lab.part + 1} of ${lab.parts.length}`);
     at('guide-parts').replaceChildren(...lab.parts.map((one, i) => this.partButton(one, i)));
-    at('guide-title').textContent = part.name.charAt(0).toUpperCase() + part.name.slice(1);
+    at('goal').hidden = !lab.task;
+    at('goal').className = lab.task ? `card task ${lab.task}` : '';
+    at('goal').replaceChildren(...this.goal());
     const more = part.told.length
       ? make('details', {}, make('summary', {}, 'Background'), ...part.told.flatMap((one) => Words.paragraphs(one, this.draft))) : '';
-    at('guide-body').replaceChildren(...this.wayShown(), ...Words.paragraphs(lab.said, this.draft), ...this.question(), ...this.task(), ...this.expectation(), more, this.ways());
+    // At a task the lab repeats all that it has said, a paragraph in each line.
+    const said = Words.paragraphs(lab.said.replace(/\n(?!\|)/g, '\n\n'), this.draft);
+    at('guide-body').replaceChildren(make('h2', {}, part.name.charAt(0).toUpperCase() + part.name.slice(1)), ...this.outcome(), ...this.wayShown(),
+      ...lab.question && !lab.task ? this.question() : [], ...said, ...lab.task ? this.question() : [], more, this.ways());
+    const page = [lab.part, lab.said, lab.task, lab.question?.text].join();
+    if (page !== this.page) at('guide-body').scrollTop = 0;
+    this.page = page;
     this.showContinue();
+    this.showStrip();
     if (hadFocus) (at('guide-body').querySelector('.choices :is(button, input):enabled') ?? at('continue')).focus({ preventScroll: true });
+    return null;
+  }
+
+  // The goal stays on screen while another panel covers the guide.
+  showStrip() {
+    const { lab } = this;
+    at('goal-strip').hidden = !lab || this.panel.isVisible || !this.host.side.has('lab');
+    if (at('goal-strip').hidden) return;
+    at('goal-strip').className = lab.task;
+    at('goal-strip').firstChild.replaceChildren(...lab.task ? this.goal() : [`Lab ${this.number}: ${lab.parts[lab.part].name}`]);
   }
 
   wayShown() {
@@ -166,7 +216,7 @@ class Guide {
     const isRight = String(question.answer) === String(i + 1);
     return make('button', { type: 'button', disabled: 'answered' in question, 'aria-pressed': isTaken,
       className: `${isTaken ? 'taken' : ''}${isRight ? ' right' : ''}`, onclick: () => this.answer(String(i + 1), words) },
-    make('kbd', {}, kLetters[i]), make('span', {}, ...Words.line(words)));
+    make('span', {}, ...Words.line(words)));
   }
 
   blank(isAnswered) {
@@ -185,18 +235,20 @@ class Guide {
     return [make('p', { className: right ? 'good' : 'bad' }, make('b', {}, words), ' ', ...Words.line(why))];
   }
 
-  task() {
-    const { task, given, closing, too_much: tooMuch } = this.lab;
-    if (!task) return [];
+  goal() {
+    const { task, given } = this.lab;
     const states = { free: 'This task is not graded. Continue when you are ready.', done: 'Task complete.',
       undone: 'The goal was met at an earlier step, but is not met at the current step.', open: '' };
+    return task ? [make('p', { className: 'label', role: 'status' }, make('b', {}, 'Goal'), ' ', states[task]), ...Words.paragraphs(given, this.draft)] : [];
+  }
+
+  outcome() {
+    const { task, closing, too_much: tooMuch } = this.lab;
+    if (!task) return [];
     const act = (words, deed, title) => make('button', { type: 'button', className: 'link', title, onclick: () => this.tell({ do: deed }) }, words);
-    return [make('div', { className: `card task ${task}` }, make('p', { className: 'label' }, 'Your turn'),
-      ...Words.paragraphs(given, this.draft),
-      make('p', { role: 'status', className: task === 'done' ? 'good' : '' }, states[task]),
-      ...closing.flatMap((one) => Words.paragraphs(one, this.draft)), ...tooMuch.map((one) => make('p', {}, one)),
-      act('Restart this part', 'again', ''),
-      task === 'done' || !this.lab.parts[this.lab.part].has_way ? '' : act('Show the solution (forfeits the points)', 'show', 'Plays the reference solution. This part then earns no points.'))];
+    return [...tooMuch.map((one) => make('p', { className: 'bad' }, one)), ...this.expectation(), ...closing.flatMap((one) => Words.paragraphs(one, this.draft)),
+      make('div', { className: 'links' }, act('Restart this part', 'again', ''),
+        task === 'done' || !this.lab.parts[this.lab.part].has_way ? '' : act('Show the solution (forfeits the points)', 'show', 'Plays the reference solution. This part then earns no points.'))];
   }
 
   expectation() {
@@ -220,7 +272,7 @@ class Guide {
     const isLast = lab.part + 1 === lab.parts.length;
     const next = isLast ? 'Finish the lab' : `Continue to part ${lab.part + 2}`;
     const words = waits ? 'Not answered yet' : lab.over ? 'See your points' : lab.task || lab.part_over ? next : 'Continue';
-    at('continue').querySelector('span').textContent = words;
+    at('continue').textContent = words;
     at('continue').className = !waits && (lab.over || lab.task === 'done' || !lab.task) ? 'first' : '';
   }
 

@@ -1,39 +1,41 @@
-// The keys, as the window has them. Letters act while no text is being typed.
+// The keys, and the help that lists them. Whatever is typed outside a text box goes to the console.
 //   used by: page.js
 'use strict';
 
-const kKeys = [['N, Right', 'step'], ['P, Left', 'back'], ['Space', 'play, pause'], ['G', 'run to …'], ['Y', 'why?'],
-  ['Tab, Up, Down', 'move between items'], ['Enter', 'select an item or open its menu'], ['1 to 9', 'select a message'],
-  ['X, R, T', 'crash or restart the selected member, or fire its election timeout'], ['K', 'partition or heal the selected member or link'],
-  ['D, U, H', 'drop, duplicate or hold the selected message'], ['C, W', 'send a request, start a watch'], ['L', 'continue the lab'],
-  ['A, B, C …', 'answer a question, while it has the focus'], ['Home, End', 'go to the first or last step'], ['Ctrl+F', 'search'],
-  ['F8, Shift+F8', 'continue or reverse continue to a breakpoint'], ['/, +, -, 0', 'filter or zoom the view that has the focus'],
-  ['Ctrl+O, Ctrl+S, Ctrl+Z', 'open, save, undo'], ['Escape', 'back to the cluster'], ['?', 'keyboard shortcuts']];
+const kKeys = [['F10, Right', 'step'], ['Shift+F10, Left', 'back'], ['F11', 'one simulator step'],
+  ['F5, Shift+F5', 'continue or reverse continue to a breakpoint (also F8)'], ['Space', 'play, pause'], ['Home, End', 'go to the first or last step'],
+  ['Tab, Up, Down', 'move between panels and their items'], ['Enter', 'select an item or open its menu'],
+  ['/, +, -, 0', 'filter or zoom the panel that has the focus'], ['Ctrl+Enter', 'continue the lab'], ['Ctrl+F', 'search'],
+  ['Ctrl+O, Ctrl+S, Ctrl+Z', 'open, save, undo'], ['Escape', 'stop a command, close Why?'], ['F1', 'help'], ['any text', 'goes to the console']];
 
-// `deeds`: by the key's name, in the table's words.
-function listenToKeys(deeds, pressThing) {
-  document.addEventListener('keydown', async (event) => {
+// `deeds`: by the key's name, such as "Shift+F5" or "Ctrl+s". One that returns false leaves the key to the browser.
+function listenToKeys(deeds) {
+  document.addEventListener('keydown', (event) => {
     const { target, key } = event;
-    if (event.altKey || event.metaKey || event.defaultPrevented || document.querySelector('dialog[open]')) return;
-    const isTyping = target.matches('input, textarea, select');
-    const name = event.ctrlKey ? `Ctrl+${key.toLowerCase()}` : key.length === 1 ? key.toUpperCase() : key;
-    if (isTyping && !event.ctrlKey) return;
-    if (isTyping && name === 'Ctrl+z') return;
-    if ((key === ' ' || key === 'Enter') && target.closest('button, a, summary')) return;
-    const question = target.closest('.choices');
-    if (question && !event.ctrlKey && /^[A-H]$/.test(name)) {
-      question.querySelectorAll('button[aria-pressed]')[name.charCodeAt(0) - 65]?.click();
-      return;
-    }
-    const isThings = !event.ctrlKey && /^([XRTKDUHCW]|Enter)$/.test(name);
-    const deed = deeds[/^[1-9]$/.test(name) ? 'digit' : name];
-    if (!deed && !isThings) return;
-    event.preventDefault();
-    if (isThings && await pressThing(name)) return;
-    deed?.(key, event);
+    if (event.defaultPrevented || document.querySelector('dialog[open]')) return;
+    // AltGr types a character, although Windows reports it as Ctrl+Alt.
+    const isControl = (event.ctrlKey || event.metaKey) && !event.getModifierState('AltGraph');
+    if (event.altKey && key.length > 1) return;
+    const name = `${isControl ? 'Ctrl+' : ''}${event.shiftKey && key.length > 1 ? 'Shift+' : ''}${key.length === 1 ? key.toLowerCase() : key}`;
+    const isTyping = target.matches('input, textarea');
+    const isForControl = isTyping || target.matches('select') || (key === ' ' && target.closest('button, a, summary'));
+    if (key.length === 1 && key !== ' ' && !isControl && !isTyping) at('line').focus();
+    else if (isForControl && !/F\d|^Ctrl\+[^z]|Escape/.test(name)) return;
+    else if (deeds[name] && deeds[name]() !== false) event.preventDefault();
   });
 }
 
-function showKeys() {
-  openSheet('Keyboard shortcuts', make('dl', {}, ...kKeys.flatMap(([key, does]) => [make('dt', {}, make('kbd', {}, key)), make('dd', {}, does)])));
+function showHelp({ host, run }) {
+  const list = (rows) => make('dl', {}, ...rows.flatMap(([term, words]) => [make('dt', {}, term), make('dd', {}, words)]));
+  const panels = [...host.panels.values()].filter(({ isVisible, help }) => isVisible && help).map(({ title, help }) => [make('b', {}, title), help]);
+  const link = (words, onclick) => make('button', { type: 'button', onclick }, words);
+  const commands = async () => {
+    at('sheet').close();
+    await run.execute('help');
+    run.tell('output');
+  };
+  const licenses = async () => openSheet('Licenses', make('pre', {}, (await run.core.ask('file', { path: 'licences.txt' })).text));
+  openSheet('Help', ...panels.length ? [make('h3', {}, 'Panels on screen'), list(panels)] : [], make('h3', {}, 'Keyboard shortcuts'),
+    list(kKeys.map(([key, does]) => [make('kbd', {}, key), does])),
+    make('div', { className: 'row' }, at('run').hidden ? '' : link('List the commands', commands), link('Licenses', licenses)));
 }

@@ -7,16 +7,14 @@ const kSizes = [80, 100, 125, 150, 175, 200];
 const kRoomy = 80;
 const kWide = 56;
 const kNarrow = 44;
-const kTiny = 22;
-const kLow = 40;
 
 class Look {
-  constructor(onChange) {
+  constructor(onChange, onFit) {
     this.onChange = onChange;
+    this.onFit = onFit;
     this.system = matchMedia('(prefers-color-scheme: dark)');
     this.system.addEventListener('change', () => this.apply());
     addEventListener('resize', () => this.fit());
-    this.apply();
   }
 
   // Larger text needs the same as a smaller screen.
@@ -29,8 +27,7 @@ class Look {
     classList.toggle('roomy', width >= kWide && innerWidth / letter >= kRoomy);
     classList.toggle('wide', width >= kWide);
     classList.toggle('narrow', width < kNarrow);
-    classList.toggle('tiny', width < kTiny);
-    classList.toggle('low', innerHeight / letter < kLow);
+    this.onFit();
   }
 
   get mode() {
@@ -50,8 +47,8 @@ class Look {
     this.onChange();
   }
 
-  painter(look) {
-    return new Painter(look, this.mode, this.percent);
+  painter(look, percent = 100) {
+    return new Painter(look, this.mode, Math.round(this.percent * percent / 100));
   }
 
   turn() {

@@ -2,26 +2,41 @@
 //   used by: page.html    uses: all other scripts of this folder
 'use strict';
 
-const kKeptRun = 1_000_000; // letters of a run that are kept for the next visit
-
 class Page {
-  constructor(core) {
+  // `look`: the core's colors, fonts, icons, views and layouts.
+  constructor(core, look) {
     const run = new Run(core);
     const draft = (line) => this.console.draft(line);
     this.run = run;
     this.menu = new Menu(at('menu'));
     this.console = new Console(run);
-    this.stage = new Stage(run, this.menu, draft, () => this.console.showSaid(false));
-    this.why = new Why(run, this.stage);
-    this.story = new Story(run, this.menu, this.why, () => this.guide.keepsSecret);
-    this.timeline = new Timeline(run);
-    this.crank = new Crank(run, this.menu, draft);
-    this.find = new Find(run, this.stage);
-    this.guide = new Guide(run, draft);
-    this.start = new Start(run, { free: () => this.beginFree(), lab: (one) => this.beginLab(one), open: () => this.open(),
-      goOn: () => this.goOn() });
-    this.workspace = new Debugger(run, this);
+    this.host = new PanelHost(run);
+    this.itemMenu = new ItemMenu(this);
+    for (const view of look.views) this.host.add(new (view.of_source ? SourcePanel : PicturePanel)(view, this));
+    addListPanels(this, look.help);
+    this.documents = new Documents(this, !Shared.isThere() && !Beside.isThere());
+    this.guide = new Guide(run, draft, this.host, look.help.lab);
+    this.why = new Why(run, this.host);
+    this.headline = new Headline(this);
+    this.timeline = new Timeline(this);
+    this.crank = new Crank(run, this.menu, draft, this.host);
+    this.find = new Find(run, this.itemMenu);
+    this.toolbar = new Toolbar(this, look);
+    this.start = new Start(this);
+    this.look = new Look(() => this.repaint(look), () => run.tell('fit'));
+    run.addEventListener('layout', () => this.repaint(look));
+    this.look.apply();
     this.listen();
+    this.listenToKeys();
+  }
+
+  // A layout may have larger text in its panels and its headline.
+  repaint(look) {
+    const percent = this.host.layout?.text_percent ?? 100;
+    at('run').style.setProperty('--layout-text', percent / 100);
+    this.usualPainter = this.look.painter(look);
+    this.painter = this.look.painter(look, percent);
+    return Promise.all([this.host.refresh(), this.timeline.draw(), this.start.draw()]);
   }
 
   listen() {
@@ -33,131 +48,78 @@ class Page {
       else at('busy').hidden = true;
     });
     this.run.addEventListener('trouble', ({ detail }) => { at('trouble').textContent = at('run').hidden ? detail : ''; });
-    this.run.addEventListener('stand', () => this.keepSoon());
-    this.run.addEventListener('part', ({ detail: focus }) => this.showFocus(focus));
-    this.stage.reveal = async (view) => {
-      if (this.workspace.isShown && this.workspace.showPanel(view)) return;
-      await this.workspace.show(false);
-      await this.stage.look(view);
-    };
-    at('invariants').onclick = () => Thing.showClaims(this.run);
     at('stop').onclick = () => {
       this.crank.pause();
       this.run.core.stop();
     };
-    at('more').onclick = () => this.showMore();
     document.addEventListener('dragover', (event) => event.preventDefault());
     document.addEventListener('drop', (event) => {
       event.preventDefault();
       if (event.dataTransfer.files[0]) this.load(event.dataTransfer.files[0]);
     });
-    this.listenToKeys();
-  }
-
-  // A lab's part opens the view that it is about.
-  showFocus(focus) {
-    this.run.choose(focus?.ref ?? null);
-    if (focus?.view) this.workspace.showPanel(focus.view);
-    return this.stage.look(focus?.view || null);
   }
 
   listenToKeys() {
     const { crank, run } = this;
-    const step = () => crank.turn('step');
-    const back = () => crank.turn('back');
-    const inRun = (deed) => (...press) => !at('run').hidden && deed(...press);
-    const deeds = { N: step, ArrowRight: step, P: back, ArrowLeft: back, ' ': () => crank.toggle(), G: () => crank.showGoals(),
-      F8: (_, { shiftKey }) => (shiftKey ? this.workspace.reverseContinue() : this.workspace.continue()),
-      Y: () => this.why.open(), L: () => this.guide.isOpen && this.guide.goOn(), Home: () => run.execute('jump 0'),
-      End: () => run.execute(`jump ${run.stand.steps}`), C: () => this.console.draft('put hello world1 &'),
-      W: () => this.console.draft('watch hello --rev=1 &'), 'Ctrl+f': () => at('find').focus(), 'Ctrl+s': () => Files.saveRun(run),
-      'Ctrl+z': () => run.act('undo'), Escape: () => (this.why.isOpen ? this.why.close() : this.stage.look(null)), digit: (key) => this.chooseMessage(Number(key)) };
-    const all = Object.fromEntries(Object.entries(deeds).map(([name, deed]) => [name, inRun(deed)]));
-    listenToKeys({ ...all, '?': showKeys, 'Ctrl+o': () => this.open() }, async (key) => !at('run').hidden && this.stage.pressKey(key));
-    at('menu').addEventListener('keydown', (event) => {
-      if (event.key === 'Escape' && this.menu.close()) event.preventDefault();
-    });
-  }
-
-  chooseMessage(number) {
-    const messages = [...this.stage.board.buttons].filter(([key]) => key.startsWith('[3,'));
-    messages[number - 1]?.[1].click();
-  }
-
-  showMore() {
-    const { run, look } = this;
-    const row = (icon, words, act, key = '') => ({ icon, words, act, key });
-    const inRun = at('run').hidden ? [] : [row('window', 'Start page', () => this.showStart()),
-      row('disk', 'Save the run', () => Files.saveRun(run), 'Ctrl+S'),
-      ...this.router ? [row('arrow', 'Share a link', () => this.router.showLink())] : [],
-      ...this.workspace.isShown ? [] : [{ ...row('copy', 'Save the picture', () => this.stage.savePicture()), then: 'As a PNG file' }],
-      row('restart', 'Undo', () => run.act('undo'), 'Ctrl+Z'), row('forward', 'Play faster', () => this.crank.changePace(1)),
-      row('back', 'Play slower', () => this.crank.changePace(-1))];
-    this.menu.open('Orrery', [...inRun, row('folder', 'Open a run or a script', () => this.open(), 'Ctrl+O'),
-      row('eye', look.mode === 'dark' ? 'Light' : 'Dark', () => look.turn()), row('plus', 'Larger text', () => look.resize(1)),
-      row('minus', 'Smaller text', () => look.resize(-1)), row('question', 'Keyboard shortcuts', showKeys, '?'),
-      row('copy', 'Licenses', () => this.showLicences())], at('more'));
-  }
-
-  async showLicences() {
-    const { text } = await this.run.core.ask('file', { path: 'licences.txt' });
-    openSheet('Licenses', make('pre', {}, text));
+    const press = (id) => () => at(id).click();
+    const deeds = { F10: press('step'), ArrowRight: press('step'), 'Shift+F10': press('back'), ArrowLeft: press('back'), ' ': press('play'),
+      F11: () => crank.turn('execute', { line: 'step' }), F5: press('resume'), F8: press('resume'), 'Shift+F5': press('reverse'), 'Shift+F8': press('reverse'),
+      Home: () => run.execute('jump 0'), End: () => run.execute(`jump ${run.stand.steps}`), 'Ctrl+Enter': () => this.guide.isOpen && this.guide.goOn(),
+      'Ctrl+f': () => at('find').focus(), 'Ctrl+s': () => this.documents.save(), 'Ctrl+z': () => run.act('undo'),
+      Escape: () => (at('busy').hidden ? this.why.close() : at('stop').click()) };
+    const inRun = Object.entries(deeds).map(([name, deed]) => [name, () => !at('run').hidden && deed()]);
+    listenToKeys({ ...Object.fromEntries(inRun), F1: press('help'), 'Ctrl+o': () => this.open() });
   }
 
   // -- from place to place
 
-  showPlace(name) {
-    at('start').hidden = name !== null;
-    at('run').hidden = name === null;
-    document.body.classList.toggle('in-run', name !== null);
-    at('name').textContent = name ?? 'Orrery';
+  showRun(isShown) {
+    at('start').hidden = isShown;
+    at('run').hidden = !isShown;
+    document.body.classList.toggle('in-run', isShown);
     at('trouble').textContent = '';
     this.crank.pause();
-    if (name !== null) this.start.pause();
+    if (isShown) this.start.pause();
   }
 
   async showStart() {
-    await this.keep();
+    await this.documents.keep();
     if (!at('run').hidden) await this.router?.update();
     this.router?.push();
+    await this.why.close();
     await this.guide.leave();
-    this.showPlace(null);
-    await this.workspace.show(false);
+    this.showRun(false);
+    if (this.router) document.title = 'Orrery';
     await this.start.show();
-    await this.run.execute('cluster 3');
-    if (matchMedia('(prefers-reduced-motion: reduce)').matches) await this.run.execute('settle');
-    else this.start.play();
+    if (!matchMedia('(prefers-reduced-motion: reduce)').matches) this.start.play();
+    else this.start.pause();
   }
 
-  async enter(name, begin, isDebugging = false) {
+  // `begin()` opens a run, beside those that are open.
+  async enter(begin, layout = this.host.layout?.name ?? 'debugger') {
     this.router?.push();
-    this.showPlace(name);
-    this.run.choose(null);
-    this.workspace.pinned = 0;
-    if (!this.workspace.isShown) this.workspace.showPanel(this.workspace.lastOfDebugger);
-    await this.workspace.show(isDebugging);
-    await this.stage.look(null);
+    this.run.pin(0);
+    await this.host.showLayout(layout, '');
+    await this.crank.followLayout();
+    this.showRun(true);
     const went = await begin();
     // Beside a text the focus stays with what was pressed there.
-    if (!Shared.isThere() && !Beside.isThere()) (isDebugging ? at('step') : at('stage')).focus({ preventScroll: true });
+    if (!Shared.isThere() && !Beside.isThere()) at(this.guide.isOpen && at('guide').offsetParent ? 'continue' : 'step').focus({ preventScroll: true });
     return went;
   }
 
-  async beginFree() {
-    await this.guide.leave();
-    return this.enter('Cluster', async () => {
-      await this.run.execute('cluster 3');
-      return this.run.execute('settle');
-    }, true);
+  beginFree(isEmpty = false) {
+    return this.enter(() => this.run.act('runs', { do: isEmpty ? 'new' : 'explore' }), 'debugger');
   }
 
   // `record`: from a file; otherwise the one that was kept.
   beginLab(lab, record) {
-    return this.enter(`Lab ${lab.number}`, () => this.guide.open(lab, record));
+    return this.enter(() => this.guide.open(lab, record), 'overview');
   }
 
-  goOn() {
-    return this.enter('Your cluster', () => this.loadText('kept.orrery', Kept.get('run')), true);
+  // To an open run, or to a draft.
+  goOn(key) {
+    return this.enter(() => this.documents.reopen(key));
   }
 
   open() {
@@ -170,58 +132,29 @@ class Page {
     const { labs } = await this.run.core.ask('labs');
     const lab = labs.find((one) => one.name === name);
     if (lab) return this.beginLab(lab, text);
-    const left = this.guide.isOpen ? { number: this.guide.number, name: this.guide.name } : null;
-    await this.guide.leave();
-    const went = await this.loadText(file.name.replace(/[^\w.-]+/g, '_'), text);
-    if (went) return this.enter(file.name, async () => true, this.workspace.isShown);
     // What can't be opened changes nothing.
-    const why = this.run.stand.refused;
-    if (left) await this.beginLab(left);
-    return this.run.complain(why);
+    if (await this.loadText(file.name.replace(/[^\w.-]+/g, '_'), text)) return this.enter(() => this.run.act('stand'));
+    return this.run.complain(this.run.stand.refused);
   }
 
-  async loadText(path, text) {
+  async loadText(path, text, isDraft = false) {
     await this.run.core.ask('keep', { files: { [path]: text } });
-    return this.run.execute(`load ${path}`);
+    return this.run.act('runs', { do: isDraft ? 'recover' : 'open', path });
   }
 
-  // -- for the next visit
-
-  keepSoon() {
-    clearTimeout(this.keeping);
-    this.keeping = setTimeout(() => this.keep(), 1000);
-  }
-
-  // A lab has its record; a shared run is in its page.
-  async keep() {
-    clearTimeout(this.keeping);
-    if (at('run').hidden || this.guide.isOpen || Shared.isThere() || Beside.isThere() || this.run.pending) return;
-    const { text } = await this.run.core.ask('run');
-    if (text.length <= kKeptRun && text !== this.router?.linkedRun) Kept.set('run', text);
-  }
-
-  async begin() {
+  static async begin(core) {
     at('loading').hidden = false;
-    await this.run.core.ready;
-    const look = await this.run.core.ask('look');
-    Icons.look = look;
+    await core.ready;
+    Icons.look = await core.ask('look');
     Icons.fill();
-    this.stage.offer(look.views, look.motion);
-    this.look = new Look(() => {
-      if (!this.look) return;
-      const parts = [this.stage, this.timeline, this.start, this.workspace];
-      const painter = this.look.painter(look);
-      for (const one of parts) one.painter = painter;
-      Promise.all([this.stage.draw(), this.timeline.draw(), this.workspace.refresh(), this.start.isShown && this.start.draw()]);
-    });
-    this.look.apply();
+    const page = new Page(core, Icons.look);
     at('loading').hidden = true;
     at('bar').hidden = false;
-    const shared = Shared.isThere() ? new Shared(this.run) : null;
-    if (document.body.dataset.class) await Class.begin(this); // class.js, which a class's server adds
-    else if (shared) await this.enter(shared.title, () => shared.open());
-    else if (Beside.isThere()) new Beside(this).begin();
-    else await (this.router = new Router(this)).restore();
+    const shared = Shared.isThere() ? new Shared(page.run, page.host) : null;
+    if (document.body.dataset.class) await Class.begin(page); // class.js, which a class's server adds
+    else if (shared) await page.enter(() => shared.open(), 'overview');
+    else if (Beside.isThere()) new Beside(page).begin();
+    else await (page.router = new Router(page)).restore();
     document.body.dataset.ready = 'yes';
   }
 }
@@ -249,7 +182,7 @@ if (lacking()) {
     if (share === null) at('progress').removeAttribute('value');
     else at('progress').value = share;
   });
-  new Page(core).begin().catch((error) => {
+  Page.begin(core).catch((error) => {
     at('loading').hidden = true;
     at('trouble').textContent = sentenceOf(error);
   });

@@ -1,7 +1,7 @@
 // Connects the page to the browser's history. Going to the start page, a lab or a cluster adds an entry; whatever happens
 // there updates that entry. address.js has the format of the URL.
 /// <reference path="./globals.d.ts" />
-/* global Address, at, Kept, make, openSheet */
+/* global Address, at, Documents, make, openSheet */
 /* exported Router */
 'use strict';
 
@@ -17,9 +17,7 @@ class Router {
     this.isRestoring = false;
     /** @type {Promise<void>} */
     this.restored = Promise.resolve();
-    /** The run as a link brought it. It does not replace the user's own kept run until they change it. */
-    this.linkedRun = '';
-    for (const name of ['stand', 'view']) page.run.addEventListener(name, () => this.updateSoon());
+    for (const name of ['stand', 'layout']) page.run.addEventListener(name, () => this.updateSoon());
     addEventListener('popstate', () => this.restore());
   }
 
@@ -38,12 +36,13 @@ class Router {
   async update() {
     clearTimeout(this.timer);
     if (this.isRestoring || at('run').hidden) return;
-    const { entry, page: { run, guide, workspace } } = this;
-    const view = workspace.isShown ? workspace.current : undefined;
-    const state = guide.lab ? { lab: guide.name, part: guide.lab.part + 1, view }
-      : { step: run.stand.step, view, setup: workspace.setup, run: (await run.core.ask('run')).text };
+    const { entry, page: { run, guide, host, documents } } = this;
+    const { id, name } = documents.current;
+    const view = host.layout?.name;
+    const state = guide.lab ? { lab: guide.name, part: guide.lab.part + 1, view } : { step: run.stand.step, view, run: await documents.textOf(id) };
     const fragment = await Address.encode(state);
-    if (entry === this.entry) history.replaceState(null, '', fragment);
+    // The key lets Back and reload return to the run itself, and not to a copy from the link.
+    if (entry === this.entry) history.replaceState({ key: documents.keyOf(id), name }, '', fragment);
   }
 
   /** Shows what the URL says. Quick presses of Back are handled one after the other. */
@@ -67,33 +66,35 @@ class Router {
   async open(state) {
     const { page } = this;
     for (const dialog of document.querySelectorAll('dialog')) dialog.close();
-    if (state.lab) await this.openLab(state);
-    else if (state.run || state.kept) await this.openRun(state);
-    else return page.showStart();
-    return page.workspace.show(state.view !== undefined && page.workspace.showPanel(state.view, false));
+    if (state.lab) return this.openLab(state);
+    return state.run || state.kept ? this.openRun(state) : page.showStart();
   }
 
   /** @param {PageState} state */
-  async openLab({ lab: name, part }) {
+  async openLab({ lab: name, part, view }) {
     const { page } = this;
     /** @type {{labs: {name: string, number: number}[]}} */
     const { labs } = await page.run.core.ask('labs');
     const lab = labs.find((one) => one.name === name);
     if (!lab) throw new Error(`There is no lab named ${name}. The labs are listed below.`);
-    await page.beginLab(lab);
-    if (part && page.guide.lab && part - 1 !== page.guide.lab.part) await page.guide.tell({ do: 'part', part: part - 1 });
+    // In the student's own history, the place that the guide has kept is newer than the address.
+    await page.enter(() => page.guide.open(lab, undefined, part && !history.state ? part - 1 : undefined), view ?? 'overview');
   }
 
   /** @param {PageState} state */
-  async openRun({ run: linked, step, setup = [] }) {
-    const { page, page: { run } } = this;
-    const text = linked ?? Kept.get('run');
-    if (!text) throw new Error('That run was too large for a link, and this browser does not have it. Ask the sender for the run as a file.');
+  async openRun({ run: linked, step, view, setup = [] }) {
+    const { page, page: { run, documents } } = this;
     await page.guide.leave();
-    if (!await page.enter('Cluster', () => page.loadText('link.orrery', text))) throw new Error(run.stand.refused);
-    this.linkedRun = (await run.core.ask('run')).text;
-    if (step !== undefined && step < run.stand.steps) await run.execute(`jump ${step}`);
-    for (const line of setup) await run.execute(line);
+    const begin = async () => {
+      // An address of an earlier release has no key.
+      if (await documents.reopen(history.state?.key ?? (linked ? '' : Documents.drafts()[0]?.[0]))) return true;
+      if (!linked) throw new Error('That run was too large for a link, and this browser does not have it. Ask the sender for the run as a file.');
+      if (!await page.loadText(`${Documents.stem(history.state?.name ?? 'link')}.orrery`, linked)) throw new Error(run.stand.refused);
+      if (step !== undefined && step !== run.stand.step && step <= run.stand.steps) await run.execute(`jump ${step}`);
+      for (const line of setup) await run.execute(line);
+      return true;
+    };
+    await page.enter(begin, view ?? 'overview');
   }
 
   async showLink() {
@@ -110,7 +111,7 @@ class Router {
       copy.textContent = isCopied ? 'Copied' : 'Press Ctrl+C';
     };
     const holds = this.page.guide.lab ? 'The link opens this part of the lab. It does not include your answers.'
-      : 'The link contains this branch of the run with its keys and values, the current step, and the breakpoints and pinned values.';
+      : 'The link contains the run with its keys and values, all branches and marks, the current step, and the breakpoints and pinned values.';
     return openSheet('Share a link', make('p', {}, holds), make('div', { className: 'row' }, link, copy));
   }
 }

@@ -5,7 +5,7 @@
 class Run extends EventTarget {
   constructor(core) {
     super();
-    Object.assign(this, { core, stand: null, chosen: null, member: 1, pending: 0 });
+    Object.assign(this, { core, stand: null, chosen: null, member: 1, pinned: 0, pending: 0 });
     this.beginAnew();
   }
 
@@ -44,7 +44,18 @@ class Run extends EventTarget {
   choose(ref) {
     this.chosen = ref;
     if (ref?.[1] > 0) this.member = ref[1];
+    if (ref?.[0] === 1) this.pinned = ref[1];
     this.tell('chosen');
+  }
+
+  // All panels show this member; with 0 they follow the steps.
+  pin(member) {
+    this.pinned = member;
+    this.choose(member ? [1, member, '0', ''] : null);
+  }
+
+  async goToViolation(step) {
+    if (await this.act('violation', { step })) this.choose(this.stand.chosen?.[0] ? this.stand.chosen : null);
   }
 
   complain(words) {

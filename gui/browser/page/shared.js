@@ -1,10 +1,11 @@
-// A run that somebody has shared: its story beside the stage, each sentence the way to its step.
+// A run that somebody has shared: its narration in a panel, each sentence the way to its step.
 //   used by: page.js    from: core/school/lab/shared_page.cc (what stands in such a page)
 'use strict';
 
 class Shared {
-  constructor(run) {
+  constructor(run, host) {
     this.run = run;
+    this.host = host;
     this.told = at('shared');
   }
 
@@ -31,10 +32,11 @@ class Shared {
     // What no claim says: the story can't tell it.
     const remarks = [...this.told.querySelectorAll('li.broken')].filter((one) => !one.querySelector('b'));
     const found = remarks.reverse().map((one) => make('p', {}, one.textContent));
-    at('tale').replaceChildren(make('div', { className: 'found' }, ...found), make('h2', {}, 'Events'), make('ol', {}, ...this.rows),
+    at('tale').replaceChildren(make('div', { className: 'found' }, ...found), make('ol', {}, ...this.rows),
       make('button', { type: 'button', className: 'link', onclick: () => this.showAll() }, 'Full report'));
-    at('tale').hidden = false;
-    document.body.classList.add('with-tale');
+    this.host.add(new Panel({ name: 'narration', title: 'What happened' }, at('tale')));
+    this.host.side.add('narration');
+    this.host.render();
     this.told.hidden = true;
     this.run.addEventListener('stand', () => this.mark());
     this.mark();

@@ -1,41 +1,16 @@
-// The panels of the Source workspace. The core keeps their shared state (gui/scene/source/source_workspace.h), so a view
+// The panels of the Source layout. The core keeps their shared state (gui/scene/source/source_workspace.h), so a view
 // action on one of them may change all four, and may come back with a console command to run.
 /// <reference path="./globals.d.ts" />
-/* global at, PicturePanel */
-/* exported SourcePanels */
+/* global PicturePanel */
+/* exported SourcePanel */
 'use strict';
 
-const kSourcePanels = [['step-functions', 'This step'], ['source', 'Source'], ['safety-rules', 'Safety rules'],
-  ['counterexample', 'Without this rule']];
-
-class SourcePicture extends PicturePanel {
-  /**
-   * @param {string} name
-   * @param {string} title
-   * @param {SourcePanels} owner
-   */
-  constructor(name, title, owner) {
-    super(name, title, owner.run, () => null);
-    this.owner = owner;
-    this.element.classList.add('of-source');
-  }
+class SourcePanel extends PicturePanel {
+  /** Of the counterexample's playback. */
+  static timer = 0;
 
   draw(viewAction = '') {
-    return viewAction ? this.owner.apply(this.name, viewAction) : super.draw();
-  }
-}
-
-class SourcePanels {
-  /** @param {RunApi} run */
-  constructor(run) {
-    this.run = run;
-    this.panels = kSourcePanels.map(([name, title]) => new SourcePicture(name, title, this));
-    this.timer = 0;
-  }
-
-  /** @param {string} name */
-  has(name) {
-    return this.panels.some((panel) => panel.name === name);
+    return viewAction ? this.apply(this.name, viewAction) : super.draw();
   }
 
   /**
@@ -43,22 +18,16 @@ class SourcePanels {
    * @param {string} action
    */
   async apply(panel, action) {
+    const { run, host } = this.page;
     /** @type {{command: string, tick_after: number} | null} */
-    const answer = await this.run.wait(this.run.core.ask('source_action', { panel, action }));
+    const answer = await run.wait(run.core.ask('source_action', { panel, action }));
     if (!answer) return;
     // A command redraws every panel when it ends.
-    await (answer.command ? this.run.execute(answer.command) : Promise.all(this.panels.map((one) => one.draw())));
-    if (!answer.tick_after || this.timer) return;
-    this.timer = setTimeout(() => {
-      this.timer = 0;
-      this.apply('counterexample', at('debugger').offsetParent ? 'tick' : 'pause');
+    await (answer.command ? run.execute(answer.command) : host.refresh());
+    if (!answer.tick_after || SourcePanel.timer) return;
+    SourcePanel.timer = setTimeout(() => {
+      SourcePanel.timer = 0;
+      this.apply('counterexample', [...host.panels.values()].some((one) => one instanceof SourcePanel && one.isVisible) ? 'tick' : 'pause');
     }, answer.tick_after);
-  }
-
-  /** Points the link beside the step's sentence at its code. */
-  async showLink() {
-    /** @type {{text: string, tooltip: string} | null} */
-    const link = await this.run.wait(this.run.core.ask('source_link'));
-    Object.assign(at('source-link'), { textContent: link?.text ?? '', title: link?.tooltip ?? '', hidden: !link?.text });
   }
 }

@@ -5,14 +5,12 @@
 // By the first lab of each.
 const kGroups = [[1, 'First steps'], [3, 'Raft consensus'], [8, 'MVCC and watches'], [12, 'Client guarantees'],
   [17, 'Real etcd bugs'], [21, 'Implement Raft']];
-const kElection = 40000; // milliseconds until it begins anew
+const kFrame = 80; // milliseconds between two pictures of the election
 
 class Start {
-  // `ways`: free(), lab(which), open(), and goOn() where a run was kept.
-  constructor(run, ways) {
-    Object.assign(this, { run, ways, timer: 0 });
-    this.board = new Board(at('election'), () => ways.free());
-    run.addEventListener('stand', () => this.isShown && this.draw());
+  constructor(page) {
+    Object.assign(this, { page, run: page.run, timer: 0 });
+    this.board = new Board(at('election'), () => page.beginFree());
     new ResizeObserver(() => this.isShown && this.draw()).observe(at('election'));
     at('pause').onclick = () => (this.timer ? this.pause() : this.play());
   }
@@ -26,11 +24,14 @@ class Start {
     const last = Kept.get('last');
     const card = (icon, words, then, onclick, isFirst) => make('button', { type: 'button', className: isFirst ? 'way first' : 'way', onclick },
       make('i', {}, Icons.make(icon)), make('span', {}, make('b', {}, words), make('small', {}, then)));
-    const first = last ? card('play', `Continue lab ${last.number}, part ${Guide.firstOpen(last.name) + 1}`, 'Your progress is saved in this browser', () => this.ways.lab(last), true)
-      : card('play', 'Start the first lab', '30 minutes, no code', () => this.ways.lab(labs[0]), true);
-    const kept = Kept.get('run') ? card('restart', 'Reopen your cluster', 'As you left it', () => this.ways.goOn()) : '';
-    at('ways').replaceChildren(first, card('forward', 'Explore a cluster', 'Raft logs, revisions and watchers in the debugger', () => this.ways.free()), kept,
-      card('folder', 'Open a run or a script', 'Or drop it on this page', () => this.ways.open()));
+    const { page } = this;
+    const first = last ? card('play', `Continue lab ${last.number}, part ${Guide.nextPart(last.name) + 1}`, 'Your progress is saved in this browser', () => page.beginLab(last), true)
+      : card('play', 'Start the first lab', '30 minutes, no code', () => page.beginLab(labs[0]), true);
+    const [newest, ...older] = Documents.drafts();
+    const more = card('clock', `${older.length + 1} unsaved runs`, 'Kept in this browser', () => page.documents.showList(more));
+    at('ways').replaceChildren(first, card('forward', 'Explore a cluster', 'Raft logs, revisions and watchers in the debugger', () => page.beginFree()),
+      newest ? card('restart', 'Reopen your cluster', 'As you left it', () => page.goOn(newest[0])) : '', older.length ? more : '',
+      card('folder', 'Open a run or a script', 'Or drop it on this page', () => page.open()));
     await this.showLabs(labs);
   }
 
@@ -52,7 +53,7 @@ class Start {
     const done = Guide.partsDone(lab.name);
     const count = done.filter(Boolean).length;
     const marks = Array.from({ length: parts }, (_, i) => make('i', { className: done[i] ? 'done' : '' }));
-    return make('button', { type: 'button', className: 'lab', onclick: () => this.ways.lab(lab) },
+    return make('button', { type: 'button', className: 'lab', onclick: () => this.page.beginLab(lab) },
       make('span', {}, make('b', {}, String(lab.number)), amount ? make('small', {}, `${amount} ${unit}`) : ''),
       make('span', { className: 'name' }, title.charAt(0).toUpperCase() + title.slice(1)),
       make('span', { className: 'parts', role: 'img', 'aria-label': `${count} of ${parts} parts done` }, ...marks));
@@ -60,17 +61,13 @@ class Start {
 
   // -- a live election, by the real engine
 
-  async play() {
+  play() {
     clearTimeout(this.timer);
     at('pause').textContent = 'Pause';
-    const began = performance.now();
-    const next = async () => {
-      if (!this.isShown) return;
-      const isOver = performance.now() - began > kElection;
-      await this.run.act(isOver ? 'execute' : 'step', isOver ? { line: 'cluster 3' } : {});
-      if (this.timer) this.timer = setTimeout(isOver ? () => this.play() : next, 1600);
-    };
-    this.timer = setTimeout(next, 1200);
+    const timer = this.timer = setTimeout(async () => {
+      await this.draw(kFrame);
+      if (this.timer === timer) this.play();
+    }, kFrame);
   }
 
   pause() {
@@ -79,14 +76,15 @@ class Start {
     at('pause').textContent = 'Play';
   }
 
-  async draw() {
-    if (!this.painter) return;
+  // The election has a world of its own, so the open runs stay as they are.
+  async draw(millis = 0) {
+    const painter = this.page.usualPainter;
     const width = at('election').clientWidth;
-    const { percent } = this.painter;
-    const picture = await this.run.core.ask('picture', { view: 'stage', width, height: width < 600 ? 430 : 330, percent });
-    if (!this.isShown) return;
-    this.board.show(this.painter, picture, width);
-    performance.mark('first-picture');
-    at('election-told').textContent = this.run.stand?.told.text ?? '';
+    if (!width) return;
+    const picture = await this.run.core.ask('picture', { view: 'election', width, height: 330, percent: painter.percent, millis });
+    this.board.show(painter, picture, width);
+    if (!this.picture) performance.mark('first-picture');
+    this.picture = picture;
+    if (at('election-told').textContent !== picture.subtitle) at('election-told').textContent = picture.subtitle;
   }
 }

@@ -1,4 +1,4 @@
-// The timeline: touched, dragged, or gone along by wheel and keys.
+// The timeline: touched, dragged, or gone along by wheel and keys; and the list of its branches.
 //   used by: page.js    uses: run.js, board.js
 'use strict';
 
@@ -7,11 +7,13 @@ const kWheel = 40; // of a turned wheel for a step
 const kLeastWay = 6; // of a finger that drags
 
 class Timeline {
-  constructor(run) {
-    Object.assign(this, { run, turned: 0, isBusy: false, taken: null });
+  constructor(page) {
+    const { run } = page;
+    Object.assign(this, { page, run, turned: 0, isBusy: false, taken: null });
     this.place = at('timeline');
     this.board = new Board(this.place, (item) => item.command && run.execute(item.command));
     run.addEventListener('stand', () => this.draw());
+    at('branches').onclick = () => this.showBranches();
     new ResizeObserver(() => this.draw()).observe(this.place);
     this.place.addEventListener('wheel', (event) => this.turn(event), { passive: false });
     this.place.addEventListener('pointerdown', (event) => this.take(event));
@@ -21,12 +23,33 @@ class Timeline {
   }
 
   async draw() {
-    const { painter } = this;
+    const painter = this.page.usualPainter;
     const width = this.place.clientWidth;
-    if (!painter || !width) return;
+    if (!width || !this.run.stand) return;
+    const { step, steps, clock, branch } = this.run.stand;
+    at('branches').lastChild.textContent = branch;
+    at('where').replaceChildren(make('span', {}, `${step} of ${steps}`), make('small', { 'data-clock': `t = ${clock}` }));
     const { percent } = painter;
-    const picture = await this.run.wait(this.run.core.ask('picture', { view: 'timeline', width, height: 0.84 * percent + 4, percent }));
+    const picture = await this.run.wait(this.run.core.ask('picture', { view: 'timeline', width, height: 0.64 * percent, percent }));
     if (picture?.shapes) this.board.show(painter, picture, width);
+  }
+
+  async showBranches() {
+    const { run, page: { menu, host } } = this;
+    const answer = await run.wait(run.core.ask('branches'));
+    if (!answer?.branches) return;
+    const compare = async (name) => {
+      await host.reveal('compare');
+      await host.panels.get('compare').draw(`only branch ${name}`);
+    };
+    const others = answer.branches.filter(({ current }) => !current);
+    menu.open('Branches', [
+      ...answer.branches.map(({ name, parent, fork, length, first, current }) => ({ words: name, icon: current ? 'check' : 'branch',
+        then: `${length} steps${parent ? `; leaves ${parent} at step ${fork}${first ? ` with ${first}` : ''}` : ''}`, act: () => run.execute(`switch ${name}`) })),
+      ...others.length ? [{ words: 'Compare with', icon: 'panels', more: others.map(({ name }) => ({ words: name, act: () => compare(name) })) }] : [],
+      { words: 'New branch at this step', icon: 'plus', act: () => run.execute('branch') },
+      ...answer.marks.map(({ name, branch, step }) => ({ words: name, icon: 'flag', then: `mark at step ${step} of ${branch}`, act: () => run.execute(`jump ${name}`) })),
+    ], at('branches'));
   }
 
   // A landmark is gone to by a click, any other place too; and the line is dragged wherever it is taken.

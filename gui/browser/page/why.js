@@ -1,22 +1,24 @@
-// "Why?": the steps that led to what is told, as a list and numbered on the stage, and how it would have gone without one
+// "Why?": the steps that led to what is told, as a list and numbered on the cluster, and how it would have gone without one
 // of them.
-//   used by: story.js, keys    uses: run.js, stage.js
+//   used by: page.js    uses: run.js, panel_host.js
 'use strict';
 
 class Why {
-  constructor(run, stage) {
-    Object.assign(this, { run, stage, causes: [], branch: '' });
+  constructor(run, host) {
+    Object.assign(this, { run, host, causes: [], branch: '' });
+    host.add(new Panel({ name: 'why', title: 'Why?' }, at('causes'))).onClose = () => this.close();
     run.addEventListener('stand', () => this.follow());
-    at('close-why').onclick = () => this.close();
+    at('why').onclick = () => (at('causes').offsetParent ? this.close() : this.open());
   }
 
   get isOpen() {
-    return !at('causes').hidden;
+    return this.host.side.has('why');
   }
 
   async open() {
     await this.ask();
-    if (this.isOpen) at('because').focus();
+    await this.host.reveal('why');
+    at('because').focus();
   }
 
   async ask() {
@@ -27,10 +29,8 @@ class Why {
     at('cause-list').replaceChildren(...answer.causes.map((one, i) => this.row(one, i)));
     at('what-if').replaceChildren(...answer.what_if.map(({ words, command }) => make('button', { type: 'button',
       onclick: () => this.run.execute(command) }, Icons.make('branch'), words)));
-    at('causes').hidden = false;
-    document.body.classList.add('with-why');
     this.markHere();
-    await this.stage.draw();
+    await this.host.refresh();
   }
 
   row({ step, text }, i) {
@@ -54,11 +54,9 @@ class Why {
 
   async close() {
     if (!this.isOpen) return;
-    const hadFocus = at('causes').contains(document.activeElement);
-    at('causes').hidden = true;
-    document.body.classList.remove('with-why');
-    if (hadFocus) at('why').focus();
+    this.host.remove('why');
+    at('why').focus();
     await this.run.core.ask('why', { close: true });
-    await this.stage.draw();
+    await this.host.refresh();
   }
 }

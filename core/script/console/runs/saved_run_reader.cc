@@ -182,7 +182,7 @@ class RunReader {
     if (words[0] == "branch") return read_branch(words);
     if (words[0] == "mark") return read_mark(words);
     if (words[0] == "position") return read_position(words);
-    const auto* const kind = std::ranges::find(kProbeWords, words[0]);
+    const auto kind = std::ranges::find(kProbeWords, words[0]);
     if (kind == kProbeWords.end()) return std::nullopt;
     return read_probe(static_cast<RecordedProbe::Kind>(kind - kProbeWords.begin()), words);
   }

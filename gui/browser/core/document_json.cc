@@ -1,0 +1,127 @@
+#include "gui/browser/core/document_json.h"
+
+#include <algorithm>
+#include <array>
+#include <limits>
+
+#include "base/json.h"
+#include "base/text.h"
+#include "gui/browser/core/page_files.h"
+#include "gui/session/violation_script.h"
+#include "script/language/text/scanner.h"
+#include "tools/importer/run_to_script.h"
+
+namespace orrery::browser {
+namespace {
+
+Json text_or_error(const Result<std::string>& made) {
+  return made ? Json{{"text", *made}} : Json{{"error", made.error().detail}};
+}
+
+// The page downloads the text under "name".
+Json save_document(PageSession& session, const Json& question) {
+  const Result<std::string> saved = session.saved_text();
+  if (saved) session.note_saved(question.at("name").get<std::string>());
+  return text_or_error(saved);
+}
+
+// Unlike "save", this records only the steps that are new since the last draft. The text is empty if it is too large.
+Json draft_document(PageSession& session, const Json& question) {
+  const auto id = question.at("id").get<gui::RunId>();
+  return {{"text", session.draft(id, std::numeric_limits<std::size_t>::max()).value_or("")}};
+}
+
+Result<std::string> script_of(const sim::Timeline& timeline, std::size_t violation, bool shrinks,
+                              const ProgressCallback& progress) {
+  if (violation > 0) {
+    const std::size_t until = std::min(violation, gui::branch_of(timeline).length());
+    const auto made = gui::violation_script(timeline, until, shrinks, progress);
+    if (!made) return fail(made.error());
+    return made->text;
+  }
+  const std::string file = "saved-script.crank";
+  const auto written = importer::write_script(timeline, file, progress);
+  if (!written) return fail(written.error());
+  return page_files()[file];
+}
+
+Json script_document(PageSession& session, const Json& question) {
+  const auto violation = question.value("violation", std::size_t{0});
+  const bool shrinks = question.value("shrink", false);
+  Result<std::string> made;
+  session.work("Writing the script.", [&](const ProgressCallback& progress) {
+    made = script_of(session.timeline(), violation, shrinks, progress);
+  });
+  return text_or_error(made);
+}
+
+Json branch_list(PageSession& session, const Json& /*question*/) {
+  Json branches = Json::array();
+  for (const gui::BranchRow& one : session.branches()) {
+    branches.push_back({{"name", one.name},
+                        {"parent", one.parent},
+                        {"fork", one.fork},
+                        {"length", one.length},
+                        {"first", one.first_command},
+                        {"current", one.is_current}});
+  }
+  Json marks = Json::array();
+  for (const auto& one : session.interpreter().marks()) {
+    marks.push_back({{"name", one.name}, {"branch", one.branch}, {"step", one.position}});
+  }
+  return {{"branches", std::move(branches)}, {"marks", std::move(marks)}};
+}
+
+// Inside a lab, `load` would replace the lab's own world.
+Result<void> load_beside(PageSession& session, const std::string& path) {
+  const bool is_in_lab = session.lab().is_open();
+  if (is_in_lab) session.begin_again();
+  const gui::RunId blank = session.current_run().id;
+  if (session.execute("load " + script::word_text(path))) return {};
+  const std::string why = session.complaint();
+  if (is_in_lab) session.close_run(blank, gui::Unsaved::Discard);
+  return fail(Errc::WrongUse, why);
+}
+
+constexpr std::array kDocumentFacts{
+    FactRow{"save", save_document}, FactRow{"draft", draft_document},
+    FactRow{"script", script_document}, FactRow{"branches", branch_list}};
+
+}  // namespace
+
+std::span<const FactRow> document_facts() {
+  return kDocumentFacts;
+}
+
+Json open_runs_json(const PageSession& session) {
+  Json out = Json::array();
+  for (const gui::OpenRun& one : session.open_runs()) {
+    out.push_back({{"id", one.id},
+                   {"name", one.name},
+                   {"edited", one.is_edited},
+                   {"current", one.is_current},
+                   {"lab", one.is_lab}});
+  }
+  return out;
+}
+
+Result<void> change_runs(PageSession& session, const Json& question) {
+  const auto operation = question.at("do").get<std::string>();
+  const auto id = question.value("id", gui::RunId{0});
+  const auto path = question.value("path", std::string());
+  if (operation == "recover") return session.recover(path);
+  if (operation == "open") return load_beside(session, path);
+  if (operation == "explore") {
+    session.explore();
+  } else if (operation == "new") {
+    session.begin_again();
+  } else if (operation != "switch" && operation != "close") {
+    return fail(Errc::WrongUse, "`do` must be explore, new, open, recover, switch or close");
+  } else if (!(operation == "switch" ? session.switch_run(id)
+                                     : session.close_run(id, gui::Unsaved::Discard))) {
+    return fail(Errc::WrongUse, text("no open run has the id {}", id));
+  }
+  return {};
+}
+
+}  // namespace orrery::browser

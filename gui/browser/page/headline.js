@@ -1,0 +1,85 @@
+// The headline narrates the last step and links to its code. Below it, a banner stays while an invariant is violated.
+/// <reference path="./globals.d.ts" />
+/* global at, Icons, make */
+/* exported Headline */
+'use strict';
+
+const kTones = ['', 'safe', 'lost'];
+
+class Headline {
+  /** @param {PageApi} page */
+  constructor(page) {
+    const { run, host, documents } = page;
+    this.page = page;
+    this.requests = 0;
+    /** The step of the violation that the banner shows. */
+    this.since = 0;
+    run.addEventListener('stand', () => this.show());
+    run.addEventListener('trouble', (event) => this.complain(/** @type {CustomEvent} */ (event).detail));
+    at('smaller').onclick = () => this.showMinorSteps();
+    at('source-link').onclick = () => page.toolbar.switchTo('source');
+    at('invariants').onclick = () => host.reveal('checks');
+    at('to-violation').onclick = () => run.goToViolation(this.since);
+    at('shrink').onclick = () => documents.shrink(this.since);
+    at('save-violation').onclick = () => documents.saveScript(this.since);
+  }
+
+  /** @param {string} words */
+  complain(words) {
+    at('refused').textContent = words;
+    at('refused').title = words;
+  }
+
+  async show() {
+    const { run, run: { stand: { told, refused } } } = this.page;
+    at('headline').className = kTones[told.tone];
+    // A screen reader repeats the sentence whenever it is set.
+    if (at('told').textContent !== told.text) at('told').textContent = told.text;
+    at('matters').textContent = [told.why, ...told.more.map((one) => one.text)].filter(Boolean).join(' ');
+    at('told').title = at('matters').title = `${told.text} ${at('matters').textContent}`;
+    this.complain(refused);
+    at('smaller').hidden = !told.smaller;
+    at('smaller').textContent = told.smaller === 1 ? 'after 1 minor step' : `after ${told.smaller} minor steps`;
+    const request = ++this.requests;
+    const answers = await run.wait(Promise.all([run.core.ask('source_link'), run.core.ask('claims')]));
+    if (request !== this.requests || !answers?.[1].claims) return;
+    const [link, { claims, summary, violated }] = answers;
+    Object.assign(at('source-link'), { textContent: link.text, title: link.tooltip, hidden: !link.text });
+    this.showInvariants(summary, violated);
+    this.showViolation(this.page.guide.keepsSecret ? [] : claims);
+  }
+
+  async showMinorSteps() {
+    const { run, menu } = this.page;
+    /** @type {{smaller: {step: number, words: string}[]} | null} */
+    const answer = await run.wait(run.core.ask('smaller'));
+    const rows = answer?.smaller.map(({ step, words }) => ({ words, act: () => run.execute(`jump ${step}`) })) ?? [];
+    if (rows.length) menu.open('Minor steps', rows, at('smaller'));
+  }
+
+  /**
+   * @param {string} words
+   * @param {boolean} violated
+   */
+  showInvariants(words, violated) {
+    at('invariants').replaceChildren(Icons.make(violated ? 'warn' : 'check') ?? '', make('span', {}, words));
+    at('invariants').setAttribute('aria-label', words);
+    at('invariants').classList.toggle('violated', violated);
+  }
+
+  /**
+   * Shows the earliest violation, because later ones are usually its consequences.
+   * @param {Invariant[]} all
+   */
+  showViolation(all) {
+    const { step } = this.page.run.stand;
+    const [first] = all.filter(({ promise }) => promise).sort((a, b) => (a.since ?? step) - (b.since ?? step));
+    at('promise').hidden = !first;
+    if (!first?.promise) return;
+    const { text, why } = first.promise;
+    this.since = first.since ?? step;
+    at('to-violation').hidden = this.since === step;
+    const words = at('promise').children[0];
+    if (words.textContent !== `${text} ${why}`) words.replaceChildren(make('b', {}, text), ' ', why);
+  }
+}

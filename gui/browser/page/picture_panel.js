@@ -1,0 +1,130 @@
+// A panel that shows one of the core's pictures, and the menu of a picture's item. Neither knows any particular view.
+/// <reference path="./globals.d.ts" />
+/* global Board, Panel, ViewControls */
+/* exported ItemMenu, PicturePanel */
+'use strict';
+
+class PicturePanel extends Panel {
+  /**
+   * @param {ViewRow} view
+   * @param {PageApi} page
+   */
+  constructor(view, page) {
+    super(view);
+    this.page = page;
+    this.run = page.run;
+    this.member = 1;
+    this.requests = 0;
+    /** @type {Picture | null} */
+    this.picture = null;
+    this.drawnStand = this.run.stand;
+    this.body.classList.add('board');
+    this.board = new Board(this.body, (item, button, event) => this.press(item, button, event.detail > 1));
+    this.board.onMenu = (item, button) => this.showMenu(item, button);
+    this.controls = new ViewControls(this.board, (action) => this.draw(action));
+    this.board.canvas.onclick = () => this.run.choose(null);
+    if (view.of_one) this.addMemberPicker(this.run);
+  }
+
+  /** @param {PanelsAnswer} answer */
+  refresh(answer) {
+    this.member = this.showMember(answer, this.run.pinned);
+    return this.draw();
+  }
+
+  /** @returns {Promise<unknown>} */
+  async draw(viewAction = '') {
+    const { body, run, page: { painter } } = this;
+    const request = ++this.requests;
+    const { clientWidth: width, clientHeight: height } = body;
+    /** @type {Picture | null} */
+    const picture = await run.wait(run.core.ask('picture', { view: this.name, width, height, percent: painter.percent,
+      member: this.member, chosen: run.chosen, view_action: viewAction, moves: this.name === 'cluster' }));
+    if (request !== this.requests || !picture?.shapes) return;
+    const isMoving = this.drawnStand !== run.stand && Boolean(picture.moves) && !document.hidden;
+    Object.assign(this, { picture, drawnStand: run.stand });
+    this.board.show(painter, picture, width, run.chosen, !isMoving);
+    this.controls.show(picture);
+    this.setSubtitle(picture.subtitle);
+    if (isMoving) this.animate(picture, request);
+  }
+
+  /**
+   * Moves from the previous picture to this one, until the next one is requested. With reduced motion, rings mark what changed.
+   * @param {Picture} picture
+   * @param {number} request
+   */
+  async animate(picture, request) {
+    const { painter } = this.page;
+    const [motionMillis, ringMillis] = painter.look.motion;
+    const rings = matchMedia('(prefers-reduced-motion: reduce)').matches;
+    const began = performance.now();
+    for (let share = 0; share < 1 && request === this.requests; share = rings ? 1 : (performance.now() - began) / motionMillis) {
+      const frame = await this.run.core.ask('moment', { share, rings });
+      if (request === this.requests) painter.show(this.board.canvas, frame);
+      await new Promise((resolve) => { if (rings) setTimeout(resolve, ringMillis); else requestAnimationFrame(resolve); });
+    }
+    if (request === this.requests) painter.show(this.board.canvas, picture);
+  }
+
+  /**
+   * A click selects an item, which highlights it in all views. A second click opens its menu, so that the menu can be
+   * reached by touch and keyboard too. The cluster is where users act, so there the first click opens it.
+   * @param {Item} item
+   * @param {HTMLElement} button
+   * @param {boolean} isDouble
+   */
+  press(item, button, isDouble) {
+    const isDirect = item.button || item.press || isDouble || (!item.ref && !item.view_action);
+    if (item.command && isDirect) return this.run.execute(item.command);
+    if (item.view_action) this.draw(item.view_action);
+    if (!item.ref) return null;
+    const opensMenu = this.name === 'cluster' || JSON.stringify(item.ref) === JSON.stringify(this.run.chosen);
+    return opensMenu && !item.view_action ? this.showMenu(item, button) : this.run.choose(item.ref);
+  }
+
+  /**
+   * @param {Item} item
+   * @param {HTMLElement} button
+   */
+  showMenu({ ref, command }, button) {
+    return ref && this.page.itemMenu.open(ref, button, command);
+  }
+}
+
+class ItemMenu {
+  /** @param {PageApi} page */
+  constructor(page) {
+    this.page = page;
+  }
+
+  /**
+   * Selects the item and lists its actions. An item without any runs its own command, or else opens in the inspector.
+   * @param {Ref} ref
+   * @param {HTMLElement} anchor
+   * @param {string} [command]
+   */
+  async open(ref, anchor, command) {
+    const { run, menu, host } = this.page;
+    run.choose(ref);
+    /** @type {{title: string, rows: Choice[]} | null} */
+    const choices = await run.wait(run.core.ask('choices', { ref, values: true }));
+    if (choices?.rows.length) return menu.open(choices.title, choices.rows.map((row) => this.row(row, ref)), anchor);
+    return command ? run.execute(command) : host.reveal('inspector');
+  }
+
+  /**
+   * @param {Choice} choice
+   * @param {Ref} ref
+   * @returns {MenuRow}
+   */
+  row(choice, ref) {
+    const { run, host, console } = this.page;
+    const { command, draft, look } = choice;
+    const act = () => {
+      if (command) return draft ? console.draft(command) : run.execute(command);
+      return look === 'origin' ? run.act('origin', { ref }) : host.reveal(look);
+    };
+    return { ...choice, act, more: choice.more.map((one) => this.row(one, ref)) };
+  }
+}

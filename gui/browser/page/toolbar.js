@@ -1,0 +1,84 @@
+// The menus, the buttons for requests and faults, and the layout switcher. crank.js has the buttons that step.
+/// <reference path="./globals.d.ts" />
+/* global at, Files, FormDialog, make, PicturePanel, showHelp */
+/* exported Toolbar */
+'use strict';
+
+/** @type {(icon: string, words: string, act: () => unknown, key?: string) => MenuRow} */
+const menuRow = (icon, words, act, key = '') => ({ icon, words, act, key });
+
+class Toolbar {
+  /**
+   * @param {PageApi} page
+   * @param {{layouts: {name: string, title: string, in_switcher: boolean}[], requests: {form: string, label: string}[]}} look
+   */
+  constructor(page, { layouts, requests }) {
+    this.page = page;
+    this.layouts = layouts;
+    this.forms = new FormDialog(page.run, () => page.console.revealOutput());
+    for (const button of at('actions').querySelectorAll('button')) button.onclick = () => this.openForm(button.dataset.form ?? '');
+    at('request').onclick = () => page.menu.open('Request', [...requests.map(({ form, label }) => menuRow('', label, () => this.openForm(form))),
+      menuRow('store', 'Sample workload…', () => this.openForm('workload')), menuRow('restart', 'Restart a member…', () => this.openForm('restart')),
+      menuRow('hand', 'Heal all partitions', () => page.run.execute('heal'))], at('request'));
+    at('file-menu').onclick = () => page.menu.open('File', this.fileRows(), at('file-menu'));
+    at('view-menu').onclick = () => page.menu.open('View', this.viewRows(), at('view-menu'));
+    at('help').onclick = () => showHelp(page);
+    at('layouts').append(...layouts.map(({ name, title, in_switcher: isListed }) => make('button',
+      { type: 'button', id: `to-${name}`, className: isListed ? '' : 'unlisted', onclick: () => this.press(name) }, title)));
+    page.run.addEventListener('layout', () => {
+      for (const { name } of layouts) at(`to-${name}`).setAttribute('aria-pressed', String(name === page.host.layout?.name));
+    });
+  }
+
+  /**
+   * A phone has room only for the current layout's button, which lists the others.
+   * @param {string} name
+   */
+  press(name) {
+    if (!document.documentElement.classList.contains('narrow')) return this.switchTo(name);
+    return this.page.menu.open('Layout', this.layoutRows(), at('layouts'));
+  }
+
+  /** @param {string} name */
+  async switchTo(name) {
+    await this.page.host.showLayout(name);
+    await this.page.crank.followLayout();
+  }
+
+  /** @param {string} id */
+  openForm(id) {
+    this.page.crank.pause();
+    return this.forms.open(id);
+  }
+
+  fileRows() {
+    const { page, page: { run, documents, router } } = this;
+    const always = [menuRow('forward', 'Explore a cluster', () => page.beginFree()), menuRow('plus', 'Empty cluster', () => page.beginFree(true)),
+      menuRow('folder', 'Open a run or a script…', () => page.open(), 'Ctrl+O')];
+    if (at('run').hidden) return always;
+    return [menuRow('window', 'Start page', () => page.showStart()), ...always, menuRow('people', 'New cluster…', () => this.openForm('cluster')),
+      menuRow('disk', 'Save the run', () => documents.save(), 'Ctrl+S'), menuRow('logs', 'Save as script', () => documents.saveScript()),
+      { icon: 'copy', words: 'Save a picture', more: this.pictureRows() }, ...router ? [menuRow('arrow', 'Share a link', () => router.showLink())] : [],
+      menuRow('restart', 'Undo', () => run.act('undo'), 'Ctrl+Z'), menuRow('cross', 'Close the run', () => documents.close())];
+  }
+
+  pictureRows() {
+    const { host, run, painter } = this.page;
+    return host.optional.flatMap((panel) => (panel instanceof PicturePanel && panel.isVisible
+      ? [menuRow('', panel.title, () => Files.savePicture(`${panel.name}-${run.stand.step}.png`, painter, panel.picture))] : []));
+  }
+
+  layoutRows() {
+    return this.layouts.map(({ name, title }) => menuRow(name === this.page.host.layout?.name ? 'check' : '', title, () => this.switchTo(name)));
+  }
+
+  viewRows() {
+    const { host, look, crank } = this.page;
+    const panels = host.optional.sort((a, b) => a.title.localeCompare(b.title))
+      .map(({ name, title, isVisible }) => menuRow(isVisible ? 'check' : '', title, () => host.reveal(name)));
+    const inRun = [{ icon: 'window', words: 'Layout', more: this.layoutRows() }, { icon: 'panels', words: 'Show a panel', more: panels },
+      menuRow('forward', 'Play faster', () => crank.changePace(1)), menuRow('back', 'Play slower', () => crank.changePace(-1))];
+    return [...at('run').hidden ? [] : inRun, menuRow('eye', look.mode === 'dark' ? 'Light' : 'Dark', () => look.turn()),
+      menuRow('plus', 'Larger text', () => look.resize(1)), menuRow('minus', 'Smaller text', () => look.resize(-1))];
+  }
+}

@@ -54,6 +54,11 @@ async function typeWithoutClicking() {
   await page.press('Enter');
   assert.match(await page.text('#told'), /hello = world/);
   assert.match(await page.text('#name'), /edited/);
+  const where = await page.text('#where');
+  await page.press('F10');
+  assert.equal(await steps(), parseInt(where, 10) + 1);
+  await page.press('Ctrl+z');
+  assert.equal(parseInt(await page.text('#where'), 10), parseInt(where, 10));
 }
 
 async function branchAndCompare() {

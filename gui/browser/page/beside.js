@@ -22,9 +22,9 @@ class Beside {
   // `at`: a step, a mark, or "broken", where the first claim broke, or "broken StateEq"; without it the run's end.
   open({ title, name, text, at: moment }) {
     const { run } = this.page;
-    if (title) document.title = title;
     return this.page.enter(async () => {
       if (!await this.page.loadText(name, text)) return false;
+      if (title) this.page.documents.rename(String(title));
       const isBroken = /^broken\b/.test(moment);
       const step = isBroken ? await this.firstBroken(moment.slice('broken '.length)) : moment;
       return step ? run.execute(`jump ${step}`) : true;

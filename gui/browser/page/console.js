@@ -90,7 +90,7 @@ class Console {
     const isOffered = !at('offers').hidden;
     if (event.key === 'Tab' && !event.shiftKey && isOffered) at('offers').firstChild.click();
     else if (event.key === 'Escape' && isOffered) at('offers').hidden = true;
-    else if (event.key === 'Escape') at('step').focus();
+    else if (event.key === 'Escape' && at('busy').hidden) at('step').focus();
     else if (event.key === 'ArrowUp' || event.key === 'ArrowDown') this.recall(event.key === 'ArrowUp' ? 1 : -1);
     else return;
     event.preventDefault();

@@ -21,8 +21,8 @@ class Documents {
     this.keepsDrafts = keepsDrafts;
     this.timer = 0;
     this.visit = '';
-    /** @type {Map<number, {key: string, name: string, given: string}>} The runs that were opened from drafts. */
-    this.recovered = new Map();
+    /** @type {Map<number, {key: string, name: string, given: string}>} The runs that the page has named. */
+    this.named = new Map();
     /** @type {Set<number>} The runs whose drafts are out of date. */
     this.stale = new Set();
     this.forget();
@@ -36,15 +36,24 @@ class Documents {
   /** Called for each new core, whose runs are numbered from the start. */
   forget() {
     this.visit = `${Date.now().toString(36)}-${Math.random().toString(36).slice(2, 8)}`;
-    this.recovered.clear();
+    this.named.clear();
     this.stale.clear();
   }
 
-  /** A recovered run keeps its draft's name instead of the one that the core has given it, until it is saved. */
+  /**
+   * Names the current run until it is saved. The core knows only the temporary file that it was loaded from.
+   * @param {string} name
+   */
+  rename(name, key = this.keyOf(this.current.id)) {
+    const { id, name: given } = /** @type {OpenRun} */ (this.run.stand.runs.find((one) => one.current));
+    this.named.set(id, { key, name, given });
+    this.follow();
+  }
+
   get open() {
     return (this.run.stand?.runs ?? []).map((one) => {
-      const draft = this.recovered.get(one.id);
-      return draft?.given === one.name ? { ...one, name: draft.name } : one;
+      const named = this.named.get(one.id);
+      return named?.given === one.name ? { ...one, name: named.name } : one;
     });
   }
 
@@ -54,7 +63,7 @@ class Documents {
 
   /** @param {number} id */
   keyOf(id) {
-    return this.recovered.get(id)?.key ?? `${this.visit}-${id}`;
+    return this.named.get(id)?.key ?? `${this.visit}-${id}`;
   }
 
   /** @returns {[key: string, draft: Draft][]} The newest first. Earlier releases kept one run, under "run". */
@@ -82,7 +91,7 @@ class Documents {
     mark.textContent = `${edited ? 'edited' : ''}${this.open.length > 1 ? ` (${this.open.length} open)` : ''}`;
     if (!at('run').hidden && this.page.router) document.title = `${name}${edited ? ' (edited)' : ''} – Orrery`;
     // The `save` command writes to the page's memory only.
-    for (const path of this.run.stand.saved ?? []) this.run.core.ask('file', { path }).then(({ text }) => Files.save(path, text));
+    for (const path of this.run.stand.saved?.splice(0) ?? []) this.run.core.ask('file', { path }).then(({ text }) => Files.save(path, text));
     this.stale.add(id);
     this.keepSoon();
   }
@@ -120,8 +129,8 @@ class Documents {
     if (open) return this.change({ do: 'switch', id: open.id });
     const draft = new Map(Documents.drafts()).get(key);
     if (!draft || !await this.page.loadText(`${Documents.stem(draft.name)}.orrery`, draft.text, true)) return false;
-    this.recovered.set(this.current.id, { key, name: draft.name, given: this.current.name });
-    return this.run.act('stand');
+    this.rename(draft.name, key);
+    return true;
   }
 
   /** @param {{do: string, id: number}} request */

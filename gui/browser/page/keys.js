@@ -18,7 +18,8 @@ function listenToKeys(deeds) {
     if (event.altKey && key.length > 1) return;
     const name = `${isControl ? 'Ctrl+' : ''}${event.shiftKey && key.length > 1 ? 'Shift+' : ''}${key.length === 1 ? key.toLowerCase() : key}`;
     const isTyping = target.matches('input, textarea');
-    const isForControl = isTyping || target.matches('select') || (key === ' ' && target.closest('button, a, summary'));
+    // An empty console has no text to undo, so there Ctrl+Z undoes the last action.
+    const isForControl = (isTyping && !(name === 'Ctrl+z' && target === at('line') && !target.value)) || target.matches('select') || (key === ' ' && target.closest('button, a, summary'));
     if (key.length === 1 && key !== ' ' && !isControl && !isTyping) at('line').focus();
     else if (isForControl && !/F\d|^Ctrl\+[^z]|Escape/.test(name)) return;
     else if (deeds[name] && deeds[name]() !== false) event.preventDefault();

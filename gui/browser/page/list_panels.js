@@ -6,6 +6,7 @@
 'use strict';
 
 const kOpenDepth = 2; // of the inspector's tree
+const kInvariantOrder = ['broken', 'mended', 'unknown', 'holds'];
 
 /**
  * @typedef {object} ListRow
@@ -65,7 +66,9 @@ function rowsOf(run, empty, tabIndex = 0) {
   /** @param {ListRow} row */
   const item = ({ text, value = '', className = '', command, remove }) => {
     const cells = [make('span', { className: 'text', title: text }, text), make('span', { className: 'value' }, value)];
-    return make('li', { className }, ...command ? [make('button', { type: 'button', tabIndex, onclick: () => run.execute(command) }, ...cells)] : cells,
+    // A double click runs the command once.
+    const onclick = (/** @type {MouseEvent} */ { detail }) => command && detail < 2 && run.execute(command);
+    return make('li', { className }, ...command ? [make('button', { type: 'button', tabIndex, onclick }, ...cells)] : cells,
       remove ? make('button', { type: 'button', className: 'tool', title: 'Remove', 'aria-label': `Remove ${text}`, onclick: () => run.execute(remove) },
         Icons.make('cross')) : '');
   };
@@ -112,6 +115,7 @@ function addListPanels({ run, host, menu, console }, help) {
     { words: 'an invariant is violated', act: () => run.execute('break violation') }], button));
 
   add('pinned', 'Pinned values', ({ pins }) => pins.map(({ number, expression, before, after }) => ({ text: expression, remove: `unpin ${number}`,
+    command: `last-change ${expression}`,
     value: before === after ? after : `${before} → ${after}`, className: before === after ? '' : 'changed' })),
   rowsOf(run, 'None. Pin an expression to follow it.')).addPlusButton('Pin a value', () => console.draft(`pin n${run.member}.rev`));
 
@@ -131,7 +135,7 @@ function addListPanels({ run, host, menu, console }, help) {
   log.addMemberPicker(run);
 
   add('checks', 'Invariants', async () => (await run.wait(run.core.ask('claims')))?.claims ?? null,
-    (/** @type {Invariant[]} */ all) => all.map((one) => invariantRow(run, one)));
+    (/** @type {Invariant[]} */ all) => kInvariantOrder.flatMap((state) => all.filter((one) => one.state === state)).map((one) => invariantRow(run, one)));
 
   add('inspector', 'Inspector', () => (run.chosen ? run.wait(run.core.ask('thing', { ref: run.chosen })) : {}),
     (/** @type {Partial<Field> & {bytes?: string}} */ { name, value, inside, bytes }) => (inside

@@ -152,7 +152,7 @@ class Page {
     at('bar').hidden = false;
     const shared = Shared.isThere() ? new Shared(page.run, page.host) : null;
     if (document.body.dataset.class) await Class.begin(page); // class.js, which a class's server adds
-    else if (shared) await page.enter(() => shared.open(), 'overview');
+    else if (shared) await page.enter(async () => await shared.open() && page.documents.rename(shared.title), 'overview');
     else if (Beside.isThere()) new Beside(page).begin();
     else await (page.router = new Router(page)).restore();
     document.body.dataset.ready = 'yes';

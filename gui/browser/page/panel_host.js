@@ -112,7 +112,8 @@ class PanelHost {
     this.layout = layout;
     this.focus = focus;
     this.added.clear();
-    this.raised = layout.focus ? [layout.focus] : [];
+    // Where the panels share one stack, Source and Storage open at the panel that they are named after.
+    this.raised = [layout.name, layout.focus];
     this.isMaximized = false;
     this.render();
     this.run.tell('layout');

@@ -89,7 +89,8 @@ class Router {
       // An address of an earlier release has no key.
       if (await documents.reopen(history.state?.key ?? (linked ? '' : Documents.drafts()[0]?.[0]))) return true;
       if (!linked) throw new Error('That run was too large for a link, and this browser does not have it. Ask the sender for the run as a file.');
-      if (!await page.loadText(`${Documents.stem(history.state?.name ?? 'link')}.orrery`, linked)) throw new Error(run.stand.refused);
+      if (!await page.loadText('link.orrery', linked)) throw new Error(run.stand.refused);
+      documents.rename(history.state?.name ?? 'Shared run');
       if (step !== undefined && step !== run.stand.step && step <= run.stand.steps) await run.execute(`jump ${step}`);
       for (const line of setup) await run.execute(line);
       return true;

@@ -7,7 +7,8 @@ add_library(orrery_scene STATIC
   queries/followed_member.cc queries/step_index.cc queries/acknowledged_writes.cc
   actions/delivery_preview.cc actions/message_label.cc actions/context_actions.cc actions/fault_menus.cc actions/selected_item.cc actions/client_connections.cc actions/run_until_targets.cc
   actions/raft_log_durability.cc
-  actions/value_actions.cc actions/forms.cc
+  actions/value_actions.cc
+  actions/forms.cc actions/forms_auth.cc actions/forms_cluster.cc actions/forms_faults.cc actions/forms_keys.cc actions/forms_parts.cc actions/forms_services.cc
   stage/scene_model.cc stage/cause_markers.cc stage/draw_client.cc stage/client_card.cc stage/column_layout.cc stage/draw_member_detail.cc
   stage/selection.cc stage/draw_link.cc stage/draw_log.cc stage/draw_member.cc stage/draw_message.cc stage/cluster_summary.cc
   stage/message_positions.cc stage/stage_layout.cc stage/start_page_demo.cc stage/stage.cc stage/votes.cc

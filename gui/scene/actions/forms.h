@@ -6,6 +6,7 @@
 #include <cstdint>
 #include <functional>
 #include <map>
+#include <memory>
 #include <span>
 #include <string>
 #include <string_view>
@@ -50,12 +51,14 @@ struct Form {
   std::string summary;  // one sentence that says what the form does
   std::string submit;   // the label of its button
   std::vector<FormField> fields = {};
+  // The world in which the form was opened. It decides which commands are needed, such as `role add` for a new role.
+  std::shared_ptr<const sim::World> world = {};
 };
 
 // Values by field name. A field that is missing has its default.
 using FormValues = std::map<std::string, std::string, std::less<>>;
 
-// "cluster", "workload", "put", "get", "delete", "watch", "compact", "auth", "crash", "restart", "partition".
+// "cluster", "put", "txn", "crash", ...
 std::vector<std::string_view> form_ids();
 
 struct RequestMenuEntry {

@@ -1,6 +1,8 @@
 // Tests that the forms produce commands that run, quote what users type, and are enough to reproduce etcd's bugs.
 #include "gui/scene/actions/forms.h"
 
+#include <algorithm>
+
 #include <gtest/gtest.h>
 
 #include "script/console/interpreter.h"
@@ -43,6 +45,17 @@ class Forms : public testing::Test {
     return lines ? "accepted" : lines.error().detail;
   }
 
+  std::vector<FormOption> options(std::string_view id, std::string_view field) const {
+    const Form form = make_form(id, interpreter_.world()).value();
+    return std::ranges::find(form.fields, field, &FormField::name)->options;
+  }
+
+  std::string failure(const std::string& line) {
+    const auto outcome =
+        interpreter_.execute(script::parse_command_text("test", line).value(), line);
+    return outcome.error ? outcome.error->detail : "succeeded";
+  }
+
  private:
   script::Interpreter interpreter_;
 };
@@ -60,6 +73,9 @@ TEST_F(Forms, TypedTextStaysText) {
         "50%",  "{x}",      "“x”",  "—prefix", "日本", "if"}) {
     EXPECT_EQ(submit("put", {{"key", typed}, {"value", typed}}), "OK\n") << typed;
     EXPECT_EQ(submit("get", {{"key", typed}}), std::string(typed) + "\n" + typed + "\n");
+    EXPECT_EQ(submit("txn", {{"key", typed}, {"text", typed}, {"then-value", typed}}),
+              "SUCCESS\n\nOK\n")
+        << typed;
     EXPECT_EQ(submit("delete", {{"key", typed}}), "1\n") << typed;
   }
 }
@@ -98,6 +114,76 @@ TEST_F(Forms, PartitionsIntoGroupsOrOneWay) {
             CommandLines{"partition --one-way n1 n3 | n2"});
 }
 
+TEST_F(Forms, EveryEntryOfTheRequestMenuIsAFormThatChoosesItsMemberAndUser) {
+  submit("auth");
+  for (const RequestMenuEntry& entry : request_menu()) {
+    if (entry.form == "workload") continue;
+    const CommandLines lines = commands(entry.form, {{"member", "n2"}, {"login", "alice"}}).value();
+    EXPECT_TRUE(std::ranges::any_of(lines, [](const std::string& line) {
+      return line.find(" --endpoints=n2 --user=alice:secret") != std::string::npos;
+    })) << entry.form;
+  }
+}
+
+TEST_F(Forms, OneSubmissionGivesANewUserAccessAndRepeatsNothing) {
+  const FormValues grant{
+      {"operation", "grant"}, {"user", "b o b"}, {"key", "/a/"}, {"prefix", "1"}};
+  EXPECT_EQ(submit("auth", grant).find("Error"), std::string::npos);
+  EXPECT_EQ(submit("put", {{"key", "/a/1"}, {"login", "b o b"}}), "OK\n");
+  EXPECT_EQ(submit("put", {{"key", "/b/1"}, {"login", "b o b"}}),
+            "Error: etcdserver: permission denied\n");
+  EXPECT_EQ(commands("auth", grant).value().size(), 1U);
+
+  submit("auth", {{"operation", "remove"}});  // the first choice is the permission
+  EXPECT_EQ(submit("put", {{"key", "/a/1"}, {"login", "b o b"}}),
+            "Error: etcdserver: permission denied\n");
+  EXPECT_EQ(submit("auth", {{"operation", "disable"}}), "Authentication Disabled\n");
+  EXPECT_EQ(submit("auth", {{"operation", "enable"}}), "Authentication Enabled\n");
+}
+
+TEST_F(Forms, LeasesAreGrantedRenewedAndRevokedByName) {
+  submit("lease", {{"keys", "a b"}});
+  submit("put", {{"key", "c"}, {"lease", "L1"}});
+  submit("lease", {{"operation", "keep-alive"}});
+  run("run 15s");
+  EXPECT_NE(submit("lease", {{"operation", "timetolive"}}).find("keys([a b c])"),
+            std::string::npos);
+  submit("lease", {{"operation", "stop"}});
+  EXPECT_EQ(submit("lease", {{"operation", "renew"}}).find("Error"), std::string::npos);
+  submit("lease", {{"operation", "revoke"}});
+  EXPECT_EQ(submit("get", {{"key", ""}, {"scope", "prefix"}}), "");
+}
+
+TEST_F(Forms, ReleasingALockPassesItToTheNextClient) {
+  EXPECT_TRUE(submit("lock").starts_with("/locks/job/"));
+  EXPECT_EQ(submit("lock"), "");
+  EXPECT_TRUE(submit("lock", {{"operation", "release"}}).starts_with("/locks/job/"));
+}
+
+TEST_F(Forms, MembersAreAddedPromotedMadeLeaderAndRemovedByName) {
+  submit("members");
+  run("expect n1.learners == [n4]");
+  submit("members");
+  run("expect n1.voters == [n1, n2, n3, n4]");
+  submit("members", {{"operation", "move"}, {"successor", "n4"}});
+  run("expect leader == n4");
+  submit("members", {{"operation", "remove"}, {"removed", "n2"}});
+  run("expect n4.voters == [n1, n3, n4]");
+}
+
+TEST_F(Forms, CompactSaysWhyACrashPointIsNotReached) {
+  submit("cluster", {{"size", "1"}});
+  submit("put");
+  EXPECT_TRUE(error("compact", {{"batch", "5"}, {"point", "compactAfterCommitBatch"}})
+                  .starts_with("Crash that member at: compactAfterCommitBatch lies between two"));
+  EXPECT_NE(failure("compact 9 --crash=n1").find("revision 9 is in the future"), std::string::npos);
+  EXPECT_NE(failure("compact 2 --crash=n1 --at=compactAfterCommitBatch")
+                .find("had fewer than 1000 records and finished in one"),
+            std::string::npos);
+  EXPECT_NE(failure("compact 2 --crash=n1").find("already compacted revision 2"),
+            std::string::npos);
+}
+
 // etcd #19179.
 TEST_F(Forms, ReproduceTheLostDelete) {
   for (const std::string bugs : {"mvcc_restore_ignores_lone_tombstone", ""}) {
@@ -119,13 +205,7 @@ TEST_F(Forms, ReproduceTheAuthRevisionBug) {
   for (const std::string bugs : {"auth_ops_skip_ci_save", ""}) {
     submit("cluster", {{"release", "v3.4"}, {"bugs", bugs}});
     submit("auth");
-    submit("auth", {{"operation", "add-role"}});
-    submit("put");
-    submit("auth", {{"operation", "grant-permission"}});
-    run("run 200ms");
-    submit("crash", {{"member", "n3"}, {"keep", "all"}});
-    submit("restart");
-    run("settle");  // n3 was the leader
+    submit("crash", {{"member", "n3"}, {"restart", "1"}});
     submit("put", {{"member", "n1"}});
     run("settle");
     EXPECT_EQ(run("print rev(n3) < rev(n1)"), bugs.empty() ? "false\n" : "true\n");

@@ -1,4 +1,7 @@
 // Implements the `compaction` command, with a batch size and a crash in the middle of the compaction.
+#include "script/console/commands/compaction.h"
+
+#include <algorithm>
 #include <array>
 
 #include "base/assert.h"
@@ -42,6 +45,25 @@ Result<void> set_batch_limit(Interpreter& on, std::int64_t limit) {
   return on.reconfigure(config);
 }
 
+// Says why the member cannot reach the point, judging by its store before the compaction; empty if it should.
+std::string why_unreachable(const sim::World& world, std::uint32_t member, std::int64_t revision,
+                            const std::string& point) {
+  const server::VolatileState& run = world.member(member).running();
+  if (revision > run.store.current_revision()) {
+    return text("revision {} is in the future; the member was at revision {}", revision,
+                run.store.current_revision());
+  }
+  if (revision <= run.store.compact_revision()) {
+    return text("the member had already compacted revision {}", revision);
+  }
+  const std::int64_t limit = world.settings_of(member).compaction.batch;
+  if (!is_between_batches(point) || !compacts_in_one_batch(run, revision, limit)) return {};
+  return text(
+      "that point lies between two batches, but the compaction had fewer than {} records and "
+      "finished in one. Use --at={}, or a smaller --batch-limit in the run's first compaction",
+      limit, kDefaultCrashPoint);
+}
+
 Result<void> compact(Interpreter& on, const Arguments& arguments) {
   PlainCommand request{.row = find_command("compaction"), .arguments = arguments};
   if (!arguments.has("--crash") && !arguments.has("--batch-limit")) return on.begin(request);
@@ -57,6 +79,7 @@ Result<void> compact(Interpreter& on, const Arguments& arguments) {
   }
   for (const std::string_view flag : kSimulatorFlags) request.arguments.leave_out(flag);
   if (!victim.empty()) request.arguments.set("--background", "true");
+  const sim::World before = on.world();
   auto begun = on.run_command(request, to_text(request));
   if (!begun || victim.empty() || on.break_met()) return begun;
   const std::string point =
@@ -64,7 +87,11 @@ Result<void> compact(Interpreter& on, const Arguments& arguments) {
   const std::string line = text("crash {} at {}", victim, point);
   const auto crash = parse_command_text("", line);
   check(crash.has_value(), "the flags have the forms that `crash` takes");
-  return on.run_command(get<PlainCommand>(crash->body), line);
+  auto crashed = on.run_command(get<PlainCommand>(crash->body), line);
+  if (crashed || crashed.error().code != Errc::Budget) return crashed;
+  const std::string why =
+      why_unreachable(before, *member_of(before, victim), arguments.integer("REVISION", 0), point);
+  return why.empty() ? crashed : fail(Errc::Budget, crashed.error().detail + ": " + why);
 }
 
 // Only an interpreter can act on the simulator's flags, and it removes them first.
@@ -121,6 +148,20 @@ constexpr std::array kCompactionCommands{
 };
 
 }  // namespace
+
+bool compacts_in_one_batch(const server::VolatileState& run, std::int64_t revision,
+                           std::int64_t limit) {
+  const auto most = static_cast<std::size_t>(limit);
+  const std::int64_t last = std::min(revision, run.store.current_revision());
+  // As in etcd, a full batch is always followed by another, even if that one is empty.
+  return run.backend.range(backend::View::Batch, backend::Bucket::Key, mvcc::BucketKeyBytes({0, 0}),
+                           mvcc::BucketKeyBytes({std::max<std::int64_t>(last, 0) + 1, 0}), most,
+                           [](BytesView, BytesView) {}) < most;
+}
+
+bool is_between_batches(std::string_view point) {
+  return point == "compactBeforeCommitBatch" || point == "compactAfterCommitBatch";
+}
 
 std::span<const CommandRow> compaction_commands() {
   return kCompactionCommands;

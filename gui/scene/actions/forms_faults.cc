@@ -1,0 +1,113 @@
+// Defines the forms that inject faults: Crash, Restart and Partition.
+#include <algorithm>
+#include <array>
+#include <utility>
+
+#include "base/text.h"
+#include "gui/scene/actions/forms_parts.h"
+
+namespace orrery::scene {
+namespace {
+
+void crash_fields(const FormContext& context, Form& form) {
+  form.fields = {
+      member_field(context, MemberState::Up),
+      {.name = "keep",
+       .label = "Writes not yet fsynced",
+       .kind = FieldKind::One,
+       .options = {{"", "Are lost (power failure)"}, {"all", "Survive (process crash)"}}},
+      crash_point_field("", "When", "Now"),
+      {.name = "restart",
+       .label = "Then restart it",
+       .kind = FieldKind::Toggle,
+       .hint = "The cluster runs until the member has replayed its WAL and there is a leader"}};
+}
+
+FormLines crash_lines(FormReader& read) {
+  std::string command = "crash " + read.one("member");
+  if (const std::string keep = read.one("keep"); !keep.empty()) command += " keep " + keep;
+  if (const std::string point = read.one("point"); !point.empty()) command += " at " + point;
+  if (!read.is_on("restart")) return {command};
+  return {command, "restart " + read.one("member"), "settle election"};
+}
+
+void restart_fields(const FormContext& context, Form& form) {
+  form.fields = {member_field(context, MemberState::Down),
+                 etcd_flags_field(),
+                 {.name = "force",
+                  .label = "Force a new cluster",
+                  .kind = FieldKind::Toggle,
+                  .hint = "The member keeps its data and removes all other members"}};
+}
+
+FormLines restart_lines(FormReader& read) {
+  if (read.field("member").options.empty())
+    read.reject("member", "no member can be restarted, because all are running");
+  return {"restart " + read.one("member") + etcd_flags_text(read) +
+          (read.is_on("force") ? " --force-new-cluster" : "")};
+}
+
+void partition_fields(const FormContext& context, Form& form) {
+  FormField first = member_field(context, MemberState::Any);
+  first.name = "first";
+  first.label = "Group A";
+  first.kind = FieldKind::Many;
+  FormField second{.name = "second",
+                   .label = "Group B",
+                   .kind = FieldKind::Many,
+                   .options = first.options,
+                   .placeholder = "all other members",
+                   .hint = "Members in neither group form a third group"};
+  form.fields = {std::move(first),
+                 std::move(second),
+                 {.name = "direction",
+                  .label = "Drop messages",
+                  .kind = FieldKind::One,
+                  .value = "both",
+                  .options = {{"both", "In both directions"},
+                              {"out", "From A to B only"},
+                              {"in", "From B to A only"}}}};
+}
+
+FormLines partition_lines(FormReader& read) {
+  std::vector<std::string> first = read.many("first");
+  std::vector<std::string> second = read.many("second");
+  std::vector<std::string> rest;
+  for (const FormOption& option : read.field("first").options) {
+    const auto groups =
+        std::ranges::count(first, option.value) + std::ranges::count(second, option.value);
+    if (groups == 0) rest.push_back(option.value);
+    if (groups == 2)
+      read.reject("second", option.value + " cannot be on both sides of the partition");
+  }
+  if (second.empty()) second = std::exchange(rest, {});
+  if (first.empty()) read.reject("first", "choose at least one member");
+  if (second.empty())
+    read.reject("first", "leave at least one member for the other side of the partition");
+  const std::string direction = read.one("direction");
+  const bool is_one_way = direction != "both";
+  if (is_one_way && !rest.empty()) {
+    read.reject("second", "a one-way partition needs every member in group A or B");
+  }
+  // The command drops what the first group sends.
+  if (direction == "in") std::swap(first, second);
+  return {text("partition {}{} | {}{}{}", is_one_way ? "--one-way " : "", joined(first, " "),
+               joined(second, " "), rest.empty() ? "" : " | ", joined(rest, " "))};
+}
+
+constexpr std::array kFaultForms{
+    FormRow{"crash", "Crash", "Stops a member. It loses its memory and keeps its disk.", "Crash",
+            crash_fields, crash_lines},
+    FormRow{"restart", "Restart", "Restarts a crashed member from its WAL and backend.", "Restart",
+            restart_fields, restart_lines},
+    FormRow{"partition", "Partition", "Splits the network between groups of members.", "Partition",
+            partition_fields, partition_lines},
+};
+
+}  // namespace
+
+std::span<const FormRow> fault_forms() {
+  return kFaultForms;
+}
+
+}  // namespace orrery::scene

@@ -1,0 +1,284 @@
+// Defines the forms of the KV and Watch services: Put, Get, Delete, Transaction, Watch and Compact.
+#include <algorithm>
+#include <array>
+#include <utility>
+
+#include "base/strings/split.h"
+#include "base/text.h"
+#include "gui/scene/actions/forms_parts.h"
+#include "gui/scene/debugger/member_status.h"
+#include "script/console/commands/compaction.h"
+#include "script/console/show/world_terms.h"
+
+namespace orrery::scene {
+namespace {
+
+FormField key_field(const FormContext& context) {
+  return {.name = "key", .label = "Key", .value = context.key()};
+}
+
+void add_key_range(const FormContext& context, Form& form) {
+  form.fields.push_back(key_field(context));
+  form.fields.push_back({.name = "scope",
+                         .label = "Match",
+                         .kind = FieldKind::One,
+                         .value = "key",
+                         .options = {{"key", "This key"},
+                                     {"prefix", "Every key with this prefix"},
+                                     {"range", "A range that starts at this key"}}});
+  form.fields.push_back(only_when(
+      {.name = "end", .label = "Range end", .hint = "The first key that is not in the range"},
+      "scope", {"range"}));
+}
+
+std::string key_range_text(FormReader& read) {
+  const std::string scope = read.one("scope");
+  // An empty prefix is how etcdctl names all keys.
+  if (scope == "prefix") return read.word("key") + " --prefix";
+  const std::string key = read.required_word("key");
+  if (scope != "range") return key;
+  const std::string end = read.required_word("end");
+  if (read.raw("end") <= read.raw("key"))
+    read.reject("end", "enter a key that sorts after the one in the Key field");
+  return key + " " + end;
+}
+
+// A write through a partitioned member can only time out, so the default is then the leader.
+void avoid_partitioned_endpoint(const sim::World& world, Form& form) {
+  FormField& endpoint = *std::ranges::find(form.fields, "member", &FormField::name);
+  const std::uint32_t chosen = script::member_number(world, endpoint.value);
+  const std::uint32_t leader = script::leader_number(world);
+  if (chosen == 0 || leader == 0 || !is_partitioned(world, chosen)) return;
+  endpoint.value = script::member_text(leader);
+}
+
+void put_fields(const FormContext& context, Form& form) {
+  form.fields = {key_field(context),
+                 {.name = "value", .label = "Value", .value = text("v{}", context.revision() + 1)}};
+  if (std::vector<FormOption> leases = lease_options(context); !leases.empty()) {
+    leases.insert(leases.begin(), {"", "None"});
+    form.fields.push_back(choice_field("lease", "Attach to lease", std::move(leases)));
+  }
+  add_request_fields(context, form, true);
+  avoid_partitioned_endpoint(context.world, form);
+}
+
+FormLines put_lines(FormReader& read) {
+  const std::string key = read.required_word("key");
+  return {request_text(read, text("put {} {}{}", key, read.word("value"),
+                                  optional_flag("lease", read.one("lease"))))};
+}
+
+void get_fields(const FormContext& context, Form& form) {
+  add_key_range(context, form);
+  form.fields.push_back({.name = "revision",
+                         .label = "At revision",
+                         .kind = FieldKind::Number,
+                         .placeholder = "current"});
+  form.fields.push_back(choice_field(
+      "consistency", "Consistency",
+      {{"l", "Linearizable",
+        "The member first confirms the commit index with a quorum (ReadIndex)"},
+       {"s", "Serializable (may be stale)", "The member answers from its own store"},
+       {"both", "Both, to compare them", "Sends a serializable read, then a linearizable one"}}));
+  add_request_fields(context, form, true);
+}
+
+FormLines get_lines(FormReader& read) {
+  std::string command = "get " + key_range_text(read);
+  command += optional_flag("rev", read.number("revision", 1));
+  const std::string consistency = read.one("consistency");
+  FormLines out;
+  if (consistency != "l") out.push_back(request_text(read, command + " --consistency=s"));
+  if (consistency != "s") out.push_back(request_text(read, command));
+  return out;
+}
+
+void delete_fields(const FormContext& context, Form& form) {
+  add_key_range(context, form);
+  add_request_fields(context, form, true);
+  avoid_partitioned_endpoint(context.world, form);
+}
+
+FormLines delete_lines(FormReader& read) {
+  return {request_text(read, "del " + key_range_text(read))};
+}
+
+// Adds the fields NAME, NAME-key and NAME-value for the request in one branch of a transaction.
+void add_branch_fields(const FormContext& context, Form& form, const std::string& name,
+                       const std::string& label) {
+  FormField operation = choice_field(
+      name, label, {{"put", "Put"}, {"get", "Get"}, {"del", "Delete"}, {"", "Nothing"}});
+  if (name == "else") operation.value = "get";
+  form.fields.push_back(std::move(operation));
+  form.fields.push_back(
+      only_when({.name = name + "-key", .label = label + " key", .placeholder = "the compared key"},
+                name, {"put", "get", "del"}));
+  form.fields.push_back(only_when({.name = name + "-value",
+                                   .label = label + " value",
+                                   .value = text("v{}", context.revision() + 1)},
+                                  name, {"put"}));
+}
+
+std::string branch_text(FormReader& read, const std::string& name) {
+  const std::string operation = read.one(name);
+  if (operation.empty()) return {};
+  const std::string key = read.word(read.is_on(name + "-key") ? name + "-key" : "key");
+  return text(" {} {}{}", operation, key,
+              operation == "put" ? " " + read.word(name + "-value") : "");
+}
+
+void txn_fields(const FormContext& context, Form& form) {
+  form.fields = {
+      key_field(context),
+      choice_field("target", "If its",
+                   {{"value", "Value"},
+                    {"version", "Version", "0 if the key does not exist"},
+                    {"create", "Create revision", "0 if the key does not exist"},
+                    {"mod", "Mod revision", "The revision of the key's last change"}}),
+      choice_field("relation", "Is",
+                   {{"=", "Equal to"}, {"!=", "Not equal to"}, {">", "Above"}, {"<", "Below"}}),
+      only_when({.name = "text", .label = "This value", .value = text("v{}", context.revision())},
+                "target", {"value"}),
+      only_when({.name = "number", .label = "This number", .kind = FieldKind::Number, .value = "0"},
+                "target", {"version", "create", "mod"})};
+  add_branch_fields(context, form, "then", "Then");
+  add_branch_fields(context, form, "else", "Else");
+  add_request_fields(context, form, true);
+  avoid_partitioned_endpoint(context.world, form);
+}
+
+// The flags come first, because the transaction takes the rest of the line.
+FormLines txn_lines(FormReader& read) {
+  read.required_word("key");
+  const std::string target = read.one("target");
+  const std::string relation = read.one("relation");
+  const std::string operand = target == "value" ? read.raw("text") : read.number("number", 0);
+  const std::string success = branch_text(read, "then");
+  const std::string failure = branch_text(read, "else");
+  return {text("txn{}{} if {}({}) {} {} then{}{}{}", request_flags(read),
+               read.is_on("background") ? " --background" : "", target, quoted(read.raw("key")),
+               relation, quoted(operand), success, failure.empty() ? "" : " else", failure)};
+}
+
+void watch_fields(const FormContext& context, Form& form) {
+  add_key_range(context, form);
+  form.fields.push_back(
+      {.name = "revision",
+       .label = "Start revision",
+       .kind = FieldKind::Number,
+       .value = context.is_revision_selected() ? std::to_string(context.selected.number) : "",
+       .placeholder = "next",
+       .hint = "A watcher that starts in the past is unsynced until it has caught up"});
+  form.fields.push_back(
+      {.name = "slow",
+       .label = "Slow reader",
+       .kind = FieldKind::Toggle,
+       .hint =
+           "The client does not read, so the watcher becomes a victim once its channel is full"});
+  add_request_fields(context, form, true);
+}
+
+FormLines watch_lines(FormReader& read) {
+  std::string command = "watch " + key_range_text(read);
+  command += optional_flag("rev", read.number("revision", 1));
+  if (read.is_on("slow")) command += " --slow";
+  return {request_text(read, command)};
+}
+
+// The batch limit is fixed once a member has compacted.
+bool may_set_batch_limit(const sim::World& world) {
+  return std::ranges::none_of(sim::all_running(world), [](const server::VolatileState* run) {
+    return run->store.compact_revision() > 0;
+  });
+}
+
+bool is_one_batch(const sim::World& world, std::int64_t revision, std::int64_t limit) {
+  const server::VolatileState* run = sim::find_furthest(world);
+  return run == nullptr || script::compacts_in_one_batch(*run, revision, limit);
+}
+
+// Some points lie between two batches. If the compaction would take one batch, they are offered with a batch limit of
+// 1, or else not at all.
+FormField compaction_point_field(const sim::World& world, std::int64_t revision) {
+  FormField out = crash_point_field("compact", "Crash that member at", "Do not crash");
+  if (!is_one_batch(world, revision, world.config().settings.compaction.batch)) return out;
+  const auto is_between = [](const FormOption& one) {
+    return script::is_between_batches(one.value);
+  };
+  if (!may_set_batch_limit(world) || is_one_batch(world, revision, 1)) {
+    std::erase_if(out.options, is_between);
+  }
+  for (FormOption& option : out.options) {
+    if (is_between(option)) option.label += " (in smaller batches)";
+  }
+  return out;
+}
+
+void compact_fields(const FormContext& context, Form& form) {
+  const std::int64_t revision = context.is_revision_selected()
+                                    ? static_cast<std::int64_t>(context.selected.number)
+                                    : context.revision();
+  form.fields = {{.name = "revision",
+                  .label = "Revision",
+                  .kind = FieldKind::Number,
+                  .value = std::to_string(revision),
+                  .hint = "History before this revision is discarded"},
+                 {.name = "batch",
+                  .label = "Batch size",
+                  .kind = FieldKind::Number,
+                  .placeholder = std::to_string(context.world.config().settings.compaction.batch),
+                  .hint = "The number of records that a compaction visits per backend transaction. "
+                          "It can be changed only before the first compaction."}};
+  add_request_fields(context, form, false);
+  form.fields.push_back(compaction_point_field(context.world, revision));
+  form.fields.push_back(only_when(
+      {.name = "background", .label = "Send only, then step through it", .kind = FieldKind::Toggle},
+      "point", {""}));
+}
+
+// Returns the batch limit with which the compaction reaches a point between two batches; empty = the cluster's own.
+std::string batch_limit_for(FormReader& read, const std::string& point, std::int64_t revision) {
+  const sim::World& world = read.world();
+  std::string typed = read.number("batch", 1);
+  const std::int64_t limit =
+      whole_number<std::int64_t>(typed).value_or(world.config().settings.compaction.batch);
+  if (!script::is_between_batches(point) || !is_one_batch(world, revision, limit)) return typed;
+  if (typed.empty() && may_set_batch_limit(world) && !is_one_batch(world, revision, 1)) return "1";
+  read.reject("point", text("{} lies between two batches, but this compaction takes only one; "
+                            "choose another point, a later revision or a smaller batch size",
+                            point));
+  return {};
+}
+
+FormLines compact_lines(FormReader& read) {
+  const std::string revision = read.number("revision", 1);
+  const std::string point = read.one("point");
+  const std::string batch =
+      batch_limit_for(read, point, whole_number<std::int64_t>(revision).value_or(0));
+  std::string command = "compact " + revision + optional_flag("batch-limit", batch);
+  if (!point.empty()) command += text(" --crash={} --at={}", read.one("member"), point);
+  return {request_text(read, command)};
+}
+
+constexpr std::array kKeyForms{
+    FormRow{"put", "Put", "Writes a key, which creates a new revision.", "Put", put_fields,
+            put_lines},
+    FormRow{"get", "Get", "Reads a key or a range of keys.", "Get", get_fields, get_lines},
+    FormRow{"delete", "Delete", "Deletes keys, which leaves a tombstone for each.", "Delete",
+            delete_fields, delete_lines},
+    FormRow{"txn", "Transaction", "Compares a key and runs one of two requests, atomically.",
+            "Commit", txn_fields, txn_lines},
+    FormRow{"watch", "Watch", "Starts a watcher on a key, a prefix or a range.", "Watch",
+            watch_fields, watch_lines},
+    FormRow{"compact", "Compact", "Discards the MVCC history before a revision.", "Compact",
+            compact_fields, compact_lines},
+};
+
+}  // namespace
+
+std::span<const FormRow> key_forms() {
+  return kKeyForms;
+}
+
+}  // namespace orrery::scene

@@ -29,6 +29,7 @@ void MainWindow::remember_settings() {
   last_lab_ = settings.value(u"lab"_s).toString();
   last_part_ = settings.value(u"part"_s).toULongLong();
   session_->keep_records();
+  session_->trace_in_slices();
   show_record();
 }
 

@@ -12,8 +12,8 @@ add_library(orrery_scene STATIC
   stage/scene_model.cc stage/cause_markers.cc stage/draw_client.cc stage/client_card.cc stage/column_layout.cc stage/draw_member_detail.cc
   stage/selection.cc stage/draw_link.cc stage/draw_log.cc stage/draw_member.cc stage/draw_message.cc stage/cluster_summary.cc
   stage/message_positions.cc stage/stage_layout.cc stage/start_page_demo.cc stage/stage.cc stage/votes.cc
-  views/auth_view.cc views/clients_view.cc views/disk_view.cc views/write_visibility_view.cc views/http2_frames_view.cc
-  views/key_index_view.cc views/leases_view.cc
+  views/clients_view.cc views/disk_view.cc views/write_visibility_view.cc views/http2_frames_view.cc
+  views/key_index_view.cc
   views/members_table_view.cc views/v2_watch_view.cc views/pages_view.cc views/partition_view.cc views/view_registry.cc
   views/external_nodes_view.cc views/metrics_view.cc views/timeline_view.cc
   cluster/cause_markers.cc
@@ -36,3 +36,4 @@ target_link_libraries(orrery_scene
   PUBLIC orrery_sim orrery_invariants orrery_narration orrery_diagnose orrery_robustness orrery_console
   PRIVATE orrery_warnings)
 orrery_precompiled(orrery_scene)
+add_subdirectory(requests)

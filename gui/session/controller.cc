@@ -208,6 +208,7 @@ void Controller::forget_timeline() {
   steps_ = {};
   branch_summary_ = {};
   sampler_ = {};
+  requests_ = {};
   follower_ = {};
 }
 

@@ -26,6 +26,7 @@
 #include "gui/scene/queries/cluster_checks.h"
 #include "gui/scene/queries/metric_samples.h"
 #include "gui/scene/queries/step_index.h"
+#include "gui/scene/requests/request_facts.h"
 #include "gui/scene/views/view_registry.h"
 #include "gui/session/lesson.h"
 #include "gui/session/open_run.h"
@@ -203,6 +204,10 @@ class Controller : public scene::RunFacts {
   std::string hash_badge(std::uint32_t member) const;
   // The members' metrics over time, up to the cursor.
   const scene::Series& series() const override { return sampler_.update(timeline()); }
+  // The run is traced only once a panel asks for this.
+  scene::RequestFacts& requests() const override;
+  // From now on, requests() leaves a long backlog to deferred slices, so that the window stays responsive.
+  void trace_in_slices();
   script::CompletionNames names() const { return interpreter().names(); }
   const std::vector<script::Breakpoint>& breakpoints() const { return interpreter().breakpoints(); }
   const std::vector<script::WatchedInvariant>& invariants() const {
@@ -390,6 +395,9 @@ class Controller : public scene::RunFacts {
   mutable std::optional<std::vector<scene::CheckLight>> checks_;
   mutable scene::HashCache hashes_;
   mutable scene::Sampler sampler_;
+  mutable scene::RequestFacts requests_;
+  std::function<void()> defer_tracing_;  // empty unless the run is traced in slices
+  mutable bool is_tracing_due_ = false;
 };
 
 }  // namespace orrery::gui

@@ -11,6 +11,7 @@ namespace orrery::gui {
 namespace {
 
 constexpr std::size_t kFollowedAtOnce = 1'000;  // steps
+constexpr std::size_t kTracedAtOnce = 5'000;    // steps
 
 narration::Rank limit_of(scene::StepGranularity detail) {
   if (detail == scene::StepGranularity::Engineer) return narration::Rank::Quiet;
@@ -30,6 +31,23 @@ void Controller::follow_story() {
     follow_story();
     if (!is_slice_due_) notify(Change::History);
   });
+}
+
+scene::RequestFacts& Controller::requests() const {
+  const std::size_t most = !defer_tracing_ ? SIZE_MAX : is_tracing_due_ ? 0 : kTracedAtOnce;
+  if (!requests_.follow(timeline(), most) && !std::exchange(is_tracing_due_, true))
+    defer_tracing_();
+  return requests_;
+}
+
+// The repaint asks for the next slice, so tracing stops when its panels are closed.
+void Controller::trace_in_slices() {
+  defer_tracing_ = [this] {
+    defer([this] {
+      is_tracing_due_ = false;
+      if (!busy_) notify(Change::Selection);
+    });
+  };
 }
 
 bool Controller::step() {

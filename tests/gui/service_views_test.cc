@@ -109,40 +109,6 @@ TEST_F(ServiceViews, MembersAreComparedAndWhatDiffersIsMarked) {
   EXPECT_FALSE(row.contains(u"term \u2260 "_s));
 }
 
-TEST_F(ServiceViews, LeasesShowTheirTimeTheirKeysAndWhoMayEndThem) {
-  elect();
-  EXPECT_TRUE(names(drawn(draw_leases), u"No lease yet"_s));
-  type({u"lease grant 30"_s});
-  const auto id = session_.world().member(leader()).running().lessor.leases().first()->first;
-  type({u"put k v --lease=%1"_s.arg(id.value(), 0, 16), u"settle"_s});
-
-  const Picture primary = drawn(draw_leases, leader());
-  const Picture other = drawn(draw_leases, leader() % 3 + 1);
-
-  EXPECT_TRUE(names(primary, u"is the primary lessor"_s));
-  EXPECT_TRUE(names(primary, u"granted 30 s"_s));
-  EXPECT_TRUE(names(primary, u"keys k"_s));
-  EXPECT_TRUE(names(other, u"no expiry here"_s));
-}
-
-TEST_F(ServiceViews, AuthShowsRevisionsRolesAndTheRangesTheyComeTo) {
-  elect();
-  EXPECT_TRUE(names(drawn(draw_auth), u"No user and no role yet"_s));
-  type({u"user add root:secret"_s, u"user add alice:wonder"_s, u"role add root"_s,
-        u"role add app"_s, u"role grant-permission app readwrite a c"_s,
-        u"role grant-permission app read c e"_s, u"user grant-role root root"_s,
-        u"user grant-role alice app"_s, u"auth enable"_s, u"settle"_s});
-
-  const Picture picture = drawn(draw_auth);
-
-  EXPECT_TRUE(names(picture, u"auth enabled"_s));
-  EXPECT_TRUE(row_of(picture, u"user alice"_s).contains(u"may write [a, c)"_s))
-      << picture.text_twin();
-  EXPECT_TRUE(row_of(picture, u"user root"_s).contains(u"may write everything"_s));
-  EXPECT_TRUE(row_of(picture, u"role app"_s).contains(u"read [c, e)"_s));
-  EXPECT_FALSE(names(picture, u"\u2260"_s));
-}
-
 TEST_F(ServiceViews, ClientsShowCallsFromInvocationToReturn) {
   elect();
   EXPECT_TRUE(names(drawn(draw_clients), u"No requests yet"_s));

@@ -72,8 +72,15 @@ constexpr std::array kParts{
     PartRow{
         "members",
         "The members' metrics side by side with differences marked, and charted over time below."},
-    PartRow{"leases", "Leases by remaining TTL, with their attached keys."},
-    PartRow{"auth", "Users, roles and the key ranges that they may access."},
+    PartRow{"events",
+            "Requests, messages, disk writes, timers and faults. Click a request to trace it, or a "
+            "row's arrow to decode it."},
+    PartRow{"request-trace",
+            "One request's way through the members. Click a bar to go to its step."},
+    PartRow{"auth", "A user's permissions as ranges of keys, and the request's lookups in them."},
+    PartRow{"transaction",
+            "A transaction's compares with their actual values, and the branch taken."},
+    PartRow{"leases", "Each lease's time left on the leader, its keys and its last renewal."},
     PartRow{"clients", "Every request from invocation to response, grouped by client."},
     PartRow{"evidence",
             "Which members have each acknowledged write, and the evidence for each possible cause "

@@ -73,6 +73,10 @@ SelectionLinks link_selection(const Scene& scene) {
     out.revision = static_cast<std::int64_t>(ref.number);
     if (!ref.text.empty()) out.keys = {Blob(ref.text)};
     if (owner != nullptr) out.entry = entry_of_revision(*owner, out.revision);
+  } else if (ref.kind == Ref::Kind::Lease && owner != nullptr) {
+    const LeaseId id(static_cast<std::int64_t>(ref.number));
+    if (owner->lessor.find(id) != nullptr) out.keys = owner->lessor.keys_of(id);
+    out.keys.resize(std::min(out.keys.size(), kLinkedKeys));
   } else if (ref.kind == Ref::Kind::Watcher && owner != nullptr) {
     link_watcher(*owner, ref, out);
   }

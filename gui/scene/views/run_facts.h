@@ -10,6 +10,8 @@
 
 namespace orrery::scene {
 
+class RequestFacts;
+
 // The facts are computed on demand, because few views need them.
 class RunFacts {
  public:
@@ -20,6 +22,8 @@ class RunFacts {
   virtual const narration::BranchSummary& branch_summary() const = 0;
   virtual const Series& series() const = 0;
   virtual const std::vector<CheckLight>& checks() const = 0;
+  // After a long command it may lag behind the timeline.
+  virtual RequestFacts& requests() const = 0;
 };
 
 }  // namespace orrery::scene

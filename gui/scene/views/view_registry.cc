@@ -8,6 +8,7 @@
 #include "gui/scene/debugger/canvas.h"
 #include "gui/scene/debugger/scroll_window.h"
 #include "gui/scene/member_detail/storage_picture.h"
+#include "gui/scene/requests/request_views.h"
 #include "gui/scene/stage/stage.h"
 #include "gui/scene/timeline/branch_comparison.h"
 #include "gui/scene/timeline/message_sequence_picture.h"
@@ -20,6 +21,11 @@ using DrawView = Picture (*)(const RunFacts&, const Scene&);
 template <Picture (*kDraw)(const Scene&)>
 Picture of_scene(const RunFacts&, const Scene& scene) {
   return kDraw(scene);
+}
+
+template <Picture (*kDraw)(RequestFacts&, const Scene&)>
+Picture of_requests(const RunFacts& run, const Scene& scene) {
+  return kDraw(run.requests(), scene);
 }
 
 template <DrawView kDraw, ScrollAnchor kAnchor = ScrollAnchor::Top>
@@ -102,8 +108,11 @@ constexpr std::array kPictureRows{
     of_member("key-index", "Key index", scrolled<of_scene<draw_key_index>>, MemberTopic::Store),
     of_member("frames", "Frames", scrolled<of_scene<draw_frames>>, MemberTopic::Watchers),
     of_member("old-watch", "v2 watch", scrolled<of_scene<draw_old_watch>>),
-    of_member("leases", "Leases", scrolled<of_scene<draw_leases>>, MemberTopic::Store),
-    of_member("auth", "Users", scrolled<of_scene<draw_auth>>, MemberTopic::Store),
+    of_cluster("events", "Events", of_requests<draw_events>),
+    of_cluster("request-trace", "Request trace", of_requests<draw_request_trace>),
+    of_member("auth", "Auth", of_requests<draw_auth>, MemberTopic::Store),
+    of_cluster("transaction", "Transaction", of_requests<draw_transaction>),
+    of_cluster("leases", "Leases", of_requests<draw_leases>),
     of_cluster("clients", "Clients", scrolled<of_scene<draw_clients>, ScrollAnchor::Bottom>),
     of_cluster("evidence", "Evidence", scrolled<evidence_of>),
     of_cluster("partition", "Partition", scrolled<of_scene<draw_partition>>),

@@ -37,10 +37,6 @@ Picture draw_old_watch(const Scene& scene);
 Picture draw_members_table(const Scene& scene, const Series& series);
 // Draws those charts, starting at `top`.
 void draw_series(const Scene& scene, const Series& series, Picture& picture, double top);
-// One member's leases by the time they have left.
-Picture draw_leases(const Scene& scene);
-// Each member's auth revision, and one member's users, roles and merged key ranges.
-Picture draw_auth(const Scene& scene);
 // Calls from invocation to return, and watches, client by client.
 Picture draw_clients(const Scene& scene);
 // Shows which members have each acknowledged write, what a client that switches members reads, and the evidence for

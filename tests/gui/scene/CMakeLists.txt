@@ -5,6 +5,6 @@ orrery_test(scene
     invariant_status_test.cc
     motion_test.cc one_truth_test.cc divergence_test.cc stage_plan_test.cc two_truths_test.cc words_test.cc
     source_commands_test.cc source_focus_test.cc source_views_test.cc
-    debugger_controls_test.cc debugger_history_test.cc debugger_views_test.cc
+    debugger_controls_test.cc debugger_history_test.cc debugger_views_test.cc request_views_test.cc
     ${PROJECT_SOURCE_DIR}/tests/sim/narration/wild.cc
   USES scene fuzz course)

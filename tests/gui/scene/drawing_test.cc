@@ -2,6 +2,7 @@
 #include <gtest/gtest.h>
 
 #include "gui/scene/member_detail/storage_picture.h"
+#include "gui/scene/requests/request_facts.h"
 #include "gui/scene/stage/stage.h"
 #include "gui/scene/stage/votes.h"
 #include "gui/scene/timeline/overview_picture.h"
@@ -67,8 +68,13 @@ class Facts : public RunFacts {
     summary_.follow(timeline(), timeline().position());
     return summary_;
   }
+  RequestFacts& requests() const override {
+    requests_.follow(timeline());
+    return requests_;
+  }
 
  private:
+  mutable RequestFacts requests_;
   mutable narration::BranchSummary summary_;
   mutable Sampler sampler_;
   std::vector<CheckLight> checks_;

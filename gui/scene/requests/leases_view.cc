@@ -1,0 +1,303 @@
+// The Leases view: each lease with the time that it has left on the leader, its keys and its last renewal, and then the
+// leases that have ended. Only the leader keeps time for leases, so without one no lease has an expiry.
+#include <algorithm>
+#include <map>
+
+#include "base/text.h"
+#include "gui/scene/debugger/key_labels.h"
+#include "gui/scene/debugger/selection_links.h"
+#include "gui/scene/requests/request_rows.h"
+#include "gui/scene/requests/request_views.h"
+#include "sim/world_lookups.h"
+
+namespace orrery::scene {
+namespace {
+
+// The lease lane looks for expired leases twice a second, and the revocation then needs a round of Raft.
+constexpr std::int64_t kRevocationMillis = 600;
+
+struct LeaseRow {
+  LeaseId id;
+  const lease::Lease* lease = nullptr;           // null once it has ended
+  const trace::LeaseHistory* history = nullptr;  // null if it is older than the run
+  Highlight highlight = {};
+};
+
+// The running member with the primary lessor and the highest term; 0 if there is none.
+std::uint32_t primary_lessor(const sim::World& world) {
+  std::uint32_t out = 0;
+  for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
+    const server::VolatileState* run = sim::find_running(world, no);
+    if (run == nullptr || !run->lessor.is_primary()) continue;
+    if (out == 0 || run->raft.term() > world.member(out).running().raft.term()) out = no;
+  }
+  return out;
+}
+
+class LeasesPainter {
+ public:
+  LeasesPainter(RequestFacts& facts, const Scene& scene)
+      : facts_(facts), scene_(scene), canvas_(scene), primary_(primary_lessor(scene.now)) {
+    run_ = primary_ != 0 ? scene.running(primary_) : sim::find_furthest(scene.now);
+    for (std::uint32_t no = 1; no <= scene.now.member_count(); ++no) {
+      if (run_ != nullptr && scene.running(no) == run_) member_ = no;
+    }
+  }
+
+  Picture draw() {
+    const Rect all(Point(), scene_.room);
+    if (run_ == nullptr) {
+      canvas_.empty_state(all, "No member is running.", "The leases are in their backend files.");
+      return canvas_.finish("");
+    }
+    list_leases();
+    if (rows_.empty() && scene_.view.filter.empty()) {
+      canvas_.empty_state(all, "No lease yet.",
+                          "Grant one with Request > Lease. Its keys are deleted when it expires.");
+      return canvas_.finish("");
+    }
+    const double bottom = canvas_.height() - px(kRequestFooter);
+    const Rect area(Point(0, px(4)), Point(canvas_.width(), bottom - px(2)));
+    if (rows_.empty()) {
+      canvas_.empty_state(area, "No lease matches the filter.",
+                          "Type part of a name, user or key.");
+    }
+    const RowWindow window = scroll_window(canvas_, scene_, area, rows_.size(), 0);
+    lay_out_columns(window);
+    for (std::size_t row = window.first; row < window.end; ++row) {
+      draw_lease(rows_[row], window.band(canvas_, row));
+    }
+    draw_footer(bottom);
+    const std::string count = counted(run_->lessor.leases().size(), "lease");
+    return canvas_.finish(primary_ == 0
+                              ? count + "; none can expire without a leader"
+                              : text("{}; only the leader, n{}, expires them", count, primary_));
+  }
+
+ private:
+  double px(double pixels) const { return canvas_.px(pixels); }
+  std::string name_of(const LeaseRow& row) const {
+    return facts_.requests().lease_names().name_of(row.id);
+  }
+
+  std::string holder_of(const LeaseRow& row) const {
+    if (row.history == nullptr || row.history->grant == 0) return {};
+    const trace::Request& grant = facts_.requests().at(row.history->grant);
+    return grant.user.empty() ? text("c{}", grant.client) : key_text(grant.user);
+  }
+
+  bool is_touched(const LeaseRow& row) const {
+    const server::VolatileState* before = scene_.running_before(member_);
+    const lease::Lease* old = before == nullptr ? row.lease : before->lessor.find(row.id);
+    if (row.lease == nullptr)
+      return old != nullptr || is_touched_step(scene_, row.history->ended_step);
+    return old == nullptr || old->expiry != row.lease->expiry ||
+           old->keys.size() != row.lease->keys.size();
+  }
+
+  bool passes_filter(const LeaseRow& row) const {
+    if (scene_.view.filter.empty()) return true;
+    const Bytes filter = parse_key_text(scene_.view.filter);
+    if (matches_filter(name_of(row), filter) || matches_filter(holder_of(row), filter)) return true;
+    return row.lease != nullptr && std::ranges::any_of(row.lease->keys, [&](const auto& key) {
+             return matches_filter(key.first.view(), filter);
+           });
+  }
+
+  // Touched and selected leases come first, then those that expire soonest, then those that ended last.
+  void list_leases() {
+    std::map<LeaseId, const trace::LeaseHistory*> histories;
+    for (const trace::LeaseHistory& one : facts_.requests().leases()) {
+      if (one.granted_step <= facts_.position()) histories[one.id] = &one;
+    }
+    for (const auto& [id, lease] : run_->lessor.leases()) {
+      const auto history = histories.extract(id);
+      rows_.push_back({id, &lease, history ? history.mapped() : nullptr});
+    }
+    for (const auto& [id, history] : histories) {
+      const bool has_ended = history->ended_step != 0 && history->ended_step <= facts_.position();
+      if (has_ended) rows_.push_back({id, nullptr, history});
+    }
+    std::erase_if(rows_, [&](const LeaseRow& row) { return !passes_filter(row); });
+    mark_rows();
+    std::ranges::stable_sort(rows_, {}, [](const LeaseRow& row) {
+      const std::int64_t order = row.lease == nullptr
+                                     ? -static_cast<std::int64_t>(row.history->ended_step)
+                                     : row.lease->expiry.value_or(Nanos(0)).value();
+      return std::tuple(!row.highlight.touched, !row.highlight.related, row.lease == nullptr,
+                        order);
+    });
+  }
+
+  void mark_rows() {
+    const SelectionLinks links = link_selection(scene_);
+    const trace::RequestNo request = selected_request(facts_, scene_);
+    for (LeaseRow& row : rows_) {
+      const bool is_selected = scene_.selected.kind == Ref::Kind::Lease &&
+                               scene_.selected.number == static_cast<std::uint64_t>(row.id.value());
+      const bool is_of_request =
+          request != 0 && row.history != nullptr &&
+          (row.history->grant == request || row.history->revocation == request);
+      const bool has_key =
+          row.lease != nullptr && std::ranges::any_of(links.keys, [&](const Blob& key) {
+            return row.lease->keys.contains(key);
+          });
+      row.highlight = {.touched = is_touched(row),
+                       .related = is_selected || is_of_request || has_key};
+    }
+  }
+
+  void lay_out_columns(const RowWindow& window) {
+    const double wide = canvas_.width();
+    double names = px(18);
+    for (std::size_t row = window.first; row < window.end; ++row) {
+      names = std::max(names, canvas_.text_width(name_of(rows_[row]), Face::DenseStrong));
+    }
+    holder_ = px(22) + names;
+    gauge_ = holder_ + (wide >= px(560) ? px(58) : 0);
+    time_ = gauge_ + (wide >= px(400) ? std::min(px(150), wide * 0.14) : 0);
+    keys_ = time_ + px(88);
+    status_ = wide >= px(560) ? keys_ + (wide - keys_) * 0.5 : wide - px(6);
+  }
+
+  // Empty without a primary lessor.
+  std::optional<double> seconds_left(const lease::Lease& lease) const {
+    if (!lease.expiry) return std::nullopt;
+    return static_cast<double>(lease.expiry->value() - scene_.now.clock_of(member_).value()) / 1e9;
+  }
+
+  std::string time_text(const LeaseRow& row) const {
+    if (row.lease == nullptr) return row.history->has_expired ? "expired" : "revoked";
+    const std::optional<double> left = seconds_left(*row.lease);
+    if (!left) return text("TTL {} s", row.lease->ttl);
+    if (*left <= 0) return text("0 of {} s", row.lease->ttl);
+    return *left < 9.95 ? text("{:.1f} of {} s", *left, row.lease->ttl)
+                        : text("{:.0f} of {} s", *left, row.lease->ttl);
+  }
+
+  std::string keys_text(const LeaseRow& row, double room) const {
+    if (row.lease == nullptr) {
+      const trace::LeaseHistory& ended = *row.history;
+      if (ended.deleted_keys == 0) return "had no keys";
+      const std::string deleted = counted(ended.deleted_keys, "key") + " deleted";
+      return canvas_.fitting({text("{} at revision {}", deleted, ended.revision), deleted}, room);
+    }
+    const auto& keys = row.lease->keys;
+    if (keys.empty()) return "no keys";
+    const std::string first = key_text(keys.begin()->first.view());
+    if (keys.size() == 1) return elide_middle(first, {*scene_.metrics.measurer, Face::Dense, room});
+    const std::string second =
+        keys.size() == 2 ? first + ", " + key_text(std::next(keys.begin())->first.view()) : "";
+    const std::string more = text("{} and {} more", first, with_commas(keys.size() - 1));
+    return canvas_.fitting({second.empty() ? more : second, more, counted(keys.size(), "key")},
+                           room);
+  }
+
+  std::string status_text(const LeaseRow& row) const {
+    if (row.lease == nullptr) return "at step " + with_commas(row.history->ended_step);
+    const std::optional<double> left = seconds_left(*row.lease);
+    if (!left) return "no leader keeps its time";
+    if (*left <= 0) return "expired, not yet revoked";
+    if (row.history == nullptr) return {};
+    const trace::LeaseHistory::Renewal* renewal = row.history->last_renewal(facts_.position());
+    if (renewal == nullptr) return "never renewed";
+    const std::string ago = elapsed_text(scene_.now.now() - renewal->when.value()) + " ago";
+    return (renewal->by_election ? "new leader restarted the TTL " : "renewed ") + ago;
+  }
+
+  void draw_gauge(const LeaseRow& row, const Rect& band) {
+    if (time_ == gauge_) return;
+    const Rect gauge(gauge_, band.centre().y() - px(4), time_ - gauge_ - px(10), px(8));
+    canvas_.picture().round(gauge, Color::Line, Color::None, 1, px(4));
+    const std::optional<double> left =
+        row.lease == nullptr ? std::nullopt : seconds_left(*row.lease);
+    if (!left || *left <= 0) return;
+    const double share =
+        std::min(1.0, *left / static_cast<double>(std::max<std::int64_t>(1, row.lease->ttl)));
+    canvas_.picture().round(
+        Rect(gauge.top_left(), Size(std::max(px(6), gauge.width() * share), gauge.height())),
+        share < 0.25 ? Color::Bad : Color::Good, Color::None, 1, px(4));
+  }
+
+  void draw_lease(const LeaseRow& row, const Rect& band) {
+    const std::string name = name_of(row);
+    const Color color = row.lease == nullptr && !row.highlight.touched ? Color::Muted : Color::Text;
+    canvas_.picture().begin({.name = "lease " + name, .quiet = true});
+    canvas_.picture().round(band, row.highlight.tint());
+    canvas_.write(cell_of(band, px(12), holder_), name, color, Face::DenseStrong);
+    canvas_.write(cell_of(band, holder_, gauge_ - px(4)), holder_of(row), color);
+    draw_gauge(row, band);
+    canvas_.write(cell_of(band, time_, keys_ - px(2)), time_text(row), color);
+    const Rect keys = cell_of(band, keys_, status_ - px(6));
+    canvas_.write(keys, keys_text(row, keys.width() - 1), color);
+    canvas_.write(cell_of(band, status_, band.right() - px(5)), status_text(row), Color::Muted);
+    const Ref ref = row.lease == nullptr
+                        ? request_ref(facts_, scene_, row.history->revocation)
+                        : Ref{.kind = Ref::Kind::Lease,
+                              .member = member_,
+                              .number = static_cast<std::uint64_t>(row.id.value())};
+    canvas_.picture().item(
+        {.area = band,
+         .name = text("Lease {} (ID {:x}) {}: {}; {}; {}{}", name, row.id.value(), holder_of(row),
+                      time_text(row), keys_text(row, px(600)), status_text(row),
+                      row.highlight.suffix()),
+         .ref = ref});
+  }
+
+  // The selected lease if it is running, or else the one that expires first.
+  const LeaseRow* next_due() const {
+    const LeaseRow* out = nullptr;
+    const auto rank = [](const LeaseRow& row) {
+      return std::pair(!row.highlight.related, *row.lease->expiry);
+    };
+    for (const LeaseRow& row : rows_) {
+      if (row.lease == nullptr || !row.lease->expiry) continue;
+      if (out == nullptr || rank(row) < rank(*out)) out = &row;
+    }
+    return out;
+  }
+
+  void draw_footer(double top) {
+    canvas_.picture().begin({.name = "footer", .quiet = true});
+    canvas_.rule(top);
+    Rect line = canvas_.line_at(top + px(3), px(20));
+    if (line.width() >= px(300)) canvas_.controls(line);
+    // An hour of heartbeats takes long to simulate, so a distant expiry has no link.
+    const LeaseRow* due = next_due();
+    if (const double left = due == nullptr ? 0 : *seconds_left(*due->lease);
+        due != nullptr && left <= 600) {
+      const auto millis = static_cast<std::int64_t>(std::max(0.0, left) * 1000) + kRevocationMillis;
+      const std::string label = text("Run until {} is due", name_of(*due));
+      canvas_.link(line, label, {.name = label, .command = text("run {}ms", millis)});
+    }
+    if (line.width() < px(70)) return;
+    const Rect field(line.left() - px(3), line.top(), std::min(px(150), line.width()),
+                     line.height());
+    canvas_.field({field, "filter", scene_.view.filter, "Lease, user or key"}, "");
+    const Rect rest = cell_of(line, field.right() + px(10), line.right());
+    canvas_.write(rest, canvas_.fitting({"A new leader restarts every TTL.", ""}, rest.width()),
+                  Color::Muted);
+  }
+
+  RequestFacts& facts_;
+  const Scene& scene_;
+  Canvas canvas_;
+  std::uint32_t primary_;
+  std::uint32_t member_ = 0;  // whose lessor is shown
+  const server::VolatileState* run_ = nullptr;
+  std::vector<LeaseRow> rows_;
+  // The x positions of the columns. One that is left out has no width.
+  double holder_ = 0;
+  double gauge_ = 0;
+  double time_ = 0;
+  double keys_ = 0;
+  double status_ = 0;
+};
+
+}  // namespace
+
+Picture draw_leases(RequestFacts& facts, const Scene& scene) {
+  return facts.is_ready() ? LeasesPainter(facts, scene).draw() : draw_indexing(facts, scene);
+}
+
+}  // namespace orrery::scene

@@ -5,6 +5,7 @@
 
 #include "base/strings/split.h"
 #include "base/text.h"
+#include "gui/scene/debugger/member_status.h"
 #include "gui/scene/queries/creating_step.h"
 #include "gui/scene/queries/inspect.h"
 #include "gui/scene/queries/invariant_status.h"
@@ -188,6 +189,9 @@ void Controller::moved(const Place& before) {
   const bool is_hit = last.kind == scene::StepKind::Fault && last.owner != 0;
   follower_.follow(pinned_ ? before.world : base_, world(), is_hit ? last.owner : usual_member());
   forget_derived();
+  if (const std::size_t headline = told().position; headline != 0 && !is_hit) {
+    follower_.follow_action(timeline().action_before(headline));
+  }
   drop_stale_selection();
   if (grown) notify(Change::History);
   notify(Change::Cursor);
@@ -324,7 +328,7 @@ std::uint32_t Controller::usual_member() const {
     // Watchers live on one member, which is often a follower. On any other, two of the four views would be empty.
     const server::VolatileState& state = world().member(no).running();
     const int rank =
-        1 + (state.watches.watchers().empty() ? 0 : 2) + (state.raft.is_leader() ? 1 : 0);
+        1 + (scene::live_watcher_count(&state) == 0 ? 0 : 2) + (state.raft.is_leader() ? 1 : 0);
     if (rank > best) {
       shown = no;
       best = rank;

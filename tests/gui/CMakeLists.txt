@@ -5,9 +5,9 @@ endif()
 find_package(Qt6 6.4 REQUIRED COMPONENTS Test)
 # What pictures show, and the shell as people use it.
 orrery_test(gui
-  SOURCES views_test.cc service_views_test.cc storage_views_test.cc storage_picture_test.cc
+  SOURCES views_test.cc service_views_test.cc
           inside_test.cc watch_pictures_test.cc stage_test.cc
-          stage_worlds_test.cc stage_parts_test.cc plan_test.cc dock_test.cc guide_test.cc result_test.cc story_test.cc
+          plan_test.cc dock_test.cc guide_test.cc result_test.cc story_test.cc
   USES gui LINKS Qt6::Test)
 # The real window, as people use it.
 orrery_test(window

@@ -1,10 +1,9 @@
-// Tests that every "Look inside" panel shows the selected member and is readable at any text size.
+// Tests that every view is readable with real fonts at any text size.
 #include <algorithm>
 
 #include <QScrollBar>
 #include <gtest/gtest.h>
 
-#include "gui/scene/member_detail/storage_picture.h"
 #include "gui/scene/views/view_registry.h"
 #include "tests/gui/hands.h"
 #include "tests/gui/readable.h"
@@ -38,12 +37,6 @@ const QStringList kLines{
     u"step 12"_s,
 };
 
-// By users, in those lines.
-const QStringList kTyped{u"hello"_s, u"world"_s, u"color"_s, u"alice"_s, u"reader"_s};
-
-// Their rows are longer than any window: a hint has the whole of what ends with three dots.
-const QStringList kEndsWithDots{u"watchers"_s, u"disk"_s, u"pages"_s};
-
 void play(Session& session) {
   for (const QString& line : kLines) {
     EXPECT_TRUE(session.execute(line))
@@ -57,7 +50,7 @@ Picture drawn(const Session& session, const PictureRow& row, int percent, QSizeF
   return row.draw(session, scene);
 }
 
-TEST(Inside, EveryPanelSaysItsWordsWholeAndApartAtAnySize) {
+TEST(Inside, EveryViewFitsItsPanelWithoutOverlappingTextAtAnyTextSize) {
   testing::application();
   Session session;
   play(session);
@@ -67,31 +60,8 @@ TEST(Inside, EveryPanelSaysItsWordsWholeAndApartAtAnySize) {
         SCOPED_TRACE(::testing::Message()
                      << row.name << ", " << percent << " %, " << room.width() << " wide");
         const Picture picture = drawn(session, row, percent, room);
-        if (kEndsWithDots.contains(QString::fromLatin1(row.name))) {
-          testing::expect_apart(picture, percent);
-        } else {
-          testing::expect_panel_whole(picture, percent, plain(room), kTyped);
-        }
-      }
-    }
-  }
-}
-
-TEST(Inside, TheStorageViewIsReadableAtAnySize) {
-  testing::application();
-  Session session;
-  play(session);
-  for (std::uint32_t no = 1; no <= 3; ++no) {
-    session.select({.kind = Ref::Kind::Member, .member = no});
-    const AfterCrash after = ask_after_crash(session.world(), no, kMostShown);
-    for (const int percent : {80, 100, 150, 200}) {
-      for (const QSizeF room : {QSizeF(1280, 394), QSizeF(952, 394), QSizeF(1920, 700)}) {
-        SCOPED_TRACE(::testing::Message()
-                     << "n" << no << ", " << percent << " %, " << room.width() << " wide");
-        const Theme theme(Theme::Mode::Light, percent);
-        const Scene scene = scene_of(session, theme, room, QRectF(QPointF(), room));
-        testing::expect_readable(draw_storage(scene, nullptr), percent);
-        testing::expect_readable(draw_storage(scene, &after), percent);
+        EXPECT_EQ(q(picture.size), room);
+        testing::expect_apart(picture, percent);
       }
     }
   }

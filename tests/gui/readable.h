@@ -77,19 +77,6 @@ inline void expect_readable(const Picture& picture, int percent) {
   }
 }
 
-// A panel scrolls or wraps: what it says itself is whole and inside; what users typed may end with three dots.
-inline void expect_panel_whole(const Picture& picture, int percent, Size room,
-                               const QStringList& typed) {
-  expect_apart(picture, percent);
-  const double end = std::max(picture.size.width(), room.width()) + 1;
-  for (const Written& one : written_in(picture, percent)) {
-    EXPECT_LE(one.box.right(), end) << one.words << " sticks out";
-    const bool is_typed = std::ranges::any_of(
-        typed, [&](const QString& word) { return q(one.words).contains(word); });
-    EXPECT_TRUE(!one.is_cut || is_typed) << one.words << " is cut";
-  }
-}
-
 // A card ends what a user typed with three dots.
 inline void expect_whole(const Picture& picture, int percent) {
   expect_readable(picture, percent);

@@ -39,8 +39,8 @@ class ServiceViews : public ::testing::Test {
 
   Picture members() {
     const QSizeF room(1200, 800);
-    return draw_members_table(scene_of(session_, theme_, room, QRectF(QPointF(), room)),
-                              session_.series());
+    return draw_metrics(scene_of(session_, theme_, room, QRectF(QPointF(), room)),
+                        session_.series());
   }
 
   static QString row_of(const Picture& picture, const QString& beginning) {
@@ -98,13 +98,13 @@ TEST_F(ServiceViews, ACallShowsWhenItTookEffect) {
 
 TEST_F(ServiceViews, MembersAreComparedAndWhatDiffersIsMarked) {
   elect();
-  EXPECT_FALSE(row_of(members(), u"n n1"_s).contains(u'\u2260'));
+  EXPECT_FALSE(row_of(members(), u"n1, "_s).contains(u'\u2260'));
   const QString behind = u"n%1"_s.arg(leader() % 3 + 1);
 
   type({u"hold %1 apply"_s.arg(behind), u"put hello world1"_s, u"run 500ms"_s});
 
   const Picture picture = members();
-  const QString row = row_of(picture, u"n "_s + behind);
+  const QString row = row_of(picture, behind + u", "_s);
   EXPECT_TRUE(row.contains(u"revision \u2260 "_s)) << picture.text_twin();
   EXPECT_FALSE(row.contains(u"term \u2260 "_s));
 }
@@ -140,7 +140,7 @@ TEST_F(ServiceViews, AMemberThatWasRemovedIsNoFailure) {
         u"run 3s"_s});
   ASSERT_EQ(session_.world().member(out).status(), server::Status::Panicked);
 
-  EXPECT_TRUE(row_of(members(), u"n n%1"_s.arg(out)).contains(u"removed"_s));
+  EXPECT_TRUE(row_of(members(), u"n%1, "_s.arg(out)).contains(u"removed"_s));
   HashCache hashes;
   for (const CheckLight& light : check_lights(session_.world(), hashes)) {
     EXPECT_EQ(light.state, CheckLight::State::Holds) << light.name;

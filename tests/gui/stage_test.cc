@@ -1,6 +1,4 @@
-// Tests what the stage's pictures say and in which order, and that no text overlaps.
-#include "gui/scene/stage/stage.h"
-
+// Tests the Cluster view with real fonts in a real panel: no text overlaps, and clicks and animation work.
 #include <cmath>
 #include <memory>
 #include <set>
@@ -12,7 +10,7 @@
 
 #include "gui/qt/paint/font_measurer.h"
 #include "gui/qt/panels/picture_panel.h"
-#include "gui/scene/stage/selection.h"
+#include "gui/scene/views/views.h"
 #include "tests/gui/application.h"
 #include "tests/gui/readable.h"
 #include "tests/gui/words.h"
@@ -63,7 +61,7 @@ World with_a_put_on_its_way() {
 
 // -- words on words
 
-TEST(Stage, NoWordsLieOnWordsAtAnySize) {
+TEST(ClusterPanel, NoWordsLieOnWordsAtAnySize) {
   std::vector<World> worlds{with_a_put_on_its_way()};
   World cut = with_a_put_on_its_way();
   for (const std::uint32_t other : {1U, 2U}) {
@@ -90,67 +88,16 @@ TEST(Stage, NoWordsLieOnWordsAtAnySize) {
       for (const QSizeF room : {QSizeF(952, 456), QSizeF(1280, 456), QSizeF(696, 356)}) {
         SCOPED_TRACE(::testing::Message()
                      << "world " << i << ", " << percent << " %, " << room.width() << " wide");
-        testing::expect_whole(draw_stage(scene_at(worlds[i], worlds[i], percent, room)), percent);
+        testing::expect_readable(draw_cluster(scene_at(worlds[i], worlds[i], percent, room)),
+                                 percent);
       }
-    }
-  }
-}
-
-TEST(Stage, ALectureIsLarge) {
-  const World world = with_a_put_on_its_way();
-  for (const World& shown : {elected(), world}) {
-    const Picture picture =
-        draw_stage(scene_at(shown, shown, 200, QSizeF(1920, 892)),
-                   {.is_lecture = true, .spotlight = {.kind = Ref::Kind::Member, .member = 1}});
-    testing::expect_whole(picture, 200);
-    for (const Shape& shape : picture.shapes) {
-      if (shape.kind != Shape::Kind::Words) continue;
-      EXPECT_GE(Theme(Theme::Mode::Light, 200).font(shape.face).pixelSize(), 28) << shape.words;
-    }
-  }
-}
-
-TEST(Stage, ThreeMembersAreWholeOnTheLeastStage) {
-  testing::application();  // least_stage_height measures letters
-  const World world = with_a_put_on_its_way();
-  for (const int percent : {100, 150, 200}) {
-    const QSizeF room(1266, std::ceil(least_stage_height(font_measurer(percent))));
-    const Picture picture = draw_stage(scene_at(world, world, percent, room));
-    EXPECT_EQ(q(picture.size), room) << percent << " %";
-    testing::expect_whole(picture, percent);
-  }
-}
-
-// What the sentence leaves of the screen, in large type.
-TEST(Stage, ALectureIsWholeOnEveryScreen) {
-  for (const QSizeF room : {QSizeF(1280, 600), QSizeF(1920, 880)}) {
-    for (const World& shown : {with_members(3), elected(), with_a_put_on_its_way()}) {
-      const Picture picture =
-          draw_stage(scene_at(shown, shown, 200, room), {.is_lecture = true, .spotlight = {}});
-      EXPECT_EQ(q(picture.size), room);
-      testing::expect_whole(picture, 200);
     }
   }
 }
 
 // -- what it says
 
-TEST(Stage, EachThingHasItsFullName) {
-  const World world = with_a_put_on_its_way();
-  const std::uint32_t leader = leader_of(world);
-  const Picture picture = draw_stage(scene_at(world, world));
-  EXPECT_TRUE(names(picture, u"n%1, leader of term 2, 6 entries, 5 committed"_s.arg(leader)))
-      << picture.text_twin();
-  EXPECT_TRUE(names(picture,
-                    u"entry 5 of n%1, term 2: put hello world1, on disk, committed"_s.arg(leader)));
-  EXPECT_TRUE(
-      names(picture, u"entry 6 of n%1, term 2: put hello world2, in memory only"_s.arg(leader)));
-  EXPECT_TRUE(names(picture, u"AppendEntries 6, entry 6, arrives"_s));
-  EXPECT_TRUE(names(picture, u"c1, client of n1, put hello world2, waiting for an answer"_s));
-  EXPECT_TRUE(names(picture, u"n1 and n2 reach each other"_s));
-}
-
-TEST(Stage, AReaderHearsMembersFirstThenClientsThenMessagesThenLinks) {
+TEST(ClusterPanel, AReaderHearsMembersFirstThenClientsThenMessagesThenLinks) {
   testing::application();
   Session session;
   for (const char* line : {"settle", "put hello world1 &", "step 9"}) {
@@ -158,7 +105,7 @@ TEST(Stage, AReaderHearsMembersFirstThenClientsThenMessagesThenLinks) {
   }
   const Theme theme;
   PicturePanel panel(
-      &session, &theme, [](const Session&, const Scene& scene) { return draw_stage(scene); },
+      &session, &theme, [](const Session&, const Scene& scene) { return draw_cluster(scene); },
       nullptr);
   panel.resize(952, 456);
   QAccessibleInterface* heard = QAccessible::queryAccessibleInterface(&panel);
@@ -176,84 +123,7 @@ TEST(Stage, AReaderHearsMembersFirstThenClientsThenMessagesThenLinks) {
   EXPECT_EQ(next, beginnings.size()) << panel.picture().text_twin();
 }
 
-TEST(Stage, ADownMemberShowsWhatItsDiskHolds) {
-  World world = with_a_put_on_its_way();
-  const std::uint32_t leader = leader_of(world);
-  ASSERT_TRUE(world.perform(sim::Crash{.member = leader, .survivors = {}}));
-  const Picture picture = draw_stage(scene_at(world, world));
-  EXPECT_TRUE(names(picture, u"n%1, down, 5 entries"_s.arg(leader))) << picture.text_twin();
-  EXPECT_FALSE(names(picture, u"entry 6 of n%1"_s.arg(leader)));
-}
-
-TEST(Stage, VotesAreCountedWhereTheyAreGiven) {
-  World world = with_members(3);
-  ASSERT_TRUE(run_until(
-      world, [](const World& w) { return has_message(w, raftpb::MessageType::VoteResp); }));
-  const Picture asked = draw_stage(scene_at(world, world));
-  EXPECT_TRUE(names(asked, u"candidate in term 2"_s)) << asked.text_twin();
-  EXPECT_TRUE(names(asked, u"1 of 3 votes"_s));
-  EXPECT_TRUE(names(asked, u"hasn't voted for"_s));
-  ASSERT_TRUE(run_until(world, [](const World& w) { return leader_of(w) != 0; }));
-  EXPECT_TRUE(names(draw_stage(scene_at(world, world)), u"leader of term 2"_s));
-  ASSERT_TRUE(run_until(world, [](const World& w) { return caught_up(w); }));
-  EXPECT_FALSE(names(draw_stage(scene_at(world, world)), u"votes for"_s));
-}
-
-TEST(Stage, ACutNetworkIsTwoSides) {
-  World world = elected();
-  const auto n1 = server::member_address(1);
-  const auto n2 = server::member_address(2);
-  const auto n3 = server::member_address(3);
-  ASSERT_TRUE(world.perform(sim::Cut{n3, n1}));
-  EXPECT_TRUE(names(draw_stage(scene_at(world, world)), u"n3 can't send to n1"_s));
-  for (const auto& [from, to] : {std::pair(n1, n3), std::pair(n2, n3), std::pair(n3, n2)}) {
-    ASSERT_TRUE(world.perform(sim::Cut{from, to}));
-  }
-  const Picture picture = draw_stage(scene_at(world, world));
-  EXPECT_TRUE(names(picture, u"n1 and n2: a majority"_s)) << picture.text_twin();
-  EXPECT_TRUE(names(picture, u"n3: alone"_s));
-  EXPECT_TRUE(names(picture, u"n1 and n3 can't reach each other"_s));
-}
-
-TEST(Stage, AWatchSaysWhatItHasHeard) {
-  World world = elected();
-  ASSERT_TRUE(world.perform(put("hello", "world1")));
-  ASSERT_TRUE(run_until(world, [](const World& w) { return answered(w) && caught_up(w); }));
-  ASSERT_TRUE(world.perform(sim::testing::watch("hello", 1, "w1", 2, 1)));
-  ASSERT_TRUE(world.perform(put("hello", "world2")));
-  ASSERT_TRUE(run_until(world, [](const World& w) {
-    const auto* client = w.clients().find(2);
-    return client != nullptr && (*client)->watches().begin()->second.events == 2;
-  }));
-  const Picture picture = draw_stage(scene_at(world, world));
-  EXPECT_TRUE(
-      names(picture, u"c2, client of n1, watches hello, received 2, 3; awaits new events"_s))
-      << picture.text_twin();
-}
-
-// -- what is chosen
-
-TEST(Stage, AMessageInHandSaysWhatComesOfEachChoice) {
-  const World world = with_a_put_on_its_way();
-  const Picture stage = draw_stage(scene_at(world, world));
-  const auto message = std::ranges::find_if(stage.items, [](const Item& item) {
-    return item.ref.kind == Ref::Kind::Message && q(item.name).contains(u"entry 6"_s);
-  });
-  ASSERT_NE(message, stage.items.end());
-  for (const int percent : {80, 100, 150, 200}) {
-    Scene scene = scene_at(world, world, percent, QSizeF(296, 600));
-    scene.selected = message->ref;
-    const Picture hand = draw_selection(scene);
-    testing::expect_whole(hand, percent);
-    EXPECT_TRUE(names(hand, u"Deliver it. n"_s)) << hand.text_twin();
-    EXPECT_TRUE(names(hand, u"entry 6"_s));
-    EXPECT_TRUE(names(hand, u"Drop it. "_s));
-    EXPECT_TRUE(names(hand, u"Inspect it"_s));
-  }
-  EXPECT_TRUE(draw_selection(scene_at(world, world)).items.empty());
-}
-
-TEST(Stage, OneClickChoosesAndChangesNothing) {
+TEST(ClusterPanel, OneClickChoosesAndChangesNothing) {
   testing::application();
   Session session;
   for (const char* line : {"settle", "put hello world1 &", "step 12"}) {
@@ -261,7 +131,7 @@ TEST(Stage, OneClickChoosesAndChangesNothing) {
   }
   const Theme theme;
   PicturePanel panel(
-      &session, &theme, [](const Session&, const Scene& scene) { return draw_stage(scene); },
+      &session, &theme, [](const Session&, const Scene& scene) { return draw_cluster(scene); },
       nullptr);
   panel.resize(952, 456);
   const std::size_t position = session.position();
@@ -290,7 +160,7 @@ class StagePanel {
     testing::application();
     for (const char* line : lines) EXPECT_TRUE(session_.execute(QString::fromLatin1(line))) << line;
     panel_ = std::make_unique<PicturePanel>(
-        &session_, &theme_, [](const Session&, const Scene& scene) { return draw_stage(scene); },
+        &session_, &theme_, [](const Session&, const Scene& scene) { return draw_cluster(scene); },
         nullptr);
     panel_->resize(952, 456);
     panel_->show();
@@ -313,7 +183,7 @@ class StagePanel {
   std::unique_ptr<PicturePanel> panel_;
 };
 
-TEST(Stage, ADoubleClickOnACutMendsThatOneOnly) {
+TEST(ClusterPanel, ADoubleClickOnACutMendsThatOneOnly) {
   StagePanel stage({"settle", "cut n1<->n2", "cut n2<->n3"});
   const auto is_cut = [&](std::uint32_t a, std::uint32_t b) {
     const sim::Network& network = stage.session().world().network();
@@ -372,7 +242,7 @@ class AnimationClock : public QAnimationDriver {
   qint64 elapsed_ = 0;
 };
 
-TEST(Stage, MovesForAMomentThenCostsNothing) {
+TEST(ClusterPanel, MovesForAMomentThenCostsNothing) {
   StagePanel stage({"settle", "put hello world1 &"});
   AnimationClock clock;
   stage.panel().set_motion(Motion::Moves);
@@ -386,7 +256,7 @@ TEST(Stage, MovesForAMomentThenCostsNothing) {
   EXPECT_EQ(paints.count(), at_rest);
 }
 
-TEST(Stage, TheNextPressEndsAMotion) {
+TEST(ClusterPanel, TheNextPressEndsAMotion) {
   StagePanel stage({"settle", "put hello world1 &"});
   AnimationClock clock;
   stage.panel().set_motion(Motion::Moves);

@@ -144,15 +144,6 @@ TEST(Views, TheIntervalTreeShowsRangesAndTheStab) {
   EXPECT_TRUE(names(draw_interval_tree(scene), u"it contains the key"_s));
 }
 
-TEST(Views, ThePartitionMatrixCutsAndMends) {
-  World world = elected();
-  EXPECT_TRUE(names(draw_partition(scene_of(world, world)), u"n1->n2 is open"_s));
-  ASSERT_TRUE(world.perform(sim::Cut{server::member_address(1), server::member_address(2)}));
-  const Picture picture = draw_partition(scene_of(world, world));
-  EXPECT_TRUE(names(picture, u"n1->n2 is cut"_s));
-  EXPECT_TRUE(names(picture, u"n2->n1 is open"_s));
-}
-
 TEST(Checks, HoldInASettledClusterAndKnowABrokenHash) {
   World world = with_history();
   HashCache hashes;

@@ -11,7 +11,7 @@
 #include "gui/scene/base/animation.h"
 #include "gui/scene/base/panel_help.h"
 #include "gui/scene/cluster/cause_markers.h"
-#include "gui/scene/stage/start_page_demo.h"
+#include "gui/scene/cluster/start_page_demo.h"
 #include "gui/scene/timeline/key_events_line.h"
 #include "gui/scene/views/view_registry.h"
 

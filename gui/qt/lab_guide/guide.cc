@@ -12,8 +12,8 @@
 #include "gui/qt/controls/text_size.h"
 #include "gui/qt/lab_guide/double_click_guard.h"
 #include "gui/qt/paint/qt_strings.h"
+#include "gui/scene/cluster/cluster_summary.h"
 #include "gui/scene/queries/lab_focus.h"
-#include "gui/scene/stage/cluster_summary.h"
 
 namespace orrery::gui {
 namespace {

@@ -7,8 +7,8 @@
 #include "gui/qt/controls/text_size.h"
 #include "gui/qt/paint/painter.h"
 #include "gui/qt/paint/qt_strings.h"
-#include "gui/scene/stage/stage.h"
-#include "gui/scene/stage/votes.h"
+#include "gui/scene/cluster/votes.h"
+#include "gui/scene/views/views.h"
 
 namespace orrery::gui {
 namespace {
@@ -105,14 +105,8 @@ void Election::paint_stage(QPainter& painter, const QRectF& room) const {
   const sim::World& world = show_.world();
   const Scene scene{
       .now = world, .before = world, .metrics = theme_->metrics(), .room = plain(room.size())};
-  const Picture picture = draw_stage(scene, {.is_lecture = true, .has_votes = false});
-  // If the text does not fit, scale everything down.
-  const double share =
-      std::min({1.0, room.width() / picture.size.width(), room.height() / picture.size.height()});
-  painter.save();
-  painter.scale(share, share);
+  const Picture picture = draw_cluster(scene);
   paint(painter, picture, *theme_, QRectF(QPointF(), q(picture.size)));
-  painter.restore();
 }
 
 void Election::paint_votes(QPainter& painter, const QRectF& room) const {

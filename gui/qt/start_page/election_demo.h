@@ -5,7 +5,7 @@
 #include <QWidget>
 
 #include "gui/qt/paint/theme.h"
-#include "gui/scene/stage/start_page_demo.h"
+#include "gui/scene/cluster/start_page_demo.h"
 
 namespace orrery::gui {
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "base/text.h"
+#include "gui/scene/base/memo.h"
 #include "server/context.h"
 #include "sim/narration/entry_durability.h"
 #include "wal/wal.h"
@@ -47,7 +48,11 @@ bool is_on_disk(const server::VolatileState& run, Index index) {
 }
 
 LogEnd end_of_log(const server::Member& member, std::size_t most) {
-  if (!member.up()) return read_log(member.disk(), most);
+  if (!member.up()) {
+    static Memo<LogEnd, 12> memo;
+    return *memo.get(combine(digest_of(member.disk()), most),
+                     [&] { return read_log(member.disk(), most); });
+  }
   const server::VolatileState& run = member.running();
   const raft::Log& log = run.raft.log();
   LogEnd out{.last = log.last_index().value(), .committed = log.committed().value()};

@@ -69,6 +69,30 @@ void Canvas::rule(double y) {
   picture_.box(Rect(0, y, width(), 1), Color::Line);
 }
 
+void Canvas::arrow(Point from, Point to) {
+  const bool is_down = to.y() > from.y();
+  const Point head = to - (is_down ? Point(0, px(5)) : Point(px(5), 0));
+  picture_.line(from, head, Color::Muted, 2);
+  picture_.add({.kind = Shape::Kind::Icon,
+                .at = Rect::around(head, px(5)),
+                .pen = Color::Muted,
+                .icon = Icon::Arrow,
+                .angle = is_down ? 90.0 : 0.0});
+}
+
+// The shapes are the same in every state, so that one state can animate into another.
+void Canvas::log_cell(const Rect& at, const LogCellLook& look, Face face) {
+  picture_.add({.kind = Shape::Kind::Round,
+                .at = at,
+                .fill = term_color(look.term),
+                .radius = px(5),
+                .alpha = look.is_solid ? 1 : 0.35});
+  const Color ink = look.is_solid ? Color::OnTerm : Color::Text;
+  outline(at, Color::None, look.is_selected ? Color::Accent : ink, look.is_selected ? 2.6 : 1,
+          !look.is_solid);
+  picture_.words(at, look.label, ink, face, Align::Centre);
+}
+
 void Canvas::link(Rect& line, const std::string& label, Item item) {
   const double wide = std::min(text_width(label, Face::DenseStrong) + 1, line.width());
   item.area = from_x(line, line.right() - wide);
@@ -89,6 +113,21 @@ void Canvas::field(const TextField& field, const std::string& hint) {
   write(inner, elide_middle(shown, {*scene_.metrics.measurer, face, inner.width()}),
         is_set ? Color::Text : Color::Muted, face);
   picture_.fields.push_back(field);
+}
+
+void Canvas::forbid_zoom() {
+  for (const char* gesture : {"zoom-in", "zoom-out", "zoom-reset"})
+    picture_.gestures.erase(gesture);
+}
+
+std::pair<std::size_t, std::size_t> Canvas::row_window(std::size_t count, std::size_t room,
+                                                       std::size_t followed) {
+  const auto page = static_cast<std::int64_t>(room);
+  const auto most = static_cast<std::int64_t>(count - std::min(count, room));
+  const std::int64_t first = std::clamp<std::int64_t>(
+      scene_.view.row.value_or(static_cast<std::int64_t>(followed) + 1 - page), 0, most);
+  scroll_rows({first, 0, most, page});
+  return {static_cast<std::size_t>(first), std::min(count, static_cast<std::size_t>(first) + room)};
 }
 
 void Canvas::scroll_rows(const ScrollRange& range) {

@@ -4,6 +4,7 @@
 
 #include <cstdint>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "gui/scene/base/scene.h"
@@ -39,6 +40,13 @@ struct ScrollRange {
   std::int64_t page = 1;
 };
 
+struct LogCellLook {
+  std::string label;
+  std::uint64_t term = 0;
+  bool is_solid = true;  // otherwise pale and dashed
+  bool is_selected = false;
+};
+
 // The part of `line` from `x` on.
 inline Rect from_x(const Rect& line, double x) {
   return {x, line.top(), line.right() - x, line.height()};
@@ -65,6 +73,10 @@ class Canvas {
                       Face face = Face::Dense) const;
   void outline(const Rect& at, Color fill, Color pen, double pen_width, bool dashed);
   void rule(double y);
+  // A straight arrow that points down or to the right.
+  void arrow(Point from, Point to);
+  // A log entry as its label on its term's color.
+  void log_cell(const Rect& at, const LogCellLook& look, Face face);
   // Draws one item of a legend at the left end of `line` and shortens `line`. An item that does not fit is left out.
   template <class DrawSample>
   void legend_item(Rect& line, const std::string& label, const DrawSample& draw_sample) {
@@ -79,6 +91,12 @@ class Canvas {
   // Draws a text box. `hint` is shown while it is empty.
   void field(const TextField& field, const std::string& hint);
 
+  // For a view that sizes its content itself.
+  void forbid_zoom();
+  // Scrolls through `count` rows, of which `room` fit. Until the user scrolls, row `followed` is visible.
+  // Returns the first row to draw and the one after the last.
+  std::pair<std::size_t, std::size_t> row_window(std::size_t count, std::size_t room,
+                                                 std::size_t followed);
   void scroll_rows(const ScrollRange& range);
   // In a view without rows to scroll, the wheel moves the columns.
   void scroll_columns(const ScrollRange& range);

@@ -6,8 +6,12 @@
 
 #include "base/digest.h"
 #include "base/text.h"
+#include "gui/scene/base/memo.h"
+#include "gui/scene/debugger/canvas.h"
 #include "gui/scene/queries/entry_message_lookup.h"
+#include "script/console/show/world_terms.h"
 #include "server/context.h"
+#include "sim/invariants/member_invariants.h"
 #include "wal/wal.h"
 
 namespace orrery::scene {
@@ -29,12 +33,42 @@ bool is_link_cut(const sim::World& world, std::uint32_t from, std::uint32_t to) 
 }
 
 bool is_partitioned(const sim::World& world, std::uint32_t no) {
+  if (world.network().cuts().empty() || invariants::was_removed(world.member(no))) return false;
+  std::uint32_t voters = 0;
   std::uint32_t reached = 0;
   for (std::uint32_t other = 1; other <= world.member_count(); ++other) {
-    if (other == no || (!is_link_cut(world, no, other) && !is_link_cut(world, other, no)))
-      ++reached;
+    if (is_learner(world, other) || invariants::was_removed(world.member(other))) continue;
+    ++voters;
+    if (!is_link_cut(world, no, other) && !is_link_cut(world, other, no)) ++reached;
   }
-  return 2 * reached <= world.member_count();
+  return 2 * reached <= voters;
+}
+
+bool is_learner(const sim::World& world, std::uint32_t no) {
+  const server::VolatileState* speaker = sim::find_running(world, script::leader_number(world));
+  if (speaker == nullptr) speaker = sim::find_furthest(world);
+  if (speaker == nullptr) return false;
+  return std::ranges::any_of(speaker->raft.cluster().learners,
+                             [&](NodeId id) { return id == world.member(no).id(); });
+}
+
+std::size_t live_watcher_count(const server::VolatileState* run) {
+  if (run == nullptr) return 0;
+  const std::size_t grouped = run->watches.synced().size() + run->watches.unsynced().size();
+  if (grouped == run->watches.watchers().size()) return grouped;
+  std::size_t live = 0;
+  for (const auto& [who, watcher] : run->watches.watchers()) {
+    if (watcher.place != watch::Place::Compacted) ++live;
+  }
+  return live;
+}
+
+std::optional<Picture> external_program_notice(const Scene& scene) {
+  if (scene.now.member(scene.member).program() == nullptr) return std::nullopt;
+  Canvas canvas(scene);
+  canvas.empty_state(Rect(Point(), scene.room), text("n{} is an external program.", scene.member),
+                     "It has no WAL or backend file. The Programs panel shows what it saves.");
+  return canvas.finish({});
 }
 
 std::string divergence_of(const sim::World& world, std::uint32_t no) {
@@ -62,15 +96,8 @@ MemberLog::MemberLog(const server::Member& member) {
     return;
   }
   // Decoding a long WAL takes longer than a frame, and a crashed member's disk does not change.
-  // Only the GUI thread draws, and WebAssembly has no thread-local destructors.
-  static std::map<std::uint32_t, std::pair<Digest, std::shared_ptr<const OnDisk>>> cache;
-  auto& [known, log] = cache[member.no()];
-  const Digest digest = digest_of(member.disk());
-  if (log == nullptr || known != digest) {
-    known = digest;
-    log = std::make_shared<const OnDisk>(read(member.disk()));
-  }
-  disk_ = log;
+  static Memo<OnDisk, 9> memo;
+  disk_ = memo.get(digest_of(member.disk()), [&] { return read(member.disk()); });
 }
 
 MemberLog::OnDisk MemberLog::read(disk::Disk disk) {

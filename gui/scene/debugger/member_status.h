@@ -4,16 +4,25 @@
 
 #include <cstdint>
 #include <memory>
+#include <optional>
 #include <string>
 #include <vector>
 
+#include "gui/scene/base/scene.h"
 #include "sim/world.h"
 
 namespace orrery::scene {
 
 bool is_link_cut(const sim::World& world, std::uint32_t from, std::uint32_t to);
-// Whether cut links leave the member without a two-way connection to a majority.
+// Whether cut links leave the member without a two-way connection to a majority of the voters.
 bool is_partitioned(const sim::World& world, std::uint32_t no);
+// Asks the newest leader, because a member that has just joined does not know its own status yet.
+bool is_learner(const sim::World& world, std::uint32_t no);
+// The watchers in etcd's three groups. One that a compaction canceled lingers until its client cancels it too.
+// `run` is null while the member is down.
+std::size_t live_watcher_count(const server::VolatileState* run);
+// The empty state of a view of etcd's files, if the shown member is an external program and has no such files.
+std::optional<Picture> external_program_notice(const Scene& scene);
 
 // Describes how a member differs from most others that have applied the same entries, as in
 // "auth revision 7, not 6". It is empty if the member agrees with them.

@@ -184,7 +184,7 @@ class LogPainter {
   // Two lines about a member, the more important one first.
   std::pair<std::string, std::string> status_of(const LogRow& row) const {
     const server::VolatileState* run = row.log.running();
-    const std::string role = role_words(scene_.now.member(row.no));
+    const std::string role = role_words(scene_.now, row.no);
     const std::string progress = progress_of(row);
     if (!row.log.is_readable()) return {role + ": no log", progress};
     // etcd does not fsync a change of commitIndex alone, so the stored one may be lower than it was in memory.
@@ -193,7 +193,7 @@ class LogPainter {
     if (!row.divergence.empty()) return {row.divergence, term};
     if (is_partitioned(scene_.now, row.no)) {
       return {text("partitioned, term {}", run->raft.term().value()),
-              run->raft.role() == raft::RoleName::Follower ? progress : role};
+              role == "follower" ? progress : role};
     }
     if (progress.empty()) return {term, "commitIndex " + commit_of(row)};
     return pitch_ >= px(34) ? std::pair(term, progress) : std::pair(progress, term);

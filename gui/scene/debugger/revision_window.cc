@@ -3,11 +3,14 @@
 #include <algorithm>
 #include <utility>
 
+#include "gui/scene/base/memo.h"
 #include "gui/scene/debugger/entry_effects.h"
 #include "gui/scene/debugger/key_labels.h"
 #include "gui/scene/queries/acknowledged_writes.h"
 #include "gui/scene/queries/disk_and_wal_rows.h"
 #include "mvcc/compaction_meta.h"
+#include "proto/codec.h"
+#include "proto/mvccpb.h"
 #include "server/context.h"
 #include "sim/invariants/acknowledged_writes.h"
 #include "sim/world_lookups.h"
@@ -49,15 +52,29 @@ KeyRecord record_of(const mvccpb::KeyValue& change, RecordState state) {
           .state = state};
 }
 
-// The bucket can only be read forward, so its last revision is found by bisection.
-std::int64_t last_stored_revision(const backend::Backend& backend) {
-  std::int64_t low = 1;
-  for (std::int64_t high = std::int64_t{1} << 62; high - low > 1;) {
-    const std::int64_t middle = low + (high - low) / 2;
-    const mvcc::BucketKeyBytes key({middle, 0});
-    (backend.seek(backend::View::Batch, backend::Bucket::Key, key).valid() ? low : high) = middle;
-  }
-  return low;
+StoredRecords read_stored_records(const disk::File& file) {
+  auto opened = backend::Backend::open(cached_blocks(file));
+  if (!opened) return {};
+  StoredRecords out{*std::move(opened)};
+  const auto add = [&](BytesView key, BytesView value) {
+    const auto row = mvcc::decode_bucket_key(key);
+    auto change = mvccpb::decode<mvccpb::KeyValue>(value);
+    if (!row || !change) return;
+    out.newest = change->mod_revision = row->revision.main;  // a tombstone stores only its key
+    out.by_key[change->key].push_back(record_of(*change, RecordState::Stored));
+  };
+  out.backend->range(backend::View::Batch, backend::Bucket::Key, mvcc::BucketKeyBytes({1, 0}), {},
+                     0, add);
+  return out;
+}
+
+// Adds the key's records in the window from `first` to `last`, and its last one before it.
+void add_stored_records(KeyLine& row, const std::vector<KeyRecord>& stored, std::int64_t first,
+                        std::int64_t last) {
+  auto at = std::ranges::lower_bound(stored, first, {}, &KeyRecord::revision);
+  if (at != stored.begin()) row.earlier = *(at - 1);
+  for (; at != stored.end() && at->revision <= last; ++at)
+    row.records.try_emplace(at->revision, *at);
 }
 
 // Unlike newest_writes(), this does not read the whole history of every client.
@@ -123,12 +140,13 @@ RevisionWindow::RevisionWindow(const Scene& scene, const SelectionLinks& links)
 void RevisionWindow::read_from_disk() {
   const disk::File* file = scene_.now.member(scene_.member).disk().find_file(server::kDbPath);
   if (file == nullptr) return;
-  auto opened = backend::Backend::open(cached_blocks(*file));
-  if (!opened) return;
-  backend_ = &on_disk_.emplace(*std::move(opened));
+  static Memo<StoredRecords, 2> memo;
+  on_disk_ = memo.get(file->digest(), [&] { return read_stored_records(*file); });
+  if (!on_disk_->backend) return;
+  backend_ = &*on_disk_->backend;
   const auto scheduled = mvcc::read_meta_revision(*backend_, mvcc::kScheduledCompactRev);
   compacted_ = scheduled ? scheduled->value_or(0) : 0;
-  newest_ = std::max(last_stored_revision(*backend_), compacted_);
+  newest_ = std::max(on_disk_->newest, compacted_);
 }
 
 void RevisionWindow::find_missing_writes() {
@@ -224,10 +242,7 @@ void RevisionWindow::offer_recent_keys(std::size_t wanted) {
   for (std::int64_t at = first_ - 1; at > 1 && at >= floor && order_.size() < wanted; --at) {
     for (const mvccpb::KeyValue& change : changes_of(*backend_, at, wanted)) offer(change.key);
   }
-  if (run_ == nullptr) {
-    row_total_ = order_.size() + (order_.size() >= wanted ? 1 : 0);
-    return;
-  }
+  if (run_ == nullptr) return offer_stored_keys(wanted);
   const mvcc::TreeIndex::Map& keys = run_->store.index().keys();
   const auto is_unindexed = [&](const Blob& key) { return !keys.contains(mvcc::KeyQuery(key)); };
   row_total_ = keys.size() + static_cast<std::size_t>(std::ranges::count_if(order_, is_unindexed));
@@ -236,6 +251,20 @@ void RevisionWindow::offer_recent_keys(std::size_t wanted) {
   for (const auto& [key, index] : keys) {
     if (matches_filter(key.view(), filter_) && !offered_.contains(key.blob())) {
       rest.emplace_back(index.modified(), &key.blob());
+    }
+  }
+  row_total_ = order_.size() + rest.size();
+  keep_newest(rest, wanted);
+  for (const auto& [revision, key] : rest) offer(*key);
+}
+
+void RevisionWindow::offer_stored_keys(std::size_t wanted) {
+  row_total_ = std::max(order_.size(), on_disk_->by_key.size());
+  if (filter_.empty() && order_.size() >= wanted) return;
+  RecentKeys rest;
+  for (const auto& [key, records] : on_disk_->by_key) {
+    if (matches_filter(key, filter_) && !offered_.contains(key)) {
+      rest.emplace_back(mvcc::Revision{records.back().revision, 0}, &key);
     }
   }
   row_total_ = order_.size() + rest.size();
@@ -263,7 +292,7 @@ void RevisionWindow::choose(std::int64_t columns, std::size_t rows) {
   const Blob& selected = links_.keys.front();
   if (std::ranges::find(rows_, selected, &KeyLine::key) != rows_.end()) return;
   KeyLine row = make_row(selected);
-  if (row.index == nullptr) return;
+  if (row.index == nullptr && !row.earlier && row.records.empty()) return;
   if (rows_.size() == rows) rows_.pop_back();
   rows_.push_back(std::move(row));
 }
@@ -296,6 +325,9 @@ KeyLine RevisionWindow::make_row(const Blob& key) const {
   }
   row.touched = std::ranges::any_of(
       row.records, [](const auto& one) { return one.second.state == RecordState::Gone; });
+  if (on_disk_ != nullptr && on_disk_->by_key.contains(key)) {
+    add_stored_records(row, on_disk_->by_key.at(key), first_, last_);
+  }
   if (row.index == nullptr) return row;
   const mvcc::KeyIndex* old = before_ == nullptr ? row.index : before_->store.index().find_key(key);
   row.touched = row.touched || old == nullptr || old->modified() != row.index->modified();

@@ -7,6 +7,7 @@
 
 #include <cstdint>
 #include <map>
+#include <memory>
 #include <optional>
 #include <set>
 #include <vector>
@@ -46,6 +47,13 @@ struct CompactionCounts {
   std::uint64_t pending = 0;
 };
 
+// The database file of a member that is down. Its key index was in memory, so the file is indexed here instead.
+struct StoredRecords {
+  std::optional<backend::Backend> backend;             // empty if it cannot be read
+  std::map<Blob, std::vector<KeyRecord>> by_key = {};  // oldest first
+  std::int64_t newest = 1;
+};
+
 class RevisionWindow {
  public:
   // Reads the shown member's store, or its database file if it is down.
@@ -83,6 +91,7 @@ class RevisionWindow {
   void offer(const Blob& key);
   void offer_touched_keys(std::size_t wanted);
   void offer_recent_keys(std::size_t wanted);
+  void offer_stored_keys(std::size_t wanted);
   KeyRecord::State state_of(const Blob& key, std::int64_t revision) const;
   KeyLine make_row(const Blob& key) const;
   KeyRecord record_at(const KeyLine& row, std::int64_t revision) const;
@@ -92,7 +101,7 @@ class RevisionWindow {
   const server::VolatileState* run_;
   const server::VolatileState* before_;
   Bytes filter_;
-  std::optional<backend::Backend> on_disk_;
+  std::shared_ptr<const StoredRecords> on_disk_;
   const backend::Backend* backend_ = nullptr;
   std::int64_t newest_ = 1;
   std::int64_t newest_before_ = 1;

@@ -32,7 +32,7 @@ struct RecordLook {
   Color pen = Color::Text;
   Color ink = Color::Text;
   bool dashed = false;
-  const char* word = "";         // replaces the version in the cell
+  const char* word = "";         // replaces the value in the cell
   const char* explanation = "";  // for the tooltip
 };
 
@@ -298,10 +298,7 @@ class RevisionPainter {
   }
 
   std::string record_label(const KeyRecord& record, const RecordLook& look, double room) const {
-    const std::string plain = record.tombstone ? "del"
-                              : record.state == KeyRecord::State::Missing
-                                  ? "put"
-                                  : text("v{}", record.version);
+    const std::string plain = record.tombstone ? "del" : "put";
     const std::string word = look.word;
     if (!word.empty()) {
       const std::string brief = word == "pending" ? "pend." : word;
@@ -311,14 +308,13 @@ class RevisionPainter {
                              Face::SmallStrong);
     }
     if (record.tombstone) return canvas_.fitting({plain, plain.substr(1)}, room, Face::SmallStrong);
+    // The version is not shown here, because "v2" could be the value too.
+    const std::string value = value_text(record.value);
     if (step_ < px(kColumnWithValue)) {
-      return canvas_.fitting({plain + ": " + value_text(record.value), plain, plain.substr(1)},
-                             room, Face::SmallStrong);
+      return canvas_.fitting({"= " + value, plain, "p"}, room, Face::SmallStrong);
     }
-    const double rest = room - canvas_.text_width(plain + ": ", Face::SmallStrong) - px(4);
-    return plain + ": " +
-           elide_middle(value_text(record.value),
-                        {*scene_.metrics.measurer, Face::SmallStrong, rest});
+    const double rest = room - canvas_.text_width("= ", Face::SmallStrong) - px(4);
+    return "= " + elide_middle(value, {*scene_.metrics.measurer, Face::SmallStrong, rest});
   }
 
   void draw_record(const KeyLine& row, const KeyRecord& record, double y) {
@@ -344,10 +340,11 @@ class RevisionPainter {
                   Align::Centre);
     const std::string what =
         record.tombstone ? "deleted" : text("put {}", value_text(record.value));
+    const std::string version = record.version > 0 ? text("; version {}", record.version) : "";
     canvas_.picture().item(
         {.area = at,
-         .name = text("{} at revision {}, {}{}{}", key_text(row.key), record.revision, what,
-                      look.explanation, highlight.suffix()),
+         .name = text("{} at revision {}, {}{}{}{}", key_text(row.key), record.revision, what,
+                      look.explanation, version, highlight.suffix()),
          .ref = revision_ref(scene_.member, record.revision, std::string(row.key.view()))});
   }
 
@@ -447,7 +444,6 @@ class RevisionPainter {
                                   : "keyIndex: rebuilt from the records at restart";
     canvas_.picture().item({.area = line, .name = index});
     const double end = canvas_.write(line, index, is_unindexed(row) ? Color::Bad : Color::Muted);
-    if (window_.running() == nullptr) return;
     const std::string count =
         text("{} of {}", window_.rows().size(), counted(window_.row_total(), "key"));
     const std::string under = prefix_.empty() || scene_.view.filter.empty()
@@ -463,7 +459,7 @@ class RevisionPainter {
       canvas_.legend_item(line, label,
                           [&](const Rect& at) { canvas_.outline(at, fill, pen, 1, false); });
     };
-    add_box("record (v = version)", Color::Card, Color::Text);
+    add_box("put, with its value", Color::Card, Color::Text);
     add_box("tombstone", Color::RemovedTint, Color::Bad);
     add_box("just written", Color::Accent, Color::Accent);
     canvas_.legend_item(line, "key exists", [&](const Rect& at) {

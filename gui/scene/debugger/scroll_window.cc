@@ -51,7 +51,7 @@ Picture draw_scrolled(const RunFacts& run, const Scene& scene,
     return content;
   }
   Canvas canvas(scene);
-  for (const char* zoom : {"zoom-in", "zoom-out"}) canvas.picture().gestures.erase(zoom);
+  canvas.forbid_zoom();
   const double pitch = canvas.px(20);
   const Size window(canvas.width(), std::max(0.0, canvas.height() - canvas.px(22)));
   const ScrollRange rows = window_range(content.size.height(), window.height(), pitch,

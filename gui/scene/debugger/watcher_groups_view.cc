@@ -5,12 +5,13 @@
 #include <numeric>
 
 #include "base/text.h"
+#include "gui/scene/cluster/client_card.h"
 #include "gui/scene/debugger/canvas.h"
 #include "gui/scene/debugger/entry_effects.h"
 #include "gui/scene/debugger/key_labels.h"
+#include "gui/scene/debugger/member_status.h"
 #include "gui/scene/debugger/watcher_list.h"
 #include "gui/scene/queries/step_index.h"
-#include "gui/scene/stage/client_card.h"
 #include "gui/scene/views/views.h"
 #include "script/language/text/scanner.h"
 #include "sim/world_lookups.h"
@@ -461,9 +462,8 @@ class WatcherPainter {
     }
     std::string elsewhere;
     for (std::uint32_t no = 1; no <= scene_.now.member_count() && elsewhere.empty(); ++no) {
-      const server::VolatileState* other = scene_.running(no);
-      if (other == nullptr || other->watches.watchers().empty()) continue;
-      elsewhere = text("n{} has {}.", no, counted(other->watches.watchers().size(), "watcher"));
+      const std::size_t count = live_watcher_count(scene_.running(no));
+      if (count > 0) elsewhere = text("n{} has {}.", no, counted(count, "watcher"));
     }
     canvas_.empty_state(area, text("No watchers on n{}.", scene_.member),
                         elsewhere.empty() ? "Start one with Watch, or: watch hello" : elsewhere);

@@ -89,7 +89,7 @@ Outlook store_outlook(std::uint32_t no, const AfterCrash& after) {
   const std::uint64_t last = after.log.last;
   const char* once = unsure == last ? " once the entry is known to be committed"
                                     : " once they are known to be committed";
-  std::string rest = text("After a restart, n{} first loads this file.", no);
+  std::string rest = text("After a restart, n{} first loads its backend file.", no);
   if (next <= known) {
     rest += text(" Then it replays {} from its log", span_of_entries(next, known));
     if (unsure <= last) rest += text(", and {}", span_of_entries(unsure, last)) + once;

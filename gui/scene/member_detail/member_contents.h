@@ -1,6 +1,6 @@
 // MemberContents summarizes one member's pending requests, log and store, in memory and on disk. "On disk" means what
-// would survive a crash now, so an unsynced write counts as memory. tests/gui/storage_picture_test.cc verifies this
-// against the simulator.
+// would survive a crash now, so an unsynced write counts as memory. tests/gui/scene/storage_view_test.cc verifies
+// this against the simulator.
 #pragma once
 
 #include <cstdint>

@@ -1,7 +1,7 @@
 #include "gui/scene/queries/disk_and_wal_rows.h"
 
 #include <algorithm>
-#include <set>
+#include <utility>
 
 #include "base/text.h"
 #include "server/context.h"
@@ -10,70 +10,55 @@
 namespace orrery::scene {
 namespace {
 
-void add_segment(DiskRows& out, const std::string& path) {
-  const auto at = std::ranges::find(out.segments, path, &WalFile::path);
-  if (at == out.segments.end()) return;
-  const auto segment = static_cast<std::size_t>(at - out.segments.begin());
-  for (std::size_t i = 0; i < at->segment.records.size(); ++i) {
-    out.rows.push_back(
-        {.kind = DiskRow::Kind::Record, .path = path, .segment = segment, .record = i});
+// Keeps the records that lie in the bytes that did not change, and decodes what follows them.
+void decode_changes(WalFile& file, Bytes stored, std::uint32_t chain, bool is_last) {
+  constexpr std::size_t kStride = 4'096;
+  std::size_t same = 0;
+  while (chain == file.first_chain &&
+         same + kStride <= std::min(stored.size(), file.stored.size()) &&
+         stored.compare(same, kStride, file.stored, same, kStride) == 0) {
+    same += kStride;
   }
-  out.rows.push_back({.kind = DiskRow::Kind::Ending, .path = path, .segment = segment});
-}
-
-void add_file(DiskRows& out, const disk::Disk& disk, const std::string& path) {
-  out.rows.push_back({.kind = DiskRow::Kind::File, .path = path});
-  const disk::File* file = disk.find_file(path);
-  if (file != nullptr && !file->synced()) {
-    out.rows.push_back({.kind = DiskRow::Kind::Pending, .path = path});
+  file.stored = std::move(stored);
+  file.first_chain = chain;
+  std::vector<wal::Located> kept = std::move(file.segment.records);
+  while (!kept.empty() && kept.back().offset + kept.back().size > same) kept.pop_back();
+  if (!kept.empty()) {
+    const std::uint64_t from = kept.back().offset + kept.back().size;
+    file.segment = wal::decode_segment(
+        {BytesView(file.stored).substr(from), file.size - from, kept.back().record.crc, is_last});
+    for (wal::Located& one : file.segment.records) {
+      one.offset += from;
+      kept.push_back(std::move(one));
+    }
+    file.segment.end += from;
+    file.segment.records = std::move(kept);
+    // Whether a bad record is torn or damaged depends on its offset in the whole file.
+    if (file.segment.ends_well()) return;
   }
-  if (path == server::kDbPath) out.rows.push_back({.kind = DiskRow::Kind::Database, .path = path});
-  if (path.ends_with(".snap")) out.rows.push_back({.kind = DiskRow::Kind::Snapshot, .path = path});
-  add_segment(out, path);
+  file.segment = wal::decode_segment({file.stored, file.size, chain, is_last});
 }
 
 }  // namespace
 
-std::vector<WalFile> read_segments(const disk::Disk& disk) {
-  std::vector<WalFile> out;
-  for (const std::string& name : disk.list(server::kWalDir)) {
-    if (!wal::parse_segment_name(name)) continue;
-    WalFile file;
-    file.path = text("{}/{}", server::kWalDir, name);
-    out.push_back(std::move(file));
-  }
+const std::vector<WalFile>& WalReader::read(const disk::Disk& disk) {
+  std::vector<std::string> names = disk.list(server::kWalDir);
+  std::erase_if(names, [](const std::string& name) { return !wal::parse_segment_name(name); });
+  files_.resize(names.size());
   std::uint32_t chain = 0;
-  for (WalFile& file : out) {
-    const disk::File* held = disk.find_file(file.path);
-    if (held == nullptr) continue;
-    file.size = held->size();
-    file.stored = held->read(0, held->stored_size());
-    file.segment = wal::decode_segment({.stored = file.stored,
-                                        .file_size = file.size,
-                                        .chain = chain,
-                                        .last = &file == &out.back()});
+  for (std::size_t i = 0; i < names.size(); ++i) {
+    WalFile& file = files_[i];
+    file.path = text("{}/{}", server::kWalDir, names[i]);
+    const disk::File& held = *disk.find_file(file.path);
+    file.size = held.size();
+    decode_changes(file, held.read(0, held.stored_size()), chain, i + 1 == names.size());
     chain = file.segment.chain;
   }
-  return out;
+  return files_;
 }
 
-DiskRows read_disk(const disk::Disk& now, const disk::Disk& before) {
-  DiskRows out;
-  out.segments = read_segments(now);
-  std::set<std::string> paths;
-  for (const auto& [path, inode] : now.names().cached()) paths.insert(path);
-  for (const auto& [path, inode] : now.names().durable()) paths.insert(path);
-  for (const auto& [path, inode] : before.names().cached()) paths.insert(path);
-  for (const std::string& path : paths) {
-    if (now.names().cached().contains(path)) {
-      add_file(out, now, path);
-    } else if (now.names().durable().contains(path)) {
-      out.rows.push_back({.kind = DiskRow::Kind::Returns, .path = path});
-    } else {
-      out.rows.push_back({.kind = DiskRow::Kind::Gone, .path = path});
-    }
-  }
-  return out;
+std::vector<WalFile> read_segments(const disk::Disk& disk) {
+  return WalReader().read(disk);
 }
 
 bool is_durable(const disk::File& file, std::uint64_t offset, BytesView bytes) {

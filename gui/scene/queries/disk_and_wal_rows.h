@@ -1,4 +1,4 @@
-// Lists the files, WAL records and snapshots on a member's disk for the Disk & WAL panel. The files are parsed as a
+// Reads the WAL records on a member's disk for the Disk panel. The files are parsed as a
 // restart would parse them. Durability is determined by comparing each file's current and synced bytes, independently
 // of the log.
 #pragma once
@@ -18,32 +18,20 @@ struct WalFile {
   std::string path;
   Bytes stored;  // the cached bytes up to the zeros at the end
   std::uint64_t size = 0;
+  std::uint32_t first_chain = 0;  // the running CRC before its first record
   wal::Segment segment;
 };
 
-struct DiskRow {
-  enum class Kind : std::uint8_t {
-    File,
-    Pending,   // of an unsynced file: the pieces that a crash may lose
-    Record,    // of the segment: records[record]
-    Ending,    // how the segment ends
-    Snapshot,  // what a .snap file says
-    Database,  // what the store's meta pages say
-    Returns,   // a deleted file that a crash may bring back
-    Gone,      // a file that was there before
-  };
-  Kind kind = Kind::File;
-  std::string path;
-  std::size_t segment = 0;
-  std::size_t record = 0;
+// Decodes only the records that differ from those of its previous call, because a long WAL takes longer than a frame.
+class WalReader {
+ public:
+  // The result is valid until the next call.
+  const std::vector<WalFile>& read(const disk::Disk& disk);
+
+ private:
+  std::vector<WalFile> files_;
 };
 
-struct DiskRows {
-  std::vector<WalFile> segments;
-  std::vector<DiskRow> rows;
-};
-
-DiskRows read_disk(const disk::Disk& now, const disk::Disk& before);
 std::vector<WalFile> read_segments(const disk::Disk& disk);
 
 // Whether these bytes would survive a crash.

@@ -102,18 +102,8 @@ std::string span_words(const PageFileRows& pages, const TreeRow& row) {
 
 }  // namespace
 
-std::string counted(std::uint64_t count, const char* thing) {
-  return grouped(count) + " " + thing + (count == 1 ? std::string() : "s");
-}
-
-std::string grouped(std::uint64_t number) {
-  std::string out = std::to_string(number);
-  for (std::size_t at = out.size(); at > 3;) out.insert(at -= 3, 1, ',');
-  return out;
-}
-
 std::string bytes_grouped(std::uint64_t bytes) {
-  return grouped(bytes) + " bytes";
+  return with_commas(bytes) + " bytes";
 }
 
 std::string bytes_short(std::uint64_t bytes) {
@@ -121,7 +111,7 @@ std::string bytes_short(std::uint64_t bytes) {
   if (bytes < 10 * kKilo) return bytes_grouped(bytes);
   const bool mega = bytes >= kKilo * kKilo;
   const std::uint64_t tenths = bytes / (mega ? kKilo * kKilo / 10 : kKilo / 10);
-  return text("{}.{} {}", grouped(tenths / 10), tenths % 10, mega ? "MB" : "kB");
+  return text("{}.{} {}", with_commas(tenths / 10), tenths % 10, mega ? "MB" : "kB");
 }
 
 RecordWords record_words(const walpb::Record& record, const server::ClusterPlan& plan) {
@@ -154,7 +144,7 @@ Note snap_words(const disk::File& file) {
   return {.words =
               text("index {}, term {}, {}, {} bytes of data, CRC \u2713", snapshot->index.value(),
                    snapshot->term.value(), counted(snapshot->conf_state.voters.size(), "voter"),
-                   grouped(snapshot->data.size()))};
+                   with_commas(snapshot->data.size()))};
 }
 
 Note meta_words(const disk::File& file) {
@@ -199,7 +189,7 @@ std::string tree_row_words(const PageFileRows& pages, const TreeRow& row) {
   switch (row.kind) {
     case TreeRow::Kind::Bucket: return row.bucket.empty() ? "root bucket" : row.bucket;
     case TreeRow::Kind::Branch:
-      return text("branch {}: {} {}", page, grouped(row.rows),
+      return text("branch {}: {} {}", page, with_commas(row.rows),
                   row.rows == 1 ? "child" : "children");
     case TreeRow::Kind::Empty: return "empty: " + row.bucket;
     case TreeRow::Kind::Leaf: break;

@@ -7,6 +7,7 @@
 
 #include "backend/inspect.h"
 #include "disk/file.h"
+#include "gui/scene/debugger/canvas.h"
 #include "gui/scene/queries/backend_page_rows.h"
 #include "server/member.h"
 #include "sim/world.h"
@@ -14,10 +15,6 @@
 
 namespace orrery::scene {
 
-// "1 file", "3 files"
-std::string counted(std::uint64_t count, const char* thing);
-// "24,576"
-std::string grouped(std::uint64_t number);
 // "24,576 bytes"
 std::string bytes_grouped(std::uint64_t bytes);
 // "64.0 MB"

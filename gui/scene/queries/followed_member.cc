@@ -1,5 +1,9 @@
 #include "gui/scene/queries/followed_member.h"
 
+#include <algorithm>
+#include <array>
+
+#include "gui/scene/debugger/member_status.h"
 #include "sim/world_lookups.h"
 
 namespace orrery::scene {
@@ -9,7 +13,7 @@ namespace {
 using TouchTest = bool (*)(const server::VolatileState* before, const server::VolatileState* now);
 
 bool has_any_watcher(const server::VolatileState* run) {
-  return run != nullptr && !run->watches.watchers().empty();
+  return live_watcher_count(run) > 0;
 }
 
 bool is_store_touched(const server::VolatileState* before, const server::VolatileState* now) {
@@ -43,6 +47,19 @@ std::uint32_t touched_member(const sim::World& before, const sim::World& now, To
   return out;
 }
 
+// The member whose store the action reads or writes, or 0. Raft's own steps leave the views where they are.
+std::uint32_t store_subject(const sim::Action& action) {
+  if (const auto* deliver = get_if<sim::Deliver>(&action)) {
+    const sim::MessageId& id = deliver->message;
+    if (id.from.kind == server::Address::Kind::Client) return id.to.no;
+    return id.to.kind == server::Address::Kind::Client ? id.from.no : 0;
+  }
+  using enum server::LaneKind;
+  constexpr std::array kStoreLanes{Apply, Compact, Compactor, Handler, Lease, Read, SnapReceive};
+  const auto* run = get_if<sim::RunLane>(&action);
+  return run != nullptr && std::ranges::count(kStoreLanes, run->lane.kind) > 0 ? run->member : 0;
+}
+
 }  // namespace
 
 void MemberFollower::follow(const sim::World& before, const sim::World& now, std::uint32_t usual) {
@@ -50,6 +67,10 @@ void MemberFollower::follow(const sim::World& before, const sim::World& now, std
   if (!has_any_watcher(sim::find_running(now, watchers_))) watchers_ = 0;
   store_ = touched_member(before, now, is_store_touched, usual, store_);
   watchers_ = touched_member(before, now, are_watchers_touched, usual, watchers_);
+}
+
+void MemberFollower::follow_action(const sim::Action& action) {
+  if (const std::uint32_t subject = store_subject(action); subject != 0) store_ = subject;
 }
 
 std::uint32_t MemberFollower::member_for(MemberTopic topic, const sim::World& world,

@@ -26,6 +26,9 @@ class MemberFollower {
  public:
   // Notes which members the steps between the two worlds touched. Of several, `usual` is preferred.
   void follow(const sim::World& before, const sim::World& now, std::uint32_t usual);
+  // Notes the step that the headline describes. If it is a member's work on its store, or a request to it or its
+  // response, the store views show that member, even though a read changes nothing.
+  void follow_action(const sim::Action& action);
 
   std::uint32_t member_for(MemberTopic topic, const sim::World& world,
                            const MemberChoice& choice) const;

@@ -5,6 +5,7 @@
 
 #include "base/text.h"
 #include "datadir/entry_payload.h"
+#include "gui/scene/debugger/member_status.h"
 #include "gui/scene/queries/entry_message_lookup.h"
 #include "gui/scene/queries/inspect_disk.h"
 #include "sim/external_node/dispatch.h"
@@ -91,7 +92,7 @@ InspectorNode inspect_member(const sim::World& world, const Ref& ref) {
   store.children = {{"revision", std::to_string(run->store.current_revision())},
                     {"compacted", std::to_string(run->store.compact_revision())},
                     {"keys", std::to_string(run->store.index().size())},
-                    {"watchers", std::to_string(run->watches.watchers().size())}};
+                    {"watchers", std::to_string(live_watcher_count(run))}};
   out.children.push_back(std::move(store));
   InspectorNode index{.name = "indexes"};
   index.children = {{"applied", std::to_string(run->applied.value())},

@@ -60,8 +60,8 @@ InspectorNode inspect_file(const disk::File& file, const Ref& ref) {
     out.children.push_back(
         {.name = "not synced " + std::to_string(++i),
          .value = write != nullptr ? text("write of {} at {}", bytes_grouped(write->bytes.size()),
-                                          grouped(write->offset))
-                                   : "size " + grouped(get<disk::Resize>(change).size)});
+                                          with_commas(write->offset))
+                                   : "size " + with_commas(get<disk::Resize>(change).size)});
   }
   return out;
 }
@@ -92,15 +92,15 @@ BytesView frame_of(const FoundRecord& found) {
 }
 
 InspectorNode inspect_record(const sim::World& world, const Ref& ref) {
-  InspectorNode out{.name = "record at " + grouped(ref.number)};
+  InspectorNode out{.name = "record at " + with_commas(ref.number)};
   const auto found = find_record(world, ref);
   if (!found) return {.name = out.name, .value = "not there"};
   const walpb::Record& record = found->record.record;
   const bool durable = is_durable(*file_of(world, ref), found->record.offset, frame_of(*found));
   out.value = record_words(record, world.member(ref.member).plan()).type;
   out.children = {{"file", ref.text},
-                  {"offset", grouped(found->record.offset)},
-                  {"bytes with length and padding", grouped(found->record.size)},
+                  {"offset", with_commas(found->record.offset)},
+                  {"bytes with length and padding", with_commas(found->record.size)},
                   {"chain CRC", text("{:08x}", record.crc)},
                   {"after a crash", durable ? "stays" : "may be lost"}};
   out.children.push_back(node_of(datadir::describe(record), "decoded"));

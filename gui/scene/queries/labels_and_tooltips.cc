@@ -1,7 +1,6 @@
 #include "gui/scene/queries/labels_and_tooltips.h"
 
 #include <algorithm>
-#include <array>
 #include <regex>
 #include <utility>
 
@@ -10,6 +9,7 @@
 #include "base/text.h"
 #include "datadir/entry_payload.h"
 #include "gui/scene/base/utf8_text.h"
+#include "gui/scene/debugger/member_status.h"
 #include "gui/scene/queries/entry_message_lookup.h"
 #include "sim/invariants/member_invariants.h"
 #include "sim/invariants/member_status.h"
@@ -25,39 +25,6 @@ std::string span_words(const Message& message) {
   const auto first = message.entries.front().index.value();
   const auto last = message.entries.back().index.value();
   return first == last ? std::to_string(first) : std::to_string(first) + "-" + std::to_string(last);
-}
-
-std::string append_chip(const Message& message) {
-  if (message.entries.empty()) return "App c" + std::to_string(message.commit.value());
-  return "App " + span_words(message);
-}
-
-struct ChipRow {
-  MessageType type;
-  const char* words;
-};
-
-constexpr std::array<ChipRow, 8> kChips{{{MessageType::Heartbeat, "beat"},
-                                         {MessageType::HeartbeatResp, "beat ok"},
-                                         {MessageType::Vote, "Vote?"},
-                                         {MessageType::PreVote, "PreVote?"},
-                                         {MessageType::Prop, "Prop"},
-                                         {MessageType::Snap, "Snap"},
-                                         {MessageType::ReadIndex, "Read?"},
-                                         {MessageType::ReadIndexResp, "Read ok"}}};
-
-std::string raft_chip(const Message& message) {
-  if (message.type == MessageType::App) return append_chip(message);
-  if (message.type == MessageType::AppResp) {
-    return (message.reject ? "no " : "ok ") + std::to_string(message.index.value());
-  }
-  if (message.type == MessageType::VoteResp || message.type == MessageType::PreVoteResp) {
-    return message.reject ? "vote: no" : "vote: yes";
-  }
-  for (const ChipRow& row : kChips) {
-    if (row.type == message.type) return row.words;
-  }
-  return std::string(raftpb::to_text(message.type));
 }
 
 std::string raft_words(const Message& message) {
@@ -109,6 +76,30 @@ bool is_beat(const server::Payload& payload) {
          (message->type == MessageType::Heartbeat || message->type == MessageType::HeartbeatResp);
 }
 
+std::string chip_words(const server::Payload& payload) {
+  return visit(
+      Overloaded{
+          [](const Message& m) { return std::string(raftpb::to_text(m.type)); },
+          [](const server::CallRequest& m) { return narration::request_words(m.request); },
+          [](const server::CallAnswer& m) { return answer_words(m); },
+          [](const server::WatchCall& m) { return server::describe(server::Payload(m)); },
+          [](const server::WatchAnswer& m) { return watch_words(m.response); },
+          [](const server::ConnectionReset&) { return "reset"; },
+          [](const server::DataFrame& m) { return server::describe(server::Payload(m)); },
+          [](const server::WindowUpdate& m) { return server::describe(server::Payload(m)); },
+          [](const v2watch::V2WatchRequest& m) { return server::describe(server::Payload(m)); },
+          [](const v2watch::V2WatchResponse& m) { return server::describe(server::Payload(m)); },
+          [](const CopyOnWrite<server::SnapshotPost>&) { return "snapshot"; },
+          [](const server::SnapshotReply& m) { return m.ok ? "snap ok" : "snap no"; },
+          [](const server::SnapshotChunk&) { return "chunk"; },
+          [](const server::CallReset&) { return "end"; },
+          [](const server::RemovedNotice&) { return "gone"; },
+          [](const server::ConnectionMade&) { return "connected"; },
+          [](const server::ProgramMessage& m) { return m.type; },
+      },
+      payload);
+}
+
 }  // namespace
 
 std::string bytes_words(BytesView bytes, int limit) {
@@ -131,30 +122,6 @@ std::string entry_words(const raftpb::Entry& entry) {
 std::string entry_words(const sim::World& world, const raftpb::Entry& entry) {
   const bool is_plain = entry.type == raftpb::EntryType::Normal;
   return is_plain ? entry_words(entry) : narration::entry_words(world, entry);
-}
-
-std::string chip_words(const server::Payload& payload) {
-  return visit(
-      Overloaded{
-          [](const Message& m) { return raft_chip(m); },
-          [](const server::CallRequest& m) { return narration::request_words(m.request); },
-          [](const server::CallAnswer& m) { return answer_words(m); },
-          [](const server::WatchCall& m) { return server::describe(server::Payload(m)); },
-          [](const server::WatchAnswer& m) { return watch_words(m.response); },
-          [](const server::ConnectionReset&) { return "reset"; },
-          [](const server::DataFrame& m) { return server::describe(server::Payload(m)); },
-          [](const server::WindowUpdate& m) { return server::describe(server::Payload(m)); },
-          [](const v2watch::V2WatchRequest& m) { return server::describe(server::Payload(m)); },
-          [](const v2watch::V2WatchResponse& m) { return server::describe(server::Payload(m)); },
-          [](const CopyOnWrite<server::SnapshotPost>&) { return "snapshot"; },
-          [](const server::SnapshotReply& m) { return m.ok ? "snap ok" : "snap no"; },
-          [](const server::SnapshotChunk&) { return "chunk"; },
-          [](const server::CallReset&) { return "end"; },
-          [](const server::RemovedNotice&) { return "gone"; },
-          [](const server::ConnectionMade&) { return "connected"; },
-          [](const server::ProgramMessage& m) { return m.type; },
-      },
-      payload);
 }
 
 std::string payload_words(const server::Payload& payload) {
@@ -245,16 +212,6 @@ std::string time_words(Nanos time) {
   return text("{}.{:03} {:03} s", micros / 1'000'000, micros / 1'000 % 1'000, micros % 1'000);
 }
 
-std::string no_watchers_words(const sim::World& world) {
-  for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
-    if (!world.member(no).up()) continue;
-    const std::size_t count = world.member(no).running().watches.watchers().size();
-    if (count == 1) return text("None here. n{} has one.", no);
-    if (count > 1) return text("None here. n{} has {}.", no, count);
-  }
-  return "No watchers. W adds one.";
-}
-
 std::string due_words(Nanos now, Nanos due) {
   if (due <= now) return "now";
   const std::int64_t micros = (due - now) / 1'000;
@@ -292,6 +249,11 @@ std::string role_words(const server::Member& member) {
     case raft::RoleName::Follower: return "follower";
   }
   return {};
+}
+
+std::string role_words(const sim::World& world, std::uint32_t no) {
+  const std::string role = role_words(world.member(no));
+  return role == "follower" && is_learner(world, no) ? "learner" : role;
 }
 
 }  // namespace orrery::scene

@@ -13,16 +13,12 @@ namespace orrery::scene {
 std::string entry_words(const raftpb::Entry& entry);
 // The same, naming the member in a membership change: "add n3".
 std::string entry_words(const sim::World& world, const raftpb::Entry& entry);
-// At most about nine characters: "App 7-9", "ok 9", "beat", "Vote?"
-std::string chip_words(const server::Payload& payload);
 // "append 7 to 9, term 3"
 std::string payload_words(const server::Payload& payload);
 // "n1: apply, take-tx", "MsgApp n1 to n2: append 7 to 9, term 3"
 std::string action_words(const sim::World& world, const sim::Action& action);
 // Uses etcd's exact names: "MsgAppResp from n1", "n1 apply: take-tx".
 std::string exact_words(const sim::World& world, const sim::Action& action);
-// The text for a member without watchers: "None here. n1 has 2.", or how to start a watch if no member has one.
-std::string no_watchers_words(const sim::World& world);
 // A lane's next phase, such as "take-tx". A commit nested in another lane is marked as such.
 std::string position_words(const server::Member& member, const server::LaneId& lane);
 // Whether the lane is waiting for a response and is enabled only by its timeout.
@@ -41,6 +37,8 @@ std::string guard_words(const GuardRecord& guard);
 std::string command_words(std::string_view line);
 // "leader", "candidate", "panicked", "down"
 std::string role_words(const server::Member& member);
+// The same, but "learner" for a follower that has no vote.
+std::string role_words(const sim::World& world, std::uint32_t no);
 // Bytes as text when they are printable, else as hex.
 std::string bytes_words(BytesView bytes, int limit = 48);
 

@@ -67,16 +67,18 @@ void StepIndex::update(const sim::Timeline& timeline) {
   std::erase_if(turns_, [&](const Turn& turn) { return turn.at >= kept; });
   while (!pauses_.empty() && pauses_.back().position > kept) pauses_.pop_back();
   while (!watch_starts_.empty() && watch_starts_.back() > kept) watch_starts_.pop_back();
+  static std::uint64_t epochs = 0;
+  if (epoch_ == 0 || branch_ != branch) epoch_ = ++epochs;
   branch_ = branch;
   for (std::size_t at = kept; at < length; ++at) {
     const sim::Action& action = timeline.action_before(at + 1);
     marks_.push_back(mark_of(action));
     if (const auto* crash = get_if<sim::Crash>(&action)) {
-      turns_.push_back({at, crash->member, true, true});
+      turns_.push_back({at, crash->member, true});
     } else if (const auto* install = get_if<sim::Install>(&action)) {
-      turns_.push_back({at, install->member, true});
+      turns_.push_back({at, install->member});
     } else if (const auto* restart = get_if<sim::Restart>(&action)) {
-      turns_.push_back({at, restart->member, false});
+      turns_.push_back({at, restart->member});
     } else if (const auto* submit = get_if<sim::Submit>(&action)) {
       note_command(*submit, at + 1);
     }
@@ -106,22 +108,6 @@ std::optional<std::size_t> StepIndex::paused_at(std::string_view watch,
   });
   if (last == newest_first.end() || !last->paused) return std::nullopt;
   return last->position;
-}
-
-std::vector<DownSpan> StepIndex::down_spans() const {
-  std::vector<DownSpan> out;
-  for (const Turn& turn : turns_) {
-    if (turn.down) {
-      out.push_back({turn.member, turn.at, marks_.size()});
-      continue;
-    }
-    for (auto& span : out | std::views::reverse) {
-      if (span.member != turn.member) continue;
-      span.to = turn.at;
-      break;
-    }
-  }
-  return out;
 }
 
 }  // namespace orrery::scene

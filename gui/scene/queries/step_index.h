@@ -25,15 +25,6 @@ struct StepMark {
 
 StepMark mark_of(const sim::Action& action);
 
-// A range of positions during which a member was down.
-struct DownSpan {
-  std::uint32_t member = 0;
-  std::size_t from = 0;
-  std::size_t to = 0;
-
-  friend bool operator==(const DownSpan&, const DownSpan&) = default;
-};
-
 // A step at which a client stopped or resumed reading a watch.
 struct ReaderPause {
   std::size_t position = 0;
@@ -49,7 +40,8 @@ class StepIndex {
 
   // marks()[i] is the step from position i to i + 1.
   const std::vector<StepMark>& marks() const { return marks_; }
-  std::vector<DownSpan> down_spans() const;
+  // Changes whenever a position may come to mean another step, so that caches by position can be dropped.
+  std::uint64_t epoch() const { return epoch_; }
   const std::vector<ReaderPause>& pauses() const { return pauses_; }
   // The positions at which a client started a watch, ascending.
   const std::vector<std::size_t>& watch_starts() const { return watch_starts_; }
@@ -62,7 +54,6 @@ class StepIndex {
   struct Turn {
     std::size_t at = 0;
     std::uint32_t member = 0;
-    bool down = false;
     bool is_crash = false;
   };
 
@@ -73,6 +64,13 @@ class StepIndex {
   std::vector<ReaderPause> pauses_;
   std::vector<std::size_t> watch_starts_;
   sim::BranchNo branch_ = 0;
+  std::uint64_t epoch_ = 0;
 };
+
+// Whether the index covers the timeline's current branch. It does not while a command is replacing the run.
+inline bool is_indexed(const sim::Timeline& timeline, const StepIndex* steps) {
+  return steps != nullptr &&
+         steps->marks().size() == timeline.branches()[timeline.branch()].length();
+}
 
 }  // namespace orrery::scene

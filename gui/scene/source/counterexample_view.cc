@@ -5,7 +5,6 @@
 #include <vector>
 
 #include "base/text.h"
-#include "gui/scene/base/primitives.h"
 #include "gui/scene/base/word_wrap.h"
 #include "gui/scene/debugger/member_status.h"
 #include "gui/scene/source/code_view.h"
@@ -260,9 +259,9 @@ class StoryPainter {
       const raftpb::Entry* entry = log.at(index);
       if (entry == nullptr) continue;
       const bool is_committed = index <= log.committed();
-      Primitives(canvas_.picture(), scene_.metrics)
-          .cell(cell_at(line, index - first), text("t{}", entry->term.value()), entry->term.value(),
-                is_committed ? Primitives::Look::Solid : Primitives::Look::Pale, Face::SmallStrong);
+      canvas_.log_cell(cell_at(line, index - first),
+                       {text("t{}", entry->term.value()), entry->term.value(), is_committed},
+                       Face::SmallStrong);
       entries.push_back(text("entry {} of term {}{}", index, entry->term.value(),
                              is_committed ? ", committed" : ""));
     }

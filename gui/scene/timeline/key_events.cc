@@ -4,7 +4,9 @@
 #include <functional>
 #include <iterator>
 #include <limits>
+#include <map>
 #include <span>
+#include <utility>
 
 #include "base/text.h"
 #include "gui/scene/debugger/canvas.h"
@@ -112,10 +114,48 @@ void assign_to_row(const Bar& call, KeyEvents& out) {
 void add_stretch(const RoutineStretch& stretch, KeyEvents& out) {
   const auto& [calls, marks, watches] = stretch;
   const std::size_t requests = calls.size() + watches.size();
-  if (requests > kLargestUnfolded || (requests == 0 && marks.size() > kLargestUnfolded)) {
+  // The stretch also holds the repeats of grouped markers, which are no workload.
+  const auto is_busy = [&] {
+    return static_cast<std::size_t>(std::ranges::count_if(stretch.marks, is_routine_mark)) >
+           kLargestUnfolded;
+  };
+  if (requests > kLargestUnfolded || (requests == 0 && is_busy())) {
     return out.workloads.push_back(workload_of(stretch));
   }
   for (const Bar& call : calls) assign_to_row(call, out);
+}
+
+// Between two faults, a marker that repeats keeps only its first occurrence, with a count. Errors of one kind count
+// as repeats even if they reach different clients.
+std::vector<Landmark> group_repeats(const std::vector<Landmark>& marks,
+                                    const std::vector<Landmark>& faults) {
+  struct Repeats {
+    std::size_t count = 0;
+    std::size_t last = 0;
+    bool is_listed = false;
+  };
+  const auto key_of = [&](const Landmark& mark) {
+    const auto stretch = std::ranges::upper_bound(faults, mark.position, {}, &Landmark::position);
+    return std::pair(stretch - faults.begin(),
+                     mark.tone == narration::Tone::Lost ? mark.kind : std::string_view(mark.label));
+  };
+  std::map<std::pair<std::ptrdiff_t, std::string_view>, Repeats> groups;
+  for (const Landmark& mark : marks) {
+    Repeats& group = groups[key_of(mark)];
+    ++group.count;
+    group.last = mark.position;
+  }
+  std::vector<Landmark> out;
+  for (const Landmark& mark : marks) {
+    Repeats& group = groups[key_of(mark)];
+    if (group.count > kLargestUnfolded && std::exchange(group.is_listed, true)) continue;
+    out.push_back(mark);
+    if (group.count <= kLargestUnfolded) continue;
+    out.back().label += text(" \u00d7{}", group.count);
+    out.back().text += text(" {} like it follow, until step {}.",
+                            counted(group.count - 1, "more event"), with_commas(group.last));
+  }
+  return out;
 }
 
 }  // namespace
@@ -129,9 +169,11 @@ KeyEvents key_events_of(const narration::BranchSummary& branch_summary, const St
     for (const Bar& call : calls) assign_to_row(call, out);
     std::ranges::copy_if(marks, std::back_inserter(out.marks),
                          [&](const Landmark& mark) { return !lies_in_a_call(calls, mark); });
+    out.marks = group_repeats(out.marks, out.faults);
     return out;
   }
   std::ranges::remove_copy_if(marks, std::back_inserter(out.marks), is_routine_mark);
+  out.marks = group_repeats(out.marks, out.faults);
   std::vector<std::size_t> ends{std::numeric_limits<std::size_t>::max()};
   for (const Landmark& one : out.marks) ends.push_back(one.position - 1);
   for (const Landmark& one : out.faults) ends.push_back(one.position - 1);

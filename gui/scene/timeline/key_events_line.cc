@@ -5,6 +5,7 @@
 #include <functional>
 #include <map>
 #include <ranges>
+#include <span>
 #include <tuple>
 
 #include "gui/scene/base/text_measurer.h"
@@ -26,7 +27,28 @@ std::size_t length_of_branch(const sim::Timeline& timeline) {
   return timeline.branches()[timeline.branch()].length();
 }
 
-// The positions around the cursor get room of their own. What lies farther away shares one stretch.
+void keep_nearest(std::vector<std::size_t>& points, std::size_t cursor, std::size_t count) {
+  std::ranges::sort(points);
+  if (points.size() <= count) return;
+  const auto near = std::ranges::lower_bound(points, cursor) - points.begin();
+  const auto kept = static_cast<std::ptrdiff_t>(count);
+  const auto first = std::clamp<std::ptrdiff_t>(near - kept / 2, 0, std::ssize(points) - kept);
+  points = {points.begin() + first, points.begin() + first + kept};
+}
+
+// Faults too close to have an icon each. They share one, with their count.
+struct FaultGroup {
+  double x = 0;
+  std::span<const narration::Landmark> faults;
+
+  // A crash must not hide behind its restart.
+  const narration::Landmark& worst() const {
+    const auto lost = std::ranges::find(faults, narration::Tone::Lost, &narration::Landmark::tone);
+    return lost == faults.end() ? faults.front() : *lost;
+  }
+};
+
+// Faults, and the other positions around the cursor, get room of their own. What lies farther away shares one stretch.
 LandmarkScale scale_for(const sim::Timeline& timeline, const KeyEvents& events, double width) {
   std::vector<std::size_t> points;
   const auto add_ends = [&](const narration::Bar& bar) {
@@ -40,24 +62,21 @@ LandmarkScale scale_for(const sim::Timeline& timeline, const KeyEvents& events, 
     points.insert(points.end(), {span.from, (span.from + span.to) / 2, span.to});
   }
   for (const narration::Landmark& mark : events.marks) points.push_back(mark.position);
-  for (const narration::Landmark& fault : events.faults) points.push_back(fault.position);
-  std::ranges::sort(points);
   const std::size_t room =
       std::max(kTimelinePoints, static_cast<std::size_t>(std::max(0.0, width) / kPointWidth));
-  if (points.size() > room) {
-    const auto near = std::ranges::lower_bound(points, timeline.position()) - points.begin();
-    const auto kept = static_cast<std::ptrdiff_t>(room);
-    const auto most = static_cast<std::ptrdiff_t>(points.size()) - kept;
-    const auto first = std::clamp<std::ptrdiff_t>(near - kept / 2, 0, most);
-    points = {points.begin() + first, points.begin() + first + kept};
-  }
+  std::vector<std::size_t> faults;
+  faults.reserve(events.faults.size());
+  for (const narration::Landmark& fault : events.faults) faults.push_back(fault.position);
+  keep_nearest(faults, timeline.position(), room / 2);
+  keep_nearest(points, timeline.position(), room - faults.size());
+  points.insert(points.end(), faults.begin(), faults.end());
   return {std::move(points), length_of_branch(timeline), kEdge, std::max(50.0, width - 2 * kEdge)};
 }
 
 struct LandmarkLabel {
   double x = 0;
   std::string words;
-  bool is_workload = false;
+  bool comes_first = false;
   bool is_mark = false;
   double raised_end = 0;  // of a bar in the lower row of labels; 0 for all others
 };
@@ -97,9 +116,10 @@ class LandmarkPainter {
     for (const narration::Bar& bar : events_.calls) draw_call(bar);
     for (const ConcurrentCalls& group : events_.concurrent) draw_concurrent(group);
     for (const narration::Landmark& mark : events_.marks) draw_mark(mark);
-    // The newest come first, and all get their icons before a label can take the room.
-    for (const narration::Landmark& fault : events_.faults | std::views::reverse) draw_fault(fault);
-    for (const narration::Landmark* fault : faults_with_icon_) label_fault(*fault);
+    // All faults get their icons before a label can take the room.
+    const std::vector<FaultGroup> groups = group_faults();
+    for (const FaultGroup& group : groups) draw_faults(group);
+    for (const FaultGroup& group : groups | std::views::reverse) label_faults(group);
     draw_cursor();
     draw_branches();
     if (has_words_) draw_labels();
@@ -118,12 +138,12 @@ class LandmarkPainter {
                   .dotted = true});
   }
 
-  // Labels go above the line: those of workloads first, and then the others, newest first. With two rows, marks
+  // Labels go above the line: those of workloads and errors first, and then the others, newest first. With two rows, marks
   // come before calls and take the upper one, because a bare circle says less than a bare bar. A label that would
   // overlap another is omitted.
   void draw_labels() {
     std::ranges::stable_sort(labels_, std::ranges::greater(), [&](const LandmarkLabel& one) {
-      return std::tuple(one.is_workload, has_two_rows_ && one.is_mark, one.x);
+      return std::tuple(one.comes_first, has_two_rows_ && one.is_mark, one.x);
     });
     std::size_t placed = 0;
     for (const LandmarkLabel& one : labels_) {
@@ -178,7 +198,7 @@ class LandmarkPainter {
     // The label may reach a little past the span, since the marks next to it are mostly faults, labeled below.
     for (const std::string& words : span.labels) {
       if (measurer_.width(words, Face::Label) > to - from + 40) continue;
-      labels_.push_back({.x = from - 3, .words = words, .is_workload = true});
+      labels_.push_back({.x = from - 3, .words = words, .comes_first = true});
       break;
     }
     // Without a command, dragging inside the span moves the cursor.
@@ -228,7 +248,10 @@ class LandmarkPainter {
     if (!is_apart(centre.x(), last_mark_)) return;
     picture_.circle(centre, 7, Color::Card,
                     mark.tone == narration::Tone::Lost ? Color::Bad : Color::Muted, 2.6);
-    labels_.push_back({.x = centre.x(), .words = mark.label, .is_mark = true});
+    labels_.push_back({.x = centre.x(),
+                       .words = mark.label,
+                       .comes_first = mark.tone == narration::Tone::Lost,
+                       .is_mark = true});
     item(Rect(centre.x() - 10, middle_ - 10, 20, 20), mark.text, mark.position);
   }
 
@@ -253,26 +276,53 @@ class LandmarkPainter {
     return fault.tone == narration::Tone::Lost ? Icon::Bolt : Icon::Restart;
   }
 
-  void draw_fault(const narration::Landmark& fault) {
-    const Color color = color_of(fault);
-    const double x = scale_.x_of(fault.position);
-    if (!is_apart(x, last_fault_)) return;
-    item(Rect(x - 10, middle_, 20, 32 * factor_), fault.text, fault.position);
-    if (!has_words_) return picture_.line({x, middle_}, {x, middle_ + 12 * factor_}, color, 3);
+  static std::string count_of(const FaultGroup& group) {
+    return group.faults.size() == 1 ? "" : text("\u00d7{}", group.faults.size());
+  }
+
+  // From the center of the group's icon to the end of its count.
+  double reach_of(const FaultGroup& group) const {
+    return 7 * factor_ +
+           (group.faults.size() == 1 ? 0 : measurer_.width(count_of(group), Face::SmallStrong) + 2);
+  }
+
+  std::vector<FaultGroup> group_faults() const {
+    std::vector<FaultGroup> out;
+    for (const narration::Landmark& fault : events_.faults) {
+      const double x = scale_.x_of(fault.position);
+      if (out.empty() || x - 8 * factor_ > out.back().x + reach_of(out.back())) {
+        out.push_back({x, {&fault, 1}});
+      } else {
+        out.back().faults = {out.back().faults.data(), out.back().faults.size() + 1};
+      }
+    }
+    return out;
+  }
+
+  void draw_faults(const FaultGroup& group) {
+    const Color color = color_of(group.worst());
+    const double x = group.x;
     const double sign = 7 * factor_;
-    if (!take_below(x - sign, x + sign, 0))
-      return picture_.line({x, middle_}, {x, middle_ + 9}, color, 2);
+    std::vector<std::string> sentences;
+    for (const narration::Landmark& fault : group.faults) sentences.push_back(fault.text);
+    item(Rect(x - sign, middle_, sign + reach_of(group), 32 * factor_), joined(sentences, " "),
+         group.worst().position);
+    if (!has_words_) return picture_.line({x, middle_}, {x, middle_ + 12 * factor_}, color, 3);
+    below_.take(x - sign, x + reach_of(group));
     picture_.line({x, middle_}, {x, fault_row() - sign - 1}, color, 2);
-    picture_.icon(icon_of(fault), {x, fault_row()}, 14 * factor_, color);
-    faults_with_icon_.push_back(&fault);
+    picture_.icon(icon_of(group.worst()), {x, fault_row()}, 14 * factor_, color);
+    picture_.words(Rect(x + sign, fault_row() - sign, reach_of(group) - sign, 2 * sign),
+                   count_of(group), color, Face::SmallStrong);
   }
 
   double fault_row() const { return middle_ + 22 * factor_; }
 
   // Where the label does not fit, its first word says whose fault it is, and the legend explains the icon.
-  void label_fault(const narration::Landmark& fault) {
-    const double x = scale_.x_of(fault.position);
-    const double gap = 7 * factor_ + 3;
+  void label_faults(const FaultGroup& group) {
+    if (!has_words_) return;
+    const narration::Landmark& fault = group.worst();
+    const double x = group.x;
+    const double gap = reach_of(group) + 3;
     const auto write = [&](double left, double y, const std::string& words, Face face) {
       const double height = measurer_.height(face);
       picture_.words(Rect(left, y - height / 2, measurer_.width(words, face) + 2, height), words,
@@ -339,7 +389,8 @@ class LandmarkPainter {
 
   void draw_branch(double x, const std::string& name) {
     const double height = measurer_.height(Face::Label);
-    const double below = middle_ + (has_words_ ? 32 : 14) * factor_;
+    const double below =
+        std::min(middle_ + (has_words_ ? 32 : 14) * factor_, scene_.room.height() - 2);
     const double slope = 14 * factor_;
     const double width = has_words_ ? measurer_.width(name, Face::Label) + 2 : 24;
     double left = x + slope;
@@ -397,7 +448,6 @@ class LandmarkPainter {
   LandmarkRow below_;
   LandmarkRow names_;
   LandmarkRow raised_;  // the bars of concurrent calls, which poles may cross
-  std::vector<const narration::Landmark*> faults_with_icon_;
   std::map<std::string, const narration::Landmark*> legend_;  // an example of each icon
   std::vector<LandmarkLabel> labels_;
   // Where the last one of each sort was drawn.
@@ -405,7 +455,6 @@ class LandmarkPainter {
   double last_call_ = 0;
   double last_concurrent_ = 0;
   double last_mark_ = 0;
-  double last_fault_ = 0;
 };
 
 }  // namespace

@@ -1,173 +1,121 @@
 #include "gui/scene/timeline/message_sequence.h"
 
 #include <algorithm>
-#include <array>
-#include <limits>
-#include <map>
-#include <set>
-#include <string_view>
 
-#include "gui/scene/base/utf8_text.h"
+#include "base/text.h"
+#include "gui/scene/queries/labels_and_tooltips.h"
+#include "script/console/show/describe.h"
 #include "sim/narration/narration.h"
 #include "sim/replay.h"
+#include "sim/world_lookups.h"
 
 namespace orrery::scene {
 namespace {
 
-using server::Address;
+constexpr std::size_t kLongestWalk = 32;  // steps, beyond which a checkpoint is likely to be nearer
+constexpr std::size_t kMostKeptEvents = 4'096;
 
-constexpr std::size_t kNever = std::numeric_limits<std::size_t>::max();
-
-struct OperationWords {
-  std::string_view kind;  // of the sentence
-  const char* words;
-};
-
-constexpr std::array kOperations{
-    OperationWords{"entries-on-disk", "to disk"}, OperationWords{"vote-on-disk", "to disk"},
-    OperationWords{"committed", "committed"}, OperationWords{"leads", "leads"}};
-
-std::string short_operation(std::string_view kind) {
-  const auto found = std::ranges::find(kOperations, kind, &OperationWords::kind);
-  return found == kOperations.end() ? std::string() : found->words;
+narration::Tone tone_of_label(const MessageLabel& label) {
+  if (label.tone == MessageLabel::Tone::Yes) return narration::Tone::Safe;
+  return label.tone == MessageLabel::Tone::No ? narration::Tone::Lost : narration::Tone::Neutral;
 }
 
-// The member or client at which a step happens, with no = 0 if there is none.
-Address place_of_step(const sim::Action& action) {
-  if (const auto* deliver = get_if<sim::Deliver>(&action)) return deliver->message.to;
-  if (const auto* run = get_if<sim::RunLane>(&action)) return server::member_address(run->member);
-  if (const auto* submit = get_if<sim::Submit>(&action)) {
-    return server::client_address(submit->client);
-  }
-  return {};
-}
-
-class TrafficReader {
- public:
-  Traffic read(const sim::Timeline& timeline, std::size_t from, std::size_t to) {
-    sim::Timeline own = timeline;  // its cursor may move
-    sim::World world = own.world_at(from);
-    for (std::size_t at = from + 1; at <= to; ++at) {
-      const sim::World before = world;
-      const sim::Action& action = own.action_before(at);
-      sim::walk_on(own, at - 1, world);
-      look(before, action, world, at);
-    }
-    for (const MessageArrow& one : out_.letters) parties_.insert({one.from, one.to});
-    for (const TrafficEvent& one : out_.operations)
-      parties_.insert(server::member_address(one.member));
-    out_.parties.assign(parties_.begin(), parties_.end());
-    // Clients go above members.
-    std::ranges::stable_partition(
-        out_.parties, [](const Address& one) { return one.kind == Address::Kind::Client; });
-    return std::move(out_);
-  }
-
- private:
-  void look(const sim::World& before, const sim::Action& action, const sim::World& after,
-            std::size_t at) {
-    const narration::StepNarration telling = narration::tell(before, action, after);
-    const bool is_told = telling.said.rank <= narration::Rank::Story;
-    if (const auto* deliver = get_if<sim::Deliver>(&action)) {
-      const sim::InFlight* letter = before.network().find(deliver->message);
-      if (letter != nullptr && telling.said.rank != narration::Rank::Quiet) {
-        const auto sent = sent_.find(deliver->message);
-        out_.letters.push_back({.from = deliver->message.from,
-                                .to = deliver->message.to,
-                                .words = narration::carries(before, letter->payload),
-                                .sent = sent == sent_.end() ? 0 : sent->second,
-                                .came = at});
+SequenceEvent event_of_step(const sim::World& before, const sim::Action& action,
+                            const sim::World& after) {
+  const auto* deliver = get_if<sim::Deliver>(&action);
+  const auto* drop = get_if<sim::Drop>(&action);
+  if (deliver != nullptr || drop != nullptr) {
+    const sim::MessageId& id = deliver != nullptr ? deliver->message : drop->message;
+    SequenceEvent out = flight_event(before, id);
+    const bool is_down = id.to.kind == server::Address::Kind::Member &&
+                         sim::find_running(before, id.to.no) == nullptr;
+    if (drop != nullptr || is_down || before.network().is_cut(id.from, id.to)) {
+      if (drop != nullptr || out.kind != SequenceEvent::Kind::Hidden) {
+        out.kind = SequenceEvent::Kind::Loss;
       }
-    } else if (const auto* run = get_if<sim::RunLane>(&action); run != nullptr && is_told) {
-      out_.operations.push_back({.member = run->member,
-                                 .words = short_operation(telling.said.kind),
-                                 .full = telling.said.text,
-                                 .position = at});
+      return out;
     }
-    note_sent(before, after, at);
+    out.at = id.to;
+    out.outcome = narration::tell(before, action, after).said;
+    if (out.kind != SequenceEvent::Kind::Hidden) out.kind = SequenceEvent::Kind::Delivery;
+    return out;
   }
-
-  void note_sent(const sim::World& before, const sim::World& after, std::size_t at) {
-    const auto note = [&](const sim::ChannelId& id, const sim::ChannelState* then,
-                          const sim::ChannelState* now) {
-      if (now == nullptr) return;
-      for (std::uint64_t no = then == nullptr ? 1 : then->sent + 1; no <= now->sent; ++no) {
-        const sim::MessageId letter{id.from, id.to, id.channel, no};
-        sent_[letter] = at;
-      }
-    };
-    difference(before.network().channels(), after.network().channels(), note);
+  const narration::Sentence said = narration::tell(before, action, after).said;
+  SequenceEvent out{.at = script::place_of_action(action),
+                    .label = said.label,
+                    .description = said.text,
+                    .tone = said.tone};
+  if (said.rank != narration::Rank::Landmark) return out;
+  const StepMark mark = mark_of(action);
+  out.kind =
+      mark.kind == StepKind::Fault ? SequenceEvent::Kind::Fault : SequenceEvent::Kind::Landmark;
+  if (holds_alternative<sim::Crash>(action) || holds_alternative<sim::Restart>(action)) {
+    out.at = server::member_address(mark.owner);
   }
-
-  std::map<sim::MessageId, std::size_t> sent_;
-  std::set<Address> parties_;
-  Traffic out_;
-};
-
-std::size_t moment_at(const std::map<Address, std::size_t>& moments, const Address& party,
-                      std::size_t otherwise) {
-  const auto found = moments.find(party);
-  return found == moments.end() ? otherwise : found->second;
-}
-
-// For each member and client, the last position that is a cause of the step.
-std::map<Address, std::size_t> causes_of(Traffic& traffic, const Address& place, std::size_t now) {
-  std::map<Address, std::size_t> until{{place, now}};
-  for (std::size_t i = traffic.letters.size(); i > 0; --i) {
-    MessageArrow& one = traffic.letters[i - 1];
-    if (one.came > moment_at(until, one.to, 0)) continue;
-    one.tie = Causality::Cause;
-    std::size_t& moment = until[one.from];
-    moment = std::max(moment, one.sent);
-  }
-  return until;
-}
-
-// From which moment on.
-std::map<Address, std::size_t> effects_of(Traffic& traffic, const Address& place, std::size_t now) {
-  std::map<Address, std::size_t> since{{place, now}};
-  std::vector<MessageArrow*> by_sending;
-  by_sending.reserve(traffic.letters.size());
-  for (MessageArrow& one : traffic.letters) by_sending.push_back(&one);
-  std::ranges::stable_sort(by_sending, {}, &MessageArrow::sent);
-  for (MessageArrow* one : by_sending) {
-    if (one->sent < moment_at(since, one->from, kNever)) continue;
-    one->tie = Causality::Effect;
-    const auto [moment, is_new] = since.emplace(one->to, one->came);
-    moment->second = std::min(moment->second, one->came);
-  }
-  return since;
-}
-
-void tie_to_cursor(Traffic& traffic, const Address& place, std::size_t now) {
-  const auto until = causes_of(traffic, place, now);
-  const auto since = effects_of(traffic, place, now);
-  for (TrafficEvent& one : traffic.operations) {
-    const Address member = server::member_address(one.member);
-    if (one.position <= moment_at(until, member, 0)) {
-      one.tie = Causality::Cause;
-    } else if (one.position > moment_at(since, member, kNever)) {
-      one.tie = Causality::Effect;
-    }
-  }
-  const auto count = [&](Causality tie) {
-    return static_cast<std::size_t>(
-        std::ranges::count(traffic.letters, tie, &MessageArrow::tie) +
-        std::ranges::count(traffic.operations, tie, &TrafficEvent::tie));
-  };
-  traffic.causes = count(Causality::Cause);
-  traffic.effects = count(Causality::Effect);
+  return out;
 }
 
 }  // namespace
 
-Traffic traffic_between(const sim::Timeline& timeline, std::size_t from, std::size_t to) {
-  Traffic out = TrafficReader().read(timeline, from, to);
-  const std::size_t now = timeline.position();
-  if (now == 0) return out;
-  const Address place = place_of_step(timeline.action_before(now));
-  if (place.no != 0) tie_to_cursor(out, place, now);
+std::vector<std::size_t> sequence_positions(const narration::BranchSummary& branch_summary,
+                                            const StepIndex& steps) {
+  const std::vector<narration::Rank>& ranks = branch_summary.ranks();
+  const std::vector<StepMark>& marks = steps.marks();
+  std::vector<std::size_t> out;
+  for (std::size_t i = 0; i < std::min(ranks.size(), marks.size()); ++i) {
+    const bool is_message =
+        marks[i].kind == StepKind::Message && ranks[i] != narration::Rank::Quiet;
+    const bool is_fault = marks[i].kind == StepKind::Fault && ranks[i] <= narration::Rank::Story;
+    if (is_message || is_fault || ranks[i] == narration::Rank::Landmark) out.push_back(i + 1);
+  }
   return out;
+}
+
+SequenceEvent flight_event(const sim::World& world, const sim::MessageId& id) {
+  const sim::InFlight* message = world.network().find(id);
+  if (message == nullptr) return {};
+  const MessageLabel label = carried_by(world, message->payload);
+  return {.kind = label.tone == MessageLabel::Tone::Beat ? SequenceEvent::Kind::Hidden
+                                                         : SequenceEvent::Kind::InFlight,
+          .message = id,
+          .label = label.words,
+          .description = text("{} to {}: {} ({})", to_text(id.from), to_text(id.to), label.words,
+                              payload_words(message->payload)),
+          .tone = tone_of_label(label)};
+}
+
+bool directly_precedes(const SequenceEvent& earlier, const SequenceEvent& later) {
+  if (earlier.at.no == 0) return false;
+  if (earlier.at == later.at) return true;
+  const sim::MessageId& id = later.message;
+  if (id.from != earlier.at) return false;
+  const auto sent = earlier.sent_before.find({id.from, id.to, id.channel});
+  return sent == earlier.sent_before.end() || sent->second < id.number;
+}
+
+void SequenceReader::follow(const StepIndex& steps) {
+  if (epoch_ != steps.epoch() || events_.size() > kMostKeptEvents) *this = {};
+  epoch_ = steps.epoch();
+  scratch_.reset();
+  world_.reset();
+}
+
+const SequenceEvent& SequenceReader::read(const sim::Timeline& timeline, std::size_t position) {
+  if (const auto known = events_.find(position); known != events_.end()) return known->second;
+  if (!world_ || world_position_ >= position || position - world_position_ > kLongestWalk) {
+    if (!scratch_) scratch_ = timeline;
+    world_position_ = position - 1;
+    world_ = scratch_->world_at(world_position_);
+  }
+  while (world_position_ + 1 < position) sim::walk_on(timeline, world_position_++, *world_);
+  const sim::World before = *world_;
+  sim::walk_on(timeline, world_position_++, *world_);
+  SequenceEvent event = event_of_step(before, timeline.action_before(position), *world_);
+  event.position = position;
+  for (const auto& [channel, state] : before.network().channels()) {
+    if (channel.from == event.at) event.sent_before[channel] = state.sent;
+  }
+  return events_[position] = std::move(event);
 }
 
 }  // namespace orrery::scene

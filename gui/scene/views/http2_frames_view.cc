@@ -3,6 +3,7 @@
 
 #include "gui/scene/base/table_layout.h"
 #include "gui/scene/base/utf8_text.h"
+#include "gui/scene/debugger/member_status.h"
 #include "gui/scene/views/views.h"
 #include "sim/world_lookups.h"
 
@@ -142,7 +143,7 @@ Picture draw_frames(const Scene& scene) {
   std::uint64_t streams = 0;
   for (const auto& [client, connection] : run->connections) streams += connection.streams().size();
   sheet.line(text("n{}: connections {}, streams {}, watchers {}", scene.member,
-                  run->connections.size(), streams, run->watches.watchers().size()),
+                  run->connections.size(), streams, live_watcher_count(run)),
              Color::Text, Face::Bold);
   if (run->connections.empty()) {
     sheet.line("A connection is opened by a client's first watch. Try: watch a --window 100",

@@ -1,152 +1,299 @@
-// Draws a chart per metric with one line per member, showing the spread between members and where it would have
-// raised an alert.
+// The Metrics view: the members' status side by side, like `etcdctl endpoint status`, with differences marked. Below
+// it, a chart for each sampled metric shows when the members differed, and where that would have raised an alert.
 #include <algorithm>
 #include <array>
 
-#include "gui/scene/base/utf8_text.h"
+#include "base/text.h"
+#include "gui/scene/debugger/canvas.h"
 #include "gui/scene/queries/labels_and_tooltips.h"
 #include "gui/scene/views/views.h"
 
 namespace orrery::scene {
 namespace {
 
-struct Strip {
+// Lengths are in pixels at a text size of 100 %.
+constexpr double kMetricsRow = 19;
+constexpr double kMetricsFooter = 24;
+constexpr double kLeastChart = 54;
+
+struct MetricColumn {
+  std::string title;
+  std::vector<std::string> values = {};  // n1 first; empty for a member that is down
+  std::vector<bool> changed = {};
+  bool differs = false;
+};
+
+struct MetricSource {
+  const char* title;
+  std::string (*of)(const server::VolatileState& run);
+};
+
+std::string alarm_list(const server::VolatileState& run) {
+  std::vector<std::string> out;
+  for (const auto& alarm : run.alarms.list(rpc::AlarmType::None))
+    out.push_back(server::to_text(alarm));
+  return out.empty() ? "none" : joined(out, "; ");
+}
+
+constexpr std::array<MetricSource, 9> kMetricSources{{
+    {"term", [](const auto& run) { return std::to_string(run.raft.term().value()); }},
+    {"raft index",
+     [](const auto& run) { return std::to_string(run.raft.log().committed().value()); }},
+    {"applied", [](const auto& run) { return std::to_string(run.applied.value()); }},
+    {"revision", [](const auto& run) { return std::to_string(run.store.current_revision()); }},
+    {"keys", [](const auto& run) { return std::to_string(key_count(run)); }},
+    {"auth rev", [](const auto& run) { return std::to_string(run.auth.revision()); }},
+    {"consistent index", [](const auto& run) { return std::to_string(run.consistent.value()); }},
+    {"db bytes", [](const auto& run) { return std::to_string(run.backend.size()); }},
+    {"alarms", alarm_list},
+}};
+
+struct MetricChart {
   const char* title;
   std::uint64_t Figures::* figure;
 };
 
-constexpr std::array<Strip, 3> kStrips{{
-    {"keys", &Figures::keys},
-    {"revision", &Figures::revision},
-    {"auth rev", &Figures::auth_revision},
-}};
+constexpr std::array<MetricChart, 3> kMetricCharts{{{"keys", &Figures::keys},
+                                                    {"revision", &Figures::revision},
+                                                    {"auth rev", &Figures::auth_revision}}};
 
-// Members are colored, but are also named next to the chart, and every sample has a text description.
+// From n6 on the colors repeat, with dashed lines.
 constexpr std::array kMemberColors{Color::Accent, Color::Good, Color::Warn, Color::Text,
-                                   Color::Muted};
+                                   Color::Term3};
 
-std::string value_words(const Sample& sample, std::uint64_t Figures::* figure) {
-  std::vector<std::string> out;
-  for (std::size_t i = 0; i < sample.members.size(); ++i) {
-    const auto& member = sample.members[i];
-    out.push_back(text("n{} {}", i + 1, member ? std::to_string((*member).*figure) : "down"));
-  }
-  return joined(out, ", ");
+bool values_differ(const std::vector<std::string>& values) {
+  const auto first =
+      std::ranges::find_if(values, [](const std::string& one) { return !one.empty(); });
+  return std::ranges::any_of(values,
+                             [&](const std::string& one) { return !one.empty() && one != *first; });
 }
 
-class SeriesPainter {
- public:
-  SeriesPainter(const Scene& scene, const Series& series, Picture& picture, double top)
-      : scene_(scene), series_(series), picture_(picture), y_(top) {
-    const Metrics& m = scene.metrics;
-    left_ = m.gap + 12 * m.ch;
-    wide_ = std::max(60 * m.ch, std::min(scene.room.width(), 110 * m.ch) - left_ - 14 * m.ch);
-    high_ = 2.5 * m.line;
+std::vector<MetricColumn> metric_columns(const Scene& scene) {
+  std::vector<MetricColumn> out;
+  const std::uint32_t members = scene.now.member_count();
+  for (const MetricSource& source : kMetricSources) {
+    MetricColumn& column = out.emplace_back(source.title);
+    for (std::uint32_t no = 1; no <= members; ++no) {
+      const server::VolatileState* now = scene.running(no);
+      const server::VolatileState* old = scene.running_before(no);
+      column.values.push_back(now == nullptr ? "" : source.of(*now));
+      column.changed.push_back(now != nullptr && old != nullptr && old != now &&
+                               source.of(*old) != column.values.back());
+    }
   }
+  if (scene.badges.size() == members) {
+    out.insert(out.begin() + 6, {"hash", scene.badges, std::vector(members, false)});
+  }
+  for (MetricColumn& column : out) column.differs = values_differ(column.values);
+  MetricColumn ids{.title = "ID", .changed = std::vector(members, false)};
+  for (std::uint32_t no = 1; no <= members; ++no) {
+    ids.values.push_back(text("{:x}", scene.now.member(no).id().value()));
+  }
+  out.push_back(std::move(ids));
+  return out;
+}
 
-  void draw() {
-    for (const Strip& strip : kStrips) draw_strip(strip);
-    draw_times();
-    const double right = left_ + wide_ + 14 * scene_.metrics.ch;
-    picture_.size = Size(std::max(picture_.size.width(), right), y_ + scene_.metrics.gap);
+class MetricsPainter {
+ public:
+  MetricsPainter(const Scene& scene, const Series& series)
+      : scene_(scene), series_(series), canvas_(scene), columns_(metric_columns(scene)) {}
+
+  Picture draw() {
+    canvas_.forbid_zoom();
+    const double bottom = canvas_.height() - px(kMetricsFooter);
+    const double top = draw_table(bottom) + px(6);
+    const auto charts =
+        std::min(kMetricCharts.size(),
+                 static_cast<std::size_t>(std::max(0.0, bottom - top) / px(kLeastChart)));
+    const bool has_charts = charts > 0 && !series_.samples.empty();
+    for (std::size_t i = 0; has_charts && i < charts; ++i) {
+      const double pitch = (bottom - top) / static_cast<double>(charts);
+      draw_chart(kMetricCharts[i],
+                 canvas_.line_at(top + pitch * static_cast<double>(i), pitch - px(6)));
+    }
+    canvas_.rule(bottom);
+    draw_footer(canvas_.line_at(bottom + 1, px(kMetricsFooter - 2)), has_charts);
+    return canvas_.finish(
+        has_charts ? text("sampled every {}", due_words(Nanos(0), series_.distance)) : "");
   }
 
  private:
-  double step() const { return wide_ / static_cast<double>(series_.samples.size()); }
+  double px(double pixels) const { return canvas_.px(pixels); }
+  static std::string title_of(const MetricColumn& column) {
+    return column.differs ? "\u2260 " + column.title : column.title;
+  }
 
-  double x_of(std::size_t sample) const { return left_ + step() * static_cast<double>(sample); }
+  double width_of(const MetricColumn& column) const {
+    double out = canvas_.text_width("\u2260 " + column.title, Face::SmallStrong);
+    for (const std::string& value : column.values) {
+      out = std::max(out, canvas_.text_width(value, Face::DenseStrong));
+    }
+    return std::min(out + px(12), canvas_.width() - left() - px(8));
+  }
 
-  void draw_strip(const Strip& strip) {
-    const Metrics& m = scene_.metrics;
+  double left() const { return px(canvas_.width() >= px(340) ? 132 : 50); }
+
+  // Returns where the table ends.
+  double draw_table(double bottom) {
+    const auto room =
+        static_cast<std::size_t>(std::max(1.0, (bottom - px(4)) / px(kMetricsRow) - 1));
+    const auto [first, end] = canvas_.row_window(scene_.now.member_count(), room,
+                                                 std::max(scene_.selected.member, 1U) - 1);
+    for (std::size_t i = first; i < end; ++i)
+      draw_member(static_cast<std::uint32_t>(i + 1), row_top(i - first));
+    const auto count = std::ssize(columns_);
+    const std::int64_t from = std::min(scene_.view.column.value_or(0), count - 1);
+    std::int64_t at = from;
+    for (double x = left(); at < count; ++at) {
+      const MetricColumn& column = columns_[static_cast<std::size_t>(at)];
+      const double width = width_of(column);
+      if (x + width > canvas_.width() - px(6)) break;
+      draw_column(column, Rect(x, px(3), width, px(kMetricsRow)), first, end);
+      x += width;
+    }
+    canvas_.scroll_columns({from, 0, at == count ? from : count - 1, 2 * (at - from)});
+    return row_top(end - first);
+  }
+
+  double row_top(std::size_t row) const {
+    return px(3) + px(kMetricsRow) * static_cast<double>(row + 1);
+  }
+
+  void draw_line_sample(std::uint32_t no, Point from, Point to) {
+    canvas_.picture().line(from, to, kMemberColors[(no - 1) % kMemberColors.size()], 2,
+                           no > kMemberColors.size());
+  }
+
+  void draw_member(std::uint32_t no, double top) {
+    const Ref ref{.kind = Ref::Kind::Member, .member = no};
+    const Rect line = canvas_.line_at(top, px(kMetricsRow));
+    const server::Member& member = scene_.now.member(no);
+    const std::string role = role_words(scene_.now, no);
+    const Highlight highlight{.related = scene_.selected == ref};
+    canvas_.picture().round(line.adjusted(-px(6), 0, px(6), 0), highlight.tint());
+    draw_line_sample(no, {line.left(), line.centre().y()},
+                     {line.left() + px(11), line.centre().y()});
+    const Rect name(line.left() + px(16), top, left() - line.left() - px(16), line.height());
+    canvas_.write(name, text("n{}", no), Color::Text, Face::DenseStrong);
+    canvas_.write(from_x(name, name.left() + px(22)), role,
+                  member.up() ? Color::Muted : Color::Bad);
+    std::string all = text("n{}, {}", no, role);
+    if (role == "panicked") all += ": " + member.panic_text();
+    for (const MetricColumn& column : columns_) {
+      if (column.values[no - 1].empty()) continue;
+      all +=
+          text(", {} {}{}", column.title, column.differs ? "\u2260 " : "", column.values[no - 1]);
+    }
+    canvas_.picture().item({.area = line, .name = all + highlight.suffix(), .ref = ref});
+  }
+
+  void draw_column(const MetricColumn& column, const Rect& head, std::size_t first,
+                   std::size_t end) {
+    const Color ink = column.differs ? Color::Bad : Color::Text;
+    canvas_.write(head.adjusted(0, 0, -px(4), 0), title_of(column),
+                  column.differs ? ink : Color::Muted,
+                  column.differs ? Face::SmallStrong : Face::Small, Align::Right);
+    for (std::size_t i = first; i < end; ++i) {
+      const Rect cell(head.left() + px(2), row_top(i - first) + 1, head.width() - px(2),
+                      head.height() - 2);
+      if (column.changed[i]) canvas_.picture().round(cell, kTouchedTint);
+      canvas_.write(cell.adjusted(0, 0, -px(4), 0), column.values[i], ink,
+                    column.changed[i] ? Face::DenseStrong : Face::Dense, Align::Right);
+    }
+  }
+
+  void draw_chart(const MetricChart& chart, const Rect& area) {
     std::uint64_t most = 0;
     for (const Sample& sample : series_.samples) {
-      for (const auto& member : sample.members) {
-        if (member) most = std::max(most, (*member).*strip.figure);
-      }
+      for (const auto& member : sample.members)
+        most = std::max(most, member ? (*member).*chart.figure : 0);
     }
-    picture_.words(Rect(m.gap, y_, left_ - 2 * m.gap, m.line), strip.title);
-    picture_.words(Rect(left_ + wide_ + m.gap, y_, 12 * m.ch, m.small),
-                   "most " + std::to_string(most), Color::Muted, Face::Small);
-    picture_.box(Rect(left_, y_, wide_, high_), Color::Card, Color::Frame);
-    draw_differences(strip);
-    const double scale = (high_ - 6) / static_cast<double>(std::max<std::uint64_t>(most, 1));
-    const std::size_t members = series_.samples.back().members.size();
-    for (std::size_t no = 0; no < members; ++no) draw_member(strip, no, scale);
-    y_ += high_ + m.gap;
+    const Rect title(area.left(), area.top(), area.width(), px(15));
+    const double end = canvas_.write(title, chart.title, Color::Text, Face::SmallStrong);
+    canvas_.write(from_x(title, end + px(8)),
+                  text("0 to {}, over the first {}", with_commas(most),
+                       due_words(Nanos(-1), series_.samples.back().at)),
+                  Color::Muted, Face::Small);
+    const Rect plot = area.adjusted(0, title.height(), 0, 0);
+    draw_samples(chart, plot);
+    canvas_.picture().box(plot, Color::None, Color::Line);
+    for (std::uint32_t no = 1; no <= series_.samples.back().members.size(); ++no) {
+      draw_curve(chart, plot, no, static_cast<double>(std::max<std::uint64_t>(most, 1)));
+    }
   }
 
-  // Shades the intervals in which members differ, more strongly where that raises an alert.
-  void draw_differences(const Strip& strip) {
-    const std::vector<bool> alarmed = alerts(series_, strip.figure);
+  Rect sample_area(const Rect& plot, std::size_t index) const {
+    const double step = plot.width() / static_cast<double>(series_.samples.size());
+    return {plot.left() + step * static_cast<double>(index), plot.top(), step, plot.height()};
+  }
+
+  void draw_samples(const MetricChart& chart, const Rect& plot) {
+    const std::vector<bool> alerted = alerts(series_, chart.figure);
     for (std::size_t i = 0; i < series_.samples.size(); ++i) {
       const Sample& sample = series_.samples[i];
-      const std::uint64_t apart = spread(sample, strip.figure);
-      const Rect at(x_of(i), y_ + 1, step(), high_ - 2);
-      if (apart > 0) picture_.box(at, apart > kTolerance ? Color::RemovedTint : Color::ChangedTint);
-      if (alarmed[i]) {
-        picture_.line(at.bottom_left() + Point(0, 3), at.bottom_right() + Point(0, 3), Color::Bad,
-                      3);
+      const std::uint64_t apart = spread(sample, chart.figure);
+      if (apart > 0)
+        canvas_.picture().box(sample_area(plot, i), alerted[i] ? Color::RemovedTint : Color::Faint);
+      std::vector<std::string> values;
+      for (const auto& member : sample.members) {
+        values.push_back(text("n{} {}", values.size() + 1,
+                              member ? std::to_string((*member).*chart.figure) : "down"));
       }
-      const std::string state = alarmed[i]           ? "alert"
-                                : apart > kTolerance ? "above the tolerance"
-                                : apart > 0          ? "within the tolerance"
-                                                     : "all equal";
-      picture_.item(
-          {.area = at,
-           .name = text("{} {}: {}; difference {}, {}", strip.title, time_words(sample.at),
-                        value_words(sample, strip.figure), apart, state),
+      canvas_.picture().item(
+          {.area = sample_area(plot, i),
+           .name = text("{} at {}: {}; difference {}{}", chart.title, time_words(sample.at),
+                        joined(values, ", "), apart, alerted[i] ? ", alert" : ""),
            .ref = {.kind = Ref::Kind::Step, .number = sample.position},
-           .command = "jump " + std::to_string(sample.position)});
+           .command = text("jump {}", sample.position)});
     }
   }
 
-  // Draws a step chart with gaps for downtime. Members are slightly offset, so that equal lines stay visible.
-  void draw_member(const Strip& strip, std::size_t no, double scale) {
-    const Color color = kMemberColors.at(no % kMemberColors.size());
-    const double offset = 1.5 * static_cast<double>(no);
-    double last = 0;
-    bool was_up = false;
-    for (std::size_t i = 0; i < series_.samples.size(); ++i) {
-      const auto& members = series_.samples[i].members;
-      if (no >= members.size() || !members[no]) {
-        was_up = false;
-        continue;
+  // A step chart with gaps for downtime. Members are slightly offset, so that equal lines stay visible.
+  void draw_curve(const MetricChart& chart, const Rect& plot, std::uint32_t no, double most) {
+    const auto members = static_cast<double>(series_.samples.back().members.size());
+    const double apart = std::min(2.0, plot.height() / 3 / members);
+    std::optional<Point> start;  // of the level stretch that is not drawn yet
+    for (std::size_t i = 0; i <= series_.samples.size(); ++i) {
+      const double x = sample_area(plot, i).left();
+      std::optional<double> y;
+      if (i < series_.samples.size() && no <= series_.samples[i].members.size()) {
+        if (const auto& member = series_.samples[i].members[no - 1]) {
+          const double share = static_cast<double>((*member).*chart.figure) / most;
+          y = plot.bottom() - 3 - apart * (members - no) -
+              share * (plot.height() - 6 - apart * members);
+        }
       }
-      const auto value = static_cast<double>((*members[no]).*strip.figure);
-      const double y = y_ + high_ - 3 - value * scale - offset;
-      if (was_up && last != y) picture_.line({x_of(i), last}, {x_of(i), y}, color, 2);
-      picture_.line({x_of(i), y}, {x_of(i) + step(), y}, color, 2);
-      last = y;
-      was_up = true;
+      if (start && y == start->y()) continue;
+      if (start) draw_line_sample(no, *start, {x, start->y()});
+      if (start && y) draw_line_sample(no, {x, start->y()}, {x, *y});
+      start = y ? std::optional(Point(x, *y)) : std::nullopt;
     }
-    if (!was_up) return;
-    const Metrics& m = scene_.metrics;
-    const double x = left_ + wide_ + m.gap + static_cast<double>(no) * 4 * m.ch;
-    picture_.words(Rect(x, y_ + m.line, 4 * m.ch, m.line), text("n{}", no + 1), color, Face::Small);
   }
 
-  void draw_times() {
-    const Metrics& m = scene_.metrics;
-    const Rect at(left_, y_ - m.gap + 2, wide_, m.small);
-    picture_.words(at, time_words(series_.samples.front().at), Color::Muted, Face::Small);
-    picture_.words(at, time_words(series_.samples.back().at), Color::Muted, Face::Small,
-                   Align::Right);
-    y_ += m.small;
+  void draw_footer(Rect line, bool has_charts) {
+    canvas_.controls(line);
+    const auto add = [&](const std::string& label, Color fill) {
+      canvas_.legend_item(line, label, [&](const Rect& at) { canvas_.picture().round(at, fill); });
+    };
+    canvas_.legend_item(line, "members differ", [&](const Rect& at) {
+      canvas_.picture().words(at, "\u2260", Color::Bad, Face::SmallStrong, Align::Centre);
+    });
+    add("just changed", kTouchedTint);
+    if (!has_charts) return;
+    add(text("alert: over {} apart in {} samples", kTolerance, kAlertAfter), Color::RemovedTint);
+    add("briefly apart", Color::Faint);
   }
 
   const Scene& scene_;
   const Series& series_;
-  Picture& picture_;
-  double y_ = 0;
-  double left_ = 0;
-  double wide_ = 1;
-  double high_ = 1;
+  Canvas canvas_;
+  std::vector<MetricColumn> columns_;
 };
 
 }  // namespace
 
-void draw_series(const Scene& scene, const Series& series, Picture& picture, double top) {
-  if (!series.samples.empty()) SeriesPainter(scene, series, picture, top).draw();
+Picture draw_metrics(const Scene& scene, const Series& series) {
+  return MetricsPainter(scene, series).draw();
 }
 
 }  // namespace orrery::scene

@@ -2,7 +2,6 @@
 // member.
 #pragma once
 
-#include <cstdint>
 #include <span>
 #include <string_view>
 
@@ -12,19 +11,14 @@
 
 namespace orrery::scene {
 
-// Which edge to scroll into view after each step, as a growing log needs.
-enum class Follow : std::uint8_t { Nothing, Bottom, Right };
-
+// A view's picture is exactly as large as Scene::room and scrolls through its ViewState, so its panel needs no scroll
+// bars.
 struct PictureRow {
   const char* name;   // "raft-logs"
   const char* title;  // "Raft logs"
   Picture (*draw)(const RunFacts& run, const Scene& scene);
-  Follow follow = Follow::Nothing;
   bool of_one = false;                     // shows only the selected member
   MemberTopic topic = MemberTopic::Other;  // in the Debugger, it follows the steps that touch this
-  // The picture is exactly as large as Scene::room and scrolls through its ViewState, so the panel
-  // needs no scroll bars.
-  bool fits = true;
 };
 
 std::span<const PictureRow> picture_rows();

@@ -8,7 +8,7 @@
 #include "gui/scene/queries/cluster_checks.h"
 #include "gui/scene/queries/metric_samples.h"
 #include "gui/scene/queries/step_index.h"
-#include "sim/timeline.h"
+#include "gui/scene/views/run_facts.h"
 
 namespace orrery::scene {
 
@@ -16,8 +16,6 @@ namespace orrery::scene {
 Picture draw_cluster(const Scene& scene);
 
 // The debugger's views (gui/scene/debugger) are exactly as large as Scene::room and read Scene::view.
-// The members on a ring, with a Heal or Restart button for each fault.
-Picture draw_cluster_overview(const Scene& scene);
 // Every member's Raft log as a row, aligned by index.
 Picture draw_raft_logs(const Scene& scene);
 // One member's MVCC store: keys down, revisions across.
@@ -27,16 +25,12 @@ Picture draw_watchers(const Scene& scene);
 // The interval tree of one member's watched ranges, with the path of a lookup.
 Picture draw_interval_tree(const Scene& scene);
 
-// The keys of one member with their generations.
-Picture draw_key_index(const Scene& scene);
 // The connections of one member: streams, windows, frames in flight.
 Picture draw_frames(const Scene& scene);
 // One member's v2 event ring, all long polls, and the counters of v2 and v3.
 Picture draw_old_watch(const Scene& scene);
 // The members' metrics side by side with differences highlighted, above their charts over time.
-Picture draw_members_table(const Scene& scene, const Series& series);
-// Draws those charts, starting at `top`.
-void draw_series(const Scene& scene, const Series& series, Picture& picture, double top);
+Picture draw_metrics(const Scene& scene, const Series& series);
 // Calls from invocation to return, and watches, client by client.
 Picture draw_clients(const Scene& scene);
 // Shows which members have each acknowledged write, what a client that switches members reads, and the evidence for
@@ -46,25 +40,14 @@ Picture draw_evidence(const Scene& scene, const std::vector<CheckLight>& lights)
 Picture draw_disk(const Scene& scene);
 // One member's backend file: the buckets' trees, the pages in file order, and the uncommitted batch.
 Picture draw_pages(const Scene& scene);
-// The connectivity matrix, in which links are cut and healed.
-Picture draw_partition(const Scene& scene);
+// One member's requests, log and store, in memory and on disk. The fold "crash" shows what a crash would leave.
+Picture draw_storage(const Scene& scene);
 // The inputs and replies of the members that are external programs.
 Picture draw_programs(const Scene& scene);
 
-// Maps positions to x coordinates. It fits the whole branch until steps get too narrow, and then follows the cursor.
-struct TimelineGeometry {
-  double left = 0;   // x of `first`
-  double width = 1;  // of the track
-  std::size_t first = 0;
-  std::size_t last = 1;  // > first
-
-  double x_of(std::size_t position) const;
-  std::size_t position_at(double x) const;
-};
-
-TimelineGeometry lay_out_timeline(std::size_t length, std::size_t cursor, Size room,
-                                  const Metrics& metrics);
-// A lane per member with a pip per step, faults, commands, branches, and the cursor.
-Picture draw_timeline(const sim::Timeline& timeline, const StepIndex& steps, const Scene& scene);
+// A sequence diagram of the messages around the cursor.
+Picture draw_message_sequence(const RunFacts& run, const Scene& scene);
+// What differs between the current branch and the one that the fold "branch NAME" names.
+Picture draw_branch_comparison(const RunFacts& run, const Scene& scene);
 
 }  // namespace orrery::scene

@@ -85,16 +85,6 @@ TEST_F(SessionTest, WhyNamesTheDecidingGuardAndItsPlace) {
   EXPECT_GT(guard.line, 0U);
 }
 
-TEST_F(SessionTest, DownSpansCoverCrashToRestart) {
-  session_.execute(u"step 12"_s);
-  session_.execute(u"crash n2"_s);
-  session_.execute(u"step 3"_s);
-  session_.execute(u"restart n2"_s);
-  const auto spans = session_.steps().down_spans();
-  ASSERT_EQ(spans.size(), 1U);
-  EXPECT_EQ(spans[0], (DownSpan{2, 12, 16}));
-}
-
 TEST_F(SessionTest, APartOfALabIsOneActForTheBase) {
   ASSERT_TRUE(session_.open_lab(testing::lab_path("02-crash-and-cut")));
   // The first page only sets the lab up, so nothing on it is highlighted.

@@ -9,11 +9,11 @@
 
 #include "gui/scene/actions/context_actions.h"
 #include "gui/scene/actions/run_until_targets.h"
+#include "gui/scene/cluster/cluster_model.h"
 #include "gui/scene/debugger/canvas.h"
 #include "gui/scene/debugger/log_window.h"
 #include "gui/scene/queries/followed_member.h"
 #include "gui/scene/queries/inspect.h"
-#include "gui/scene/stage/scene_model.h"
 #include "gui/scene/timeline/key_events_line.h"
 #include "gui/scene/views/views.h"
 #include "source_dir.h"
@@ -79,7 +79,7 @@ TEST_F(DebuggerHistory, AFaultNamesTheStepAtWhichItBegan) {
   run("settle\ncrash n2");
   const std::size_t crash = timeline().position();
   run("step 5\nrestart n2\nstep 5\ncrash n2");
-  const auto overview = [&] { return draw_cluster_overview(scene()).text_twin(); };
+  const auto overview = [&] { return draw_cluster(scene()).text_twin(); };
   EXPECT_TRUE(script::has(overview(), "n2 crashed at step " + with_commas(timeline().position())));
   run(text("jump {}", crash + 2));
   EXPECT_TRUE(script::has(overview(), "n2 crashed at step " + with_commas(crash))) << overview();
@@ -112,6 +112,20 @@ TEST_F(DebuggerHistory, APinnedMemberStaysAndASelectedEntryLeavesTheWatchersInSi
   const MemberChoice entry{.selected = {Ref::Kind::Entry, 1, 2}};
   EXPECT_EQ(member_for(MemberTopic::Store, entry), 1U);
   EXPECT_EQ(member_for(MemberTopic::Watchers, entry), 2U);
+}
+
+// The store view shows the member that the headline is about, even if the step did not change that member's store.
+TEST_F(DebuggerHistory, TheStoreViewShowsTheMemberThatServedAReadOrExpiredALease) {
+  const auto follow_headline = [&] {
+    follower_.follow_action(timeline().action_before(timeline().position()));
+    return member_for(MemberTopic::Store);
+  };
+  run("put a 1\nsettle\npartition n2\nput a 2\nget a --consistency=s --via n2");
+  EXPECT_EQ(follow_headline(), 2U);
+  run("fire n1 tick");
+  EXPECT_EQ(follow_headline(), 2U) << "a tick is not about a store";
+  run("heal\nsettle\nlease grant 2\nsettle\nuntil count(n3.leases) == 0 within 5s");
+  EXPECT_EQ(follow_headline(), 3U);
 }
 
 // A store that was never compacted has the compact revision -1.
@@ -242,8 +256,8 @@ TEST_F(DebuggerHistory, ANarrowLogFooterKeepsTheDiskCount) {
 TEST_F(DebuggerHistory, ANarrowRevisionColumnShowsAValueThatFits) {
   run("repeat 6 put cat %\nput dog a-long-value\nsettle");
   const std::string written = words_in(draw_revisions(scene({900, 400})));
-  EXPECT_TRUE(script::has(written, "|v2: 2|")) << written;
-  EXPECT_TRUE(script::has(written, "|dog|") && script::has(written, "|v1|")) << written;
+  EXPECT_TRUE(script::has(written, "|= 2|")) << written;
+  EXPECT_TRUE(script::has(written, "|dog|") && script::has(written, "|put|")) << written;
 }
 
 TEST_F(DebuggerHistory, EveryChangedKeyOfASmallStoreIsTinted) {
@@ -329,13 +343,13 @@ TEST_F(DebuggerHistory, AQuestionAboutCommitIndexHidesItsAnswer) {
 TEST_F(DebuggerHistory, ALongerRingMeansMoreTimeUntilTheElectionTimeout) {
   run("cluster 3 --seed 1 --as v3.4.23\nrun 200ms\ncampaign n1\ncampaign n2\ncampaign n3\nrun "
       "50ms");
-  const std::vector<StageMember> members = members_on_stage(world());
-  const auto ticks_left = [&](const StageMember& member) {
+  const std::vector<ShownMember> members = shown_members(world());
+  const auto ticks_left = [&](const ShownMember& member) {
     const raft::State& state = world().member(member.no).running().raft.state();
     return state.randomized_election_timeout - state.election_elapsed;
   };
   std::set<double> rings;
-  for (const StageMember& one : members) {
+  for (const ShownMember& one : members) {
     rings.insert(one.time_limit);
     EXPECT_EQ(one.time_limit < members[0].time_limit, ticks_left(one) < ticks_left(members[0]));
   }

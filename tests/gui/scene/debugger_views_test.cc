@@ -76,7 +76,7 @@ void check_write(const Scene& scene, const std::string& key) {
   const Picture watchers = draw_watchers(scene);
   const Picture tree = draw_interval_tree(scene);
   for (const Picture* one : {&logs, &revisions, &watchers, &tree}) expect_inside(*one);
-  expect_inside(draw_cluster_overview(scene));
+  expect_inside(draw_cluster(scene));
   EXPECT_TRUE(shows_touched(logs, "put " + key_text(key) + " = new")) << logs.text_twin();
   EXPECT_TRUE(shows_touched(revisions, key_text(key) + " at revision")) << revisions.text_twin();
   EXPECT_TRUE(shows_touched(watchers, ", watches ")) << watchers.text_twin();

@@ -1,14 +1,11 @@
 // Tests drawing a world without Qt, as the web app does.
 #include <gtest/gtest.h>
 
-#include "gui/scene/member_detail/storage_picture.h"
-#include "gui/scene/requests/request_facts.h"
-#include "gui/scene/stage/stage.h"
-#include "gui/scene/stage/votes.h"
-#include "gui/scene/timeline/overview_picture.h"
+#include "gui/scene/cluster/votes.h"
 #include "gui/scene/views/view_registry.h"
 #include "script/console/interpreter.h"
 #include "script/language/parser.h"
+#include "tests/gui/scene/shown_run.h"
 
 #if __has_include(<QString>)
 #error "pictures are to be compiled without Qt"
@@ -42,8 +39,8 @@ bool writes(const Picture& picture, std::string_view words) {
   });
 }
 
-TEST(Drawing, TheStageHasEveryMemberAsAThingToPointAt) {
-  const Picture stage = draw_stage(scene_of(played().world()));
+TEST(Drawing, TheClusterHasEveryMemberAsAThingToPointAt) {
+  const Picture stage = draw_cluster(scene_of(played().world()));
 
   for (const char* name : {"n1", "n2", "n3"}) EXPECT_TRUE(writes(stage, name)) << name;
   for (std::uint32_t no = 1; no <= 3; ++no) {
@@ -56,39 +53,17 @@ TEST(Drawing, TheStageHasEveryMemberAsAThingToPointAt) {
 }
 
 TEST(Drawing, WhatUsersTypedStaysText) {
-  EXPECT_TRUE(writes(draw_stage(scene_of(played().world())), "<b>bold</b>"));
+  EXPECT_TRUE(writes(draw_cluster(scene_of(played().world())), "<b>bold</b>"));
 }
 
-class Facts : public RunFacts {
- public:
-  const Series& series() const override { return sampler_.update(played().timeline()); }
-  const std::vector<CheckLight>& checks() const override { return checks_; }
-  const sim::Timeline& timeline() const override { return played().timeline(); }
-  const narration::BranchSummary& branch_summary() const override {
-    summary_.follow(timeline(), timeline().position());
-    return summary_;
-  }
-  RequestFacts& requests() const override {
-    requests_.follow(timeline());
-    return requests_;
-  }
-
- private:
-  mutable RequestFacts requests_;
-  mutable narration::BranchSummary summary_;
-  mutable Sampler sampler_;
-  std::vector<CheckLight> checks_;
-};
-
-TEST(Drawing, EveryViewOfAWorldIsMade) {
-  const Scene scene = scene_of(played().world());
+TEST(Drawing, EveryViewFillsItsPanelAndHasATextForm) {
+  ShownRun run;
+  run.run("put hello world\nput b 1 &\nstep 4");
   for (const PictureRow& row : picture_rows()) {
-    const Picture picture = row.draw(Facts(), scene);
-    EXPECT_FALSE(picture.shapes.empty()) << row.name;
-    EXPECT_FALSE(picture.text_twin().empty()) << row.name;
+    const Picture picture = run.draw(row.name, {500, 300});
+    EXPECT_EQ(picture.size, Size(500, 300)) << row.name;
+    EXPECT_FALSE(picture.shapes.empty() || picture.text_twin().empty()) << row.name;
   }
-  EXPECT_FALSE(draw_cluster(scene).text_twin().empty());
-  EXPECT_TRUE(writes(draw_storage(scene, nullptr), "WAL"));
 }
 
 TEST(Drawing, VotesSayWhomTheyAreForAndWhatTheyComeTo) {
@@ -108,15 +83,6 @@ TEST(Drawing, VotesSayWhomTheyAreForAndWhatTheyComeTo) {
   EXPECT_FALSE(writes(won, "timeout")) << "there is no room for it";
   ballot.leads = false;
   EXPECT_EQ(result_of(ballot), "2 of 3: was elected") << "it has crashed since";
-}
-
-TEST(Drawing, APlaceOnTheOverviewIsAPositionOfTheBranch) {
-  const OverviewScale scale{.length = 120, .width = 800};
-  for (const std::size_t position : {0U, 1U, 60U, 119U, 120U}) {
-    EXPECT_EQ(scale.position_at(scale.x_of(position)), position);
-  }
-  EXPECT_EQ(scale.position_at(-50), 0);
-  EXPECT_EQ(scale.position_at(5000), 120);
 }
 
 }  // namespace

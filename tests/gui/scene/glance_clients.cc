@@ -2,7 +2,6 @@
 #include <algorithm>
 #include <array>
 
-#include "gui/scene/stage/stage.h"
 #include "gui/scene/views/views.h"
 #include "script/console/show/describe.h"
 #include "tests/gui/scene/glance.h"
@@ -98,7 +97,7 @@ void hear_clients(const sim::World& world, Statements& said) {
   for (const auto& [name, value] : script::state_lines(world)) {
     if (name.starts_with('c') && name != "clock") hear_state_of_client(name, value, said);
   }
-  for (const Item& item : draw_stage(whole_scene(world)).items) {
+  for (const Item& item : draw_cluster(whole_scene(world)).items) {
     if (item.ref.kind == Ref::Kind::Client) hear_client_card(world, item, said);
   }
   Scene scene = whole_scene(world);

@@ -4,10 +4,8 @@
 
 #include "gui/scene/actions/context_actions.h"
 #include "gui/scene/actions/raft_log_durability.h"
-#include "gui/scene/member_detail/storage_picture.h"
+#include "gui/scene/cluster/cluster_summary.h"
 #include "gui/scene/queries/inspect.h"
-#include "gui/scene/stage/cluster_summary.h"
-#include "gui/scene/stage/stage.h"
 #include "gui/scene/views/views.h"
 #include "script/console/show/describe.h"
 #include "server/member.h"
@@ -81,16 +79,15 @@ void hear_logs(std::string name, Statements& said) {
   said.say("logs", who + " leads", name.find(" StateLeader,") == who.size());
 }
 
-// "n n3, role leader, leader n3, term 2, raft index 5, ...", with a sign where members differ
+// "n3, leader, term 2, raft index 5, ...", with a sign where members differ
 void hear_table(const Item& item, Statements& said) {
   if (item.ref.kind != Ref::Kind::Member) return;
-  const std::string who = part(item.name, "n ", ",");
-  const std::string role = part(item.name, ", role ", ",");
+  const std::string who = part(item.name, "", ",");
+  const std::string role = part(item.name, ", ", ",");
   said.say("table", who + " up", !stands_still(role));
   if (stands_still(role)) return;
   const auto number = [&](std::string_view title) {
-    const std::string cell = part(item.name, title, ",");
-    return cell.substr(std::min(cell.find_first_of("0123456789"), cell.size()));
+    return split(part(item.name, title, ","), " ").back();
   };
   said.say("table", who + " leads", role == "leader");
   said.say("table", who + " term", number(", term "));
@@ -99,28 +96,13 @@ void hear_table(const Item& item, Statements& said) {
   said.say("table", who + " revision", number(", revision "));
 }
 
-// "n1, leader, term 2, revision 5, last log index 5, commit index 4, ..."
-void hear_card(const Item& item, Statements& said) {
-  const std::vector<std::string> parts = split(item.name, ", ");
-  if (item.ref.kind != Ref::Kind::Member || parts.size() < 2) return;
-  if (parts.size() > 3 && parts[3].ends_with(" committed"))
-    return hear_stage(item, said);  // its circle
-  said.say("card", parts[0] + " up", !stands_still(parts[1]));
-  if (stands_still(parts[1])) return;
-  said.say("card", parts[0] + " leads", parts[1] == "leader");
-  said.say("card", parts[0] + " term", part(item.name, ", term ", ","));
-  said.say("card", parts[0] + " revision", part(item.name, ", revision ", ","));
-  said.say("card", parts[0] + " last", part(item.name, ", last log index ", ","));
-  said.say("card", parts[0] + " commit", part(item.name, ", commit index ", ","));
-}
-
 // "entry 5 in n3's memory and on its disk, term 2", "entry 5 in n3's log file, which survives a crash, term 2",
 // "revision 4: hello = world1, in n3's backend file, which survives a crash"
 void hear_storage(const Item& item, std::uint32_t no, Statements& said) {
   const std::string who = text("n{}", no);
   if (item.ref.kind == Ref::Kind::Revision) {
     const std::string revision = part(item.name, "revision ", ":");
-    const bool is_hidden = item.name.ends_with("not yet visible to readers");
+    const bool is_hidden = item.name.find("not yet visible to readers") != std::string::npos;
     if (!is_hidden && as_number(revision) > as_number(said.value(who + " revision"))) {
       said.object(
           text("{} But {} has revision {}.", item.name, who, said.value(who + " revision")));
@@ -129,7 +111,7 @@ void hear_storage(const Item& item, std::uint32_t no, Statements& said) {
   }
   if (item.ref.kind != Ref::Kind::Entry) return;
   const std::string entry = text("{} entry {}", who, part(item.name, "entry ", " in "));
-  const std::string term = part(item.name, ", term ", "");
+  const std::string term = part(item.name, ", term ", ";");
   const bool is_file = item.name.find("'s log file, ") != std::string::npos;
   // An old leader's entry may lie there still.
   if (is_file && said.value(entry + " term") != term) return;
@@ -140,6 +122,7 @@ void hear_storage(const Item& item, std::uint32_t no, Statements& said) {
 
 void hear_state(const std::string& name, const std::string& value, Statements& said) {
   const std::vector<std::string> words = split(name, " ");
+  if (name.starts_with("cut ")) said.say("state", words[1] + " open", false);
   if (words.size() != 2 || !words[0].starts_with('n')) return;
   const std::string& what = words[1];
   if (what == "role") said.say("state", words[0] + " leads", value == "StateLeader");
@@ -228,22 +211,17 @@ Scene whole_scene(const sim::World& world) {
 
 void hear_members(const sim::World& world, Statements& said) {
   Scene scene = whole_scene(world);
-  for (const Item& item : draw_stage(scene).items) hear_stage(item, said);
+  for (const Item& item : draw_cluster(scene).items) hear_stage(item, said);
   for (const Item& item : draw_raft_logs(scene).items) hear_logs(item.name, said);
-  for (const Item& item : draw_members_table(scene, {}).items) hear_table(item, said);
-  for (const Item& item : draw_cluster(scene).items) hear_card(item, said);
+  for (const Item& item : draw_metrics(scene, {}).items) hear_table(item, said);
   for (const auto& [name, value] : script::state_lines(world)) hear_state(name, value, said);
-  for (const Item& item : draw_partition(scene).items) {
-    if (item.ref.kind != Ref::Kind::Link) continue;
-    said.say("partition", item.ref.text + " open", item.name.find(" is open") != std::string::npos);
-  }
   hear_now(world, said);
   for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
     const InspectorNode node = inspect(world, {.kind = Ref::Kind::Member, .member = no});
     hear_inspector(node, text("n{}", no), said);
     if (!world.member(no).up()) continue;
     scene.member = no;
-    for (const Item& item : draw_storage(scene, nullptr).items) hear_storage(item, no, said);
+    for (const Item& item : draw_storage(scene).items) hear_storage(item, no, said);
   }
 }
 
@@ -253,7 +231,7 @@ void ask_outlooks(const sim::World& world, Statements& said) {
     ask_choices(world, no, said);
   }
   std::size_t asked = 0;
-  for (const Item& item : draw_stage(whole_scene(world)).items) {
+  for (const Item& item : draw_cluster(whole_scene(world)).items) {
     if (item.ref.kind != Ref::Kind::Message || ++asked > kMessagesAsked) continue;
     ask_message(world, item.ref, said);
   }

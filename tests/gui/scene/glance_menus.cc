@@ -2,7 +2,6 @@
 #include <set>
 
 #include "gui/scene/actions/context_actions.h"
-#include "gui/scene/stage/stage.h"
 #include "gui/scene/views/views.h"
 #include "script/console/interpreter.h"
 #include "script/language/parser.h"
@@ -32,7 +31,7 @@ std::vector<Offer> offers_in(const sim::World& world) {
   std::vector<Offer> out;
   std::set<std::string> seen;
   const Scene scene = whole_scene(world);
-  for (const Picture& picture : {draw_stage(scene), draw_watchers(scene)}) {
+  for (const Picture& picture : {draw_cluster(scene), draw_watchers(scene)}) {
     for (const Item& item : picture.items) {
       const std::string name = text("{} {} {} {}", static_cast<int>(item.ref.kind), item.ref.member,
                                     item.ref.number, item.ref.text);

@@ -5,8 +5,7 @@
 #include <gtest/gtest.h>
 
 #include "gui/scene/base/animation.h"
-#include "gui/scene/stage/scene_model.h"
-#include "gui/scene/stage/stage.h"
+#include "gui/scene/cluster/cluster_model.h"
 #include "gui/scene/views/views.h"
 #include "tests/sim/cluster.h"
 
@@ -70,7 +69,7 @@ Scene scene_with(const World& now, const World& before) {
 }
 
 Picture stage_of(const World& now, const World& before) {
-  return draw_stage(scene_with(now, before));
+  return draw_cluster(scene_with(now, before));
 }
 
 struct Passed {
@@ -167,11 +166,11 @@ World with_a_put() {
 
 TEST(Motion, ACellTurnsFromDashedToSolid) {
   const auto on_disk = [](const World& world) {
-    const LogEnd log = members_on_stage(world)[leader_of(world) - 1].log;
+    const LogEnd log = shown_members(world)[leader_of(world) - 1].log;
     return log.last == 5 && log.cells.back().on_disk;
   };
   const auto [before, now] = step_that(with_a_put(), [&](const World& a, const World& b) {
-    return members_on_stage(a)[leader_of(a) - 1].log.last == 5 && !on_disk(a) && on_disk(b);
+    return shown_members(a)[leader_of(a) - 1].log.last == 5 && !on_disk(a) && on_disk(b);
   });
   const std::string part = text("n{} entry 5", leader_of(now));
   const Picture from = stage_of(before, before);
@@ -188,9 +187,7 @@ TEST(Motion, ACellTurnsFromDashedToSolid) {
 }
 
 TEST(Motion, TheGreenLineGrows) {
-  const auto committed = [](const World& world) {
-    return members_on_stage(world)[0].log.committed;
-  };
+  const auto committed = [](const World& world) { return shown_members(world)[0].log.committed; };
   const auto [before, now] = step_that(with_a_put(), [&](const World& a, const World& b) {
     return committed(a) == 4 && committed(b) == 5;
   });

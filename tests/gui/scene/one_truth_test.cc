@@ -89,8 +89,8 @@ TEST(OneTruth, AllPicturesOfAMomentAgree) {
     });
   }
   EXPECT_EQ(found.contradictions(), "");
-  for (const char* source : {"logs", "table", "card", "state", "now", "disk", "menu", "storage",
-                             "inspector", "partition", "groups", "chronicle"}) {
+  for (const char* source : {"logs", "table", "state", "now", "disk", "menu", "storage",
+                             "inspector", "groups", "chronicle"}) {
     EXPECT_GT(found.agreed(source), 100U) << source << " said nothing that could be compared";
   }
   EXPECT_GT(found.agreed("story"), 30U);

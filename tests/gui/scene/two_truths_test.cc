@@ -6,9 +6,8 @@
 #include <gtest/gtest.h>
 
 #include "gui/scene/actions/context_actions.h"
-#include "gui/scene/stage/scene_model.h"
-#include "gui/scene/stage/stage.h"
-#include "gui/scene/stage/votes.h"
+#include "gui/scene/cluster/cluster_model.h"
+#include "gui/scene/cluster/votes.h"
 #include "gui/scene/views/views.h"
 #include "sim/narration/narration.h"
 #include "tests/gui/scene/glance.h"
@@ -72,9 +71,9 @@ TEST(TwoTruths, AVoteOnItsWayIsNotCounted) {
   stepping.run("until leader != none within 5s");
   const sim::World& world = stepping.interpreter.world();
 
-  const std::vector<StageMember> members = members_on_stage(world);
+  const std::vector<ShownMember> members = shown_members(world);
 
-  const StageMember& leader = members[leader_of(world) - 1];
+  const ShownMember& leader = members[leader_of(world) - 1];
   EXPECT_EQ(leader.votes.size(), 3U);
   EXPECT_EQ(leader.yes(), 2U) << "the third one is still to come";
 }
@@ -128,7 +127,7 @@ TEST(TwoTruths, ACancelledWatchHasNoFullQueue) {
 TEST(TwoTruths, ANewWatchWaitsForOneThing) {
   Stepping stepping = script::elected();
   stepping.run("put a 1\nput a 2\nput a 3\nwatch hello --via n1 --name w1 &\nsettle");
-  const Picture stage = draw_stage(whole_scene(stepping.interpreter.world()));
+  const Picture stage = draw_cluster(whole_scene(stepping.interpreter.world()));
   EXPECT_TRUE(is_said(stage, "awaits new events")) << stage.text_twin();
   EXPECT_TRUE(is_said(groups(stepping, 1), "awaits new events")) << groups(stepping, 1).text_twin();
   EXPECT_FALSE(is_said(groups(stepping, 1), "next ")) << groups(stepping, 1).text_twin();
@@ -140,7 +139,7 @@ TEST(TwoTruths, WhatAClientHasntReadIsSaidWhereItsMemberIsDone) {
   for (int i = 0; i < 12; ++i) stepping.run(text("put hello {}", i));
   stepping.run("settle");
   EXPECT_TRUE(is_said(groups(stepping, 1), "12 unread events")) << groups(stepping, 1).text_twin();
-  EXPECT_TRUE(is_said(draw_stage(whole_scene(stepping.interpreter.world())), "12 unread events"));
+  EXPECT_TRUE(is_said(draw_cluster(whole_scene(stepping.interpreter.world())), "12 unread events"));
 }
 
 // The headline, the stage and the logs, from a put to its end.
@@ -172,7 +171,7 @@ TEST(TwoTruths, WhoHasEntriesNeverSendsThatItHasNone) {
   stepping.run("heal");
   for (int i = 0; i < 600; ++i) {
     stepping.run("step");
-    const Picture stage = draw_stage(whole_scene(stepping.interpreter.world()));
+    const Picture stage = draw_cluster(whole_scene(stepping.interpreter.world()));
     EXPECT_FALSE(is_said(stage, "matchIndex 0")) << stage.text_twin();
   }
 }
@@ -189,7 +188,7 @@ TEST(TwoTruths, ARequestThatIsLostIsTold) {
             "c1 sends n1 a request: put hello world1. The link is cut, so the request is lost.");
 }
 
-// One way, the other, both: the stage and the table of links say the same.
+// One way, the other, both: the cluster view and the console say the same.
 TEST(TwoTruths, ALinkIsCutInEachPicture) {
   Stepping stepping = script::elected();
   for (const char* line : {"cut n1->n2", "cut n2->n1", "heal n1->n2", "heal"}) {
@@ -200,8 +199,8 @@ TEST(TwoTruths, ALinkIsCutInEachPicture) {
     const sim::Network& network = stepping.interpreter.world().network();
     const auto n1 = server::member_address(1);
     const auto n2 = server::member_address(2);
-    EXPECT_EQ(said.value("n1->n2 open"), network.is_cut(n1, n2) ? "no" : "yes") << line;
-    EXPECT_EQ(said.value("n2->n1 open"), network.is_cut(n2, n1) ? "no" : "yes") << line;
+    EXPECT_EQ(said.value("n1->n2 open") == "no", network.is_cut(n1, n2)) << line;
+    EXPECT_EQ(said.value("n2->n1 open") == "no", network.is_cut(n2, n1)) << line;
   }
 }
 
@@ -212,21 +211,21 @@ TEST(TwoTruths, WhatComesIsOnItsWay) {
   for (int i = 0; i < 80; ++i) {
     stepping.run("step");
     const sim::World& world = stepping.interpreter.world();
-    const Picture stage = draw_stage(whole_scene(world));
+    const Picture stage = draw_cluster(whole_scene(world));
     const bool is_sent = is_said(stage, "hello = world1, revision 2") &&
                          !messages_to(world, server::client_address(5)).empty();
     EXPECT_FALSE(is_sent && is_said(stage, "awaits new events")) << stage.text_twin();
     was_under_way = was_under_way || is_said(stage, "1 on its way");
   }
   EXPECT_TRUE(was_under_way);
-  EXPECT_TRUE(is_said(draw_stage(whole_scene(stepping.interpreter.world())),
+  EXPECT_TRUE(is_said(draw_cluster(whole_scene(stepping.interpreter.world())),
                       "received 2; awaits new events"));
 }
 
 TEST(TwoTruths, AWatchThatHasEndedIsOnItsClientsCard) {
   Stepping stepping = script::elected();
   stepping.run("watch hello --via n1 --name w1 --client c5 &\nsettle\ncancel w1");
-  const Picture stage = draw_stage(whole_scene(stepping.interpreter.world()));
+  const Picture stage = draw_cluster(whole_scene(stepping.interpreter.world()));
   EXPECT_TRUE(is_said(stage, "c5, client of n1, watched hello, has ended")) << stage.text_twin();
 }
 

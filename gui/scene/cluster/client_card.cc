@@ -1,0 +1,271 @@
+#include "gui/scene/cluster/client_card.h"
+
+#include <algorithm>
+
+#include "gui/scene/actions/client_connections.h"
+#include "gui/scene/actions/message_label.h"
+#include "gui/scene/base/utf8_text.h"
+#include "gui/scene/queries/labels_and_tooltips.h"
+#include "sim/narration/key_and_entry_format.h"
+
+namespace orrery::scene {
+namespace {
+
+constexpr std::size_t kHeard = 5;  // events that are named at most
+
+bool has_ended(const client::Watch& watch) {
+  return watch.state == client::Watch::State::Canceled;
+}
+
+Icon icon_of_watch(const client::Watch& watch) {
+  return has_ended(watch) ? Icon::Cross : watch.paused ? Icon::Pause : Icon::Eye;
+}
+
+// The command as typed, without the client and its flags.
+std::string asked_line(const std::string& line) {
+  return std::string(until(until(line, " --"), " &"));
+}
+
+// Uses the same wording as the narration.
+std::string refusal_words(const Error& error) {
+  const bool is_own = error.detail == "context deadline exceeded";  // no member has said that
+  return is_own ? "timed out" : narration::error_words(error);
+}
+
+CardLine outcome(const client::Call& call) {
+  if (!call.answer) return {.icon = Icon::Clock, .words = "waiting for an answer"};
+  if (call.answer->error) {
+    return {.icon = Icon::Cross, .color = Color::Bad, .words = refusal_words(*call.answer->error)};
+  }
+  const rpc::Response& response = call.answer->response;
+  if (holds_alternative<rpc::RangeResponse>(response)) {
+    return {.icon = Icon::Check,
+            .color = Color::Good,
+            .words = narration::read_words(call.request, response)};
+  }
+  const rpc::ResponseHeader* header = rpc::header_of(response);
+  const bool revised = header != nullptr && header->revision > 0;
+  return {.icon = Icon::Check,
+          .color = Color::Good,
+          .words = revised ? text("OK, revision {}", header->revision) : "OK"};
+}
+
+// The newest that is open, else the newest that has ended.
+const client::Watch* last_watch(const client::Client& client) {
+  const client::Watch* out = nullptr;
+  for (const auto& [no, watch] : client.watches()) {
+    if (watch.program != 0) continue;
+    if (out == nullptr || !has_ended(watch) || has_ended(*out)) out = &watch;
+  }
+  return out;
+}
+
+const client::Call* last_call(const client::Client& client) {
+  const auto* row = client.calls().last();
+  return row == nullptr || row->second.program != 0 ? nullptr : &row->second;
+}
+
+void add_watch(const sim::World& world, std::uint32_t no, const client::Watch& watch,
+               ClientCard& out) {
+  const Ref ref = watcher_ref(world, no, watch);
+  const Icon icon = icon_of_watch(watch);
+  if (!out.lines.empty()) {
+    out.lines.resize(1);
+    out.lines.push_back(
+        {.icon = icon,
+         .words = bytes_words(watch.request.key, 12) + ": " + heard_words(world, no, watch),
+         .watcher = ref,
+         .shorter = shorter_heard_words(world, no, watch)});
+    return;
+  }
+  const std::string range = watched_range(watch.request.key, watch.request.range_end);
+  out.lines.push_back({.words = text("{} {}", has_ended(watch) ? "watched" : "watches", range),
+                       .is_strong = true,
+                       .watcher = ref,
+                       .shorter = {range}});
+  out.lines.push_back({.icon = icon,
+                       .words = heard_words(world, no, watch),
+                       .watcher = ref,
+                       .shorter = shorter_heard_words(world, no, watch)});
+}
+
+// Next to a watch, a call shows its outcome only as an icon.
+void add_call(const client::Call& call, bool alone, ClientCard& out) {
+  CardLine result = outcome(call);
+  const std::string line = asked_line(call.line);
+  if (!alone) {
+    out.lines.push_back(
+        {.icon = result.icon, .color = result.color, .words = line, .is_strong = true});
+    return;
+  }
+  out.lines.push_back({.words = line, .is_strong = true});
+  out.lines.push_back(std::move(result));
+}
+
+// The state of a lock or election, or the last output of any other program.
+CardLine work_of(const client::Program& program) {
+  const Icon icon = program.over ? Icon::Check : Icon::Clock;
+  if (const auto* hold = get_if<client::LockHold>(&program.work);
+      hold != nullptr && !program.over) {
+    const bool has_it = hold->phase == client::LockHold::Phase::Held;
+    const std::string does(has_it ? "holds it" : to_text(hold->phase));
+    return {.icon = program.paused ? Icon::Pause
+                    : has_it       ? Icon::Check
+                                   : icon,
+            .words = does + (program.paused ? ", but is paused" : "")};
+  }
+  for (std::size_t i = program.lines.size(); i > 0; --i) {
+    if (!program.lines[i - 1].text.empty()) {
+      return {.icon = icon, .words = program.lines[i - 1].text};
+    }
+  }
+  return {.icon = icon, .words = program.over ? "has finished" : "running"};
+}
+
+void add_program(const client::Client& client, ClientCard& out) {
+  const auto* row = client.programs().last();
+  if (row == nullptr) return;
+  const client::Program& program = row->second;
+  out.lines.push_back({.words = asked_line(program.line), .is_strong = true});
+  out.lines.push_back(work_of(program));
+}
+
+// A v2 long poll, which makes one request per event.
+void add_poll(const client::Client& client, ClientCard& out) {
+  const auto* row = client.polls().last();
+  if (row == nullptr) return;
+  const client::Poll& poll = row->second;
+  const bool waits = poll.state == client::Poll::State::Waiting;
+  out.lines.push_back({.words = asked_line(poll.line), .is_strong = true});
+  out.lines.push_back(
+      {.icon = waits ? Icon::Clock : Icon::Cross,
+       .words = text("received {}; {}", poll.events, waits ? "waits" : "has ended")});
+}
+
+// For an external client, only the open calls are known.
+void add_external_client(const client::Client& client, ClientCard& out) {
+  const auto* row = client.external_clients().calls().last();
+  if (row == nullptr) {
+    const bool watches = !client.external_clients().streams().empty();
+    out.lines.push_back({.words = "external client", .is_strong = true});
+    out.lines.push_back({.icon = watches ? Icon::Eye : Icon::Check,
+                         .words = watches ? "watches" : "no pending request"});
+    return;
+  }
+  out.lines.push_back({.words = narration::request_words(row->second.request), .is_strong = true});
+  out.lines.push_back({.icon = Icon::Clock, .words = "waiting for a response"});
+}
+
+// The newest first.
+std::vector<std::string> heard_revisions(const client::Watch& watch) {
+  std::vector<std::string> heard;
+  for (std::size_t i = watch.responses.size(); i > 0 && heard.size() < kHeard; --i) {
+    const auto& events = watch.responses[i - 1].events;
+    for (std::size_t e = events.size(); e > 0 && heard.size() < kHeard; --e) {
+      heard.push_back(std::to_string(events[e - 1].kv.mod_revision));
+    }
+  }
+  return heard;
+}
+
+// Unless the client canceled the watch, the member gave a reason for ending it.
+std::string ended_words(const client::Watch& watch) {
+  if (watch.responses.empty()) return "has ended";
+  const rpc::WatchResponse& last = watch.responses[watch.responses.size() - 1];
+  if (last.compact_revision > 0) return "canceled: its revision is compacted";
+  return last.cancel_reason.empty()
+             ? "has ended"
+             : text("has ended: {}", narration::error_words({Errc::Canceled, last.cancel_reason}));
+}
+
+// The next event is an unread one, else one in flight, else one that the member has yet to look up, else a future
+// write.
+std::string awaited_words(const sim::World& world, std::uint32_t client,
+                          const client::Watch& watch) {
+  if (has_ended(watch)) return ended_words(watch);
+  if (watch.canceling || watch.state == client::Watch::State::Leaving) return "being canceled";
+  const std::uint64_t unread = unread_events(watch);
+  if (unread > 0) return text("{} unread {}", unread, unread == 1 ? "event" : "events");
+  const std::uint64_t coming = events_under_way(world, client, watch);
+  if (coming > 0) return text("{} on {} way", coming, coming == 1 ? "its" : "their");
+  const watch::Watcher* watcher = watcher_of(world, client, watch);
+  if (watcher == nullptr) {
+    const bool is_new = watch.state == client::Watch::State::Opening;
+    return is_new ? "not started yet" : "resuming";
+  }
+  const bool is_told_at_once = watcher->place == watch::Place::Synced;
+  const std::int64_t next =
+      watch.next_revision != 0 ? watch.next_revision : watch.request.start_revision;
+  return next == 0 || is_told_at_once ? "awaits new events" : text("next {}", next);
+}
+
+std::string words_of_heard(const client::Watch& watch, std::vector<std::string> heard,
+                           const std::string& awaited) {
+  const bool is_all = static_cast<std::uint64_t>(heard.size()) >= watch.events;
+  if (!heard.empty() && !is_all) heard.emplace_back("\u2026");
+  std::ranges::reverse(heard);  // into the order in which the client received them
+  return heard.empty() ? awaited : text("received {}; {}", joined(heard, ", "), awaited);
+}
+
+std::string full_words(const ClientCard& card) {
+  std::string out = card.of.empty() ? card.name : card.name + ", " + card.of;
+  for (const CardLine& line : card.lines) out += ", " + line.words;
+  return out;
+}
+
+}  // namespace
+
+std::string heard_words(const sim::World& world, std::uint32_t client, const client::Watch& watch) {
+  return words_of_heard(watch, heard_revisions(watch), awaited_words(world, client, watch));
+}
+
+std::vector<std::string> shorter_heard_words(const sim::World& world, std::uint32_t client,
+                                             const client::Watch& watch) {
+  std::vector<std::string> out;
+  const std::string awaited = awaited_words(world, client, watch);
+  std::vector<std::string> heard = heard_revisions(watch);
+  while (!heard.empty()) {
+    heard.pop_back();
+    out.push_back(words_of_heard(watch, heard, awaited));
+  }
+  return out;
+}
+
+std::string fitting_words(const std::string& words, const std::vector<std::string>& shorter,
+                          double room, Face face, const TextMeasurer& measurer) {
+  const auto fits = [&](const std::string& one) { return measurer.width(one, face) <= room; };
+  if (shorter.empty() || fits(words)) return words;
+  const auto found = std::ranges::find_if(shorter, fits);
+  return found == shorter.end() ? shorter.back() : *found;
+}
+
+std::string watched_range(const Blob& key, const Blob& range_end) {
+  const std::string from = cut_words(bytes_words(key), kCarriedCharacters);
+  if (range_end.empty()) return from;
+  if (range_end.view() == rpc::prefix_end(key.view())) return text("prefix {}", from);
+  if (range_end.view() != BytesView("\0", 1)) {
+    return text("{} to {}", from, cut_words(bytes_words(range_end), 12));
+  }
+  const bool all = key.view() == BytesView("\0", 1);
+  return all ? "every key" : text("{} and later keys", from);
+}
+
+ClientCard card_of_client(const sim::World& world, std::uint32_t no) {
+  const client::Client& client = **world.clients().find(no);
+  ClientCard out{.name = "c" + std::to_string(no)};
+  const std::uint32_t via = talks_to(client);
+  if (via != 0) out.of = text("client of n{}", via);
+  const client::Watch* watch = last_watch(client);
+  const client::Call* call = last_call(client);
+  // Next to a call, only an active watch is shown.
+  if (call != nullptr && watch != nullptr && has_ended(*watch)) watch = nullptr;
+  if (call != nullptr) add_call(*call, watch == nullptr, out);
+  if (watch != nullptr) add_watch(world, no, *watch, out);
+  if (out.lines.empty()) add_program(client, out);
+  if (out.lines.empty()) add_poll(client, out);
+  if (out.lines.empty()) add_external_client(client, out);
+  out.full = full_words(out);
+  return out;
+}
+
+}  // namespace orrery::scene

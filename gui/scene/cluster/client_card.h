@@ -1,0 +1,43 @@
+// Builds the few lines of a client's card: its latest call, and its latest watch with the newest events and the next
+// expected revision.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "gui/scene/base/picture.h"
+#include "gui/scene/base/text_measurer.h"
+#include "sim/world.h"
+
+namespace orrery::scene {
+
+struct CardLine {
+  Icon icon = Icon::None;
+  Color color = Color::Muted;  // of the icon
+  std::string words;
+  bool is_strong = false;
+  Ref watcher = {};                       // makes a watch's line separately selectable
+  std::vector<std::string> shorter = {};  // shorter alternatives, longest first
+};
+
+struct ClientCard {
+  std::string name;                  // "c1"
+  std::string of = {};               // "client of n1"
+  std::vector<CardLine> lines = {};  // at most two
+  std::string full = {};             // everything, as one sentence
+};
+
+ClientCard card_of_client(const sim::World& world, std::uint32_t no);
+
+// The newest events and the next expected revision: "heard 5, 3; next 6". Whether there is one comes from the member.
+std::string heard_words(const sim::World& world, std::uint32_t client, const client::Watch& watch);
+// Alternatives with fewer events, longest first.
+std::vector<std::string> shorter_heard_words(const sim::World& world, std::uint32_t client,
+                                             const client::Watch& watch);
+// The first alternative that fits, or else the last, which will be elided.
+std::string fitting_words(const std::string& words, const std::vector<std::string>& shorter,
+                          double room, Face face, const TextMeasurer& measurer);
+// "hello", "all below /task/", "every key"
+std::string watched_range(const Blob& key, const Blob& range_end);
+
+}  // namespace orrery::scene

@@ -1,0 +1,66 @@
+#include "gui/scene/cluster/cluster_summary.h"
+
+#include <algorithm>
+
+#include "gui/scene/base/utf8_text.h"
+#include "gui/scene/cluster/cluster_model.h"
+#include "sim/narration/list_format.h"
+
+namespace orrery::scene {
+namespace {
+
+using Role = ShownMember::Role;
+
+std::string leads_words(const std::vector<ShownMember>& members, const ShownMember* leader) {
+  if (leader != nullptr) return text("n{} is the leader of term {}.", leader->no, leader->term);
+  const auto asks = std::ranges::find(members, Role::Candidate, &ShownMember::role);
+  if (asks == members.end()) return "There is no leader.";
+  return text("There is no leader; n{} is a candidate.", asks->no);
+}
+
+std::string who_is_down(const std::vector<ShownMember>& members) {
+  std::vector<std::string> down;
+  for (const ShownMember& one : members) {
+    if (one.role == Role::Down) down.push_back(text("n{}", one.no));
+  }
+  if (down.empty()) return {};
+  return text("{} {} down.", narration::list_words(down), down.size() == 1 ? "is" : "are");
+}
+
+bool has_on_disk(const ShownMember& member, const LogCell& entry) {
+  return std::ranges::any_of(member.log.cells, [&](const LogCell& cell) {
+    return cell.on_disk && cell.index == entry.index && cell.term == entry.term;
+  });
+}
+
+std::string newest_entry_words(const std::vector<ShownMember>& members, const ShownMember& leader) {
+  if (leader.log.cells.empty()) return {};
+  const LogCell& last = leader.log.cells.back();
+  if (last.index <= leader.log.committed) {
+    return text("Entries up to {} are committed.", last.index);
+  }
+  const auto disks = std::ranges::count_if(
+      members, [&](const ShownMember& one) { return has_on_disk(one, last); });
+  return text("Entry {} is on {} of {} disks.", last.index, disks, members.size());
+}
+
+std::string waiting_words(const sim::World& world) {
+  for (const auto& [no, client] : world.clients()) {
+    if (!client->open_calls().empty()) return text("c{} waits for an answer.", no);
+  }
+  return {};
+}
+
+}  // namespace
+
+std::string now_words(const sim::World& world) {
+  const std::vector<ShownMember> members = shown_members(world);
+  const ShownMember* leader = newest_leader(members);
+  std::vector<std::string> out{leads_words(members, leader), who_is_down(members)};
+  if (leader != nullptr) out.push_back(newest_entry_words(members, *leader));
+  out.push_back(waiting_words(world));
+  std::erase(out, "");
+  return joined(out, " ");
+}
+
+}  // namespace orrery::scene

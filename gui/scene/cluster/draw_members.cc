@@ -1,0 +1,282 @@
+// Draws each member of the cluster view: a circle in its term's color (a square for a learner), its election
+// timeout, the votes that it has received, and a note with its role and the end of its log.
+#include <algorithm>
+
+#include "base/text.h"
+#include "gui/scene/cluster/cluster_painter.h"
+#include "gui/scene/queries/entry_message_lookup.h"
+#include "gui/scene/queries/labels_and_tooltips.h"
+
+namespace orrery::scene {
+namespace {
+
+// The arc never closes, so that it cannot be mistaken for a leader's ring.
+constexpr double kWholeArc = 0.94;
+
+class MemberPainter {
+ public:
+  MemberPainter(ClusterPainter& painter, std::size_t index)
+      : painter_(painter),
+        canvas_(painter.canvas),
+        layout_(painter.layout),
+        member_(painter.members[index]),
+        place_(painter.layout.members[index]),
+        name_(text("n{}", member_.no)) {}
+
+  void draw() {
+    const Ref ref{.kind = Ref::Kind::Member, .member = member_.no};
+    const Scene& scene = painter_.scene;
+    const Highlight highlight{.touched = member_.no > scene.before.member_count() ||
+                                         !scene.now.shares_member(scene.before, member_.no),
+                              .related = scene.selected == ref};
+    begin("halo", true);
+    canvas_.picture().circle(place_.centre, layout_.ring() + px(painter_.is_thumbnail() ? 4 : 7),
+                             highlight.tint(), highlight.related ? Color::Warn : Color::None);
+    if (!is_down()) draw_ring();
+    draw_body();
+    if (!member_.faults.empty()) draw_fault_badge();
+    canvas_.picture().item({.area = Rect::around(place_.centre, layout_.ring()),
+                            .name = full_name() + highlight.suffix(),
+                            .ref = ref});
+    if (layout_.detail != NoteDetail::None) draw_note();
+    for (const Vote& vote : member_.votes) draw_vote(vote);
+  }
+
+ private:
+  using Role = ShownMember::Role;
+
+  bool is_down() const { return member_.role == Role::Down; }
+  double px(double pixels) const { return canvas_.px(pixels); }
+
+  void begin(const std::string& part, bool quiet = false) {
+    canvas_.picture().begin({.name = name_ + " " + part, .quiet = quiet});
+  }
+
+  std::string full_name() const {
+    std::string out = name_ + ", " + member_.words;
+    if (!is_down())
+      out += text(" {} term {}", member_.role == Role::Leader ? "of" : "in", member_.term);
+    if (member_.log.is_known) {
+      out += text(", {} {}", member_.log.last, member_.log.last == 1 ? "entry" : "entries");
+      if (!painter_.scene.hides_commit) out += text(", {} committed", member_.log.committed);
+    }
+    if (!member_.votes.empty())
+      out += text(", {} of {} votes", member_.yes(), member_.votes.size());
+    for (const std::string& fault : member_.faults) out += "; " + fault;
+    return out;
+  }
+
+  void draw_ring() {
+    Picture& picture = canvas_.picture();
+    const double width = std::max(1.8, layout_.radius / 9);
+    begin("ring", true);
+    if (member_.role == Role::Leader) {
+      return picture.circle(place_.centre, layout_.ring(), Color::None, Color::Text, width * 0.8);
+    }
+    // In a thumbnail, an arc would look like a leader's ring.
+    if (member_.time_limit < 0 || layout_.radius < px(16)) return;
+    picture.circle(place_.centre, layout_.ring(), Color::None, Color::Line, width);
+    picture.add({.kind = Shape::Kind::Arc,
+                 .at = Rect::around(place_.centre, layout_.ring()),
+                 .pen = Color::Muted,
+                 .width = width,
+                 .share = member_.time_limit * kWholeArc});
+  }
+
+  void draw_body() {
+    const double radius = layout_.radius;
+    begin("body");
+    canvas_.picture().add(
+        {.kind = member_.is_learner ? Shape::Kind::Round : Shape::Kind::Ellipse,
+         .at = Rect::around(place_.centre, member_.is_learner ? radius * 0.92 : radius),
+         .fill = is_down() ? Color::Faint : term_color(member_.term),
+         .pen = is_down() ? Color::Muted : Color::OnTerm,
+         .width = std::max(1.3, radius / 18),
+         .dashed = is_down(),
+         .radius = radius / 4,
+         .drains = is_down()});
+    begin("name");
+    const Color ink = is_down() ? Color::Muted : Color::OnTerm;
+    const bool has_term = painter_.is_thumbnail() && !is_down() && radius >= px(15);
+    const Face face = radius >= px(25)   ? Face::Name
+                      : radius >= px(15) ? Face::DenseStrong
+                                         : Face::SmallStrong;
+    const Rect line(place_.centre.x() - layout_.ring(), place_.centre.y() - px(has_term ? 12 : 10),
+                    2 * layout_.ring(), px(has_term ? 12 : 20));
+    canvas_.write(line, name_, ink, face, Align::Centre);
+    if (has_term) {
+      canvas_.write(line.translated(0, px(12)), text("t{}", member_.term), ink, Face::Small,
+                    Align::Centre);
+    }
+  }
+
+  void draw_fault_badge() {
+    const double radius = std::max(px(5.5), layout_.radius * 0.34);
+    const double offset = layout_.ring() * 0.68;
+    const Point at = place_.centre + Point(offset, -offset);
+    begin("fault");
+    canvas_.picture().circle(at, radius, Color::Card, Color::Warn, 1.6);
+    canvas_.picture().icon(member_.is_paused ? Icon::Pause : Icon::Warn, at, radius * 1.15,
+                           Color::Warn);
+  }
+
+  // A vote is counted on the link that it came by, next to the candidate.
+  void draw_vote(const Vote& vote) {
+    const auto way =
+        painter_.path(server::member_address(member_.no), server::member_address(vote.member));
+    if (vote.member == member_.no || !way) return;
+    const double radius =
+        std::max(px(4), layout_.radius * (painter_.members.size() > 5 ? 0.26 : 0.32));
+    const double share = std::min(0.4, radius * 2 / std::max(way->length(), 1.0));
+    const auto at = painter_.take_place(*way, share, Size(2 * radius, 2 * radius));
+    if (!at) return;
+    const bool is_granted = vote.mark == Vote::Mark::Yes;
+    const bool waits = vote.mark == Vote::Mark::Waiting;
+    const Color color = is_granted ? Color::Good : waits ? Color::Muted : Color::Bad;
+    begin(text("vote n{}", vote.member));
+    canvas_.picture().add({.kind = Shape::Kind::Ellipse,
+                           .at = *at,
+                           .fill = is_granted ? Color::Good : Color::Card,
+                           .pen = color,
+                           .width = 1.5,
+                           .dashed = waits});
+    if (!waits) {
+      canvas_.picture().icon(is_granted ? Icon::Check : Icon::Cross, at->centre(), radius * 1.2,
+                             is_granted ? Color::Card : color);
+    }
+    painter_.votes[{member_.no, vote.member}] = at->centre();
+    const char* verb = is_granted ? "votes for" : waits ? "hasn't voted for" : "denies its vote to";
+    canvas_.picture().item({.area = *at,
+                            .name = text("n{} {} {}", vote.member, verb, name_),
+                            .ref = {.kind = Ref::Kind::Member, .member = vote.member}});
+  }
+
+  // What the note's first line may say, longest first.
+  std::vector<std::string> role_lines() const {
+    if (is_down()) return {member_.words};
+    const std::string role = member_.words.substr(0, member_.words.find(" of "));
+    const std::string term = text("{}, term {}", role, member_.term);
+    const std::string brief = text("{}, t{}", role, member_.term);
+    if (member_.votes.empty()) {
+      return {text("{}, term {}", member_.words, member_.term), term, brief, role};
+    }
+    const std::string tally = text("{}/{}", member_.yes(), member_.votes.size());
+    return {text("{}, {} of {} votes", term, member_.yes(), member_.votes.size()),
+            text("{}, {} votes", brief, tally), brief + ", " + tally, brief, role};
+  }
+
+  // The note's content keeps close to its member, whichever side it is on.
+  double aligned_left(double width) const {
+    const Rect& note = place_.note;
+    return std::clamp(place_.centre.x() - width / 2, note.left(),
+                      std::max(note.left(), note.right() - width));
+  }
+
+  void draw_note() {
+    const Rect& note = place_.note;
+    const Face face = member_.role == Role::Leader ? painter_.strong_face() : painter_.face();
+    const std::string role = canvas_.fitting(role_lines(), note.width() - 1, face);
+    const double left = aligned_left(canvas_.text_width(role, face) + 1);
+    begin("role");
+    canvas_.write(Rect(left, note.top(), note.right() - left, layout_.line()), role,
+                  is_down() ? Color::Bad : Color::Text, face);
+    if (layout_.detail == NoteDetail::RoleAndLog) {
+      draw_log(note.top() + layout_.line() + px(15));
+    }
+  }
+
+  Face cell_face() const {
+    return layout_.cell() < px(24) ? Face::SmallStrong : painter_.strong_face();
+  }
+
+  void draw_log(double top) {
+    const LogEnd& log = member_.log;
+    if (log.cells.empty()) return draw_log_summary(top);
+    const double gap = px(3);
+    const double wide =
+        std::max(layout_.cell(), canvas_.text_width(std::to_string(log.last), cell_face()) + px(6));
+    const double room = place_.note.width() + gap;
+    const bool is_whole = log.cells.front().index == 1 &&
+                          static_cast<double>(log.cells.size()) * (wide + gap) <= room;
+    const double fold = is_whole ? 0 : px(14);
+    const std::size_t count = std::clamp<std::size_t>(
+        static_cast<std::size_t>((room - fold) / (wide + gap)), 1, log.cells.size());
+    const double left = aligned_left(fold + static_cast<double>(count) * (wide + gap) - gap);
+    const std::span<const LogCell> cells = std::span(log.cells).last(count);
+    if (!is_whole) draw_fold(Rect(left, top, fold - gap, layout_.cell()), cells.front().index - 1);
+    Rect at(left + fold, top, wide, layout_.cell());
+    double committed = log.committed + 1 >= cells.front().index ? at.left() - gap : left;
+    for (std::size_t i = 0; i < count; ++i, at.translate(wide + gap, 0)) {
+      draw_cell(cells[i], at);
+      if (cells[i].index <= log.committed) committed = at.right();
+      if (i > 0 && cells[i - 1].term == cells[i].term) continue;
+      const auto same = std::ranges::count(cells, cells[i].term, &LogCell::term);
+      draw_term(cells[i].term, Rect(at.left(), top - px(15),
+                                    (wide + gap) * static_cast<double>(same) - gap, px(14)));
+    }
+    if (painter_.scene.hides_commit) return;
+    begin("committed");
+    canvas_.picture().round(
+        Rect(left, at.bottom() + px(3), std::max(0.0, committed - left), px(3.5)), Color::Good,
+        Color::None, 1, 2);
+  }
+
+  void draw_log_summary(double top) {
+    const std::string words = !member_.log.is_known   ? "log on disk"
+                              : member_.log.last == 0 ? "empty log"
+                                                      : text("snapshot at {}", member_.log.last);
+    const double left = aligned_left(canvas_.text_width(words, Face::Dense) + 1);
+    begin("log");
+    canvas_.write(Rect(left, top - px(13), place_.note.right() - left, px(16)), words,
+                  Color::Muted);
+  }
+
+  void draw_term(std::uint64_t term, const Rect& at) {
+    begin(text("term {}", term), true);
+    canvas_.write(at,
+                  canvas_.fitting({text("term {}", term), text("t{}", term), std::to_string(term)},
+                                  at.width(), Face::Small),
+                  Color::Muted, Face::Small);
+  }
+
+  void draw_fold(const Rect& at, std::uint64_t last) {
+    begin("fold");
+    canvas_.picture().icon(Icon::Dots, at.centre(), at.width(), Color::Muted, 1.2);
+    canvas_.picture().item({.area = at,
+                            .name = text("entries 1 to {} of {}", last, name_),
+                            .ref = {.kind = Ref::Kind::Member, .member = member_.no}});
+  }
+
+  void draw_cell(const LogCell& cell, const Rect& at) {
+    const Scene& scene = painter_.scene;
+    const Ref ref{.kind = Ref::Kind::Entry, .member = member_.no, .number = cell.index};
+    begin(text("entry {}", cell.index));
+    canvas_.log_cell(at,
+                     {std::to_string(cell.index), cell.term, cell.on_disk, scene.selected == ref},
+                     cell_face());
+    const raftpb::Entry* entry = entry_at(scene.running(member_.no), cell.index);
+    const bool is_committed = cell.index <= member_.log.committed && !scene.hides_commit;
+    canvas_.picture().item(
+        {.area = at,
+         .name =
+             text("entry {} of {}, term {}{}, {}{}", cell.index, name_, cell.term,
+                  entry == nullptr ? "" : ": " + entry_words(scene.now, *entry),
+                  cell.on_disk ? "on disk" : "in memory only", is_committed ? ", committed" : ""),
+         .ref = ref});
+  }
+
+  ClusterPainter& painter_;
+  Canvas& canvas_;
+  const ClusterLayout& layout_;
+  const ShownMember& member_;
+  const MemberPlace& place_;
+  std::string name_;
+};
+
+}  // namespace
+
+void draw_cluster_members(ClusterPainter& painter) {
+  for (std::size_t i = 0; i < painter.members.size(); ++i) MemberPainter(painter, i).draw();
+}
+
+}  // namespace orrery::scene

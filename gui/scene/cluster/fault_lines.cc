@@ -1,0 +1,88 @@
+#include "gui/scene/cluster/fault_lines.h"
+
+#include "base/text.h"
+#include "gui/scene/debugger/canvas.h"
+#include "gui/scene/debugger/member_status.h"
+#include "gui/scene/queries/step_index.h"
+#include "script/console/fault_actions.h"
+#include "sim/fault_repairs.h"
+#include "sim/invariants/member_invariants.h"
+#include "sim/invariants/member_status.h"
+#include "sim/narration/fault_summary.h"
+
+namespace orrery::scene {
+namespace {
+
+void add_network_faults(const sim::World& world, std::vector<FaultLine>& out) {
+  std::vector<std::string> partitioned;
+  for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
+    if (is_partitioned(world, no)) partitioned.push_back(text("n{}", no));
+  }
+  if (partitioned.size() == 1) {
+    out.push_back({partitioned[0] + " is partitioned", "Heal", "heal " + partitioned[0]});
+  } else if (!partitioned.empty()) {
+    out.push_back({"Partitioned: " + joined(partitioned, ", "), "Heal", "heal"});
+  }
+  const auto explains = [&](const server::Address& end) {
+    return end.kind == server::Address::Kind::Member && is_partitioned(world, end.no);
+  };
+  for (const auto& [link, is_cut] : world.network().cuts()) {
+    const auto& [from, to] = link;
+    const bool both_ways = world.network().is_cut(to, from);
+    if (explains(from) || explains(to) || (both_ways && to < from)) continue;
+    const std::string a = server::to_text(from);
+    const std::string b = server::to_text(to);
+    out.push_back({text("{} {} {} is cut", a, both_ways ? "\u2194" : "\u2192", b), "Heal",
+                   text("heal {}{}{}", a, both_ways ? "<->" : "->", b)});
+  }
+}
+
+void add_member_faults(const Scene& scene, std::vector<FaultLine>& out) {
+  const sim::World& world = scene.now;
+  for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
+    const server::Member& member = world.member(no);
+    if (!divergence_of(world, no).empty()) out.push_back({text("n{} has diverged", no), "", ""});
+    if (member.up() || invariants::was_removed(member)) continue;
+    const bool panicked = invariants::visible_status(member) == server::Status::Panicked;
+    FaultLine line{text("n{} {}", no, panicked ? "panicked" : "is down"), "Restart",
+                   text("restart n{}", no)};
+    const auto step =
+        scene.steps == nullptr ? std::nullopt : scene.steps->crashed_at(no, world.steps());
+    if (step && member.status() == server::Status::Down && !sim::is_wiped(member)) {
+      line.description = text("n{} crashed at step {}", no, with_commas(*step));
+      line.brief = text("n{} crashed", no);
+    }
+    out.push_back(std::move(line));
+  }
+}
+
+void add_scheduling_faults(const sim::World& world, std::vector<FaultLine>& out) {
+  for (const auto& [no, clock] : world.clocks()) {
+    if (clock.pace() == 100) continue;
+    out.push_back({clock.pace() == 0 ? text("n{}'s clock is stopped", no)
+                                     : text("n{}'s clock runs at {} %", no, clock.pace()),
+                   "Reset", text("clock n{} 100", no)});
+  }
+  for (const auto& [subject, is_held] : world.held()) {
+    if (subject.kind != sim::Subject::Kind::Lane) continue;
+    const std::string lane = server::to_text(subject.lane);
+    out.push_back({text("n{}'s {} lane is paused", subject.owner, lane), "Release",
+                   text("release n{} {}", subject.owner, lane)});
+  }
+}
+
+}  // namespace
+
+std::vector<FaultLine> fault_lines(const Scene& scene) {
+  std::vector<FaultLine> out;
+  add_member_faults(scene, out);
+  add_network_faults(scene.now, out);
+  for (const sim::Action& fault : sim::lasting_faults(scene.now)) {
+    out.push_back(
+        {narration::fault_words(fault), "End", script::fault_command_of(sim::repair_of(fault))});
+  }
+  add_scheduling_faults(scene.now, out);
+  return out;
+}
+
+}  // namespace orrery::scene

@@ -1,0 +1,323 @@
+// The Pages view: one member's backend file, with its meta pages, buckets and open batch on the left and every page
+// in file order on the right. A bucket's B+tree is folded to the pages that the last step wrote.
+#include <algorithm>
+#include <cmath>
+
+#include "base/text.h"
+#include "gui/scene/base/memo.h"
+#include "gui/scene/debugger/canvas.h"
+#include "gui/scene/debugger/member_status.h"
+#include "gui/scene/queries/backend_page_rows.h"
+#include "gui/scene/queries/disk_labels.h"
+#include "gui/scene/views/views.h"
+#include "server/context.h"
+
+namespace orrery::scene {
+namespace {
+
+// Lengths are in pixels at a text size of 100 %.
+constexpr double kPagesRow = 18;
+constexpr double kPagesFooter = 24;
+constexpr double kLargestPage = 46;
+constexpr double kSmallestPage = 7;
+constexpr std::size_t kFoldedRows = 3;  // of a bucket's touched pages, and of the open batch
+
+std::shared_ptr<const PageFileRows> remembered_pages(const disk::File* file) {
+  static Memo<PageFileRows, 4> memo;
+  return file == nullptr ? nullptr : memo.get(file->digest(), [&] { return read_pages(*file); });
+}
+
+const disk::File* backend_file(const sim::World& world, std::uint32_t no) {
+  return no <= world.member_count() ? world.member(no).disk().find_file(server::kDbPath) : nullptr;
+}
+
+struct PagesLine {
+  std::string text = {};
+  std::string note = {};  // at the right end
+  double indent = 0;
+  Color color = Color::Text;
+  bool is_heading = false;
+  bool touched = false;
+  Ref ref = {};
+  std::string fold = {};
+  const TreeRow* page = nullptr;  // its text is made only if the line is on screen
+};
+
+class PagesPainter {
+ public:
+  explicit PagesPainter(const Scene& scene)
+      : scene_(scene),
+        canvas_(scene),
+        file_(backend_file(scene.now, scene.member)),
+        old_file_(backend_file(scene.before, scene.member)),
+        pages_(remembered_pages(file_)),
+        before_(remembered_pages(old_file_)) {}
+
+  Picture draw() {
+    canvas_.forbid_zoom();
+    if (file_ == nullptr) {
+      canvas_.empty_state(Rect(Point(), scene_.room),
+                          text("n{} has no backend file.", scene_.member),
+                          "Its bbolt pages appear here when it has started.");
+      return canvas_.finish({});
+    }
+    const double bottom = canvas_.height() - px(kPagesFooter);
+    const double split = std::round(canvas_.width() * (canvas_.width() >= px(420) ? 0.58 : 0.7));
+    collect_lines();
+    draw_lines(Rect(px(12), px(3), split - px(22), bottom - px(4)));
+    draw_map(Rect(split, px(5), canvas_.width() - split - px(8), bottom - px(8)));
+    canvas_.rule(bottom);
+    draw_footer(canvas_.line_at(bottom + 1, px(kPagesFooter - 2)));
+    std::string counts = page_counts(*pages_);
+    if (before_ != nullptr && page_counts(*before_) != counts)
+      counts += "; before: " + page_counts(*before_);
+    return canvas_.finish(counts +
+                          (scene_.now.member(scene_.member).up() ? "" : "; the member is down"));
+  }
+
+ private:
+  using PageKind = backend::PageKind;
+
+  double px(double pixels) const { return canvas_.px(pixels); }
+  Ref page_ref(std::uint64_t page) const { return {Ref::Kind::Page, scene_.member, page}; }
+
+  bool is_synced(std::uint64_t id) const {
+    return file_->fresh() || file_->durable().block(id) == file_->block(id);
+  }
+
+  // Whether the step allocated, freed or rewrote the page.
+  bool is_touched(std::uint64_t id) const {
+    if (before_ == nullptr || before_ == pages_ || id >= pages_->blocks.size()) return false;
+    const auto is_used = [&](const PageFileRows& rows) {
+      return id < rows.found.pages.size() && rows.found.pages[id].kind != PageKind::Free;
+    };
+    if (is_used(*pages_) != is_used(*before_)) return true;
+    if (id >= before_->blocks.size()) return !is_synced(id);
+    return before_->blocks[id] != pages_->blocks[id];
+  }
+
+  void collect_lines() {
+    for (const backend::Fault& fault : pages_->found.faults) {
+      lines_.push_back({.text = "fault: " + fault.text,
+                        .color = Color::Bad,
+                        .ref = page_ref(fault.page.value())});
+    }
+    for (std::uint64_t id = 0; id < 2; ++id) {
+      const auto& meta = pages_->metas[id];
+      const bool is_active = meta && pages_->meta_in_force() == id;
+      lines_.push_back({.text = text("meta {}{}{}: {}", id, is_active ? ", active" : "",
+                                     is_synced(id) ? "" : ", not synced",
+                                     meta ? meta_words(*meta) : meta.error().detail),
+                        .color = !meta       ? Color::Bad
+                                 : is_active ? Color::Text
+                                             : Color::Muted,
+                        .touched = is_touched(id),
+                        .ref = page_ref(id)});
+    }
+    collect_batch();
+    collect_trees();
+    const std::string restart = restart_words(scene_.now, scene_.member);
+    if (!restart.empty()) lines_.push_back({.text = restart, .color = Color::Muted});
+  }
+
+  void collect_batch() {
+    const server::VolatileState* run = scene_.running(scene_.member);
+    if (run == nullptr) return;
+    const server::VolatileState* old = scene_.running_before(scene_.member);
+    const std::size_t pending = run->backend.pending();
+    lines_.push_back({.text = "open batch",
+                      .note = run->backend.is_committing() ? "being committed"
+                              : pending == 0               ? "empty"
+                                                           : counted(pending, "operation"),
+                      .is_heading = true,
+                      .touched = old != nullptr && old->backend.pending() < pending,
+                      .fold = pending > kFoldedRows ? "batch" : ""});
+    const std::size_t most = scene_.view.opened.contains("batch") ? 200 : kFoldedRows;
+    for (const backend::Bucket bucket : backend::kBuckets) {
+      const std::string name(backend::bucket_name(bucket));
+      const auto& rows = run->backend.batch()[static_cast<std::size_t>(bucket)];
+      std::size_t left = rows.size();
+      for (const auto& [key, value] : rows) {
+        if (left-- > most) continue;
+        lines_.push_back({.text = text("{} {} {} {}", value ? "+" : "\u2212", name,
+                                       row_key_words(name, key.view()),
+                                       value ? row_words(name, key.view(), value->view()) : ""),
+                          .indent = 10});
+      }
+    }
+  }
+
+  void collect_trees() {
+    std::size_t listed = 0;
+    for (const TreeRow& row : pages_->tree) {
+      const std::string fold = "bucket " + row.bucket;
+      if (row.kind == TreeRow::Kind::Branch || row.kind == TreeRow::Kind::Leaf) {
+        const bool touched = is_touched(row.page.value());
+        if (!scene_.view.opened.contains(fold) && (!touched || ++listed > kFoldedRows)) continue;
+        lines_.push_back({.indent = 10.0 * row.depth,
+                          .touched = touched,
+                          .ref = page_ref(row.page.value()),
+                          .page = &row});
+        continue;
+      }
+      listed = 0;
+      const bool is_bucket = row.kind == TreeRow::Kind::Bucket;
+      lines_.push_back({.text = tree_row_words(*pages_, row),
+                        .note = is_bucket ? bucket_note(row) : "",
+                        .color = is_bucket ? Color::Text : Color::Muted,
+                        .is_heading = is_bucket,
+                        .fold = is_bucket && !row.is_inline ? fold : ""});
+    }
+  }
+
+  std::string bucket_note(const TreeRow& row) const {
+    const std::string now = bucket_row_words(row);
+    if (before_ == nullptr || !before_->readable() || rows_of(*before_, row.bucket) == row.rows)
+      return now;
+    return text("{}, {} before", now, with_commas(rows_of(*before_, row.bucket)));
+  }
+
+  void draw_lines(const Rect& area) {
+    const auto room = static_cast<std::size_t>(std::max(1.0, area.height() / px(kPagesRow)));
+    const auto touched = std::ranges::find(lines_, true, &PagesLine::touched);
+    const auto [first, end] = canvas_.row_window(
+        lines_.size(), room,
+        touched == lines_.end() ? 0 : static_cast<std::size_t>(touched - lines_.begin()));
+    Rect at(area.left(), area.top(), area.width(), px(kPagesRow));
+    for (std::size_t i = first; i < end; ++i, at.translate(0, at.height()))
+      draw_line(lines_[i], at);
+  }
+
+  void draw_line(const PagesLine& line, Rect at) {
+    const Highlight highlight{line.touched,
+                              line.ref.kind != Ref::Kind::Nothing && scene_.selected == line.ref};
+    const Color plain = line.is_heading ? Color::Faint : Color::None;
+    canvas_.picture().round(at.adjusted(-px(6), 0.5, px(4), -0.5),
+                            highlight.tint() == Color::None ? plain : highlight.tint());
+    const std::string words =
+        line.page == nullptr ? line.text : tree_row_words(*pages_, *line.page);
+    canvas_.picture().item(
+        {.area = at,
+         .name = words + (line.note.empty() ? "" : ", " + line.note) + highlight.suffix(),
+         .ref = line.ref,
+         .view_action = line.fold.empty() ? "" : "toggle " + line.fold});
+    if (!line.fold.empty()) {
+      canvas_.picture().icon(scene_.view.opened.contains(line.fold) ? Icon::Down : Icon::Forward,
+                             {at.left() + px(3), at.centre().y()}, px(9), Color::Accent);
+    }
+    at = from_x(at, at.left() + px(line.is_heading ? 12 : line.indent));
+    const double end =
+        canvas_.write(at, words, line.color, line.is_heading ? Face::SmallStrong : Face::Small);
+    canvas_.write(from_x(at, end + px(8)), line.note, Color::Muted, Face::Small, Align::Right);
+  }
+
+  // Cells shrink until all pages fit. Beyond the smallest size, a cell stands for several pages.
+  void draw_map(const Rect& area) {
+    const std::size_t count = pages_->found.pages.size();
+    const auto across = [&](double side) {
+      return static_cast<std::size_t>(std::max(1.0, area.width() / side));
+    };
+    const auto capacity = [&](double side) {
+      return across(side) * static_cast<std::size_t>(std::max(1.0, area.height() / side));
+    };
+    double side = std::min({px(kLargestPage), area.height(), area.width()});
+    while (side > px(kSmallestPage) && capacity(side) < count) side -= 1;
+    const std::size_t group = (count + capacity(side) - 1) / capacity(side);
+    for (std::size_t id = 0, cell = 0; id < count; id += group, ++cell) {
+      const std::size_t row = cell / across(side);
+      const double gap = side > px(16) ? 3 : 1;
+      const Rect at(area.left() + side * static_cast<double>(cell % across(side)),
+                    area.top() + side * static_cast<double>(row), side - gap, side - gap);
+      draw_cell(id, std::min(count, id + group), at);
+    }
+  }
+
+  void draw_cell(std::size_t first, std::size_t end, const Rect& at) {
+    const backend::PageInfo& info = pages_->found.pages[first];
+    const bool is_free = info.kind == PageKind::Free;
+    Highlight highlight;
+    bool synced = true;
+    for (std::size_t id = first; id < end; ++id) {
+      highlight.touched = highlight.touched || is_touched(id);
+      highlight.related = highlight.related || scene_.selected == page_ref(id);
+      synced = synced && is_synced(id);
+    }
+    const bool is_tree =
+        (info.kind == PageKind::Leaf || info.kind == PageKind::Branch) && pages_->readable();
+    const std::uint32_t full = is_tree ? fill_percent(*pages_, info.id) : is_free ? 0 : 100;
+    const bool has_words = at.width() >= px(34);
+    const double filled = (has_words ? px(5) : at.height()) * (has_words ? 1 : full / 100.0);
+    canvas_.picture().box(at, highlight.tint() != Color::None ? highlight.tint()
+                              : is_free                       ? Color::None
+                                                              : Color::Card);
+    canvas_.picture().box(
+        Rect(at.left(), at.bottom() - filled, at.width() * (has_words ? full / 100.0 : 1), filled),
+        highlight.touched ? Color::Accent : Color::Wire);
+    const Color plain = is_free ? Color::Line : Color::Frame;
+    canvas_.picture().add({.kind = Shape::Kind::Box,
+                           .at = at,
+                           .pen = !synced             ? Color::Bad
+                                  : highlight.touched ? Color::Accent
+                                                      : plain,
+                           .dashed = !synced});
+    const Rect line(at.left(), at.top() + px(2), at.width(), px(13));
+    const Color ink = is_free ? Color::Muted : Color::Text;
+    const std::string number = std::to_string(first);
+    if (at.width() >= px(18) && canvas_.text_width(number, Face::Small) < at.width()) {
+      canvas_.write(line, number, ink, Face::Small, Align::Centre);
+    }
+    if (has_words) {
+      const std::string kind(to_text(info.kind));
+      canvas_.write(line.translated(0, px(13)),
+                    canvas_.fitting({kind, kind.substr(0, 4)}, at.width() - 2, Face::Small),
+                    Color::Muted, Face::Small, Align::Centre);
+    }
+    const std::string others =
+        end - first > 1 ? text("; the cell includes pages up to {}", end - 1) : "";
+    canvas_.picture().item(
+        {.area = at,
+         .name = page_name(info, is_tree ? full : 0) + others + highlight.suffix(),
+         .ref = page_ref(first)});
+  }
+
+  std::string page_name(const backend::PageInfo& info, std::uint32_t full) const {
+    std::string out = text("page {}: {}", info.id.value(), to_text(info.kind));
+    if (!info.bucket.empty()) out += " of bucket " + info.bucket;
+    if (full > 0) out += text(", {}, {} % full", counted(info.count, "element"), full);
+    if (info.overflow > 0) out += text(", {} follow", counted(info.overflow, "page"));
+    if (is_synced(info.id.value())) return out;
+    return out + (info.kind == PageKind::Free
+                      ? ", written but not synced: no meta page refers to it yet"
+                      : ", not synced");
+  }
+
+  void draw_footer(Rect line) {
+    canvas_.controls(line);
+    const auto add = [&](const char* label, Color fill, Color pen, bool dashed) {
+      canvas_.legend_item(line, label, [&](const Rect& at) {
+        canvas_.picture().add({.at = at, .fill = fill, .pen = pen, .dashed = dashed});
+      });
+    };
+    add("how full", Color::Wire, Color::Frame, false);
+    add("free", Color::None, Color::Line, false);
+    add("not synced", Color::None, Color::Bad, true);
+    add("just changed", kTouchedTint, Color::Accent, false);
+  }
+
+  const Scene& scene_;
+  Canvas canvas_;
+  const disk::File* file_;
+  const disk::File* old_file_;
+  std::shared_ptr<const PageFileRows> pages_;
+  std::shared_ptr<const PageFileRows> before_;
+  std::vector<PagesLine> lines_;
+};
+
+}  // namespace
+
+Picture draw_pages(const Scene& scene) {
+  if (auto foreign = external_program_notice(scene)) return *std::move(foreign);
+  return PagesPainter(scene).draw();
+}
+
+}  // namespace orrery::scene

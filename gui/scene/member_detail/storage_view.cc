@@ -1,0 +1,334 @@
+// The Storage view, which follows requests through one member to its files. Memory is above disk, so data becomes
+// durable as it moves down, and the Raft log is left of the store that it is applied to. "If it crashed now" fades
+// what a crash would lose and says what a restart would do.
+#include <algorithm>
+
+#include "base/text.h"
+#include "gui/scene/base/memo.h"
+#include "gui/scene/base/word_wrap.h"
+#include "gui/scene/debugger/canvas.h"
+#include "gui/scene/debugger/key_labels.h"
+#include "gui/scene/debugger/log_window.h"
+#include "gui/scene/debugger/member_status.h"
+#include "gui/scene/member_detail/after_crash.h"
+#include "gui/scene/member_detail/flow_labels.h"
+#include "gui/scene/queries/entry_message_lookup.h"
+#include "gui/scene/views/views.h"
+#include "mvcc/revision.h"
+
+namespace orrery::scene {
+namespace {
+
+// Lengths are in pixels at a text size of 100 %.
+constexpr double kStorageRow = 23;
+constexpr double kStorageLine = 18;
+constexpr std::size_t kMostStorageRows = 24;
+
+// A restart reads the whole store, which takes longer than a frame.
+std::shared_ptr<const AfterCrash> remembered_crash(const sim::World& world, std::uint32_t no) {
+  static Memo<AfterCrash, 4> memo;
+  return memo.get(digest_of(world.member(no)),
+                  [&] { return ask_after_crash(world, no, kMostStorageRows); });
+}
+
+class StoragePainter {
+ public:
+  StoragePainter(const Scene& scene, bool asks_crash)
+      : scene_(scene),
+        canvas_(scene),
+        run_(scene.running(scene.member)),
+        before_(scene.running_before(scene.member)),
+        log_(scene.now.member(scene.member)) {
+    if (run_ != nullptr) held_ = read_holdings(scene.now, scene.member, kMostStorageRows);
+    if (run_ == nullptr || asks_crash) after_ = remembered_crash(scene.now, scene.member);
+    if (after_ != nullptr && after_->refusal.empty()) {
+      held_.log_file = after_->log;
+      held_.saved = after_->saved;
+    } else if (run_ == nullptr) {
+      held_.log_file = end_of_log(scene.now.member(scene.member), kMostStorageRows);
+    }
+  }
+
+  Picture draw() {
+    canvas_.forbid_zoom();
+    const double bottom = draw_outlook();
+    const double gap = px(is_roomy() ? 26 : 4);
+    const double calls = px(kStorageRow) * static_cast<double>(call_rows());
+    const double middle = run_ == nullptr ? px(30) : (bottom - gap + calls) / 2;
+    const Rect memory(px(6), px(4), canvas_.width() - px(12), middle - px(4));
+    const Rect disk(memory.left(), middle + gap, memory.width(), bottom - middle - gap);
+    canvas_.picture().round(memory, Color::Page, Color::Line, 1, px(8));
+    canvas_.picture().round(disk, Color::Faint, Color::None, 1, px(8));
+    draw_memory(memory);
+    if (is_roomy()) canvas_.write(title_line(disk), "Disk", Color::Text, Face::LabelStrong);
+    const Rect files = disk.adjusted(0, is_roomy() ? px(22) : 0, 0, 0);
+    draw_entries(column(files, true), true);
+    draw_changes(column(files, false), true);
+    if (is_roomy() && after_ == nullptr) draw_flows(memory, disk);
+    return canvas_.finish(run_ == nullptr ? "down: only its disk is left"
+                          : is_ghost()    ? "what a crash now would leave"
+                                          : "from request to disk");
+  }
+
+ private:
+  double px(double pixels) const { return canvas_.px(pixels); }
+  bool is_roomy() const { return canvas_.height() >= px(280); }
+  bool is_ghost() const { return run_ != nullptr && after_ != nullptr; }
+  std::size_t call_rows() const { return canvas_.height() >= px(480) ? 2 : is_roomy() ? 1 : 0; }
+
+  Rect title_line(const Rect& band) const {
+    return {band.left() + px(8), band.top() + px(3), band.width() - px(16), px(20)};
+  }
+
+  Rect column(const Rect& band, bool is_log) const {
+    const double width = band.width() / 2 - px(is_roomy() ? 22 : 10);
+    return {is_log ? band.left() + px(8) : band.right() - px(8) - width, band.top(), width,
+            band.height() - px(3)};
+  }
+
+  // Returns where the bands end.
+  double draw_outlook() {
+    if (after_ == nullptr) return canvas_.height() - px(4);
+    std::string words;
+    if (run_ != nullptr && after_->refusal.empty()) {
+      const Outlook log = log_outlook(scene_.now, scene_.member, *after_);
+      words = log.first + (log.rest.empty() ? " " : " " + log.rest + " ");
+    }
+    const Outlook store = store_outlook(scene_.member, *after_);
+    words += store.first.empty() ? store.rest : store.first + " " + store.rest;
+    auto lines = wrapped(*scene_.metrics.measurer, words, Face::Dense, canvas_.width() - px(26));
+    lines.resize(std::min(lines.size(), static_cast<std::size_t>(canvas_.height() / px(110))));
+    const double top =
+        canvas_.height() - px(4) - px(kStorageLine) * static_cast<double>(lines.size());
+    Rect line = canvas_.line_at(top, px(kStorageLine));
+    canvas_.picture().item({.area = canvas_.line_at(top, canvas_.height() - top), .name = words});
+    for (const std::string& one : lines) {
+      canvas_.write(line, one, after_->refusal.empty() ? Color::Text : Color::Bad);
+      line.translate(0, line.height());
+    }
+    return top - px(4);
+  }
+
+  void draw_memory(const Rect& band) {
+    Rect title = title_line(band);
+    if (run_ == nullptr) {
+      canvas_.restart_link(title);
+      const std::string words = text("n{} is down: its memory is gone", scene_.member);
+      canvas_.write(title, words, Color::Bad, Face::LabelStrong);
+      return canvas_.picture().item({.area = title, .name = words});
+    }
+    const std::string label =
+        is_ghost() ? "Back to the running member" : text("If n{} crashed now", scene_.member);
+    canvas_.link(title, canvas_.fitting({label, is_ghost() ? "Back" : label}, title.width() / 2),
+                 {.name = label, .view_action = "toggle crash"});
+    canvas_.write(title, is_ghost() ? "Memory: all of it would be gone" : "Memory",
+                  is_ghost() ? Color::Bad : Color::Text, Face::LabelStrong);
+    const double calls = px(kStorageRow) * static_cast<double>(call_rows());
+    draw_calls(Rect(title.left(), title.bottom(), band.width() - px(16), px(kStorageRow)));
+    const Rect lists = band.adjusted(0, px(23) + calls, 0, 0);
+    draw_entries(column(lists, true), false);
+    draw_changes(column(lists, false), false);
+    if (!is_roomy() || is_ghost()) return;
+    const Point middle(band.centre().x(), lists.top() + px(kStorageLine + kStorageRow / 2));
+    canvas_.arrow(middle - Point(px(10), 0), middle + Point(px(10), 0));
+    const std::string next = scene_.hides_commit ? "" : apply_flow(*run_);
+    canvas_.picture().item(
+        {.area = Rect::around(middle, px(12)),
+         .name = "Committed entries are applied to the store" + (next.empty() ? "" : ": " + next)});
+  }
+
+  void draw_calls(Rect line) {
+    if (call_rows() == 0) return;
+    if (held_.calls.empty()) {
+      canvas_.write(line, text("No client waits at n{}.", scene_.member), Color::Muted);
+    }
+    const std::size_t shown = std::min(held_.calls.size(), call_rows());
+    for (std::size_t i = 0; i < shown; ++i, line.translate(0, line.height())) {
+      const HeldCall& call = held_.calls[i];
+      const Ref ref{.kind = Ref::Kind::Client, .number = call.client};
+      const std::string more =
+          i + 1 == shown && shown < held_.calls.size()
+              ? text("; {} waiting", counted(held_.calls.size() - shown, "more request"))
+              : "";
+      draw_card(line, {.related = scene_.selected == ref}, is_ghost());
+      write_row(line, text("c{}: {}", call.client, call.asks), call.waits + more);
+      canvas_.picture().item(
+          {.area = line,
+           .name = text("c{}: {}, {}{}", call.client, call.asks, call.waits, more),
+           .ref = ref});
+    }
+  }
+
+  void draw_card(const Rect& row, const Highlight& highlight, bool is_volatile) {
+    const Color plain = is_volatile && is_ghost() ? Color::None : Color::Card;
+    canvas_.outline(row.adjusted(0, 1, 0, -1),
+                    highlight.tint() == Color::None ? plain : highlight.tint(),
+                    is_volatile ? Color::Muted : Color::Line, 1, is_volatile);
+  }
+
+  void write_row(Rect row, const std::string& words, const std::string& note) {
+    row = row.adjusted(px(6), 0, -px(6), 0);
+    const std::string right = canvas_.fitting({note, ""}, row.width() * 0.45, Face::Small);
+    canvas_.write(row, right, Color::Muted, Face::Small, Align::Right);
+    row.set_width(row.width() - canvas_.text_width(right, Face::Small) - px(6));
+    canvas_.write(row,
+                  elide_middle(words, {*scene_.metrics.measurer, Face::Dense, row.width() - 2}));
+  }
+
+  std::size_t rows_in(const Rect& area) const {
+    const double rows = (area.height() - px(kStorageLine)) / px(kStorageRow);
+    return static_cast<std::size_t>(std::max(0.0, rows));
+  }
+
+  // Writes a list's heading, and returns its first row.
+  Rect draw_heading(const Rect& area, const std::string& title, const std::string& count) {
+    const Rect line(area.left(), area.top(), area.width(), px(kStorageLine));
+    const double end = canvas_.write(line, title, Color::Text, Face::DenseStrong);
+    const Rect rest = from_x(line, end + px(8));
+    canvas_.write(rest, canvas_.fitting({count, ""}, rest.width()), Color::Muted);
+    canvas_.picture().item({.area = line, .name = title + ": " + count});
+    return {area.left(), line.bottom(), area.width(), px(kStorageRow)};
+  }
+
+  std::string entry_state(const LogCell& cell) const {
+    if (!cell.on_disk) return "not fsynced";
+    if (scene_.hides_commit) return {};
+    if (cell.index <= run_->applied.value()) return "applied";
+    return cell.index <= held_.log.committed ? "committed" : "not committed";
+  }
+
+  bool is_entry_touched(const LogCell& cell, bool in_file) const {
+    if (before_ == nullptr || run_ == nullptr) return false;
+    const Index index(cell.index);
+    if (index < before_->raft.log().first_index()) return false;
+    if (!before_->raft.log().has({Term(cell.term), index})) return true;
+    if (in_file) return !is_on_disk(*before_, index);
+    return (before_->applied < index) != (run_->applied < index) ||
+           (before_->raft.log().committed() < index) != (run_->raft.log().committed() < index);
+  }
+
+  void draw_entries(const Rect& area, bool in_file) {
+    const LogEnd& log = in_file ? held_.log_file : held_.log;
+    const std::size_t shown = std::min(rows_in(area), log.cells.size());
+    const std::string count = !log.is_known      ? "unreadable"
+                              : log.last == 0    ? "empty"
+                              : shown == 0       ? text("up to entry {}", with_commas(log.last))
+                              : shown < log.last ? text("{} earlier", with_commas(log.last - shown))
+                                                 : "";
+    Rect row = draw_heading(area, in_file ? "WAL" : "Raft log", count);
+    for (const LogCell& cell : std::span(log.cells).last(shown)) {
+      draw_entry(cell, row, in_file);
+      row.translate(0, row.height());
+    }
+  }
+
+  void draw_entry(const LogCell& cell, const Rect& row, bool in_file) {
+    const Ref ref{.kind = Ref::Kind::Entry, .member = scene_.member, .number = cell.index};
+    const Highlight highlight{is_entry_touched(cell, in_file), scene_.selected == ref};
+    const bool is_durable = in_file || (cell.on_disk && !is_ghost());
+    const raftpb::Entry* entry = log_.at(cell.index);
+    const bool is_known = entry != nullptr && entry->term.value() == cell.term;
+    const double wide = canvas_.text_width(std::to_string(cell.index), Face::SmallStrong) + px(12);
+    canvas_.picture().begin({.name = text("{} {}", in_file ? "file" : "log", cell.index)});
+    draw_card(row, highlight, !is_durable);
+    canvas_.log_cell(Rect(row.left() + px(3), row.top() + px(3.5), wide, row.height() - px(7)),
+                     {std::to_string(cell.index), cell.term, is_durable}, Face::SmallStrong);
+    const std::string state = in_file || is_ghost() ? "" : entry_state(cell);
+    write_row(from_x(row, row.left() + wide + px(3)),
+              is_known ? entry_summary(scene_.now, *entry) : "",
+              state.empty() ? text("term {}", cell.term) : state);
+    const char* place = in_file        ? "log file, which survives a crash"
+                        : cell.on_disk ? "memory and on its disk"
+                                       : "memory only";
+    canvas_.picture().item({.area = row,
+                            .name = text("entry {} in n{}'s {}, term {}{}", cell.index,
+                                         scene_.member, place, cell.term, highlight.suffix()),
+                            .ref = ref});
+  }
+
+  bool is_change_touched(const HeldChange& change, bool in_file) const {
+    if (before_ == nullptr || run_ == nullptr) return false;
+    if (change.revision > before_->store.current_revision()) return true;
+    const mvcc::BucketKeyBytes key(mvcc::Revision{.main = change.revision, .sub = 0});
+    const auto& batch = before_->backend.batch()[static_cast<std::size_t>(backend::Bucket::Key)];
+    return in_file && !batch.empty() && batch.begin()->first.view() <= BytesView(key);
+  }
+
+  void draw_changes(const Rect& area, bool in_file) {
+    const std::vector<HeldChange>& changes = in_file ? held_.saved : held_.unsaved;
+    const std::size_t shown = std::min(rows_in(area), changes.size());
+    const bool fails = after_ != nullptr && !after_->refusal.empty() && run_ == nullptr;
+    const std::string count =
+        changes.empty() ? (!in_file ? "all of it is in the backend"
+                           : fails  ? "unreadable"
+                                    : "no key yet")
+        : in_file       ? text("up to revision {}", changes.back().revision)
+                        : counted(held_.unsaved_count, "revision") + " not in the backend";
+    Rect row = draw_heading(area, in_file ? "Backend" : "Store", count);
+    for (const HeldChange& change : std::span(changes).last(shown)) {
+      draw_change(change, row, in_file);
+      row.translate(0, row.height());
+    }
+  }
+
+  void draw_change(const HeldChange& change, const Rect& row, bool in_file) {
+    const Ref ref = revision_ref(scene_.member, change.revision, std::string(change.key.view()));
+    const Ref& selected = scene_.selected;
+    const Highlight highlight{
+        is_change_touched(change, in_file),
+        selected == ref || (selected.kind == Ref::Kind::Entry && selected.number == change.entry)};
+    canvas_.picture().begin({.name = text("revision {}", change.revision)});
+    draw_card(row, highlight, !in_file);
+    const double end =
+        canvas_.write(from_x(row, row.left() + px(6)), std::to_string(change.revision), Color::Text,
+                      Face::DenseStrong);
+    write_row(from_x(row, end), change.words,
+              change.entry == 0 ? "" : text("entry {}", change.entry));
+    const char* place = in_file ? "backend file, which survives a crash"
+                        : change.revision <= run_->store.current_revision()
+                            ? "memory only"
+                            : "memory, not yet visible to readers";
+    canvas_.picture().item({.area = row,
+                            .name = text("revision {}: {}, in n{}'s {}{}", change.revision,
+                                         change.words, scene_.member, place, highlight.suffix()),
+                            .ref = ref});
+  }
+
+  void draw_flows(const Rect& memory, const Rect& disk) {
+    const Rect gap(memory.left(), memory.bottom(), memory.width(),
+                   disk.top() - memory.bottom() + px(3));
+    canvas_.picture().begin({.name = "flows", .quiet = true});
+    for (const bool is_log : {true, false}) {
+      const Rect line = column(gap, is_log);
+      const std::string busy = is_log                  ? log_flow(*run_, held_.log)
+                               : held_.unsaved.empty() ? ""
+                                                       : save_flow(scene_.now, scene_.member);
+      const std::string verb = is_log ? "write and fsync" : "commit";
+      const std::string words = busy.empty() ? verb : verb + ": " + busy;
+      const double x = line.left() + px(14);
+      canvas_.arrow({x, line.top() + px(3)}, {x, line.bottom() - px(3)});
+      const Rect rest = from_x(line, x + px(12));
+      canvas_.write(rest, canvas_.fitting({words, busy}, rest.width()),
+                    busy.empty() ? Color::Muted : Color::Accent);
+      canvas_.picture().item({.area = line, .name = words});
+    }
+  }
+
+  const Scene& scene_;
+  Canvas canvas_;
+  const server::VolatileState* run_;  // null while it is down
+  const server::VolatileState* before_;
+  MemberLog log_;
+  MemberContents held_;
+  std::shared_ptr<const AfterCrash>
+      after_;  // set if it is down, or the user asks what a crash would leave
+};
+
+}  // namespace
+
+Picture draw_storage(const Scene& scene) {
+  if (auto foreign = external_program_notice(scene)) return *std::move(foreign);
+  return StoragePainter(scene, scene.view.opened.contains("crash")).draw();
+}
+
+}  // namespace orrery::scene

@@ -172,6 +172,20 @@ try {
   await page.until('Boolean(document.querySelector(".task"))');
   console.log('ok: everyone was at the teacher\'s state, and is back');
 
+  // The server follows a switch to a run that was opened earlier.
+  const crashed = await told(desk);
+  await desk.click('#file-menu');
+  await desk.click('#menu button', 'Empty cluster');
+  await desk.click('#name');
+  await desk.click('#menu button', 'edited');
+  assert.equal(await told(desk), crashed);
+  await desk.type('restart n1');
+  const restarted = [await told(desk), await desk.text('#where')];
+  await until('the class has the earlier run again', async () => (await (await fetch(`${teacher}0/kept`)).json()).lines.includes('restart n1'));
+  await desk.go(`${teacher}0/`);
+  await desk.settle();
+  assert.deepEqual([await told(desk), await desk.text('#where')], restarted);
+
   // Ben writes a function.
   const ben = await come(door, 'Ben');
   const coder = await visit(ben.seat);

@@ -245,10 +245,7 @@ class Guide {
   outcome() {
     const { task, closing, too_much: tooMuch } = this.lab;
     if (!task) return [];
-    const act = (words, deed, title) => make('button', { type: 'button', className: 'link', title, onclick: () => this.tell({ do: deed }) }, words);
-    return [...tooMuch.map((one) => make('p', { className: 'bad' }, one)), ...this.expectation(), ...closing.flatMap((one) => Words.paragraphs(one, this.draft)),
-      make('div', { className: 'links' }, act('Restart this part', 'again', ''),
-        task === 'done' || !this.lab.parts[this.lab.part].has_way ? '' : act('Show the solution (forfeits the points)', 'show', 'Plays the reference solution. This part then earns no points.'))];
+    return [...tooMuch.map((one) => make('p', { className: 'bad' }, one)), ...this.expectation(), ...closing.flatMap((one) => Words.paragraphs(one, this.draft))];
   }
 
   expectation() {
@@ -262,7 +259,10 @@ class Guide {
 
   ways() {
     const link = (words, onclick) => make('button', { type: 'button', className: 'link', onclick }, words);
-    return make('div', { className: 'links' }, link('Lab text', () => this.showText()), link('Your points', () => this.showPoints()),
+    const { task, parts, part } = this.lab;
+    const canShow = task && task !== 'done' && parts[part].has_way;
+    return make('div', { className: 'links' }, task ? link('Restart this part', () => this.tell({ do: 'again' })) : '',
+      canShow ? link('Show the solution (forfeits the points)', () => this.tell({ do: 'show' })) : '', link('Lab text', () => this.showText()), link('Your points', () => this.showPoints()),
       link('Save your record', () => this.saveRecord()));
   }
 

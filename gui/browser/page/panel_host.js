@@ -104,13 +104,13 @@ class PanelHost {
 
   /**
    * @param {string} name A layout, or a panel that one of them has. Names of earlier releases work too.
-   * @param {string} [focus]
+   * @param {string} [focus] Without it, Overview returns to the last focus, and other layouts are left as they are.
    */
-  async showLayout(name, focus = this.focus) {
-    const layout = await this.ask(name, focus);
+  async showLayout(name, focus) {
+    const layout = await this.ask(name, focus ?? (name === 'overview' ? this.focus : ''));
     if (!layout) return;
     this.layout = layout;
-    this.focus = focus;
+    this.focus = focus ?? this.focus;
     this.added.clear();
     // Where the panels share one stack, Source and Storage open at the panel that they are named after.
     this.raised = [layout.name, layout.focus];

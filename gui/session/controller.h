@@ -305,7 +305,8 @@ class Controller : public scene::RunFacts {
   RunDocument* find_document(RunId id);
   RunDocument& document() { return *find_document(current_); }
   const script::Interpreter& interpreter_of(const RunDocument& one) const;
-  bool is_edited(const RunDocument& one) const;
+  bool is_edited(const RunDocument& one) const { return is_edited(one, interpreter_of(one)); }
+  bool is_edited(const RunDocument& one, const script::Interpreter& run) const;
   OpenRun row_of(const RunDocument& one) const;
   void announce_runs();
   RunId add_document(RunDocument one);

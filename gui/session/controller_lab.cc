@@ -48,6 +48,12 @@ bool Controller::tell_on(std::optional<std::size_t> part) {
   const Place before = place();
   const std::size_t told_in = lab_.at;
   leave_behind();
+  // Only playing on extends the timeline. A task may have branches from before `again`, and an earlier part has fewer
+  // steps.
+  if (lab_.task || (part && *part <= lab_.at && lab_.told > 0)) {
+    undo_stack_.clear();
+    is_another_run_ = true;
+  }
   complaint_.clear();
   lab_.question.reset();
   lab_.answer.reset();

@@ -37,14 +37,14 @@ const script::Interpreter& Controller::interpreter_of(const RunDocument& one) co
   return (one.lesson ? one.lesson->course.session() : *one.run).interpreter();
 }
 
-bool Controller::is_edited(const RunDocument& one) const {
+// `run` is the document's, or the one that a command has just replaced in it.
+bool Controller::is_edited(const RunDocument& one, const script::Interpreter& run) const {
   const LabState& lab = one.id == current_ ? lab_ : one.lab;
   const Lesson* lesson = (one.id == current_ ? lesson_ : one.lesson).get();
   if (lab.has_points && lab.task && !lesson->record.file().empty()) return false;
   if (!one.saved) return true;
   // Stepping through a lab's own world is reading it, and the lab makes those steps again.
-  return lab.is_open() ? has_own_work(interpreter_of(one), *one.saved)
-                       : version_of(interpreter_of(one)) != *one.saved;
+  return lab.is_open() ? has_own_work(run, *one.saved) : version_of(run) != *one.saved;
 }
 
 OpenRun Controller::row_of(const RunDocument& one) const {
@@ -259,11 +259,10 @@ std::unique_ptr<course::FileSession> Controller::detached(const course::FileSess
   return out;
 }
 
-// Called before a lab's session gets another world. The work on a graded task is in the lab's record.
+// Called before a lab's session gets another world.
 void Controller::keep_lab_work(const course::FileSession& run) {
   const RunDocument& lab = document();
-  const bool is_recorded = lab_.has_points && lab_.task;
-  if (is_recorded || (lab.saved && !has_own_work(run.interpreter(), *lab.saved))) return;
+  if (!is_edited(lab, run.interpreter())) return;
   const RunId kept = add_document(
       {.origin = {.name = text("My run in {}", lab.origin.name)}, .run = detached(run)});
   say(LineKind::Note,

@@ -1,6 +1,7 @@
 // Provides a Controller without a front end, and a description of a run for comparing it with a reopened one.
 #pragma once
 
+#include <filesystem>
 #include <functional>
 #include <string>
 #include <string_view>
@@ -17,6 +18,21 @@
 #include "platform/temp_directory.h"
 
 namespace orrery::gui {
+
+inline constexpr std::string_view kTwoPartLab = R"(cluster 3
+until leader != none
+say A leader is elected.
+put a 1
+say It is written.
+task Write b.
+put b 2
+goal any m: m.value("b") == "2"
+
+# Part 2
+task Write c.
+put c 3
+goal any m: m.value("c") == "3"
+)";
 
 class HeadlessController : public Controller {
  public:
@@ -37,6 +53,12 @@ class HeadlessController : public Controller {
   std::string write(std::string_view name, std::string_view bytes) const {
     EXPECT_TRUE(platform::write_file(path(name), bytes, {.is_synced = false}));
     return path(name);
+  }
+  std::string write_lab() const {
+    std::filesystem::create_directory(path("77-small"));
+    write("77-small/lab.md", "# Lab 77: a small one\n\n## Part 1: b\n\n## Part 2: c\n");
+    write("77-small/scenario.crank", kTwoPartLab);
+    return path("77-small");
   }
   std::vector<std::string> run_names() const {
     std::vector<std::string> out;
@@ -83,20 +105,5 @@ inline std::string contents_of(const Controller& controller) {
     out += text("always {} {}\n", one.name, script::to_text(one.invariant));
   return out;
 }
-
-inline constexpr std::string_view kTwoPartLab = R"(cluster 3
-until leader != none
-say A leader is elected.
-put a 1
-say It is written.
-task Write b.
-put b 2
-goal any m: m.value("b") == "2"
-
-# Part 2
-task Write c.
-put c 3
-goal any m: m.value("c") == "3"
-)";
 
 }  // namespace orrery::gui

@@ -100,6 +100,22 @@ TEST(OpenRuns, WorkDoneWhileAScriptSpeaksStaysOpenWhenItContinues) {
   EXPECT_FALSE(on.interpreter().in_lab());
 }
 
+TEST(OpenRuns, TheWorkOnATaskIsInTheRecordOrElseStaysOpen) {
+  for (const bool is_recorded : {true, false}) {
+    HeadlessController on;
+    ASSERT_TRUE(
+        on.open_lab(on.write_lab(), Stepping::Reader, is_recorded ? on.path("record.json") : ""));
+    while (!on.lab().task) ASSERT_TRUE(on.continue_lab());
+    on.type("put x 1 | mark m | back 5 | put b 2");
+    const std::string contents = contents_of(on);
+    EXPECT_EQ(on.has_unsaved(), !is_recorded);
+    ASSERT_TRUE(on.begin_part(1));
+    ASSERT_EQ(on.open_runs().size(), is_recorded ? 1U : 2U);
+    ASSERT_TRUE(is_recorded ? on.look_back(0, 0) : on.switch_run(on.open_runs()[1].id));
+    EXPECT_EQ(contents_of(on), contents);
+  }
+}
+
 TEST(OpenRuns, TheExampleClusterHasALeaderKeysAndRangeWatchersAndIsNotEdited) {
   HeadlessController on;
   on.explore();

@@ -60,7 +60,18 @@ class RandomUser {
     }
   }
 
+  void move_in_lab() {
+    switch (below(8)) {
+      case 0: on.begin_task_again(); break;
+      case 1: on.show_way(); break;
+      case 2: on.begin_part(below(2)); break;
+      case 3: on.look_back(below(2), 0); break;
+      default: on.continue_lab();
+    }
+  }
+
   void change_runs() {
+    if (on.lab().is_open() && below(4) != 0) return move_in_lab();
     const std::string file = on.path(text("{}.orrery", below(3)));
     const RunId some = on.open_runs()[below(on.open_runs().size())].id;
     switch (below(12)) {
@@ -73,7 +84,7 @@ class RandomUser {
       case 6: (void)on.save_as(on.path(text("{}.orrery", ++files))); break;
       case 7: on.close_run(some); break;
       case 8: (void)on.open({on.write("lab.crank", kTwoPartLab)}); break;
-      case 9: on.continue_lab(); break;
+      case 9: (void)on.open({on.write_lab()}, Stepping::Reader); break;
       default: on.switch_run(some);
     }
   }
@@ -137,8 +148,11 @@ std::set<std::size_t> reachable_steps(RandomUser& user) {
 
 TEST(RandomActions, NoActionMakesAStepOfTheUserUnreachableWithoutAConfirmation) {
   std::size_t checked = 0;
-  for (std::uint32_t seed = 1; seed <= 12; ++seed) {
+  for (std::uint32_t seed = 1; seed <= 24; ++seed) {
     RandomUser user(seed);
+    if (seed % 3 == 0) {
+      ASSERT_TRUE(user.on.open({user.on.write_lab()}, Stepping::Reader));
+    }
     std::set<std::size_t> made;
     for (int i = 0; i < 80; ++i) {
       if (user.below(3) == 0) {

@@ -96,6 +96,12 @@ Result<void> fuzz_without(const script::FuzzWithoutRule& wish, script::Interpret
   return {};
 }
 
+tl::unexpected<Error> may_not_listen() {
+  return fail(Errc::WrongUse,
+              "a script opened from a file is untrusted, so it may not start the API server. "
+              "Type `listen` yourself, or use --trust");
+}
+
 Result<void> leave_to_lab(const script::Guidance& wish, const script::Interpreter& run,
                           script::Outcome& outcome) {
   if (!run.in_lab()) {
@@ -190,7 +196,8 @@ Result<void> FileSession::write(const std::string& name, script::Outcome& outcom
   return {};
 }
 
-// Carries out and clears the demands that need files.
+// Carries out and clears the demands that need files. A script that saves and loads expects to go on from the last
+// step, with no breakpoints, so its `load` restores only the branch.
 Result<void> FileSession::do_demand(script::Outcome& outcome, const script::TextPlace& from) {
   using Path = const std::string&;
   const script::Demand demand = std::exchange(outcome.demand, {});
@@ -198,11 +205,8 @@ Result<void> FileSession::do_demand(script::Outcome& outcome, const script::Text
     const auto path = files_.to_read(name, from.file, capabilities_);
     return path ? reader(*path) : fail(path.error());
   };
-  if (holds_alternative<script::Listen>(demand) && !capabilities_.listens) {
-    return fail(Errc::WrongUse,
-                "a script opened from a file is untrusted, so it may not start the API server. "
-                "Type `listen` yourself, or use --trust");
-  }
+  const auto restores = from.file.ends_with(".crank") ? Restores::BranchOnly : Restores::Everything;
+  if (holds_alternative<script::Listen>(demand) && !capabilities_.listens) return may_not_listen();
   return visit(
       Overloaded{
           [&](const script::Save& one) {
@@ -225,9 +229,6 @@ Result<void> FileSession::do_demand(script::Outcome& outcome, const script::Text
                         [&](Path path) { return restore_from(one, path, interpreter_, outcome); });
           },
           [&](const script::Load& one) {
-            // A script that saves and loads expects to go on from the last step, with no breakpoints.
-            const Restores restores =
-                from.file.ends_with(".crank") ? Restores::BranchOnly : Restores::Everything;
             return read(one.file, [&](Path path) {
               return load(path, for_loaded(capabilities_), restores, outcome);
             });

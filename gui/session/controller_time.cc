@@ -151,6 +151,7 @@ bool Controller::undo() {
   if (undo_stack_.empty() && left_) {
     const Place before = place();
     is_another_run_ = true;
+    keep_lab_work(*run_);
     *run_ = *std::exchange(left_, nullptr);
     forget_saved();
     moved(before);

@@ -27,22 +27,21 @@ std::vector<BranchRow> branch_rows(const sim::Timeline& timeline) {
 }
 
 RunVersion version_of(const script::Interpreter& run) {
-  return {.timelines = run.timelines(),
-          .steps = script::total_steps(run.timeline()),
-          .branches = run.timeline().branches().size(),
-          .setup = script::record_setup(run)};
+  RunVersion out{.timelines = run.timelines(), .steps = {}, .setup = script::record_setup(run)};
+  for (const sim::Branch& one : run.timeline().branches()) out.steps.push_back(one.actions.size());
+  return out;
 }
 
 bool has_own_work(const script::Interpreter& run, const RunVersion& then) {
-  RunVersion now = version_of(run);
-  const sim::ActionLog& actions = branch_of(run.timeline()).actions;
-  const std::size_t added = now.steps - then.steps;
-  now.steps = then.steps;
-  if (now != then || added > actions.size()) return true;
-  for (std::size_t at = actions.size() - added; at < actions.size(); ++at) {
-    if (narration::is_act_of_people(actions[at])) return true;
+  const std::vector<sim::Branch>& branches = run.timeline().branches();
+  if (run.timelines() != then.timelines || branches.size() != then.steps.size()) return true;
+  for (sim::BranchNo no = 0; no < branches.size(); ++no) {
+    const sim::ActionLog& actions = branches[no].actions;
+    for (std::size_t at = then.steps[no]; at < actions.size(); ++at) {
+      if (narration::is_act_of_people(actions[at])) return true;
+    }
   }
-  return false;
+  return script::record_setup(run) != then.setup;
 }
 
 RunOrigin origin_of_file(const std::string& path) {

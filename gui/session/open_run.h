@@ -49,8 +49,7 @@ std::vector<BranchRow> branch_rows(const sim::Timeline& timeline);
 // editor, moving the cursor is no edit.
 struct RunVersion {
   std::uint64_t timelines = 0;
-  std::size_t steps = 0;
-  std::size_t branches = 0;
+  std::vector<std::size_t> steps;  // of each branch's own part
   script::RecordedSetup setup;
 
   friend bool operator==(const RunVersion&, const RunVersion&) = default;

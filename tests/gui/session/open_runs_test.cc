@@ -116,6 +116,14 @@ TEST(OpenRuns, TheWorkOnATaskIsInTheRecordOrElseStaysOpen) {
   }
 }
 
+TEST(OpenRuns, WorkOnAnotherBranchOfASavedLabRunCountsAsAnEdit) {
+  HeadlessController on;
+  ASSERT_TRUE(on.open({on.write("a.crank", kTwoPartLab)}));
+  on.continue_lab();
+  on.type("branch b | save " + on.path("a.orrery") + " | crash n1 | switch main");
+  EXPECT_TRUE(on.has_unsaved());
+}
+
 TEST(OpenRuns, TheExampleClusterHasALeaderKeysAndRangeWatchersAndIsNotEdited) {
   HeadlessController on;
   on.explore();

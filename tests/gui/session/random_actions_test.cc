@@ -52,6 +52,10 @@ class RandomUser {
   void edit() {
     std::string line(kEditingLines.at(below(kEditingLines.size())));
     for (char& one : line) one = one == '%' ? static_cast<char>('1' + below(3)) : one;
+    // Without its pins and breakpoints, a lab's run would be the lab's own again, and free to go.
+    const bool removes =
+        line.starts_with("unpin") || line.starts_with("delete") || line.starts_with("forget");
+    if (removes && on.lab().is_open()) return;
     switch (below(12)) {
       case 0: on.undo(); break;
       case 1: on.step(); break;

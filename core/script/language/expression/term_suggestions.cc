@@ -32,10 +32,7 @@ constexpr auto kTermSynonyms = std::to_array<std::pair<std::string_view, std::st
 std::string plain_spelling(std::string_view name) {
   std::string out;
   for (const char one : name) {
-    if (one >= 'A' && one <= 'Z')
-      out += static_cast<char>(one - 'A' + 'a');
-    else if (one != '_')
-      out += one;
+    if (one != '_') out += one >= 'A' && one <= 'Z' ? static_cast<char>(one - 'A' + 'a') : one;
   }
   return out;
 }

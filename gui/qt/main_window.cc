@@ -356,9 +356,12 @@ void MainWindow::follow_question() {
   if (!shows_shell()) return;
   const CommandLine* line = shell().console()->line();
   if (is_typing() && (!line->hasFocus() || !line->text().isEmpty())) return;
-  if (session_->lab().waits_for_answer()) {
+  const bool asks = session_->lab().waits_for_answer();
+  // When a question disappears, Qt passes its focus to whichever button comes next.
+  const bool has_ended = std::exchange(was_asking_, asks) && !asks;
+  if (asks) {
     guide().question()->setFocus(Qt::OtherFocusReason);
-  } else if (guide().isAncestorOf(QApplication::focusWidget())) {
+  } else if (has_ended) {
     main_part()->setFocus();
   }
 }

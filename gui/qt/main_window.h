@@ -259,6 +259,7 @@ class MainWindow : public QMainWindow {
   std::uint64_t watched_run_ = 0;  // the run that contains a student's function
   bool remembers_ = false;
   bool asks_ = false;
+  bool was_asking_ = false;  // a lab's question had the focus
   Autosave* kept_ = nullptr;
 };
 

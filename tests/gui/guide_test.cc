@@ -28,7 +28,9 @@ using testing::ProgramApi;
 using testing::SmallLab;
 
 bool is_seen(const QWidget* widget) {
-  return !widget->visibleRegion().isEmpty();
+  // A panel's own region excludes its opaque viewport.
+  const auto* area = qobject_cast<const QAbstractScrollArea*>(widget);
+  return !(area == nullptr ? widget : area->viewport())->visibleRegion().isEmpty();
 }
 
 // A student who has just opened the small lab.

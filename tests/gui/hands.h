@@ -77,6 +77,8 @@ class ProgramApi {
 
   // Picks a choice of the lab's question, from 1, by keyboard.
   void answer(std::uint32_t choice) {
+    window_->guide().proof().finish();  // the steps that lead to the question
+    settle();
     ASSERT_TRUE(window_->guide().question()->has_keyboard());
     for (std::uint32_t i = 0; i < choice; ++i)
       QTest::keyClick(QApplication::focusWidget(), Qt::Key_Down);

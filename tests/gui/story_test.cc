@@ -178,7 +178,8 @@ TEST(Regression, TypingWhileAQuestionHasTheKeyboardAnswersNothing) {
   hands.enter(u"break leader == n1"_s);
   EXPECT_TRUE(hands.session().lab().waits_for_answer());
   EXPECT_EQ(hands.session().breakpoints().size(), 1U);
-  hands.enter(u"answer 2"_s);
+  hands.press(Qt::Key_Return, Qt::ControlModifier);
+  hands.answer(2);
   EXPECT_FALSE(hands.session().lab().waits_for_answer());
 }
 

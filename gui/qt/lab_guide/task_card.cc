@@ -35,15 +35,15 @@ GoalCard::GoalCard(Session* session, const Theme* theme, QWidget* parent)
     : QWidget(parent),
       session_(session),
       theme_(theme),
+      scroll_(new QScrollArea(this)),
       page_(new QWidget(this)),
       head_(new Label(theme, Face::LabelStrong, Color::Accent, this)),
       state_(new WrappedLabel(theme, Face::LabelStrong, Color::Text, this)),
       words_(new LabText(session, theme, Face::Body, this)) {
   add_all(new_column(page_, 4, {10, 6, 8, 6}), {head_, state_, words_});
-  auto* scroll = new QScrollArea(this);
-  let_scroll_on_ground(*scroll, page_);
-  scroll->setFocusPolicy(Qt::NoFocus);
-  new_column(this, 0, {2, 2, 2, 2})->addWidget(scroll);
+  let_scroll_on_ground(*scroll_, page_);
+  scroll_->setFocusPolicy(Qt::NoFocus);
+  new_column(this, 0, {2, 2, 2, 2})->addWidget(scroll_);
   setAccessibleName(phrase("goal"));
   hide();
 }
@@ -63,7 +63,11 @@ void GoalCard::refresh() {
 
 void GoalCard::fit(int width, int most) {
   page_->layout()->invalidate();
-  setFixedHeight(std::max(0, std::min(most, page_->layout()->heightForWidth(width - 4) + 4)));
+  const int needed = page_->layout()->heightForWidth(width - 4) + 4;
+  // A bar that came by itself would narrow the text, which then needs the bar.
+  scroll_->setVerticalScrollBarPolicy(needed > most ? Qt::ScrollBarAlwaysOn
+                                                    : Qt::ScrollBarAlwaysOff);
+  setFixedHeight(std::max(0, std::min(most, needed)));
 }
 
 void GoalCard::paintEvent(QPaintEvent*) {

@@ -31,6 +31,7 @@ class GoalCard : public QWidget {
  private:
   Session* session_;
   const Theme* theme_;
+  QScrollArea* scroll_;
   QWidget* page_;
   Label* head_;
   Label* state_;

@@ -9,6 +9,7 @@
 #include "gui/qt/controls/layout_helpers.h"
 #include "gui/qt/controls/text_size.h"
 #include "gui/qt/paint/qt_strings.h"
+#include "script/language/parser.h"
 
 namespace orrery::gui {
 namespace {
@@ -27,6 +28,15 @@ QString common_start(const std::vector<std::string>& words) {
     common.erase(end, common.end());
   }
   return q(common);
+}
+
+bool is_request_for_data(const QString& line) {
+  const auto command = script::parse_command_text("", line.toStdString());
+  const auto* plain = command ? get_if<script::PlainCommand>(&command->body) : nullptr;
+  if (plain == nullptr || plain->row->begin == nullptr) return false;
+  const std::string_view name = plain->row->name;
+  if (name == "put" || name == "del") return plain->arguments.is_on("--prev-kv");
+  return name != "compaction" && name != "watch";
 }
 
 struct LineLook {
@@ -149,12 +159,14 @@ ConsolePanel::ConsolePanel(Session* session, const Theme* theme, QWidget* parent
   run_->hide();
   setFocusProxy(line_);
   connect(run_, &QAbstractButton::clicked, line_, &QLineEdit::returnPressed);
-  connect(line_, &QLineEdit::textChanged, this,
-          [this](const QString& text) { run_->setVisible(!text.isEmpty()); });
+  connect(line_, &QLineEdit::textChanged, this, [this](const QString& text) {
+    run_->setVisible(!text.isEmpty());
+    if (!text.isEmpty()) typed_at_ = session_->position();
+  });
   connect(toggle_, &QAbstractButton::clicked, this, [this] { show_transcript(log_->isHidden()); });
   // The line's own handler runs the command first.
   connect(line_, &QLineEdit::returnPressed, this, [this] {
-    if (log_->isHidden() && last_output_is_long()) show_transcript(true);
+    if (log_->isHidden() && has_long_answer()) show_transcript(true);
   });
   line_->setFrame(false);
   log_->setReadOnly(true);
@@ -184,7 +196,11 @@ void ConsolePanel::fit() {
   setFixedHeight(whole(*theme_, shows_transcript() ? kTranscriptHeight : kPromptHeight));
 }
 
-bool ConsolePanel::last_output_is_long() const {
+// The panels show what a command that advances the run did, so its trace does not open the transcript.
+bool ConsolePanel::has_long_answer() const {
+  if (session_->typed().isEmpty()) return false;
+  const bool has_moved = session_->position() != typed_at_;
+  if (has_moved && !is_request_for_data(session_->typed().back())) return false;
   qsizetype count = 0;
   for (const ConsoleLine& line : session_->console() | std::views::reverse) {
     if (line.kind == ConsoleLine::Kind::Command) break;

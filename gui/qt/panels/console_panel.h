@@ -63,7 +63,7 @@ class ConsolePanel : public BackgroundWidget {
  private:
   void fit();
   void show_summary();
-  bool last_output_is_long() const;
+  bool has_long_answer() const;
   void append_new();
   void restyle();
 
@@ -74,7 +74,8 @@ class ConsolePanel : public BackgroundWidget {
   Button* run_;
   ElidedLabel* summary_;
   Button* toggle_;
-  std::size_t shown_ = 0;  // lines of the session's console
+  std::size_t typed_at_ = 0;  // the position when the line was last edited
+  std::size_t shown_ = 0;     // lines of the session's console
 };
 
 }  // namespace orrery::gui

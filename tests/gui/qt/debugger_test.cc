@@ -235,6 +235,8 @@ TEST_F(Workspace, TheConsoleShowsTheLastCommandAndOpensForALongAnswer) {
   EXPECT_TRUE(shell().console()->summary().startsWith(u"step"_s));
   EXPECT_FALSE(shell().console()->log()->isVisible());
   click(shell().console()->line());
+  user_.type(u"step 20"_s);
+  EXPECT_FALSE(shell().console()->log()->isVisible());
   user_.type(u"show members"_s);
   EXPECT_TRUE(shell().console()->log()->isVisible());
   click(shell().console()->toggle());

@@ -102,7 +102,7 @@ class MenuEntries : public ::testing::Test {
       if (dialog->isVisible()) out << dialog->windowTitle() << u"dialog"_s;
     }
     for (const QString& name : window.shell().panel_names()) {
-      if (!window.shell().panel(name)->visibleRegion().isEmpty()) out << name;
+      if (window.shell().panel(name)->isVisible()) out << name;
     }
     out << q(session.runs()) << q(QApplication::activePopupWidget() == nullptr ? 0 : 1);
     return out.join(u'|');

@@ -18,10 +18,8 @@ from pathlib import Path
 from PIL import Image, ImageDraw, ImageFont, ImageGrab
 
 DOCS = Path(__file__).resolve().parent
-WIDTH, HEIGHT = 1100, 700
+WIDTH, HEIGHT = 1280, 720
 CAPTION_HEIGHT = 44
-# Where Story view draws n3, the first leader, at that size.
-LEADER_POSITION = ("191", "318")
 
 WORKSPACE = """
 cluster 5
@@ -61,16 +59,16 @@ continue
 back
 """
 
-# Creates a cluster, switches to Story view, and runs until it has a leader.
-SETUP_KEYS = ["ctrl+n", "F5", "s"]
+# Creates a cluster in the Overview layout, and runs until n3 is the leader.
+SETUP = [["key", "ctrl+n"], ["type", "settle\n"]]
 
 # Each frame's caption, xdotool arguments, and duration in milliseconds.
 FRAMES = [
-    ("Select the leader", ["mousemove", *LEADER_POSITION, "click", "1", "mousemove", "0", "0"], 1600),
-    ("X: crash it", ["key", "x"], 1800),
-    *[("Right: step", ["key", "Right"], 1100)] * 8,
-    ("Left: step back", ["key", "Left"], 1800),
-    ("Y: why?", ["key", "y"], 5000),
+    ("Type a command", ["type", "crash n3"], 1600),
+    ("Enter: the leader crashes", ["key", "Return"], 1800),
+    *[("F10: step", ["key", "F10"], 1100)] * 8,
+    ("Ctrl+F10: step back", ["key", "ctrl+F10"], 1800),
+    ("F4: why?", ["key", "F4"], 5000),
 ]
 
 
@@ -94,7 +92,7 @@ def stable_screenshot(display: str) -> Image.Image:
     """Waits for animations to end, then returns the screen."""
     previous = b""
     for _ in range(30):
-        time.sleep(0.8)
+        time.sleep(1.0)  # one period of the console's blinking cursor
         image = ImageGrab.grab(xdisplay=display)
         if image.tobytes() == previous:
             return image
@@ -122,8 +120,8 @@ def record(gui: str, folder: Path, display: str) -> list[Image.Image]:
     frames = []
     with running([gui, "--size", f"{WIDTH}x{HEIGHT}"], env):
         xdotool(["search", "--sync", "--onlyvisible", "--class", "orrery", "windowfocus"])
-        for key in SETUP_KEYS:
-            xdotool(["key", key])
+        for arguments in SETUP:
+            xdotool(arguments)
             stable_screenshot(display)
         for caption, arguments, _ in FRAMES:
             xdotool(arguments)
@@ -147,6 +145,8 @@ def main() -> None:
     with tempfile.TemporaryDirectory() as name:
         folder = Path(name)
         render(gui, folder, "debugger", WORKSPACE, ["--view", "debugger", "--size", "1440x900"])
+        lab = ["--scenario", "4", "--part", "1", "--size", "1440x900"]
+        subprocess.run([gui, "--render", str(DOCS / "overview.png"), *lab], check=True)
         render(gui, folder, "source", SOURCE, ["--view", "source", "--size", "1440x900"])
         render(gui, folder, "lost-delete", LOST_DELETE, ["--panel", "revisions", "--size", "720x280"])
         animate(gui, folder)

@@ -183,6 +183,7 @@ void ClassroomClient::visit(const QString& file) {
     QTimer::singleShot(kTellAfter, this, [this, file] { visit(file); });
     return;
   }
+  if (!is_visiting_) own_run_ = session_->current_run().id;
   is_opening_ = true;
   const bool is_open = window_->open(file);
   is_opening_ = false;
@@ -192,8 +193,18 @@ void ClassroomClient::visit(const QString& file) {
   window_->notices().tell({.topic = Notice::Topic::Visit,
                            .words = phrase("This is your teacher's run. Yours is kept."),
                            .act = phrase("Back to mine"),
-                           .on_act = [this] { open_kept(); }});
+                           .on_act = [this] { end_visit(); }});
   tell();
+}
+
+// An unedited run gives way to the visited one, and is then opened again from its file.
+void ClassroomClient::end_visit() {
+  const std::vector<OpenRun> runs = session_->open_runs();
+  if (std::ranges::find(runs, own_run_, &OpenRun::id) == runs.end()) return open_kept();
+  const RunId visited = session_->current_run().id;
+  is_visiting_ = false;
+  session_->switch_run(own_run_);
+  if (visited != own_run_) session_->close_run(visited);
 }
 
 // -- what is found again

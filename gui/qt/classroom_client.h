@@ -43,6 +43,7 @@ class ClassroomClient : public QObject {
   void save(const QString& file);
   void visit(const QString& file);
   void open_kept();
+  void end_visit();
   QString path(const QString& name) const { return folder_ + QLatin1Char('/') + name; }
 
   MainWindow* window_;
@@ -51,8 +52,9 @@ class ClassroomClient : public QObject {
   QSocketNotifier input_;
   QByteArray heard_;
   QJsonObject told_;
-  QTimer soon_;   // delays the report of a change
-  QTimer later_;  // delays saving the changes
+  QTimer soon_;        // delays the report of a change
+  QTimer later_;       // delays saving the changes
+  RunId own_run_ = 0;  // stays open during a visit
   bool is_visiting_ = false;
   bool is_opening_ = false;
 };

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "script/console/interpreter.h"
+#include "script/language/script.h"
 #include "tools/fuzz/recorded_scenario.h"
 #include "tools/fuzz/script_writer.h"
 #include "tools/fuzz/shrink.h"
@@ -45,6 +47,22 @@ Result<ViolationScript> violation_script(const sim::Timeline& timeline, std::siz
   }
   const fuzz::WrittenScript said = fuzz::write_script(*find);
   return ViolationScript{.text = said.script, .steps = said.steps};
+}
+
+Result<sim::Timeline> shrunk_run(const sim::Timeline& timeline, std::size_t until,
+                                 const ProgressCallback& progress_callback) {
+  const Result<ViolationScript> written =
+      violation_script(timeline, until, true, progress_callback);
+  if (!written) return fail(written.error());
+  const Result<script::Script> parsed = script::read_script("shrunk.crank", written->text);
+  if (!parsed) return fail(parsed.error());
+  script::Interpreter run;
+  for (const script::ScriptBlock& block : parsed->blocks) {
+    for (const script::Command& command : block.commands) {
+      if (const auto error = run.execute(command).error) return fail(*error);
+    }
+  }
+  return run.timeline();
 }
 
 }  // namespace orrery::gui

@@ -24,4 +24,8 @@ Result<ViolationScript> violation_script(const sim::Timeline& timeline, std::siz
                                          bool shorter,
                                          const ProgressCallback& progress_callback = {});
 
+// Plays the shrunk script, so that the result can open beside the original run. It has the same errors.
+Result<sim::Timeline> shrunk_run(const sim::Timeline& timeline, std::size_t until,
+                                 const ProgressCallback& progress_callback = {});
+
 }  // namespace orrery::gui

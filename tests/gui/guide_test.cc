@@ -600,7 +600,13 @@ TEST(AViolation, IsSaidOverThePageWithTheWayToItsMoment) {
   EXPECT_TRUE(banner->witness().startsWith(u"n1: the compaction at 3 removed"_s))
       << banner->witness().toStdString();
   const QString shorter = folder.filePath(u"shorter.crank"_s);
-  ASSERT_TRUE(banner->save(shorter, true)) << banner->witness().toStdString();
+  const RunId original = hands.session().current_run().id;
+  hands.click(banner->shorter());
+  ASSERT_NE(hands.session().current_run().id, original) << banner->witness().toStdString();
+  ASSERT_TRUE(is_seen(banner)) << "the shrunk run violates it too";
+  ASSERT_TRUE(banner->save(shorter)) << banner->witness().toStdString();
+  ASSERT_TRUE(hands.session().switch_run(original));
+  ProgramApi::settle();
   Session again;
   ASSERT_TRUE(again.open(shorter));
   while (again.continue_lab()) {

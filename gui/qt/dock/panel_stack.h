@@ -85,7 +85,6 @@ class PanelStack : public QWidget {
   Button* link() { return link_; }
   CardSign* maximize_button() { return maximize_; }
   CardSign* menu_button() { return menu_; }
-  CardSign* close_button() { return close_; }
 
  Q_SIGNALS:
   void chosen(const QString& panel);

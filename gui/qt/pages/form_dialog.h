@@ -24,7 +24,6 @@ class FormDialog : public QDialog {
   // The error of the command that failed, if any.
   QString error() const { return error_->text(); }
   Button* submit_button() { return submit_; }
-  Button* cancel_button() { return cancel_; }
 
  protected:
   void keyPressEvent(QKeyEvent* event) override;

@@ -21,7 +21,7 @@ ViolationBanner::ViolationBanner(Session* session, const Theme* theme, QWidget* 
       witness_(new WrappedLabel(theme, Face::Label, Color::Text, this)),
       to_moment_(
           new Button(theme, Button::Kind::Chip, Icon::None, phrase("Go to the violation"), this)),
-      shorter_(new Button(theme, Button::Kind::Chip, Icon::None, phrase("Shrink\u2026"), this)),
+      shorter_(new Button(theme, Button::Kind::Chip, Icon::None, phrase("Shrink"), this)),
       save_(
           new Button(theme, Button::Kind::Chip, Icon::None, phrase("Save as script\u2026"), this)) {
   auto* row = new_row(this, 8, {18, 4, 12, 4});
@@ -29,10 +29,11 @@ ViolationBanner::ViolationBanner(Session* session, const Theme* theme, QWidget* 
   add_all(texts, {promise_, witness_});
   row->addLayout(texts, 1);
   add_all(row, {to_moment_, shorter_, save_});
+  shorter_->setToolTip(phrase("Open a shorter run with the same violation beside this one"));
   connect(to_moment_, &QAbstractButton::clicked, this,
           [this] { session_->go_to_violation(since_); });
-  connect(shorter_, &QAbstractButton::clicked, this, [this] { ask_for_file(true); });
-  connect(save_, &QAbstractButton::clicked, this, [this] { ask_for_file(false); });
+  connect(shorter_, &QAbstractButton::clicked, this, &ViolationBanner::shrink);
+  connect(save_, &QAbstractButton::clicked, this, &ViolationBanner::ask_for_file);
   connect(session_, &Session::cursor_moved, this, &ViolationBanner::mark);
   connect(session_, &Session::lab_changed, this, &ViolationBanner::mark);
   hide();
@@ -75,19 +76,29 @@ void ViolationBanner::show_light(const CheckLight& light) {
   if (is_new) announce(promise_);
 }
 
-void ViolationBanner::ask_for_file(bool shorter) {
-  ask_where_to_save(this,
-                    {phrase("Save as script"), u"violation.crank"_s, phrase("Scripts (*.crank)")},
-                    [this, shorter](const QString& file) { save(file, shorter); });
+void ViolationBanner::shrink() {
+  if (session_->is_busy()) return;
+  Result<sim::Timeline> run = fail(Errc::Budget, "shrinking was canceled");
+  session_->work(phrase("Shrinking the run."), [&](const ProgressCallback& progress_callback) {
+    run = shrunk_run(session_->timeline(), since_, progress_callback);
+  });
+  if (!run) return witness_->setText(q(run.error().detail));
+  session_->open_beside(*std::move(run), "Shrunk " + session_->current_run().name);
 }
 
-bool ViolationBanner::save(const QString& file, bool shorter) {
+void ViolationBanner::ask_for_file() {
+  ask_where_to_save(this,
+                    {phrase("Save as script"), u"violation.crank"_s, phrase("Scripts (*.crank)")},
+                    [this](const QString& file) { save(file); });
+}
+
+bool ViolationBanner::save(const QString& file) {
   if (session_->is_busy()) return false;
   Result<ViolationScript> script = fail(Errc::Budget, "saving the script was canceled");
   session_->work(phrase("Saving the steps that violate the invariant."),
                  [&](const ProgressCallback& progress_callback) {
                    script =
-                       violation_script(session_->timeline(), since_, shorter, progress_callback);
+                       violation_script(session_->timeline(), since_, false, progress_callback);
                  });
   const Result<void> written =
       script ? platform::write_file(file.toStdString(), script->text) : fail(script.error());

@@ -21,8 +21,9 @@ class ViolationBanner : public QWidget {
   QString witness() const { return witness_->text(); }
   Button* to_moment() { return to_moment_; }
   Button* shorter() { return shorter_; }
+  Button* save_button() { return save_; }
   // Saves a script that reproduces the violation. Returns false and shows the reason if that fails.
-  bool save(const QString& file, bool shorter);
+  bool save(const QString& file);
 
  protected:
   void paintEvent(QPaintEvent* event) override;
@@ -31,7 +32,8 @@ class ViolationBanner : public QWidget {
   void mark();
   void look();
   void show_light(const CheckLight& light);
-  void ask_for_file(bool shorter);
+  void ask_for_file();
+  void shrink();
 
   Session* session_;
   const Theme* theme_;

@@ -325,21 +325,9 @@ bool PicturePanel::act_on(int item) {
   return true;
 }
 
-// While painting, each item that the pointer enters acts once.
-void PicturePanel::press(int item, Qt::KeyboardModifiers modifiers) {
-  if (item < 0 || item == pressed_) return;
-  const Item& one = picture_.items[static_cast<std::size_t>(item)];
-  if (!one.on_press) return;
-  pressed_ = item;
-  const bool shifted = (modifiers & Qt::ShiftModifier) != 0 && !one.with_shift.empty();
-  const QString command = q(shifted ? one.with_shift : one.command);
-  if (!command.isEmpty()) session_->execute(command);
-}
-
 void PicturePanel::mousePressEvent(QMouseEvent* event) {
   if (event->button() != Qt::LeftButton) return;
   end_motion();
-  pressed_ = -1;
   for (const TextField& field : picture().fields) {
     if (q(field.area).contains(on_picture(event->position()))) return edit_field(TextField(field));
   }
@@ -347,7 +335,7 @@ void PicturePanel::mousePressEvent(QMouseEvent* event) {
   const Item clicked = item < 0 ? Item() : picture_.items[static_cast<std::size_t>(item)];
   came_by_key_ = false;
   focus(item);
-  if (!acts_on_click(clicked)) return press(item, event->modifiers());
+  if (!acts_on_click(clicked)) return;
   // Selecting may redraw the picture, so the item's index is no longer valid.
   if (clicked.ref.kind == Ref::Kind::Nothing) focused_ = -1;
   change_view(clicked.view_action);
@@ -355,9 +343,6 @@ void PicturePanel::mousePressEvent(QMouseEvent* event) {
 }
 
 void PicturePanel::mouseMoveEvent(QMouseEvent* event) {
-  if ((event->buttons() & Qt::LeftButton) != 0 && pressed_ >= 0) {
-    press(item_under(event->position()), event->modifiers());
-  }
   if (session_->is_busy()) return;
   const int item = item_under(event->position());
   const bool is_link = item >= 0 && acts_on_click(picture_.items[static_cast<std::size_t>(item)]);
@@ -387,7 +372,6 @@ bool PicturePanel::has_actions(int item) {
 }
 
 void PicturePanel::mouseReleaseEvent(QMouseEvent* event) {
-  pressed_ = -1;
   if (!is_cluster_ || width() < kActionsFrom || event->button() != Qt::LeftButton) return;
   const int item = item_under(event->position());
   if (item != focused_ || !has_actions(item) || acts_on_click(focus_)) return;
@@ -400,7 +384,7 @@ void PicturePanel::mouseDoubleClickEvent(QMouseEvent* event) {
   const Item& one = picture_.items[static_cast<std::size_t>(item)];
   // Qt reports the second of two quick clicks on a paging arrow as a double click.
   if (!one.view_action.empty()) return change_view(std::string(one.view_action));
-  if (!one.on_press && !one.is_button) act_on(item);
+  if (!one.is_button) act_on(item);
 }
 
 bool PicturePanel::choose_by_key(int key) {

@@ -107,7 +107,6 @@ class PicturePanel : public QAbstractScrollArea {
   const Picture& moment();
   QPointF origin() const;
   void focus(int item);
-  void press(int item, Qt::KeyboardModifiers modifiers);
   // Returns false if the key is not a selection key.
   bool choose_by_key(int key);
   void follow_session();
@@ -133,9 +132,8 @@ class PicturePanel : public QAbstractScrollArea {
   bool fresh_ = false;
   bool follow_due_ = true;
   int focused_ = -1;
-  Item focus_;     // the item as it was when it got the focus
-  int place_ = 0;  // its index, where the arrow keys resume if it disappears
-  int pressed_ = -1;
+  Item focus_;               // the item as it was when it got the focus
+  int place_ = 0;            // its index, where the arrow keys resume if it disappears
   bool came_by_key_ = true;  // the focus
   bool is_cluster_ = false;
   bool follows_bottom_ = false;

@@ -32,7 +32,6 @@ class TimelineBar : public BackgroundWidget {
   LandmarksPanel* landmarks() { return landmarks_; }
   // Opens the list of branches and marks.
   Button* branches() { return branches_; }
-  QString cursor_text() const { return cursor_->text(); }
 
  Q_SIGNALS:
   void comparison_wanted(const QString& branch);

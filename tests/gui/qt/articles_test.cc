@@ -39,6 +39,9 @@ void follow_promise(ProgramApi& hands, const QString& invariant, const QString& 
   EXPECT_EQ(hands.session().position(), moment);
 
   hands.click(banner->shorter());
+  EXPECT_TRUE(hands.session().current_run().name.starts_with("Shrunk "))
+      << banner->witness().toStdString();
+  hands.click(banner->save_button());
   hands.type(file);
   EXPECT_TRUE(banner->witness().contains(file)) << banner->witness().toStdString();
   Session again;

@@ -141,6 +141,33 @@ TEST_F(Newcomer, TakesOneLineOfATaskAfterTheOtherAndStillReadsIt) {
   }
 }
 
+TEST_F(Newcomer, GoesToAMinorStepFromTheHeadline) {
+  type({"until leader != none within 5s", "put a 1"});
+  const std::vector<SmallerStep> minor = hands_.session().smaller_steps();
+  ASSERT_FALSE(minor.empty());
+  hands_.click(shell().headline()->minor_steps());
+  hands_.choose(q(minor.front().words));
+  EXPECT_EQ(hands_.session().position(), minor.front().position);
+}
+
+TEST_F(Newcomer, TakesATourThatNamesEveryPartOfEveryLayout) {
+  for (const LayoutSpec& layout : layouts()) {
+    hands_.window().show_view(view_of(layout));
+
+    hands_.press(Qt::Key_F1, Qt::ShiftModifier);
+    QStringList told;
+    while (hands_.window().tour().isVisible()) {
+      told << hands_.window().tour().accessibleName();
+      hands_.press(Qt::Key_Return);
+    }
+    const Area root = shell().dock_area()->plan().root;
+    // The panels, the toolbar, the headline, the timeline and the console.
+    EXPECT_EQ(told.size(), std::ssize(stacks_in(root)) + 4) << layout.name;
+    EXPECT_FALSE(told.join(u' ').contains(u"three views"_s));
+  }
+  apply_theme(Theme());
+}
+
 TEST_F(Newcomer, HearsThatNoLabIsOpen) {
   for (const auto& [key, with] :
        {std::pair(Qt::Key_Return, Qt::ControlModifier), std::pair(Qt::Key_L, Qt::ControlModifier),

@@ -10,7 +10,10 @@ using namespace Qt::Literals::StringLiterals;
 
 class SourceWindow : public ::testing::Test {
  protected:
-  void SetUp() override { user_.click(window().start().invitations()[1]); }
+  void SetUp() override {
+    window().show_view(WindowView::Debugger);
+    user_.settle();
+  }
 
   MainWindow& window() { return user_.window(); }
   Session& session() { return user_.session(); }
@@ -42,7 +45,7 @@ class SourceWindow : public ::testing::Test {
 };
 
 TEST_F(SourceWindow, WithoutTheCommitRuleFigure8LosesACommittedEntry) {
-  user_.click(window().tools().views()->part(3));
+  user_.click(window().tools().views()->part(4));
   click(u"safety-rules"_s, "Commit own term only. Without");
   click(u"source"_s, "a click sets a breakpoint; shown");
   click(u"source"_s, "Stop if false");

@@ -161,7 +161,8 @@ TEST(StartPage, WhatWasOpenedLastIsAClickAway) {
   hands.window().show_view(WindowView::Start);
   ProgramApi::settle();
   hands.click(recent.new_cluster());
-  EXPECT_EQ(hands.session().position(), 0U);
+  EXPECT_TRUE(hands.session().execute(u"expect leader != none and n1.watchers > 0"_s));
+  hands.click(hands.window().tools().views()->part(0));
 
   // Gone: it says so, and is offered no longer.
   QFile::remove(run);

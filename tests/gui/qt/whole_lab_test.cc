@@ -37,7 +37,8 @@ class WholeLab : public ::testing::Test {
     ++actions_;
     const QString folder = qEnvironmentVariable("ORRERY_PICTURES");
     if (!folder.isEmpty()) user_.window().grab().save(u"%1/lab-%2.png"_s.arg(folder, q(actions_)));
-    if (!lab().task || guide().proof().is_playing()) return;
+    if (!lab().task || guide().proof().is_playing() || user_.window().view() == WindowView::Result)
+      return;
     const LabText* text = guide().goal()->text();
     EXPECT_EQ(text->words(), lab().given);
     EXPECT_EQ(text->visibleRegion().boundingRect(), text->rect()) << "action " << actions_;

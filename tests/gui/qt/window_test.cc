@@ -156,7 +156,7 @@ TEST_F(WindowTest, F4ShowsWhyAndTheSourceOpensAtTheGuard) {
 TEST_F(WindowTest, TheTimelineIsDragged) {
   session_->execute(u"step 100"_s);
   PicturePanel& timeline = *window_->shell().timeline()->landmarks();
-  const QPoint at(timeline.viewport()->width() / 2, 40);
+  const QPoint at(timeline.viewport()->width() / 8, 40);
   QTest::mouseClick(timeline.viewport(), Qt::LeftButton, {}, at);
   EXPECT_LT(session_->position(), 100U);
   EXPECT_GT(session_->position(), 0U);

@@ -57,7 +57,8 @@ void MainWindow::follow_callers() {
   if (!waits) return notices_->dismiss(Notice::Topic::Waiting);
   notices_->tell(
       {.topic = Notice::Topic::Waiting,
-       .words = phrase("etcdctl is waiting for a response. Play, or step through the request."),
+       .words =
+           phrase("etcdctl is waiting for a response. Press Play, or step through the request."),
        .act = phrase("Play"),
        .on_act = [this] { player_->toggle(); }});
 }

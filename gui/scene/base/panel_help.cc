@@ -24,22 +24,16 @@ constexpr std::array kParts{
             "Answer six questions about your cluster to list the etcd bugs that match. Click a bug "
             "to replay it."},
     PartRow{"tools",
-            "The toolbar. Step runs the next event and Back undoes it. The three views and the "
+            "The toolbar. Step runs the next event and Back undoes it. The layouts and the "
             "search box are on the right."},
-    PartRow{"stage",
-            "The cluster. Each circle is a member, colored by term, with its log beside it. The "
-            "ring is its election timeout. Pills on the links are messages. Click anything to see "
-            "its actions."},
-    PartRow{"story-line",
-            "The last event and why it matters. \"Why?\" lists its causes, and shows what would "
-            "have happened if one of the crashes or partitions had not occurred."},
+    PartRow{
+        "headline",
+        "What the last step did, with a link to the code that did it. \"Why?\" lists its causes."},
+    PartRow{"why",
+            "The steps that caused the last one, and what would have happened without a crash or a "
+            "partition."},
     PartRow{"landmarks",
             "The timeline: leaders, client requests and faults. Drag along it to go to any time."},
-    PartRow{"inside-bar",
-            "The internal state of one member. Press Escape to return to the cluster."},
-    PartRow{"guide",
-            "The current part of the lab, one question at a time. The actions for the selected "
-            "member, message or link are listed below the lab."},
     PartRow{"history",
             "A client history, with one row per client. Operations that are not linearizable are "
             "framed and explained. Enter goes to the next violation."},

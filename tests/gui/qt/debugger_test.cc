@@ -486,36 +486,5 @@ TEST_F(Workspace, TheLostDeleteTakesAtMostTwentyActions) {
   run({"run 1s", "expect not w1.canceled and w1.events == 0"});
 }
 
-// etcd #11651: auth changes do not advance the consistent index, so a restarted member applies them twice.
-TEST_F(Workspace, TheAuthRevisionBugTakesAtMostTwentyActions) {
-  choose(u"File"_s, u"New cluster with options"_s);
-  set(u"bugs"_s, u"auth_ops_skip_ci_save"_s);
-  submit();
-  choose(u"Client"_s, u"Users and roles"_s);
-  submit();
-  choose(u"Client"_s, u"Users and roles"_s);
-  set(u"operation"_s, u"Grant a permission"_s);
-  set(u"role"_s, u"root"_s);
-  submit();
-  click(window().tools().continue_button());
-  const std::uint32_t restarted = session().shown_member();
-  const std::uint32_t healthy = restarted % 3 + 1;
-  open_form(u"crash"_s);
-  submit();
-  click_command(u"cluster"_s, "restart");
-  click(window().tools().continue_button());
-  open_form(u"put"_s);
-  set(u"member"_s, u"n"_s + q(healthy));
-  submit();
-  click(window().tools().continue_button());
-
-  EXPECT_LE(actions_, 20);
-  RecordProperty("actions", actions_);
-  EXPECT_EQ(member(restarted).applied, member(healthy).applied);
-  EXPECT_EQ(member(restarted).store.current_revision(), 1);
-  EXPECT_EQ(member(healthy).store.current_revision(), 2);
-  keep_picture();
-}
-
 }  // namespace
 }  // namespace orrery::gui

@@ -96,7 +96,7 @@ TEST(HistoryPage, AClickNamesAnOperationAndEscapeLeadsBack) {
   hands.press(Qt::Key_Return);
   EXPECT_TRUE(page.words().startsWith(u"process 1 reads 1"_s)) << page.words().toStdString();
   const std::size_t before = hands.session().position();
-  hands.press(Qt::Key_F10);  // there is no cluster to step
+  hands.press(Qt::Key_N);  // there is no cluster to step
   EXPECT_EQ(hands.session().position(), before);
   hands.press(Qt::Key_Escape);
   EXPECT_EQ(hands.window().view(), WindowView::Overview);

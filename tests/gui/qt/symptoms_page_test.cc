@@ -79,7 +79,7 @@ TEST_F(SymptomsPageTest, KeysAnswerAndLeadBack) {
   hands_.press(Qt::Key_Return);
   EXPECT_FALSE(page().seen()[0]->isChecked()) << "one symptom at a time";
   EXPECT_TRUE(page().seen()[1]->isChecked());
-  hands_.press(Qt::Key_F10);
+  hands_.press(Qt::Key_N);
   EXPECT_EQ(hands_.session().position(), 0U) << "letters do nothing to a cluster that isn't seen";
   hands_.press(Qt::Key_Escape);
   EXPECT_EQ(hands_.window().view(), WindowView::Start);

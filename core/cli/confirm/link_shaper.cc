@@ -37,22 +37,18 @@ bool LinkShaper::push(std::string_view bytes, const sim::LinkQuality& quality, M
   if (bytes.empty()) return true;
   const Moment due = now + std::chrono::nanoseconds(quality.latency.value());
   unread_ += bytes;
-  if (expects_messages_ && !body_) {
-    auto head = net::take_head(unread_);
-    if (!head) return unread_.size() <= net::kLongestHead;
-    const net::HttpBody body = net::HttpBody::of_answer(*head);
-    // Any other response is an error, such as the one that tells a member of its removal.
-    expects_messages_ = body.is_chunked();
-    if (expects_messages_) body_ = body;
-    push_in_order(std::move(*head), due);
+  if (expects_messages_ && !response_.has_head()) {
+    if (!response_.read_head(unread_)) return unread_.size() <= net::kLongestHead;
+    push_in_order(response_.head(), due);
   }
-  if (!body_) {
+  // Any response but a stream is an error, such as the one that tells a member of its removal.
+  if (!response_.is_chunked()) {
     push_in_order(std::exchange(unread_, {}), due);
     return true;
   }
-  if (!body_->take(unread_, messages_)) return false;
+  if (!response_.read_body(unread_, messages_)) return false;
   push_messages(quality, due);
-  return !body_->is_whole();
+  return !response_.is_whole();
 }
 
 std::string LinkShaper::take_due(Moment now) {

@@ -38,7 +38,7 @@ class LinkShaper {
   std::uint64_t draws_ = 0;
   bool expects_messages_ = false;
   std::string unread_;
-  std::optional<net::HttpBody> body_;
+  net::HttpReader response_{net::HttpReader::Kind::Response};
   std::string messages_;  // the body without its chunk framing, from the next message on
   std::multimap<Moment, std::string> queue_;
   Moment newest_due_;

@@ -23,24 +23,18 @@ class RequestFollower {
   // Returns false if the bytes are not HTTP.
   bool feed(std::string_view bytes) {
     unread_ += bytes;
-    while (true) {
-      std::string ignored;
-      if (body_ && !body_->take(unread_, ignored)) return false;
-      if (body_ && !body_->is_whole()) return true;
-      body_.reset();
-      auto next = net::take_head(unread_);
-      if (!next) return unread_.size() <= net::kLongestHead;
-      head_ = std::move(*next);
-      body_ = net::HttpBody::of_request(head_);
+    for (std::string ignored; reader_.read_head(unread_); reader_.expect_next()) {
+      if (!reader_.read_body(unread_, ignored)) return false;
+      if (!reader_.is_whole()) return true;
     }
+    return unread_.size() <= net::kLongestHead;
   }
 
-  const std::string& head() const { return head_; }
+  const std::string& head() const { return reader_.head(); }
 
  private:
   std::string unread_;
-  std::string head_;
-  std::optional<net::HttpBody> body_;
+  net::HttpReader reader_;
 };
 
 // Returns nothing at the end of the connection.

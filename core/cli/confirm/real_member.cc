@@ -9,7 +9,7 @@
 #include "base/strings/split.h"
 #include "base/text.h"
 #include "cli/confirm/processes.h"
-#include "net/transport/http_text.h"
+#include "net/peer/outgoing_connection.h"
 
 namespace orrery::cli {
 
@@ -110,23 +110,13 @@ std::string RealMember::endpoint() const {
 
 Result<std::string> RealMember::ask_http(const Port& port, std::string_view method,
                                          const std::string& path, const std::string& body) const {
-  const platform::Descriptor socket = connect_to_loopback(port.number);
-  const timeval limit{.tv_sec = 5, .tv_usec = 0};
-  (void)::setsockopt(socket.number(), SOL_SOCKET, SO_RCVTIMEO, &limit, sizeof limit);
-  // With HTTP/1.0 the response is not chunked, and ends with the connection.
-  const std::string request =
-      text("{} /{} HTTP/1.0\r\nContent-Length: {}\r\n\r\n{}", method, path, body.size(), body);
-  (void)::send(socket.number(), request.data(), request.size(), MSG_NOSIGNAL);
-  std::string response;
-  std::string buffer(4096, '\0');
-  for (ssize_t size = 0; (size = ::recv(socket.number(), buffer.data(), buffer.size(), 0)) > 0;) {
-    response.append(buffer, 0, static_cast<std::size_t>(size));
-  }
-  const auto head = net::take_head(response);
-  if (head && head->starts_with("HTTP/1.0 2")) return response;
+  const std::string url = text("http://127.0.0.1:{}", port.number);
+  const net::PeerAnswer answer = net::wait_for_answer(
+      {.url = url}, net::http_request(method, "/" + path, url, "", body), std::chrono::seconds(5));
+  if (answer.status / 100 == 2) return answer.body;
   return fail(Errc::Unavailable,
               text("the etcd member {} rejected the HTTP request {} /{}: {}", name_, method, path,
-                   head ? trimmed(response) : "no response"));
+                   answer.status != 0 ? trimmed(answer.body) : "no response"));
 }
 
 Result<std::uint64_t> RealMember::metric(std::string_view name) const {

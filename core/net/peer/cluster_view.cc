@@ -21,8 +21,7 @@ std::vector<std::string> sorted(std::vector<std::string> urls) {
 Result<ClusterView> ask_for_cluster(const std::vector<std::string>& peer_urls, PeerTls* tls,
                                     std::chrono::milliseconds time_limit) {
   for (const std::string& url : peer_urls) {
-    const std::string request =
-        text("GET /members HTTP/1.1\r\nHost: {}\r\nContent-Length: 0\r\n\r\n", without_scheme(url));
+    const std::string request = http_request("GET", "/members", url);
     const PeerAnswer answer = wait_for_answer({.url = url, .tls = tls}, request, time_limit);
     const auto id = read_id(answer.cluster);
     auto members = members_in(answer);

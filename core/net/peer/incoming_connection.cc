@@ -48,7 +48,7 @@ void IncomingConnection::answer(const PeerAnswer& answer) {
     const auto time = std::chrono::nanoseconds(PeerClock::now() - since_).count();
     peer_context_->figures[from].received.end(answer.status == 204, time);
   }
-  closes_ = header_in(head_, "connection") == "close";
+  closes_ = reader_.header("connection") == "close";
   const std::string_view allowed = answer.status != 405 ? ""
                                    : request_.path.starts_with(kStreams) || request_.path == kHashes
                                        ? "GET"
@@ -65,17 +65,17 @@ void IncomingConnection::answer(const PeerAnswer& answer) {
 }
 
 bool IncomingConnection::refuse() {
-  const std::string why = why_refused(peer_context_->self, head_);
+  const std::string why = why_refused(peer_context_->self, reader_.head());
   if (why.empty()) return false;
-  peer_context_->tell(turned_away(peer_context_->self, head_, why));
+  peer_context_->tell(turned_away(peer_context_->self, reader_.head(), why));
   refuse(412, why);
   return true;
 }
 
 // from: etcd rafthttp util.go (addRemoteFromRequest)
 void IncomingConnection::meet_sender() {
-  const auto id = read_id(header_in(head_, "x-server-from"));
-  const auto urls = split_list(header_in(head_, "x-peerurls"));
+  const auto id = read_id(reader_.header("x-server-from"));
+  const auto urls = split_list(reader_.header("x-peerurls"));
   if (!id || urls.empty() || peer_context_->table.members.contains(NodeId(*id))) return;
   peer_context_->strangers[NodeId(*id)] = urls;
 }
@@ -95,7 +95,7 @@ void IncomingConnection::open_stream() {
     peer_context_->tell(unknown_caller(peer_context_->self, NodeId(*from)));
     return refuse(404, "error sender not found");
   }
-  if (header_in(head_, "x-raft-to") != id_text(peer_context_->self.id)) {
+  if (reader_.header("x-raft-to") != id_text(peer_context_->self.id)) {
     return refuse(412, "to field mismatch");
   }
   const StreamKind carries = kind == "msgapp" ? StreamKind::Appends : StreamKind::Others;
@@ -113,7 +113,7 @@ void IncomingConnection::open_stream() {
 void IncomingConnection::take_message() {
   auto message = raftpb::decode<raftpb::Message>(bytes_);
   if (!message) {
-    const NodeId whom(read_id(header_in(head_, "x-server-from")).value_or(0));
+    const NodeId whom(read_id(reader_.header("x-server-from")).value_or(0));
     peer_context_->tell(not_understood(peer_context_->self, whom, message.error().detail));
     return refuse(400, "error unmarshalling raft message");
   }
@@ -164,7 +164,7 @@ void IncomingConnection::end_request() {
   if (request_.path == kProbe) {
     return answer({.status = 200, .type = "text/plain; charset=utf-8", .body = clock_page()});
   }
-  if (request_.path == kHashes && is_of_another_cluster(peer_context_->self, head_)) {
+  if (request_.path == kHashes && is_of_another_cluster(peer_context_->self, reader_.head())) {
     return refuse(412, "cluster ID mismatch");
   }
   if (request_.path == kHashes && request_.method != "GET") {
@@ -183,20 +183,17 @@ void IncomingConnection::end_request() {
 }
 
 bool IncomingConnection::begin_request() {
-  auto head = take_head(come_);
-  if (!head) return false;
-  head_ = std::move(*head);
-  const auto line = read_request_line(head_);
+  if (!reader_.read_head(come_)) return false;
+  const auto line = read_request_line(reader_.head());
   if (!line) {
     end();
     return false;
   }
   request_ = {.method = std::string(line->method),
               .path = std::string(line->path),
-              .type = std::string(header_in(head_, "content-type")),
+              .type = std::string(reader_.header("content-type")),
               .body = {}};
   since_ = PeerClock::now();
-  body_ = HttpBody::of_request(head_);
   bytes_.clear();
   return true;
 }
@@ -204,11 +201,11 @@ bool IncomingConnection::begin_request() {
 // The reader of a stream is not expected to send anything on it.
 bool IncomingConnection::receive() {
   while (!stream_ && ticket_ == 0 && !is_over()) {
-    if (!body_ && !begin_request()) return !is_over() && come_.size() <= kLongestHead;
-    if (!body_->take(come_, bytes_)) return false;
+    if (!reader_.has_head() && !begin_request()) return !is_over() && come_.size() <= kLongestHead;
+    if (!reader_.read_body(come_, bytes_)) return false;
     if (bytes_.size() > kLongestBody && request_.path != kPostedSnapshot) return false;
-    if (!body_->is_whole()) return true;
-    body_.reset();
+    if (!reader_.is_whole()) return true;
+    reader_.expect_next();
     end_request();
   }
   return !is_over();

@@ -54,9 +54,8 @@ class IncomingConnection : public PeerConnection {
   PeerClock::time_point since_;  // the request at hand
 
   PeerContext* peer_context_;
-  std::string head_;              // the current request's header; empty until it arrives
-  std::optional<HttpBody> body_;  // likewise
-  std::string bytes_;             // the body so far
+  HttpReader reader_;
+  std::string bytes_;  // the body so far
   PeerRequest request_;
   Ticket ticket_ = 0;
   bool closes_ = false;  // after the answer

@@ -28,13 +28,18 @@ std::string stream_request(const PeerIdentity& self, const std::string& url, Str
 
 }  // namespace
 
+std::string http_request(std::string_view method, std::string_view target, std::string_view url,
+                         std::string_view headers, std::string_view body) {
+  return text("{} {} HTTP/1.1\r\nHost: {}\r\n{}Content-Length: {}\r\n\r\n", method, target,
+              without_scheme(url), headers, body.size())
+      .append(body);
+}
+
 std::string request_text(const PeerIdentity& self, const std::string& url, const PeerRequest& asked,
                          const std::string& more) {
   const std::string type = asked.type.empty() ? "" : text("Content-Type: {}\r\n", asked.type);
-  return text("{} {} HTTP/1.1\r\nHost: {}\r\n{}{}{}Content-Length: {}\r\n\r\n", asked.method,
-              asked.path, without_scheme(url), identity_lines(self), type, more,
-              asked.body.size()) +
-         asked.body;
+  return http_request(asked.method, asked.path, url, identity_lines(self) + type + more,
+                      asked.body);
 }
 
 short OutgoingConnection::events() const {
@@ -87,26 +92,23 @@ bool OutgoingConnection::serve(short happened, PeerClock::time_point now) {
 }
 
 bool OutgoingConnection::receive() {
-  if (!body_) {
-    auto head = take_head(come_);
-    if (!head) return come_.size() <= kLongestHead;
-    head_ = std::move(*head);
-    const int status = status_of(head_);
-    body_ = HttpBody::of_answer(head_);
+  if (!response_.has_head()) {
+    if (!response_.read_head(come_)) return come_.size() <= kLongestHead;
+    const int status = status_of(response_.head());
     if (status == 0 || !hear_head(status)) return false;
     if (status == 204) {
       tell(true);
       return false;
     }
   }
-  if (!body_->take(come_, bytes_) || !hear_body()) return false;
-  if (!body_->is_whole()) return true;
+  if (!response_.read_body(come_, bytes_) || !hear_body()) return false;
+  if (!response_.is_whole()) return true;
   tell(true);
   return false;
 }
 
 void OutgoingConnection::hear_end() {
-  tell(body_ && body_->ends_with_connection());
+  tell(response_.ends_with_connection());
 }
 
 bool QuestionLine::hear_head(int status) {
@@ -121,10 +123,10 @@ bool QuestionLine::hear_body() {
 
 void QuestionLine::hear_all(bool is_whole) {
   done_({.status = is_whole ? status_ : 0,
-         .type = std::string(header_in(head_, "content-type")),
+         .type = std::string(response_.header("content-type")),
          .body = std::exchange(bytes_, {}),
-         .cluster = std::string(header_in(head_, "x-etcd-cluster-id")),
-         .location = std::string(header_in(head_, "location")),
+         .cluster = std::string(response_.header("x-etcd-cluster-id")),
+         .location = std::string(response_.header("location")),
          .time = since_question()});
 }
 
@@ -153,7 +155,7 @@ StreamLine::StreamLine(const Callee& callee, StreamKind kind, NodeId from,
       reader_(kind, peer_context.self.id, from) {}
 
 std::string StreamLine::cluster() const {
-  return std::string(header_in(head_, "x-etcd-cluster-id"));
+  return std::string(response_.header("x-etcd-cluster-id"));
 }
 
 bool StreamLine::hear_head(int status) {

@@ -53,7 +53,7 @@ class OutgoingConnection : public PeerConnection {
   // Has the other side said nothing for too long?
   bool is_silent() const { return is_silent_; }
 
-  std::string head_;   // the response's header
+  HttpReader response_{HttpReader::Kind::Response};
   std::string bytes_;  // the body so far
 
  private:
@@ -71,7 +71,6 @@ class OutgoingConnection : public PeerConnection {
   PeerClock::duration time_limit_;
   PeerClock::time_point began_;
   std::size_t waited_ = 0;  // bytes that were to go out when it was last looked at
-  std::optional<HttpBody> body_;
   bool is_told_ = false;
   bool is_silent_ = false;
 };
@@ -126,7 +125,10 @@ class StreamLine : public OutgoingConnection {
   bool is_open_ = false;
 };
 
-// The whole of a request, as it goes out.
+// Formats a request to the server at `url`. Each of `headers` ends with CRLF.
+std::string http_request(std::string_view method, std::string_view target, std::string_view url,
+                         std::string_view headers = "", std::string_view body = "");
+// Formats a request to a peer, with the headers that identify this member.
 std::string request_text(const PeerIdentity& self, const std::string& url, const PeerRequest& asked,
                          const std::string& more = "");
 

@@ -5,6 +5,7 @@
 #include <unistd.h>
 #include <utility>
 
+#include "base/text.h"
 #include "net/transport/http_text.h"
 #include "net/transport/sockets.h"
 
@@ -81,21 +82,21 @@ void HttpServer::take_updates() {
 }
 
 void HttpServer::handle_request(Connection& connection) {
-  const auto line = read_request_line(connection.request);
+  const auto line = read_request_line(connection.reader.head());
   if (!line) {
     connection.response = http_response({.status = 400, .body = "400 Bad Request"});
     return;
   }
   connection.method = line->method;
   const bool is_about_health = connection.scope == Scope::Health;
-  const std::string_view host = header_in(connection.request, "host");
+  const std::string_view host = connection.reader.header("host");
   if (connection.scope == Scope::Everything && !access_.lets_in(host)) {
     connection.response = http_response(unknown_host_page(host), connection.method);
     return;
   }
   const bool allows_browsers = !is_about_health && connection.scope != Scope::Control;
   if (allows_browsers) {
-    connection.origin = access_.reader_for(header_in(connection.request, "origin"));
+    connection.origin = access_.reader_for(connection.reader.header("origin"));
   }
   // A browser's CORS preflight request.
   if (line->method == "OPTIONS" && allows_browsers) {
@@ -103,7 +104,7 @@ void HttpServer::handle_request(Connection& connection) {
     return;
   }
   const std::string_view authorization =
-      connection.scope == Scope::Control ? header_in(connection.request, "authorization") : "";
+      connection.scope == Scope::Control ? connection.reader.header("authorization") : "";
   connection.ticket = new_ticket();
   to_.put(HttpRequest{.ticket = connection.ticket,
                       .member = member_,
@@ -115,33 +116,27 @@ void HttpServer::handle_request(Connection& connection) {
                       .body = std::move(connection.body)});
 }
 
-void HttpServer::read_body(Connection& connection) {
-  if (!connection.body_reader) {
-    connection.unread = std::exchange(connection.request, {});
-    connection.request = take_head(connection.unread).value_or("");
-    connection.body_reader = HttpBody::of_request(connection.request);
-  }
-  if (!connection.body_reader->take(connection.unread, connection.body)) {
-    connection.response = http_response({.status = 400, .body = "400 Bad Request"});
-  } else if (connection.body.size() > kLongestControlBody) {
-    connection.response = http_response({.status = 413, .body = "413 Request Entity Too Large"});
-  } else if (connection.body_reader->is_whole()) {
-    handle_request(connection);
-  }
-}
-
 bool HttpServer::read(Connection& connection) {
   std::array<char, 2'048> bytes{};
   const ssize_t size = ::recv(connection.socket.number(), bytes.data(), bytes.size(), 0);
   if (size <= 0) return comes_later(size);
   if (connection.ticket != 0 || !connection.response.empty()) return true;
-  std::string& to = connection.body_reader ? connection.unread : connection.request;
-  to.append(bytes.data(), static_cast<std::size_t>(size));
-  if (connection.request.find(kHeadEnd) != std::string::npos) {
-    connection.scope == Scope::Control ? read_body(connection) : handle_request(connection);
-  } else if (connection.request.size() > kMostBytes) {
-    connection.response =
-        http_response({.status = 431, .body = "431 Request Header Fields Too Large"});
+  connection.unread.append(bytes.data(), static_cast<std::size_t>(size));
+  HttpReader& reader = connection.reader;
+  const auto refuse = [&](int status) {
+    const std::string body = text("{} {}", status, reason_of(status));
+    connection.response = http_response({.status = status, .body = body});
+  };
+  // Only the control address takes a body.
+  const bool has_body = connection.scope == Scope::Control;
+  if (!reader.read_head(connection.unread)) {
+    if (connection.unread.size() > kMostBytes) refuse(431);
+  } else if (has_body && !reader.read_body(connection.unread, connection.body)) {
+    refuse(400);
+  } else if (connection.body.size() > kLongestControlBody) {
+    refuse(413);
+  } else if (!has_body || reader.is_whole()) {
+    handle_request(connection);
   }
   return true;
 }

@@ -43,9 +43,8 @@ class HttpServer {
     platform::Descriptor socket;
     Scope scope = Scope::Everything;
     std::chrono::steady_clock::time_point since = std::chrono::steady_clock::now();
-    std::string request = {};
-    std::string unread = {};  // what follows the head
-    std::optional<HttpBody> body_reader = {};
+    std::string unread = {};
+    HttpReader reader = HttpReader();
     std::string body = {};
     std::string method = {};    // once it has asked
     std::string origin = {};    // the CORS origin
@@ -62,7 +61,6 @@ class HttpServer {
   // Returns false when the connection has ended.
   bool serve(Connection& connection, bool is_readable);
   bool read(Connection& connection);
-  void read_body(Connection& connection);
   static bool write(Connection& connection);
   void handle_request(Connection& connection);
   void cancel(const Connection& connection);

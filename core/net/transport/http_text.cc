@@ -7,8 +7,16 @@
 #include "base/strings/split.h"
 #include "base/text.h"
 #include "net/api/go_formatting.h"
+#include "script/language/text/ascii.h"
 
 namespace orrery::net {
+namespace {
+
+constexpr std::string_view kLineEnd = "\r\n";
+constexpr std::string_view kHeadEnd = "\r\n\r\n";
+constexpr std::size_t kLongestChunkLine = 4'096;  // a chunk's size, or a trailer
+
+}  // namespace
 
 std::string_view reason_of(int status) {
   switch (status) {
@@ -36,14 +44,6 @@ std::string_view reason_of(int status) {
   }
 }
 
-std::optional<std::string> take_head(std::string& from) {
-  const std::size_t end = from.find(kHeadEnd);
-  if (end == std::string::npos) return std::nullopt;
-  std::string out = from.substr(0, end + kHeadEnd.size());
-  from.erase(0, out.size());
-  return out;
-}
-
 std::optional<RequestLine> read_request_line(std::string_view request) {
   const std::string_view line = request.substr(0, request.find(kLineEnd));
   const std::size_t first = line.find(' ');
@@ -64,84 +64,78 @@ std::string_view header_in(std::string_view request, std::string_view name) {
     const std::string_view line = request.substr(at, end - at);
     if (line.empty()) break;
     const std::size_t colon = std::min(line.find(':'), line.size() - 1);
-    if (std::ranges::equal(line.substr(0, colon), name, is_same_letter))
+    if (std::ranges::equal(line.substr(0, colon), name, {}, script::lower_case))
       return trimmed(line.substr(colon + 1));
     at = end;
   }
   return {};
 }
 
-bool is_same_letter(char one, char small) {
-  return (one >= 'A' && one <= 'Z' ? static_cast<char>(one - 'A' + 'a') : one) == small;
-}
-
-HttpBody::HttpBody(std::string_view head, bool is_answer) {
-  const std::string_view length = header_in(head, "content-length");
-  if (header_in(head, "transfer-encoding") == "chunked") {
-    way_ = Way::Chunks;
-    state_ = State::Size;
-  } else if (!length.empty()) {
-    const auto size = whole_number(length);
-    is_broken_ = !size;
-    left_ = size.value_or(0);
-    state_ = left_ == 0 ? State::Over : State::Data;
-  } else if (is_answer) {
-    way_ = Way::UntilTheEnd;
-    state_ = State::Data;
+bool HttpReader::read_head(std::string& input) {
+  const std::size_t end = has_head() ? std::string::npos : input.find(kHeadEnd);
+  if (end == std::string::npos) return has_head();
+  *this = HttpReader(kind_);
+  head_ = input.substr(0, end + kHeadEnd.size());
+  input.erase(0, head_.size());
+  if (header("transfer-encoding") == "chunked") {
+    framing_ = Framing::Chunks;
+  } else if (const std::string_view length = header("content-length"); !length.empty()) {
+    if (!whole_number(length)) error_ = "bad Content-Length";
+    left_ = leading_number(length);
+  } else if (kind_ == Kind::Response) {
+    framing_ = Framing::UntilClose;
     left_ = std::numeric_limits<std::uint64_t>::max();
   }
+  state_ = is_chunked() ? State::ChunkSize : left_ > 0 ? State::Data : State::Over;
+  return true;
 }
 
-// "1a3;name=value"
-bool HttpBody::take_size(std::string& from) {
-  const std::size_t end = from.find(kLineEnd);
+// Reads a chunk's size, such as "1a3;name=value", or a trailer.
+bool HttpReader::read_chunk_line(std::string& input) {
+  const std::size_t end = input.find(kLineEnd);
   if (end == std::string::npos) {
-    is_broken_ = from.size() > kLongestChunkLine;
+    if (input.size() > kLongestChunkLine) error_ = "header line too long";
     return false;
   }
-  const std::string_view line = std::string_view(from).substr(0, end);
-  const auto size = whole_number(line.substr(0, line.find(';')), 16);
-  is_broken_ = !size;
-  left_ = size.value_or(0);
-  state_ = left_ == 0 ? State::Trailer : State::Data;
-  from.erase(0, end + kLineEnd.size());
-  return !is_broken_;
+  if (state_ == State::ChunkSize) {
+    const std::string_view line = std::string_view(input).substr(0, end);
+    const auto size = whole_number(trimmed(line.substr(0, line.find(';'))), 16);
+    if (!size) error_ = "invalid byte in chunk length";
+    left_ = size.value_or(0);
+    state_ = left_ == 0 ? State::Trailer : State::Data;
+  } else if (end == 0) {
+    state_ = State::Over;
+  }
+  input.erase(0, end + kLineEnd.size());
+  return true;
 }
 
-bool HttpBody::step(std::string& from, std::string& to) {
-  switch (state_) {
-    case State::Size: return take_size(from);
-    case State::Data: {
-      const std::size_t size = std::min<std::uint64_t>(left_, from.size());
-      to.append(from, 0, size);
-      from.erase(0, size);
-      left_ -= size;
-      if (left_ == 0) state_ = way_ == Way::Chunks ? State::DataEnd : State::Over;
-      return left_ == 0;
-    }
-    case State::DataEnd:
-      if (from.size() < kLineEnd.size()) return false;
-      is_broken_ = !from.starts_with(kLineEnd);
-      from.erase(0, kLineEnd.size());
-      state_ = State::Size;
-      return !is_broken_;
-    case State::Trailer: {
-      const std::size_t end = from.find(kLineEnd);
-      is_broken_ = end == std::string::npos && from.size() > kLongestChunkLine;
-      if (end == std::string::npos) return false;
-      if (end == 0) state_ = State::Over;
-      from.erase(0, end + kLineEnd.size());
-      return true;
-    }
-    case State::Over: return false;
+bool HttpReader::step(std::string& input, std::string& body) {
+  if (state_ == State::ChunkSize || state_ == State::Trailer) return read_chunk_line(input);
+  if (state_ == State::Data) {
+    const std::size_t size = std::min<std::uint64_t>(left_, input.size());
+    body.append(input, 0, size);
+    input.erase(0, size);
+    left_ -= size;
+    chunk_read_ += size;
+    if (left_ == 0) state_ = is_chunked() ? State::ChunkEnd : State::Over;
+    return left_ == 0;
   }
-  return false;
+  if (state_ != State::ChunkEnd || input.size() < kLineEnd.size()) return false;
+  if (!input.starts_with(kLineEnd)) {
+    error_ = "malformed chunked encoding";
+    return false;
+  }
+  input.erase(0, kLineEnd.size());
+  chunk_read_ = 0;
+  state_ = State::ChunkSize;
+  return true;
 }
 
-bool HttpBody::take(std::string& from, std::string& to) {
-  while (!is_broken_ && step(from, to)) {
+bool HttpReader::read_body(std::string& input, std::string& body) {
+  while (error_.empty() && step(input, body)) {
   }
-  return !is_broken_;
+  return error_.empty();
 }
 
 std::string http_head(int status, std::string_view type, std::string_view more,

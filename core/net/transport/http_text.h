@@ -1,4 +1,6 @@
-// Parses and formats HTTP/1.1 requests and responses.
+// Parses and formats HTTP/1.1 requests and responses. HttpReader is the only parser. The servers that use it differ in
+// what they do with a request: HttpServer answers one page, JsonConnection streams a gRPC call under gRPC's flow
+// control, and IncomingConnection keeps a peer's connection open for Raft messages.
 //   from: RFC 9112; etcd server/embed/serve.go (accessController: any origin may ask)
 #pragma once
 
@@ -11,13 +13,7 @@
 
 namespace orrery::net {
 
-inline constexpr std::string_view kLineEnd = "\r\n";
-inline constexpr std::string_view kHeadEnd = "\r\n\r\n";
-inline constexpr std::size_t kLongestHead = 65'536;
-inline constexpr std::size_t kLongestChunkLine = 4'096;  // a chunk's length, a trailer
-
-// Takes a head off the front, with its empty line. None = it is not whole yet.
-std::optional<std::string> take_head(std::string& from);
+inline constexpr std::size_t kLongestHead = 65'536;  // units: bytes
 
 // "GET /health?exclude=NOSPACE HTTP/1.1"
 struct RequestLine {
@@ -30,38 +26,52 @@ struct RequestLine {
 std::optional<RequestLine> read_request_line(std::string_view request);
 // The value of a header, whose name is given in small letters; empty = it is not there.
 std::string_view header_in(std::string_view request, std::string_view name);
-// Compares a header's letter with a lowercase one, ignoring case.
-bool is_same_letter(char one, char small);
 
-// The body of a message as it comes, piece by piece.
-class HttpBody {
+// Reads one HTTP message as its bytes arrive: first the head (the first line and the headers), then the body. The
+// reading functions consume what they use from the front of `input`, and leave the start of the next message there.
+class HttpReader {
  public:
-  // These take a complete header, up to its empty line. Without a stated length, a request has no body, and a
-  // response's body lasts until the connection closes.
-  static HttpBody of_request(std::string_view head) { return HttpBody(head, false); }
-  static HttpBody of_answer(std::string_view head) { return HttpBody(head, true); }
+  // Without a stated length, a request has no body, and a response's body lasts until the connection closes.
+  enum class Kind : std::uint8_t { Request, Response };
+  explicit HttpReader(Kind kind = Kind::Request) : kind_(kind) {}
 
-  // Moves what has come of the body, from the one to the other. False = that is no HTTP.
-  bool take(std::string& from, std::string& to);
-  // Reports whether the body is complete. A body without a length ends only with its connection.
-  bool is_whole() const { return way_ != Way::UntilTheEnd && state_ == State::Over; }
-  bool is_chunked() const { return way_ == Way::Chunks; }
-  bool ends_with_connection() const { return way_ == Way::UntilTheEnd; }
+  // Returns whether the head is complete. The caller limits how much input it collects for a head.
+  bool read_head(std::string& input);
+  // Appends the decoded bytes to `body`. Returns false if the message is malformed.
+  // requires: has_head()
+  bool read_body(std::string& input, std::string& body);
+  // Prepares for the connection's next message. head() stays valid until that message's head is complete.
+  void expect_next() { state_ = State::Head; }
+
+  bool has_head() const { return state_ != State::Head; }
+  const std::string& head() const { return head_; }
+  std::string_view header(std::string_view name) const { return header_in(head_, name); }
+  // Why the message is malformed, in the words of Go's net/http. Empty if it is not.
+  std::string_view error() const { return error_; }
+  // Whether the body is complete. A body without a length ends only with its connection.
+  bool is_whole() const { return state_ == State::Over; }
+  bool is_chunked() const { return framing_ == Framing::Chunks; }
+  bool ends_with_connection() const { return framing_ == Framing::UntilClose; }
+  // The bytes of the body, or of the current chunk, that have not arrived yet.
+  std::uint64_t bytes_left() const { return left_; }
+  // How many bytes at the end of the body belong to a chunk whose end has not been read.
+  std::size_t open_chunk_bytes() const { return is_chunked() ? chunk_read_ : 0; }
 
  private:
-  enum class Way : std::uint8_t { Length, Chunks, UntilTheEnd };
-  enum class State : std::uint8_t { Size, Data, DataEnd, Trailer, Over };
+  enum class Framing : std::uint8_t { Length, Chunks, UntilClose };
+  enum class State : std::uint8_t { Head, ChunkSize, Data, ChunkEnd, Trailer, Over };
 
-  HttpBody(std::string_view head, bool is_answer);
+  // Reads one element of the body. Returns false if it needs more input or finds an error.
+  bool step(std::string& input, std::string& body);
+  bool read_chunk_line(std::string& input);
 
-  // False = there is nothing more to be done now, or it is broken.
-  bool step(std::string& from, std::string& to);
-  bool take_size(std::string& from);
-
-  Way way_ = Way::Length;
-  State state_ = State::Over;
-  std::uint64_t left_ = 0;  // bytes of the piece at hand
-  bool is_broken_ = false;
+  Kind kind_;
+  Framing framing_ = Framing::Length;
+  State state_ = State::Head;
+  std::string head_;
+  std::string_view error_;
+  std::uint64_t left_ = 0;
+  std::size_t chunk_read_ = 0;
 };
 
 // "Not Found"

@@ -9,10 +9,8 @@
 
 #include <nlohmann/json.hpp>
 
-#include "base/strings/split.h"
 #include "base/text.h"
 #include "net/transport/grpc_frame.h"
-#include "net/transport/http_text.h"
 
 namespace orrery::net {
 
@@ -74,15 +72,14 @@ bool JsonConnection::has_timed_out(HostTime now) {
 }
 
 void JsonConnection::read_head(HostTime now) {
-  const auto head = take_head(incoming_);
-  if (!head) {
+  if (!reader_.read_head(incoming_)) {
     if (incoming_.size() > kLongestHead)
       refuse({.status = 431, .body = "Request Header Too Large\n"});
     return;
   }
-  const auto line = read_request_line(*head);
+  const auto line = read_request_line(reader_.head());
   if (!line) return refuse({.status = 400, .body = "400 Bad Request"});
-  begin_call(*head, line->path, now);
+  begin_call(reader_.head(), line->path, now);
 }
 
 void JsonConnection::begin_call(std::string_view head, std::string_view path, HostTime now) {
@@ -94,12 +91,8 @@ void JsonConnection::begin_call(std::string_view head, std::string_view path, Ho
   const auto method = find_json_method(path, server_->options.version);
   if (!access.has_gateway || !method)
     return refuse(no_call_page(access, path, server_->options.version));
-  is_chunked_ = header_in(head, "transfer-encoding") == "chunked";
-  const std::string_view length = header_in(head, "content-length");
-  const auto size = whole_number<std::size_t>(length.empty() ? "0" : length);
-  if (!size) return refuse({.status = 400, .body = "400 Bad Request"});
-  body_left_ = *size;
-  if (body_left_ > most_body()) return refuse(too_large());
+  if (!reader_.error().empty()) return refuse({.status = 400, .body = "400 Bad Request"});
+  if (reader_.bytes_left() > most_body()) return refuse(too_large());
   method_ = *method;
   call_.emplace(*server_, place_);
   call_->header(":method", "POST");
@@ -112,50 +105,16 @@ void JsonConnection::begin_call(std::string_view head, std::string_view path, Ho
   if (header_in(head, "expect") == "100-continue") ready_ += "HTTP/1.1 100 Continue\r\n\r\n";
 }
 
-// from: RFC 9112 7.1; the words: Go net/http/internal/chunked.go
-std::string_view JsonConnection::unpack_chunks() {
-  std::string_view trouble;
-  std::size_t at = 0;
-  while (!has_all_ && trouble.empty()) {
-    const std::size_t end = incoming_.find(kLineEnd, at);
-    if (end == std::string::npos) {
-      if (incoming_.size() - at > kLongestChunkLine) trouble = "header line too long";
-      break;
-    }
-    std::size_t size = 0;
-    const auto read = std::from_chars(incoming_.data() + at, incoming_.data() + end, size, 16);
-    const std::string_view come = std::string_view(incoming_).substr(end + kLineEnd.size());
-    if (read.ec != std::errc()) {
-      trouble = "invalid byte in chunk length";
-    } else if (come.size() < kLineEnd.size() || come.size() - kLineEnd.size() < size) {
-      break;
-    } else if (size > 0 && come.substr(size, kLineEnd.size()) != kLineEnd) {
-      trouble = "malformed chunked encoding";
-    } else {
-      values_.add(come.substr(0, size));
-      at = end + kLineEnd.size() + size + kLineEnd.size();
-      has_all_ = size == 0;
-    }
-  }
-  incoming_.erase(0, at);
-  return trouble;
-}
-
 void JsonConnection::read_body() {
-  std::string_view trouble;
-  if (is_chunked_) {
-    trouble = unpack_chunks();
-  } else {
-    const std::size_t size = std::min(body_left_, incoming_.size());
-    values_.add(std::string_view(incoming_).substr(0, size));
-    incoming_.erase(0, size);
-    body_left_ -= size;
-    has_all_ = body_left_ == 0;
-  }
+  const bool is_well_formed = reader_.read_body(incoming_, body_);
+  // A chunk is used only once its end has been checked, so that a malformed one executes nothing.
+  const std::size_t checked = body_.size() - reader_.open_chunk_bytes();
+  values_.add(std::string_view(body_).substr(0, checked));
+  body_.erase(0, checked);
   take_values();
   if (phase_ != Phase::Body) return;
-  if (!trouble.empty()) return reject(std::string(trouble));
-  if (incoming_.size() + values_.size() > most_body()) refuse(too_large());
+  if (!is_well_formed) return reject(std::string(reader_.error()));
+  if (incoming_.size() + body_.size() + values_.size() > most_body()) refuse(too_large());
 }
 
 // A method with a single request takes the first value and ignores the rest.
@@ -169,7 +128,7 @@ void JsonConnection::take_values() {
     send_request(*request);
   }
   const bool is_waiting = method_.takes_stream && !call_->can_read();
-  if (has_all_ && !is_waiting) end_of_body();
+  if (reader_.is_whole() && !is_waiting) end_of_body();
 }
 
 void JsonConnection::send_request(const Bytes& request) {

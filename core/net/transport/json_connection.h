@@ -10,6 +10,7 @@
 #include <string>
 #include <string_view>
 
+#include "net/transport/http_text.h"
 #include "net/transport/json_messages.h"
 #include "net/transport/json_values.h"
 #include "net/transport/server_connection.h"
@@ -47,8 +48,6 @@ class JsonConnection : public ServerConnection {
   void read_head(HostTime now);
   void begin_call(std::string_view head, std::string_view path, HostTime now);
   void read_body();
-  // Decodes the chunks. Returns an error message, or an empty string.
-  std::string_view unpack_chunks();
   // Passes values to the call while it accepts them, and then the end of the body.
   void take_values();
   void end_of_body();
@@ -76,9 +75,8 @@ class JsonConnection : public ServerConnection {
   // -- input
   std::string incoming_;
   JsonValues values_;  // of the body, without its transfer coding
-  bool is_chunked_ = false;
-  std::size_t body_left_ = 0;  // if it is not chunked
-  bool has_all_ = false;       // the body has ended
+  HttpReader reader_;
+  std::string body_;  // the decoded bytes of an incomplete chunk
   bool has_asked_ = false;
   // -- output
   std::string frames_;  // the call's response frames

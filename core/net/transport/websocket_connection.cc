@@ -7,6 +7,7 @@
 #include <openssl/sha.h>
 
 #include "base/text.h"
+#include "script/language/text/ascii.h"
 
 namespace orrery::net {
 
@@ -24,7 +25,7 @@ constexpr std::uint8_t kPing = 9;
 constexpr std::uint8_t kPong = 10;
 
 bool has_word(std::string_view header, std::string_view word) {
-  return !std::ranges::search(header, word, is_same_letter).empty();
+  return !std::ranges::search(header, word, {}, script::lower_case).empty();
 }
 
 // Computes the Sec-WebSocket-Accept value for a key.
@@ -96,14 +97,14 @@ bool WebSocketConnection::has_timed_out(HostTime now) {
 }
 
 void WebSocketConnection::read_head(HostTime now) {
-  const auto whole = take_head(incoming_);
-  if (!whole) {
+  HttpReader handshake;
+  if (!handshake.read_head(incoming_)) {
     if (incoming_.size() <= kLongestHead) return;
     ready_ += http_response({.status = 431, .body = "Request Header Too Large\n"});
     is_over_ = true;
     return;
   }
-  const std::string& head = *whole;
+  const std::string& head = handshake.head();
   const auto line = read_request_line(head);
   const bool is_socket = line && has_word(header_in(head, "upgrade"), "websocket") &&
                          has_word(header_in(head, "connection"), "upgrade") &&
@@ -191,13 +192,9 @@ std::string_view WebSocketConnection::next_bytes() {
 }
 
 void WebSocketConnection::take_answer() {
-  if (!body_) {
-    const auto head = take_head(answer_);
-    if (!head) return;
-    body_ = HttpBody::of_answer(*head);
-  }
-  (void)body_->take(answer_, line_);
-  if (!body_->is_chunked()) return;
+  if (!response_.read_head(answer_)) return;
+  (void)response_.read_body(answer_, line_);
+  if (!response_.is_chunked()) return;
   for (std::size_t at = line_.find('\n'); at != std::string::npos; at = line_.find('\n')) {
     say_line(std::string_view(line_).substr(0, at));
     line_.erase(0, at + 1);

@@ -52,8 +52,8 @@ class WebSocketConnection : public ServerConnection {
   std::string message_;  // the fragments of the current message
   // The call's answer in HTTP.
   std::string answer_;
-  std::optional<HttpBody> body_;  // none = its head is not whole yet
-  std::string line_;              // an incomplete line
+  HttpReader response_{HttpReader::Kind::Response};
+  std::string line_;  // an incomplete line
   std::string ready_;
   std::string going_;  // what next_bytes() gave last
 };

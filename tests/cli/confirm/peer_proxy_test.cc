@@ -117,9 +117,9 @@ std::string letters_through(const sim::LinkQuality& quality) {
   shaper.expect_messages();
   for (const char& byte : stream) EXPECT_TRUE(shaper.push({&byte, 1}, quality, {}));
   std::string out = shaper.take_due(LinkShaper::Moment::max());
-  net::HttpBody body = net::HttpBody::of_answer(net::take_head(out).value());
+  net::HttpReader response(net::HttpReader::Kind::Response);
   std::string messages;
-  EXPECT_TRUE(body.take(out, messages));
+  EXPECT_TRUE(response.read_head(out) && response.read_body(out, messages));
   std::erase_if(messages, [](char byte) { return byte < 'a'; });
   return messages;
 }

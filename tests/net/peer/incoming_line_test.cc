@@ -87,16 +87,5 @@ TEST(IncomingConnection, AMemberOfAnotherClusterIsToldSo) {
   EXPECT_TRUE(member.news().messages.empty());
 }
 
-TEST(HttpBody, ItsTrailersBelongToIt) {
-  HttpBody body = HttpBody::of_request("POST / HTTP/1.1\r\nTransfer-Encoding: chunked\r\n\r\n");
-  std::string from = "1\r\nx\r\n0\r\nExpires: never\r\nVia: nobody\r\n\r\nnext";
-  std::string to;
-
-  EXPECT_TRUE(body.take(from, to));
-
-  EXPECT_TRUE(body.is_whole());
-  EXPECT_EQ(to + "|" + from, "x|next");
-}
-
 }  // namespace
 }  // namespace orrery::net

@@ -4,6 +4,7 @@
 #include <gtest/gtest.h>
 
 #include "base/big_endian.h"
+#include "base/text.h"
 #include "net/peer/peer_calls.h"
 #include "net/peer/peer_identity.h"
 #include "net/transport/http_text.h"
@@ -90,28 +91,62 @@ TEST(MessageStream, NonsenseEndsIt) {
   EXPECT_FALSE(torn.next());
 }
 
-TEST(HttpBody, IsReadByItsLengthInChunksOrUntilTheEnd) {
-  std::string to;
-  std::string from = "hello and more";
-  HttpBody by_length = HttpBody::of_request("POST / HTTP/1.1\r\nContent-Length: 5\r\n\r\n");
-  EXPECT_TRUE(by_length.take(from, to));
-  EXPECT_TRUE(by_length.is_whole());
-  EXPECT_EQ(to + "|" + from, "hello| and more");
-  HttpBody chunks = HttpBody::of_answer("HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n");
-  to.clear();
-  from.clear();
-  for (const char byte : std::string("3\r\nabc\r\nb;x=y\r\n0123456789a\r\n0\r\n\r\n")) {
-    EXPECT_FALSE(chunks.is_whole());
-    from += byte;
-    EXPECT_TRUE(chunks.take(from, to));
+HttpReader reader_after(std::string head) {
+  HttpReader out(head.starts_with("HTTP") ? HttpReader::Kind::Response : HttpReader::Kind::Request);
+  EXPECT_TRUE(out.read_head(head));
+  return out;
+}
+
+constexpr const char* kChunkedHead = "HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n";
+
+TEST(HttpReader, ReadsConsecutiveRequestsByTheirLength) {
+  std::string input = "POST / HTTP/1.1\r\nContent-Length: 5\r\n\r\nhelloGET /next HTTP/1.1\r\n";
+  std::string body;
+  HttpReader reader;
+  ASSERT_TRUE(reader.read_head(input) && reader.read_body(input, body));
+  EXPECT_TRUE(reader.is_whole());
+  EXPECT_EQ(body, "hello");
+
+  reader.expect_next();
+  EXPECT_FALSE(reader.read_head(input));
+  EXPECT_EQ(reader.header("content-length"), "5");
+  input += "\r\n";
+  ASSERT_TRUE(reader.read_head(input));
+  EXPECT_EQ(reader.head(), "GET /next HTTP/1.1\r\n\r\n");
+  EXPECT_TRUE(reader.is_whole());
+}
+
+TEST(HttpReader, ReadsChunksAndTrailersByteByByte) {
+  HttpReader reader = reader_after(kChunkedHead);
+  std::string input;
+  std::string body;
+  for (const char byte : std::string("3 \r\nabc\r\nb;x=y\r\n0123456789a\r\n0\r\nVia: x\r\n\r\n")) {
+    EXPECT_FALSE(reader.is_whole());
+    input += byte;
+    EXPECT_TRUE(reader.read_body(input, body));
   }
-  EXPECT_TRUE(chunks.is_whole());
-  EXPECT_EQ(to, "abc0123456789a");
-  HttpBody broken = HttpBody::of_answer("HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n");
-  from = "what?\r\n";
-  EXPECT_FALSE(broken.take(from, to));
-  EXPECT_TRUE(HttpBody::of_answer("HTTP/1.1 200 OK\r\n\r\n").ends_with_connection());
-  EXPECT_TRUE(HttpBody::of_request("GET / HTTP/1.1\r\n\r\n").is_whole());
+  EXPECT_TRUE(reader.is_whole());
+  input += "next";
+  EXPECT_TRUE(reader.read_body(input, body));
+  EXPECT_EQ(body + "|" + input, "abc0123456789a|next");
+}
+
+TEST(HttpReader, NamesWhatIsMalformedAsGoDoes) {
+  const auto error_in = [](std::string input) {
+    HttpReader reader = reader_after(kChunkedHead);
+    std::string body;
+    EXPECT_FALSE(reader.read_body(input, body));
+    return text("{}, {} open", reader.error(), reader.open_chunk_bytes());
+  };
+  EXPECT_EQ(error_in("what?\r\n"), "invalid byte in chunk length, 0 open");
+  EXPECT_EQ(error_in("1\r\na\r\n2\r\nbcd\r\n"), "malformed chunked encoding, 2 open");
+  EXPECT_EQ(error_in(std::string(5'000, '0')), "header line too long, 0 open");
+  EXPECT_EQ(reader_after("PUT / HTTP/1.1\r\nContent-Length: 1x\r\n\r\n").error(),
+            "bad Content-Length");
+}
+
+TEST(HttpReader, AResponseWithoutALengthEndsWithItsConnection) {
+  EXPECT_TRUE(reader_after("HTTP/1.1 200 OK\r\n\r\n").ends_with_connection());
 }
 
 TEST(PeerIdentity, LetsInWhoIsOfTheClusterAndSpeaksItsVersion) {

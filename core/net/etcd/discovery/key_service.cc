@@ -76,8 +76,7 @@ std::string request_for(std::string_view method, std::string_view target, const 
                         const std::string& body) {
   const std::string type =
       body.empty() ? "" : "Content-Type: application/x-www-form-urlencoded\r\n";
-  return text("{} {} HTTP/1.1\r\nHost: {}\r\nConnection: close\r\n{}Content-Length: {}\r\n\r\n{}",
-              method, target, net::without_scheme(place.server), type, body.size(), body);
+  return net::http_request(method, target, place.server, "Connection: close\r\n" + type, body);
 }
 
 // Describes an HTTP status that means the server is temporarily unavailable.

@@ -123,12 +123,6 @@ rpc::RangeResponse answer(const rpc::RangeRequest& range, const Keys& keys, std:
   return response;
 }
 
-Result<void> check_revision(const ModelState& state, std::int64_t revision) {
-  if (revision > state.revision) return fail(Errc::FutureRev);
-  if (revision < state.compact_revision) return fail(Errc::Compacted);
-  return {};
-}
-
 rpc::RangeResponse run(const Draft& draft, const rpc::RangeRequest& range) {
   const bool now = range.revision <= 0 || range.revision > draft.before.revision;
   if (now) return answer(range, draft.keys, draft.revision());
@@ -310,6 +304,12 @@ ModelState compact(ModelState state, std::int64_t revision) {
 
 }  // namespace
 
+Result<void> check_revision(const ModelState& state, std::int64_t revision) {
+  if (revision > state.revision) return fail(Errc::FutureRev);
+  if (revision < state.compact_revision) return fail(Errc::Compacted);
+  return {};
+}
+
 ModelState initial() {
   ModelState state;
   state.history.put(state.revision, {});
@@ -318,6 +318,10 @@ ModelState initial() {
 
 ModelOutcome apply(ModelState state, const rpc::Request& request, std::size_t max_txn_ops) {
   if (const auto refusal = refuse(request, max_txn_ops)) return {state, fail(*refusal)};
+  return execute(std::move(state), request);
+}
+
+ModelOutcome execute(ModelState state, const rpc::Request& request) {
   const Result<void> valid = check_request(state, request);
   if (!valid) return {state, fail(valid.error())};
   if (const auto* compaction = get_if<rpc::CompactionRequest>(&request)) {
@@ -342,7 +346,7 @@ ModelOutcome apply(ModelState state, const rpc::Request& request, std::size_t ma
 ModelState revoke(const ModelState& state, LeaseId lease) {
   Draft draft(state);
   for (const auto& [key, kv] : state.keys) {
-    if (kv.lease == lease) draft.erase(key);
+    if (kv.lease == lease && lease != LeaseId()) draft.erase(key);
   }
   ModelState after = finish(state, std::move(draft));
   after.leases.erase(lease);

@@ -1,5 +1,6 @@
 // Defines the reference model of etcd's KV API as a pure function from (state, request) to (state, response). The
-// real MVCC store, backend and server must behave like it when seen from outside. The state is simply a map of the
+// real MVCC store, backend and server must behave like it when seen from outside, and so must the etcd in a robustness
+// test report (tools/robustness). It shares no code with the store, which has bug switches. The state is a map of the
 // current keys plus one map per past revision, which is cheap because copies share structure.
 //   invariant: history holds every revision from the compaction revision to the current one.
 //   from: etcd's documentation of the KV API; api/etcdserverpb/rpc.proto (the comments there)
@@ -53,7 +54,11 @@ ModelState initial();
 ModelOutcome apply(ModelState state, const rpc::Request& request,
                    std::size_t max_txn_ops = kMaxTxnOps);
 
-// The lease and its keys go, all under one revision.
+// The same without the checks of request_validation.h, for a request that a server has already accepted.
+ModelOutcome execute(ModelState state, const rpc::Request& request);
+// Errors: FutureRev or Compacted, if a read at this revision would be refused.
+Result<void> check_revision(const ModelState& state, std::int64_t revision);
+// Removes the lease and deletes its keys, all in one revision.
 ModelState revoke(const ModelState& state, LeaseId lease);
 
 }  // namespace orrery::model

@@ -7,7 +7,7 @@
 #include <utility>
 
 #include "base/text.h"
-#include "tools/robustness/kv_model.h"
+#include "tools/robustness/model_adapter.h"
 #include "tools/robustness/unknown_outcomes.h"
 
 namespace orrery::robustness {
@@ -42,7 +42,7 @@ std::vector<std::size_t> by_response(const RecordedHistory& history) {
   return out;
 }
 
-std::string mismatch_text(const RecordedOperation& operation, const KvModelStep& step,
+std::string mismatch_text(const RecordedOperation& operation, const ModelStep& step,
                           std::int64_t revision) {
   const RecordedResponse& recorded = operation.response;
   const RecordedResponse& expected = step.response;
@@ -93,7 +93,7 @@ class ResponseOrderSearch {
 
  private:
   struct State {
-    KvModel model;
+    ModelAdapter model;
     std::set<std::size_t> early;  // pending operations that are already linearized
     std::set<std::size_t> used;   // indexes into uncertain_
   };
@@ -104,9 +104,9 @@ class ResponseOrderSearch {
   };
 
   static std::uint64_t fingerprint(const State& state) {
-    std::uint64_t out = hash_with(state.model.fingerprint(), state.early.size());
-    for (const std::size_t i : state.early) out = hash_with(out, i);
-    for (const std::size_t i : state.used) out = hash_with(out, i);
+    std::uint64_t out = combine(state.model.fingerprint(), state.early.size());
+    for (const std::size_t i : state.early) out = combine(out, i);
+    for (const std::size_t i : state.used) out = combine(out, i);
     return out;
   }
 
@@ -143,17 +143,15 @@ class ResponseOrderSearch {
     return !is_out_of_budget_;
   }
 
-  KvModelStep try_out(State& state, std::size_t operation) {
+  ModelStep try_out(const State& state, std::size_t operation) {
     ++steps_;
-    KvModelStep step = state.model.execute(operations_[operation].request);
-    state.model.revert(step);
-    return step;
+    return ModelAdapter(state.model).execute(operations_[operation].request);
   }
 
-  bool fits(State& state, std::size_t index) {
+  bool fits(const State& state, std::size_t index) {
     const RecordedOperation& operation = operations_[index];
     if (state.early.contains(index) || !may_follow(operation, state.model.revision())) return false;
-    const KvModelStep step = try_out(state, index);
+    const ModelStep step = try_out(state, index);
     if (explains(step, operation)) return true;
     mismatches_[index] = mismatch_text(operation, step, state.model.revision());
     return false;
@@ -194,7 +192,7 @@ class ResponseOrderSearch {
   }
 
   // A write that is known to have created the next revision excludes all others.
-  void add_failed_writes(State& state, std::vector<Move>& moves) {
+  void add_failed_writes(const State& state, std::vector<Move>& moves) {
     const std::size_t before = moves.size();
     for (const std::int64_t revision : {state.model.revision() + 1, std::int64_t{0}}) {
       for (std::size_t i = 0; i < uncertain_.size(); ++i) {
@@ -208,7 +206,7 @@ class ResponseOrderSearch {
   }
 
   // A failed compaction, or a failed revocation of a lease without keys, can only explain why a request was rejected.
-  void add_failed_causes(State& state, const RecordedOperation& rejected,
+  void add_failed_causes(const State& state, const RecordedOperation& rejected,
                          std::vector<Move>& moves) {
     const bool lacks_lease = rejected.response.rejection == kNoLeaseError;
     for (std::size_t i = 0; i < uncertain_.size(); ++i) {
@@ -218,8 +216,8 @@ class ResponseOrderSearch {
                                            : request.kind == RecordedRequest::Kind::Compact &&
                                                  request.revision >= rejected.request.revision;
       if (!may_explain || !is_available(state, i)) continue;
-      const KvModelStep step = try_out(state, operation);
-      const bool has_effect = lacks_lease ? step.toggled_lease && step.changes.empty()
+      const ModelStep step = try_out(state, operation);
+      const bool has_effect = lacks_lease ? step.has_revoked_lease && step.changes.empty()
                                           : step.response.rejection.empty();
       if (has_effect) moves.push_back({.operation = operation, .uncertain = i});
     }

@@ -150,7 +150,7 @@ void name_leaders(std::span<const DirectoryScan> members, std::size_t voters, Me
 }
 
 void replay(const std::map<Index, raftpb::Entry>& entries, Index last, MergedLog& out) {
-  KvModel model;
+  ModelAdapter model;
   Term term(1);  // the initial members' entries have term 1 and no leader
   for (Index at(1); at <= last; ++at) {
     const auto found = entries.find(at);
@@ -175,8 +175,8 @@ void replay(const std::map<Index, raftpb::Entry>& entries, Index last, MergedLog
     }
     for (std::string& put : puts_of(*request)) out.puts.insert(std::move(put));
     if (request->kind != RecordedRequest::Kind::Txn) out.others.insert(other_identity(*request));
-    KvModelStep step = model.execute(*request);
-    for (KvModelChange& change : step.changes) out.changes.push_back(std::move(change));
+    ModelStep step = model.execute(*request);
+    for (ModelChange& change : step.changes) out.changes.push_back(std::move(change));
     out.revision = model.revision();
     out.last = at;
   }

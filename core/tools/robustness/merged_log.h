@@ -10,7 +10,7 @@
 #include <vector>
 
 #include "tools/diagnose/directory_scan.h"
-#include "tools/robustness/kv_model.h"
+#include "tools/robustness/model_adapter.h"
 
 namespace orrery::robustness {
 
@@ -28,9 +28,9 @@ struct MergedLog {
   std::string gap = {};
   Index last = {};  // the last entry that was replayed
   std::int64_t revision = 1;
-  std::vector<KvModelChange> changes = {};  // by revision
-  std::set<std::string> puts = {};          // put_identity() of each requested put, executed or not
-  std::set<std::string> others = {};        // other_identity() of compactions and lease requests
+  std::vector<ModelChange> changes = {};  // by revision
+  std::set<std::string> puts = {};        // put_identity() of each requested put, executed or not
+  std::set<std::string> others = {};      // other_identity() of compactions and lease requests
   std::vector<LogMilestone> milestones = {};
 
   bool is_whole() const { return gap.empty(); }

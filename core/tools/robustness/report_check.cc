@@ -6,8 +6,8 @@
 
 #include "base/strings/excerpt.h"
 #include "base/text.h"
-#include "tools/robustness/kv_model.h"
 #include "tools/robustness/merged_log.h"
+#include "tools/robustness/model_adapter.h"
 #include "tools/robustness/watch_guarantees.h"
 
 namespace orrery::robustness {
@@ -27,7 +27,7 @@ std::vector<std::size_t> past_reads(const RecordedHistory& history) {
 }
 
 // Empty if the read returned what the model holds.
-std::string past_read_problem(const RecordedOperation& read, const KvModel& model) {
+std::string past_read_problem(const RecordedOperation& read, const ModelAdapter& model) {
   if (read.request.revision > model.revision()) {
     return text("the requested revision is beyond the log, which ends at revision {}",
                 model.revision());
@@ -50,7 +50,7 @@ ReportCheck check_past_reads(const RecordedHistory& history, const MergedLog& lo
     out.outcome = CheckOutcome::Incomplete;
     out.detail = "some operations in the client files could not be read";
   }
-  KvModel model;
+  ModelAdapter model;
   auto next = log.changes.begin();
   for (const std::size_t i : reads) {
     const RecordedOperation& read = history.operations[i];

@@ -51,9 +51,9 @@ PutEvidenceMap gather_evidence(const RecordedHistory& history, const MergedLog& 
     note_reads(operation, out);
   }
   for (const RecordedWatch& watch : history.watches) note_events(watch, out);
-  for (const KvModelChange& change : log.changes) {
+  for (const ModelChange& change : log.changes) {
     const auto found =
-        change.after ? out.find(put_identity(change.key, change.after->kv.value)) : out.end();
+        change.after ? out.find(put_identity(change.key, change.after->value)) : out.end();
     if (found != out.end()) found->second.logged_at.insert(change.revision);
   }
   return out;

@@ -32,27 +32,26 @@ struct WatchUnderCheck {
   std::vector<DeliveredEvent> events = {};  // of all responses
 };
 
-RecordedEvent event_of(const KvModelChange& change) {
+RecordedEvent event_of(const ModelChange& change) {
   return {.is_delete = !change.after,
           .key = change.key,
-          .value = change.after ? change.after->kv.value : RecordedValue(),
+          .value = change.after ? change.after->value : RecordedValue(),
           .revision = change.revision};
 }
 
-bool is_event_of(const RecordedEvent& event, const KvModelChange& change) {
+bool is_event_of(const RecordedEvent& event, const ModelChange& change) {
   return event.revision == change.revision && event.key == change.key &&
-         (change.after ? !event.is_delete && event.value == change.after->kv.value
-                       : event.is_delete);
+         (change.after ? !event.is_delete && event.value == change.after->value : event.is_delete);
 }
 
-std::span<const KvModelChange> changes_from(const MergedLog& log, std::int64_t revision) {
-  return {std::ranges::lower_bound(log.changes, revision, {}, &KvModelChange::revision),
+std::span<const ModelChange> changes_from(const MergedLog& log, std::int64_t revision) {
+  return {std::ranges::lower_bound(log.changes, revision, {}, &ModelChange::revision),
           log.changes.end()};
 }
 
 // Returns null for an event that is not in the log, which "reliable" reports.
-const KvModelChange* change_of(const MergedLog& log, const RecordedEvent& event) {
-  for (const KvModelChange& change : changes_from(log, event.revision)) {
+const ModelChange* change_of(const MergedLog& log, const RecordedEvent& event) {
+  for (const ModelChange& change : changes_from(log, event.revision)) {
     if (change.revision != event.revision) break;
     if (is_event_of(event, change)) return &change;
   }
@@ -141,7 +140,7 @@ class ExpectedChanges {
       : watch_(*one.watch), rest_(changes_from(*one.log, first_revision(*one.watch))) {}
 
   // Returns null at the end of the log.
-  const KvModelChange* peek() {
+  const ModelChange* peek() {
     while (!rest_.empty() && !watch_.covers(rest_.front().key)) pop();
     return rest_.empty() ? nullptr : &rest_.front();
   }
@@ -150,11 +149,11 @@ class ExpectedChanges {
 
  private:
   const RecordedWatch& watch_;
-  std::span<const KvModelChange> rest_;
+  std::span<const ModelChange> rest_;
 };
 
 std::string unexpected_text(const MergedLog& log, const RecordedEvent& event,
-                            const KvModelChange* expected) {
+                            const ModelChange* expected) {
   if (change_of(log, event) == nullptr) return text("{} is not in the log", to_text(event));
   if (expected == nullptr)
     return text("{} arrived, but the log has no more events for this watch", to_text(event));
@@ -166,7 +165,7 @@ std::string unexpected_text(const MergedLog& log, const RecordedEvent& event,
 FirstBreach check_reliable(const WatchUnderCheck& one) {
   ExpectedChanges expected(one);
   for (const auto& [event, time] : one.events) {
-    const KvModelChange* const next = expected.peek();
+    const ModelChange* const next = expected.peek();
     if (next == nullptr && !one.log->knows(event->revision)) return std::nullopt;
     if (next == nullptr || !is_event_of(*event, *next)) {
       return WatchBreach{time, unexpected_text(*one.log, *event, next)};
@@ -177,7 +176,7 @@ FirstBreach check_reliable(const WatchUnderCheck& one) {
   const auto last = std::ranges::find_if(newest_first, [](const auto& response) {
     return response.is_progress || !response.events.empty();
   });
-  const KvModelChange* const next = expected.peek();
+  const ModelChange* const next = expected.peek();
   if (last == newest_first.end() || next == nullptr) return std::nullopt;
   const std::int64_t reached = last->is_progress ? last->revision : last->events.back().revision;
   if (next->revision > reached) return std::nullopt;
@@ -189,7 +188,7 @@ FirstBreach check_reliable(const WatchUnderCheck& one) {
 FirstBreach check_resumable(const WatchUnderCheck& one) {
   if (one.watch->start_revision == 0 || one.events.empty()) return std::nullopt;
   const auto& [event, time] = one.events.front();
-  const KvModelChange* const first = ExpectedChanges(one).peek();
+  const ModelChange* const first = ExpectedChanges(one).peek();
   if (first == nullptr || is_event_of(*event, *first)) return std::nullopt;
   return WatchBreach{time, text("the watch's first event is {} instead of {}", to_text(*event),
                                 to_text(event_of(*first)))};
@@ -198,19 +197,19 @@ FirstBreach check_resumable(const WatchUnderCheck& one) {
 // After a compaction, etcd may omit the previous value.
 FirstBreach check_previous(const WatchUnderCheck& one) {
   for (const auto& [event, time] : one.events) {
-    const KvModelChange* const change = event->previous ? change_of(*one.log, *event) : nullptr;
+    const ModelChange* const change = event->previous ? change_of(*one.log, *event) : nullptr;
     if (change == nullptr || !event->previous) continue;
-    if (change->before && is_same_record(*event->previous, change->before->kv)) continue;
-    return WatchBreach{time, text("{} has the previous value {}, but the log has {}",
-                                  to_text(*event), to_text(*event->previous),
-                                  change->before ? to_text(change->before->kv) : "none")};
+    if (change->before && is_same_record(*event->previous, *change->before)) continue;
+    return WatchBreach{
+        time, text("{} has the previous value {}, but the log has {}", to_text(*event),
+                   to_text(*event->previous), change->before ? to_text(*change->before) : "none")};
   }
   return std::nullopt;
 }
 
 FirstBreach check_is_create(const WatchUnderCheck& one) {
   for (const auto& [event, time] : one.events) {
-    const KvModelChange* const change = change_of(*one.log, *event);
+    const ModelChange* const change = change_of(*one.log, *event);
     if (change == nullptr || event->is_create != change->before.has_value()) continue;
     return WatchBreach{time,
                        text("{} is {}", to_text(*event),

@@ -15,7 +15,7 @@
 #include "tests/tools/robustness/report_files.h"
 #include "tools/importer/import_cluster.h"
 #include "tools/robustness/client_files.h"
-#include "tools/robustness/kv_model.h"
+#include "tools/robustness/model_adapter.h"
 #include "tools/robustness/report_text.h"
 
 namespace orrery::robustness {
@@ -114,7 +114,7 @@ TEST(ReportOrder, HundredsOfFailedWritesThatNobodySawAreOneChoice) {
 }
 
 // Tries every order and every subset of the failed operations.
-bool has_order_by_brute_force(const KvModel& model, std::vector<RecordedOperation> rest) {
+bool has_order_by_brute_force(const ModelAdapter& model, std::vector<RecordedOperation> rest) {
   const auto has_failed = [](const RecordedOperation& one) { return !one.error.empty(); };
   if (std::ranges::all_of(rest, has_failed)) return true;
   for (std::size_t i = 0; i < rest.size(); ++i) {
@@ -122,7 +122,7 @@ bool has_order_by_brute_force(const KvModel& model, std::vector<RecordedOperatio
       return !has_failed(other) && other.returned < rest[i].called;
     };
     if (std::ranges::any_of(rest, precedes)) continue;
-    KvModel next = model;
+    ModelAdapter next = model;
     if (!explains(next.execute(rest[i].request), rest[i]) && !has_failed(rest[i])) continue;
     std::vector<RecordedOperation> others = rest;
     others.erase(others.begin() + static_cast<std::ptrdiff_t>(i));
@@ -157,7 +157,7 @@ RecordedRequest random_request(std::mt19937& random, int number) {
 // Executes requests in sequence, and then shifts their times enough to make some histories impossible.
 RecordedHistory random_history(std::mt19937& random) {
   RecordedHistory out{.files = {"random"}};
-  KvModel model;
+  ModelAdapter model;
   for (int i = 0; i < 7; ++i) {
     RecordedOperation one{.request = random_request(random, i)};
     one.called = std::int64_t{i} * 3 + static_cast<std::int64_t>(random() % 10);

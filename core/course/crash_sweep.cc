@@ -3,9 +3,7 @@
 #include <algorithm>
 
 #include "base/text.h"
-#include "script/console/replay_searches.h"
-#include "script/console/show/quiescence_check.h"
-#include "script/console/show/world_terms.h"
+#include "script/console/crash_recovery.h"
 #include "sim/invariants/world_checks.h"
 
 namespace orrery::course {
@@ -29,53 +27,37 @@ struct Watched {
     return first_of(seen.observe(before, world));
   }
 
-  // The same, but also reports an action that cannot be performed.
+  // The same, but also reports an action that cannot be performed, and a member that does not start.
   std::string trouble_with(const sim::Action& action) {
     const auto done = perform(action);
-    return done ? *done : done.error().detail;
+    if (!done || !done->empty()) return done ? *done : done.error().detail;
+    const auto* restart = get_if<sim::Restart>(&action);
+    if (restart == nullptr || world.member(restart->member).up()) return {};
+    return text("n{} does not start: {}", restart->member,
+                world.member(restart->member).panic_text());
   }
 };
-
-// `member` 0 = every one.
-std::string crash_members(Watched& run, std::uint32_t member, const disk::CrashOutcome& survivors) {
-  for (std::uint32_t no = 1; no <= run.world.member_count(); ++no) {
-    if (!run.world.member(no).up() || (member != 0 && member != no)) continue;
-    std::string broken = run.trouble_with(sim::Crash{.member = no, .survivors = survivors});
-    if (!broken.empty()) return broken;
-  }
-  return {};
-}
-
-std::string restart_all(Watched& run) {
-  for (std::uint32_t no = 1; no <= run.world.member_count(); ++no) {
-    if (run.world.member(no).up()) continue;
-    std::string broken = run.trouble_with(sim::Restart{.member = no});
-    if (!broken.empty()) return broken;
-    if (run.world.member(no).up()) continue;
-    return text("n{} does not start: {}", no, run.world.member(no).panic_text());
-  }
-  return {};
-}
-
-std::string settle(Watched& run, std::uint64_t budget) {
-  for (std::uint64_t i = 0; i < budget; ++i) {
-    if (script::leader_number(run.world) != 0 && !script::why_unsettled(run.world)) return {};
-    const auto next = run.world.next();
-    if (!next) return "the simulation ran out of events before the cluster recovered";
-    std::string broken = run.trouble_with(*next);
-    if (!broken.empty()) return broken;
-  }
-  return text("the cluster has not settled after {} steps: {}", budget,
-              script::why_unsettled(run.world).value_or("there is no leader"));
-}
 
 // Describes what is wrong with the recovery from this crash, or returns an empty string.
 std::string recover(Watched run, std::uint32_t member, const disk::CrashOutcome& survivors,
                     std::uint64_t budget) {
-  if (auto broken = crash_members(run, member, survivors); !broken.empty()) return broken;
-  script::set_free(run.world);  // undo any cuts and holds that the script left
-  if (auto broken = restart_all(run); !broken.empty()) return broken;
-  if (auto broken = settle(run, budget); !broken.empty()) return broken;
+  std::string trouble;
+  const auto perform = [&](const sim::Action& action) {
+    trouble = run.trouble_with(action);
+    return trouble.empty();
+  };
+  if (!std::ranges::all_of(script::power_failure_of(run.world, member, survivors), perform))
+    return trouble;
+  const auto next = [&](std::uint64_t) { return run.world.next(); };
+  switch (script::recover(run.world, budget, next, perform)) {
+    case script::RecoveryEnd::Stopped: return trouble;
+    case script::RecoveryEnd::OutOfEvents:
+      return "the simulation ran out of events before the cluster recovered";
+    case script::RecoveryEnd::OutOfSteps:
+      return text("the cluster has not settled after {} steps: {}", budget,
+                  script::why_unsettled(run.world).value_or("there is no leader"));
+    case script::RecoveryEnd::Settled: break;
+  }
   const Violations whole = run.seen.run_violations(run.world);
   return first_of(whole.empty() ? invariants::state_violations(run.world) : whole);
 }

@@ -87,8 +87,8 @@ class Mirror {
   void perform(const script::Command& command) {
     line_ = command.place.line;
     switch (kind_of(command.body)) {
-      case Kind::Call: return call(command);
-      case Kind::Watch: return watch(command);
+      case Kind::Call:
+      case Kind::Watch: return send(command);
       case Kind::Cancel: return cancel(command);
       case Kind::OfTheModel: return advance_steps(command);
       case Kind::Look: return leave_out(command, "it only inspects the simulation");
@@ -209,21 +209,24 @@ class Mirror {
 
   // -- calls
 
-  void call(const script::Command& command) {
+  void send(const script::Command& command) {
     begin();
     wait_for_model();
     if (has_stopped_) return;
-    const script::Command foreground = in_foreground(command);
-    const auto submit = script::submission_of(foreground.body, world());
+    const auto submit = script::submission_of(in_foreground(command).body, world());
     if (!submit) return stop(submit.error().detail);
-    const auto* asked = get_if<client::BeginCall>(&submit->command);
+    kind_of(command.body) == Kind::Call ? call(command, *submit) : watch(command, *submit);
+  }
+
+  void call(const script::Command& command, const sim::Submit& submit) {
+    const auto* asked = get_if<client::BeginCall>(&submit.command);
     if (asked == nullptr || rpc::method_of(asked->request) == nullptr) {
       return stop("this request cannot be sent to a real cluster");
     }
-    const client::Client* known = sim::find_client(world(), submit->client);
+    const client::Client* known = sim::find_client(world(), submit.client);
     const std::uint64_t number = known == nullptr ? 1 : known->next_call();
-    const script::Outcome outcome = model_.execute(foreground);
-    const client::Client* client = sim::find_client(world(), submit->client);
+    const script::Outcome outcome = model_.execute(in_foreground(command));
+    const client::Client* client = sim::find_client(world(), submit.client);
     const client::Call* done = client == nullptr ? nullptr : client->calls().find(number);
     if (done == nullptr) {
       return stop(outcome.error ? outcome.error->detail
@@ -260,15 +263,9 @@ class Mirror {
 
   // -- watches
 
-  void watch(const script::Command& command) {
-    begin();
-    wait_for_model();
-    if (has_stopped_) return;
-    const script::Command foreground = in_foreground(command);
-    const auto submit = script::submission_of(foreground.body, world());
-    if (!submit) return stop(submit.error().detail);
-    const auto& asked = get<client::BeginWatch>(submit->command);
-    const script::Outcome outcome = model_.execute(foreground);
+  void watch(const script::Command& command, const sim::Submit& submit) {
+    const auto& asked = get<client::BeginWatch>(submit.command);
+    const script::Outcome outcome = model_.execute(in_foreground(command));
     if (outcome.error) return stop(outcome.error->detail);
     auto opened = cluster_.watch(asked.via == 0 ? 1 : asked.via, asked.login, asked.request);
     Pair pair{.line = command.place.line,

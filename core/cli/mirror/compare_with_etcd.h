@@ -6,6 +6,10 @@
 // any other command (crash, cut, tick, ...) is refused. Watch events are compared when a watch is canceled and at the
 // end.
 //
+// `orrery confirm` shares the client (real_cluster_client.h) and the classification of commands. It needs its own
+// driver, because it starts the members itself, plans ahead to arm failpoints, and lets calls overlap with faults.
+// This command uses a cluster that it does not control, and follows client programs, which `confirm` cannot.
+//
 // Exit status: 0 if everything matches, 1 on a difference, 2 if the script is missing or no endpoint answers, and
 // 3 if a line cannot be played or nothing was compared.
 //   in: compare_with_etcd.cc, mirrorable_commands.cc

@@ -1,5 +1,7 @@
 // Implements the scenarios that try a power failure after each step of a run. Each failure is tried on a copy of the
 // cluster, which must then still have everything that was acknowledged.
+//   note: `orrery sweep` (course/crash_sweep.h) replays a finished run of the built-in etcd and restarts all members.
+//            Here the members are live programs, and only a chosen majority restarts, to show that each one suffices.
 #include <algorithm>
 
 #include "course/raft_grader/scenarios.h"

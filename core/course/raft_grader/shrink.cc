@@ -6,13 +6,15 @@
 #include <vector>
 
 #include "script/console/interpreter.h"
+#include "tools/fuzz/delta_debugging.h"
 #include "tools/fuzz/invariant_checked_run.h"
 
 namespace orrery::course::raft_grader {
 
 namespace {
 
-constexpr std::size_t kMostAnswers = 20'000;  // that are spent on it
+constexpr std::size_t kMostAnswers =
+    20'000;  // the replies that shrinking may request of the program
 
 // An empty element is the default schedule's next step.
 using Moves = std::vector<std::optional<sim::Action>>;
@@ -29,52 +31,18 @@ Moves moves_of(const TestCluster& run) {
   return out;
 }
 
-class Shortener {
- public:
-  Shortener(const TestCluster& found, sim::ExternalNodeInterface programs)
-      : best_(found), programs_(programs), moves_(moves_of(found)) {}
-
-  TestCluster shortest() && {
-    for (std::size_t before = 0; before != moves_.size();) {
-      before = moves_.size();
-      for (std::size_t piece = std::max<std::size_t>(moves_.size() / 2, 1); piece > 0; piece /= 2) {
-        for (std::size_t at = 0; at < moves_.size();) {
-          if (spent_ > kMostAnswers) return std::move(best_);
-          if (!leaves_out(at, piece)) at += piece;
-        }
-      }
-    }
-    return std::move(best_);
+// Performs the moves that are enabled, up to the first failure, and returns them.
+Moves replay_moves(TestCluster& cluster, const Moves& moves) {
+  Moves played;
+  for (const auto& move : moves) {
+    const auto action = move ? move : cluster.world().next();
+    const std::size_t before = cluster.actions().size();
+    if (action) cluster.perform(*action);
+    if (cluster.actions().size() > before) played.push_back(move);
+    if (cluster.found()) break;
   }
-
- private:
-  bool leaves_out(std::size_t at, std::size_t piece) {
-    Moves rest;
-    for (std::size_t i = 0; i < moves_.size(); ++i) {
-      if (i < at || i >= at + piece) rest.push_back(moves_[i]);
-    }
-    TestCluster trial(best_.world().config(), programs_);
-    Moves played;
-    for (const auto& move : rest) {
-      const auto action = move ? move : trial.world().next();
-      const std::size_t before = trial.actions().size();
-      if (action) trial.perform(*action);
-      if (trial.actions().size() > before) played.push_back(move);
-      if (trial.found()) break;
-    }
-    spent_ += trial.answers();
-    const bool shows_it = trial.found() && trial.found()->what == best_.found()->what;
-    if (!shows_it || played.size() >= moves_.size()) return false;
-    moves_ = std::move(played);
-    best_ = std::move(trial);
-    return true;
-  }
-
-  TestCluster best_;
-  sim::ExternalNodeInterface programs_;
-  Moves moves_;
-  std::size_t spent_ = 0;
-};
+  return played;
+}
 
 }  // namespace
 
@@ -89,7 +57,28 @@ sim::WorldConfig config_for(const std::string& program, std::uint32_t members, s
 }
 
 TestCluster shorter(const TestCluster& found, sim::ExternalNodeInterface programs) {
-  return Shortener(found, programs).shortest();
+  TestCluster best = found;
+  Moves moves = moves_of(found);
+  std::size_t spent = 0;
+  const auto remove = [&](std::size_t at, std::size_t count) {
+    Moves rest = moves;
+    const auto first = rest.begin() + static_cast<std::ptrdiff_t>(at);
+    rest.erase(first, first + static_cast<std::ptrdiff_t>(count));
+    TestCluster trial(found.world().config(), programs);
+    Moves played = replay_moves(trial, rest);
+    spent += trial.answers();
+    if (!trial.found() || trial.found()->what != found.found()->what) return false;
+    moves = std::move(played);
+    best = std::move(trial);
+    return true;
+  };
+  for (std::size_t before = 0; before != moves.size();) {
+    before = moves.size();
+    fuzz::remove_groups(
+        fuzz::RemovalGroups::Disjoint, [&] { return moves.size(); },
+        [&] { return spent <= kMostAnswers; }, remove);
+  }
+  return best;
 }
 
 }  // namespace orrery::course::raft_grader

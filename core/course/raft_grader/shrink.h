@@ -1,6 +1,5 @@
-// Shrinks a failing run to a minimal counterexample. A run is a list of operations with the default schedule between
-// them. Chunks are removed, largest first, and the programs are run again on what remains.
-//   from: Zeller, Hildebrandt: Simplifying and Isolating Failure-Inducing Input (ddmin)
+// Shrinks a failing run of the grader by delta debugging (tools/fuzz/delta_debugging.h). The run is replayed on a
+// TestCluster and not by the fuzzer's ScenarioPlayer, because only the grader's safety monitor recognizes its failure.
 #pragma once
 
 #include <cstdint>

@@ -6,11 +6,10 @@
 
 #include "base/seeded_random.h"
 #include "base/text.h"
+#include "script/console/crash_recovery.h"
 #include "script/console/show/describe.h"
-#include "script/console/show/quiescence_check.h"
 #include "script/console/show/world_terms.h"
 #include "script/language/expression/evaluate.h"
-#include "sim/fault_repairs.h"
 
 namespace orrery::script {
 
@@ -18,12 +17,6 @@ namespace {
 
 constexpr std::uint64_t kMaxStepsPerEnding = 100'000;  // for one end
 constexpr Nanos kTimeToEnd = seconds(10);
-
-void restart_all(sim::World& world) {
-  for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
-    if (!world.member(no).up()) (void)world.perform(sim::Restart{.member = no});
-  }
-}
 
 // Follows the default schedule, except that another future may first run an event that is due slightly later.
 std::optional<sim::Action> next_in(const sim::World& world, std::uint64_t future, std::uint64_t i) {
@@ -39,22 +32,17 @@ std::optional<sim::Action> next_in(const sim::World& world, std::uint64_t future
 
 // Whether the condition holds after all faults are healed and the world has settled.
 bool ends_so(sim::World world, const Expression& wanted, std::uint64_t future = 0) {
-  set_free(world);
-  restart_all(world);
   const Nanos until = world.now() + kTimeToEnd.value();
-  for (std::uint64_t i = 0; i < kMaxStepsPerEnding; ++i) {
-    if (leader_number(world) != 0 && !why_unsettled(world)) break;
-    const auto next = next_in(world, future, i);
-    if (!next || *world.next_due() > until || !world.perform(*next)) break;
-  }
+  const auto next = [&](std::uint64_t i) {
+    const auto due = world.next_due();
+    return due && *due <= until ? next_in(world, future, i) : std::nullopt;
+  };
+  // The other members recover even if one cannot restart.
+  const auto perform = [&](const sim::Action& action) {
+    return world.perform(action) || holds_alternative<sim::Restart>(action);
+  };
+  recover(world, kMaxStepsPerEnding, next, perform);
   return holds(wanted, WorldTerms(world)).value_or(false);
-}
-
-bool power_cut_leaves(sim::World world, const Expression& wanted) {
-  for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
-    if (world.member(no).up()) (void)world.perform(sim::Crash{.member = no, .survivors = {}});
-  }
-  return ends_so(std::move(world), wanted);
 }
 
 // Where each line of the run began, the last one first.
@@ -91,18 +79,6 @@ tl::unexpected<Error> not_awaited() {
 }
 
 }  // namespace
-
-void set_free(sim::World& world) {
-  for (std::uint32_t a = 1; a <= world.member_count(); ++a) {
-    for (std::uint32_t b = 1; b <= world.member_count(); ++b) {
-      const auto from = server::member_address(a);
-      const auto to = server::member_address(b);
-      if (world.network().is_cut(from, to)) (void)world.perform(sim::HealLink{from, to});
-    }
-  }
-  for (const auto& what : all_held(world)) (void)world.perform(sim::ReleaseHold{what});
-  for (const sim::Action& repair : sim::repairs_of(world)) (void)world.perform(repair);
-}
 
 // Scans the run's command lines backward to find the two between which the deciding step lies.
 Result<std::size_t> deciding_step(sim::Timeline timeline, const Expression& bad,
@@ -147,7 +123,10 @@ Result<std::vector<CrashKind>> crash_kinds(sim::Timeline timeline, std::size_t f
       out.push_back({.name = std::move(name), .step = step, .is_lost = false});
       known = out.end() - 1;
     }
-    if (known->is_lost || power_cut_leaves(timeline.world_at(step), wanted)) continue;
+    if (known->is_lost) continue;
+    sim::World crashed = timeline.world_at(step);
+    for (const sim::Action& crash : power_failure_of(crashed)) (void)crashed.perform(crash);
+    if (ends_so(std::move(crashed), wanted)) continue;
     known->is_lost = true;
     known->step = step;
   }

@@ -17,9 +17,6 @@
 
 namespace orrery::script {
 
-// Heals all links and releases everything that is held.
-void set_free(sim::World& world);
-
 // Finds the step after which `bad` was unavoidable. Errors: Expectation, if the run does not end in `bad`, or would
 // have from every line.
 Result<std::size_t> deciding_step(sim::Timeline timeline, const Expression& bad,

@@ -1,6 +1,8 @@
 // ExternalNodeFuzzer fuzzes a user's own Raft (--program). The simulator cannot look ahead into another process, so it
 // chooses single actions instead of scenario lines: timers collide, power fails right after a write or send, and
 // messages are delayed, duplicated, reordered or lost.
+//   note: this fuzzer assumes a complete Raft with a key-value store, and its faults may be tuned at any time. The
+//            labs' grader has its own schedules (course/raft_grader/fuzz_runs.h), which decide students' points.
 #pragma once
 
 #include <cstdint>

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "script/console/show/world_terms.h"
+#include "tools/fuzz/delta_debugging.h"
 #include "tools/fuzz/external_node_fuzzer.h"
 #include "tools/fuzz/line_placeholders.h"
 #include "tools/fuzz/line_simplification.h"
@@ -64,7 +65,9 @@ class Shrinker {
     if (!tries(best_.scenario.config, lines(), 0)) return std::move(best_);
     for (std::uint64_t before = 0; before != cost_ && goes_on();) {
       before = cost_;
-      remove_groups();
+      remove_groups(
+          RemovalGroups::Overlapping, [&] { return lines().size(); }, [&] { return goes_on(); },
+          [&](std::size_t at, std::size_t count) { return tries_instead(at, count, {}); });
       simplify_config();
       simplify_lines();
       if (before == cost_) merge_neighbors();
@@ -163,16 +166,6 @@ class Shrinker {
       if (reading_cost(other->scenario) >= cost_) continue;
       best_ = *std::move(other);
       cost_ = reading_cost(best_.scenario);
-    }
-  }
-
-  void remove_groups() {
-    for (std::size_t size = std::max<std::size_t>(lines().size() / 2, 1); size > 0;
-         size = size > 4 ? size / 2 : size - 1) {
-      const std::size_t stride = size > 4 ? size / 2 : 1;
-      for (std::size_t at = 0; at + size <= lines().size() && goes_on();) {
-        if (!tries_instead(at, size, {})) at += stride;
-      }
     }
   }
 

@@ -1,9 +1,8 @@
 // Shrinks a find to a shorter, simpler scenario that violates the same invariant. It removes ever smaller groups of
-// lines (delta debugging), simplifies single lines (line_simplification.h), and tries smaller clusters and default
+// lines (delta_debugging.h), simplifies single lines (line_simplification.h), and tries smaller clusters and default
 // settings. A candidate resumes from a copy of the world before its first changed line. When a change leads to another
 // leader, the members of the later lines are also tried renamed to match.
 //   invariant: the result depends only on the find and the budget, unless the caller cancels.
-//   from:    Zeller, Hildebrandt: Simplifying and Isolating Failure-Inducing Input (ddmin)
 #pragma once
 
 #include <cstdint>

@@ -21,14 +21,14 @@ namespace orrery::cli {
 struct MonitorOptions {
   std::vector<std::string> endpoints;
   std::string user;    // NAME:PASSWORD; empty = unauthenticated
-  std::string cacert;  // files in PEM, as etcdctl takes them; any of them means TLS
+  std::string cacert;  // PEM files as in etcdctl; setting any of them enables TLS
   std::string cert;
   std::string key;
   std::int64_t every_seconds = 10;
   std::int64_t tolerance = 100;  // entries that a member may be behind
-  std::int64_t rounds = 3;       // in a row, before a late member is reported
+  std::int64_t rounds = 3;       // consecutive rounds before a lagging member is reported
   bool once = false;
-  std::optional<std::uint16_t> metrics_port;  // 127.0.0.1; none = no /metrics
+  std::optional<std::uint16_t> metrics_port;  // on 127.0.0.1; none = no /metrics
 };
 
 int monitor(const MonitorOptions& options);

@@ -12,13 +12,13 @@ namespace orrery::cli {
 
 struct MemberSample {
   std::string endpoint;
-  std::string trouble;       // empty = it has answered
+  std::string trouble;       // the error; empty if the member responded
   bool is_connected = true;  // it responded, possibly with an error
   std::string version;
   std::uint64_t member = 0;
   std::uint64_t leader = 0;
   std::int64_t revision = 0;
-  std::uint64_t applied = 0;  // entries of the log
+  std::uint64_t applied = 0;  // the applied index
   std::int64_t keys = 0;
   std::optional<std::uint64_t> auth_revision;  // none = this release does not report it
   std::int64_t compacted = 0;

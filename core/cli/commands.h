@@ -17,7 +17,7 @@ struct PlayOptions {
   std::size_t part = 0;  // open this part at the prompt, as `orrery lab` does; 0 = play all
   std::string save;      // a file for the run; empty = none
   bool json = false;
-  bool quiet = false;    // only what clients print
+  bool quiet = false;    // print only the clients' output
   bool rewrite = false;  // replace the script's expected output with the actual output
   bool strict = false;   // fail even if an expected block differs only in prose
   bool trust = false;    // the files that the script opens get its capabilities
@@ -70,7 +70,7 @@ struct GradeOptions {
   bool json = false;
   std::string student;  // selects the variant; empty = each record's own
   std::string folder;   // a folder of records to tabulate
-  std::string csv;      // where the table goes; neither = to the terminal
+  std::string csv;      // the class table's file; without `csv` and `html` it is printed
   std::string html;
   std::string moodle;  // grade files in the import formats of Moodle and Canvas
   std::string canvas;

@@ -22,7 +22,7 @@ bool goes_on(void* whose);
 
 class Repl {
  public:
-  // requires: the session lives longer
+  // requires: `session` outlives this object
   Repl(course::FileSession& session, course::OutputFormat style);
 
   // Sets a lab's callbacks. `guide` handles `again`, `show me` and `continue` and returns their exit status. The

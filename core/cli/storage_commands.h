@@ -27,7 +27,7 @@ int diff_db(const DiffDbOptions& options);
 struct CheckDbOptions {
   std::string file;
   bool hash_kv = false;
-  std::int64_t revision = 0;  // of the hash; 0 = the current one
+  std::int64_t revision = 0;  // the revision to hash; 0 = the current one
   bool json = false;
 };
 

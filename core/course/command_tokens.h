@@ -6,7 +6,7 @@
 
 namespace orrery::course {
 
-// "put" of "put hello world1"
+// Returns "put" for "put hello world1".
 inline std::string_view first_word(std::string_view line) {
   return line.substr(0, line.find_first_of(" \n"));
 }

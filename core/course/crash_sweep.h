@@ -29,20 +29,20 @@ struct SweepOptions {
 };
 
 struct SweepFinding {
-  std::size_t step = 0;      // after so many actions
-  std::string action;        // the last of them
+  std::size_t step = 0;      // the crash follows this step
+  std::string action;        // that step's action
   std::uint32_t member = 0;  // the one that crashed; 0 = all
-  std::string survivors;     // what the crash left: "none", "all", "torn:3"
+  std::string survivors;     // the unsynced writes kept: "none", "all", "torn:3"
   std::string what;          // the violated invariant, or what failed to recover
 };
 
 struct SweepReport {
-  std::size_t steps = 0;    // positions crashed at
-  std::size_t crashes = 0;  // worlds recovered
+  std::size_t steps = 0;    // the steps after which a crash was tried
+  std::size_t crashes = 0;  // the crashes simulated, over all steps and policies
   std::vector<SweepFinding> findings;
 };
 
-// Progress callback, called after each position. Passed down, never a member.
+// Progress callback, called after each step that was tried. Passed down, never a member.
 using SweepProgress = std::function<void(std::size_t step, std::size_t steps)>;
 
 // Sweeps the timeline's current branch. Errors: an action cannot be replayed.

@@ -26,7 +26,7 @@ namespace orrery::course {
 struct Part {
   std::string name;                    // "where one put goes"; empty = it has none
   std::vector<std::string> told = {};  // its paragraphs in lab.md, without markup
-  std::size_t first = 0;               // of the script's commands
+  std::size_t first = 0;               // the index of its first command in the script
   std::size_t turn = 0;                // the student takes control before this command
   std::size_t end = 0;                 // the reference solution ends before this command
   std::size_t behind = 0;              // the first command of the next part
@@ -51,7 +51,7 @@ class LabProgress {
   static Result<LabProgress> open_as_in(std::string_view release, std::string_view what,
                                         std::string_view student);
 
-  // "Lab 1: the first watch"; of a script its file
+  // Returns a title such as "Lab 1: the first watch", or the file name of a plain script.
   const std::string& title() const { return title_; }
   const std::vector<Part>& parts() const { return parts_; }
 
@@ -126,7 +126,7 @@ class LabProgress {
   bool stands_before_turn() const;
   void hand_over(const ScriptPlayer& play);
 
-  ScriptPlayer script_;              // before its first line
+  ScriptPlayer script_;              // the script, paused before its first line
   ScriptPlayer stage_;               // paused at the start of the current part
   std::optional<ScriptPlayer> way_;  // the reference solution, as far as shown
   std::size_t way_end_ = 0;

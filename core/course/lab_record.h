@@ -42,12 +42,12 @@ struct Attempt {
 struct PartRecord {
   std::vector<Attempt> attempts = {};  // the latest is the last; empty = nothing was done
   std::uint32_t tried = 0;             // the number of non-empty attempts
-  std::uint32_t hints = 0;             // `show me`
+  std::uint32_t hints = 0;             // how often `show me` was used
 
   bool is_reached() const { return std::ranges::any_of(attempts, &Attempt::is_reached); }
 };
 
-using PartRecords = std::map<std::size_t, PartRecord>;  // from 0
+using PartRecords = std::map<std::size_t, PartRecord>;  // by part, counted from 0
 
 // Identifies the run's last step and world, so that a replay can be verified.
 std::string end_of(const sim::Timeline& run);
@@ -68,7 +68,7 @@ class LabRecord {
   // Opens the record at the default location, including the older one-file-per-lab layout.
   static Result<LabRecord> open_usual(const std::string& lab, std::string& told);
 
-  // Attributes the following lines to this part, counted from 0, in a student's variant (Course::worlds).
+  // Attributes the following lines to this part, counted from 0, in the variant of the student `worlds`.
   void begin(std::size_t part, std::string worlds = {});
   void add(const std::string& line);
   void reach();

@@ -18,7 +18,7 @@ namespace orrery::course {
 
 struct LabScene {
   script::Command command;
-  std::string line;  // the command as text, with the lines that belong to it
+  std::string line;  // the command as text, including its body lines
   script::Outcome outcome;
   std::size_t from = 0;  // the run's position before it
 };

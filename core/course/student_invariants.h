@@ -17,13 +17,13 @@ namespace orrery::course {
 struct KeyTrial {
   std::string file;
   bool is_bad = false;
-  std::string what;  // "a deletion is lost"
+  std::string what;  // describes the run: "a deletion is lost"
 };
 
 struct TrialResult {
   KeyTrial trial;
   std::string invariant;   // the first one violated; empty = all held
-  std::uint64_t step = 0;  // after which it broke
+  std::uint64_t step = 0;  // the step that violated it
 
   bool is_just() const { return trial.is_bad == !invariant.empty(); }
 };

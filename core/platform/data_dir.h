@@ -20,7 +20,7 @@ Result<disk::Disk> read_data_dir(const std::string& folder,
 // Returns the disk space that a file or folder uses, not counting holes. units: bytes
 std::uint64_t bytes_on_disk(const std::string& path);
 
-// Every file as the member would see it, in a folder that must be new or empty.
+// Writes every file as the member would read it, into a folder that must be new or empty.
 Result<void> write_data_dir(const disk::Disk& disk, const std::string& folder);
 
 // The same, atomically replacing the member that is already there.

@@ -18,7 +18,7 @@ inline tl::unexpected<Error> failed(std::string_view what, const std::string& pa
   return fail(Errc::Io, text("{}: cannot {}: {}", path, what, std::strerror(errno)));
 }
 
-// Closes on every way out.
+// A move-only owner of a file descriptor.
 class Descriptor {
  public:
   Descriptor() = default;
@@ -37,7 +37,7 @@ class Descriptor {
 
   bool is_open() const { return number_ >= 0; }
 
-  // False when the system could not keep what was written.
+  // Returns false if close() fails, in which case written data may be lost.
   bool close() { return ::close(release()) == 0; }
 
   // The caller becomes responsible for closing it.

@@ -25,7 +25,7 @@ inline constexpr std::uint64_t kMostRead = 200'000'000;
 // The size limit for a database or snapshot, which is above what etcd supports.
 inline constexpr std::uint64_t kMostStored = 20'000'000'000;
 
-// An error's text names the path, and the system's reason or what there's too much of.
+// Errors name the path, and either the system's reason or the limit that was exceeded.
 Result<std::string> read_file(const std::string& path, std::uint64_t most = kMostRead);
 Result<void> write_file(const std::string& path, std::string_view bytes,
                         const FileWriteOptions& how = {});

@@ -12,10 +12,10 @@ namespace orrery {
 
 class Histogram {
  public:
-  // Each bucket counts what took at most so long; ascending.
+  // `bounds` are the buckets' inclusive upper limits, in ascending order.
   explicit Histogram(std::vector<std::int64_t> bounds)
       : bounds_(std::move(bounds)), counts_(bounds_.size()) {}
-  // `first`, twice as much, and so on.
+  // Creates buckets whose upper limits start at `first` and double each time.
   static Histogram doubling(std::int64_t first, std::size_t buckets) {
     std::vector<std::int64_t> bounds(buckets);
     for (std::size_t i = 0; i < buckets; ++i) bounds[i] = first << i;

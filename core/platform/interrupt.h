@@ -18,7 +18,7 @@ class Interrupt {
   Interrupt& operator=(const Interrupt&) = delete;
   ~Interrupt();
 
-  // Since the last one began.
+  // Reports whether Ctrl-C was pressed since the latest Interrupt was created, or a deferred signal has arrived.
   static bool came();
 
  private:

@@ -20,14 +20,13 @@ struct Candidates {
 };
 
 using CompleteLine = std::function<Candidates(const std::string& line)>;
-// May the line be written into the history?
+// Decides whether a line may be written to the history file.
 using KeepLine = std::function<bool(const std::string& line)>;
 
 // Another source of events to serve while waiting for a line.
 struct EventSource {
-  int descriptor = -1;  // can be read when something has happened
-  // What has happened, in whole lines, to be shown above the line being typed. Asked when the descriptor says
-  // so, and now and then besides.
+  int descriptor = -1;  // becomes readable when there is an event
+  // Returns complete lines to show above the prompt. Called when the descriptor is readable, and periodically.
   std::function<std::string()> poll;
 };
 
@@ -57,7 +56,7 @@ class LineEditor {
 
   bool interactive_;
   std::optional<EventSource> events_;
-  std::string piped_;  // read from the pipe and not yet given out
+  std::string piped_;  // read from the pipe but not yet returned
   std::string history_;
 };
 

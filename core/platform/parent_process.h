@@ -7,7 +7,7 @@
 
 namespace orrery::platform {
 
-// Was it typed at a terminal, outside of any container?
+// Reports whether the command was typed at a terminal, outside any container.
 bool is_typed_by_user();
 
 // Notifies the service manager (sd_notify), for example with "READY=1". Returns false if none is listening.

@@ -15,7 +15,7 @@ inline constexpr int kInconclusive = 3;
 
 void out(const std::string& words);
 void err(const std::string& words);
-// "orrery: file:line:column: ..." on stderr; gives the exit status for it.
+// Prints the error to stderr as "orrery: file:line:column: ...", and returns its exit status.
 int stopped(const Error& error);
 // Call first in main(). If the program was started with a standard stream closed, the next file that it opens would
 // take that stream's descriptor and receive its output.

@@ -13,17 +13,17 @@ struct Pipe {
   // Takes pipe2()'s flags. If that call fails, neither end is open.
   explicit Pipe(int flags);
 
-  Descriptor from;  // is read
-  Descriptor to;    // is written
+  Descriptor from;  // the read end
+  Descriptor to;    // the write end
 };
 
-// False = errno says why not.
+// Writes all bytes. Returns false on an error, with errno set.
 bool write_all(int to, std::string_view bytes);
 // Appends the bytes that can be read now. Returns false at the end of the input.
 bool read_some(int from, std::string& bytes);
 // Waits for the process to end, and returns its waitpid() status.
 int status_of(pid_t process);
-// Every folder above the path, for its owner alone.
+// Creates the path's missing parent folders, accessible only to their owner.
 Result<void> make_parents(const std::string& path);
 // Returns an environment variable, or an empty string if it is not set.
 std::string variable(const char* name);

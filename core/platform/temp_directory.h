@@ -14,15 +14,15 @@ class TempDirectory {
   TempDirectory& operator=(const TempDirectory&) = delete;
   ~TempDirectory();
 
-  // Empty = it could not be made.
+  // Empty if the directory could not be created.
   const std::string& folder() const { return folder_; }
 
  private:
   std::string folder_;
 };
 
-// The build that made the running program: ORRERY_BUILD, or the folder above the program's own (build/bin/orrery); what
-// an installed one has of it is in lib/orrery.
+// Returns the build folder of the running program: ORRERY_BUILD, the folder above bin/orrery, or lib/orrery of an
+// installation.
 std::string build_folder();
 
 }  // namespace orrery::platform

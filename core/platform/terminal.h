@@ -12,9 +12,9 @@ enum class StandardStream : std::uint8_t { In, Out, Err };
 
 bool is_terminal(StandardStream stream);
 bool wants_colour(StandardStream stream);
-// Columns of the terminal; 80 when the stream is none or does not say.
+// The terminal's width in columns, or 80 if the stream is not a terminal or reports no width.
 std::uint32_t terminal_width(StandardStream stream);
-// A line typed on the terminal that it does not show; none at the end of input.
+// Reads a line from the terminal without echo. Returns nothing at the end of input.
 std::optional<std::string> read_hidden(const std::string& prompt);
 // The same with echo, for a short answer in the middle of a command.
 std::optional<std::string> read_shown(const std::string& prompt);

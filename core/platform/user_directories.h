@@ -7,7 +7,7 @@
 
 namespace orrery::platform {
 
-// "~/.local/share" in full, or as XDG_DATA_HOME has it; empty = the person has no home.
+// Returns XDG_DATA_HOME, or else ~/.local/share as an absolute path. Empty if the user has no home directory.
 std::string data_home();
 // Returns ORRERY_KEYS, the teacher's folder of reference solutions. If it is empty, they are in the labs' own folders.
 std::string keys_folder();

@@ -9,10 +9,10 @@ class WakePipe {
  public:
   WakePipe();
 
-  // To be polled; below 0 when the system had none.
+  // The descriptor to poll. Negative if the pipe could not be created.
   int descriptor() const { return pipe_.from.number(); }
   void wake() const;
-  // Silent until the next wake().
+  // Drains the pipe, so that it is not readable until the next wake().
   void clear() const;
 
  private:

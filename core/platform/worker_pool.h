@@ -18,7 +18,7 @@ class WorkerPool {
   struct Done {
     std::size_t job = 0;
     std::string bytes;
-    std::string trouble;  // how its process ended, if not as it should; `bytes` is incomplete then
+    std::string trouble;  // how its process failed, if it did; `bytes` is then incomplete
     int signal = 0;       // the signal that ended it; 0 = none
   };
 
@@ -29,7 +29,7 @@ class WorkerPool {
 
   std::size_t size() const { return workers_.size(); }
 
-  // `work` gives the bytes, in a process of its own. False = the system starts none.
+  // Runs `work`, which returns the result's bytes, in a new process. Returns false if none can be started.
   template <class Work>
   bool begin(std::size_t job, Work&& work) {
     const std::optional<int> to = start(job);
@@ -38,7 +38,7 @@ class WorkerPool {
     return true;
   }
 
-  // The next that is done; none = nothing within so many milliseconds. requires: size() > 0
+  // Returns the next finished job, or nothing after `time_limit` milliseconds. requires: size() > 0
   std::optional<Done> wait(int time_limit);
 
   // Passes Ctrl+C on to every worker (interrupt.h). Their results still arrive.

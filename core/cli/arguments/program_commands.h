@@ -17,7 +17,7 @@ namespace orrery::cli {
 
 class ProgramCommands {
  public:
-  // requires: the app lives longer
+  // requires: `app` outlives this object
   explicit ProgramCommands(CLI::App& app) : app_(app) {}
 
   CLI::App& app() { return app_; }
@@ -45,11 +45,11 @@ class ProgramCommands {
   std::vector<std::pair<CLI::App*, std::function<int()>>> acts_;
 };
 
-// lab, and what authors and teachers do with labs
+// Adds `lab` and the subcommands for lab authors and teachers.
 void add_lab_commands(ProgramCommands& all);
-// open, dump-logs, dump-db, diff-db, check-db, check-history, export, join, snapshot
+// Adds open, dump-logs, dump-db, diff-db, check-db, check-history, export, join and snapshot.
 void add_storage_commands(ProgramCommands& all);
-// serve, monitor, mirror-script
+// Adds serve, monitor and mirror-script.
 void add_serve_commands(ProgramCommands& all);
 
 }  // namespace orrery::cli

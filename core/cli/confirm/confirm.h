@@ -14,7 +14,7 @@ namespace orrery::cli {
 struct ConfirmOptions {
   std::string file;
   std::string etcd;   // a binary, or a release to build
-  std::string fixed;  // likewise; empty = no control
+  std::string fixed;  // the same for a release with the fix; empty = no control runs
   std::uint32_t runs = 10;
   std::uint32_t jobs = 1;  // runs at a time
   std::string report;      // a new folder; empty = keep nothing

@@ -46,7 +46,7 @@ class PeerLinks {
 
   void add_member(std::uint32_t no, const std::string& peer_url);
   void set(LinkFaults faults);
-  // For the traffic that belongs to a request with this head, sent to member `to`.
+  // Returns the state of the link that carries the HTTP request `head`, which was sent to member `to`.
   Passage passage(std::uint32_t to, std::string_view head) const;
   // The quality of the link that such a request takes, and of the link that its response takes.
   std::pair<sim::LinkQuality, sim::LinkQuality> qualities(std::uint32_t to,

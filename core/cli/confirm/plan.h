@@ -82,7 +82,7 @@ struct SaveSnapshot {
 struct RestoreMember {
   std::uint32_t member = 0;
   std::size_t file = 0;
-  std::size_t start = 0;  // whose release's etcdutl is used
+  std::size_t start = 0;  // an index into ConfirmPlan::starts; selects the etcdutl
   std::vector<std::uint32_t> cluster;
   std::vector<std::string> flags;
 };

@@ -40,14 +40,14 @@ Result<LoadedRun> run_of(const std::string& what, const std::string& destination
 
 struct ExportOptions {
   std::string what;    // a saved run, a script or a lab
-  std::string format;  // by name
+  std::string format;  // a name from tools/export/formats.h
   std::string to;      // a file; empty = stdout
   bool trust = false;  // a script gets the user's capabilities
 };
 
 // Converts a run to another tool's format or to a table.
 int export_run(const ExportOptions& options);
-// "shiviz: a log for ShiViz ...", a line each.
+// Lists the export formats, one per line: "shiviz: a log for ShiViz ...".
 std::string format_list();
 
 struct JoinOptions {

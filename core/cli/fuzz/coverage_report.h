@@ -13,7 +13,7 @@
 namespace orrery::cli {
 
 struct ConditionCoverage {
-  std::string file;  // from core/ on
+  std::string file;  // relative to the repository: "core/..."
   std::uint64_t line = 0;
   std::string sentence;
   // Empty for an outcome that cannot occur, because the condition is a constant.
@@ -32,7 +32,7 @@ CoverageReport coverage_of(const script::LineCounts& counts);
 // One line for each condition that lacks an outcome, and a summary.
 std::string coverage_text(const CoverageReport& report);
 
-// One object, which lists every condition so that reports can be added up.
+// Returns one JSON object, which lists every condition so that reports can be added up.
 std::string coverage_json(const CoverageReport& report);
 // Returns nothing unless coverage_json() could have written the object.
 std::optional<CoverageReport> coverage_from(const Json& object);

@@ -26,7 +26,7 @@ std::vector<FindGroup> group_finds(const std::vector<ReportedFind>& finds);
 
 // Each group's seeds and shortest script.
 std::string groups_text(const std::vector<FindGroup>& groups);
-// One array.
+// Returns the groups as one JSON array.
 std::string groups_json(const std::vector<FindGroup>& groups);
 
 }  // namespace orrery::cli

@@ -14,7 +14,7 @@ struct FuzzCommand {
   fuzz::FuzzOptions options;
   std::string only;                      // swarm features, e.g. "crashes,leases"; empty = varying
   std::vector<std::string> invariants;   // unnamed user invariants, in the syntax of `always`
-  std::string seeds = "1..200";          // A..B, or one
+  std::string seeds = "1..200";          // a range A..B, or one seed
   std::optional<std::uint32_t> workers;  // processes that share the seeds; none = one per core
   std::string save;                      // folder for runs that violate an invariant; empty = none
   bool shrink = false;                   // shrink to a script, saved next to the run or printed
@@ -22,8 +22,8 @@ struct FuzzCommand {
   bool all = false;                      // go on with the next seed after a violation
   bool json = false;
   bool coverage = false;
-  std::string shard;   // "2/8": only these seeds; empty = all
-  std::string client;  // a program from outside (fuzz_client.h); empty = random schedules
+  std::string shard;               // "2/8": only these seeds; empty = all
+  std::string client;              // an external client (fuzz_client.h); empty = random schedules
   std::vector<std::string> merge;  // outputs of earlier campaigns to merge instead of fuzzing
 };
 

@@ -23,14 +23,14 @@ Result<Shard> parse_shard(const std::string& word);
 
 struct MergedFuzzReport {
   std::vector<ReportedFind> violations;  // by seed
-  std::vector<std::string> remarks;      // parts that are missing, or were cut short
+  std::vector<std::string> remarks;      // about shards that are missing or were interrupted
   std::uint64_t seeds = 0;
   std::uint64_t steps = 0;
-  double seconds = 0;  // of all parts together
+  double seconds = 0;  // the total of all shards
   CoverageReport coverage;
 };
 
-// Errors: a file or line that cannot be read, parts of different worlds, releases or seeds, one part given twice.
+// Errors: an unreadable file or line, shards of different clusters, releases or seeds, or a shard given twice.
 Result<MergedFuzzReport> merge_fuzz_reports(const std::vector<std::string>& files);
 
 }  // namespace orrery::cli

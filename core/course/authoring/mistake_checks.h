@@ -15,7 +15,7 @@ namespace orrery::course {
 
 // A part's reference solution, as a student would type it.
 struct Way {
-  std::vector<std::string> right = {};  // answers
+  std::vector<std::string> right = {};  // the correct answers to its questions
   std::vector<std::string> wrong = {};
   std::vector<const script::Command*> operations = {};
 };

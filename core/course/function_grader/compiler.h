@@ -9,11 +9,11 @@
 namespace orrery::course::code {
 
 struct Sources {
-  std::string file;      // the student's
+  std::string file;      // the student's source file
   std::string name;      // the core file that it replaces: "vote.cc"
   std::string function;  // the function that the submission must define
   std::string build;     // the folder of a finished build
-  std::string program;   // to be made
+  std::string program;   // the path of the executable to create
 };
 
 // Errors: one sentence for the student. An error in the student's code starts with its file and line.

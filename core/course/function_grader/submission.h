@@ -38,7 +38,7 @@ struct CodeGrade {
 };
 
 struct SubmissionOptions {
-  std::string build = {};  // the folder of a finished build; empty = host::build_folder()
+  std::string build = {};  // a finished build's folder; empty = platform::build_folder()
   std::string given = {};  // the starter code; an unmodified copy earns no points
 };
 
@@ -65,7 +65,7 @@ class Executable {
   bool is_untouched_ = false;
 };
 
-// The two above in one.
+// Builds the checker in a temporary folder and grades the file with it.
 Result<CodeGrade> grade_submission(const Task& task, const std::string& file,
                                    const SubmissionOptions& options = {});
 

@@ -15,7 +15,7 @@
 
 namespace orrery::course::code {
 
-// What is wrong, and the step after which it can be seen.
+// A failure that a check found in a run, and the step after which it is visible.
 struct Seen {
   std::string why;
   std::size_t step = 0;
@@ -54,7 +54,7 @@ std::span<const Task> all_tasks();
 // Null = there is none of this name.
 const Task* find_task(std::string_view name);
 
-// -- one file each
+// -- the points of each task, defined in the *_checks.cc files
 std::span<const GradedPoint> vote_points();
 std::span<const GradedPoint> repair_points();
 std::span<const GradedPoint> commit_points();

@@ -19,17 +19,17 @@ struct CohortCheck {
   std::string name;
   std::size_t points = 0;
   std::size_t most = 0;
-  std::string why = {};  // it failed
+  std::string why = {};  // why it failed; empty if it passed
 };
 
 struct CohortPart {
-  std::string function = {};  // vote.cc; empty = it is a part of the lab
+  std::string function = {};  // such as "vote.cc"; empty for a part of the lab
   std::size_t points = 0;
   std::size_t most = 0;
   std::uint32_t tried = 0;
   std::uint32_t hints = 0;
-  std::string lost = {};                 // a sentence a line
-  std::string typed = {};                // a command a line
+  std::string lost = {};                 // why points were lost, one sentence per line
+  std::string typed = {};                // the student's commands, one per line
   std::vector<CohortCheck> checks = {};  // of code; empty if it never ran
 };
 
@@ -56,7 +56,7 @@ std::string csv_of(const std::vector<CohortRow>& rows);
 // `more` is HTML to append.
 std::string html_of(const std::string& title, const std::vector<CohortRow>& rows,
                     const std::string& more = {});
-// For a terminal.
+// Formats the rows as plain text for a terminal.
 std::string table_of(const std::vector<CohortRow>& rows);
 
 }  // namespace orrery::course

@@ -20,9 +20,9 @@ enum class Platform : std::uint8_t { None, Moodle, Canvas, Ilias };
 struct Owner {
   Platform platform = Platform::None;
   std::string name = {};  // "Anna Smith", "smithanna", "Smith Anna"
-  std::string id = {};    // the platform's number for them
-  std::string place =
-      {};  // where feedback belongs, before a file's name: "Anna Smith_12_assignsubmission_file/"
+  std::string id = {};    // the student's number on the platform
+  // The prefix of a feedback file's path, such as "Anna Smith_12_assignsubmission_file/".
+  std::string place = {};
 
   friend bool operator==(const Owner&, const Owner&) = default;
 };

@@ -15,18 +15,18 @@
 namespace orrery::course {
 
 struct SubmittedFile {
-  std::string path;  // in what was handed in: "anna.zip/course.json"
+  std::string path;  // within the submission: "anna.zip/course.json"
   std::string bytes;
 };
 
 // A Raft node, for labs 21 to 28.
 struct SubmittedProgram {
-  std::string path;    // of its `start` file in what was handed in
+  std::string path;    // of its `start` file, within the submission
   std::string folder;  // on disk
 };
 
 struct StudentSubmission {
-  Owner owner;  // at least its name is there
+  Owner owner;  // always has a name
   std::vector<SubmittedFile> records = {};
   std::vector<SubmittedFile> functions = {};
   std::vector<SubmittedProgram> programs = {};

@@ -23,18 +23,18 @@ struct FuzzPlan {
   std::uint64_t runs = 0;
   std::uint64_t messages = 0;  // per run, delivered or not
   std::uint64_t lost_from_leader = 0;
-  std::uint64_t lost = 0;        // of other members' messages
-  std::uint64_t late = 0;        // together with the messages behind it
-  std::uint64_t reordered = 0;   // overtaken by the messages behind it
-  std::uint64_t duplicated = 0;  // the copy is reordered
+  std::uint64_t lost = 0;        // messages lost, of members other than the leader
+  std::uint64_t late = 0;        // messages delayed along with those behind them
+  std::uint64_t reordered = 0;   // messages that later ones overtake
+  std::uint64_t duplicated = 0;  // messages repeated after a delay
   std::uint64_t meeting_timers = 0;
   std::uint64_t power_cuts = 0;  // per 1000 events of a node
-  bool has_durable_log =
-      false;  // otherwise the power fails only until there is a leader, and so a log
+  // If false, the program need not persist its log yet, so the power fails only before the first leader is elected.
+  bool has_durable_log = false;
   std::uint32_t clients = 0;  // a count; each has one request at a time
   bool reads = false;         // reads are not checked before lab 27
   bool asks_twice = false;    // some requests are duplicated
-  std::int64_t room = 0;      // units: bytes; 0 = no limit
+  std::int64_t room = 0;      // each disk's size in bytes; 0 = no limit
 };
 
 struct FuzzResult {

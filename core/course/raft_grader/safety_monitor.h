@@ -18,7 +18,7 @@ namespace orrery::course::raft_grader {
 
 enum class SafetyEventKind : std::uint8_t {
   Stopped,        // it violated the node protocol or exited
-  TwoLeaders,     // in one term
+  TwoLeaders,     // two leaders in one term
   VoteForgotten,  // the same, because a node voted again after a power failure
   VoteUnsaved,    // the same, and the first vote was sent before it was persisted
   OtherEntry,     // applied at an index where a different entry was applied
@@ -33,14 +33,14 @@ enum class SafetyEventKind : std::uint8_t {
 struct SafetyEvent {
   SafetyEventKind what = SafetyEventKind::Stopped;
   std::string why = {};
-  std::size_t step = 0;  // after which it shows
+  std::size_t step = 0;  // the step after which it is visible
 };
 
-// What a member has done in all its lives. Scenarios use it to confirm that they reached their situation.
+// What a member has done across all its restarts. Scenarios use it to confirm that they reached their situation.
 struct MemberHistory {
   std::uint64_t last_applied = 0;
-  std::uint64_t snapshots_installed =
-      0;  // it applied an entry without ever applying the one before
+  // How often it applied an entry without ever applying the one before.
+  std::uint64_t snapshots_installed = 0;
   std::uint64_t disk_writes = 0;
   std::uint64_t disk_bytes = 0;
   std::uint64_t compactions = 0;  // disk writes that freed at least the space of an entry
@@ -61,7 +61,7 @@ class SafetyMonitor {
   struct Vote {
     std::string whom = {};
     std::size_t step = 0;
-    bool is_kept = false;  // nothing was on its way to the disk any more, while it was remembered
+    bool is_kept = false;  // the voter finished its disk writes before any crash
     std::uint64_t life = 0;
   };
   struct Entry {

@@ -76,7 +76,7 @@ class Scenario {
   // The last index that the member has applied since its start.
   std::uint64_t applied(Node node) const;
   std::uint64_t sent(Node from, Node to) const;
-  // Between members, since the beginning.
+  // The number of messages delivered between members so far.
   std::uint64_t deliveries() const { return deliveries_; }
   const MemberHistory& history(Node node) const { return cluster_.monitor().history(node); }
 
@@ -174,7 +174,8 @@ class Scenario {
   int attempt_;
   DelayedMessages delayed_;
   std::set<sim::ChannelId> recorded_;
-  std::map<Node, Duration> paused_;  // and until when its timers run all the same
+  // The paused members, each with the time until which its timers still run after a message.
+  std::map<Node, Duration> paused_;
   std::string missed_;
   bool is_storm_ = false;
   bool is_testing_ = false;

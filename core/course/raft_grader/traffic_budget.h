@@ -34,8 +34,8 @@ class TrafficBudget {
 
  private:
   struct Used {
-    std::uint64_t event =
-        0;  // the number of the last one; a lower number means that another run has begun
+    // The number of the last event; a lower one means that another run has begun.
+    std::uint64_t event = 0;
     std::uint64_t bytes = 0;
   };
 

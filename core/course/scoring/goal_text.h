@@ -9,7 +9,7 @@
 
 namespace orrery::course {
 
-// "every member has hello = world1"
+// Returns a sentence such as "every member has hello = world1".
 std::string wish_of(const script::Expression& condition);
 
 }  // namespace orrery::course

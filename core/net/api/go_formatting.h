@@ -8,17 +8,17 @@
 
 namespace orrery::net {
 
-// Go's errors begin with a small letter.
+// Lowercases the first letter, as in Go's error messages.
 std::string uncapitalised(std::string words);
 // Returns Go's text for an errno, such as "connection refused".
 std::string go_error(int error);
-// ["a" "b"] with a blank between them, as %q has it; with a comma as JSON has.
+// Formats a list of quoted strings. With " " between them it matches Go's %q, and with "," JSON.
 std::string quoted_list(const std::vector<std::string>& words, std::string_view between);
 // `form` is a strftime() format.
 std::string utc_text(std::time_t time, const char* form);
-// "%2F" for each byte but those that stay.
+// Percent-encodes, as in "%2F", each byte for which `stays` returns false.
 std::string percent_encoded(std::string_view words, bool (*stays)(char one));
-// ,"name":"value" of zap's JSON.
+// Formats one field of a zap JSON log line, with its leading comma: ,"name":"value"
 std::string log_field(std::string_view name, std::string_view value);
 
 }  // namespace orrery::net

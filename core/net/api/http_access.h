@@ -15,7 +15,7 @@ namespace orrery::net {
 struct HttpAccess {
   std::set<std::string, std::less<>> hosts{"*"};
   std::set<std::string, std::less<>> origins{"*"};
-  bool has_gateway = true;  // gRPC's methods with JSON
+  bool has_gateway = true;  // whether the gRPC JSON gateway is served
 
   // Reports whether a Host header, with or without a port, is allowed.
   bool lets_in(std::string_view host) const;
@@ -23,7 +23,7 @@ struct HttpAccess {
   std::string reader_for(std::string_view origin) const;
 };
 
-// "127.0.0.1" of "127.0.0.1:2379"
+// Strips the port: "127.0.0.1:2379" gives "127.0.0.1".
 std::string_view host_name_of(std::string_view host);
 // Returns the response to a request for a host that is not allowed.
 HttpResponse unknown_host_page(std::string_view host);

@@ -13,7 +13,7 @@
 
 namespace orrery::net {
 
-// A range delete is one, whatever it finds.
+// Counts of applied operations. A range delete counts once, however many keys it deletes.
 struct Operations {
   std::uint64_t puts = 0;
   std::uint64_t deletes = 0;
@@ -33,7 +33,7 @@ class OperationCount {
 
  private:
   struct Counted {
-    Index entry;  // the newest that is counted
+    Index entry;  // the last entry that was counted
     Operations operations;
   };
 

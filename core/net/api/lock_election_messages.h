@@ -39,17 +39,17 @@ enum class ExtraMethod : std::uint8_t {
   Resign,
   HealthCheck,
   HealthWatch,
-  Reflect  // of either version; read and answered by reflection.h
+  Reflect  // v1 or v1alpha; handled by reflection.h
 };
 
-// None = no method of these services.
+// Returns nothing if the path names no method of these services.
 std::optional<ExtraMethod> find_extra_method(std::string_view path);
-// "v3lockpb.Lock"
+// Reports whether a name such as "v3lockpb.Lock" is one of these services.
 bool is_extra_service(std::string_view service);
 // Errors: Corrupt.
 Result<ExtraRequest> decode_extra_request(ExtraMethod method, BytesView bytes);
 
-// {header}, {header, key}, {header, kv}, {header, leader}
+// These encode a response with a header and, in order: nothing else, a key, a key-value pair, or a leader key.
 Bytes encode_header_only(const rpc::ResponseHeader& header);
 Bytes encode_lock_response(const rpc::ResponseHeader& header, const Blob& key);
 Bytes encode_leader_response(const rpc::ResponseHeader& header, const rpc::KeyValue& kv);

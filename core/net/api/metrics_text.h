@@ -18,14 +18,14 @@ inline constexpr std::string_view kGauge = "gauge";
 inline constexpr std::string_view kCounter = "counter";
 inline constexpr std::string_view kHistogram = "histogram";
 
-// What is measured, under one name.
+// Describes one Prometheus metric.
 struct Metric {
   std::string_view name;
   std::string_view kind;
   std::string_view help;
 };
 
-// A name's head is written with its first value.
+// A metric's HELP and TYPE lines are written with its first value.
 class MetricsText {
  public:
   void head(const Metric& metric) {
@@ -33,7 +33,7 @@ class MetricsText {
     text_ += text("# HELP {0} {1}\n# TYPE {0} {2}\n", metric.name, metric.help, metric.kind);
   }
 
-  // `labels`: a="b",c="d"; or none.
+  // Writes one sample. `labels` has the form a="b",c="d", or is empty.
   void line(const Metric& metric, const std::string& labels, const auto& number) {
     head(metric);
     text_ += text("{}{} {}\n", metric.name, in_braces(labels), number);
@@ -47,7 +47,7 @@ class MetricsText {
     line({name, kCounter, help}, {}, number);
   }
 
-  // Words, where there is no number.
+  // Writes a metric whose information is in a label, such as a version.
   void label(std::string_view name, std::string_view help, std::string_view which,
              std::string_view words) {
     line({name, kGauge, help}, text(R"({}="{}")", which, words), 1);

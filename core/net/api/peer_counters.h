@@ -27,8 +27,8 @@ struct PeerCounters {
     }
   };
 
-  bool is_active = false;    // does a stream carry between the two?
-  std::uint64_t breaks = 0;  // of all streams between them
+  bool is_active = false;    // whether any stream to the peer is connected
+  std::uint64_t breaks = 0;  // how often the connection to the peer was lost
   std::uint64_t sent_bytes = 0;
   std::uint64_t received_bytes = 0;
   std::uint64_t failed_sends = 0;

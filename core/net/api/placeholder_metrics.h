@@ -8,7 +8,7 @@
 
 namespace orrery::net {
 
-// Behind all others: names that are there already are left out.
+// Call this after adding the measured metrics, because it skips the names that are already present.
 void add_unmeasured_names(MetricsText& out, const server::Member& member);
 
 }  // namespace orrery::net

@@ -11,21 +11,21 @@ namespace orrery::net {
 enum class Protocol : std::uint8_t {
   Unknown,  // too few bytes have arrived
   Grpc,     // HTTP/2
-  Json,     // HTTP/1: gRPC's methods with JSON
-  Socket,   // likewise, over a WebSocket
-  Pages,    // whatever else: pages of HTTP/1
-  Tls       // first of all, it wants to be secure
+  Json,     // HTTP/1, for the gRPC JSON gateway
+  Socket,   // the JSON gateway over a WebSocket
+  Pages,    // any other HTTP/1 request, such as /health
+  Tls       // a TLS handshake
 };
 
-// What an address is for.
+// The protocols that a listen address serves.
 enum class ListenerRole : std::uint8_t {
   All,
-  Grpc,   // alone, where HTTP has addresses of its own
+  Grpc,   // gRPC only, when HTTP has its own addresses
   Http,   // pages and JSON
   Health  // metrics and health
 };
 
-// No request of HTTP is shorter.
+// The bytes needed to tell the protocols apart. No HTTP request is shorter.
 constexpr std::size_t kSniffBytes = 8;
 
 constexpr Protocol protocol_of(std::string_view said) {

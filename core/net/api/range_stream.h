@@ -13,10 +13,10 @@
 
 namespace orrery::net {
 
-// Why such a request cannot be answered in parts; empty = it can.
+// Returns why RangeStream rejects this request, or an empty string.
 std::string_view refusal_of_parts(const rpc::RangeRequest& request);
 
-// Messages RangeStreamResponse. requires: `response` is an encoded RangeResponse
+// Returns the encoded RangeStreamResponse messages. requires: `response` is an encoded RangeResponse
 std::vector<Bytes> range_parts(BytesView response, std::size_t wanted_bytes);
 
 }  // namespace orrery::net

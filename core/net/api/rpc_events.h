@@ -35,8 +35,8 @@ struct Caller {
   std::uint32_t member = 1;
   std::string peer = {};      // the transport's name for the connection
   Presence presence = {};     // none for the API server's own calls, which never disconnect
-  std::string token = {};     // of an earlier Authenticate; empty = none
-  bool needs_leader = false;  // to be refused while the member knows no leader
+  std::string token = {};     // from an earlier Authenticate; empty = none
+  bool needs_leader = false;  // refuse the call while the member has no leader
   bool is_member = false;     // an internal call, allowed to read even on a learner
 };
 
@@ -54,7 +54,7 @@ struct RpcWatchRequest {
   rpc::WatchRequest request;
 };
 
-// The caller has read so many bytes of a watch stream's responses: flow control lets as many follow.
+// The caller has read this many bytes from a watch stream, so flow control lets the server send as many more.
 struct RpcBytesRead {
   Ticket ticket = 0;
   std::uint64_t bytes = 0;
@@ -96,13 +96,13 @@ struct RpcResponse {
   std::optional<Bytes> message;
   std::optional<Error> error;
   bool is_last = true;
-  bool may_wait = false;  // until there is no other work
+  bool may_wait = false;  // watch events, which may be sent after other responses
 };
 
-// Never the same twice, whatever the endpoint. From any thread.
+// Returns an ID for a call, unique across all endpoints. Thread-safe.
 Ticket new_ticket();
 
-// Many may put, one takes.
+// A thread-safe queue with many producers and one consumer.
 template <class T>
 class Mailbox {
  public:

@@ -24,7 +24,7 @@ struct HttpResponse {
   int status = 200;
   std::string type = "text/plain; charset=utf-8";
   std::string body;
-  std::string allowed = {};  // the method that would have been right
+  std::string allowed = {};  // the Allow header of a 405 response
   // The CORS origin that may read the response, or empty for none (http_access.h).
   std::string origin = "*";
 };
@@ -44,7 +44,7 @@ struct ProcessFacts {
 struct ServerMetrics {
   struct Handled {
     std::string path;  // "/etcdserverpb.KV/Put"
-    int code = 0;      // gRPC's
+    int code = 0;      // the gRPC status code
     friend auto operator<=>(const Handled&, const Handled&) = default;
   };
   std::map<std::string, std::uint64_t> started;  // calls, by path
@@ -60,18 +60,18 @@ struct ServerMetrics {
   // By the client's API version and "unary" or "stream".
   std::map<std::pair<std::string, std::string_view>, std::uint64_t> requests;
   std::uint64_t leader_changes = 0;
-  std::uint64_t healthy_answers = 0;  // of /health
+  std::uint64_t healthy_answers = 0;  // successful responses of /health
   std::uint64_t unhealthy_answers = 0;
   ProcessFacts process;                // this and the next two cover all members together
-  std::optional<Histogram> log_syncs;  // none = nothing is synced
+  std::optional<Histogram> log_syncs;  // WAL fsync times; none = no data directory
   std::optional<Histogram> store_syncs;
   Operations operations;
-  FiguresByPeer others;  // in other processes
+  FiguresByPeer others;  // traffic with members in other processes
   // Counts the results of one /livez or /readyz check.
   struct Checked {
     std::uint64_t successes = 0;
     std::uint64_t failures = 0;
-    bool is_good = false;  // the last time
+    bool is_good = false;  // the latest result
   };
   std::map<std::pair<std::string_view, std::string_view>, Checked> checks;  // by "readyz" and name
 };
@@ -81,7 +81,7 @@ HttpResponse version_page(const sim::World& world, std::uint32_t member);
 HttpResponse metrics_page(const sim::World& world, std::uint32_t member,
                           const ServerMetrics& metrics);
 HttpResponse not_found_page();
-// The right one is given.
+// Returns a 405 response that names `method` as the allowed one.
 HttpResponse wrong_method_page(std::string_view method);
 
 }  // namespace orrery::net

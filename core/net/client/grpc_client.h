@@ -31,7 +31,7 @@ class GrpcClient {
   explicit GrpcClient(const std::string& endpoint, const std::optional<ClientTls>& tls = {});
 
   struct Reply {
-    int code = 0;       // gRPC's; 0 = it is answered
+    int code = 0;       // the gRPC status code; 0 = OK
     std::string words;  // the error message
     Bytes bytes;        // the encoded response
 
@@ -43,7 +43,7 @@ class GrpcClient {
   // Calls a streaming method, returns its first response or final status, and then cancels the stream.
   Reply ask_stream(std::string_view method, BytesView request, Nanos timeout,
                    const std::string& token = {});
-  // Errors: Unavailable, with what the other side or the connection said.
+  // Makes a unary call. Errors: Unavailable, with the server's or the transport's message.
   Result<Bytes> call(std::string_view method, BytesView request, Nanos timeout,
                      const std::string& token = {});
 

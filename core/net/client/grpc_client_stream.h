@@ -22,10 +22,10 @@ class GrpcClientStream {
   GrpcClientStream(const GrpcClientStream&) = delete;
   GrpcClientStream& operator=(const GrpcClientStream&) = delete;
 
-  // False = the stream is over.
+  // Returns false if the stream has ended.
   // `is_last` also closes the sending side, as a call with a single request must.
   bool write(BytesView request, bool is_last = false);
-  // None = nothing has come in that time, or the stream is over.
+  // Returns nothing on timeout, or if the stream has ended.
   std::optional<Bytes> read(Nanos timeout);
   // The stream's final status, or nothing while it is open.
   const std::optional<GrpcClient::Reply>& ending() const;

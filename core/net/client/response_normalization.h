@@ -26,7 +26,7 @@ Lines error_lines(const Error& error);
 Lines watch_lines(BytesView bytes);
 
 bool are_same(const Lines& model, const Lines& cluster);
-// A line of the model's, a line of the cluster's beside it, those that differ marked.
+// Prints the simulator's lines beside the real cluster's, and marks those that differ.
 std::string side_by_side(const Lines& model, const Lines& cluster);
 
 }  // namespace orrery::net

@@ -18,7 +18,7 @@ namespace orrery::etcd {
 
 class EtcdFlags {
  public:
-  // Which flags there are.
+  // Which flags are accepted.
   enum class Known : std::uint8_t {
     ToRelease,
     // No release was selected, so flags of other releases are accepted and reported (strangers).
@@ -40,24 +40,24 @@ class EtcdFlags {
   Result<GoFlags::Surroundings> read_variables(const GoFlags::Variables& variables) {
     return flags_.read_variables("ETCD", variables);
   }
-  // The file counts instead of all other flags and variables. Errors: Io, Syntax; Unmapped: etcd ends with these words
-  // alone.
+  // Reads a configuration file, which replaces all etcd flags and variables. Errors: Io, Syntax, WrongUse, or Unmapped
+  // for a message that etcd prints without its usual prefix.
   Result<void> read_file(const std::string& path);
 
-  // requires: parse(). Empty = none.
+  // The path given to --config-file, or an empty string. requires: parse() was called
   const std::string& config_file() const { return config_file_; }
   bool wants_version() const { return wants_version_; }
-  // Empty = none was.
+  // The path that read_file() has read, or an empty string.
   const std::string& file_read() const { return file_read_; }
   bool is_set(const std::string& flag) const { return flags_.is_set(flag); }
   const EtcdOptions& options() const { return options_; }
 
-  // -- etcd_flag_validation.cc: what contradicts itself: a flag and its successor. Errors: WrongUse, in etcd's words.
+  // Rejects contradicting flags, such as a flag and its successor. Errors: WrongUse, with etcd's message.
   Result<void> check_pairs() const;
 
   struct Idle {
     std::string name;
-    std::string would;  // "it would have ..."
+    std::string would;  // what the flag would do in etcd
   };
   // Returns the flags that were set but have no effect in Orrery.
   std::vector<Idle> without_effect() const;
@@ -66,18 +66,18 @@ class EtcdFlags {
   // Returns the release's warnings about deprecated flags.
   std::vector<std::string> deprecations() const;
 
-  // All flags, each with what it is for.
+  // Returns the help text, which describes every flag.
   std::string help() const;
 
  private:
   GoFlags::Read reader_of(const EtcdFlag& row);
   bool knows(const std::string& name) const;
-  // "--experimental-compact-hash-check-enabled" and its gate. Errors: WrongUse, in etcd's words.
+  // Rejects an experimental flag that is set along with its feature gate. Errors: WrongUse, with etcd's message.
   Result<void> check_gates() const;
 
   std::optional<server::Version> version_;
   Known known_;
-  std::optional<int> patch_;  // of the version; none = any
+  std::optional<int> patch_;  // the release's patch number; none = any
   GoFlags flags_;
   EtcdOptions options_;
   std::string config_file_;

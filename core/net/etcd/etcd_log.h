@@ -24,7 +24,7 @@ class EtcdLog {
   // requires: is_log_level(options.log_level, version)
   EtcdLog(const EtcdOptions& options, server::Version version);
 
-  // `plain` is the line as before 3.5; `words` and `fields` (JSON, with a comma before each) as from then on.
+  // Logs one message: `plain` in capnslog format, or else `words` with zap's `fields` (JSON, each after a comma).
   void say(ZapLevel level, std::string_view package, const std::string& plain,
            std::string_view words, const std::string& fields,
            const std::source_location& caller = std::source_location::current()) const;
@@ -34,14 +34,14 @@ class EtcdLog {
     out.outputs_ = "default";
     return out;
   }
-  // Lines of capnslog?
+  // Reports whether the log uses capnslog's format.
   bool is_plain() const { return !zap_; }
 
  private:
   std::string stamp() const;
 
   bool zap_;
-  bool console_;  // zap's other form: the same in columns
+  bool console_;  // zap's console format instead of JSON
   server::Version version_;
   ZapLevel least_;
   std::string outputs_;

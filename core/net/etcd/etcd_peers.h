@@ -12,7 +12,7 @@ namespace orrery::etcd {
 
 // Checks that the certificates required by the URLs and other flags are given.
 Result<void> check_peer_tls(const EtcdOptions& options);
-// Makes certificates where --peer-auto-tls says so.
+// Returns the options for talking to peers in other processes. Generates certificates for --peer-auto-tls.
 Result<net::LiveServerOptions::Others> others_of(const EtcdOptions& options,
                                                  const EtcdCluster& cluster);
 

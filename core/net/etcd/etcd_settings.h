@@ -19,7 +19,7 @@ struct FlagSetting {
   std::string value;  // as on the command line
 };
 
-// In the order of the file. Without a version those of all releases. Errors: Syntax, in etcd's words.
+// Returns the settings in file order. Without a version, those of any release are accepted. Errors: Syntax.
 Result<std::vector<FlagSetting>> read_etcd_settings(std::string_view bytes,
                                                     std::optional<server::Version> version);
 

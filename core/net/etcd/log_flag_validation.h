@@ -9,7 +9,7 @@
 
 namespace orrery::etcd {
 
-// A file that is to have the log is there afterwards.
+// Rejects what etcd rejects, and creates the log files that do not exist yet.
 Result<void> check_log(const EtcdOptions& options, server::Version version);
 
 }  // namespace orrery::etcd

@@ -11,7 +11,7 @@
 namespace orrery::etcd {
 
 void say_snapshot(const EtcdLog& log, server::Version version, Index newest);
-// Clients have taken all descriptors that they may have.
+// Logs that client connections have used up their share of file descriptors.
 void say_full(const EtcdLog& log);
 // `text`: a member's panic, "failed to open the WAL: no such file".
 void say_panic(const EtcdLog& log, const std::string& text);

@@ -23,16 +23,16 @@ class Dial {
  public:
   enum class State { LookingUp, Connecting, Connected, Failed };
 
-  // "http://etcd2:2380", or "unix://NAME" for a file
+  // `url` is "http://etcd2:2380", or "unix://NAME" for a Unix socket.
   explicit Dial(const std::string& url);
 
-  // Goes on as far as it can now.
+  // Advances the connection attempt without blocking, and returns its state.
   State step();
-  // To be polled for output; below 0 = there is none yet.
+  // The socket to poll for writability. Negative while there is none yet.
   int descriptor() const { return socket_.number(); }
   // Takes the socket of an established connection.
   platform::Descriptor take() { return std::move(socket_); }
-  // Why it has failed, in Go's words.
+  // The reason for a failure, worded as in Go.
   const std::string& why() const { return why_; }
 
  private:
@@ -45,7 +45,7 @@ class Dial {
   State connect();
 
   State state_ = State::LookingUp;
-  std::string whom_;  // "tcp 127.0.0.1:2380"
+  std::string whom_;  // for error messages: "tcp 127.0.0.1:2380"
   std::string why_;
   std::shared_ptr<Found> found_;
   platform::Descriptor socket_;

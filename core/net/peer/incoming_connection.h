@@ -49,16 +49,16 @@ class IncomingConnection : public PeerConnection {
   void refuse(int status, std::string_view why);
   void meet_sender();
 
-  // The sender of the snapshot at hand; 0 = there is none.
+  // The sender of the snapshot that is being received, or 0.
   NodeId snapshot_from_;
-  PeerClock::time_point since_;  // the request at hand
+  PeerClock::time_point since_;  // when the current request began
 
   PeerContext* peer_context_;
   HttpReader reader_;
   std::string bytes_;  // the body so far
   PeerRequest request_;
   Ticket ticket_ = 0;
-  bool closes_ = false;  // after the answer
+  bool closes_ = false;  // close the connection after the response
   std::optional<Stream> stream_;
 };
 

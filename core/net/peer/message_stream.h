@@ -23,7 +23,7 @@ class StreamWriter {
  public:
   explicit StreamWriter(StreamKind kind) : kind_(kind) {}
 
-  // Adds the message's bytes.
+  // Appends the encoded message to `out`.
   void write(Bytes& out, const raftpb::Message& message);
   // Writes a link heartbeat, which shows that an idle stream is alive.
   void write_sign(Bytes& out) const;
@@ -40,12 +40,12 @@ class StreamReader {
       : kind_(kind), local_(local), remote_(remote) {}
 
   void feed(BytesView bytes) { buffer_ += bytes; }
-  // None = more bytes are needed. Errors: Corrupt: the stream cannot go on.
+  // Returns the next message, or nothing if more bytes are needed. Errors: Corrupt, which ends the stream.
   Result<std::optional<raftpb::Message>> next();
 
  private:
   struct Piece {
-    std::size_t size = 0;  // 0 = it is not all there
+    std::size_t size = 0;  // 0 if it has not fully arrived
     std::size_t needed = 0;
     raftpb::Message message = {};
   };
@@ -58,14 +58,14 @@ class StreamReader {
   StreamKind kind_;
   NodeId local_;
   NodeId remote_;
-  Term term_;  // as the writer's
+  Term term_;  // mirrors StreamWriter::term_
   Index index_;
   Bytes buffer_;
   std::size_t read_ = 0;    // bytes of the buffer already read
   std::size_t needed_ = 1;  // further bytes needed before decoding is retried
 };
 
-// A message behind its length, as a posted snapshot begins.
+// Appends the message prefixed with its length, which is how the body of a snapshot request begins.
 void write_whole(Bytes& out, const raftpb::Message& message);
 
 // Reports whether the message type is local to a member, and so must be ignored from a peer.

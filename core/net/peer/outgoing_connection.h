@@ -42,15 +42,15 @@ class OutgoingConnection : public PeerConnection {
   }
 
  protected:
-  // The head of the answer is there. False = no more is wanted.
+  // Called when the response's head has arrived. Returns false to close the connection.
   virtual bool hear_head(int status) = 0;
-  // More of its body, in bytes_.
+  // Called when more of the body has been appended to bytes_. Returns false to close the connection.
   virtual bool hear_body() = 0;
   // Called when the response is complete or has broken off.
   virtual void hear_all(bool is_whole) = 0;
 
   PeerClock::duration since_question() const { return PeerClock::now() - began_; }
-  // Has the other side said nothing for too long?
+  // Reports whether the peer stayed silent beyond the time limit.
   bool is_silent() const { return is_silent_; }
 
   HttpReader response_{HttpReader::Kind::Response};
@@ -70,7 +70,7 @@ class OutgoingConnection : public PeerConnection {
   std::string request_;
   PeerClock::duration time_limit_;
   PeerClock::time_point began_;
-  std::size_t waited_ = 0;  // bytes that were to go out when it was last looked at
+  std::size_t waited_ = 0;  // the unsent bytes at the last serve(), to detect progress
   bool is_told_ = false;
   bool is_silent_ = false;
 };
@@ -107,7 +107,7 @@ class StreamLine : public OutgoingConnection {
   bool is_open() const { return is_open_; }
   // Returns etcd's text for why an open stream ended or the peer rejected it, and otherwise an empty string.
   const std::string& why_over() const { return why_over_; }
-  // The cluster that the member names.
+  // The cluster ID in the peer's response.
   std::string cluster() const;
   NodeId from() const { return from_; }
   StreamKind kind() const { return kind_; }

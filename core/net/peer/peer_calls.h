@@ -14,7 +14,7 @@
 
 namespace orrery::net {
 
-// A request of any kind on a peer's address.
+// An HTTP request to a member's peer address.
 struct PeerRequest {
   std::string method = "GET";
   std::string path;
@@ -26,12 +26,12 @@ struct PeerAnswer {
   int status = 0;  // 0 if there was no response
   std::string type = "text/plain; charset=utf-8";
   std::string body = {};
-  std::string cluster = {};            // the id that the answer names, if it does
+  std::string cluster = {};            // the X-Etcd-Cluster-ID header, if any
   std::string location = {};           // the target of a redirect
-  std::chrono::nanoseconds time = {};  // since the question went out
+  std::chrono::nanoseconds time = {};  // how long the request took
 };
 
-// Members as /members and a promotion show them, and back. None = that is no such answer.
+// These encode and decode the member list that /members and a promotion return. A malformed list gives nothing.
 PeerAnswer members_page(const std::vector<rpc::Member>& members);
 std::optional<std::vector<rpc::Member>> members_in(const PeerAnswer& answer);
 
@@ -40,7 +40,7 @@ std::optional<PeerRequest> as_http(const rpc::Request& request);
 // Converts a peer's HTTP response to the call's answer.
 server::CallAnswer answer_in(const rpc::Request& request, const PeerAnswer& answer);
 
-// The other side. None: no such page, or a body that is none.
+// Decodes a request that a peer has sent. Returns nothing for an unknown path or a malformed body.
 std::optional<rpc::Request> request_in(const PeerRequest& asked);
 PeerAnswer as_http(const PeerRequest& asked, const server::CallAnswer& answer);
 

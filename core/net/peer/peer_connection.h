@@ -14,7 +14,7 @@ namespace orrery::net {
 
 class PeerConnection {
  public:
-  // Takes over the descriptor; below 0 = there is none yet.
+  // Takes ownership of the descriptor, which is negative if the socket does not exist yet.
   explicit PeerConnection(int descriptor, std::unique_ptr<TlsStream> tls = nullptr)
       : socket_(descriptor), tls_(std::move(tls)), heard_at_(PeerClock::now()) {}
   virtual ~PeerConnection() = default;
@@ -27,15 +27,15 @@ class PeerConnection {
   void end() { is_over_ = true; }
   bool is_over() const { return is_over_; }
   std::size_t waiting() const { return to_go_.size() - gone_; }
-  // Null = it is plain.
+  // Null for a plaintext connection.
   const TlsStream* tls() const { return tls_.get(); }
 
  protected:
-  // Sends what the socket takes.
+  // Sends as much as the socket accepts, and buffers the rest.
   void say(std::string_view words);
   // Handles newly received bytes. Returns false when the connection has ended.
   virtual bool receive() = 0;
-  // The other side has closed.
+  // Called when the peer has closed the connection.
   virtual void hear_end() {}
   void set_socket(platform::Descriptor socket) { socket_ = std::move(socket); }
   void set_tls(std::unique_ptr<TlsStream> tls) { tls_ = std::move(tls); }
@@ -49,7 +49,7 @@ class PeerConnection {
   void flush();
 
   platform::Descriptor socket_;
-  std::unique_ptr<TlsStream> tls_;  // ends first: it still has a last word
+  std::unique_ptr<TlsStream> tls_;  // destroyed before the socket, which it needs to shut down
   std::string to_go_;
   std::size_t gone_ = 0;  // bytes of to_go_ already sent
   PeerClock::time_point heard_at_;

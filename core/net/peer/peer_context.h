@@ -28,7 +28,7 @@ struct PeerEvents {
     raftpb::Message message;
   };
   struct Snapshot {
-    Ticket ticket = 0;  // to be answered
+    Ticket ticket = 0;  // for PeerTransport::answer()
     raftpb::Message message;
     Bytes db;
   };
@@ -41,8 +41,8 @@ struct PeerEvents {
     PeerAnswer answer;
   };
   std::vector<Message> messages;
-  std::vector<NodeId> lost;  // something to them was
-  std::vector<NodeId> met;   // a stream between them and this member is open
+  std::vector<NodeId> lost;  // peers to which a message may have been lost
+  std::vector<NodeId> met;   // peers with which a stream has just opened
   std::vector<Snapshot> snapshots;
   std::vector<Page> pages;
   std::vector<Answer> answers;

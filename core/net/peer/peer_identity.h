@@ -17,10 +17,10 @@ struct PeerIdentity {
   NodeId id;
   std::uint64_t cluster = 0;
   std::string release;            // "3.6.4"
-  std::vector<std::string> urls;  // where others reach it
+  std::vector<std::string> urls;  // its advertised peer URLs
 };
 
-// "8211f1d0f64f3269", as etcd writes an id, and back.
+// These format and parse an ID in hexadecimal, as etcd does: "8211f1d0f64f3269".
 std::string id_text(std::uint64_t id);
 std::string id_text(NodeId id);
 std::optional<std::uint64_t> read_id(std::string_view words);

@@ -53,12 +53,12 @@ class PeerTransport {
   static constexpr std::size_t kKinds = 2;  // the number of stream kinds
   static constexpr auto kFirstLook = std::chrono::seconds(5);
 
-  // Another member, or one that is not known yet.
+  // The connections to another member, or to a sender that is not in the member list yet.
   struct Peer {
     std::vector<std::string> urls;
-    std::size_t picked = 0;  // which of them is tried
+    std::size_t picked = 0;  // selects the URL to try; advances on failure
     std::array<PeerClock::time_point, kKinds> next_dial{};
-    std::deque<Bytes> posts;  // messages that wait
+    std::deque<Bytes> posts;  // messages waiting to be sent by POST
     int posting = 0;          // posts in flight
 
     const std::string& url() const { return urls[picked % urls.size()]; }
@@ -91,9 +91,10 @@ class PeerTransport {
   std::map<NodeId, Peer> peers_;
   std::list<std::unique_ptr<IncomingConnection>> incoming_;
   std::list<std::unique_ptr<OutgoingConnection>> outgoing_;
-  std::map<StreamKey, IncomingConnection*> streams_;  // on which others hear this member
+  std::map<StreamKey, IncomingConnection*> streams_;  // the streams that carry messages to peers
   PeerClock::time_point next_sign_;
-  PeerClock::time_point next_look_ = PeerClock::now() + kFirstLook;  // at the others' clocks
+  // When to probe the peers' clocks.
+  PeerClock::time_point next_look_ = PeerClock::now() + kFirstLook;
   bool stopping_ = false;
   std::function<void()> on_news_;
   platform::WakePipe wake_pipe_;

@@ -19,7 +19,7 @@ struct PeerWarning {
   NodeId with;                 // 0 for an unknown caller
   std::string words;           // the message from etcd 3.5 on
   std::string fields;          // JSON, with a comma before each
-  std::string plain;           // the line as before 3.5
+  std::string plain;           // the message in capnslog format (before 3.5)
   std::string about = {};      // the subject; a warning is logged once per subject and member
   bool is_error = false;       // otherwise a warning
   bool is_plain_error = true;  // the same as is_error, before 3.5
@@ -38,10 +38,10 @@ PeerWarning meant_for_another(const PeerIdentity& self, NodeId whom, NodeId othe
 PeerWarning unknown_caller(const PeerIdentity& self, NodeId whom);
 
 PeerWarning unreached(NodeId whom, const std::string& why);
-// This host's clock is so far ahead of the member's.
+// This host's clock is ahead of the member's by `ahead`.
 PeerWarning clock_behind(NodeId whom, std::chrono::nanoseconds ahead);
 
-// What a member answers to a stream's dial, or to a posted message, that it turns away. `cluster` is its own.
+// A peer's rejection of a stream or of a posted message. `cluster` is the peer's cluster ID.
 struct Refusal {
   NodeId whom;
   std::string why;

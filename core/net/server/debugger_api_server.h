@@ -26,21 +26,21 @@ class SteppedServer {
   static Result<std::unique_ptr<SteppedServer>> listen(
       const sim::WorldConfig& config, const std::vector<MemberAddresses>& addresses,
       std::shared_ptr<const TokenKey> token_key = nullptr);
-  // The line at the cursor is the live one.
+  // Starts accepting clients, and makes the branch at the interpreter's cursor the live one.
   Result<void> open(script::Interpreter& interpreter);
-  // The interpreter's live line ends with the server only if end() is called.
+  // The interpreter keeps its live branch unless end() was called.
   ~SteppedServer() = default;
   SteppedServer(const SteppedServer&) = delete;
   SteppedServer& operator=(const SteppedServer&) = delete;
 
   // Becomes readable when a request has arrived.
   int descriptor() const { return wake_pipe_.descriptor(); }
-  // Takes what has come and sends responses. To be called when the descriptor says so, after each command, and now
-  // and then. What happened, a line each. requires: the interpreter has its live line
+  // Submits the requests that have arrived and sends the responses, and returns one line for each. Call it when the
+  // descriptor is readable, after each command, and periodically. requires: the interpreter has a live branch
   std::vector<std::string> poll(script::Interpreter& interpreter);
-  // Calls that wait fail; from here on the line at the cursor is the live one.
+  // Fails all pending calls, and makes the branch at the cursor the live one.
   Result<void> move_here(script::Interpreter& interpreter);
-  // Calls that wait fail.
+  // Fails all pending calls, and ends the interpreter's live branch.
   void end(script::Interpreter& interpreter);
 
   // "127.0.0.1:2379", n1 first.
@@ -58,7 +58,7 @@ class SteppedServer {
 
   platform::WakePipe wake_pipe_;  // before the endpoints, whose threads write to it
   Endpoints endpoints_;
-  std::shared_ptr<const TokenKey> token_key_;  // null = callers show the world's own tokens
+  std::shared_ptr<const TokenKey> token_key_;  // null = clients use the simulator's own tokens
   Dispatcher dispatcher_{endpoints_};
   CallTable calls_;
   std::chrono::steady_clock::time_point began_ = std::chrono::steady_clock::now();
@@ -69,7 +69,7 @@ class SteppedServer {
 Result<std::string> run_listen_command(const script::Listen& command,
                                        std::unique_ptr<SteppedServer>& api_server,
                                        script::Interpreter& interpreter);
-// poll(), if there is a server. With a new world it closes.
+// Polls the server, if there is one. Closes it if the simulated cluster was replaced.
 std::vector<std::string> poll(std::unique_ptr<SteppedServer>& api_server,
                               script::Interpreter& interpreter);
 // For a shell: "export ETCDCTL_API=3 ETCDCTL_ENDPOINTS=127.0.0.1:2379"

@@ -28,7 +28,7 @@ class Dispatcher {
  public:
   explicit Dispatcher(Endpoints& endpoints) : endpoints_(&endpoints) {}
 
-  // Callers show and get JWTs of this key, not the world's own.
+  // Makes clients send and receive JWTs signed with this key, instead of the simulator's own (jwt_translation.h).
   void exchange_tokens(std::shared_ptr<const TokenKey> key) {
     tokens_ = JwtTranslation(std::move(key));
   }
@@ -39,20 +39,20 @@ class Dispatcher {
   // Includes the traffic to members in other processes in the metrics.
   void show_others(std::function<FiguresByPeer()> figures) { others_ = std::move(figures); }
 
-  // What the world is to get now: what has come for it, and the next calls of recipes. HTTP pages that only show
-  // something are answered at once. `now` is the host's time.
+  // Returns the events to submit to the world: the clients' requests and the next calls of the Lock and Election
+  // services. Read-only HTTP pages are answered at once. `now` is the host's time.
   std::vector<RpcEvent> dispatch(std::vector<Incoming> incoming, const sim::World& world,
                                  Nanos now);
   void on_response(const client::ExternalClientResponse& told, const sim::World& world);
-  // All responses go out.
+  // Sends all queued responses.
   void send();
   // Sends call responses at once. Watch events follow with the next Endpoints::take().
   void send_answers();
   // Ends streams on members that have had no leader for three checks, made once per simulated election timeout.
   void end_leaderless_streams(const sim::World& world);
-  // After each step of the world's.
+  // Updates the operation counts for /metrics. Call it after each step.
   void count_operations(const sim::World& world) { operations_.see(world); }
-  // Do recipes want to make further calls?
+  // Reports whether the Lock and Election services have further calls to dispatch.
   bool has_more() const { return !follow_ups_.empty(); }
 
  private:
@@ -72,12 +72,12 @@ class Dispatcher {
                   std::vector<RpcEvent>& events);
 
   Endpoints* endpoints_;
-  const platform::SyncPool* syncs_ = nullptr;  // null = nothing is synced
-  std::function<FiguresByPeer()> others_;      // empty = there are none
+  const platform::SyncPool* syncs_ = nullptr;  // null if no member has a data directory
+  std::function<FiguresByPeer()> others_;      // empty if all members are in this process
   JwtTranslation tokens_;
   Probes probes_;
   LockElectionServices recipes_;
-  std::vector<RpcEvent> follow_ups_;  // the next calls of recipes
+  std::vector<RpcEvent> follow_ups_;  // the next calls of Lock and Election
   std::vector<RpcResponse> responses_;
   std::map<std::uint32_t, LeaderChanges> leaders_;
   OperationCount operations_;

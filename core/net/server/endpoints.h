@@ -23,7 +23,7 @@
 
 namespace orrery::net {
 
-// Where one member is reached.
+// The listen addresses of one member.
 struct MemberAddresses {
   std::vector<SocketAddress> clients;
   std::vector<SocketAddress> metrics;  // for metrics and health alone
@@ -68,14 +68,14 @@ class Endpoints {
 
   // "127.0.0.1:2379", the first of each member, n1's first.
   std::vector<std::string> client_addresses() const;
-  // All of a member's, with the ports that the system has chosen.
+  // Returns all addresses of a member, with the ports that the operating system has chosen.
   const MemberAddresses& addresses_of(std::uint32_t member) const { return addresses_[member - 1]; }
   const HttpAccess& http_access() const { return http_access_; }
   // Returns the additional HTTP addresses in the same form.
   std::vector<std::string> metrics_addresses() const;
 
  private:
-  // An address that is listened at, with TLS, without it, or both: then callers choose.
+  // A listen address. If it accepts both TLS and plaintext, each client's first bytes decide.
   struct Entrance {
     std::unique_ptr<Acceptor> acceptor;
     ListenerRole serves = ListenerRole::All;
@@ -90,14 +90,14 @@ class Endpoints {
   struct Endpoint {
     std::vector<Entrance> entrances;
     std::unique_ptr<HttpServer> http;
-    std::unique_ptr<TlsTerminator> tls;  // null = no address wants it
-    bool is_terminating = false;         // has it begun?
+    std::unique_ptr<TlsTerminator> tls;  // null if no address uses TLS
+    bool is_terminating = false;         // whether the TLS thread has been started
   };
 
-  // Ports that the system has chosen stay the member's from then on.
+  // Writes the ports that the operating system chooses into `addresses`, so that a restarted member keeps them.
   static Result<void> listen_at(std::vector<SocketAddress>& addresses, ListenerRole serves,
                                 std::vector<Entrance>& out);
-  // From any thread.
+  // Passes a connection to the server for its protocol. Thread-safe.
   void hand_over(HttpServer& http, std::uint32_t member, const TlsTerminator::Come& come,
                  bool is_secure);
   Result<void> make(std::size_t at);

@@ -26,7 +26,7 @@ class Probes {
 
   using Answer = std::pair<HttpRequest, HttpResponse>;
 
-  // The reads that the probe needs are put into `events`. None = its answer waits for them.
+  // Starts a probe, and appends the reads that it needs to `events`. Returns nothing if the response waits for them.
   std::optional<HttpResponse> begin(const HttpRequest& request, const sim::World& world, Nanos now,
                                     std::vector<RpcEvent>& events);
   bool owns(Ticket read) const { return reads_.contains(read); }
@@ -48,7 +48,7 @@ class Probes {
   struct Check {
     std::string_view name;
     std::optional<Ticket> read;  // the read that the probe waits for
-    std::string trouble = {};    // empty = none
+    std::string trouble = {};    // why the check failed; empty if it passed
   };
   struct Probe {
     HttpRequest request;

@@ -22,7 +22,7 @@ namespace orrery::net {
 
 class JwtTranslation {
  public:
-  // Null = callers show the world's own tokens.
+  // Without a key, clients use the simulator's own tokens.
   explicit JwtTranslation(std::shared_ptr<const TokenKey> key = nullptr) : key_(std::move(key)) {}
 
   // Replaces a caller's token with the internal one. Certificate names and empty tokens are left unchanged.
@@ -36,8 +36,8 @@ class JwtTranslation {
   std::optional<auth::TokenClaims> claims_of(const std::string& token);
 
   std::shared_ptr<const TokenKey> key_;
-  std::map<std::string, auth::TokenClaims>
-      verified_;  // signatures need not be looked at twice; bounded
+  // A bounded cache of the tokens whose signature was verified.
+  std::map<std::string, auth::TokenClaims> verified_;
 };
 
 }  // namespace orrery::net

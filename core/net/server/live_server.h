@@ -31,39 +31,39 @@
 
 namespace orrery::net {
 
-// Where one member is reached, and where its files are.
+// The configuration of a live server, including each member's addresses and directories.
 struct LiveServerOptions {
   struct Place {
     MemberAddresses addresses;
-    std::string data_dir;  // empty = in memory alone
+    std::string data_dir;  // empty = keep the state in memory only
     std::string wal_dir;   // the WAL's folder; empty = inside the data directory
   };
   sim::WorldConfig config;
   std::vector<Place> places;  // n1 first, one for each member
   TlsOptions tls;
   GrpcOptions grpc;
-  std::shared_ptr<const TokenKey> token_key;  // null = the world's own tokens are shown outside
+  std::shared_ptr<const TokenKey> token_key;  // null = clients use the simulator's tokens
   bool recording = false;
-  // The run is written there as it happens (run_recording_file.h); empty = it isn't
+  // The file to which the run is written as it happens (run_recording_file.h). Empty for none.
   std::string record = {};
   // Called when the record can no longer be written. The members continue without it.
   std::function<void(const Error&)> on_record_lost = {};
-  // A member has a snapshot of its log on disk, up to this entry. Of the server's thread.
+  // Called on the server's thread when a member has saved a Raft snapshot up to this index.
   std::function<void(Index)> on_snapshot = {};
   // Called while another process holds a data directory; return true to keep waiting. If unset, the server does not
   // wait.
   platform::DiskMirror::KeepWaiting keep_waiting;
-  // A directory's member goes on without the others it knows (datadir/force_new_cluster.h).
+  // As etcd's --force-new-cluster: a member that starts from a directory removes all other members.
   bool force_new_cluster = false;
-  // A member's store is defragmented at its start if that frees so much; 0 = never. units: bytes
+  // A backend is defragmented at startup if that frees at least this many bytes; 0 = never.
   std::uint64_t defrag_bytes = 0;
 
-  // The world's one member among those that live in other processes.
+  // Configures the world's only member to form a cluster with members in other processes.
   struct Others {
-    std::vector<SocketAddress> listen;  // where they reach it
+    std::vector<SocketAddress> listen;  // its peer listen addresses
     std::vector<std::string> urls;      // the peer URLs that it advertises
     NamedUrls cluster = {};  // all initial members; if empty, read from the data directory
-    bool joins = false;      // a cluster that is there already
+    bool joins = false;      // --initial-cluster-state=existing
     std::string name = {};
     // Called while there is no leader; return true to keep waiting. If unset, the server waits.
     std::function<bool()> keep_waiting = {};
@@ -76,7 +76,7 @@ struct LiveServerOptions {
 
 class LiveServer {
  public:
-  // Listens, makes the world and lets it elect a leader. Errors: Unavailable (an address), Budget.
+  // Binds the addresses, creates the world and waits for a leader. Errors: Unavailable (an address), Budget.
   static Result<std::unique_ptr<LiveServer>> open(const LiveServerOptions& options);
   ~LiveServer() = default;
   LiveServer(const LiveServer&) = delete;
@@ -93,26 +93,26 @@ class LiveServer {
   const std::string& why_alone() const { return why_alone_; }
   // Where the run is being written; empty = nowhere.
   std::string record() const { return record_ == nullptr ? "" : record_->path(); }
-  // Has a member's store been defragmented at the start?
+  // Reports whether a member's backend was defragmented at startup.
   bool has_defragmented() const { return has_defragmented_; }
-  // A member's log was gone, and what was done about it; empty = all logs were there.
+  // Describes how a member started although its WAL was missing. Empty if none was missing.
   const std::string& lost_log() const { return lost_log_; }
   // Serves until stop(). Fails with Io if a data directory cannot be written, after which no more responses are sent.
   Result<void> run();
-  // From any thread.
+  // Makes run() return. Thread-safe.
   void stop();
   bool is_stopping() const { return stopping_; }
 
   // An operator's command to run on the world, such as a fault or a query.
   using Task = std::function<void(LiveWorld&)>;
-  // Carried out by run()'s thread, at the host's time. From any thread.
+  // Queues a task for the thread of run(), which executes it at the current real time. Thread-safe.
   void post(Task task);
   // Performs the actions of a timeline that continues the live world, without waiting for their time. The clock then
   // goes on from `idle` after the last one.
   // requires: a task calls it, and all members are in this process
   void fast_forward(const sim::Timeline& ahead, Nanos idle);
 
-  // Not while another thread is in run().
+  // requires: no other thread is in run()
   const LiveWorld& live() const { return *live_; }
 
  private:
@@ -125,7 +125,7 @@ class LiveServer {
   Result<void> open_record(const LiveServerOptions& options);
   // Fills in the advertised client URLs that were not configured.
   void tell_addresses(sim::WorldConfig& config) const;
-  // The members whose store has so many bytes to spare.
+  // Defragments each member whose backend has at least this many unused bytes.
   void defragment_from(std::uint64_t unused_bytes);
   Nanos now() const;
   Nanos timeout() const;
@@ -137,7 +137,7 @@ class LiveServer {
   // With `goes_on_alone`, the other members are removed from its cluster.
   Result<void> load_disk(std::uint32_t no, bool goes_on_alone);
   Result<void> listen_to_others(const LiveServerOptions::Others& others, server::Version version);
-  // The first start of a member whose cluster has others. True = there are some.
+  // Bootstraps a member whose peers are in other processes. Returns false if the initial cluster has no other member.
   Result<bool> begin_among(const LiveServerOptions::Others& others);
   Result<void> join_cluster(const LiveServerOptions::Others& others);
   Result<void> wait_for_leader(const LiveServerOptions::Others& others);
@@ -160,15 +160,16 @@ class LiveServer {
   Endpoints endpoints_;
   Mailbox<Task> tasks_;
   Dispatcher dispatcher_{endpoints_};
-  std::unique_ptr<RemoteMembers> outside_;  // null = no others
+  std::unique_ptr<RemoteMembers> outside_;  // null if no member is remote
   std::string why_alone_;
   std::unique_ptr<RecordFile> record_;  // null = none
   std::function<void(const Error&)> on_record_lost_;
   std::function<void(Index)> on_snapshot_;
   std::map<std::uint32_t, Index> snapshots_;  // the last snapshot reported, by member
-  std::vector<std::unique_ptr<platform::DiskMirror>> mirrors_;  // by member; null = in memory alone
+  // By member; null = no data directory.
+  std::vector<std::unique_ptr<platform::DiskMirror>> mirrors_;
   platform::SyncPool sync_pool_;
-  Nanos written_at_;  // the moment of the world whose writes the pool has
+  Nanos written_at_;  // the simulated time of the writes that await their fsync
   std::chrono::steady_clock::time_point began_;
   Nanos began_at_;  // the world's time at began_
   std::atomic<bool> stopping_ = false;

@@ -24,31 +24,31 @@
 
 namespace orrery::net {
 
-// The profile `live`: links and calls take no time, an fsync a nanosecond.
+// Returns the settings of a live server, in which messages take no simulated time and an fsync takes a nanosecond.
 server::Settings live_settings();
 
 class LiveWorld {
  public:
   explicit LiveWorld(const sim::WorldConfig& config, bool recording = true);
-  // Called after each step, before anybody hears of it.
+  // Sets a callback that runs after each step, before the step's responses are sent.
   void watch_steps(std::function<void(const sim::World&)> watcher) {
     watcher_ = std::move(watcher);
   }
 
-  // Lets virtual time pass until the members have a leader and have said where they listen. Errors: Budget.
+  // Advances simulated time until the members have a leader and have published their client URLs. Errors: Budget.
   Result<void> settle();
 
   // Reports whether the cluster has settled.
   bool is_settled() const;
 
-  // Time passes until now, if nothing is due before.
+  // Advances simulated time to `now`, unless an event is due by then.
   void advance_to(Nanos now);
   // Submits the events that have arrived by `now`.
   void submit(const std::vector<RpcEvent>& events, Nanos now);
   // Runs everything that is due by `now`. Returns false if work remains, because each call is bounded in steps and in
   // responses.
   bool run_until(Nanos now, std::size_t most_told = std::numeric_limits<std::size_t>::max());
-  // An action of the operator's own: a crash, a cut. Errors: WrongUse.
+  // Performs an operator's action, such as a crash or a partition. Errors: WrongUse.
   Result<void> act(const sim::Action& action);
 
   // Arms a conditional fault. It is injected in the same step that satisfies the condition, before any response
@@ -64,7 +64,7 @@ class LiveWorld {
   bool has_told() const { return !told_.empty(); }
   // Takes the responses for external clients that have accumulated since the last call.
   std::vector<client::ExternalClientResponse> take_told();
-  // When something will happen by itself.
+  // The time of the next scheduled event, if there is one.
   std::optional<Nanos> next_due() const { return world_.next_due(); }
   const sim::World& world() const { return world_; }
   std::size_t open_calls() const { return calls_.open(); }
@@ -74,7 +74,7 @@ class LiveWorld {
   void say_as_it_goes();
   bool is_said() const { return said_.has_value(); }
   // Returns the part of the recording produced since the last call.
-  // requires: is_said()
+  // requires: say_as_it_goes() was called
   std::string take_said() { return said_->take(world_); }
   std::string end_of_said() const { return said_->end(); }
 
@@ -102,7 +102,7 @@ class LiveWorld {
   std::function<void(const std::string&)> tell_fault_;
   bool recording_;
   std::vector<Entry> entries_;
-  std::uint64_t defaults_ = 0;  // since the last entry
+  std::uint64_t defaults_ = 0;  // steps of the default schedule since the last entry
   std::optional<script::RunWriter> said_;
 };
 

@@ -34,13 +34,13 @@ class LockElectionServices {
 
  private:
   enum class Phase : std::uint8_t {
-    Grant,       // a lease, where none was given
-    Try,         // the own key is written unless it is there
-    FindOwner,   // the newest key older than one's own
+    Grant,       // grant a lease, if the caller gave none
+    Try,         // create the caller's key unless it exists
+    FindOwner,   // find the newest key older than the caller's
     AwaitOwner,  // until that key is deleted
-    Confirm,     // is one's own key still there?
-    Simple,      // one question, and its answer is the caller's
-    FindLeader,  // Observe: who leads
+    Confirm,     // check that the caller's key still exists
+    Simple,      // one request, whose response ends the call
+    FindLeader,  // Observe: read the current leader's key
     AwaitLeader,
     FollowLeader
   };
@@ -50,7 +50,7 @@ class LockElectionServices {
     ExtraMethod method = ExtraMethod::Lock;
     ExtraRequest request;
     Phase phase = Phase::Simple;
-    Ticket awaited = 0;  // what it waits for; 0 = nothing
+    Ticket awaited = 0;  // the pending internal call; 0 = none
     Blob key;
     std::int64_t revision = 0;  // the revision that created the caller's key
     rpc::ResponseHeader header;

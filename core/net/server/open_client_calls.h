@@ -27,7 +27,7 @@ class CallTable {
  public:
   // Returns nothing if no action is needed, as for a cancel after the last response. An error is sent to the caller.
   Result<std::optional<sim::Action>> action_for(const RpcEvent& event, const sim::World& world);
-  // To be asked behind these actions, and performed.
+  // Returns the actions that remove the simulated clients of closed connections. Call it after action_for().
   std::vector<sim::Action> departures(const sim::World& world);
   // Must be called with every response that the world produces for an external client.
   void on_response(const client::ExternalClientResponse& told);
@@ -60,7 +60,7 @@ class CallTable {
   std::map<Ticket, std::uint32_t> tickets_;        // maps each ticket to its client
   std::set<Ticket> own_;                           // calls that members make themselves
   std::uint32_t next_ = kFirstExternalClientNo;
-  bool has_newcomer_ = false;  // since departures() was asked
+  bool has_newcomer_ = false;  // a connection was added since the last departures()
 };
 
 }  // namespace orrery::net

@@ -32,8 +32,8 @@ class RemoteMembers {
   // before open(). Fails with WrongUse for a bad certificate.
   using OnCaller = std::function<void(int descriptor)>;
   Result<void> let_in_callers(OnCaller on_caller, const TlsOptions& tls);
-  // From here on the first member of the world speaks with the others. `on_news` is called by another thread when
-  // there is something to take().
+  // Starts exchanging messages between the world's first member and its peers. `on_news` is called on another thread
+  // when there is something to take().
   void open(const sim::World& world, const std::vector<std::string>& urls,
             std::function<void()> on_news);
   PeerTls* tls() const { return tls_.get(); }
@@ -48,10 +48,10 @@ class RemoteMembers {
   void follow(const sim::World& world);
 
  private:
-  // A question or a snapshot that this member has sent.
+  // A request or a snapshot that this member has sent to a peer.
   struct Asked {
     NodeId whom;
-    std::uint64_t number = 0;  // the member's own, of the call or of the transfer
+    std::uint64_t number = 0;  // the member's number for the call or the transfer
     rpc::Request request;
     bool is_snapshot = false;
   };
@@ -67,7 +67,7 @@ class RemoteMembers {
   std::optional<sim::Arrive> arrival_of(const PeerEvents::Page& page, const sim::World& world);
   std::optional<sim::Arrive> arrival_of(const PeerEvents::Answer& answer);
 
-  // An address that is listened at.
+  // A peer listen address.
   struct PeerEntrance {
     std::unique_ptr<Acceptor> acceptor;
     bool is_secure = false;
@@ -81,7 +81,7 @@ class RemoteMembers {
   std::vector<PeerEntrance> entrances_;
   server::Membership known_;                 // as of the last follow()
   std::map<Ticket, Asked> asked_;            // requests that await an answer
-  std::map<Ticket, PeerRequest> to_answer_;  // questions of others
+  std::map<Ticket, PeerRequest> to_answer_;  // peers' requests that await this member's response
 };
 
 }  // namespace orrery::net

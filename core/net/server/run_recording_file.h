@@ -13,12 +13,12 @@ namespace orrery::net {
 
 class RecordFile {
  public:
-  // At this path, or, if something is there, at the next free one: a.orrery, a-2.orrery, a-3.orrery. Errors: Io.
+  // Creates the file at this path or, if it exists, at the next free one: a-2.orrery, a-3.orrery. Errors: Io.
   static Result<std::unique_ptr<RecordFile>> open(const std::string& path);
 
   const std::string& path() const { return path_; }
 
-  // Behind what is there. Errors: Io; then the file ends with a whole line or with a part of one.
+  // Appends the bytes. Errors: Io, after which the file may end in the middle of a line.
   Result<void> write(std::string_view bytes);
 
  private:

@@ -14,11 +14,11 @@
 namespace orrery::net {
 
 struct StartWithoutWal {
-  bool is_new = false;  // nothing was ever written into the store: the member begins as a new one
+  bool is_new = false;  // the backend was never written, so the member bootstraps
   std::string told;     // describes the recovery; empty if the WAL exists or there is no backend
 };
 
-// Errors: several members, or a store that cannot be read; the folder is as it was.
+// Errors: the cluster has several members, or the backend is unreadable. The directory is then unchanged.
 Result<StartWithoutWal> replace_lost_log(const platform::DiskMirror& mirror,
                                          const server::Member& member, bool is_alone);
 

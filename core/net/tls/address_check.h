@@ -15,7 +15,7 @@ namespace orrery::net {
 
 class AddressCheck {
  public:
-  // "127.0.0.1"
+  // `address` is the peer's IP address, such as "127.0.0.1".
   AddressCheck(x509_st* certificate, const std::string& address);
 
   // Returns nothing while the lookup is pending.

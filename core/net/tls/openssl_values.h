@@ -24,7 +24,7 @@ using Pkey = std::unique_ptr<EVP_PKEY, OpenSslDeleter<::EVP_PKEY_free>>;
 using Certificate = std::unique_ptr<X509, OpenSslDeleter<::X509_free>>;
 using TlsContext = std::unique_ptr<SSL_CTX, OpenSslDeleter<::SSL_CTX_free>>;
 
-// Reads these bytes, which outlive it.
+// Returns a BIO that reads `bytes`. requires: `bytes` outlives it
 inline Bio bio_of(const std::string& bytes) {
   return Bio(::BIO_new_mem_buf(bytes.data(), static_cast<int>(bytes.size())));
 }

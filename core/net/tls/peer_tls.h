@@ -13,7 +13,7 @@
 
 namespace orrery::net {
 
-// A caller that was kept out.
+// A connection that was rejected during the TLS handshake.
 struct TlsRefusal {
   std::string address;  // "127.0.0.1:4001"
   std::string reason;   // in Go's words
@@ -22,14 +22,14 @@ struct TlsRefusal {
 struct TlsOptions {
   std::string cert_file;  // empty = no TLS
   std::string key_file;
-  std::string trusted_ca_file;  // clients must show a certificate that it has signed; empty = none
+  std::string trusted_ca_file;    // the CA that must sign client certificates; empty = none
   bool client_cert_auth = false;  // the certificate's common name is the user
   std::string client_crl_file;    // the certificate revocation list; empty = none
   std::string cipher_suites;      // as Go names them, with commas; empty = OpenSSL's choice
-  // Or "TLS1.3"; empty = the least that OpenSSL knows to be safe.
+  // "TLS1.2" or "TLS1.3". Empty means OpenSSL's default.
   std::string min_version = "TLS1.2";
   std::string max_version;        // empty = the newest
-  std::string allowed_hostnames;  // the client's certificate is for one of them; empty = for any
+  std::string allowed_hostnames;  // a client certificate must name one; empty = any
   std::string allowed_names;      // the allowed common names
   std::string flags = "--";       // the prefix of these options' flags, for error messages
   std::function<void(const TlsRefusal& refusal)> on_refusal = {};  // from any thread
@@ -39,10 +39,10 @@ struct TlsOptions {
 
 struct PeerTlsOptions {
   TlsOptions own = of_peers();        // without a certificate, incoming TLS is impossible
-  std::string client_cert_file = {};  // shown to those who are called; empty = the same
+  std::string client_cert_file = {};  // presented when dialing peers; empty = the one in `own`
   std::string client_key_file = {};
-  bool skips_address_check = false;  // certificates count wherever their owners call from
-  bool is_self_made = false;         // each member has made its own: all are believed
+  bool skips_address_check = false;  // accept a peer's certificate from any address
+  bool is_self_made = false;         // --peer-auto-tls: peers' certificates are not verified
 
   static TlsOptions of_peers() {
     TlsOptions out;
@@ -67,7 +67,7 @@ class PeerTls {
   struct Kept {
     TlsOptions options;
     std::shared_ptr<ssl_ctx_st> context;  // null = there is none yet
-    std::string files;                    // what it was made of
+    std::string files;                    // state_of_files() when the context was created
   };
 
   explicit PeerTls(PeerTlsOptions options);

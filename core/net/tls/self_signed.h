@@ -15,9 +15,9 @@ struct SelfSigned {
   std::string key_file;
 };
 
-// FOLDER/cert.pem and FOLDER/key.pem, made for these names and addresses, for so many years, unless they are there
-// already.
-// Errors: Io, with the path; Unmapped, what the library said.
+// Generates FOLDER/cert.pem and FOLDER/key.pem for these host names and addresses, valid for `years`. Existing files
+// are kept.
+// Errors: Io, with the path; Unmapped, with OpenSSL's message.
 Result<SelfSigned> self_signed(const std::string& folder, const std::vector<std::string>& hosts,
                                std::uint32_t years = 1);
 

@@ -21,7 +21,7 @@ Result<TlsContext> tls_calling_context_of(const TlsOptions& options);
 // Reports whether any certificate that the client presented is revoked. The list is reread each time, so updates
 // apply at once. If it cannot be read, every certificate counts as revoked.
 bool is_revoked(SSL* ssl, const std::string& crl_file);
-// Is the certificate for one of these, "a.example,b.example"?
+// Reports whether the certificate is valid for one of the host names in a list such as "a.example,b.example".
 bool is_for_one_of(X509* certificate, const std::string& hostnames);
 // Returns the certificate's common name, or an empty string.
 std::string common_name(const X509* certificate);

@@ -19,7 +19,7 @@ namespace orrery::net {
 class TlsStream {
  public:
   struct Side {
-    bool is_called = false;  // else it calls
+    bool is_called = false;  // true on the server side
     // Client side: the host that the server's certificate must name; empty accepts any.
     std::string host = {};
     // Server side: the client's certificate must name the address that it connects from.
@@ -27,7 +27,7 @@ class TlsStream {
     std::string crl_file = {};  // the certificate revocation list; empty = none
   };
 
-  // The socket stays its owner's.
+  // The caller keeps ownership of the descriptor.
   TlsStream(ssl_ctx_st* context, int descriptor, const Side& side);
   ~TlsStream();
   TlsStream(const TlsStream&) = delete;
@@ -38,7 +38,7 @@ class TlsStream {
   ssize_t send(std::string_view words);
   // Returns the poll() events to wait for. 0 means that it does not wait for the socket and must be served again soon.
   short events(bool has_words) const;
-  // Do both sides know who they are?
+  // Reports whether the handshake and the certificate checks have succeeded.
   bool is_open() const { return state_ == State::Open; }
   // Returns the name in the peer's certificate, or nothing if it presented none.
   std::optional<std::string> name() const;

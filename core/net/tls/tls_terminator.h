@@ -39,7 +39,7 @@ class TlsTerminator {
   TlsTerminator& operator=(const TlsTerminator&) = delete;
 
   void start(Handler handler);
-  // Takes over a connection that was accepted; closes it in the end. From any thread.
+  // Takes ownership of an accepted connection. Thread-safe.
   void adopt(int descriptor, ListenerRole address = ListenerRole::All);
   void stop();
 
@@ -49,7 +49,7 @@ class TlsTerminator {
   TlsTerminator(TlsOptions options, std::shared_ptr<PeerTls> certificates);
 
   void run();
-  // These three: false = it is over.
+  // These three return false when the connection has ended.
   bool process(Connection& one);
   bool refuse(const Connection& one, const std::string& reason) const;
   bool connect_inner(Connection& one);
@@ -62,7 +62,7 @@ class TlsTerminator {
   std::mutex mutex_;  // guards the two below
   std::list<Connection> adopted_;
   bool stopping_ = false;
-  std::list<Connection> connections_;  // the thread's own
+  std::list<Connection> connections_;  // used only by the relay thread
   std::thread thread_;
 };
 

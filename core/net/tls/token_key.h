@@ -24,7 +24,7 @@ struct SigningMethod;
 struct TokenKeyOptions {
   std::string method;       // "RS256"
   std::string private_key;  // the file's bytes; empty = none
-  std::string public_key;   // likewise
+  std::string public_key;   // the file's bytes; empty = none
   std::chrono::nanoseconds ttl = std::chrono::minutes(5);
 };
 
@@ -38,7 +38,7 @@ class TokenKey {
 
   bool can_sign() const { return can_sign_; }
   std::chrono::nanoseconds ttl() const { return ttl_; }
-  // requires: can_sign(). Errors: Unmapped, what the library said.
+  // requires: can_sign(). Errors: Unmapped, with OpenSSL's message.
   Result<std::string> sign(const auth::TokenClaims& claims) const;
   // Returns the token's claims, or nothing for a malformed token, another signing method or a bad signature. Does not
   // check expiry.

@@ -18,8 +18,8 @@
 namespace orrery::net {
 
 struct SocketAddress {
-  std::string host = "127.0.0.1";  // or "unix:NAME", a file
-  std::uint16_t port = 0;          // 0 = one that is free
+  std::string host = "127.0.0.1";  // or "unix:NAME" for a Unix socket
+  std::uint16_t port = 0;          // 0 = any free port
   bool is_secure = false;          // with TLS
 };
 
@@ -27,19 +27,19 @@ class Acceptor {
  public:
   struct Handlers {
     std::function<void(int descriptor, Protocol protocol)> known;
-    std::function<void(int descriptor)> any;  // if there is one: takes all, unlooked at
+    std::function<void(int descriptor)> any;  // if set, gets all connections instead
     // Set for a client listener. Called occasionally while no more clients can be accepted.
     std::function<void()> full = {};
   };
 
-  // Port 0 = one that is free. "unix:NAME" is a file. Errors: Unavailable, with the address and what the system says,
-  // in Go's words.
+  // Port 0 selects any free port, and "unix:NAME" a Unix socket. Errors: Unavailable, with the address and the reason
+  // as Go words it.
   static Result<std::unique_ptr<Acceptor>> listen(const std::string& host, std::uint16_t port);
   ~Acceptor();
   Acceptor(const Acceptor&) = delete;
   Acceptor& operator=(const Acceptor&) = delete;
 
-  // Connections that come before wait in the system's queue.
+  // Starts accepting. Earlier connections wait in the kernel's backlog.
   void start(Handlers handlers);
   std::uint16_t port() const { return port_; }
   void stop();

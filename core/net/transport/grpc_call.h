@@ -37,7 +37,7 @@ struct GrpcOptions {
   std::size_t max_request_bytes = std::size_t{3} * 512 * 1024;
   server::Version version = server::Version::V3_6;      // some methods are newer than 3.4
   std::uint32_t max_concurrent_streams = 0xffff'ffffU;  // per connection
-  // Between a client's pings
+  // The minimum time that a client must leave between its pings.
   std::chrono::nanoseconds keepalive_min_time = std::chrono::seconds(5);
   // idle time before the server pings
   std::chrono::nanoseconds keepalive_interval = std::chrono::hours(2);
@@ -61,7 +61,7 @@ struct GrpcServerState {
   std::map<Ticket, GrpcCall*> waiting;
   std::set<std::pair<HostTime, GrpcCall*>> deadlines;
   std::map<std::uint32_t, ServerMetrics> metrics;     // by member, without leader changes
-  std::map<std::uint32_t, std::uint32_t> json_calls;  // under way, by member
+  std::map<std::uint32_t, std::uint32_t> json_calls;  // JSON calls in progress, by member
   std::set<std::uint32_t> learners;
 };
 
@@ -84,15 +84,15 @@ class GrpcCall {
 
   const Place& place() const { return place_; }
 
-  // -- what comes in
+  // -- input
 
-  // A header's; those that mean nothing here are passed over.
+  // Receives one request header. Unknown headers are ignored.
   void header(std::string_view name, std::string_view value);
-  // All headers have come.
+  // Starts the call once all headers have arrived.
   void begin(HostTime now);
   void receive(std::string_view more);
   void end_of_requests();
-  // Requests that have come and could not be read yet: to be called when something has gone out.
+  // Resumes reading buffered requests. Call it after output has been taken, which may unblock them.
   void read_more();
 
   void respond(const RpcResponse& response);
@@ -106,12 +106,12 @@ class GrpcCall {
   // Reports whether the call accepts more input. It does not until the last request's response has been taken.
   bool can_read() const { return finished_ || is_watch() || (ticket_ == 0 && queue_.empty()); }
 
-  // -- what goes out
+  // -- output
 
-  // Answered before there was a call: "405", "415"; empty = it is a call.
+  // The HTTP status, such as "405" or "415", of a request that is not a valid gRPC call. Otherwise empty.
   const std::string& http_status() const { return http_status_; }
   bool has_bytes() const { return !queue_.empty(); }
-  // Copies what is next, with the heads of messages; how much that was.
+  // Copies up to `most` bytes of framed responses, and returns how many it copied.
   std::size_t take(std::uint8_t* to, std::size_t most);
   // The final status, or null while more output may follow.
   const GrpcStatus* ending() const { return queue_.empty() && last_ ? &*last_ : nullptr; }
@@ -159,7 +159,7 @@ class GrpcCall {
   const rpc::Method* method_ = nullptr;
   std::optional<ExtraMethod> extra_method_;  // instead of a method of etcdserverpb
   Caller caller_;
-  Ticket ticket_ = 0;  // 0 = nothing is asked
+  Ticket ticket_ = 0;  // 0 = no request is pending
   std::string incoming_;
   bool half_closed_ = false;
   std::optional<HostTime> deadline_;
@@ -170,8 +170,8 @@ class GrpcCall {
   // -- the response
   std::string http_status_;
   std::deque<Bytes> queue_;
-  std::size_t front_at_ = 0;      // bytes of the first that are taken
-  std::uint64_t unreported_ = 0;  // bytes taken and not yet reported
+  std::size_t front_at_ = 0;      // the bytes of the queue's first message already taken
+  std::uint64_t unreported_ = 0;  // bytes taken but not yet credited to the watch stream
   bool finished_ = false;
   std::optional<GrpcStatus> last_;  // sent once the queue is empty
 };

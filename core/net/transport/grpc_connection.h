@@ -37,7 +37,7 @@ class GrpcConnection : public ServerConnection {
  private:
   struct Stream {
     std::unique_ptr<GrpcCall> call;
-    std::size_t uncredited = 0;  // bytes that have come while the call read no further
+    std::size_t uncredited = 0;  // received bytes whose flow-control credit is withheld
     bool has_responded = false;  // the response has begun
     bool is_deferred = false;    // waits for more data to send
   };
@@ -58,14 +58,14 @@ class GrpcConnection : public ServerConnection {
   Presence presence_ = new_presence();
   nghttp2_session* session_ = nullptr;
   std::map<std::int32_t, Stream> streams_;
-  std::vector<std::int32_t> touched_;  // streams that something has happened to
+  std::vector<std::int32_t> touched_;  // streams with new input or output to process
   HostTime now_;                       // the arrival time of the bytes being processed
   HostTime last_received_;             // when the last bytes came
   std::optional<HostTime> ping_sent_;
   HostTime last_ping_;
   int ping_strikes_ = 0;
-  bool has_answered_ = false;  // since the last ping
-  bool is_leaving_ = false;    // closed as soon as all is sent
+  bool has_answered_ = false;  // a response was sent since the last ping
+  bool is_leaving_ = false;    // close the connection once all output is sent
 };
 
 }  // namespace orrery::net

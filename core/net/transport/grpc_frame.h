@@ -9,9 +9,9 @@
 
 namespace orrery::net {
 
-inline constexpr std::size_t kGrpcHead = 5;  // bytes: a flag, four of the length
+inline constexpr std::size_t kGrpcHead = 5;  // a flag byte and a four-byte length
 
-// requires: the head is there
+// Returns the length of the message. requires: `frame` has at least kGrpcHead bytes
 constexpr std::size_t size_in_head(std::string_view frame) {
   std::size_t out = 0;
   for (const char byte : frame.substr(1, kGrpcHead - 1)) {

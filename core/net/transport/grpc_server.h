@@ -29,9 +29,9 @@ class GrpcServer {
   GrpcServer(const GrpcServer&) = delete;
   GrpcServer& operator=(const GrpcServer&) = delete;
 
-  // Takes over a connection to a member that was accepted; closes it in the end. `user`: whom its certificate names.
+  // Takes ownership of a connection accepted for `member`. `user` is the name in the client's certificate.
   void adopt(int descriptor, std::uint32_t member, const std::string& user = {});
-  // `is_secure`: it has come over TLS.
+  // The same for the JSON gateway. `is_secure` means that the connection uses TLS.
   void adopt_json(int descriptor, std::uint32_t member, bool is_secure = false);
   void adopt_socket(int descriptor, std::uint32_t member, bool is_secure = false);
 
@@ -45,15 +45,15 @@ class GrpcServer {
   bool deliver(const RpcResponse& response);
   void flush();
   void flush_answers();
-  // Streams of a member's whose callers asked for a leader end, as etcd's do: with NoLeader, Observe with Canceled.
+  // Ends the member's streams that require a leader, as etcd does: with NoLeader, or with Canceled for Observe.
   void end_leaderless(std::uint32_t member);
   // A learner serves no streams except snapshots, and no health checks.
   void mark_learner(std::uint32_t member, bool is_learner);
-  // Every call that waits ends with this.
+  // Fails every pending call with this error.
   void fail_calls(const Error& error);
   // Returns the metrics of the calls so far, without leader changes.
   ServerMetrics metrics(std::uint32_t member);
-  // A member's connections are closed.
+  // Closes all connections to a member.
   void close(std::uint32_t member);
 
  private:

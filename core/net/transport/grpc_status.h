@@ -14,7 +14,7 @@
 
 namespace orrery::net {
 
-// gRPC's codes, as far as the server itself gives them.
+// The gRPC status codes that the transport itself returns.
 enum class GrpcCode : std::uint8_t {
   Ok = 0,
   Cancelled = 1,
@@ -38,7 +38,7 @@ struct GrpcStatus {
       : code(static_cast<int>(known)), words(std::move(said)) {}
 };
 
-// What is Orrery's own has no code of etcd's: a message that cannot be read is grpc-go's Internal.
+// Maps an error to its gRPC status. An undecodable message is Internal, as in grpc-go.
 // from: etcd api/v3rpc/rpctypes/error.go: until 3.5 clients were to try again elsewhere
 inline GrpcStatus status_of(const Error& error, server::Version version = server::Version::V3_6) {
   if (error.code == Errc::Corrupt) {

@@ -31,7 +31,7 @@ class HttpServer {
 
   // What a connection may request. A TLS client may name any host.
   enum class Scope : std::uint8_t { Everything, EverythingSecurely, Health, Control };
-  // Takes over a connection that was accepted; closes it in the end. From any thread, as deliver().
+  // Takes ownership of an accepted connection. This and deliver() are thread-safe.
   void adopt(int descriptor, Scope scope = Scope::Everything);
   void deliver(Ticket ticket, const HttpResponse& response);
   void stop();
@@ -46,9 +46,9 @@ class HttpServer {
     std::string unread = {};
     HttpReader reader = HttpReader();
     std::string body = {};
-    std::string method = {};    // once it has asked
+    std::string method = {};    // set once the request has been parsed
     std::string origin = {};    // the CORS origin
-    Ticket ticket = 0;          // 0 = it has not asked yet
+    Ticket ticket = 0;          // 0 = no response is awaited
     std::string response = {};  // what is left to be sent
   };
   struct Answer {
@@ -73,7 +73,7 @@ class HttpServer {
   std::list<Connection> adopted_;
   std::vector<Answer> answers_;
   bool stopping_ = false;
-  std::list<Connection> connections_;  // the thread's own, the oldest first
+  std::list<Connection> connections_;  // used only by the server's thread; oldest first
   std::thread thread_;
 };
 

@@ -15,7 +15,7 @@ namespace orrery::net {
 
 inline constexpr std::size_t kLongestHead = 65'536;  // units: bytes
 
-// "GET /health?exclude=NOSPACE HTTP/1.1"
+// The parts of a line such as "GET /health?exclude=NOSPACE HTTP/1.1".
 struct RequestLine {
   std::string_view method;
   std::string_view path;
@@ -24,7 +24,7 @@ struct RequestLine {
 
 // Parses the first line of a complete request. Returns nothing if it is not HTTP/1.
 std::optional<RequestLine> read_request_line(std::string_view request);
-// The value of a header, whose name is given in small letters; empty = it is not there.
+// Returns the value of a header, or an empty string. `name` must be in lower case.
 std::string_view header_in(std::string_view request, std::string_view name);
 
 // Reads one HTTP message as its bytes arrive: first the head (the first line and the headers), then the body. The
@@ -74,14 +74,14 @@ class HttpReader {
   std::size_t chunk_read_ = 0;
 };
 
-// "Not Found"
+// Returns a status code's reason phrase, such as "Not Found".
 std::string_view reason_of(int status);
-// Status line and headers; `more` are further ones, each with its end of line. An answer ends its connection.
+// Formats a status line and headers, including "Connection: close". Each header in `more` ends with CRLF.
 std::string http_head(int status, std::string_view type, std::string_view more,
                       std::string_view origin = "*");
 // Formats a response, without its body if the method is HEAD.
 std::string http_response(const HttpResponse& response, std::string_view method = "GET");
-// An empty one ends the body.
+// Frames the bytes as one chunk of a chunked body. An empty chunk ends the body.
 std::string http_chunk(std::string_view bytes);
 
 }  // namespace orrery::net

@@ -19,7 +19,7 @@ namespace orrery::net {
 
 class JsonConnection : public ServerConnection {
  public:
-  // `is_secure`: it has come over TLS.
+  // `is_secure` means that the connection uses TLS.
   JsonConnection(GrpcServerState& server, std::uint32_t member, std::uint64_t number,
                  bool is_secure = false)
       : server_(&server),
@@ -83,7 +83,7 @@ class JsonConnection : public ServerConnection {
   std::string result_;  // the response of a unary call
   bool has_begun_ = false;
   std::string ready_;
-  std::string going_;  // what next_bytes() gave last
+  std::string going_;  // the bytes that next_bytes() last returned
 };
 
 }  // namespace orrery::net

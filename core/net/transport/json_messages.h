@@ -17,11 +17,11 @@ namespace orrery::net {
 
 struct JsonMethod {
   std::string_view path;      // gRPC's: "/etcdserverpb.KV/Put"
-  bool takes_stream = false;  // requests one after the other
+  bool takes_stream = false;  // the method takes a stream of requests
   bool gives_stream = false;
 };
 
-// "/v3/kv/put". None = the release has no such path.
+// Finds the method for a path such as "/v3/kv/put". Returns nothing if the release has no such path.
 std::optional<JsonMethod> find_json_method(std::string_view http_path, server::Version version);
 
 // Returns the error page for an unknown path or a method other than POST.
@@ -31,7 +31,7 @@ HttpResponse no_call_page(const HttpAccess& access, std::string_view http_path,
 // Fails with WrongUse and the reason. Unknown fields are ignored.
 Result<Bytes> request_from_json(const JsonMethod& method, std::string_view json,
                                 server::Version version);
-// requires: `bytes` is an answer of the method's
+// requires: `bytes` is an encoded response of this method
 std::string answer_as_json(const JsonMethod& method, BytesView bytes);
 
 }  // namespace orrery::net

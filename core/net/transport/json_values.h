@@ -15,7 +15,7 @@ namespace orrery::net {
 class JsonValues {
  public:
   void add(std::string_view more);
-  // Bytes that are kept and no part of a value that was taken.
+  // The number of buffered bytes that next() has not returned yet.
   std::size_t size() const { return text_.size() - begin_; }
 
   // Returns the next object, found by matching braces, or nothing if it is incomplete. It is valid until the next call.

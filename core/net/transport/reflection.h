@@ -22,27 +22,26 @@ namespace orrery::net {
 class Reflection {
  public:
   // Takes an encoded FileDescriptorSet.
-  // requires: protoc has made it
+  // requires: the set was produced by protoc
   explicit Reflection(BytesView descriptor_set);
   // Describes the services of the API server.
   static const Reflection& of_api_server();
 
-  // The answer to a ServerReflectionRequest. Errors: Corrupt (no such message), WrongUse (it asks for nothing),
-  // RequestTooLarge.
+  // Answers a ServerReflectionRequest. Errors: Corrupt (malformed), WrongUse (an empty request), RequestTooLarge.
   Result<Bytes> answer(BytesView request) const;
 
   const std::vector<std::string>& services() const { return services_; }
-  // The file that a message, an enum, a service, or something in one of them is in; empty = none.
+  // Returns the .proto file that defines a message, enum or service, or a member of one. Empty if it is unknown.
   std::string file_of(std::string_view symbol) const;
 
  private:
   struct File {
     Bytes descriptor;
-    std::vector<std::string> needs;  // other files
+    std::vector<std::string> needs;  // the files that it imports
   };
 
   void read_file(BytesView descriptor);
-  // Gives its full name.
+  // Registers the symbol that `descriptor` describes, and returns its full name.
   std::string add_symbol(const std::string& scope, BytesView descriptor, const std::string& file);
   void read_message(const std::string& scope, BytesView message, const std::string& file);
   void read_enum(const std::string& scope, BytesView descriptor, const std::string& file);
@@ -50,7 +49,7 @@ class Reflection {
   Bytes response_to(std::uint64_t asked, BytesView about) const;
 
   std::map<std::string, File> files_;
-  std::map<std::string, std::string, std::less<>> symbols_;  // which file
+  std::map<std::string, std::string, std::less<>> symbols_;  // symbol -> its file
   std::set<std::string, std::less<>> messages_;
   std::vector<std::string> services_;  // in order
 };

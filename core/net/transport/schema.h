@@ -19,12 +19,12 @@ class Schema {
   // Returns the shared, thread-safe instance.
   static const Schema& of_api_server();
 
-  // Null = the bytes are none of it.
+  // Parses a message of this type. Returns null if the bytes are malformed.
   std::unique_ptr<google::protobuf::Message> read(const google::protobuf::Descriptor* type,
                                                   BytesView bytes) const;
   std::unique_ptr<google::protobuf::Message> make(const google::protobuf::Descriptor* type) const;
 
-  // A message's full name.
+  // Finds a message type by its full name.
   const google::protobuf::Descriptor* type(const std::string& name) const;
   // "/etcdserverpb.KV/Put"; null = unknown.
   const google::protobuf::MethodDescriptor* method(std::string_view path) const;

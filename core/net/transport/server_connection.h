@@ -24,9 +24,9 @@ class ServerConnection {
   virtual std::string_view next_bytes() = 0;
   // Reports whether both sides have finished.
   virtual bool is_over() const = 0;
-  // True = the other side has been silent for too long.
+  // Reports whether the client has been silent for too long.
   virtual bool has_timed_out(HostTime now) = 0;
-  // Streams whose callers asked for a leader end.
+  // Ends the streams that require a leader. Called when the member has none.
   virtual void end_leaderless() = 0;
   // Stops accepting new calls.
   virtual void go_away() = 0;

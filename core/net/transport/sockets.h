@@ -19,12 +19,12 @@ struct SocketName {
   const sockaddr* address() const { return reinterpret_cast<const sockaddr*>(&bytes); }
 };
 
-// The first that getaddrinfo() finds with these flags. Errors: Unavailable, in its words.
+// Returns the first address that getaddrinfo() finds with these flags. Errors: Unavailable, with its message.
 Result<SocketName> look_up(const std::string& host, const std::string& port, int flags);
-// None = the path is too long for one.
+// Returns the address of a Unix socket, or nothing if the path is too long.
 std::optional<SocketName> file_socket(const std::string& path);
 bool is_ip_address(const std::string& host);
-// "127.0.0.1:2380" of "http://127.0.0.1:2380".
+// Returns "127.0.0.1:2380" for "http://127.0.0.1:2380".
 std::string_view without_scheme(std::string_view url);
 
 // Reports whether a result of recv() or send() means "try again later".

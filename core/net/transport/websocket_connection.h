@@ -31,10 +31,10 @@ class WebSocketConnection : public ServerConnection {
 
  private:
   void read_head(HostTime now);
-  // Answers what is no WebSocket.
+  // Sends an error page for a request that is not a WebSocket handshake.
   void refuse(std::string_view head, std::string_view method, std::string_view path);
   void accept(std::string_view head, std::string_view path, HostTime now);
-  // Takes whole frames from the front. False = they are none.
+  // Handles the complete frames received so far. Returns false on a protocol error.
   bool read_frames(HostTime now);
   void on_message(HostTime now);
   // Drops the header of the call's response, and sends each complete line as a message.
@@ -45,17 +45,17 @@ class WebSocketConnection : public ServerConnection {
   GrpcServerState* server_;
   JsonConnection call_;
   bool is_secure_;
-  bool is_open_ = false;  // both sides speak WebSocket
+  bool is_open_ = false;  // the handshake is complete
   bool is_over_ = false;
   std::optional<HostTime> since_;
   std::string incoming_;
   std::string message_;  // the fragments of the current message
-  // The call's answer in HTTP.
+  // The wrapped call's HTTP response, as far as it is not parsed yet.
   std::string answer_;
   HttpReader response_{HttpReader::Kind::Response};
   std::string line_;  // an incomplete line
   std::string ready_;
-  std::string going_;  // what next_bytes() gave last
+  std::string going_;  // the bytes that next_bytes() last returned
 };
 
 }  // namespace orrery::net

@@ -17,9 +17,9 @@
 
 namespace orrery::platform {
 
-// The folder for what is too large for the memory.
+// The folder that holds the copies.
 std::string place_for_copies();
-// May copies take so many bytes?
+// Reports whether that folder has room for this many bytes.
 bool has_room_for_copies(std::uint64_t bytes);
 
 class FileCopy {
@@ -28,9 +28,9 @@ class FileCopy {
   // not enough space.
   static std::optional<FileCopy> begin(std::uint64_t size, std::uint64_t written);
 
-  // Copies the file's bytes from `at` on to the same place, `most` of them or fewer; 0 = no more can be copied.
+  // Copies up to `most` bytes at offset `at` to the same offset in the copy. Returns how many, or 0 if it cannot.
   std::size_t take(const Descriptor& from, off_t at, std::size_t most) const;
-  // One of the copy's blocks, which keeps the copy.
+  // Returns one block of the copy. The blob keeps the mapping alive.
   Blob block(std::uint64_t number) const;
 
  private:
@@ -38,7 +38,7 @@ class FileCopy {
       : file_(std::move(file)), bytes_(std::move(bytes)) {}
 
   std::shared_ptr<const Descriptor> file_;
-  std::shared_ptr<const char> bytes_;  // the whole file's
+  std::shared_ptr<const char> bytes_;  // the mapping of the whole file
 };
 
 }  // namespace orrery::platform

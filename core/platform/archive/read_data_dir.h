@@ -24,7 +24,7 @@ enum class DataDirStorage : std::uint8_t {
 Result<disk::Disk> read_dir(const std::string& folder, DataDirStorage kept,
                             const ProgressCallback& progress_callback = {},
                             const std::string& log = {});
-// Are there files of a log in it?
+// Reports whether the folder contains WAL files.
 bool is_log_folder(const std::string& folder);
 
 }  // namespace orrery::platform

@@ -14,7 +14,7 @@
 namespace orrery::platform {
 
 struct Unread {
-  std::string name = {};  // of a file in the archive; empty = all that follows
+  std::string name = {};  // a file in the archive; empty = the rest of the archive
   Error error = {};
 };
 
@@ -28,7 +28,7 @@ struct NewFolder {
 
 class NewFile {
  public:
-  // `name` is from an archive, in UTF-8; the folders in it are made. Nothing leads out of `folder`.
+  // Creates the file and its parent folders. `name` is in UTF-8, and cannot lead out of `folder`.
   NewFile(NewFolder& folder, std::string_view name);
   NewFile(const NewFile&) = delete;
   NewFile& operator=(const NewFile&) = delete;

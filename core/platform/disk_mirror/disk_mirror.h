@@ -24,22 +24,22 @@ namespace orrery::platform {
 
 class DiskMirror {
  public:
-  // Asked again and again while another process holds the folder; false = give up.
+  // Called repeatedly while another process has locked the folder. Returns false to stop waiting.
   using KeepWaiting = std::function<bool()>;
-  // The folder is made if need be. Errors: Io; WrongUse when another process holds it.
+  // Creates the folder if necessary. Errors: Io; WrongUse if another process has locked it.
   static Result<std::unique_ptr<DiskMirror>> open(const std::string& folder,
                                                   const KeepWaiting& keep_waiting = {});
   // Keeps the WAL in a separate folder, possibly on another disk, to which member/wal links. Fails with Io, or
   // WrongUse if the WAL is already elsewhere.
   Result<void> lead_log_to(const std::string& folder) const;
-  // Does the folder hold a member's files already?
+  // Reports whether the folder already holds a member's files.
   bool has_member() const;
   // Reports whether the folder has a backend but no WAL.
   bool lacks_log() const;
   // Declares that the folder already matches this disk, so nothing is written.
   void adopt(const disk::Disk& disk);
-  // Writes what has become durable; the files that had names already are synced when the pool has finished.
-  // Errors: Io; the folder is then as good as after a crash.
+  // Writes the blocks that have become durable. Changes to existing files are synced by `pool`, once it finishes.
+  // Errors: Io, which leaves the folder in a state that a crash could have left.
   Result<void> follow(const disk::Disk& disk, SyncPool& pool);
 
   const std::string& folder() const { return folder_; }
@@ -55,7 +55,7 @@ class DiskMirror {
     std::vector<Move> renamed;
     std::vector<Move> made;
     std::vector<Move> gone;
-    std::set<std::string> paths;  // all of them
+    std::set<std::string> paths;  // every path that these moves touch
   };
 
   DiskMirror(std::string folder, int lock) : folder_(std::move(folder)), lock_(lock) {}
@@ -77,7 +77,7 @@ class DiskMirror {
   Descriptor lock_;
   Descriptor store_lock_;  // locks the current backend file
   disk::Disk known_;       // the disk as last mirrored
-  std::map<std::string, std::shared_ptr<const Descriptor>> files_;  // open ones, by path
+  std::map<std::string, std::shared_ptr<const Descriptor>> files_;  // the open files, by path
   MemoryMappedWal log_pages_;
 };
 

@@ -26,13 +26,13 @@ class SyncPool {
   SyncPool& operator=(const SyncPool&) = delete;
   ~SyncPool() = default;
 
-  // A file that was written; one that is waiting already is synced once.
+  // Queues a file for syncing. A file that is queued twice is synced once.
   void add(const std::shared_ptr<const Descriptor>& file, const std::string& path);
   bool empty() const { return jobs_.empty(); }
-  // All that were added are synced when it returns. Errors: Io, of the first that could not be.
+  // Syncs all queued files and waits for them. Errors: Io, for the first file that failed.
   Result<void> finish();
 
-  // How long each sync took, of logs and of stores.
+  // The fsync durations of WAL files and of backend files.
   const Histogram& log_times() const { return log_times_; }
   const Histogram& store_times() const { return store_times_; }
 
@@ -50,9 +50,9 @@ class SyncPool {
   std::mutex mutex_;
   std::condition_variable_any begin_;
   std::condition_variable_any end_;
-  std::vector<Job> jobs_;  // changed by the owner alone, while no other thread is at work
+  std::vector<Job> jobs_;  // modified only by the owner, while the threads are idle
   std::size_t next_ = 0;   // the first file that no thread has taken
-  std::size_t open_ = 0;   // not synced yet; 0 = no work is going on
+  std::size_t open_ = 0;   // the files not synced yet; 0 = idle
   Histogram log_times_ = Histogram::doubling(1'000'000, 14);
   Histogram store_times_ = Histogram::doubling(1'000'000, 14);
   std::vector<std::jthread> threads_;

@@ -14,12 +14,12 @@ namespace orrery::platform {
 
 class MemoryMappedWal {
  public:
-  // The file, open for reading, holds this content.
+  // Replaces the older blocks of `content` with mappings of `file`. requires: the file is readable and has this content
   void follow(const Descriptor& file, const std::string& path, const disk::Content& content);
   void forget(const std::string& path) { moved_.erase(path); }
 
  private:
-  std::map<std::string, std::size_t> moved_;  // blocks of each file, by path
+  std::map<std::string, std::size_t> moved_;  // how many blocks are mapped, by path
 };
 
 }  // namespace orrery::platform

@@ -35,10 +35,10 @@ class Child {
   void end();
   // Sends SIGSTOP or SIGCONT.
   void set_paused(bool is_paused) const;
-  // Both give what waitpid() gives; none = it runs still. requires: neither has given it before
+  // Both return the waitpid() status; status() returns nothing while the process runs. requires: it is not reaped yet
   int wait();
   std::optional<int> status();
-  // units: milliseconds
+  // The CPU time that the process has used, in milliseconds.
   std::uint64_t computed() const;
   // The same for its whole process group, including the processes that were waited for. This scans /proc.
   std::uint64_t computed_by_group() const;
@@ -46,7 +46,7 @@ class Child {
  private:
   explicit Child(pid_t process) : process_(process) {}
 
-  pid_t process_;  // -1 = it is gone
+  pid_t process_;  // -1 once it has been reaped
 };
 
 // Sets a resource limit on the calling process, unless it has inherited a tighter one.

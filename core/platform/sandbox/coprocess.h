@@ -20,23 +20,23 @@ class Coprocess {
   struct Limits {
     std::uint64_t cpu_ms =
         2'000;  // per answer; five times as much for the first, which includes startup
-    std::uint64_t idle_ms = 5'000;  // without computing
+    std::uint64_t idle_ms = 5'000;  // the longest wait without using the CPU
     std::uint64_t memory = std::uint64_t{4} << 30U;
     std::uint64_t line = std::uint64_t{1} << 20U;  // the longest answer
   };
 
   struct Answers {
-    std::vector<std::string> lines;  // one for each line asked, but the last where it ended
+    std::vector<std::string> lines;  // one per input line; fewer if the program ended
     std::string beside;              // standard error
     bool has_ended = false;
-    ProcessEnd how = ProcessEnd::Exited;  // if it has
+    ProcessEnd how = ProcessEnd::Exited;  // meaningful only if it has ended
     int status = 0;                       // if it has ended, the exit status or the signal
   };
 
-  // words[0] is found as a shell finds it.
+  // words[0] is looked up in PATH.
   static Result<Coprocess> start(const std::vector<std::string>& words, const Limits& limits);
 
-  // `lines`: whole ones, `count` of them. requires: it has not ended
+  // Sends `count` complete lines, and waits for one reply to each. requires: the program has not ended
   Answers ask(std::string_view lines, std::size_t count);
 
  private:

@@ -15,9 +15,9 @@
 namespace orrery::platform {
 
 struct SandboxPaths {
-  std::string own;  // a folder, to read and to write; empty = it writes nowhere
+  std::string own;  // the one writable folder; empty = none
   std::vector<std::string> readable = {};
-  std::vector<std::string> runnable = {};  // besides, programs may be started from there
+  std::vector<std::string> runnable = {};  // paths that may be read and executed
 
   bool is_anywhere() const { return own.empty() && readable.empty() && runnable.empty(); }
 };
@@ -43,7 +43,7 @@ bool enter(int rules);
 // restriction fails, the work is not run.
 Result<void> do_within(const SandboxPaths& rooms, const std::function<void()>& work);
 
-// From here on the process writes into `own` alone, and reads that and what is named. Errors: this system can't do it.
+// Permanently lets the process write only in `own`, and read only there and in `readable`. Fails without Landlock.
 Result<void> stay_within(const std::string& own, const std::vector<std::string>& readable);
 
 // Returns the system folders that any GUI program reads: libraries, fonts and keyboard layouts. They hold no user

@@ -14,26 +14,26 @@ namespace orrery::platform {
 struct Limits {
   std::uint64_t cpu_ms = 2'000;      // of the program and all that it starts
   std::uint64_t process_cpu_ms = 0;  // a lower limit for each single process; 0 = none
-  std::uint64_t idle_ms = 4'000;     // without computing: it waits for something
+  std::uint64_t idle_ms = 4'000;     // the longest wait without using the CPU
   std::uint64_t memory = std::uint64_t{1} << 30U;
-  std::uint64_t written = std::uint64_t{1} << 30U;   // in a file, where it may write any
+  std::uint64_t written = std::uint64_t{1} << 30U;   // the largest file that it may write
   std::uint64_t printed = std::uint64_t{64} * 1024;  // bytes
 };
 
 enum class ProcessEnd : std::uint8_t {
   Exited,
   Crashed,     // status: the signal
-  OutOfTime,   // the processor's
+  OutOfTime,   // it exceeded its CPU time
   Waited,      // it was idle for too long
-  Talked,      // more than it may print
+  Talked,      // it exceeded its output limit
   Overstepped  // it attempted a forbidden operation, which `told` names
 };
 
 struct Ended {
   ProcessEnd how = ProcessEnd::Exited;
   int status = 0;
-  std::string printed;  // on both of its streams
-  std::string told;     // through kTells of seccomp_filter.h
+  std::string printed;  // standard output and standard error
+  std::string told;     // its report on the descriptor kTells (seccomp_filter.h)
 };
 
 // Runs words[0], looked up in PATH, until it exits or exceeds a limit. If paths are given, the program can reach no

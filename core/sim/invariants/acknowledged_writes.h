@@ -11,7 +11,7 @@
 
 namespace orrery::invariants {
 
-// Empty: the request wrote nothing, or nothing that it names.
+// Covers puts and single-key deletes. Range deletes and puts that keep a value or lease yield no event.
 std::vector<mvccpb::Event> events_told_of(const rpc::Request& request,
                                           const rpc::Response& response);
 

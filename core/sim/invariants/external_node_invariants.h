@@ -26,8 +26,8 @@ class ExternalNodeInvariants {
  private:
   OrderedMap<std::uint64_t, std::pair<std::uint32_t, std::string>>
       entries_;  // the first member seen with each entry, and its content
-  OrderedMap<std::uint32_t, std::pair<std::uint64_t, std::uint64_t>>
-      seen_;  // member: its start, and how many
+  // By member: its restart count, and how many of its applied entries were checked since then.
+  OrderedMap<std::uint32_t, std::pair<std::uint64_t, std::uint64_t>> seen_;
 };
 
 // Checks that the history of all clients is linearizable.

@@ -7,7 +7,7 @@
 
 namespace orrery::invariants {
 
-// OrderOfProgress, of every member that is up.
+// Checks the invariant OrderOfProgress on every running member.
 Violations order_violations(const sim::World& world);
 
 }  // namespace orrery::invariants

@@ -26,7 +26,7 @@ struct Gauges {
   std::uint64_t term = 0;
   std::uint64_t commit = 0;
   std::uint64_t applied = 0;  // volatile: starts again at the snapshot's index after a restart
-  // As the member itself reads it: after a restart, from the disk
+  // The value that the member has in memory, which a restart reloads from the backend.
   std::uint64_t consistent_index = 0;
   std::int64_t revision = 0;  // of the KV store
   std::int64_t compact_revision = -1;
@@ -53,7 +53,7 @@ class RevisionChain {
  public:
   RevisionChain() { links_.push_back(0); }
 
-  // Goes on from a link known from elsewhere (an installed snapshot); drops what was before.
+  // Restarts the chain from a known link, as after installing a snapshot, and drops the earlier links.
   void begin_at(std::int64_t revision, Digest link);
   // The events of the next revision. requires: their mod_revision is last_revision() + 1
   void append(std::span<const mvccpb::Event> events);
@@ -88,7 +88,7 @@ Violations agreement_violations(std::span<const MemberHistory> members);
 
 // A write that a client was told has happened.
 struct AcknowledgedWrite {
-  std::string call;  // for sentences: "put a by client 2"
+  std::string call;  // for messages: "`put a 1` of c2"
   std::vector<mvccpb::Event> events;
 };
 

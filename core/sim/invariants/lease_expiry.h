@@ -28,8 +28,8 @@ class LeaseEnds {
   friend bool operator==(const LeaseEnds&, const LeaseEnds&) = default;
 
  private:
-  OrderedMap<LeaseId, Nanos> ends_;  // as the last leader had it
-  Nanos counted_;                    // when a leader was last seen that counts the leases' time
+  OrderedMap<LeaseId, Nanos> ends_;  // each lease's expiry according to the last leader
+  Nanos counted_;                    // when a leader that tracks expiry was last observed
 };
 
 }  // namespace orrery::invariants

@@ -19,8 +19,8 @@ namespace orrery::invariants {
 struct AnsweredCall {
   Nanos invoked;
   Nanos returned;
-  std::int64_t revision = 0;  // of the store, as the answer's header tells
-  bool writes = false;        // it made that revision
+  std::int64_t revision = 0;  // from the response's header
+  bool writes = false;        // the call created that revision
 };
 
 // Returns nothing for a failed call or one without an ordering guarantee, such as a serializable read or a non-KV
@@ -28,7 +28,7 @@ struct AnsweredCall {
 std::optional<AnsweredCall> effect_of(const rpc::Request& request, const rpc::Response& response,
                                       Nanos invoked, Nanos returned);
 
-// A moment for each, in the order given; nothing where none fits between invocation and return.
+// Returns each call's linearization point, or nothing for a call that has none between its invocation and return.
 std::vector<std::optional<Nanos>> linearization_points(std::span<const AnsweredCall> effects);
 
 }  // namespace orrery::invariants

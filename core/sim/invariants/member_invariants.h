@@ -41,7 +41,7 @@ class MemberRecord {
   friend bool operator==(const MemberRecord&, const MemberRecord&) = default;
 
  private:
-  // Where a member's store was when it was last at rest.
+  // A member's applied index and revision when it was last between two entries.
   struct Rest {
     std::uint64_t restarts = 0;
     std::uint64_t installs = 0;  // how often its disk was replaced
@@ -61,7 +61,7 @@ class MemberRecord {
     friend bool operator==(const Reached&, const Reached&) = default;
   };
 
-  // The last entry that changed rows, and since which start of the member.
+  // The last entry that changed the store or the auth records, and the restart count at that time.
   struct LastChange {
     std::uint64_t restarts = 0;
     Index entry;
@@ -73,9 +73,9 @@ class MemberRecord {
 
   // A violation that persists, and the condition that ends it.
   struct Lasting {
-    std::uint64_t installs = 0;                  // another disk
-    std::optional<Index> counted = {};           // its file's consistent index has come so far
-    std::optional<std::int64_t> compacted = {};  // what was compacted lies above
+    std::uint64_t installs = 0;         // it ends when the member's disk is replaced
+    std::optional<Index> counted = {};  // or when the durable consistent index reaches this
+    std::optional<std::int64_t> compacted = {};  // or when the compact revision passes this
     Violation what;
 
     ORRERY_FIELDS(installs, counted, compacted, what);
@@ -91,7 +91,7 @@ class MemberRecord {
 
   OrderedMap<Index, Reached> revisions_;
   OrderedMap<std::uint32_t, Rest> last_;           // by member
-  OrderedMap<std::uint32_t, LastChange> changes_;  // by member; of what is not committed yet
+  OrderedMap<std::uint32_t, LastChange> changes_;  // by member; for uncommitted backend writes
   OrderedMap<std::pair<std::uint32_t, std::string>, Lasting> lasting_;  // by member and invariant
 };
 

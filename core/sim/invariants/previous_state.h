@@ -16,7 +16,7 @@
 
 namespace orrery::invariants {
 
-// Term, commit, applied, consistent index, revisions of a member that is up.
+// Returns a running member's term, commit index, applied index, consistent index and revisions.
 Gauges gauges_of(const server::Member& member);
 
 // Reports whether the member is between two entries, with no store operation in progress.
@@ -27,19 +27,19 @@ struct PreviousMemberState {
   // `compacts` says whether the step may advance the member's compaction.
   explicit PreviousMemberState(const server::Member& member, bool compacts = true);
 
-  // Has it run since then without a restart?
+  // Reports whether the member has run without a restart since this state was captured.
   bool is_same_life(const server::Member& now) const { return up && restarts == now.restarts(); }
 
   std::uint32_t no = 0;
   bool up = false;
   bool panicked = false;
   std::uint64_t restarts = 0;
-  // -- of one that is up:
+  // -- set only if the member was up
   raft::PreviousRaftState raft;
   Gauges gauges;
   bool at_rest = false;
   bool store_is_free = false;
-  bool commits = false;  // its store's file is being written
+  bool commits = false;  // a backend commit is in progress
   server::ApplyLane::Phase applies = {};
   std::uint64_t auth_revision = 0;
   bool counts_leases = false;
@@ -72,10 +72,10 @@ class PreviousState {
 
   std::uint32_t member_count() const { return member_count_; }
   const std::vector<PreviousMemberState>& members() const { return members_; }
-  // Null: it is as it was, or had not joined.
+  // Returns null if the step cannot have changed this member, or if it had not joined yet.
   const PreviousMemberState* find(std::uint32_t no) const;
   bool has_joined_since(std::uint32_t no) const { return no > member_count_; }
-  // Clients and their calls that waited for an answer.
+  // The pending calls of each client that the step may affect.
   const std::vector<std::pair<std::uint32_t, Calls>>& calls() const { return calls_; }
   // Whether a member already knew of a corruption alarm.
   bool is_alarmed() const { return is_alarmed_; }

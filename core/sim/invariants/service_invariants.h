@@ -23,18 +23,18 @@ namespace orrery::invariants {
 
 // -- leases
 
-// A client was told that a lease lives.
+// A grant or renewal that told a client how long a lease will live.
 struct LeasePromise {
-  std::string call;  // for sentences: "`lease grant 60` of c1"
+  std::string call;  // for messages: "`lease grant 60` of c1"
   LeaseId lease;
   Nanos asked;
   std::int64_t ttl = 0;  // units: seconds
-  Nanos gained = {};     // by the fastest of the members' clocks since then
+  Nanos gained = {};     // how far the fastest member's clock has run ahead since `asked`
 };
 
 // Collects all clients' acknowledged grants and renewals of a lease.
 std::vector<LeasePromise> promises_of(const sim::World& world, LeaseId lease);
-// A client asked for the lease's end, answered or not.
+// Reports whether any client has sent a revocation of the lease, even one without a response.
 bool was_revoked_by_a_client(const sim::World& world, LeaseId lease);
 // Checks a lease that was gone at `now` although no client revoked it.
 Violations early_end_violations(LeaseId lease, Nanos now, std::span<const LeasePromise> promises);
@@ -62,7 +62,7 @@ struct LockHolder {
   std::string program;
   std::string lock;
   std::int64_t token = 0;     // the revision that created its key
-  bool key_is_there = false;  // with that creation, in the newest store
+  bool key_is_there = false;  // the newest store has its key with that create revision
 };
 
 // Among the clients that believe they hold a lock at one revision, at most one may still have its key.
@@ -72,7 +72,7 @@ Violations holder_violations(std::int64_t revision, std::span<const LockHolder> 
 
 class ServiceRecord {
  public:
-  // The world went from `before` to `after` by one action.
+  // Checks one step, which led from `before` to `after`.
   Violations observe(const PreviousState& before, const sim::World& after);
 
   // Reports the members whose auth revision still differs from the first one seen at the same applied index.
@@ -85,7 +85,7 @@ class ServiceRecord {
   void observe_auth(const PreviousMemberState& then, const server::Member& now, Violations& out);
   void observe_request(const PreviousMemberState& then, const server::Member& now, Violations& out);
 
-  // A member's auth revision when it was last looked at, and how much it had applied.
+  // A member's applied index and auth revision when it was last checked.
   struct AuthRest {
     std::uint64_t applied = 0;
     std::uint64_t revision = 0;

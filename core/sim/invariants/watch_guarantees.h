@@ -35,27 +35,27 @@ using Transcript = std::vector<Exchange>;
 
 // One watch of a stream, from its creation to its cancel.
 struct WatchRecord {
-  std::string name;                 // for sentences: the stream's name and the watch id
+  std::string name;                 // for messages: the stream's name and the watch ID
   rpc::WatchCreateRequest request;  // as sent
   rpc::WatchResponse created;
   // Events, progress (its own and the stream's, id -1) and a compaction notice, in the order received.
   std::vector<rpc::WatchResponse> responses;
   std::optional<std::size_t> cancel_sent;  // how many responses there were when its cancel was sent
   std::optional<rpc::WatchResponse> canceled;  // the answer to its cancel
-  std::vector<rpc::WatchResponse> too_early;   // of its id, before `created`
-  std::vector<rpc::WatchResponse> too_late;    // of its id, after `canceled`
+  std::vector<rpc::WatchResponse> too_early;   // responses with its ID before `created`
+  std::vector<rpc::WatchResponse> too_late;    // responses with its ID after `canceled`
 };
 
 // The watches that were created on the stream; refused ones have no record.
 std::vector<WatchRecord> watches_of(const Transcript& transcript, const std::string& stream_name);
 
-// Is the event of the asked keys and of a kind that no filter drops?
+// Reports whether the event is within the watched keys and passes the watch's filters.
 bool wants(const rpc::WatchCreateRequest& request, const mvccpb::Event& event);
 
-// The revision from which on the watch is to get events; start revision 0 means after its creation.
+// The first revision that the watch must receive. A start revision of 0 means the one after its creation.
 std::int64_t first_revision(const WatchRecord& watch);
 
-// The events that the watch is to get, from its beginning on, up to and including `up_to`.
+// The events that the watch must receive, from its first revision through `up_to`.
 std::vector<mvccpb::Event> expected_events(const WatchRecord& watch, const WatchHistory& history,
                                            std::int64_t up_to);
 
@@ -82,7 +82,7 @@ Violations watch_filter(const WatchRecord& watch, const WatchHistory& history);
 Violations watch_prev_kv(const WatchRecord& watch, const WatchHistory& history);
 // True: each event is one of the history, with its value, versions and create revision.
 Violations watch_true(const WatchRecord& watch, const WatchHistory& history);
-// Framed: `created` comes first, nothing comes after `canceled`, only that after a compaction notice.
+// Framed: `created` comes first, nothing follows `canceled`, and nothing else follows a compaction notice.
 Violations watch_framed(const WatchRecord& watch, const WatchHistory& history);
 // Complete: once the world has settled at revision `settled`, every event up to it has been delivered. This is the
 // eventual form of Reliable and Resumable, and does not hold at every step.

@@ -26,7 +26,7 @@ namespace orrery::invariants {
 
 class WorldChecks {
  public:
-  // The world went from `before` to `after` by one action.
+  // Checks one step, which led from `before` to `after`.
   Violations observe(const sim::World& before, const sim::World& after);
   Violations observe(const PreviousState& before, const sim::World& after);
 
@@ -57,7 +57,8 @@ class WorldChecks {
   ServiceRecord services_;
   MemberRecord stores_;
   ExternalNodeInvariants programs_;
-  std::optional<sim::Recovery> recovery_;  // since which all of the above were recorded
+  // The disaster recovery at which the records above were reset.
+  std::optional<sim::Recovery> recovery_;
   // The watches that began before that recovery, by client and number.
   OrderedMap<std::pair<std::uint32_t, std::uint64_t>, bool> earlier_watches_;
 };

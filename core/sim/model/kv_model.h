@@ -29,11 +29,11 @@ struct Moment {
 };
 
 struct ModelState {
-  std::int64_t revision = 1;           // of the last change
+  std::int64_t revision = 1;           // the store's current revision
   std::int64_t compact_revision = -1;  // reads below it are refused; -1 = never compacted
-  Keys keys;                           // now
+  Keys keys;                           // the current keys
   OrderedMap<std::int64_t, Moment> history;
-  // Known leases -> granted TTL; granting is not KV's affair
+  // The granted TTL of each existing lease. The caller adds the leases, because the model has no grant request.
   OrderedMap<LeaseId, std::int64_t> leases;
 
   ORRERY_FIELDS(revision, compact_revision, keys, history, leases);

@@ -12,7 +12,7 @@ namespace orrery::anonymize {
 // Anonymizes a call such as "put KEY VALUE", without its client. Fails if the call does arithmetic on values, which
 // would no longer be numbers.
 Result<std::string> anonymized_call(Pseudonyms& words, const std::string& line);
-// Any line of a script or a console.
+// Anonymizes any line of a script or console session.
 Result<std::string> anonymized_line(Pseudonyms& words, const std::string& line);
 
 }  // namespace orrery::anonymize

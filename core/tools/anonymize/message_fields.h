@@ -41,10 +41,10 @@ class MessageTexts {
     }
   }
 
-  // Members' names and addresses.
+  // Members' names and URLs are not user data, and are kept.
   void replace(rpc::ClusterRequest& /*members*/) {}
 
-  // For fields(), which shows a message's parts as constant. The messages here are not.
+  // The visitor for fields(), which passes each field as const. The message itself is mutable, so the cast is safe.
   template <class Field>
   void operator()(std::string_view name, const Field& field) {
     change(name, const_cast<Field&>(field));  // NOLINT
@@ -83,7 +83,7 @@ class MessageTexts {
   Pseudonyms& words_;
 };
 
-// The same for a message's bytes. Errors: no such message, or one with fields that would be lost.
+// The same for an encoded message. Errors: the bytes do not decode, or have fields that re-encoding would lose.
 template <class Message>
 Result<Bytes> anonymized_bytes(Pseudonyms& words, BytesView bytes) {
   auto message = wire::decode<Message>(bytes);

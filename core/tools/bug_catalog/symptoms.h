@@ -31,12 +31,12 @@ enum class Symptom : std::uint8_t {
 
 struct SymptomRow {
   Symptom symptom = {};
-  std::string_view name;   // "differ"
-  std::string_view words;  // what is seen, in a sentence
+  std::string_view name;   // as typed on the command line: "differ"
+  std::string_view words;  // a sentence that describes the symptom
 };
 
 std::span<const SymptomRow> symptom_table();
-// By its name, or its number in the table from 1 on. Errors: WrongUse, listing them.
+// Accepts a symptom's name or its number, counted from 1. Errors: WrongUse, listing the symptoms.
 Result<Symptom> parse_symptom(std::string_view word);
 
 // The questions to ask, the most informative first.
@@ -55,18 +55,18 @@ struct SymptomAnswers {
   std::optional<bool> auth = {};
   std::optional<bool> compacted = {};
   std::optional<bool> restarted = {};
-  std::optional<bool> alone = {};  // one member
+  std::optional<bool> alone = {};  // whether the cluster has a single member
 };
 
 struct SuspectedBug {
   const server::BugRow* row = nullptr;
-  std::string script;  // a path; empty = none is at hand
+  std::string script;  // the path of a script that triggers it; empty = none
 };
 
-// Errors: a release that is none of 3.4 to 3.7.
+// Returns the bugs that fit the answers. Errors: a release outside 3.4 to 3.7.
 Result<std::vector<SuspectedBug>> suspects_of(const SymptomAnswers& complaint);
 
-// The museum's scripts beside the labs.
+// Returns the folder with the scripts that reproduce etcd's historical bugs.
 std::string museum_folder();
 
 }  // namespace orrery::bug_catalog

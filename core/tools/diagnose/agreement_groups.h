@@ -15,13 +15,13 @@
 namespace orrery::diagnose {
 
 struct DivergencePoint {
-  Index entry = {};             // the first that isn't the same; 0 = the logs don't show it
-  bool is_in_one_term = false;  // both entries: two leaders
-  std::int64_t revision = 0;    // the first at which the stores differ; 0 = they don't, yet
+  Index entry = {};             // the first entry that differs; 0 = the logs show none
+  bool is_in_one_term = false;  // both have the same term, which implies two leaders
+  std::int64_t revision = 0;    // the first at which the stores differ; 0 = none yet
 };
 
-// The first revision at which the stores don't hold the same, as far as both have come; 0 = they do. requires: both are
-// readable
+// Returns the first revision at which the stores differ, among those that both have reached, or 0. requires: both
+// stores are readable
 std::int64_t difference_of_stores(const DirectoryScan& a, const DirectoryScan& b);
 
 // Returns nothing if the two agree on everything that both have.

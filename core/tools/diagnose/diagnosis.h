@@ -17,7 +17,7 @@ namespace orrery::diagnose {
 
 struct ScanFinding {
   std::string words;  // a summary, naming the members and the entry
-  std::string why;    // sentences: what that means
+  std::string why;    // an explanation, in full sentences
   // A healthy cluster leaves such traces when it is stopped or copied, for example a member that is behind.
   bool is_harmless = false;
 
@@ -25,9 +25,9 @@ struct ScanFinding {
 };
 
 struct Diagnosis {
-  std::vector<ScanFinding> findings =
-      {};  // the heaviest first; none = every member is sound, and all hold the same
-  std::string headline = {};  // one sentence for all of it
+  // Most serious first; empty if all members are intact and agree.
+  std::vector<ScanFinding> findings = {};
+  std::string headline = {};  // a one-sentence summary
   KeyTable keys = {};
   LogComparison logs = {};  // empty unless members have diverged
   Advice advice = {};

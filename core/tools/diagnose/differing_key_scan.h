@@ -14,22 +14,22 @@
 namespace orrery::diagnose {
 
 struct KeyState {
-  std::int64_t revision = 0;  // at which it was written; 0 = there is no row of it
+  std::int64_t revision = 0;  // of the key's newest record; 0 = it has none
   bool is_deleted = false;
-  BytesView row = {};  // requires for use: the survey's file is there
+  BytesView row = {};  // points into the scanned backend file
 
   friend bool operator==(const KeyState&, const KeyState&) = default;
 };
 
 using KeyStates = std::map<Bytes, KeyState, std::less<>>;
 
-// Keys in rows that not all of them have, and the first revision at which all should have the row.
+// The keys of the records that differ between the stores, and the revision of the first such record.
 struct DifferingRecords {
   std::set<Bytes, std::less<>> keys = {};
-  std::int64_t first = 0;  // behind the newest compaction among them; 0 = none
+  std::int64_t first = 0;  // ignores differences due to compaction; 0 = none
 };
 
-// `up_to`: newer rows don't count.
+// Compares the records up to the revision `up_to`.
 DifferingRecords unlike_rows(std::span<const DirectoryScan* const> members, std::int64_t up_to);
 KeyStates states_of(const DirectoryScan& member, const std::set<Bytes, std::less<>>& keys,
                     std::int64_t up_to);

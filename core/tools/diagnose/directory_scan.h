@@ -14,7 +14,7 @@
 
 namespace orrery::diagnose {
 
-// Enough of an entry to tell it from another.
+// Identifies a log entry without holding its data.
 struct EntryMark {
   Term term = {};
   raftpb::EntryType type = raftpb::EntryType::Normal;
@@ -24,17 +24,17 @@ struct EntryMark {
 };
 
 struct LogScan {
-  Index first = {};  // of the entries that are there; 0 = there are none
+  Index first = {};  // the first entry in the WAL; 0 = there is none
   Index last = {};
   std::vector<EntryMark> entries = {};  // from `first` to `last`
   Term last_term = {};                  // of the last entry
   Index commit = {};                    // from the last hard state; more may be committed
-  std::string end = {};  // how it ends, where that is not as it should be: "in a torn record ..."
+  std::string end = {};                 // describes an abnormal end: "in a torn record ..."
   // A record that was once valid is corrupt, which a restart cannot repair.
   bool is_damaged = false;
   // The file ends inside a record. etcd preallocates WAL files, so it must have been truncated afterward.
   bool is_cut = false;
-  Index forced = {};  // the first entry by which --force-new-cluster made others leave; 0 = none
+  Index forced = {};  // the first removal written by --force-new-cluster; 0 = none
 
   // requires: first <= at <= last
   const EntryMark& mark(Index at) const { return entries[at.value() - first.value()]; }
@@ -48,26 +48,26 @@ struct AlarmRow {
 };
 
 struct StoreScan {
-  backend::PageFile file = {};  // requires for use: is_readable
-  bool is_readable = false;     // no fault keeps it from being opened
+  backend::PageFile file = {};  // requires: is_readable
+  bool is_readable = false;     // the backend file can be opened
   std::uint64_t bytes = 0;      // of the file
-  std::uint64_t faults = 0;     // pages that are not as they should be
-  std::string fault = {};       // the first of them
+  std::uint64_t faults = 0;     // the number of problems found in its pages
+  std::string fault = {};       // describes the first problem
   std::string danger = {};      // the first fault by which a write may overwrite live data
-  std::int64_t revision = 1;    // of the last change
-  std::int64_t compacted = 0;   // 0 = never
+  std::int64_t revision = 1;    // the store's current revision
+  std::int64_t compacted = 0;   // the compact revision; 0 = never compacted
   Index applied = {};           // the consistent index
   std::uint64_t auth_revision = 0;
-  std::string version = {};  // the cluster's, "3.4.0"; empty = it says none
+  std::string version = {};  // the cluster version, such as "3.4.0"; empty if not stored
   std::vector<AlarmRow> alarms = {};
   std::vector<NodeId> members = {};
   std::vector<NodeId> removed = {};  // former members
 };
 
 struct DirectoryScan {
-  std::string name = {};      // what the member is called here: "n3"
+  std::string name = {};      // the member's name in the report: "n3"
   std::string path = {};      // as given by the user; may be empty
-  std::string stranger = {};  // why it is no member's directory; empty = it is one
+  std::string stranger = {};  // why it is not a data directory; empty if it is one
   datadir::Identity identity = {};
   LogScan log = {};
   StoreScan store = {};
@@ -76,7 +76,7 @@ struct DirectoryScan {
   const std::string& path_or_name() const { return path.empty() ? name : path; }
 };
 
-// Members by their places in a list of surveys.
+// A set of members, as indexes into a list of DirectoryScans.
 using Which = std::vector<std::size_t>;
 
 template <class T>
@@ -87,7 +87,7 @@ bool is_among(const std::vector<T>& all, const T& one) {
 // Returns the highest index that the member knows to be committed.
 Index committed(const DirectoryScan& one);
 
-// The log's entries of these indexes, without those that a later leader has replaced.
+// Returns the WAL's entries in this index range, without those that a later leader has overwritten.
 std::vector<raftpb::Entry> entries_between(const disk::Disk& disk, Index from, Index to);
 
 // Checks the pages of a database file. Only `is_readable` and the fields about faults are set.

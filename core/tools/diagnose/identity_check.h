@@ -16,14 +16,14 @@ namespace orrery::diagnose {
 
 // Reports whether the WAL belongs to another cluster, because it shares no member with the store.
 bool has_anothers_log(const DirectoryScan& one);
-// The member that its store is of, as the others know; such a log counts for nothing. requires: has_anothers_log(one)
+// Drops the foreign WAL, and takes the member's identity from the other members. requires: has_anothers_log(one)
 DirectoryScan with_own_store_alone(const DirectoryScan& one, std::span<const DirectoryScan> others);
 
 // Reports whether its store came from a snapshot instead of the entries that it shares with the other member. Running
 // together, it would apply those entries again.
 bool was_restored_beside(const DirectoryScan& one, const DirectoryScan& other);
 
-// Directories of one member, or of different clusters.
+// Describes directories that are copies of one member, or that belong to different clusters.
 struct IdentityMismatch {
   std::string words = {};
   std::string why = {};

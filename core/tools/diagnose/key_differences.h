@@ -15,14 +15,14 @@ namespace orrery::diagnose {
 
 struct KeyRow {
   Bytes key = {};
-  std::vector<std::string> cells = {};  // "\"a\" at 387", by member
+  std::vector<std::string> cells = {};  // by member, such as: "a" at 387
 };
 
 struct KeyTable {
   std::vector<std::string> members = {};
-  std::vector<KeyRow> rows = {};  // the first of them
-  std::size_t differing = 0;      // in value or in being there
-  std::size_t rewritten = 0;  // have the same value, written at another revision, lease or version
+  std::vector<KeyRow> rows = {};  // only the first few keys
+  std::size_t differing = 0;      // keys that differ in value or existence
+  std::size_t rewritten = 0;      // keys with equal values but another revision, lease or version
 };
 
 KeyTable key_table(std::span<const DirectoryScan> members, const AgreementGroups& agreement_groups);

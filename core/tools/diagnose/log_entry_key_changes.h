@@ -11,12 +11,12 @@
 namespace orrery::diagnose {
 
 struct LogChange {
-  enum class Kind : std::uint8_t { Put, Delete, Perhaps };  // Perhaps: by a transaction
+  enum class Kind : std::uint8_t { Put, Delete, Perhaps };  // Perhaps: in a transaction's branch
 
   Index entry = {};
   Kind kind = Kind::Put;
   Bytes key = {};
-  Bytes range_end = {};  // as etcd has it; empty = the key alone
+  Bytes range_end = {};  // as in etcd's API; empty = only the key
   Bytes value = {};
 
   bool is_of(BytesView asked) const;
@@ -27,7 +27,7 @@ std::vector<LogChange> changes_in(std::span<const raftpb::Entry> entries);
 
 // Describes an entry as a phrase that can follow "entry 14 of n1", such as "puts \"a\"".
 std::string words_of(const raftpb::Entry& entry);
-// The same of an entry in a member's log; empty = it has none there.
+// The same for the entry at this index of a member's log. Empty if the log has no such entry.
 std::string entry_words(const DirectoryScan& one, Index at);
 
 }  // namespace orrery::diagnose

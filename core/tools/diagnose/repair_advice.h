@@ -14,26 +14,26 @@
 namespace orrery::diagnose {
 
 struct Advice {
-  std::string what = {};  // empty = nothing has to be done
+  std::string what = {};  // the recommendation; empty if nothing has to be done
   std::vector<std::string> commands = {};
   std::string rests_on = {};
   std::string wrong_if = {};
-  std::string undo = {};  // a command
+  std::string undo = {};  // a shell command that reverts the repair
 };
 
 // A member with evidence against it.
 struct Suspect {
   std::size_t who = 0;
   std::string why = {};      // "its log has a damaged record"
-  bool was_removed = false;  // from the cluster, as the others know
-  std::string wrong_if =
-      {};  // what would prove it wrong; empty = that the copy was damaged on its way
+  bool was_removed = false;  // the other members have removed it from the cluster
+  // What would disprove the evidence; empty = that the directory was damaged while it was copied.
+  std::string wrong_if = {};
 };
 
 Advice advice_of(std::span<const DirectoryScan> members, const AgreementGroups& agreement_groups,
                  const std::vector<Suspect>& suspects);
 
-// The commands that keep every directory, and the one that undoes whatever came after them.
+// Returns the commands that back up every directory, and the one that restores the backups.
 Advice keep_copies_of(std::span<const DirectoryScan> members);
 
 // "n1, n2 and n3"

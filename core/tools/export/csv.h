@@ -10,9 +10,9 @@
 
 namespace orrery {
 
-// Always in quotes. For words that people typed or stored.
+// Returns a quoted cell, for text that users typed or stored.
 std::string csv_cell(std::string_view words);
-// Cells with commas between, and the line's end.
+// Returns one CSV line, including its line ending.
 std::string csv_line(const std::vector<std::string>& cells);
 
 }  // namespace orrery

@@ -17,7 +17,7 @@ namespace orrery::narration {
 struct Format {
   std::string_view name;    // "shiviz"
   std::string_view ending;  // the file extension, such as "log"
-  std::string_view words;   // "a log for ShiViz: who knew of what"
+  std::string_view words;   // a one-line description for help texts
   // Returns nothing if canceled.
   std::optional<std::string> (*write)(const sim::Timeline& timeline,
                                       const ProgressCallback& progress_callback) = nullptr;
@@ -27,7 +27,7 @@ std::span<const Format> formats();
 // Null = there is none of this name.
 const Format* find_format(std::string_view name);
 
-// Two lines an event: its text; its host and vector clock. Heartbeats are left out.
+// Writes two lines per event: its text, and then its host and vector clock. Heartbeats are left out.
 // from: bitbucket.org/bestchai/shiviz (log parsing: the default expression)
 std::string to_shiviz(const RunTrace& trace, const ProgressCallback& progress_callback);
 // The regular expression with which ShiViz parses the output of to_shiviz.
@@ -38,11 +38,11 @@ inline constexpr std::string_view kShivizExpression =
 // from: the Trace Event Format, which ui.perfetto.dev and chrome://tracing read
 std::string to_perfetto(const RunTrace& trace, const ProgressCallback& progress_callback);
 
-// A sequence diagram of the end of the run: as much as Mermaid takes.
+// Writes a sequence diagram of the end of the run, within Mermaid's size limits.
 // from: mermaid.js.org/syntax/sequenceDiagram.html
 std::string to_mermaid(const RunTrace& trace, const ProgressCallback& progress_callback);
 
-// An object a step.
+// Writes one JSON object per step.
 std::string to_json_lines(const RunTrace& trace, const ProgressCallback& progress_callback);
 
 // Members as lanes, messages as arrows from left to right, as SVG.

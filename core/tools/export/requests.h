@@ -8,10 +8,10 @@
 
 namespace orrery::narration {
 
-// `if mod /a = 5: put /a (412 bytes), else: get /a`; keys in full, values by their size.
+// Describes a request with full keys and the sizes of values: `if mod /a = 5: put /a (412 bytes), else: get /a`.
 std::string asked_words(const rpc::Request& request);
 std::string asked_words(const rpc::WatchRequest& request);
-// From the actions alone, so that a run of hours takes a moment.
+// Reads only the recorded actions, without a replay, so it is fast even for a run of hours.
 std::string requests_table(const sim::Timeline& timeline,
                            const ProgressCallback& progress_callback);
 // Replays the run, because responses are not recorded. Connections are named as in the run.

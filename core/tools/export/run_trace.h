@@ -16,21 +16,21 @@ namespace orrery::narration {
 struct TracedStep {
   std::size_t position = 0;
   Nanos when = {};
-  server::Address at = {};  // no = 0: it happened to a link or to time
+  server::Address at = {};  // where it happened; number 0 for a link or the clock
   std::string part = {};  // a member's lane, such as "apply"; "network" for a delivery; else empty
-  std::string action = {};  // as saved runs have it
-  std::string text = {};    // the sentence; may be empty
+  std::string action = {};  // in the syntax of saved runs
+  std::string text = {};    // the narration; may be empty
   Rank rank = Rank::Quiet;
-  int heard = -1;  // the letter that arrived; -1 = none
+  int heard = -1;  // the delivered message, in RunTrace::letters; -1 = none
 };
 
 // A message that was delivered, dropped or is still in flight. Messages lost to a crash or a cut link are omitted.
 struct TracedMessage {
   sim::MessageId id = {};
-  std::string words = {};   // "hello = world2"
+  std::string words = {};   // a short label: "hello = world2"
   std::size_t sent = 0;     // the step that sent it; 0 = it was there from the beginning
-  std::size_t came = 0;     // 0 = not yet
-  bool is_dropped = false;  // in the step `came`
+  std::size_t came = 0;     // the step that delivered it; 0 = still in flight
+  bool is_dropped = false;  // the step `came` dropped it instead
   bool is_quiet = false;    // a heartbeat or its answer
 };
 

@@ -44,8 +44,8 @@ class ExternalNodeFuzzer {
   ScenarioRecorder recorder_;
   std::uint64_t draws_ = 0;
   std::uint64_t values_ = 0;
-  std::uint32_t met_ = 0;  // the program whose timer has just run out; 0 = none
-  std::uint32_t hot_ = 0;  // the program that has just saved or said something; 0 = none
+  std::uint32_t met_ = 0;  // the non-leader whose timer has just fired; 0 = none
+  std::uint32_t hot_ = 0;  // the member that acted in the last step; 0 = none
 };
 
 }  // namespace orrery::fuzz

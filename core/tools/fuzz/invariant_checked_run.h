@@ -30,7 +30,7 @@ struct InvariantFilter {
   // If set, every step is traced and counted there. not state: the copies of a run share it.
   script::LineCounts* line_counts = nullptr;
 };
-// The name of a violation of one of them.
+// The invariant name that a violation of a user-defined condition reports.
 inline constexpr const char* kOwnInvariant = "always";
 
 class CheckedRun {

@@ -8,13 +8,13 @@
 
 namespace orrery::fuzz {
 
-// The simplest first.
+// Returns simpler variants of the line, the simplest first.
 std::vector<ScenarioLine> simpler_lines(const ScenarioLine& line);
 // Single lines that may replace these two.
 std::vector<ScenarioLine> merged_lines(const ScenarioLine& first, const ScenarioLine& second);
 std::vector<sim::WorldConfig> simpler_configs(const sim::WorldConfig& config);
 
-// A line outweighs any detail of another. requires: the lines have been played
+// Scores a scenario, mainly by its number of lines. Lower is simpler. requires: the lines have been played
 std::uint64_t reading_cost(const FuzzScenario& scenario);
 
 }  // namespace orrery::fuzz

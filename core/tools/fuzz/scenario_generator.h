@@ -198,7 +198,7 @@ class ScenarioGenerator {
   ScenarioPlayer& player_;
   std::uint64_t seed_;
   std::uint64_t attempt_;
-  std::uint64_t storms_;  // of the player, before this scenario
+  std::uint64_t storms_;  // ScenarioPlayer::storms() when this scenario began
   std::uint64_t draws_ = 0;
   // -- the plan
   unsigned areas_ = 1;

@@ -20,7 +20,7 @@ enum class SwarmFeature : std::uint8_t {
   Delays,  // messages are held, delayed, dropped, duplicated or reordered
   Clocks,
   Favours,  // a lane is preempted in the middle of its work
-  // Clients':
+  // Client operations:
   Compactions,
   Watches,
   Roles,
@@ -29,7 +29,7 @@ enum class SwarmFeature : std::uint8_t {
   Members,
   Leaders,
   Defrags,
-  // Both:
+  // Faults that include an operator's repair:
   Disks,       // a disk is full, fails or is slow
   Recoveries,  // an operator forces a new cluster
 };
@@ -50,7 +50,7 @@ class SwarmFeatures {
   constexpr bool has(SwarmFeature feature) const {
     return (bits_ >> static_cast<unsigned>(feature) & 1U) != 0;
   }
-  // True for an empty set.
+  // Reports whether the two sets intersect, or `some` is empty.
   constexpr bool has_any(SwarmFeatures some) const {
     return some.bits_ == 0 || (some.bits_ & bits_) != 0;
   }
@@ -70,7 +70,7 @@ class SwarmFeatures {
   std::uint64_t bits_ = 0;
 };
 
-// "crashes,leases", "all", "none". Errors: WrongUse, naming those that there are.
+// Parses a list such as "crashes,leases", or "all" or "none". Errors: WrongUse, listing the features.
 Result<SwarmFeatures> parse_features(std::string_view words);
 
 }  // namespace orrery::fuzz

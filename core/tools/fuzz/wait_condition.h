@@ -19,7 +19,7 @@ enum class WaitKind : std::uint8_t {
   Elected,  // there is a new leader, whichever member it is
   // -- of `member`:
   Candidate,
-  Term,  // this and the next three: the number grows
+  Term,  // this and the next three wait until that number grows
   Last,
   Commit,
   Applied,
@@ -43,7 +43,7 @@ class WaitTest {
 
   // False if the condition names a member or crash point that does not exist.
   bool is_possible() const { return is_possible_; }
-  // A few crash points lie behind the step at which is_met() holds.
+  // Reports whether the crash point comes one step after is_met() first holds.
   bool needs_one_more_step() const { return point_.is_after_phase; }
   bool is_met(const sim::World& world) const;
   // requires: is_met(world), unless the kind is Time; the kind is not Point
@@ -52,7 +52,7 @@ class WaitTest {
  private:
   WaitCondition condition_;
   bool is_possible_ = true;
-  std::uint64_t before_ = 0;  // the number that has to grow
+  std::uint64_t before_ = 0;  // the watched number when the wait began
   std::uint32_t leader_ = 0;
   server::CrashPoint point_;
 };

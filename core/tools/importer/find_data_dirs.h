@@ -35,13 +35,13 @@ struct ReportPlace {
 struct MemberPlaces {
   std::vector<MemberPlace> members = {};  // empty if there are reports
   std::vector<ReportPlace> reports = {};
-  // Some of them are in these folders, which go with this. The pointers are never compared.
+  // The extracted archives that hold some of these paths. The pointers are never compared.
   std::vector<std::shared_ptr<const platform::TempDirectory>> unpacked = {};
 };
 
 // Whether the path is an archive, or has members or reports in it.
 bool holds_members(const std::string& path);
-// Errors: nothing of the kind, or an archive that can't be read.
+// Errors: a path has no member or report, or an archive cannot be read.
 Result<MemberPlaces> places_of(const std::vector<std::string>& paths,
                                const ProgressCallback& progress_callback);
 

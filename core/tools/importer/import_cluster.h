@@ -25,17 +25,17 @@ struct FoundMember {
 };
 
 struct FoundCluster {
-  std::vector<FoundMember> members = {};  // n1 first; only those that can be started, or tried
+  std::vector<FoundMember> members = {};  // n1 first; only those worth trying to start
   diagnose::Diagnosis account = {};
   std::string table = {};    // one row per directory
-  std::string refusal = {};  // why they can't be started beside each other; empty = they can
+  std::string refusal = {};  // why they must not run together; empty if they may
   sim::WorldConfig config = {};
   // Set for a robustness test report, which may have no members. The pointer is never compared.
   std::shared_ptr<const robustness::CheckedReport> report = {};
 };
 
 // Of several reports, returns the first that fails, or else the first with an incomplete check, or else the first.
-// Errors: nothing of the kind, a file that can't be read, or more in them than fits into the memory.
+// Errors: no member or report was found, a file cannot be read, or the data does not fit in memory.
 Result<FoundCluster> find_members(const std::vector<std::string>& paths,
                                   const ProgressCallback& progress_callback = {},
                                   std::uint64_t free_memory = platform::free_memory());
@@ -49,7 +49,7 @@ Result<FoundCluster> read_report(const ReportPlace& place,
                                  const robustness::LinearizationLimits& limits = {},
                                  std::uint64_t free_memory = platform::free_memory());
 
-// All of it as text: the headline, the story, the keys, what to do, the table.
+// Formats the diagnosis: its headline, the divergence, the differing keys, the advice and the table of members.
 std::string to_text(const FoundCluster& found);
 
 }  // namespace orrery::importer

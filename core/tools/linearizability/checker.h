@@ -22,7 +22,7 @@ namespace orrery::linearizability {
 // there.
 struct HistoryBudget {
   std::size_t bytes = std::size_t{1} << 30;  // the memory limit for visited states
-  bool (*go_on)(void* whose) = nullptr;      // false = it ends here
+  bool (*go_on)(void* whose) = nullptr;      // returns false to cancel the search
   void* whose = nullptr;
   std::uint64_t tries = 0;  // the limit for one search; 0 = unlimited
 };
@@ -44,14 +44,14 @@ struct OrderViolation {
 };
 
 struct KeyVerdict {
-  std::string key = {};  // the first of those that transactions join
+  std::string key = {};  // the smallest key, if transactions join several
   Order order = Order::Exists;
   std::size_t operations = 0;
-  std::size_t ordered = 0;  // the most for which an order was found
+  std::size_t ordered = 0;  // the most operations that could be ordered
   ExhaustedLimit shortage = ExhaustedLimit::None;
   // At most a few violations, each independent of the earlier ones.
   std::vector<OrderViolation> order_violations = {};
-  bool begins_with_zero = false;  // there is an order if 0 was there before anybody wrote
+  bool begins_with_zero = false;  // linearizable only if the initial value was 0
 
   friend bool operator==(const KeyVerdict&, const KeyVerdict&) = default;
 };
@@ -66,11 +66,11 @@ struct HistoryVerdict {
 
 HistoryVerdict judge(const History& history, const HistoryBudget& budget = {});
 
-// "not linearizable: 85 operations have no order that fits every answer"
+// Returns a sentence such as "linearizable: a valid order exists for 85 operations".
 std::string to_text(const HistoryVerdict& verdict);
-// "only 1 or 2 could have been there"
+// Returns a clause such as "the value could only have been 1 or 2".
 std::string reason_text(const OrderViolation& order_violation);
-// "process 3 reads 4 (lines 12 to 15): only 1 or 2 could have been there"
+// Returns "process 3 reads 4 (lines 12 to 15): " and the reason.
 std::string to_text(const OrderViolation& order_violation);
 
 }  // namespace orrery::linearizability

@@ -20,7 +20,7 @@ struct Edn {
   std::string text = {};        // Keyword: without its colon
   std::vector<Edn> items = {};  // Map: key, value, key, value
 
-  // The value of a key, a keyword or a text in any letter case; null when the map lacks it.
+  // Looks up a map key, which may be a keyword or a string in any letter case. Returns null if it is absent.
   const Edn* find(std::string_view key) const;
   bool is_many() const { return kind == Kind::List || kind == Kind::Set || kind == Kind::Map; }
   bool is_pair() const { return kind == Kind::List && items.size() == 2; }
@@ -32,15 +32,15 @@ class EdnReader {
  public:
   explicit EdnReader(std::string_view text) : text_(text) {}
 
-  // Past blanks and comments. The letter there; '\0' = the end.
+  // Skips whitespace and comments, and returns the next character, or '\0' at the end.
   char peek();
-  // The letter there is taken, and what it begins is read on.
+  // Consumes that character, such as the bracket of a list whose elements the caller reads one by one.
   void take() { ++at_; }
-  // Does a list begin here that holds maps, or lists with a number in front?
+  // Reports whether a list of events begins here: one that is empty, or starts with a map or a numbered list.
   bool begins_list_of_maps() const;
-  // [3 :invoke, as no line of a log begins.
+  // Reports whether an event such as [3 :invoke ...] begins here, which tells it from a log line.
   bool begins_numbered_list() const;
-  // Errors: "column N: ..." of line().
+  // Reads one form. Errors: "column N: ...", on the line that line() returns.
   Result<Edn> read() { return read_one(0); }
   std::string_view rest_of_line();
   // Reports an unexpected end of input, at the position after the last token.
@@ -59,8 +59,8 @@ class EdnReader {
 
   std::string_view text_;
   std::size_t at_ = 0;
-  bool is_json_ = false;  // the last map on the outside began with a text
-  std::size_t line_ = 1;  // at counted_
+  bool is_json_ = false;  // the current top-level map began with a string key
+  std::size_t line_ = 1;  // the line number at the offset counted_
   std::size_t counted_ = 0;
 };
 

@@ -21,10 +21,10 @@ struct ClientEvent {
   enum class Type : std::uint8_t { Invoke, Ok, Fail, Info };
   Type type = Type::Invoke;
   std::int64_t process = 0;
-  std::string what = {};  // "read", "write", "txn": the function's name, in small letters
-  std::optional<std::string> key = {};  // where the event names it beside the value
+  std::string what = {};                // the operation in lower case: "read", "write", "txn"
+  std::optional<std::string> key = {};  // if the event has a separate key field
   Edn value = {};
-  std::size_t line = 0;      // of the file, from 1; 0 = its place is its time
+  std::size_t line = 0;      // in the file, from 1; 0 for events ordered by timestamp
   bool saw_another = false;  // a conditional write that failed because its condition did not hold
   // Pairs a completion with its invocation where the operations of one process may overlap. 0 = by process.
   std::size_t operation = 0;
@@ -40,7 +40,7 @@ class EventReader {
  public:
   explicit EventReader(std::string_view bytes) : reader_(bytes) {}
 
-  // Nothing = the file is over. Errors: "column N: ..." of line().
+  // Returns nothing at the end of the file. Errors: "column N: ...", on the line that line() returns.
   Result<std::optional<ClientEvent>> next();
   std::size_t line() { return odd_line_ == 0 ? reader_.line() : odd_line_; }
   // The fields of Jepsen events that were read so far and have no known meaning.
@@ -53,9 +53,9 @@ class EventReader {
   void note_ignored_fields(const Edn& map);
 
   EdnReader reader_;
-  std::size_t odd_line_ = 0;        // on which what can be read, but means nothing, begins
+  std::size_t odd_line_ = 0;        // where a well-formed but invalid event begins
   char list_end_ = '\0';            // closes the list of events; '\0' if they are not in a list
-  std::vector<ClientEvent> timed_;  // the next one last
+  std::vector<ClientEvent> timed_;  // Porcupine's events, in reverse time order
   std::set<std::string> ignored_fields_;
 };
 

@@ -32,8 +32,8 @@ struct Operation {
   // The value read or expected, or nothing if the key was absent. A list is encoded as kItem, then each item followed
   // by kItem.
   std::optional<std::string> value = {};
-  std::optional<std::string> expected = {};  // Swap: what must be there
-  bool swapped = true;                       // Swap or conditional Write: the answer
+  std::optional<std::string> expected = {};  // Swap: the value that the key must have
+  bool swapped = true;                       // Swap or conditional Write: whether it succeeded
   // The key's version after this operation, if the history reports it.
   std::optional<std::int64_t> version = {};
   std::vector<Operation> steps = {};  // Transaction: their kind, key and value
@@ -46,24 +46,24 @@ struct Operation {
 };
 
 struct History {
-  std::vector<Operation> operations = {};        // by invocation
+  std::vector<Operation> operations = {};        // sorted by invocation
   std::optional<std::string> initial = {};       // the initial value of every key
   std::vector<std::string> ignored_fields = {};  // in the file's events, with no known meaning
 
   friend bool operator==(const History&, const History&) = default;
 };
 
-// Whatever EventReader reads. Errors: the first event that can't be judged, "file:line: ...".
+// Accepts the formats of EventReader. Errors: "file:line: ...", for the first event that cannot be checked.
 Result<History> read_history(std::string_view file, std::string_view bytes);
 
 // Whether any operation completed. Otherwise every order fits, and a verdict would say nothing about the store.
 bool has_response(const History& history);
 
-// "4", "nil", "[1 2]", or in quotes; of a long one the end.
+// Formats a value as 4, nil, [1 2] or a quoted string. Of a long value, only the end is shown.
 std::string value_text(const std::optional<std::string>& value);
 // "reads 4"
 std::string what_text(const Operation& operation);
-// "process 3 reads 4 (lines 12 to 15)"; of a run "c101 reads 4 (steps 812 to 840)"
+// Returns "process 3 reads 4 (lines 12 to 15)", or for a simulated run "c101 reads 4 (steps 812 to 840)".
 std::string to_text(const Operation& operation);
 
 }  // namespace orrery::linearizability

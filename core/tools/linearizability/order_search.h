@@ -19,12 +19,12 @@ namespace orrery::linearizability {
 // Overrides the recorded result of one operation.
 struct Reading {
   bool is_answer_known = true;            // if false, it may have returned anything ...
-  std::vector<HeldValue> ruled_out = {};  // ... but that there was one of these values
+  std::vector<HeldValue> ruled_out = {};  // ... except that it saw one of these values
 };
 
 class OrderSearch {
  public:
-  // `until`: whatever returns later is taken as open; 0 = the whole history. `readings`: by operation, or empty.
+  // Operations that return after `until` count as pending; 0 = no limit. `readings` is by operation, or empty.
   OrderSearch(const std::vector<Operation>& operations, const HeldValue& initial, std::size_t until,
               const std::vector<Reading>& readings, const HistoryBudget& budget);
 
@@ -40,19 +40,19 @@ class OrderSearch {
   struct Event {
     std::size_t operation = 0;
     bool is_return = false;
-    std::size_t before = 0;  // places in events_; 0 = the head
+    std::size_t before = 0;  // the neighbors' indexes in events_; 0 = the head
     std::size_t after = 0;   // 0 = the end
   };
 
   struct Choice {
     std::size_t event = 0;
     std::size_t changes = 0;  // the number of changes made before it
-    bool is_free = true;      // another one might do better
+    bool is_free = true;      // backtracking may try another operation instead
   };
 
   struct Change {
     std::size_t key = 0;
-    std::size_t value = 0;  // what was there before
+    std::size_t value = 0;  // the key's previous value
   };
 
   void list_events(std::size_t until);
@@ -79,15 +79,15 @@ class OrderSearch {
   const std::vector<Reading>& readings_;
   const HistoryBudget& budget_;
   std::vector<Event> events_;           // [0] is the head
-  std::vector<std::size_t> return_of_;  // by operation, its place in events_; 0 = it is open
+  std::vector<std::size_t> return_of_;  // by operation, its return in events_; 0 = pending
   // For each operation, the previous identical one with an unknown outcome, or itself if there is none. Such twins
   // are interchangeable, so only the first is tried.
   std::vector<std::size_t> twin_of_;
   std::vector<bool> done_;
-  bool counts_changes_;                 // answers tell how often
+  bool counts_changes_;                 // whether the history reports key versions
   std::vector<std::size_t> keys_;       // the keys of all operations' steps, concatenated
-  std::vector<std::size_t> first_key_;  // by operation, its place in keys_
-  std::vector<std::size_t> there_;      // by key, the number of its value
+  std::vector<std::size_t> first_key_;  // by operation, its first index in keys_
+  std::vector<std::size_t> there_;      // by key, its current value (HistoryValues)
   std::vector<Change> changes_;
   std::vector<Choice> choices_;
   HistoryValues values_;

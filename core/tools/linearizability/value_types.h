@@ -17,14 +17,14 @@ namespace orrery::linearizability {
 struct ValueTypes {
   bool has_keys = false;
   bool has_versions = false;
-  bool appends_to_lists = false;   // else to texts
-  bool begins_with_texts = false;  // a key is an empty text, or list, before anybody wrote
-  // Many values are read where single ones are written: no register answers so.
+  bool appends_to_lists = false;   // otherwise appends concatenate strings
+  bool begins_with_texts = false;  // a key starts as an empty string or list, not as nil
+  // Reads return collections although only single values are written, which no register does.
   bool is_odd = false;
-  std::size_t odd_line = 0;  // the first such answer's
+  std::size_t odd_line = 0;  // the line of the first such read
 };
 
-// A value taken apart.
+// An event's value, split into key, version and the value itself.
 struct ValueParts {
   std::string key = {};
   std::optional<std::int64_t> version = {};
@@ -52,9 +52,9 @@ class ValueTypeInference {
   std::size_t many_writes_ = 0;
   std::size_t appends_ = 0;
   std::size_t reads_ = 0;
-  std::size_t pairs_read_ = 0;  // with a number or nothing in front
+  std::size_t pairs_read_ = 0;  // reads that returned [number or nil, value]
   std::size_t many_read_ = 0;
-  std::size_t first_many_ = 0;  // its line
+  std::size_t first_many_ = 0;  // the line of the first read of a collection
   bool has_texts_ = false;
   bool has_list_appends_ = false;
 };

@@ -17,11 +17,11 @@ using HeldValue = std::optional<std::string>;
 
 class HistoryValues {
  public:
-  static constexpr std::size_t kNothing = 0;  // the number of no value at all, unchanged so far
+  static constexpr std::size_t kNothing = 0;  // the number of a key that was never written
 
   HistoryValues() { (void)number({}); }
 
-  // requires: the texts outlive this
+  // Returns the number of this value and version. requires: the value's text outlives this object
   std::size_t of(const HeldValue& value, std::int64_t version);
   std::size_t with(std::size_t before, std::string_view piece, std::int64_t version);
   bool is(std::size_t number, const HeldValue& value) const;
@@ -30,7 +30,7 @@ class HistoryValues {
   std::size_t bytes() const { return all_.size() * (sizeof(One) + kNode); }
 
  private:
-  static constexpr std::size_t kNode = 96;  // of the map
+  static constexpr std::size_t kNode = 96;  // the estimated bytes of one std::map node
   struct One {
     bool is_there = false;
     std::size_t before = kNothing;

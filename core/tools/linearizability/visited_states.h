@@ -13,7 +13,7 @@ struct StateHash {
   std::uint64_t a = 0;
   std::uint64_t b = 0;
 
-  // Taken in twice, a part is out again.
+  // Adds a part to the hash by XOR, so flipping the same part again removes it when the search backtracks.
   void flip(const StateHash& part) {
     a ^= part.a;
     b ^= part.b;
@@ -24,7 +24,7 @@ struct StateHash {
 
 class VisitedStates {
  public:
-  // False = it was there before.
+  // Returns false if the state was already in the set.
   bool insert(StateHash one) {
     if (one == StateHash()) one.a = 1;  // the zero value marks an empty slot
     if (2 * (size_ + 1) > slots_.size()) grow();
@@ -55,7 +55,7 @@ class VisitedStates {
     }
   }
 
-  std::vector<StateHash> slots_;  // a power of two
+  std::vector<StateHash> slots_;  // open addressing; the size is a power of two
   std::size_t size_ = 0;
 };
 

@@ -13,7 +13,7 @@
 
 namespace orrery::node_runner {
 
-// "python3 'my node.py'" as a shell takes it apart, without anything else that a shell does.
+// Splits a command such as "python3 'my node.py'" into words, with a shell's quoting but no expansions.
 std::vector<std::string> words_of(const std::string& program);
 
 class NodeProcessPool {
@@ -26,7 +26,7 @@ class NodeProcessPool {
  private:
   struct Players;
 
-  std::shared_ptr<Players> players_;  // copies share them
+  std::shared_ptr<Players> players_;  // the processes, shared by copies of the pool
 };
 
 }  // namespace orrery::node_runner

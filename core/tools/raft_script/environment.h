@@ -13,7 +13,7 @@
 
 namespace orrery::raft::script {
 
-// What the script sees. Levels as etcd counts them; at kQuiet not even the commands print.
+// Collects a script's output. The log levels are etcd's, and kQuiet also suppresses the commands' own output.
 struct Output {
   static constexpr int kQuiet = 5;
 
@@ -62,12 +62,12 @@ class Environment {
     return action(member(id).raft, Io{no_guards(), 0, &log_});
   }
 
-  // -- the moves of etcd's harness
+  // -- the operations of etcd's test harness
 
   Result<void> process_ready(NodeId id);
-  // One piece of work of kAppendThread or kApplyThread.
+  // Processes one queued message of the append thread or the apply thread.
   Result<void> process_thread(NodeId id, NodeId thread);
-  // How many messages were taken. `type`: only of this type.
+  // Delivers or drops the recipients' messages, optionally only those of one type. Returns how many it handled.
   std::size_t deliver(const std::vector<Recipient>& to, std::optional<MessageType> type);
   Result<void> stabilize(const std::vector<NodeId>& ids);
 
@@ -89,7 +89,7 @@ class Environment {
   }
 
  private:
-  // Prints what was logged, when the call that logged it ends, however it ends.
+  // Prints the collected log lines when it goes out of scope, even if the call throws.
   struct Printing {
     Environment& environment;
 

@@ -9,7 +9,7 @@
 
 namespace orrery::raft::script {
 
-// Performs one command; what it prints, "ok" if nothing, its error's text last.
+// Performs one command, and returns its output followed by any error, or "ok" if there is neither.
 std::string perform(Environment& environment, const Directive& directive);
 
 }  // namespace orrery::raft::script

@@ -16,12 +16,12 @@ struct ScriptReport {
   int directives = 0;     // how many commands there are
   int mismatches = 0;     // directives whose output differs from the file
   std::string diff;       // for a person: each mismatch with file, line, expected and actual text
-  std::string rewritten;  // the whole file with our answers in place of the expected ones
+  std::string rewritten;  // the whole file, with the actual output in place of the expected
 
   bool ok() const { return mismatches == 0; }
 };
 
-// `name` appears in messages. An error means the text is no script at all.
+// `name` appears in messages. Fails if the text is not a well-formed script.
 Result<ScriptReport> run_script(std::string_view name, std::string_view text);
 
 }  // namespace orrery::raft

@@ -20,26 +20,26 @@ namespace orrery::etcd {
 class KeyService {
  public:
   struct Key {
-    std::string name;  // without the folders that it is in
+    std::string name;  // the last component of its path
     std::string value;
-    std::uint64_t created = 0;   // the service's count of changes, then
-    std::uint64_t modified = 0;  // likewise
+    std::uint64_t created = 0;   // the v2 createdIndex
+    std::uint64_t modified = 0;  // the v2 modifiedIndex
   };
 
-  // Said of a service that answers with something else.
+  // The error for a server whose response is not from the v2 keys API.
   static constexpr std::string_view kNoService =
       "client: response is invalid json. The endpoint is probably not valid etcd cluster endpoint";
   // The prefix of the error for a key that already exists.
   static constexpr std::string_view kIsThere = "105: ";
 
-  // `url` is the folder's; an empty `proxy` is none. Errors: Unmapped: it is no URL, or nothing that can be reached.
+  // `url` names the key directory, and `proxy` may be empty. Errors: Unmapped, if a URL is invalid or unsupported.
   static Result<KeyService> at(const std::string& url, const std::string& proxy);
 
   // The methods below fail with Unavailable if the service does not answer or is busy, and with Unmapped if it refuses.
   Result<Key> get(const std::string& name);
   Result<std::vector<Key>> list();
   Result<void> create(const std::string& name, std::string_view value);
-  // Returns when something in the folder has changed since that count, or after minutes.
+  // Long-polls until a key in the directory changes at or after the index `from`, or until the poll times out.
   Result<void> wait(std::uint64_t from);
 
  private:

@@ -19,7 +19,7 @@ struct JoiningMember {
   std::string words;  // this member's name and URLs
 };
 
-// A line of the log, as EtcdLog::say has it.
+// A log message, with the arguments of EtcdLog::say.
 struct DiscoveryLogLine {
   bool is_warning = false;
   std::string words;
@@ -31,7 +31,7 @@ struct DiscoveryLogLine {
 Result<std::vector<std::string>> meet_others(
     const JoiningMember& self, const std::function<void(const DiscoveryLogLine& news)>& tell);
 
-// etcd's words for a service that has no place for a member.
+// Returns etcd's error for a member that cannot join the discovery cluster.
 tl::unexpected<Error> no_place(std::string_view why);
 
 }  // namespace orrery::etcd

@@ -27,7 +27,7 @@ struct DiscoveryOptions {
   std::string key_file;
   std::string user;  // "name" or "name:password"
   std::string password;
-  bool is_plain = true;       // unless one of the files is there
+  bool is_plain = true;       // no TLS, unless a certificate file is given
   bool believes_all = false;  // skip certificate verification
   Nanos dial_timeout = seconds(2);
   Nanos request_timeout = seconds(5);
@@ -39,11 +39,11 @@ struct EtcdOptions : server::ServerOptions {
   std::uint32_t members = 1;
   bool listen_any = false;
   bool console = false;
-  std::string record;  // ORRERY_RECORD: the run is written there; empty = it isn't
+  std::string record;  // ORRERY_RECORD: a file for the run; empty = none
   // -- etcd's
   std::string name = "default";
   std::string data_dir;  // empty = NAME.etcd
-  std::string wal_dir;   // empty = in there
+  std::string wal_dir;   // empty = inside the data directory
   std::string listen_client_urls = "http://localhost:2379";
   std::string advertise_client_urls = "http://localhost:2379";
   std::string listen_peer_urls = "http://localhost:2380";
@@ -59,14 +59,14 @@ struct EtcdOptions : server::ServerOptions {
   bool force_new_cluster = false;
   std::string auth_token = "simple";
   std::map<std::string, bool> feature_gates;     // those that were set
-  Nanos warning_unary_request_duration;          // 0 = the release's usual
+  Nanos warning_unary_request_duration;          // 0 = the release's default
   std::uint64_t bootstrap_defrag_megabytes = 0;  // 0 = never
   GrpcFlags grpc;
   net::TlsOptions tls;
-  bool auto_tls = false;                        // without a certificate: one is made
+  bool auto_tls = false;                        // generate a certificate if none is given
   std::uint32_t self_signed_cert_validity = 1;  // units: years
   net::PeerTlsOptions peer_tls;
-  bool peer_auto_tls = false;  // likewise
+  bool peer_auto_tls = false;  // the same for peer connections
   // For HTTP without TLS: the hosts that requests may name, and the origins that may read the responses.
   std::string host_whitelist = "*";
   std::string cors = "*";
@@ -75,9 +75,9 @@ struct EtcdOptions : server::ServerOptions {
   std::string logger;  // "capnslog" or "zap"; empty = the release's
   std::string log_level = "info";
   std::string log_outputs = "default";
-  std::string log_output;                   // 3.4's older word for it
+  std::string log_output;                   // the deprecated --log-output of 3.4
   std::string log_format = "json";          // or "console"
-  bool debug = false;                       // 3.4's older word for a log level
+  bool debug = false;                       // the deprecated --debug of 3.4
   std::map<std::string, std::string> idle;  // the values of flags that have no effect
   // -- unsupported, and refused unless they have their default value
   std::string proxy = "off";

@@ -15,9 +15,9 @@
 namespace orrery::etcd {
 
 struct EtcdUrl {
-  std::string words;   // as it was given
+  std::string words;   // the URL as it was given
   std::string scheme;  // http, https, unix or unixs
-  std::string host;    // without brackets; of a file: its path
+  std::string host;    // without brackets; for a Unix socket, its path
   std::uint16_t port = 0;
 
   bool is_secure() const { return scheme == "https" || scheme == "unixs"; }
@@ -31,12 +31,12 @@ struct EtcdUrl {
 
 // Parses a comma-separated list of URLs. Errors: WrongUse, with etcd's message.
 Result<std::vector<EtcdUrl>> parse_urls(std::string_view list);
-// An empty list changes nothing.
+// Returns a flag reader that validates and stores a list of URLs. An empty list leaves the field unchanged.
 GoFlags::Read urls_into(std::string& field);
-// A list of URLs, or "*".
+// The same for a list of CORS origins, which may also be "*".
 GoFlags::Read origins_into(std::string& field);
 
-// Said of an address that others can reach.
+// The warning about a listen address that other hosts can reach.
 inline constexpr std::string_view kReachable =
     "anyone who can reach that address could read and change all data; pass --listen-any or set "
     "ORRERY_LISTEN_ANY=1 to allow this";

@@ -17,7 +17,7 @@ namespace orrery::etcd {
 Result<void> set_feature_gates(std::string_view words, server::Version version,
                                EtcdOptions& options);
 
-// The gate that an experimental flag has become; empty = none.
+// Returns the feature gate that replaces an experimental flag, or an empty string.
 std::string_view gate_of_flag(std::string_view flag);
 // Returns the gates that differ from their default but have no effect in Orrery, each with its effect in etcd.
 std::vector<std::pair<std::string_view, std::string_view>> idle_gates(const EtcdOptions& options);

@@ -24,28 +24,28 @@ std::string_view to_text(GoType type);
 
 enum class FlagEffect : std::uint8_t {
   Works,
-  Idle,     // accepted, with a warning unless it has its usual value
-  Refused,  // refused unless it has its usual value
+  Idle,     // accepted, with a warning unless it has its default value
+  Refused,  // refused unless it has its default value
   Ignored   // etcd ignores it too
 };
 
-// The help of a flag that is read and does nothing.
+// The help text of a flag that is accepted but has no effect.
 inline constexpr const char* kIdle = "has no effect here";
 
 struct EtcdFlag {
   std::string name;
-  std::string_view lines;  // the release lines that know it: "56" = 3.5 and 3.6
+  std::string_view lines;  // the minor versions that have it: "56" = 3.5 and 3.6
   GoType type = GoType::Text;
-  GoFlags::Read read = {};  // empty = it has no place among the options
+  GoFlags::Read read = {};  // empty if EtcdOptions has no field for it
   std::string_view help = {};
   FlagEffect effect = FlagEffect::Works;
   std::string_view usual = {};  // the value that needs no support from Orrery
-  std::string_view would = {};  // "it would have ..."
+  std::string_view would = {};  // for an idle flag, what it would do in etcd
 };
 
 // Returns the flags by name. Each stores its value in `to`.
 std::vector<EtcdFlag> flag_rows_into(EtcdOptions& to);
-// The same, to be looked at.
+// Returns the same rows for inspection only.
 std::span<const EtcdFlag> flag_rows();
 // Null = no release has it.
 const EtcdFlag* find_flag_row(std::string_view name);

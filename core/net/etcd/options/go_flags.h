@@ -25,7 +25,7 @@ namespace orrery::etcd {
 
 class GoFlags {
  public:
-  // Takes a value. Errors: WrongUse, with the reason alone: "parse error".
+  // Parses and stores a flag's value. Errors: WrongUse, with only the reason, such as "parse error".
   using Read = std::function<Result<void>(const std::string& value)>;
 
   struct Flag {
@@ -38,7 +38,7 @@ class GoFlags {
   void add(Flag flag);
 
   struct Words {
-    std::vector<std::string> rest;  // behind the flags
+    std::vector<std::string> rest;  // the arguments after the flags
     bool wants_help = false;
   };
   // Errors: WrongUse: an unknown flag, a value that cannot be read.
@@ -50,7 +50,7 @@ class GoFlags {
     std::vector<std::string> unknown;  // "ETCD_FOO=abc": has the prefix but matches no flag
     std::string conflicting;           // a variable that duplicates a given flag; empty = none
   };
-  // "data-dir" is PREFIX_DATA_DIR; an empty one says nothing. Errors: WrongUse.
+  // Sets a flag such as "data-dir" from PREFIX_DATA_DIR. Empty variables are ignored. Errors: WrongUse.
   Result<Surroundings> read_variables(std::string_view prefix, const Variables& variables);
 
   // Sets a flag by name, as a configuration file does. Returns false if there is no such flag. Errors: WrongUse.
@@ -110,7 +110,7 @@ GoFlags::Read into(T& field) {
 GoFlags::Read uint32_into(std::uint32_t& field);
 // Parses a signed number, and stores a negative one as 0.
 GoFlags::Read count_into(std::uint64_t& field);
-// The word itself, once it is known to be a time.
+// Checks that the value is a Go duration, and stores its text.
 GoFlags::Read go_time_into(std::string& field);
 GoFlags::Read one_of(std::initializer_list<std::string_view> words, std::string& field);
 

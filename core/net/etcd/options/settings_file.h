@@ -20,7 +20,7 @@ struct FileSetting {
   SettingKind kind = SettingKind::Text;
 };
 
-// In the order of the file; what has no value is left out. Errors: Syntax, in Go's words.
+// Returns the settings in file order, omitting those without a value. Errors: Syntax, with Go's message.
 Result<std::vector<FileSetting>> parse_settings(std::string_view bytes);
 
 }  // namespace orrery::etcd

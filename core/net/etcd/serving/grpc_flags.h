@@ -20,7 +20,7 @@ struct GrpcFlags {
   std::string keepalive_timeout = "20s";
 };
 
-// A time of 0 leaves what grpc-go does by itself. Errors: WrongUse.
+// A duration of 0 selects grpc-go's default. Errors: WrongUse.
 Result<net::GrpcOptions> grpc_options_of(const GrpcFlags& flags);
 
 }  // namespace orrery::etcd

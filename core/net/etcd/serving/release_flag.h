@@ -9,7 +9,7 @@
 
 namespace orrery::etcd {
 
-// Which release --as asks for: "v3.4.23" that one, "3.4" its newest patch, nothing the newest of 3.6. Errors: WrongUse.
+// Resolves --as: "v3.4.23" is that release, "3.4" its newest patch, and "" the newest 3.6. Errors: WrongUse.
 Result<server::NamedRelease> release_asked(const std::string& as);
 // Returns the minor version of that release.
 Result<server::Version> version_of(const std::string& as);

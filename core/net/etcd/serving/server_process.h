@@ -10,7 +10,7 @@
 
 namespace orrery::etcd {
 
-// The seed itself, or one from the system.
+// Returns `seed`, or an unpredictable one from the operating system if it is 0.
 std::uint64_t fresh_seed(std::uint64_t seed);
 // Reports whether only this machine can reach the host, so that listening there needs no warning.
 bool is_loopback(const std::string& host);

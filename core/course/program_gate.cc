@@ -1,6 +1,5 @@
 #include "course/program_gate.h"
 
-#include <algorithm>
 #include <utility>
 
 #include "base/json_string.h"

@@ -7,7 +7,6 @@
 #include "platform/files.h"
 #include "platform/user_directories.h"
 #include "script/language/text/encoding.h"
-#include "script/language/text/source_location.h"
 
 namespace orrery::course {
 

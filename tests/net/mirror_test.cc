@@ -8,6 +8,7 @@
 #include <gtest/gtest.h>
 
 #include "cli/mirror/compare_with_etcd.h"
+#include "cli/mirror/mirrorable_commands.h"
 #include "platform/files.h"
 #include "script/language/script.h"
 #include "tests/net/programs.h"
@@ -74,7 +75,8 @@ std::int64_t time_limit_for(const script::Command& command) {
 std::optional<script::Cluster> goal_texts_of(const std::string& file) {
   const auto words = platform::read_file(file);
   const auto script = words ? script::read_script(file, *words) : fail(words.error());
-  if (!script || !cli::is_of_clients_alone(*script)) return std::nullopt;
+  const auto all = script ? cli::unrolled_commands(*script) : fail(script.error());
+  if (!all || cli::first_unmapped(*all) != nullptr) return std::nullopt;
   constexpr std::int64_t kLongest = 15;
   std::int64_t timeout = 0;
   script::Cluster out;

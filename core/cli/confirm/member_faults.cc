@@ -3,10 +3,8 @@
 #include <utility>
 
 #include "base/overloaded.h"
-#include "base/text.h"
 #include "cli/confirm/real_member.h"
 #include "platform/files.h"
-#include "server/crash_points.h"
 
 namespace orrery::cli {
 namespace {

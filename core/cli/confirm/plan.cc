@@ -10,7 +10,7 @@
 #include "cli/mirror/real_cluster_client.h"
 #include "compat/release.h"
 #include "course/command_tokens.h"
-#include "proto/codec.h"
+#include "course/scoring/unmet_goals.h"
 #include "proto/rpc/methods.h"
 #include "script/console/client_submission.h"
 #include "script/console/interpreter.h"
@@ -29,17 +29,10 @@ tl::unexpected<Error> unmapped(std::string reason) {
   return fail(Errc::Unavailable, std::move(reason));
 }
 
-// The operands of the outermost `and`s.
-void add_conjuncts(const script::Expression& whole, script::NodeIndex root,
-                   std::vector<script::Expression>& to) {
-  const auto* binary = get_if<script::Binary>(&whole.nodes[root].what);
-  if (binary != nullptr && binary->op == script::BinaryOp::And) {
-    add_conjuncts(whole, binary->left, to);
-    return add_conjuncts(whole, binary->right, to);
-  }
-  // Parsing the text again drops the nodes of the earlier operands.
-  const script::Expression part{{whole.nodes.begin(), whole.nodes.begin() + root + 1}};
-  to.push_back(script::parse_invariant(script::to_text(part)).value_or(part));
+tl::unexpected<Error> not_between_members() {
+  return unmapped(
+      "network faults can be injected only between members, because client connections bypass "
+      "the fault-injecting proxy");
 }
 
 // The real release that the flags of `cluster` or `restart` stand for. Without a patch number, it is the one that the
@@ -193,13 +186,14 @@ class Planner {
           "`eventually within` is not supported; wait for the condition with `until`, then check "
           "it with `expect`");
     }
-    std::vector<script::Expression> parts;
-    add_conjuncts(whole, whole.root(), parts);
     plan_.checked.clear();
     plan_.unchecked.clear();
     evidence_held_ = true;
     real::Expect step{.conditions = {}, .is_last = true};
-    for (const script::Expression& part : parts) {
+    for (const script::Expression& operand : course::conditions_in(whole)) {
+      // Parsing the text again drops the nodes of the earlier operands.
+      const script::Expression part =
+          script::parse_invariant(script::to_text(operand)).value_or(operand);
       const bool is_visible = hidden_term(part).empty();
       (is_visible ? plan_.checked : plan_.unchecked).push_back(script::to_text(part));
       if (!is_visible) continue;
@@ -433,9 +427,7 @@ class Planner {
 
   Result<void> degrade_link(const sim::SetLink& link) {
     if (link.from.kind != link.to.kind) {
-      return unmapped(
-          "network faults can be injected only between members, because client connections bypass "
-          "the fault-injecting proxy");
+      return not_between_members();
     }
     const std::pair ends(link.from.no, link.to.no);
     links_.degraded[ends] = link.quality;
@@ -545,9 +537,7 @@ class Planner {
                         std::optional<server::Channel> channel, bool is_on) {
     constexpr auto kMember = server::Address::Kind::Member;
     if (from.kind != kMember || to.kind != kMember) {
-      return unmapped(
-          "network faults can be injected only between members, because client connections bypass "
-          "the fault-injecting proxy");
+      return not_between_members();
     }
     const auto set = [&](auto& faults, const auto& fault) {
       if (is_on) faults.insert(fault);

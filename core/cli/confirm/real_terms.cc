@@ -7,7 +7,6 @@
 #include "script/console/show/service_terms.h"
 #include "script/console/show/world_terms.h"
 #include "script/language/expression/evaluate.h"
-#include "script/language/expression/expression_terms.h"
 
 namespace orrery::cli {
 namespace {

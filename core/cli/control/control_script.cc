@@ -1,7 +1,6 @@
 #include "cli/control/control_script.h"
 
 #include <algorithm>
-#include <string>
 #include <utility>
 
 #include "base/assert.h"

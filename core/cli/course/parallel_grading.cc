@@ -1,11 +1,11 @@
 #include "cli/course/parallel_grading.h"
 
-#include <algorithm>
 #include <csignal>
 #include <sys/resource.h>
 
 #include "base/text.h"
 #include "cli/print.h"
+#include "platform/sandbox/child_process.h"
 #include "platform/terminal.h"
 #include "platform/usable_cores.h"
 #include "platform/worker_pool.h"
@@ -16,13 +16,6 @@ namespace {
 
 constexpr rlim_t kCpuSecondsPerStudent = 60;  // CPU time, not wall time
 constexpr rlim_t kMostBytes = 4'000'000'000;
-
-void limit_itself() {
-  const rlimit seconds{.rlim_cur = kCpuSecondsPerStudent, .rlim_max = kCpuSecondsPerStudent};
-  const rlimit bytes{.rlim_cur = kMostBytes, .rlim_max = kMostBytes};
-  ::setrlimit(RLIMIT_CPU, &seconds);
-  ::setrlimit(RLIMIT_AS, &bytes);
-}
 
 std::string why_stopped(const platform::WorkerPool::Done& done) {
   const bool is_late = done.signal != 0 && done.signal != SIGSEGV;
@@ -44,7 +37,8 @@ std::vector<course::CohortRow> rows_apart(
   for (std::size_t next = 0; next < rows.size() || worker_pool.size() > 0;) {
     for (; next < rows.size() && worker_pool.size() < most; ++next) {
       const bool begun = worker_pool.begin(next, [&] {
-        limit_itself();
+        platform::set_limit(RLIMIT_CPU, kCpuSecondsPerStudent);
+        platform::set_limit(RLIMIT_AS, kMostBytes);
         return course::to_line(row_of(next));
       });
       if (!begun) rows[next].trouble = "cannot start a process to grade this submission";

@@ -9,6 +9,7 @@
 #include "base/text.h"
 #include "platform/files.h"
 #include "platform/real_path.h"
+#include "platform/sandbox/child_process.h"
 #include "platform/sandbox/interpreter_shims.h"
 #include "platform/sandbox/sandbox.h"
 #include "platform/system_calls.h"
@@ -99,15 +100,6 @@ platform::SandboxPaths rooms_of_member(const std::string& folder, const Language
   return out;
 }
 
-// Applies lifetime limits to every process started from here on.
-void take_whole_limits() {
-  constexpr rlimit kSeconds{.rlim_cur = 120, .rlim_max = 120};
-  constexpr rlim_t kMemory = rlim_t{2} << 30U;
-  constexpr rlimit kBytes{.rlim_cur = kMemory, .rlim_max = kMemory};
-  ::setrlimit(RLIMIT_CPU, &kSeconds);
-  ::setrlimit(RLIMIT_DATA, &kBytes);
-}
-
 Result<course::code::CodeGrade> grade_here(const course::raft_grader::Stage& stage,
                                            const std::string& folder) {
   // Compilers need a writable location, such as Go's build cache.
@@ -127,7 +119,9 @@ Result<course::code::CodeGrade> grade_here(const course::raft_grader::Stage& sta
     const std::string trouble = make_program(line, folder, languages);
     if (!trouble.empty()) return fail(Errc::WrongUse, trouble);
   }
-  take_whole_limits();
+  // These are lifetime limits of every process started from here on.
+  platform::set_limit(RLIMIT_CPU, 120);
+  platform::set_limit(RLIMIT_DATA, std::uint64_t{2} << 30U);
   Result<course::code::CodeGrade> out;
   const auto confined = platform::do_within(rooms_of_member(folder, languages), [&] {
     out = course::raft_grader::grade_program(stage, program);

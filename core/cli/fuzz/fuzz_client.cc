@@ -13,7 +13,6 @@
 #include "platform/files.h"
 #include "platform/interrupt.h"
 #include "platform/user_directories.h"
-#include "script/console/runs/run_file.h"
 #include "tools/linearizability/checker.h"
 
 namespace orrery::cli {

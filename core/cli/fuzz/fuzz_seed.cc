@@ -1,6 +1,5 @@
 #include "cli/fuzz/fuzz_seed.h"
 
-#include <algorithm>
 #include <chrono>
 #include <utility>
 

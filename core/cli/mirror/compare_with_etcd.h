@@ -12,13 +12,10 @@
 //
 // Exit status: 0 if everything matches, 1 on a difference, 2 if the script is missing or no endpoint answers, and
 // 3 if a line cannot be played or nothing was compared.
-//   in: compare_with_etcd.cc, mirrorable_commands.cc
 #pragma once
 
 #include <string>
 #include <vector>
-
-#include "script/language/script.h"
 
 namespace orrery::cli {
 
@@ -30,7 +27,5 @@ struct MirrorOptions {
 };
 
 int mirror_script(const MirrorOptions& options);
-// Whether a live cluster can follow every line of the script.
-bool is_of_clients_alone(const script::Script& script);
 
 }  // namespace orrery::cli

@@ -1,10 +1,7 @@
 #include "cli/mirror/mirrorable_commands.h"
 
-#include <string_view>
-
 #include "base/text.h"
 #include "cli/mirror/client_program_replay.h"
-#include "cli/mirror/compare_with_etcd.h"
 #include "course/command_tokens.h"
 #include "course/file_session.h"
 #include "script/language/command_table.h"
@@ -96,11 +93,6 @@ const script::Command* first_unmapped(const std::vector<script::Command>& comman
     has_begun = has_begun || (kind != MirrorKind::Look && kind != MirrorKind::OfTheModel);
   }
   return nullptr;
-}
-
-bool is_of_clients_alone(const script::Script& script) {
-  const auto commands = unrolled_commands(script);
-  return commands && first_unmapped(*commands) == nullptr;
 }
 
 }  // namespace orrery::cli

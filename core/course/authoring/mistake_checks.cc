@@ -1,7 +1,6 @@
 #include "course/authoring/mistake_checks.h"
 
 #include <algorithm>
-#include <string_view>
 
 #include "course/command_tokens.h"
 #include "course/grade.h"

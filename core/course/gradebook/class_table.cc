@@ -1,7 +1,6 @@
 #include "course/gradebook/class_table.h"
 
 #include <algorithm>
-#include <functional>
 #include <map>
 
 #include "base/json.h"

@@ -10,6 +10,7 @@
 #include "base/strings/split.h"
 #include "base/text.h"
 #include "script/console/runs/run_in_html.h"
+#include "sim/narration/list_format.h"
 
 namespace orrery::course {
 
@@ -123,9 +124,7 @@ std::string sentence_of(const SimilarSubmissions& group, const std::vector<Cohor
   std::vector<std::string> names;
   names.reserve(group.members.size());
   for (const std::size_t who : group.members) names.push_back(rows[who].name);
-  const std::string last = names.back();
-  names.pop_back();
-  return text("{} and {} have {}.", joined(names, ", "), last, group.what);
+  return text("{} have {}.", narration::list_words(names), group.what);
 }
 
 std::string marked(const CohortRow& row, const std::set<std::string>& shared) {

@@ -3,7 +3,6 @@
 // These are ordinary actions, so a run with reordering is saved and replayed like any other.
 #pragma once
 
-#include <cstdint>
 #include <limits>
 #include <map>
 #include <set>

@@ -1,6 +1,5 @@
 #include "course/raft_grader/determinism_check.h"
 
-#include <utility>
 #include <vector>
 
 #include "tools/node_runner/node_process_pool.h"

@@ -1,6 +1,5 @@
 // Implements the scenarios for the node protocol and for elections (labs 21 to 23). They send no writes and so work
 // with a program that has no log yet.
-#include <algorithm>
 
 #include "base/text.h"
 #include "course/raft_grader/scenarios.h"

@@ -1,6 +1,5 @@
 // Implements the scenarios for crash recovery (lab 26). Most leave a restarted member as the only one in a majority
 // that has a committed entry, so that the entry is lost if that member did not persist it.
-#include "base/text.h"
 #include "course/raft_grader/scenarios.h"
 
 namespace orrery::course::raft_grader::scenarios {

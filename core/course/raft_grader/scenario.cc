@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "base/text.h"
+#include "sim/narration/list_format.h"
 
 namespace orrery::course::raft_grader {
 
@@ -24,12 +25,9 @@ bool is_among(const Group& group, Node node) {
 }  // namespace
 
 std::string names_of(const Group& group) {
-  std::string out;
-  for (std::size_t i = 0; i < group.size(); ++i) {
-    if (i > 0) out += i + 1 == group.size() ? " and " : ", ";
-    out += text("n{}", group[i]);
-  }
-  return out;
+  std::vector<std::string> names(group.size());
+  std::ranges::transform(group, names.begin(), [](Node node) { return text("n{}", node); });
+  return narration::list_words(names);
 }
 
 std::string duration_words(Duration time) {

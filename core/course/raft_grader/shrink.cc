@@ -1,6 +1,5 @@
 #include "course/raft_grader/shrink.h"
 
-#include <algorithm>
 #include <optional>
 #include <utility>
 #include <vector>

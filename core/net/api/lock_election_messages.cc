@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <array>
-#include <utility>
 
 #include "net/api/protobuf_field_reader.h"
 #include "proto/codec.h"

@@ -1,7 +1,6 @@
 #include "net/etcd/etcd_flag_validation.h"
 
 #include <utility>
-#include <vector>
 
 #include "base/text.h"
 #include "net/etcd/etcd_flags.h"

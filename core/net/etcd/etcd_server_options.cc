@@ -1,8 +1,6 @@
 #include "net/etcd/etcd_server_options.h"
 
 #include <algorithm>
-#include <array>
-#include <optional>
 #include <set>
 #include <tuple>
 #include <utility>
@@ -10,13 +8,10 @@
 #include "base/text.h"
 #include "net/etcd/etcd_peers.h"
 #include "net/etcd/options/etcd_urls.h"
-#include "net/etcd/options/go_flags.h"
-#include "net/etcd/serving/auth_token.h"
 #include "net/etcd/serving/release_flag.h"
 #include "net/etcd/serving/server_process.h"
 #include "net/tls/self_signed.h"
 #include "platform/archive/read_data_dir.h"
-#include "platform/files.h"
 
 namespace orrery::etcd {
 

@@ -1,8 +1,6 @@
 #include "net/etcd/startup_log_messages.h"
 
 #include <string>
-#include <utility>
-#include <vector>
 
 #include "base/text.h"
 #include "compat/release.h"

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <unistd.h>
 
-#include "base/text.h"
 #include "net/peer/clock_probe.h"
 #include "net/transport/sockets.h"
 #include "proto/codec.h"

@@ -1,6 +1,5 @@
 #include "net/server/dispatcher.h"
 
-#include <string_view>
 #include <utility>
 
 #include "net/api/debug_vars.h"

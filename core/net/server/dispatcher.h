@@ -4,11 +4,9 @@
 //   from: etcd server/etcdserver/api/v3rpc/interceptor.go (monitorLeader)
 #pragma once
 
-#include <cstddef>
 #include <functional>
 #include <map>
 #include <memory>
-#include <string>
 #include <utility>
 #include <vector>
 

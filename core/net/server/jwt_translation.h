@@ -7,7 +7,6 @@
 //   units: JWT times are the host's Unix seconds; the internal token expires at the corresponding simulated time.
 #pragma once
 
-#include <chrono>
 #include <map>
 #include <memory>
 #include <optional>

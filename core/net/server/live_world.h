@@ -72,7 +72,6 @@ class LiveWorld {
   // Starts writing the run incrementally.
   // requires: nothing has happened yet
   void say_as_it_goes();
-  bool is_said() const { return said_.has_value(); }
   // Returns the part of the recording produced since the last call.
   // requires: say_as_it_goes() was called
   std::string take_said() { return said_->take(world_); }

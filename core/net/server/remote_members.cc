@@ -1,6 +1,5 @@
 #include "net/server/remote_members.h"
 
-#include <algorithm>
 #include <array>
 #include <set>
 #include <string_view>
@@ -10,7 +9,6 @@
 
 #include "compat/release.h"
 #include "datadir/dump.h"
-#include "disk/disk.h"
 #include "net/api/version_metrics_pages.h"
 
 namespace orrery::net {

@@ -3,7 +3,6 @@
 #include "base/text.h"
 #include "datadir/paths.h"
 #include "datadir/restore.h"
-#include "platform/data_dir.h"
 #include "platform/files.h"
 #include "platform/user_directories.h"
 #include "tools/diagnose/directory_scan.h"

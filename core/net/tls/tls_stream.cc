@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <array>
-#include <cstdint>
 #include <netdb.h>
 
 #include <openssl/err.h>

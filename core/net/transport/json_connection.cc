@@ -2,9 +2,7 @@
 //   differs: Orrery's JSON gateway rejects a malformed watch request; etcd's leaves the caller waiting.
 #include "net/transport/json_connection.h"
 
-#include <algorithm>
 #include <array>
-#include <charconv>
 #include <utility>
 
 #include <nlohmann/json.hpp>

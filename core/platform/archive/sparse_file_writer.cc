@@ -6,7 +6,6 @@
 #include <unistd.h>
 
 #include "base/strings/split.h"
-#include "base/text.h"
 #include "base/utf8.h"
 #include "platform/archive/lazy_file_copy.h"
 

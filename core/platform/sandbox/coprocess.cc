@@ -1,6 +1,5 @@
 #include "platform/sandbox/coprocess.h"
 
-#include <algorithm>
 #include <array>
 #include <cerrno>
 #include <fcntl.h>

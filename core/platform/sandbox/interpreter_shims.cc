@@ -4,7 +4,6 @@
 #include <array>
 #include <string_view>
 #include <unistd.h>
-#include <vector>
 
 #include "base/strings/split.h"
 #include "base/text.h"

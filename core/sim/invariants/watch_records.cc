@@ -5,7 +5,6 @@
 #include <set>
 #include <utility>
 
-#include "base/overloaded.h"
 #include "base/text.h"
 #include "sim/invariants/watch_guarantees.h"
 

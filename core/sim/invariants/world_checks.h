@@ -1,14 +1,12 @@
 // WorldChecks runs all invariants on a world, after each step and at the end of a run. After a step it checks only
-// the members that changed. Whole-run properties, such as durability of writes and completeness of watches, are
+// the members that changed. Whole-run properties, such as durability of writes and the watch guarantees, are
 // checked on request.
 //   invariant: checking never changes the world. The checker is a value and may be copied along with its world.
 #pragma once
 
 #include <cstdint>
 #include <optional>
-#include <string>
 #include <utility>
-#include <vector>
 
 #include "base/containers/sequence.h"
 #include "base/field_reflection.h"

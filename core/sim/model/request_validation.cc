@@ -1,7 +1,6 @@
 #include "sim/model/request_validation.h"
 
 #include <algorithm>
-#include <string>
 #include <utility>
 #include <vector>
 

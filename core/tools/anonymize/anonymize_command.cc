@@ -3,7 +3,6 @@
 #include <cctype>
 #include <optional>
 #include <utility>
-#include <vector>
 
 #include "base/strings/split.h"
 #include "base/text.h"

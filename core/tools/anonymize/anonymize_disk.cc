@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <ranges>
 #include <string>
-#include <utility>
 
 #include "backend/inspect.h"
 #include "base/text.h"

@@ -3,8 +3,6 @@
 // the result is always the same scenario.
 #pragma once
 
-#include <string>
-
 #include "base/result.h"
 #include "sim/timeline.h"
 #include "tools/anonymize/pseudonyms.h"

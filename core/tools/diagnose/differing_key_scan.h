@@ -7,7 +7,6 @@
 #include <map>
 #include <set>
 #include <span>
-#include <string>
 
 #include "tools/diagnose/directory_scan.h"
 

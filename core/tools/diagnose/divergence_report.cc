@@ -1,7 +1,6 @@
 #include "tools/diagnose/divergence_report.h"
 
 #include <algorithm>
-#include <vector>
 
 #include "base/text.h"
 #include "tools/diagnose/log_entry_key_changes.h"

@@ -1,7 +1,6 @@
 #include "tools/diagnose/identity_check.h"
 
 #include <algorithm>
-#include <utility>
 
 #include "base/text.h"
 #include "datadir/entry_payload.h"

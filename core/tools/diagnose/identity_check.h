@@ -6,7 +6,6 @@
 #include <optional>
 #include <span>
 #include <string>
-#include <vector>
 
 #include "tools/diagnose/agreement_groups.h"
 #include "tools/diagnose/directory_scan.h"

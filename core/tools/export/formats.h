@@ -30,9 +30,6 @@ const Format* find_format(std::string_view name);
 // Writes two lines per event: its text, and then its host and vector clock. Heartbeats are left out.
 // from: bitbucket.org/bestchai/shiviz (log parsing: the default expression)
 std::string to_shiviz(const RunTrace& trace, const ProgressCallback& progress_callback);
-// The regular expression with which ShiViz parses the output of to_shiviz.
-inline constexpr std::string_view kShivizExpression =
-    R"((?<event>.*)\n(?<host>\S*) (?<clock>{.*}))";
 
 // Members and clients as processes, lanes as threads, messages as spans from one to the other.
 // from: the Trace Event Format, which ui.perfetto.dev and chrome://tracing read

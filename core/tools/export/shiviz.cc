@@ -1,7 +1,6 @@
 // Exports a run for ShiViz, giving each event a vector clock that messages carry from sender to receiver.
 #include <algorithm>
 #include <map>
-#include <utility>
 
 #include "base/json_string.h"
 #include "base/text.h"

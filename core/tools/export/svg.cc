@@ -2,7 +2,6 @@
 // step.
 #include <algorithm>
 #include <map>
-#include <vector>
 
 #include "base/json_string.h"
 #include "base/text.h"

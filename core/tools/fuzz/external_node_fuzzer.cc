@@ -1,9 +1,7 @@
 #include "tools/fuzz/external_node_fuzzer.h"
 
-#include <algorithm>
 #include <array>
 #include <optional>
-#include <utility>
 
 #include "base/assert.h"
 #include "base/seeded_random.h"

@@ -2,12 +2,10 @@
 
 #include <algorithm>
 #include <bit>
-#include <functional>
 #include <string>
 #include <string_view>
 #include <utility>
 
-#include "base/strings/split.h"
 #include "base/text.h"
 #include "server/crash_points.h"
 

@@ -1,11 +1,9 @@
 #include "tools/fuzz/recorded_scenario.h"
 
-#include <algorithm>
 #include <string>
 #include <utility>
 
 #include "base/text.h"
-#include "script/console/fault_actions.h"
 #include "script/language/parser.h"
 #include "script/language/text/duration.h"
 #include "tools/fuzz/scenario_player.h"

@@ -1,6 +1,5 @@
 #include "tools/fuzz/scenario_generator.h"
 
-#include <algorithm>
 #include <array>
 #include <numeric>
 #include <utility>
@@ -10,7 +9,6 @@
 #include "script/console/show/world_terms.h"
 #include "server/select_choice.h"
 #include "sim/world_lookups.h"
-#include "tools/fuzz/line_placeholders.h"
 
 namespace orrery::fuzz {
 namespace {

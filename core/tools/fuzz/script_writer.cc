@@ -1,7 +1,6 @@
 #include "tools/fuzz/script_writer.h"
 
 #include <optional>
-#include <utility>
 #include <vector>
 
 #include "base/text.h"

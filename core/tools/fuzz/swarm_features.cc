@@ -23,10 +23,6 @@ std::string_view documented_feature_name(std::string_view name) {
 
 }  // namespace
 
-std::string_view to_text(SwarmFeature feature) {
-  return kNames[static_cast<std::size_t>(feature)];
-}
-
 Result<SwarmFeatures> parse_features(std::string_view words) {
   if (words == "all") return SwarmFeatures::all();
   SwarmFeatures out;

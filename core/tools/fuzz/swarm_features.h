@@ -5,7 +5,6 @@
 #include <cstddef>
 #include <cstdint>
 #include <initializer_list>
-#include <string>
 #include <string_view>
 
 #include "base/result.h"
@@ -35,8 +34,6 @@ enum class SwarmFeature : std::uint8_t {
 };
 
 constexpr std::size_t kFeatures = 16;
-
-std::string_view to_text(SwarmFeature feature);
 
 class SwarmFeatures {
  public:

@@ -1,7 +1,6 @@
 #include "tools/importer/import_cluster.h"
 
 #include <algorithm>
-#include <map>
 #include <utility>
 
 #include "base/text.h"

@@ -31,6 +31,8 @@ struct ClientEvent {
   // In an invocation, the version that the key must have. In a completion, its version afterward.
   std::optional<std::int64_t> version = {};
   bool is_over = false;  // Info: the outcome is unknown, but it was decided before this event
+
+  bool is_read() const { return what == "read" || what == "get" || what == "r"; }
 };
 
 // In lower case and with hyphens for underscores, so that EDN and JSON names compare equal.

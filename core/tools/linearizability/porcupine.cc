@@ -50,10 +50,6 @@ std::string name_of_op(const Edn& op) {
   return is_known ? kNames[static_cast<std::size_t>(*number)] : normalized_name(op.text);
 }
 
-bool is_get(const ClientEvent& event) {
-  return event.what == "get" || event.what == "read" || event.what == "r";
-}
-
 Result<ClientEvent> call_of(const Edn& operation) {
   const Edn& input = field_of(operation, "Input");
   const Edn& op = field_of(input, "Op");
@@ -88,7 +84,7 @@ Result<ClientEvent> call_of(const Edn& operation) {
 // Interprets the Err of 6.5840's replies.
 Result<void> apply_error(std::string_view error, bool is_conditional, ClientEvent& event) {
   if (error.empty() || error == "OK") return {};
-  if (error == "ErrNoKey" && (is_get(event) || is_conditional)) {
+  if (error == "ErrNoKey" && (event.is_read() || is_conditional)) {
     event.value = {};
     event.version = 0;
     event.saw_another = is_conditional;
@@ -122,7 +118,7 @@ Result<ClientEvent> return_of(const Edn& operation, ClientEvent event) {
   event.version = version->value_or(0) == 0 ? std::nullopt : *version;
   const bool is_bare = output.kind != Edn::Kind::Map && !output.text.empty();
   const bool says_false = event.value.kind == Edn::Kind::Word && event.value.text == "false";
-  if (!is_get(event) && (is_bare || says_false)) {
+  if (!event.is_read() && (is_bare || says_false)) {
     return fail(Errc::Corrupt, text("cannot tell whether a {} operation took effect, because its "
                                     "Output field has the unrecognized value {}",
                                     event.what, excerpt(to_text(output))));

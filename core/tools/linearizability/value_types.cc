@@ -13,10 +13,6 @@ std::optional<std::int64_t> number_of(const Edn& value) {
   return value.kind == Form::Word ? whole_number<std::int64_t>(value.text) : std::nullopt;
 }
 
-bool is_read(const ClientEvent& event) {
-  return event.what == "read" || event.what == "get" || event.what == "r";
-}
-
 // What is asked of a pair: [key what] or [version what]; a swap has two values of its own.
 bool has_two_parts(const ClientEvent& event, const Edn& value) {
   if (!value.is_pair()) return false;
@@ -72,12 +68,12 @@ void ValueTypeInference::see_question(const ClientEvent& event) {
   if (is_inside) value = &value->items[1];
   has_texts_ = has_texts_ || event.what == "get" || event.what == "put" || event.what == "append";
   if (event.what == "append") ++appends_;
-  if (is_read(event) || is_swap(event)) return;
+  if (event.is_read() || is_swap(event)) return;
   ++(value->is_many() ? many_writes_ : single_writes_);
 }
 
 void ValueTypeInference::see_answer(const ClientEvent& event) {
-  if (!is_read(event)) return;
+  if (!event.is_read()) return;
   const Edn* value = &event.value;
   if (asked_by_key_[event.process] && value->is_pair()) value = &value->items[1];
   if (value->kind == Form::Nil) return;

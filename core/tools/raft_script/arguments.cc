@@ -52,11 +52,13 @@ Result<std::uint64_t> number(const Directive& d, std::string_view key, std::uint
   return word == nullptr ? otherwise : parse_number(*word);
 }
 
-Result<std::vector<NodeId>> id_list(const Directive& d, std::string_view key) {
+Result<std::vector<NodeId>> id_list(const Directive& d, std::string_view key,
+                                    std::optional<std::string_view> none) {
   std::vector<NodeId> out;
   const Argument* argument = d.find(key);
   if (argument == nullptr) return out;
   for (const std::string& word : argument->values) {
+    if (word == none) continue;
     const auto id = parse_number(word);
     if (!id) return fail(id.error());
     out.emplace_back(*id);

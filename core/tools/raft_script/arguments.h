@@ -23,6 +23,8 @@ Result<std::vector<NodeId>> nodes_of(Environment& environment, const Directive& 
 
 bool flag(const Directive& d, std::string_view key);
 Result<std::uint64_t> number(const Directive& d, std::string_view key, std::uint64_t otherwise);
-Result<std::vector<NodeId>> id_list(const Directive& d, std::string_view key);
+// Skips the value `none`, with which a script spells an empty list.
+Result<std::vector<NodeId>> id_list(const Directive& d, std::string_view key,
+                                    std::optional<std::string_view> none = {});
 
 }  // namespace orrery::raft::script

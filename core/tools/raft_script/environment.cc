@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <array>
-#include <iterator>
 
 #include "base/strings/split.h"
 #include "tools/raft_script/describe.h"

@@ -5,7 +5,6 @@
 #include <utility>
 
 #include "base/assert.h"
-#include "proto/codec.h"
 #include "proto/raftpb.h"
 #include "tools/raft_script/arguments.h"
 #include "tools/raft_script/describe.h"

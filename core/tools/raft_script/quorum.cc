@@ -5,6 +5,7 @@
 
 #include "base/text.h"
 #include "raft/quorum/joint.h"
+#include "tools/raft_script/arguments.h"
 
 namespace orrery::raft::script {
 
@@ -17,19 +18,6 @@ struct Question {
   std::vector<NodeId> order;                 // ids of both halves as written, without repetition
   std::vector<std::optional<Index>> values;  // idx= or votes=; nothing for _
 };
-
-Result<std::vector<NodeId>> ids_in(const Directive& d, std::string_view key) {
-  std::vector<NodeId> out;
-  const Argument* argument = d.find(key);
-  if (argument == nullptr) return out;
-  for (const std::string& word : argument->values) {
-    if (word == "zero") continue;
-    const auto id = parse_number(word);
-    if (!id) return fail(id.error());
-    out.emplace_back(*id);
-  }
-  return out;
-}
 
 // Votes are numbers too, as in etcd's harness: y = 2, n = 1.
 Result<std::optional<Index>> value_of(const std::string& word) {
@@ -44,7 +32,7 @@ Result<std::optional<Index>> value_of(const std::string& word) {
 Result<Question> question_of(const Directive& d, std::string_view values_key) {
   Question out;
   for (const std::string_view key : {"cfg", "cfgj"}) {
-    const auto ids = ids_in(d, key);
+    const auto ids = id_list(d, key, "zero");
     if (!ids) return fail(ids.error());
     for (const NodeId id : *ids) {
       (key == "cfg" ? out.config.incoming : out.config.outgoing).add(id);

@@ -2,7 +2,6 @@
 //   from: etcd server/features/etcd_features.go, pkg/featuregate/feature_gate.go
 #pragma once
 
-#include <string>
 #include <string_view>
 #include <utility>
 #include <vector>

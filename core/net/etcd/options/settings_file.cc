@@ -3,8 +3,6 @@
 #include <algorithm>
 #include <array>
 #include <charconv>
-#include <cstdint>
-#include <memory>
 #include <optional>
 #include <yaml.h>
 

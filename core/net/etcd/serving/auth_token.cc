@@ -1,6 +1,5 @@
 #include "net/etcd/serving/auth_token.h"
 
-#include <algorithm>
 #include <cerrno>
 #include <chrono>
 #include <map>
@@ -10,7 +9,6 @@
 
 #include "base/strings/go_duration.h"
 #include "base/text.h"
-#include "net/etcd/serving/grpc_flags.h"
 #include "platform/files.h"
 #include "platform/print.h"
 

@@ -2,11 +2,8 @@
 //   from: etcd server/embed/config.go (AddFlags)
 #pragma once
 
-#include <chrono>
 #include <cstdint>
-#include <optional>
 #include <string>
-#include <string_view>
 
 #include "base/result.h"
 #include "net/transport/grpc_call.h"

@@ -8,7 +8,6 @@
 #include "base/text.h"
 #include "platform/print.h"
 #include "platform/terminal.h"
-#include "script/console/fault_actions.h"
 #include "script/console/member_references.h"
 #include "script/console/show/show.h"
 #include "script/console/show/world_terms.h"

@@ -1,10 +1,12 @@
 #include "cli/cluster_monitor_poll.h"
 
 #include <algorithm>
+#include <functional>
 #include <string_view>
 
 #include "base/text.h"
 #include "cli/print.h"
+#include "net/api/metrics_text.h"
 #include "script/etcdctl/text_table.h"
 
 namespace orrery::cli {
@@ -18,10 +20,6 @@ bool is_comparable(const MemberSample& a, const MemberSample& b) {
 
 bool differ(const MemberSample& a, const MemberSample& b) {
   return is_comparable(a, b) && a.hash != b.hash;
-}
-
-void add_gauge(std::string& out, std::string_view name, std::string_view help) {
-  out += text("# HELP {} {}\n# TYPE {} gauge\n", name, help, name);
 }
 
 }  // namespace
@@ -89,29 +87,25 @@ std::string table_of(const MonitorPoll& round) {
 }
 
 std::string metrics_of(const MonitorPoll& round) {
-  std::string out;
-  add_gauge(out, "orrery_monitor_up", "Whether the endpoint responded.");
-  for (const MemberSample& one : round.samples) {
-    out += text("orrery_monitor_up{{endpoint=\"{}\"}} {}\n", one.endpoint,
-                one.trouble.empty() ? 1 : 0);
-  }
-  add_gauge(out, "orrery_monitor_revision", "The current revision of the endpoint.");
-  for (const MemberSample& one : round.samples) {
-    out += text("orrery_monitor_revision{{endpoint=\"{}\"}} {}\n", one.endpoint, one.revision);
-  }
-  add_gauge(out, "orrery_monitor_keys", "The number of keys on the endpoint.");
-  for (const MemberSample& one : round.samples) {
-    out += text("orrery_monitor_keys{{endpoint=\"{}\"}} {}\n", one.endpoint, one.keys);
-  }
-  add_gauge(out, "orrery_monitor_auth_revision", "The auth revision of the endpoint.");
-  for (const MemberSample& one : round.samples) {
-    if (!one.auth_revision) continue;
-    out += text("orrery_monitor_auth_revision{{endpoint=\"{}\"}} {}\n", one.endpoint,
-                *one.auth_revision);
-  }
-  add_gauge(out, "orrery_monitor_diverged", "Whether any two endpoints hold different data.");
-  out += text("orrery_monitor_diverged {}\n", round.diverged ? 1 : 0);
-  return out;
+  net::MetricsText out;
+  const auto by_endpoint = [&](std::string_view name, std::string_view help, const auto& value_of) {
+    const net::Metric metric{name, net::kGauge, help};
+    out.head(metric);
+    for (const MemberSample& one : round.samples) {
+      const std::optional value = std::invoke(value_of, one);
+      if (value) out.line(metric, text(R"(endpoint="{}")", one.endpoint), *value);
+    }
+  };
+  by_endpoint("orrery_monitor_up", "Whether the endpoint responded.",
+              [](const MemberSample& one) { return one.trouble.empty() ? 1 : 0; });
+  by_endpoint("orrery_monitor_revision", "The current revision of the endpoint.",
+              &MemberSample::revision);
+  by_endpoint("orrery_monitor_keys", "The number of keys on the endpoint.", &MemberSample::keys);
+  by_endpoint("orrery_monitor_auth_revision", "The auth revision of the endpoint.",
+              &MemberSample::auth_revision);
+  out.gauge("orrery_monitor_diverged", "Whether any two endpoints hold different data.",
+            round.diverged ? 1 : 0);
+  return out.words();
 }
 
 int status_of_round(const MonitorPoll& round) {

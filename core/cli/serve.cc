@@ -156,8 +156,7 @@ Result<int> serve_with_control(net::LiveServer& api_server, const ServeOptions& 
 
 Result<int> serve_for_user(net::LiveServer& api_server, const ServeOptions& options,
                            server::Version version) {
-  const std::string endpoints = joined(api_server.endpoints(), ",");
-  out(text("export ETCDCTL_API=3 ETCDCTL_ENDPOINTS={}\n", endpoints));
+  out(net::environment_of(api_server.endpoints()) + "\n");
   if (!options.tls.empty()) err("orrery: TLS is enabled, so put https:// before each endpoint\n");
   err(text("orrery: {} member(s), {}, ready to serve client requests; press Ctrl-C to stop\n",
            options.members, server::to_text(version)));

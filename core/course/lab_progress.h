@@ -1,6 +1,6 @@
-// LabProgress takes a student through a lab, part by part. The lab's script runs in a private session to build each part's
-// starting world, and the student works on a copy. Restarting a part or showing its solution is therefore cheap, and
-// nothing that the student does affects the next part.
+// LabProgress takes a student through a lab, part by part. The lab's script runs in a private session to build each
+// part's starting world, and the student works on a copy. Restarting a part or showing its solution is therefore cheap,
+// and nothing that the student does affects the next part.
 //
 // A part starts at "# Part 2" in the script and takes its title and text from lab.md ("## Part 2: ...", in any
 // language). The lines up to `task` are the setup, and limits and questions directly below it belong to the task. The

@@ -1,5 +1,5 @@
-// RemoteMembers connects a live world to the cluster members that run in other processes. Outgoing messages use etcd's peer
-// protocol, and incoming ones become world actions, so a recording is enough to replay the run. It runs on the
+// RemoteMembers connects a live world to the cluster members that run in other processes. Outgoing messages use etcd's
+// peer protocol, and incoming ones become world actions, so a recording is enough to replay the run. It runs on the
 // world's thread; the transport has its own.
 //   from: etcd server/etcdserver/api/rafthttp, api/etcdhttp/peer.go
 #pragma once

@@ -1,6 +1,6 @@
-// MemoryMappedWal saves memory in a live server by replacing old WAL blocks with memory mappings of the host's WAL file, one
-// megabyte at a time. This is safe because a WAL changes only at its end.
-// limits: truncating a WAL file while its member runs kills the process, as truncating etcd's own db file does.
+// MemoryMappedWal saves memory in a live server by replacing old WAL blocks with memory mappings of the host's WAL
+// file, one megabyte at a time. This is safe because a WAL changes only at its end. limits: truncating a WAL file while
+// its member runs kills the process, as truncating etcd's own db file does.
 #pragma once
 
 #include <cstddef>

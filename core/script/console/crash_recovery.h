@@ -38,7 +38,8 @@ inline void remove_faults(sim::World& world) {
 enum class RecoveryEnd : std::uint8_t { Settled, Stopped, OutOfEvents, OutOfSteps };
 
 // Removes all faults, restarts the members that are down, and runs until there is a leader and the world has settled.
-// `next(i)` chooses the i-th action, if there is one. `perform(action)` applies it to `world`, and returns false to stop.
+// `next(i)` chooses the i-th action, if there is one. `perform(action)` applies it to `world`, and returns false to
+// stop.
 template <class Next, class Perform>
 RecoveryEnd recover(sim::World& world, std::uint64_t most_steps, const Next& next,
                     const Perform& perform) {

@@ -1,5 +1,6 @@
-// VisitedStates is the set of states that the linearizability search has already visited. It stores a 128-bit hash of each
-// state, so memory per state does not grow with the history. A collision is less likely than a hardware memory error.
+// VisitedStates is the set of states that the linearizability search has already visited. It stores a 128-bit hash of
+// each state, so memory per state does not grow with the history. A collision is less likely than a hardware memory
+// error.
 #pragma once
 
 #include <cstddef>

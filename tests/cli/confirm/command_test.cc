@@ -7,6 +7,8 @@
 #include "base/strings/split.h"
 #include "base/text.h"
 #include "cli/confirm/failpoints.h"
+#include "cli/confirm/processes.h"
+#include "cli/confirm/real_member.h"
 #include "cli/confirm/summary.h"
 #include "platform/files.h"
 #include "platform/temp_directory.h"
@@ -108,6 +110,21 @@ TEST_F(ConfirmCommand, FailpointsAreAddedOnTheSameLineUnlessTheReleaseHasThem) {
   write("etcdserver/server.go", "<-apply.notifyc\n" + wait + "\n");
   ASSERT_TRUE(add_failpoints(scratch_.folder()));
   EXPECT_EQ(read("etcdserver/server.go"), "<-apply.notifyc\n" + wait + "; holdApply()\n");
+}
+
+TEST(RealMember, ReadsAMetricOverHttpAndReportsAMemberThatIsDown) {
+  const platform::TempDirectory scratch;
+  PeerLinks links;
+  const auto created = RealMember::create(1, scratch.folder(), links);
+  ASSERT_TRUE(created);
+  RealMember& member = **created;
+  EXPECT_TRUE(member.metric("etcd_server_has_leader").error().detail.ends_with("no response"));
+
+  ASSERT_TRUE(member.start({ORRERY_PROGRAM, "etcd", "--initial-cluster=n1=" + member.peer_url()}));
+
+  EXPECT_TRUE(
+      poll_until(seconds(60), [&] { return member.metric("etcd_server_has_leader") == 1U; }));
+  EXPECT_TRUE(member.failpoints().empty());
 }
 
 }  // namespace

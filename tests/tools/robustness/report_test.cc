@@ -113,6 +113,25 @@ TEST(ReportOrder, HundredsOfFailedWritesThatNobodySawAreOneChoice) {
   EXPECT_EQ(checked_alone(all, {.steps = 10}).linearizability().outcome, CheckOutcome::Incomplete);
 }
 
+TEST(ReportModel, KeepsHashedValuesAndEachChangeOfAKeyWithinATransaction) {
+  using Kind = RecordedTxnOp::Kind;
+  const RecordedValue hashed = RecordedValue::of(std::string(100, 'x'));
+  ModelAdapter model;
+  model.execute({.on_success = {{.kind = Kind::Put, .key = "a", .value = {.bytes = "1"}}}});
+
+  const ModelStep step =
+      model.execute({.on_success = {{.kind = Kind::Delete, .key = "a"},
+                                    {.kind = Kind::Put, .key = "a", .value = hashed}}});
+
+  ASSERT_EQ(step.changes.size(), 2U);
+  EXPECT_EQ(step.changes[0].before.value().value.bytes, "1");
+  EXPECT_FALSE(step.changes[1].before);
+  const RecordedKeyValue stored = model.read({.key = "a"}).kvs.at(0);
+  EXPECT_EQ(stored.value, hashed);
+  EXPECT_EQ(stored.mod_revision, 3);
+  EXPECT_EQ(stored.version, 1);
+}
+
 // Tries every order and every subset of the failed operations.
 bool has_order_by_brute_force(const ModelAdapter& model, std::vector<RecordedOperation> rest) {
   const auto has_failed = [](const RecordedOperation& one) { return !one.error.empty(); };

@@ -13,6 +13,7 @@
 #include "net/etcd/log_flag_validation.h"
 #include "net/etcd/options/flag_table.h"
 #include "net/etcd/options/settings_file.h"
+#include "net/etcd/serving/server_process.h"
 #include "platform/files.h"
 #include "tests/net/programs.h"
 
@@ -465,6 +466,14 @@ TEST(Settings, TakeNumbersAsTimesAndWordsOfYamlAsSwitches) {
   EXPECT_EQ(all,
             "grpc-keepalive-min-time=5000000000ns enable-pprof=true snapshot-count=16 "
             "max-wals=8 max-snapshots=8 name=2026-01-01 peer-cert-allowed-hostname=a,b ");
+}
+
+TEST(Loopback, AHostNameThatBeginsLikeALoopbackAddressIsNotOne) {
+  for (const char* host : {"localhost", "::1", "127.0.0.1", "127.1"})
+    EXPECT_TRUE(is_loopback(host)) << host;
+  for (const char* host :
+       {"127.example", "127.0.0.1.example", "127.0.0.1.2", "127.0.0.256", "0.0.0.0", ""})
+    EXPECT_FALSE(is_loopback(host)) << host;
 }
 
 }  // namespace

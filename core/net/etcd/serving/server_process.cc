@@ -1,5 +1,6 @@
 #include "net/etcd/serving/server_process.h"
 
+#include <arpa/inet.h>
 #include <atomic>
 #include <csignal>
 #include <random>
@@ -23,7 +24,10 @@ sigset_t ending_signals() {
 }  // namespace
 
 bool is_loopback(const std::string& host) {
-  return host == "localhost" || host == "::1" || host.starts_with("127.");
+  // A name such as "127.0.0.1.example" may resolve to any address.
+  in_addr address{};
+  return host == "localhost" || host == "::1" ||
+         (host.starts_with("127.") && ::inet_aton(host.c_str(), &address) != 0);
 }
 
 std::uint64_t fresh_seed(std::uint64_t seed) {

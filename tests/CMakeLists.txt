@@ -7,7 +7,7 @@ set(folders
   base
   cluster/proto cluster/raft cluster/disk cluster/wal cluster/backend cluster/mvcc cluster/datadir cluster/watch
   cluster/lease cluster/auth cluster/v2watch cluster/server
-  sim/client sim/model sim sim/invariants sim/narration
+  sim/client sim/model sim sim/invariants sim/narration sim/trace
   script/etcdctl script/language script/console api
   platform tools/fuzz tools/node_runner course course/function_grader net net/etcd cli cli/confirm
   golden stock fuzz tidy bench gui/scene gui/session gui classroom)

@@ -1,10 +1,13 @@
 // Benchmarks a whole three-member world, which gives the headline measurements.
+#include <array>
 #include <string>
 
 #include <benchmark/benchmark.h>
 
 #include "base/text.h"
 #include "sim/timeline.h"
+#include "sim/trace/event_filter.h"
+#include "sim/trace/request_trace.h"
 #include "sim/world.h"
 #include "tests/sim/cluster.h"
 
@@ -116,6 +119,45 @@ void BM_JumpAnywhere(benchmark::State& state) {
   }
 }
 BENCHMARK(BM_JumpAnywhere);
+
+void BM_Index100000Events(benchmark::State& state) {
+  const Timeline timeline = long_timeline(100'000);
+  for (auto _ : state) benchmark::DoNotOptimize(trace::EventIndex().follow(timeline));
+}
+BENCHMARK(BM_Index100000Events)->Unit(benchmark::kMillisecond);
+
+// A text that no event has is the worst case, because every line is read to its end.
+constexpr std::array kEventFilters{"request and key key2*", "message n1 MsgApp",
+                                   "nowhere or absent"};
+
+void BM_Filter100000Events(benchmark::State& state) {
+  const Timeline timeline = long_timeline(100'000);
+  trace::EventIndex index;
+  index.follow(timeline);
+  const char* line = kEventFilters.at(static_cast<std::size_t>(state.range(0)));
+  std::size_t matches = 0;
+  for (auto _ : state)
+    matches = trace::EventFilter::parse(line)->matches(index, timeline.position()).size();
+  state.SetLabel(line);
+  state.counters["events"] = static_cast<double>(index.events().size());
+  state.counters["matches"] = static_cast<double>(matches);
+}
+BENCHMARK(BM_Filter100000Events)
+    ->DenseRange(0, kEventFilters.size() - 1)
+    ->Unit(benchmark::kMillisecond);
+
+void BM_TraceAnyRequest(benchmark::State& state) {
+  const Timeline timeline = long_timeline(100'000);
+  trace::EventIndex index;
+  index.follow(timeline);
+  const std::vector<trace::Request>& all = index.requests().all();
+  std::uint64_t n = 0;
+  for (auto _ : state) {
+    const trace::Request& request = all[below(draw(1, Purpose::TestData, 0, ++n), all.size())];
+    benchmark::DoNotOptimize(trace::trace_request(request, timeline, timeline.position()));
+  }
+}
+BENCHMARK(BM_TraceAnyRequest)->Unit(benchmark::kMillisecond);
 
 }  // namespace
 }  // namespace orrery::sim

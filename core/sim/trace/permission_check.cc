@@ -37,15 +37,17 @@ std::vector<KeyRange> joined_ranges(const IntervalTree<bool>& tree) {
   return out;
 }
 
-// Builds the role's interval trees as the auth store does, and asks whether they overlap the keys.
+bool lies_in(BytesView key, const Blob& first, const Blob& range_end) {
+  if (range_end.empty()) return key == first.view();
+  return first.view() <= key && (range_end.view() == kNoEnd || key < range_end.view());
+}
+
+// The auth store merges a user's roles, so it cannot say which of them overlap the keys.
 bool grants_some(const rpc::RoleRow& role, PermissionType type, const KeyRange& keys) {
-  auth::Permissions granted;
-  for (const rpc::Permission& one : role.permissions) granted.add(one);
-  if (keys.range_end.empty()) return granted.allows(type, keys.key, {});
-  const IntervalTree<bool>& tree =
-      type == PermissionType::Write ? granted.writable : granted.readable;
-  return tree.intersects(keys.key,
-                         keys.range_end.view() == kNoEnd ? BytesView() : keys.range_end.view());
+  return std::ranges::any_of(role.permissions, [&](const rpc::Permission& one) {
+    if (one.type != type && one.type != PermissionType::ReadWrite) return false;
+    return lies_in(keys.key, one.key, one.range_end) || lies_in(one.key, keys.key, keys.range_end);
+  });
 }
 
 std::string roles_words(const std::vector<std::string>& roles) {

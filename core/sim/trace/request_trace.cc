@@ -316,6 +316,9 @@ class TraceBuilder {
       return out_.outcome == Outcome::Waiting ? "It has taken effect."
                                               : "It has taken effect despite the error.";
     }
+    if (!attempt_->aside.empty()) {
+      return text("That is a preparatory RPC ({}), not the request itself.", attempt_->aside);
+    }
     if (out_.outcome == Outcome::Error || out_.effect == Effect::None) return {};
     return out_.effect == Effect::Possible ? "It may still take effect."
                                            : "It can no longer take effect.";

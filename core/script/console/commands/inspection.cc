@@ -43,10 +43,12 @@ std::string explained(std::string_view what, const sim::Explanation& explanation
   return out;
 }
 
-// The sentence, its reason, and the steps that led there.
+// The sentence, its reason, and the steps that led there. For an error, the reason comes first.
 std::string answer_lines(const narration::Answer& answer) {
   if (answer.causes.empty()) return {};
-  std::string out = text("\n  {} {}", answer.causes.back().text, answer.text);
+  const std::string& said = answer.causes.back().text;
+  std::string out = answer.names_fact ? text("\n  {} {}", answer.text, said)
+                                      : text("\n  {} {}", said, answer.text);
   for (std::size_t i = 0; i + 1 < answer.causes.size(); ++i) {
     const narration::Cause& one = answer.causes[i];
     out += text("\n    step {}: {}", one.position, one.text);
@@ -222,8 +224,10 @@ Result<void> counters(Interpreter& on, const Arguments& /*none*/) {
 constexpr std::array kLookCommands{
     CommandRow{.name = "why",
                .usage = "[N | ACTION]",
-               .help = "explains step N by listing the conditions that the code checked. For an "
-                       "action that cannot run yet, explains what it is waiting for",
+               .help =
+                   "explains step N: the fact behind its error, the steps that led to it, and the "
+                   "conditions that the code checked. For an action that cannot run yet, explains "
+                   "what it is waiting for",
                .example = "why 42",
                .act = why},
     CommandRow{.name = "show",

@@ -19,8 +19,8 @@ namespace {
 
 constexpr std::size_t kMostLookedAt = 40;  // bounds the backward search
 constexpr std::size_t kMostTold = 5;       // including the step itself
-// The weight of the election that cost a write its place in the log. It is shown in addition to the other causes,
-// because the answer makes no sense without it.
+// The weight of the step that decided an error, and of the election that cost a write its place in the log. They are
+// shown in addition to the other causes, because the answer makes no sense without them.
 constexpr int kAlwaysShown = 5;
 
 struct Found {
@@ -134,6 +134,18 @@ std::size_t first_of_cut(const sim::Timeline& timeline, std::size_t position) {
   return position;
 }
 
+// Lists the step in which a member decided the outcome, even if it is a minor one.
+void add_deciding_step(std::vector<Found>& found, CausalChain& trail, std::size_t step,
+                       std::size_t position) {
+  if (step == 0 || step >= position) return;
+  const Sentence said = telling_at(trail, step).said;
+  std::erase_if(found, [&](const Found& one) { return one.cause.position == step; });
+  const auto earlier =
+      std::ranges::find_if(found, [&](const Found& one) { return one.cause.position < step; });
+  found.insert(earlier, {.cause = {.position = step, .text = said.text, .about = said.about},
+                         .weight = kAlwaysShown});
+}
+
 // Lets a view highlight the members that the answer names.
 void add_named_members(DirectCause& reason, const sim::World& world) {
   std::vector<std::uint32_t>& members = reason.about.members;
@@ -170,6 +182,8 @@ Answer why(const sim::Timeline& timeline, std::size_t position) {
   }
   Answer out{.text = std::move(reason.text), .causes = {}, .what_if = {}};
   std::vector<Found> found = way_back(trail, position);
+  if (fact) add_deciding_step(found, trail, fact->step, position);
+  out.names_fact = fact.has_value();
   choose(found, kMostTold - 1);
   for (Found& one : found | std::views::reverse) out.causes.push_back(std::move(one.cause));
   out.causes.push_back({.position = position,

@@ -32,6 +32,7 @@ struct Answer {
   std::string text;
   std::vector<Cause> causes;
   std::vector<WhatIf> what_if;
+  bool names_fact = false;  // `text` begins with the fact behind an error or a failed compare
 
   friend bool operator==(const Answer&, const Answer&) = default;
 };

@@ -29,7 +29,7 @@ TEST(ParserErrors, NameThePlaceAndWhatWasExpected) {
        "current value)"},
       {"put k v w", "t.crank:1:9: expected the end of the line, found \"w\""},
       {"put k v --lease zz",
-       "t.crank:1:17: expected a lease id in hexadecimal for --lease, found "
+       "t.crank:1:17: expected a lease id in hexadecimal, or its name (e.g. L1) for --lease, found "
        "\"zz\""},
       {"put k \"v", "t.crank:1:7: this opening quote has no closing \""},
       {"put k \"a\\q\"",

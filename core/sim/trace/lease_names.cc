@@ -11,11 +11,13 @@
 namespace orrery::trace {
 namespace {
 
-constexpr std::int64_t kIdEnd = 0xff'ffff;
-constexpr std::string_view kByIdEnd = "L-";
+constexpr std::int64_t kLargestShortId = 0xff'ffff;
+constexpr std::string_view kByIdPrefix = "L-";
 
+// A generated ID begins with the ID of the member that chose it, and ends with that member's counter.
 std::string name_by_id(LeaseId id) {
-  return text("{}{:06x}", kByIdEnd, id.value() & kIdEnd);
+  const auto bits = static_cast<std::uint64_t>(id.value());
+  return text("{}{:02x}{:04x}", kByIdPrefix, bits >> 56U, bits & 0xffffU);
 }
 
 }  // namespace
@@ -43,7 +45,8 @@ std::string LeaseNames::name_of(LeaseId id) const {
   if (const auto known = numbers_.find(id); known != numbers_.end()) {
     return text("L{}", known->second);
   }
-  return id.value() >= 0 && id.value() <= kIdEnd ? text("{:x}", id.value()) : name_by_id(id);
+  return id.value() >= 0 && id.value() <= kLargestShortId ? text("{:x}", id.value())
+                                                          : name_by_id(id);
 }
 
 std::string LeaseNames::next_name() const {
@@ -51,7 +54,7 @@ std::string LeaseNames::next_name() const {
 }
 
 Result<LeaseId> LeaseNames::id_of(std::string_view name, const sim::World& world) const {
-  if (!name.starts_with(kByIdEnd)) {
+  if (!name.starts_with(kByIdPrefix)) {
     const std::size_t number = whole_number<std::size_t>(name.substr(1)).value_or(0);
     if (number >= 1 && number <= ids_.size()) return ids_[number - 1];
     if (ids_.empty()) {

@@ -1,6 +1,7 @@
 // LeaseNames gives leases short names, which commands accept in place of a 16-digit ID.
 // L1, L2, ... are the leases of simulated clients, in the order in which the clients received them. The world does not
-// remember the calls of real clients, so any other lease is named after the end of its ID, as in L-3a04f1.
+// remember the calls of real clients, so any other lease is named after the first two and last four digits of its
+// ID, as in L-6a04f1.
 #pragma once
 
 #include <map>

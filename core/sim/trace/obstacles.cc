@@ -201,6 +201,10 @@ std::string replicating_words(const Attempt& attempt, const sim::World& world,
         "index.",
         appended.number, other);
   }
+  if (attempt.find(Stage::Proposed, position)->number == 0) {
+    return text("n{} has entry {}, but its leader in another process has not reported the commit.",
+                appended.member, appended.number);
+  }
   std::set<std::uint32_t> disks;
   for (const Milestone& one : attempt.milestones) {
     if (one.step > position) break;

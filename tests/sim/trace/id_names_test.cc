@@ -56,11 +56,12 @@ TEST(IdNames, ALeaseNameWorksInEveryCommandAndInsideATransaction) {
 
 TEST(IdNames, ARealClientsLeaseIsNamedAfterItsId) {
   TracedRun run;
-  const LeaseId id(0x694d'7768'3a04'f1);
+  const LeaseId id(0x6a6c'7768'003a'04f1);
   run.send_externally(
       client::ExternalClientRequest{1, 1, rpc::LeaseRequest(rpc::LeaseGrantRequest{60, id}), {}});
-  EXPECT_EQ(LeaseNames(run.world()).name_of(id), "L-3a04f1");
-  EXPECT_THAT(run.play("lease revoke L-3a04f1"), HasSubstr("694d77683a04f1 revoked"));
+  EXPECT_EQ(LeaseNames(run.world()).name_of(id), "L-6a04f1");
+  EXPECT_EQ(LeaseNames(run.world()).name_of(LeaseId(0x1e21'7768'003a'04f1)), "L-1e04f1");
+  EXPECT_THAT(run.play("lease revoke L-6a04f1"), HasSubstr("6a6c7768003a04f1 revoked"));
 }
 
 }  // namespace

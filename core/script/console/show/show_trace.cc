@@ -69,24 +69,52 @@ std::string lookup_lines(const std::vector<trace::Access>& accesses) {
   return left_out == 0 ? out : out + text("  and {} more, all allowed\n", left_out);
 }
 
-// "   ####     ": where the span lies between `first` and `last`.
-std::string bar_of(const Span& span, Nanos first, Nanos last) {
-  constexpr std::int64_t kWidth = 24;
-  const std::int64_t cell = std::max<std::int64_t>((last.value() - first.value()) / kWidth, 1);
-  const auto column = [&](Nanos time) {
-    return static_cast<std::size_t>(std::min((time.value() - first.value()) / cell, kWidth - 1));
-  };
-  std::string out(kWidth, ' ');
-  const char mark = span.state == Span::State::Done   ? '#'
-                    : span.state == Span::State::Open ? '.'
-                                                      : 'x';
-  for (std::size_t at = column(span.began); at <= column(span.ended); ++at) out[at] = mark;
-  return out;
-}
+// Lays spans out by time. `orrery serve` simulates no latency, so a shorter trace is laid out by steps.
+class SpanAxis {
+ public:
+  SpanAxis(const trace::Request& request, const std::vector<Span>& spans) {
+    Nanos ended = request.began;
+    std::size_t last_step = request.first_step;
+    for (const Span& span : spans) {
+      ended = std::max(ended, span.ended);
+      last_step = std::max(last_step, span.last_step);
+    }
+    by_steps_ = ended.value() - request.began.value() < kShortest;
+    first_ = place(request.began, request.first_step);
+    length_ = place(ended, last_step) - first_ + 1;
+  }
+
+  // "   ####     "
+  std::string bar_of(const Span& span) const {
+    std::string out(kWidth, ' ');
+    const char mark = span.state == Span::State::Done   ? '#'
+                      : span.state == Span::State::Open ? '.'
+                                                        : 'x';
+    const std::size_t last = column(span.ended, span.last_step);
+    for (std::size_t at = column(span.began, span.first_step); at <= last; ++at) out[at] = mark;
+    return out;
+  }
+
+ private:
+  static constexpr std::int64_t kWidth = 24;
+  static constexpr std::int64_t kShortest = 1'000;  // units: nanoseconds
+
+  // In microseconds, so that column() cannot overflow.
+  std::int64_t place(Nanos time, std::size_t step) const {
+    return by_steps_ ? static_cast<std::int64_t>(step) : time.value() / kShortest;
+  }
+
+  std::size_t column(Nanos time, std::size_t step) const {
+    return static_cast<std::size_t>((place(time, step) - first_) * kWidth / length_);
+  }
+
+  bool by_steps_ = false;
+  std::int64_t first_ = 0;
+  std::int64_t length_ = 1;
+};
 
 std::string span_lines(const trace::Request& request, const std::vector<Span>& spans) {
-  Nanos last = request.began;
-  for (const Span& span : spans) last = std::max(last, span.ended);
+  const SpanAxis axis(request, spans);
   std::string out;
   for (const Span& span : spans) {
     const bool is_reached = span.state != Span::State::NotReached;
@@ -97,8 +125,8 @@ std::string span_lines(const trace::Request& request, const std::vector<Span>& s
                                   : text("{}-{}", span.first_step, span.last_step);
     const std::string took = narration::time_words(span.ended - span.began.value());
     out += text("  {:<13} {:>7} |{:<24}| {:<8}  {}{}{}\n", is_reached ? steps : "",
-                is_reached ? took : "", is_reached ? bar_of(span, request.began, last) : "",
-                span.place, std::string(static_cast<std::size_t>(span.depth), ' '), span.label,
+                is_reached ? took : "", is_reached ? axis.bar_of(span) : "", span.place,
+                std::string(static_cast<std::size_t>(span.depth), ' '), span.label,
                 !is_reached ? " (not reached)"
                 : is_open   ? " (still open)"
                             : "");

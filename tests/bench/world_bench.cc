@@ -150,10 +150,11 @@ void BM_TraceAnyRequest(benchmark::State& state) {
   const Timeline timeline = long_timeline(100'000);
   trace::EventIndex index;
   index.follow(timeline);
-  const std::vector<trace::Request>& all = index.requests().all();
+  const std::vector<trace::TracedRequest>& all = index.requests().all();
   std::uint64_t n = 0;
   for (auto _ : state) {
-    const trace::Request& request = all[below(draw(1, Purpose::TestData, 0, ++n), all.size())];
+    const trace::TracedRequest& request =
+        all[below(draw(1, Purpose::TestData, 0, ++n), all.size())];
     benchmark::DoNotOptimize(trace::trace_request(request, timeline, timeline.position()));
   }
 }

@@ -67,7 +67,7 @@ class FieldLister {
     }
   }
 
-  std::vector<Field> take() { return std::move(fields_); }
+  std::vector<EventField> take() { return std::move(fields_); }
 
  private:
   // An empty group is left out.
@@ -116,11 +116,11 @@ class FieldLister {
 
   const sim::World& world_;
   LeaseNames leases_;
-  std::vector<Field> fields_;
+  std::vector<EventField> fields_;
   int depth_ = 0;
 };
 
-void list_request(FieldLister& out, const Request& request) {
+void list_request(FieldLister& out, const TracedRequest& request) {
   out.line("name", request_name(request.no));
   if (request.client != 0) out.line("client", text("c{}", request.client));
   out.add("user", request.user);
@@ -148,8 +148,8 @@ void list_files(FieldLister& out, const disk::Disk& was, const disk::Disk& is) {
 
 }  // namespace
 
-std::vector<Field> fields_of(const EventIndex& index, const Event& event,
-                             const sim::Timeline& timeline) {
+std::vector<EventField> fields_of(const EventIndex& index, const TraceEvent& event,
+                                  const sim::Timeline& timeline) {
   sim::Timeline run = timeline;
   const sim::World before = run.world_at(event.step - 1);
   const sim::World after = run.world_at(event.step);

@@ -11,7 +11,7 @@
 
 namespace orrery::trace {
 
-struct Field {
+struct EventField {
   int depth = 0;  // a field belongs to the last one before it with a smaller depth
   std::string name;
   std::string value;  // empty for a group
@@ -19,7 +19,7 @@ struct Field {
 
 // Fields with default values are left out, long lists and values are shortened, and passwords are hidden. This replays
 // the steps since the last checkpoint, so call it for one event and not for a list.
-std::vector<Field> fields_of(const EventIndex& index, const Event& event,
-                             const sim::Timeline& timeline);
+std::vector<EventField> fields_of(const EventIndex& index, const TraceEvent& event,
+                                  const sim::Timeline& timeline);
 
 }  // namespace orrery::trace

@@ -130,11 +130,12 @@ bool touches_key(const KeyRange& keys, std::string_view pattern) {
   return keys.key.view() <= pattern && (end == BytesView("\0", 1) || pattern < end);
 }
 
-bool holds_for_request(const FilterTerm& term, const Request& request, std::size_t position) {
-  const Outcome outcome = request.outcome_at(position);
+bool holds_for_request(const FilterTerm& term, const TracedRequest& request, std::size_t position) {
+  const RequestOutcome outcome = request.outcome_at(position);
   switch (term.type) {
-    case TermType::Failed: return outcome == Outcome::Error || outcome == Outcome::TimedOut;
-    case TermType::Waiting: return outcome == Outcome::Waiting;
+    case TermType::Failed:
+      return outcome == RequestOutcome::Error || outcome == RequestOutcome::TimedOut;
+    case TermType::Waiting: return outcome == RequestOutcome::Waiting;
     case TermType::Request: return request.no == term.number;
     case TermType::User: return request.user == term.text;
     case TermType::Entry: return request.entry_at(position) == Index(term.number);
@@ -150,7 +151,7 @@ bool holds_for_request(const FilterTerm& term, const Request& request, std::size
   return false;
 }
 
-bool holds_for_event(const FilterTerm& term, const Event& event, const RequestLog& requests,
+bool holds_for_event(const FilterTerm& term, const TraceEvent& event, const RequestLog& requests,
                      std::size_t position) {
   const bool is_request = event.kind == EventKind::Request;
   if (term.type == TermType::Kind) return event.kind == static_cast<EventKind>(term.number);

@@ -24,12 +24,12 @@ bool EventIndex::follow(const sim::Timeline& timeline, std::size_t most) {
 }
 
 std::size_t EventIndex::count(std::size_t position) const {
-  const auto next = std::ranges::upper_bound(events_, position, {}, &Event::step);
+  const auto next = std::ranges::upper_bound(events_, position, {}, &TraceEvent::step);
   return static_cast<std::size_t>(next - events_.begin());
 }
 
 RequestNo EventIndex::request_at(std::size_t step) const {
-  const auto first = std::ranges::lower_bound(events_, step, {}, &Event::step);
+  const auto first = std::ranges::lower_bound(events_, step, {}, &TraceEvent::step);
   return first == events_.end() || first->step != step ? 0 : first->request;
 }
 
@@ -42,7 +42,7 @@ void EventIndex::forget_after(const sim::Timeline& timeline, std::size_t positio
 
 void EventIndex::add_step(const sim::Timeline& timeline) {
   const sim::World before = *world_;
-  Event event = replay_step(timeline, ++steps_, *world_);
+  TraceEvent event = replay_step(timeline, ++steps_, *world_);
   const sim::Action action = timeline.action_before(steps_);
   const narration::StepScene scene(before, action, *world_);
   const std::size_t known = requests_.all().size();
@@ -51,7 +51,7 @@ void EventIndex::add_step(const sim::Timeline& timeline) {
   const bool only_begins = holds_alternative<sim::Submit>(action) && requests_.all().size() > known;
   if (!only_begins) events_.push_back(std::move(event));
   for (std::size_t i = known; i < requests_.all().size(); ++i) {
-    const Request& request = requests_.all()[i];
+    const TracedRequest& request = requests_.all()[i];
     const std::uint32_t member = request.attempts.empty() ? 0 : request.attempts.front().member;
     events_.push_back({.step = steps_,
                        .when = request.began,

@@ -26,7 +26,7 @@ class EventIndex {
   std::size_t steps() const { return steps_; }
 
   // Ordered by step.
-  const std::vector<Event>& events() const { return events_; }
+  const std::vector<TraceEvent>& events() const { return events_; }
   // How many events have happened by `position`.
   std::size_t count(std::size_t position) const;
   // The request that the step concerned, or 0.
@@ -41,7 +41,7 @@ class EventIndex {
   sim::BranchNo branch_ = 0;
   std::size_t steps_ = 0;
   std::optional<sim::World> world_;  // the world at steps_; empty before the first follow()
-  std::vector<Event> events_;
+  std::vector<TraceEvent> events_;
   RequestLog requests_;
 };
 

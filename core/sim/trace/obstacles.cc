@@ -128,11 +128,13 @@ bool is_proposal_in_message(const sim::World& world, std::uint64_t id, bool only
 }
 
 // Returns a member that has committed another entry where this attempt's was, or 0.
-std::uint32_t superseded_on(const Attempt& attempt, const sim::World& world, std::size_t position) {
-  if (attempt.find(Stage::Committed, position) != nullptr) return 0;
+std::uint32_t superseded_on(const RpcAttempt& attempt, const sim::World& world,
+                            std::size_t position) {
+  if (attempt.find(TraceStage::Committed, position) != nullptr) return 0;
   std::int64_t index = 0;
   for (const Milestone& one : attempt.milestones) {
-    if (one.stage == Stage::Appended && one.step <= position) index = std::max(index, one.number);
+    if (one.stage == TraceStage::Appended && one.step <= position)
+      index = std::max(index, one.number);
   }
   for (std::uint32_t no = 1; index != 0 && no <= world.member_count(); ++no) {
     const server::VolatileState* run = sim::find_running(world, no);
@@ -145,7 +147,7 @@ std::uint32_t superseded_on(const Attempt& attempt, const sim::World& world, std
 
 // -- One sentence for each kind of progress
 
-std::string in_flight_words(const Request& request, const Attempt& attempt,
+std::string in_flight_words(const TracedRequest& request, const RpcAttempt& attempt,
                             const sim::World& world) {
   const Address client = server::client_address(request.client);
   const Address member = member_address(attempt.member);
@@ -162,7 +164,7 @@ std::string in_flight_words(const Request& request, const Attempt& attempt,
   return with_obstacle(text("The request has not reached n{}", attempt.member), obstacle);
 }
 
-std::string responded_words(const Request& request, const Attempt& attempt,
+std::string responded_words(const TracedRequest& request, const RpcAttempt& attempt,
                             const sim::World& world) {
   const Address client = server::client_address(request.client);
   const Address member = member_address(attempt.member);
@@ -176,8 +178,9 @@ std::string responded_words(const Request& request, const Attempt& attempt,
                        obstacle);
 }
 
-std::string forwarded_words(const Attempt& attempt, const sim::World& world, std::size_t position) {
-  const Milestone& proposed = *attempt.find_last(Stage::Proposed, position);
+std::string forwarded_words(const RpcAttempt& attempt, const sim::World& world,
+                            std::size_t position) {
+  const Milestone& proposed = *attempt.find_last(TraceStage::Proposed, position);
   const auto leader = static_cast<std::uint32_t>(proposed.number);
   if (leader == 0)
     return text("n{} has forwarded the proposal to a leader in another process.", attempt.member);
@@ -192,24 +195,24 @@ std::string forwarded_words(const Attempt& attempt, const sim::World& world, std
       obstacle);
 }
 
-std::string replicating_words(const Attempt& attempt, const sim::World& world,
+std::string replicating_words(const RpcAttempt& attempt, const sim::World& world,
                               std::size_t position) {
-  const Milestone& appended = *attempt.find(Stage::Appended, position);
+  const Milestone& appended = *attempt.find(TraceStage::Appended, position);
   if (const std::uint32_t other = superseded_on(attempt, world, position)) {
     return text(
         "Entry {} lost its place in the log: n{} has committed a later leader's entry at that "
         "index.",
         appended.number, other);
   }
-  if (attempt.find(Stage::Proposed, position)->number == 0) {
+  if (attempt.find(TraceStage::Proposed, position)->number == 0) {
     return text("n{} has entry {}, but its leader in another process has not reported the commit.",
                 appended.member, appended.number);
   }
   std::set<std::uint32_t> disks;
   for (const Milestone& one : attempt.milestones) {
     if (one.step > position) break;
-    if (one.stage == Stage::Synced) disks.insert(one.member);
-    if (one.stage == Stage::Overwritten) disks.erase(one.member);
+    if (one.stage == TraceStage::Synced) disks.insert(one.member);
+    if (one.stage == TraceStage::Overwritten) disks.erase(one.member);
   }
   const std::uint32_t leader = appended.member;
   const server::VolatileState* leads = sim::find_running(world, leader);
@@ -239,8 +242,8 @@ std::string behind_words(const sim::World& world, std::uint32_t member, Index wa
   return out.empty() && !knows_commit ? leader_obstacle(world, member) : out;
 }
 
-std::string applying_words(const Request& request, const Attempt& attempt, const sim::World& world,
-                           std::size_t position) {
+std::string applying_words(const TracedRequest& request, const RpcAttempt& attempt,
+                           const sim::World& world, std::size_t position) {
   const Index entry = request.entry_at(position);
   const Index applied = world.member(attempt.member).running().applied;
   if (applied < entry) {
@@ -249,7 +252,7 @@ std::string applying_words(const Request& request, const Attempt& attempt, const
              entry.value(), attempt.member, applied.value()),
         behind_words(world, attempt.member, entry));
   }
-  if (attempt.find(Stage::Applied, position, attempt.member) != nullptr) {
+  if (attempt.find(TraceStage::Applied, position, attempt.member) != nullptr) {
     return text("n{} has applied entry {}, and has yet to hand the result to the handler.",
                 attempt.member, entry.value());
   }
@@ -257,10 +260,10 @@ std::string applying_words(const Request& request, const Attempt& attempt, const
               entry.value());
 }
 
-std::string catching_up_words(const Attempt& attempt, const sim::World& world,
+std::string catching_up_words(const RpcAttempt& attempt, const sim::World& world,
                               std::size_t position) {
   const auto index =
-      static_cast<std::uint64_t>(attempt.find(Stage::ReadIndexKnown, position)->number);
+      static_cast<std::uint64_t>(attempt.find(TraceStage::ReadIndexKnown, position)->number);
   const Index applied = world.member(attempt.member).running().applied;
   if (applied >= Index(index)) {
     return text("n{} has reached the read index {}, and is about to serve the read.",
@@ -271,7 +274,7 @@ std::string catching_up_words(const Attempt& attempt, const sim::World& world,
                        behind_words(world, attempt.member, Index(index)));
 }
 
-std::string handling_words(const Request& request, const Attempt& attempt,
+std::string handling_words(const TracedRequest& request, const RpcAttempt& attempt,
                            const sim::World& world) {
   const std::uint32_t no = attempt.member;
   for (const auto& [number, handler] : world.member(no).running().handlers) {
@@ -297,27 +300,27 @@ std::string handling_words(const Request& request, const Attempt& attempt,
 
 }  // namespace
 
-std::string waits_for(const Request& request, const Attempt& attempt, const sim::World& world,
-                      std::size_t position) {
+std::string waits_for(const TracedRequest& request, const RpcAttempt& attempt,
+                      const sim::World& world, std::size_t position) {
   const std::uint32_t no = attempt.member;
   switch (attempt.progress_at(position)) {
-    case Progress::InFlight: return in_flight_words(request, attempt, world);
-    case Progress::Handling: return handling_words(request, attempt, world);
-    case Progress::Proposing:
+    case AttemptProgress::InFlight: return in_flight_words(request, attempt, world);
+    case AttemptProgress::Handling: return handling_words(request, attempt, world);
+    case AttemptProgress::Proposing:
       return with_obstacle(text("n{} has not proposed the request", no),
                            leader_obstacle(world, no));
-    case Progress::Forwarded: return forwarded_words(attempt, world, position);
-    case Progress::Replicating: return replicating_words(attempt, world, position);
-    case Progress::Applying: return applying_words(request, attempt, world, position);
-    case Progress::ReadIndex: return read_index_obstacle(world, no);
-    case Progress::CatchingUp: return catching_up_words(attempt, world, position);
-    case Progress::Responded: return responded_words(request, attempt, world);
-    case Progress::Delivered:
+    case AttemptProgress::Forwarded: return forwarded_words(attempt, world, position);
+    case AttemptProgress::Replicating: return replicating_words(attempt, world, position);
+    case AttemptProgress::Applying: return applying_words(request, attempt, world, position);
+    case AttemptProgress::ReadIndex: return read_index_obstacle(world, no);
+    case AttemptProgress::CatchingUp: return catching_up_words(attempt, world, position);
+    case AttemptProgress::Responded: return responded_words(request, attempt, world);
+    case AttemptProgress::Delivered:
       return text("c{} has n{}'s response, and waits before it tries again.", request.client, no);
-    case Progress::Crashed:
+    case AttemptProgress::Crashed:
       return text(
           "n{} stopped at step {} while it was handling the request, so it never responded.", no,
-          attempt.find(Stage::Crashed, position, no)->step);
+          attempt.find(TraceStage::Crashed, position, no)->step);
   }
   return {};
 }
@@ -360,32 +363,34 @@ std::string leader_obstacle(const sim::World& world, std::uint32_t member) {
                                                      : quorum_obstacle(world, leader);
 }
 
-bool may_still_apply(const Request& request, const Attempt& attempt, const sim::World& world,
-                     std::size_t position) {
-  const Milestone* proposed = attempt.find_last(Stage::Proposed, position);
+bool may_still_apply(const TracedRequest& request, const RpcAttempt& attempt,
+                     const sim::World& world, std::size_t position) {
+  const Milestone* proposed = attempt.find_last(TraceStage::Proposed, position);
   if (proposed == nullptr) {
-    const Progress progress = attempt.progress_at(position);
-    if (progress == Progress::InFlight) {
+    const AttemptProgress progress = attempt.progress_at(position);
+    if (progress == AttemptProgress::InFlight) {
       return is_call_in_flight<server::CallRequest>(world, server::client_address(request.client),
                                                     member_address(attempt.member), request.call);
     }
     // A promotion is proposed by the leader that the endpoint has asked.
     const bool is_forwarded = std::ranges::any_of(attempt.milestones, [&](const Milestone& one) {
-      return one.stage == Stage::Phase && one.step <= position &&
+      return one.stage == TraceStage::Phase && one.step <= position &&
              one.number == static_cast<std::int64_t>(server::HandlerLane::Phase::WaitPeer);
     });
-    const bool is_alive = progress == Progress::Handling || progress == Progress::Proposing ||
-                          progress == Progress::ReadIndex || progress == Progress::CatchingUp;
-    return is_forwarded || (is_alive && attempt.find(Stage::Refused, position) == nullptr);
+    const bool is_alive =
+        progress == AttemptProgress::Handling || progress == AttemptProgress::Proposing ||
+        progress == AttemptProgress::ReadIndex || progress == AttemptProgress::CatchingUp;
+    return is_forwarded || (is_alive && attempt.find(TraceStage::Refused, position) == nullptr);
   }
-  if (attempt.find(Stage::Committed, position) != nullptr) return true;
+  if (attempt.find(TraceStage::Committed, position) != nullptr) return true;
   if (world.config().settings.members.others_outside) return true;
   if (superseded_on(attempt, world, position) != 0) {
     return is_proposal_in_message(world, proposed->detail, true);
   }
   // The disk of a member that is down may have the entry.
   const bool may_be_on_disk = std::ranges::any_of(attempt.milestones, [&](const Milestone& one) {
-    return one.stage == Stage::Appended && one.step <= position && !world.member(one.member).up();
+    return one.stage == TraceStage::Appended && one.step <= position &&
+           !world.member(one.member).up();
   });
   return may_be_on_disk || is_proposal_alive(world, proposed->detail);
 }

@@ -11,33 +11,33 @@
 namespace orrery::trace {
 namespace {
 
-std::string_view awaited_words(Progress progress) {
+std::string_view awaited_words(AttemptProgress progress) {
   switch (progress) {
-    case Progress::InFlight: return "network";
-    case Progress::Handling: return "handler";
-    case Progress::Proposing:
-    case Progress::Forwarded: return "leader";
-    case Progress::Replicating: return "quorum";
-    case Progress::Applying:
-    case Progress::CatchingUp: return "apply";
-    case Progress::ReadIndex: return "ReadIndex";
-    case Progress::Responded: return "response";
-    case Progress::Delivered: return "retry";
-    case Progress::Crashed: return "member is down";
+    case AttemptProgress::InFlight: return "network";
+    case AttemptProgress::Handling: return "handler";
+    case AttemptProgress::Proposing:
+    case AttemptProgress::Forwarded: return "leader";
+    case AttemptProgress::Replicating: return "quorum";
+    case AttemptProgress::Applying:
+    case AttemptProgress::CatchingUp: return "apply";
+    case AttemptProgress::ReadIndex: return "ReadIndex";
+    case AttemptProgress::Responded: return "response";
+    case AttemptProgress::Delivered: return "retry";
+    case AttemptProgress::Crashed: return "member is down";
   }
   return {};
 }
 
-std::string watch_state_words(const Attempt& attempt, std::size_t position) {
-  if (attempt.find(Stage::Crashed, position) != nullptr) return "waiting: reconnect";
-  const Milestone* placed = attempt.find_last(Stage::Placed, position);
+std::string watch_state_words(const RpcAttempt& attempt, std::size_t position) {
+  if (attempt.find(TraceStage::Crashed, position) != nullptr) return "waiting: reconnect";
+  const Milestone* placed = attempt.find_last(TraceStage::Placed, position);
   if (placed == nullptr) return "waiting: creation";
   return std::string(watch::to_text(static_cast<watch::Place>(placed->number)));
 }
 
 }  // namespace
 
-const Milestone* Attempt::find(Stage stage, std::size_t position, std::uint32_t on) const {
+const Milestone* RpcAttempt::find(TraceStage stage, std::size_t position, std::uint32_t on) const {
   for (const Milestone& one : milestones) {
     if (one.step > position) break;
     if (one.stage == stage && (on == 0 || one.member == on)) return &one;
@@ -45,57 +45,60 @@ const Milestone* Attempt::find(Stage stage, std::size_t position, std::uint32_t 
   return nullptr;
 }
 
-const Milestone* Attempt::find_last(Stage stage, std::size_t position, std::uint32_t on) const {
+const Milestone* RpcAttempt::find_last(TraceStage stage, std::size_t position,
+                                       std::uint32_t on) const {
   for (const Milestone& one : milestones | std::views::reverse) {
     if (one.step <= position && one.stage == stage && (on == 0 || one.member == on)) return &one;
   }
   return nullptr;
 }
 
-Progress Attempt::progress_at(std::size_t position) const {
+AttemptProgress RpcAttempt::progress_at(std::size_t position) const {
   using Phase = server::HandlerLane::Phase;
-  const auto passed = [&](Stage stage, std::uint32_t on) {
+  const auto passed = [&](TraceStage stage, std::uint32_t on) {
     return find(stage, position, on) != nullptr;
   };
-  if (passed(Stage::Delivered, 0)) return Progress::Delivered;
-  if (passed(Stage::Responded, member)) return Progress::Responded;
-  if (!passed(Stage::Received, member)) return Progress::InFlight;
-  if (passed(Stage::Crashed, member)) return Progress::Crashed;
-  const Milestone* entered = find_last(Stage::Phase, position, member);
+  if (passed(TraceStage::Delivered, 0)) return AttemptProgress::Delivered;
+  if (passed(TraceStage::Responded, member)) return AttemptProgress::Responded;
+  if (!passed(TraceStage::Received, member)) return AttemptProgress::InFlight;
+  if (passed(TraceStage::Crashed, member)) return AttemptProgress::Crashed;
+  const Milestone* entered = find_last(TraceStage::Phase, position, member);
   const Phase phase = entered == nullptr ? Phase::Admit : static_cast<Phase>(entered->number);
-  if (phase == Phase::Propose) return Progress::Proposing;
+  if (phase == Phase::Propose) return AttemptProgress::Proposing;
   if (phase == Phase::WaitRead) {
-    return passed(Stage::ReadIndexKnown, member) ? Progress::CatchingUp : Progress::ReadIndex;
+    return passed(TraceStage::ReadIndexKnown, member) ? AttemptProgress::CatchingUp
+                                                      : AttemptProgress::ReadIndex;
   }
-  if (phase != Phase::WaitApply) return Progress::Handling;
-  if (passed(Stage::Committed, 0)) return Progress::Applying;
-  return passed(Stage::Appended, 0) ? Progress::Replicating : Progress::Forwarded;
+  if (phase != Phase::WaitApply) return AttemptProgress::Handling;
+  if (passed(TraceStage::Committed, 0)) return AttemptProgress::Applying;
+  return passed(TraceStage::Appended, 0) ? AttemptProgress::Replicating
+                                         : AttemptProgress::Forwarded;
 }
 
-std::string Request::result_at(std::size_t position) const {
+std::string TracedRequest::result_at(std::size_t position) const {
   if (has_ended(position)) return result;
-  const Attempt* attempt = attempt_at(position);
+  const RpcAttempt* attempt = attempt_at(position);
   if (attempt == nullptr) return "waiting: login";
   if (is_watch) return watch_state_words(*attempt, position);
   return orrery::text("waiting: {}", awaited_words(attempt->progress_at(position)));
 }
 
-const Attempt* Request::attempt_at(std::size_t position) const {
-  const Attempt* latest = nullptr;
-  for (const Attempt& one : attempts) {
+const RpcAttempt* TracedRequest::attempt_at(std::size_t position) const {
+  const RpcAttempt* latest = nullptr;
+  for (const RpcAttempt& one : attempts) {
     if (one.step > position) break;
-    const Milestone* delivered = one.find(Stage::Delivered, position);
+    const Milestone* delivered = one.find(TraceStage::Delivered, position);
     if (delivered != nullptr && delivered->step == last_step) return &one;
     latest = &one;
   }
   return latest;
 }
 
-Index Request::entry_at(std::size_t position) const {
-  const Attempt* attempt = attempt_at(position);
+Index TracedRequest::entry_at(std::size_t position) const {
+  const RpcAttempt* attempt = attempt_at(position);
   if (attempt == nullptr) return {};
-  const Milestone* entry = attempt->find(Stage::Applied, position);
-  if (entry == nullptr) entry = attempt->find_last(Stage::Appended, position);
+  const Milestone* entry = attempt->find(TraceStage::Applied, position);
+  if (entry == nullptr) entry = attempt->find_last(TraceStage::Appended, position);
   return Index(entry == nullptr ? 0 : static_cast<std::uint64_t>(entry->number));
 }
 

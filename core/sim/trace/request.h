@@ -1,5 +1,5 @@
-// Request is the record of one client call or watch: what was asked, the steps at which it passed each layer, and what
-// the client was told. The record covers the whole branch, so its readers take the position that they look from.
+// TracedRequest is the record of one client call or watch: what was asked, the steps at which it passed each layer, and
+// what the client was told. The record covers the whole branch, so its readers take the position that they look from.
 //   units: a step is identified by the timeline position that it leads to; step 0 means "has not happened"
 #pragma once
 
@@ -29,7 +29,7 @@ struct KeyRange {
 };
 
 // A point that a request passed. The comments say what Milestone::number and Milestone::detail hold.
-enum class Stage : std::uint8_t {
+enum class TraceStage : std::uint8_t {
   Received,  // a handler or a watch stream took the request; a watch's ID, or -1 if it was refused
   Phase,     // the handler entered another phase; the HandlerLane::Phase
   Proposed,  // the member that it knew as the leader; the request ID
@@ -55,7 +55,7 @@ enum class Stage : std::uint8_t {
 };
 
 struct Milestone {
-  Stage stage = Stage::Received;
+  TraceStage stage = TraceStage::Received;
   std::uint32_t member = 0;  // 0 = at the client
   std::size_t step = 0;
   Nanos when = {};
@@ -64,7 +64,7 @@ struct Milestone {
 };
 
 // How far an attempt of a call has come, which is also what it waits for.
-enum class Progress : std::uint8_t {
+enum class AttemptProgress : std::uint8_t {
   InFlight,     // no member has received it
   Handling,     // its handler is in a phase that is not listed here
   Proposing,    // Raft has not taken it
@@ -79,7 +79,7 @@ enum class Progress : std::uint8_t {
 };
 
 // One RPC of a request. A request has several if its client logs in first, retries, or resumes a watch.
-struct Attempt {
+struct RpcAttempt {
   std::uint32_t member = 0;  // the endpoint
   std::size_t step = 0;      // at which the client sent it
   Nanos when;
@@ -87,12 +87,12 @@ struct Attempt {
   std::vector<Milestone> milestones;
 
   // The first one up to `position`, on any member if `on` is 0. Returns null if there is none.
-  const Milestone* find(Stage stage, std::size_t position, std::uint32_t on = 0) const;
-  const Milestone* find_last(Stage stage, std::size_t position, std::uint32_t on = 0) const;
-  Progress progress_at(std::size_t position) const;
+  const Milestone* find(TraceStage stage, std::size_t position, std::uint32_t on = 0) const;
+  const Milestone* find_last(TraceStage stage, std::size_t position, std::uint32_t on = 0) const;
+  AttemptProgress progress_at(std::size_t position) const;
 };
 
-enum class Outcome : std::uint8_t {
+enum class RequestOutcome : std::uint8_t {
   Waiting,  // or, for a watch, still open
   Ok,
   CompareFailed,
@@ -100,7 +100,7 @@ enum class Outcome : std::uint8_t {
   TimedOut,  // the client or the member gave up, or the connection broke
 };
 
-struct Request {
+struct TracedRequest {
   RequestNo no = 0;
   std::uint32_t client = 0;  // 0 = the leader revokes an expired lease
   std::uint64_t call = 0;    // the client's number for the call or watch
@@ -114,25 +114,25 @@ struct Request {
   std::vector<KeyRange> keys;
   std::size_t first_step = 0;
   Nanos began;
-  std::vector<Attempt> attempts;
+  std::vector<RpcAttempt> attempts;
 
   // -- set when the client has its answer
   std::size_t last_step = 0;
   Nanos ended;
-  Outcome outcome = Outcome::Waiting;
+  RequestOutcome outcome = RequestOutcome::Waiting;
   std::optional<Error> error;
   std::string result;  // "revision 41", "compare failed", "permission denied"
   std::int64_t revision =
       0;  // in the response's header, or the one that canceled a watch by compaction
 
   bool has_ended(std::size_t position) const { return last_step != 0 && last_step <= position; }
-  Outcome outcome_at(std::size_t position) const {
-    return has_ended(position) ? outcome : Outcome::Waiting;
+  RequestOutcome outcome_at(std::size_t position) const {
+    return has_ended(position) ? outcome : RequestOutcome::Waiting;
   }
   // `result`, or else what the request is doing: "waiting: ReadIndex", "synced".
   std::string result_at(std::size_t position) const;
   // The attempt that the client's answer came from, or else the latest one. Returns null if none was sent yet.
-  const Attempt* attempt_at(std::size_t position) const;
+  const RpcAttempt* attempt_at(std::size_t position) const;
   // The log entry of that attempt, or 0.
   Index entry_at(std::size_t position) const;
 };

@@ -21,13 +21,13 @@ void drop_after(std::vector<Record>& records, std::size_t position) {
   while (!records.empty() && records.back().step > position) records.pop_back();
 }
 
-void rewind_request(Request& request, std::size_t position) {
+void rewind_request(TracedRequest& request, std::size_t position) {
   drop_after(request.attempts, position);
-  for (Attempt& attempt : request.attempts) drop_after(attempt.milestones, position);
+  for (RpcAttempt& attempt : request.attempts) drop_after(attempt.milestones, position);
   if (request.last_step <= position) return;
   request.last_step = 0;
   request.ended = {};
-  request.outcome = Outcome::Waiting;
+  request.outcome = RequestOutcome::Waiting;
   request.error.reset();
   request.result.clear();
   request.revision = 0;
@@ -67,7 +67,7 @@ RequestNo RequestLog::observe(const narration::StepScene& scene, std::size_t ste
 
 void RequestLog::forget_after(std::size_t position, const sim::World& world) {
   requests_.resize(count(position));
-  for (Request& request : requests_) rewind_request(request, position);
+  for (TracedRequest& request : requests_) rewind_request(request, position);
   const auto forget = [&](auto&... links) {
     (std::erase_if(links, [&](const auto& row) { return row.second.step > position; }), ...);
   };
@@ -82,7 +82,7 @@ void RequestLog::forget_after(std::size_t position, const sim::World& world) {
 }
 
 std::size_t RequestLog::count(std::size_t position) const {
-  const auto next = std::ranges::upper_bound(requests_, position, {}, &Request::first_step);
+  const auto next = std::ranges::upper_bound(requests_, position, {}, &TracedRequest::first_step);
   return static_cast<std::size_t>(next - requests_.begin());
 }
 
@@ -102,9 +102,9 @@ RequestNo RequestLog::of_revision(std::int64_t revision) const {
   return request_in(revisions_, revision);
 }
 
-Request& RequestLog::begin_request(std::uint32_t client, std::uint64_t call,
-                                   const rpc::Request& request) {
-  Request& out = requests_.emplace_back();
+TracedRequest& RequestLog::begin_request(std::uint32_t client, std::uint64_t call,
+                                         const rpc::Request& request) {
+  TracedRequest& out = requests_.emplace_back();
   out.no = static_cast<RequestNo>(requests_.size());
   out.client = client;
   out.call = call;
@@ -117,14 +117,14 @@ Request& RequestLog::begin_request(std::uint32_t client, std::uint64_t call,
 }
 
 RequestLog::Link RequestLog::begin_attempt(RequestNo no, std::uint32_t member, std::string aside) {
-  std::vector<Attempt>& attempts = edit(no).attempts;
+  std::vector<RpcAttempt>& attempts = edit(no).attempts;
   attempts.push_back(
       {.member = member, .step = step_, .when = now_, .aside = std::move(aside), .milestones = {}});
   if (concerned_ == 0) concerned_ = no;
   return {.request = no, .attempt = attempts.size() - 1, .step = step_};
 }
 
-void RequestLog::mark(const Link& link, Stage stage, std::uint32_t member, std::int64_t number,
+void RequestLog::mark(const Link& link, TraceStage stage, std::uint32_t member, std::int64_t number,
                       std::uint64_t detail) {
   attempt_of(link).milestones.push_back({.stage = stage,
                                          .member = member,
@@ -137,18 +137,20 @@ void RequestLog::mark(const Link& link, Stage stage, std::uint32_t member, std::
 
 void RequestLog::end_request(RequestNo no, const std::optional<Error>& error,
                              const rpc::Response& response) {
-  Request& request = edit(no);
+  TracedRequest& request = edit(no);
   request.last_step = step_;
   request.ended = now_;
   request.error = error;
   if (concerned_ == 0) concerned_ = no;
   if (error) {
-    request.outcome = leaves_outcome_open(error->code) ? Outcome::TimedOut : Outcome::Error;
+    request.outcome =
+        leaves_outcome_open(error->code) ? RequestOutcome::TimedOut : RequestOutcome::Error;
     request.result = narration::error_words(*error);
     return;
   }
   const auto* txn = get_if<rpc::TxnResponse>(&response);
-  request.outcome = txn != nullptr && !txn->succeeded ? Outcome::CompareFailed : Outcome::Ok;
+  request.outcome =
+      txn != nullptr && !txn->succeeded ? RequestOutcome::CompareFailed : RequestOutcome::Ok;
   request.result =
       request.is_watch ? "canceled" : result_text(request.request, response, lease_names_);
   const rpc::ResponseHeader* header = rpc::header_of(response);

@@ -1,5 +1,6 @@
 // RequestLog follows every request and lease through the steps that it is shown. It compares the worlds before and
-// after each step, so the simulated code needs no instrumentation. It knows only the requests that begin in those steps.
+// after each step, so the simulated code needs no instrumentation. It knows only the requests that begin in those
+// steps.
 //   invariant: every record carries its step, so forget_after() leaves what a log shown fewer steps would hold.
 //   in: request_log.cc, request_log_clients.cc, request_log_members.cc, request_log_watches.cc
 #pragma once
@@ -54,9 +55,9 @@ class RequestLog {
   void forget_after(std::size_t position, const sim::World& world);
 
   // all()[i] has the number i + 1.
-  const std::vector<Request>& all() const { return requests_; }
+  const std::vector<TracedRequest>& all() const { return requests_; }
   // requires: 1 <= no <= all().size()
-  const Request& at(RequestNo no) const { return requests_.at(no - 1); }
+  const TracedRequest& at(RequestNo no) const { return requests_.at(no - 1); }
   // How many requests have begun by `position`.
   std::size_t count(std::size_t position) const;
   // These return 0 if there is no such request.
@@ -83,11 +84,12 @@ class RequestLog {
   using MemberKey = std::tuple<std::uint32_t, std::uint64_t, std::uint64_t, std::int64_t>;
   using Scene = narration::StepScene;
 
-  Request& edit(RequestNo no) { return requests_.at(no - 1); }
-  Attempt& attempt_of(const Link& link) { return edit(link.request).attempts.at(link.attempt); }
-  Request& begin_request(std::uint32_t client, std::uint64_t call, const rpc::Request& request);
+  TracedRequest& edit(RequestNo no) { return requests_.at(no - 1); }
+  RpcAttempt& attempt_of(const Link& link) { return edit(link.request).attempts.at(link.attempt); }
+  TracedRequest& begin_request(std::uint32_t client, std::uint64_t call,
+                               const rpc::Request& request);
   Link begin_attempt(RequestNo no, std::uint32_t member, std::string aside = {});
-  void mark(const Link& link, Stage stage, std::uint32_t member, std::int64_t number = 0,
+  void mark(const Link& link, TraceStage stage, std::uint32_t member, std::int64_t number = 0,
             std::uint64_t detail = 0);
   void end_request(RequestNo no, const std::optional<Error>& error, const rpc::Response& response);
   static MemberKey key_on(const sim::World& world, std::uint32_t member, std::uint64_t no,
@@ -131,7 +133,7 @@ class RequestLog {
                         const rpc::WatchCreateRequest& create);
   void end_watch(RequestNo no, const rpc::WatchResponse& last);
 
-  std::vector<Request> requests_;
+  std::vector<TracedRequest> requests_;
   std::vector<LeaseHistory> leases_;
   LeaseNames lease_names_;
   std::map<ClientKey, Link> calls_;

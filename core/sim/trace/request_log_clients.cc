@@ -25,7 +25,7 @@ void RequestLog::observe_client(const Scene& scene) {
   observe_external_calls(scene, was, is);
   observe_external_watches(scene, was, is);
   for (std::size_t i = known; i < requests_.size(); ++i) {
-    Request& begun = requests_[i];
+    TracedRequest& begun = requests_[i];
     if (!begun.is_watch) begun.text = request_text(begun.request, lease_names_, scene.after);
   }
 }
@@ -34,24 +34,25 @@ void RequestLog::observe_response(const Scene& scene) {
   const auto* answer = scene.arrived<server::CallAnswer>();
   const RequestNo no = answer == nullptr ? 0 : of_call(scene.client, answer->call);
   if (no == 0) return;
-  const std::vector<Attempt>& attempts = at(no).attempts;
+  const std::vector<RpcAttempt>& attempts = at(no).attempts;
   const std::uint32_t from = scene.message->from.no;
   std::optional<std::size_t> found;
   for (std::size_t i = 0; i < attempts.size(); ++i) {
-    if (attempts[i].member != from || attempts[i].find(Stage::Delivered, step_) != nullptr)
+    if (attempts[i].member != from || attempts[i].find(TraceStage::Delivered, step_) != nullptr)
       continue;
     found = i;
     // Without such a match, the response is a duplicate or comes from an external node.
-    const Milestone* sent = attempts[i].find(Stage::Responded, step_, from);
+    const Milestone* sent = attempts[i].find(TraceStage::Responded, step_, from);
     if (sent != nullptr && sent->detail == scene.message->number) break;
   }
-  if (found) mark({.request = no, .attempt = *found}, Stage::Delivered, 0, code_of(answer->error));
+  if (found)
+    mark({.request = no, .attempt = *found}, TraceStage::Delivered, 0, code_of(answer->error));
 }
 
 void RequestLog::observe_call(std::uint32_t client, std::uint64_t number, const client::Call* was,
                               const client::Call& is) {
   if (was == nullptr) {
-    Request& begun = begin_request(client, number, is.request);
+    TracedRequest& begun = begin_request(client, number, is.request);
     begun.user = is.login.name;
     begun.is_program = is.program != 0 || is.watches_on != 0;
     calls_[{client, number}] = {.request = begun.no, .step = step_};
@@ -78,7 +79,7 @@ void RequestLog::observe_external_calls(const Scene& scene, const client::Client
   using Call = client::ExternalClients::Call;
   const auto changed = [&](client::Ticket ticket, const Call* then, const Call* now) {
     if (then == nullptr) {
-      Request& begun = begin_request(scene.client, ticket, now->request);
+      TracedRequest& begun = begin_request(scene.client, ticket, now->request);
       begun.is_external = true;
       calls_[{scene.client, ticket}] = begin_attempt(begun.no, now->via);
     }

@@ -54,8 +54,8 @@ void RequestLog::observe_member(const Scene& scene) {
 
 void RequestLog::observe_crash(const Scene& scene) {
   const auto crashed = [&](const Link& link) {
-    const Milestone* known = attempt_of(link).find_last(Stage::Crashed, step_, scene.member);
-    if (known == nullptr || known->step != step_) mark(link, Stage::Crashed, scene.member);
+    const Milestone* known = attempt_of(link).find_last(TraceStage::Crashed, step_, scene.member);
+    if (known == nullptr || known->step != step_) mark(link, TraceStage::Crashed, scene.member);
   };
   for (const auto& [no, handler] : scene.was->handlers) {
     const auto known = handlers_.find(key_on(scene.before, scene.member, no));
@@ -83,7 +83,7 @@ void RequestLog::observe_new_handler(const Scene& scene, std::uint64_t no, const
   if (is.is_own()) {
     const auto* revoke = message_in<rpc::LeaseRevokeRequest, rpc::LeaseRequest>(is.request);
     if (revoke == nullptr) return;
-    Request& begun = begin_request(0, no, is.request);
+    TracedRequest& begun = begin_request(0, no, is.request);
     begun.text = text("lease {} expires", lease_names_.name_of(revoke->id));
     link = begin_attempt(begun.no, scene.member);
   } else if (is.client.kind == server::Address::Kind::Member) {
@@ -95,10 +95,10 @@ void RequestLog::observe_new_handler(const Scene& scene, std::uint64_t no, const
   } else {
     link.request = of_call(is.client.no, is.call);
     if (link.request == 0) return;
-    const Request& request = at(link.request);
+    const TracedRequest& request = at(link.request);
     const auto sent =
         std::find_if(request.attempts.rbegin(), request.attempts.rend(), [&](auto& one) {
-          return one.member == scene.member && one.find(Stage::Received, step_) == nullptr;
+          return one.member == scene.member && one.find(TraceStage::Received, step_) == nullptr;
         });
     if (sent != request.attempts.rend()) {
       link.attempt = static_cast<std::size_t>(request.attempts.rend() - sent) - 1;
@@ -110,34 +110,34 @@ void RequestLog::observe_new_handler(const Scene& scene, std::uint64_t no, const
   }
   link.step = step_;
   handlers_[key] = link;
-  mark(link, Stage::Received, scene.member);
+  mark(link, TraceStage::Received, scene.member);
 }
 
 void RequestLog::observe_handler(const Scene& scene, const Link& link, const HandlerLane& was,
                                  const HandlerLane& is) {
   using Phase = HandlerLane::Phase;
-  Request& request = edit(link.request);
+  TracedRequest& request = edit(link.request);
   if (request.is_external && request.user.empty()) request.user = is.who.username;
   const bool has_run =
       scene.on_lane(LaneKind::Handler) && scene.was->handlers.find(scene.lane->no) == &was;
   if (has_run && was.phase == Phase::Serve && !request.keys.empty()) {
-    mark(link, Stage::Checked, scene.member, auth_revision_of(*scene.was));
+    mark(link, TraceStage::Checked, scene.member, auth_revision_of(*scene.was));
   }
   if (has_run && is.error && !was.error)
-    mark(link, Stage::Refused, scene.member, code_of(is.error));
+    mark(link, TraceStage::Refused, scene.member, code_of(is.error));
   if (is.request_id != was.request_id && !is.error) {
     proposals_[is.request_id] = {.request = link.request, .attempt = link.attempt, .step = step_};
-    mark(link, Stage::Proposed, scene.member, leader_known_to(scene), is.request_id);
+    mark(link, TraceStage::Proposed, scene.member, leader_known_to(scene), is.request_id);
   }
   if (is.phase != was.phase) {
-    mark(link, Stage::Phase, scene.member, static_cast<std::int64_t>(is.phase));
+    mark(link, TraceStage::Phase, scene.member, static_cast<std::int64_t>(is.phase));
   }
 }
 
 void RequestLog::observe_handler_end(const Scene& scene, const Link& link, const HandlerLane& was) {
   const std::uint64_t message = last_sent(scene.after, scene.member, was.client);
   const bool is_sent = message != last_sent(scene.before, scene.member, was.client);
-  mark(link, Stage::Responded, scene.member, code_of(was.error), is_sent ? message : 0);
+  mark(link, TraceStage::Responded, scene.member, code_of(was.error), is_sent ? message : 0);
   if (was.is_own()) end_request(link.request, was.error, was.response);
 }
 
@@ -149,12 +149,12 @@ void RequestLog::observe_read_lane(const Scene& scene) {
     const auto known = handlers_.find(key_on(scene.before, scene.member, no));
     if (known == handlers_.end()) continue;
     if (is.error) {
-      mark(known->second, Stage::Refused, scene.member, code_of(is.error));
+      mark(known->second, TraceStage::Refused, scene.member, code_of(is.error));
     } else if (is.phase == Phase::WaitIndex) {
-      mark(known->second, Stage::ReadIndexSent, scene.member, leader_known_to(scene));
+      mark(known->second, TraceStage::ReadIndexSent, scene.member, leader_known_to(scene));
     } else {
       const bool is_applied = is.phase == Phase::Release;
-      mark(known->second, is_applied ? Stage::ReadIndexApplied : Stage::ReadIndexKnown,
+      mark(known->second, is_applied ? TraceStage::ReadIndexApplied : TraceStage::ReadIndexKnown,
            scene.member, as_number(is.index));
     }
   }
@@ -172,12 +172,12 @@ const RequestLog::Link* RequestLog::link_of(const raftpb::Entry& entry) {
 }
 
 void RequestLog::observe_log(const Scene& scene) {
-  const auto mark_entry = [&](const raftpb::Entry& entry, Stage stage) {
+  const auto mark_entry = [&](const raftpb::Entry& entry, TraceStage stage) {
     if (const Link* link = link_of(entry)) mark(*link, stage, scene.member, as_number(entry.index));
   };
   if (narration::has_synced(scene)) {
     for (const raftpb::Entry& entry : narration::ready_of(scene).entries) {
-      mark_entry(entry, Stage::Synced);
+      mark_entry(entry, TraceStage::Synced);
     }
   }
   const raft::Log& was = scene.was->raft.log();
@@ -187,10 +187,10 @@ void RequestLog::observe_log(const Scene& scene) {
   Index shared = std::min(was.last_index(), is.last_index());
   while (shared >= first && was.term(shared) != is.term(shared)) --shared;
   for (Index at = std::max(shared + 1, first); at <= was.last_index(); ++at) {
-    mark_entry(was.at(at), Stage::Overwritten);
+    mark_entry(was.at(at), TraceStage::Overwritten);
   }
   for (Index at = std::max(shared + 1, first); at <= is.last_index(); ++at) {
-    mark_entry(is.at(at), Stage::Appended);
+    mark_entry(is.at(at), TraceStage::Appended);
   }
 }
 
@@ -203,7 +203,7 @@ void RequestLog::observe_commit(const Scene& scene) {
     if (link == nullptr) continue;
     const std::size_t disks =
         raft.is_leader() ? narration::disks_with(scene.after, *scene.is, {log.at(at).term, at}) : 0;
-    mark(*link, Stage::Committed, scene.member, static_cast<std::int64_t>(disks),
+    mark(*link, TraceStage::Committed, scene.member, static_cast<std::int64_t>(disks),
          raft.cluster().voters.ids().size());
   }
 }
@@ -220,19 +220,20 @@ void RequestLog::observe_apply(const Scene& scene) {
   const Link* link = entry == nullptr ? nullptr : link_of(*entry);
   if (link == nullptr) return;
   if (was.phase == Phase::Applied)
-    mark(*link, Stage::Applied, scene.member, as_number(entry->index));
+    mark(*link, TraceStage::Applied, scene.member, as_number(entry->index));
   if (!is_executed) return;
   if (was.phase == Phase::Begin)
-    mark(*link, Stage::Checked, scene.member, auth_revision_of(*scene.was));
+    mark(*link, TraceStage::Checked, scene.member, auth_revision_of(*scene.was));
   if (is.error && (was.phase == Phase::Begin || !was.error)) {
-    mark(*link, Stage::Refused, scene.member, code_of(is.error));
+    mark(*link, TraceStage::Refused, scene.member, code_of(is.error));
   }
   if (was.phase == Phase::Notify) {
-    mark(*link, Stage::Notified, scene.member, static_cast<std::int64_t>(is.notify.sends.size()));
+    mark(*link, TraceStage::Notified, scene.member,
+         static_cast<std::int64_t>(is.notify.sends.size()));
   }
   const std::int64_t revision = scene.is->store.current_revision();
   if (revision == scene.was->store.current_revision()) return;
-  mark(*link, Stage::Written, scene.member, revision);
+  mark(*link, TraceStage::Written, scene.member, revision);
   revisions_.try_emplace(revision, Link{.request = link->request, .step = step_});
 }
 

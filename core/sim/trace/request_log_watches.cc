@@ -27,7 +27,7 @@ RequestNo RequestLog::begin_watch(std::uint32_t client, std::uint64_t number,
   keys.key = create.key;
   keys.range_end = create.range_end;
   keys.revision = create.start_revision;
-  Request& begun = begin_request(client, number, keys);
+  TracedRequest& begun = begin_request(client, number, keys);
   begun.is_watch = true;
   begun.text = "watch " + narration::range_words(create.key, create.range_end);
   if (create.start_revision != 0) begun.text += text(" --rev {}", create.start_revision);
@@ -46,7 +46,7 @@ void RequestLog::observe_watch(std::uint32_t client, std::uint64_t number, const
                                const client::Watch& is) {
   const client::Watch fresh;
   if (was == nullptr) {
-    Request& begun = edit(begin_watch(client, number, is.request));
+    TracedRequest& begun = edit(begin_watch(client, number, is.request));
     begun.watch_name = is.name;
     begun.user = is.login.name;
     begun.is_program = is.program != 0;
@@ -60,9 +60,9 @@ void RequestLog::observe_watch(std::uint32_t client, std::uint64_t number, const
   }
   if (!at(no).attempts.empty()) {
     const Link latest{.request = no, .attempt = at(no).attempts.size() - 1};
-    if (is.paused != was->paused) mark(latest, Stage::Paused, 0, is.paused ? 1 : 0);
+    if (is.paused != was->paused) mark(latest, TraceStage::Paused, 0, is.paused ? 1 : 0);
     if (is.events != was->events) {
-      mark(latest, Stage::Events, 0, is.next_revision - 1, is.events - was->events);
+      mark(latest, TraceStage::Events, 0, is.next_revision - 1, is.events - was->events);
     }
   }
   if (is.state != client::Watch::State::Canceled || was->state == is.state) return;
@@ -104,14 +104,15 @@ void RequestLog::observe_external_response(std::uint32_t client, client::Ticket 
   const auto [first, last] = streams_.equal_range({client, ticket});
   for (auto one = first; one != last; ++one) {
     const Link& link = one->second;
-    const Milestone* received = attempt_of(link).find(Stage::Received, step_);
+    const Milestone* received = attempt_of(link).find(TraceStage::Received, step_);
     const std::int64_t id = is_refusal ? watch::kInvalidWatchId : response.watch_id;
     const bool is_meant = ends_stream || (received != nullptr && received->number == id);
     if (!is_meant || at(link.request).last_step != 0) continue;
     if (response.canceled) {
       end_watch(link.request, response);
     } else {
-      mark(link, Stage::Events, 0, response.events.back().kv.mod_revision, response.events.size());
+      mark(link, TraceStage::Events, 0, response.events.back().kv.mod_revision,
+           response.events.size());
     }
     if (!ends_stream) return;
   }
@@ -127,8 +128,8 @@ const RequestLog::Link* RequestLog::take_creation(const Scene& scene) {
   if (create == nullptr) return nullptr;
   const auto [first, last] = streams_.equal_range({was->client.no, was->client_stream});
   const auto found = std::find_if(first, last, [&](const auto& row) {
-    const Attempt& attempt = attempt_of(row.second);
-    return attempt.member == scene.member && attempt.find(Stage::Received, step_) == nullptr &&
+    const RpcAttempt& attempt = attempt_of(row.second);
+    return attempt.member == scene.member && attempt.find(TraceStage::Received, step_) == nullptr &&
            at(row.second.request).keys.front().key == create->key;
   });
   return found == last ? nullptr : &found->second;
@@ -138,8 +139,8 @@ void RequestLog::observe_watchers(const Scene& scene) {
   if (streams_.empty()) return;
   const Link* creation = take_creation(scene);
   const auto received = [&](std::int64_t id) {
-    mark(*creation, Stage::Received, scene.member, id);
-    mark(*creation, Stage::Checked, scene.member, auth_revision_of(*scene.was));
+    mark(*creation, TraceStage::Received, scene.member, id);
+    mark(*creation, TraceStage::Checked, scene.member, auth_revision_of(*scene.was));
   };
   const auto changed = [&](watch::WatcherKey who, const watch::Watcher* was,
                            const watch::Watcher* is) {
@@ -151,13 +152,13 @@ void RequestLog::observe_watchers(const Scene& scene) {
     }
     const auto known = watchers_.find(key);
     if (known == watchers_.end()) return;
-    if (is == nullptr) return mark(known->second, Stage::Unwatched, scene.member);
+    if (is == nullptr) return mark(known->second, TraceStage::Unwatched, scene.member);
     // Each retry takes a victim out of its batch and puts it back, which is no move.
     const auto place = [](const watch::Watcher& one) {
       return one.place == watch::Place::Moving ? watch::Place::Victim : one.place;
     };
     if (was != nullptr && place(*was) == place(*is)) return;
-    mark(known->second, Stage::Placed, scene.member, static_cast<std::int64_t>(place(*is)),
+    mark(known->second, TraceStage::Placed, scene.member, static_cast<std::int64_t>(place(*is)),
          static_cast<std::uint64_t>(is->min_revision));
   };
   difference(scene.was->watches.watchers(), scene.is->watches.watchers(), changed);

@@ -52,19 +52,20 @@ std::string_view phase_label(HandlerPhase phase) {
 
 class SpanBuilder {
  public:
-  SpanBuilder(const Request& request, std::size_t position, Nanos now)
+  SpanBuilder(const TracedRequest& request, std::size_t position, Nanos now)
       : request_(request), here_{.step = position, .when = now} {}
 
   std::vector<Span> build() {
-    const Attempt* main = request_.attempt_at(here_.step);
-    for (const Attempt& attempt : request_.attempts) {
+    const RpcAttempt* main = request_.attempt_at(here_.step);
+    for (const RpcAttempt& attempt : request_.attempts) {
       if (attempt.step > here_.step) break;
       attempt_ = &attempt;
       const auto end =
           std::ranges::upper_bound(attempt.milestones, here_.step, {}, &Milestone::step);
       marks_ = {attempt.milestones.begin(), end};
       // An earlier attempt that reached the log may take effect, so it keeps its detail.
-      const bool is_logged = attempt.aside.empty() && next(nullptr, {Stage::Appended}) != nullptr;
+      const bool is_logged =
+          attempt.aside.empty() && next(nullptr, {TraceStage::Appended}) != nullptr;
       if (request_.is_watch) {
         add_watch();
       } else if (&attempt == main || is_logged) {
@@ -79,7 +80,7 @@ class SpanBuilder {
 
  private:
   // The first milestone after `from` (null = the start) with one of these stages, on any member if `on` is 0.
-  const Milestone* next(const Milestone* from, std::initializer_list<Stage> stages,
+  const Milestone* next(const Milestone* from, std::initializer_list<TraceStage> stages,
                         std::uint32_t on = 0) const {
     const std::size_t start =
         from == nullptr ? 0 : static_cast<std::size_t>(from - marks_.data()) + 1;
@@ -94,11 +95,11 @@ class SpanBuilder {
   Span& add(SpanKind kind, int depth, const Milestone& from, const Milestone* to,
             std::string label) {
     const bool fails =
-        to != nullptr && (to->stage == Stage::Crashed || to->stage == Stage::Overwritten ||
-                          to->stage == Stage::Refused);
-    if (fails && to->stage == Stage::Crashed) label += ": crashed";
-    if (fails && to->stage == Stage::Overwritten) label += ": overwritten";
-    if (fails && to->stage == Stage::Refused) label += ": " + code_words(to->number);
+        to != nullptr && (to->stage == TraceStage::Crashed ||
+                          to->stage == TraceStage::Overwritten || to->stage == TraceStage::Refused);
+    if (fails && to->stage == TraceStage::Crashed) label += ": crashed";
+    if (fails && to->stage == TraceStage::Overwritten) label += ": overwritten";
+    if (fails && to->stage == TraceStage::Refused) label += ": " + code_words(to->number);
     const Milestone& end = to == nullptr ? here_ : *to;
     const std::uint32_t member = to != nullptr && to->member != 0 ? to->member : from.member;
     return spans_.emplace_back(
@@ -120,7 +121,7 @@ class SpanBuilder {
 
   // The moment at which the client stopped waiting for this attempt, if it has.
   std::optional<Milestone> abandoned() const {
-    const Attempt* following = attempt_ + 1;
+    const RpcAttempt* following = attempt_ + 1;
     if (following != request_.attempts.data() + request_.attempts.size() &&
         following->step <= here_.step) {
       return Milestone{.step = following->step, .when = following->when};
@@ -139,7 +140,7 @@ class SpanBuilder {
   }
 
   void add_summary() {
-    const Milestone* delivered = next(nullptr, {Stage::Delivered});
+    const Milestone* delivered = next(nullptr, {TraceStage::Delivered});
     std::string label = attempt_->aside.empty() ? "attempt" : attempt_->aside;
     if (delivered == nullptr) label += ": no response";
     const bool is_refused = delivered != nullptr && delivered->number >= 0;
@@ -154,7 +155,7 @@ class SpanBuilder {
     if (!request_.user.empty()) label += ", token of " + narration::shown(request_.user);
     if (request_.client == 0) label = "find the lease expired";
     // An external node shows nothing between the request and its response.
-    const Milestone* arrival = next(nullptr, {Stage::Received, Stage::Delivered});
+    const Milestone* arrival = next(nullptr, {TraceStage::Received, TraceStage::Delivered});
     add_from_client(SpanKind::Send, arrival, attempt_->aside.empty() ? label : attempt_->aside);
   }
 
@@ -162,15 +163,15 @@ class SpanBuilder {
     add_send();
     const Milestone* proposed = nullptr;
     for (const Milestone& one : marks_) {
-      if (one.stage == Stage::Received) add_phase(one, HandlerPhase::Admit);
-      if (one.stage == Stage::Phase) add_phase(one, static_cast<HandlerPhase>(one.number));
-      if (one.stage != Stage::Proposed) continue;
+      if (one.stage == TraceStage::Received) add_phase(one, HandlerPhase::Admit);
+      if (one.stage == TraceStage::Phase) add_phase(one, static_cast<HandlerPhase>(one.number));
+      if (one.stage != TraceStage::Proposed) continue;
       if (proposed == nullptr) add_entry(one);
       proposed = &one;
     }
-    const Milestone* responded = next(nullptr, {Stage::Responded}, attempt_->member);
+    const Milestone* responded = next(nullptr, {TraceStage::Responded}, attempt_->member);
     if (responded == nullptr || request_.client == 0) return;
-    const Milestone* delivered = next(responded, {Stage::Delivered});
+    const Milestone* delivered = next(responded, {TraceStage::Delivered});
     const bool is_answer = delivered != nullptr && delivered->step == request_.last_step;
     std::string label = is_answer               ? request_.result
                         : responded->number < 0 ? "OK"
@@ -187,17 +188,19 @@ class SpanBuilder {
     if (phase == HandlerPhase::WaitRead) return add_read(entered);
     std::string label(phase_label(phase));
     if (label.empty()) return;
-    const Milestone* left = next(
-        &entered, {Stage::Phase, Stage::Proposed, Stage::Refused, Stage::Crashed}, entered.member);
+    const Milestone* left =
+        next(&entered,
+             {TraceStage::Phase, TraceStage::Proposed, TraceStage::Refused, TraceStage::Crashed},
+             entered.member);
     SpanKind kind = phase == HandlerPhase::Serve ? SpanKind::Serve : SpanKind::Handle;
     if (phase == HandlerPhase::Forward || phase == HandlerPhase::WaitPeer) kind = SpanKind::Forward;
     if (phase == HandlerPhase::Propose) kind = SpanKind::Propose;
-    if (left != nullptr && left->stage == Stage::Proposed) {
+    if (left != nullptr && left->stage == TraceStage::Proposed) {
       label = left->number == left->member ? "propose"
               : left->number == 0          ? "propose, forward to the leader"
                                            : text("propose, forward to leader n{}", left->number);
     }
-    const Milestone* checked = next(&entered, {Stage::Checked}, entered.member);
+    const Milestone* checked = next(&entered, {TraceStage::Checked}, entered.member);
     if (kind == SpanKind::Serve && checked != nullptr) {
       label = checked->number == 0 ? "read the store" : "check permissions, read the store";
     }
@@ -206,40 +209,41 @@ class SpanBuilder {
 
   void add_read(const Milestone& entered) {
     const std::uint32_t on = entered.member;
-    const Milestone* asked = next(&entered, {Stage::ReadIndexSent}, on);
+    const Milestone* asked = next(&entered, {TraceStage::ReadIndexSent}, on);
     const Milestone* known =
-        next(&entered, {Stage::ReadIndexKnown, Stage::Refused, Stage::Crashed}, on);
+        next(&entered, {TraceStage::ReadIndexKnown, TraceStage::Refused, TraceStage::Crashed}, on);
     std::string label = "ReadIndex";
     if (asked != nullptr && asked->number != 0) {
       label +=
           asked->number == on ? ", confirmed by a quorum" : text(" from leader n{}", asked->number);
     }
     add(SpanKind::ReadIndex, kHandler, entered, known, std::move(label));
-    if (known == nullptr || known->stage != Stage::ReadIndexKnown) return;
+    if (known == nullptr || known->stage != TraceStage::ReadIndexKnown) return;
     add(SpanKind::WaitApplied, kHandler, *known,
-        next(known, {Stage::ReadIndexApplied, Stage::Crashed}, on),
+        next(known, {TraceStage::ReadIndexApplied, TraceStage::Crashed}, on),
         text("wait for applied index {}", known->number));
   }
 
   void add_entry(const Milestone& proposed) {
-    const Milestone* appended = next(&proposed, {Stage::Appended});
+    const Milestone* appended = next(&proposed, {TraceStage::Appended});
     if (appended == nullptr) {
       add(SpanKind::Append, kLeader, proposed, nullptr, "wait for the leader's append");
       return;
     }
     add(SpanKind::Append, kLeader, proposed, appended, text("append entry {}", appended->number));
-    for (const Milestone* copy = appended; copy != nullptr; copy = next(copy, {Stage::Appended})) {
-      const Milestone* end =
-          next(copy, {Stage::Synced, Stage::Crashed, Stage::Overwritten}, copy->member);
+    for (const Milestone* copy = appended; copy != nullptr;
+         copy = next(copy, {TraceStage::Appended})) {
+      const Milestone* end = next(
+          copy, {TraceStage::Synced, TraceStage::Crashed, TraceStage::Overwritten}, copy->member);
       Span& span = add(SpanKind::Fsync, kReplica, *appended, end,
                        copy == appended ? "WAL fsync" : "replicate, WAL fsync");
       span.member = copy->member;
       span.place = text("n{}", copy->member);
     }
-    const Milestone* committed = next(appended, {Stage::Committed});
+    const Milestone* committed = next(appended, {TraceStage::Committed});
     if (committed == nullptr) {
       add(SpanKind::Commit, kReplica, *appended,
-          next(appended, {Stage::Overwritten}, appended->member), "wait for a quorum");
+          next(appended, {TraceStage::Overwritten}, appended->member), "wait for a quorum");
       return;
     }
     add_commit(*appended, *committed);
@@ -248,14 +252,15 @@ class SpanBuilder {
   void add_commit(const Milestone& appended, const Milestone& committed) {
     const Milestone* last_sync = &appended;
     for (const Milestone& one : marks_) {
-      if (one.stage == Stage::Synced && one.step < committed.step) last_sync = &one;
+      if (one.stage == TraceStage::Synced && one.step < committed.step) last_sync = &one;
     }
     add(SpanKind::Commit, kReplica, *last_sync, &committed,
         committed.number == 0 ? "learn of the commit"
                               : text("commit: {} of {} disks", committed.number, committed.detail));
     // The endpoint comes first, because the client's answer depends on it.
     for (const bool is_endpoint : {true, false}) {
-      for (const Milestone* one = &committed; one != nullptr; one = next(one, {Stage::Committed})) {
+      for (const Milestone* one = &committed; one != nullptr;
+           one = next(one, {TraceStage::Committed})) {
         if ((one->member == attempt_->member) == is_endpoint) add_apply(*one);
       }
     }
@@ -263,24 +268,26 @@ class SpanBuilder {
 
   void add_apply(const Milestone& committed) {
     const std::uint32_t on = committed.member;
-    const Milestone* applied = next(&committed, {Stage::Applied, Stage::Crashed}, on);
-    const auto within = [&](Stage stage) {
+    const Milestone* applied = next(&committed, {TraceStage::Applied, TraceStage::Crashed}, on);
+    const auto within = [&](TraceStage stage) {
       const Milestone* found = next(&committed, {stage}, on);
       return found != nullptr && (applied == nullptr || found->step <= applied->step) ? found
                                                                                       : nullptr;
     };
-    const Milestone* checked = within(Stage::Checked);
-    const Milestone* refused = checked == nullptr ? nullptr : next(checked, {Stage::Refused}, on);
+    const Milestone* checked = within(TraceStage::Checked);
+    const Milestone* refused =
+        checked == nullptr ? nullptr : next(checked, {TraceStage::Refused}, on);
     if (refused != nullptr && applied != nullptr && refused->step > applied->step)
       refused = nullptr;
-    const Milestone* written = within(Stage::Written);
-    const Milestone* notified = within(Stage::Notified);
+    const Milestone* written = within(TraceStage::Written);
+    const Milestone* notified = within(TraceStage::Notified);
     const bool is_endpoint = on == attempt_->member;
     add(SpanKind::Apply, kApplier, committed,
         refused != nullptr && !is_endpoint ? refused : applied, "apply");
     if (is_endpoint && checked != nullptr) add_store_work(*checked, refused, written);
     if (notified != nullptr && notified->number > 0) {
-      add(SpanKind::Notify, kStore, *notified, next(notified, {Stage::Written, Stage::Crashed}, on),
+      add(SpanKind::Notify, kStore, *notified,
+          next(notified, {TraceStage::Written, TraceStage::Crashed}, on),
           "notify " +
               narration::count_words(static_cast<std::uint64_t>(notified->number), "watcher"));
     }
@@ -321,14 +328,15 @@ class SpanBuilder {
     const Milestone* last_events = nullptr;
     std::uint64_t events = 0;
     for (const Milestone& one : marks_) {
-      if (one.stage == Stage::Placed) {
-        const Milestone* end = next(&one, {Stage::Placed, Stage::Unwatched, Stage::Crashed});
+      if (one.stage == TraceStage::Placed) {
+        const Milestone* end =
+            next(&one, {TraceStage::Placed, TraceStage::Unwatched, TraceStage::Crashed});
         add(SpanKind::Watcher, kHandler, one, until(one, end),
             std::string(to_text(static_cast<watch::Place>(one.number))));
-      } else if (one.stage == Stage::Paused && one.number == 1) {
-        add(SpanKind::Client, kHandler, one, until(one, next(&one, {Stage::Paused})),
+      } else if (one.stage == TraceStage::Paused && one.number == 1) {
+        add(SpanKind::Client, kHandler, one, until(one, next(&one, {TraceStage::Paused})),
             "stop reading");
-      } else if (one.stage == Stage::Events) {
+      } else if (one.stage == TraceStage::Events) {
         if (first_events == nullptr) first_events = &one;
         last_events = &one;
         events += one.detail;
@@ -342,7 +350,7 @@ class SpanBuilder {
   }
 
   // Adds the end that the client saw, unless a response was that end.
-  void add_end(const Attempt* main) {
+  void add_end(const RpcAttempt* main) {
     if (!request_.has_ended(here_.step)) return;
     const auto is_answer = [&](const Span& one) {
       return one.kind == SpanKind::Respond && one.last_step == request_.last_step &&
@@ -356,16 +364,16 @@ class SpanBuilder {
     if (request_.error) span.state = SpanState::Failed;
   }
 
-  const Request& request_;
+  const TracedRequest& request_;
   Milestone here_;
-  const Attempt* attempt_ = nullptr;
+  const RpcAttempt* attempt_ = nullptr;
   std::span<const Milestone> marks_;  // of attempt_, up to here_
   std::vector<Span> spans_;
 };
 
 }  // namespace
 
-std::vector<Span> spans_of(const Request& request, std::size_t position, Nanos now) {
+std::vector<Span> spans_of(const TracedRequest& request, std::size_t position, Nanos now) {
   return SpanBuilder(request, position, now).build();
 }
 

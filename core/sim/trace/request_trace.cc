@@ -19,59 +19,61 @@ bool is_timeout(Errc code) {
 }
 
 // Prefers the endpoint's milestone, because the client's answer comes from there.
-const Milestone* on_endpoint_or_first(const Attempt& attempt, Stage stage, std::size_t position) {
+const Milestone* on_endpoint_or_first(const RpcAttempt& attempt, TraceStage stage,
+                                      std::size_t position) {
   const Milestone* own = attempt.find(stage, position, attempt.member);
   return own != nullptr ? own : attempt.find(stage, position);
 }
 
 // The error with which a member's apply loop rejected the entry, or null. An entry over the quota is applied, and
 // gets its error only afterward.
-const Milestone* rejection_on(const Attempt& attempt, const Milestone& checked,
+const Milestone* rejection_on(const RpcAttempt& attempt, const Milestone& checked,
                               std::size_t position) {
   for (const Milestone& one : attempt.milestones) {
     if (one.step > position) break;
     if (one.member != checked.member || one.step < checked.step) continue;
-    if (one.stage == Stage::Applied || one.stage == Stage::Crashed) break;
-    if (one.stage == Stage::Refused && !is_timeout(static_cast<Errc>(one.number))) return &one;
+    if (one.stage == TraceStage::Applied || one.stage == TraceStage::Crashed) break;
+    if (one.stage == TraceStage::Refused && !is_timeout(static_cast<Errc>(one.number))) return &one;
   }
   return nullptr;
 }
 
-Effect effect_of(const Request& request, const sim::World& world, std::size_t position) {
-  if (request.is_watch || !narration::is_write(request.request)) return Effect::None;
-  const Outcome outcome = request.outcome_at(position);
+WriteEffect effect_of(const TracedRequest& request, const sim::World& world, std::size_t position) {
+  if (request.is_watch || !narration::is_write(request.request)) return WriteEffect::None;
+  const RequestOutcome outcome = request.outcome_at(position);
   bool is_possible = false;
   bool is_proposed = false;
-  for (const Attempt& attempt : request.attempts) {
+  for (const RpcAttempt& attempt : request.attempts) {
     if (attempt.step > position || !attempt.aside.empty()) continue;
-    is_proposed = is_proposed || attempt.find(Stage::Proposed, position) != nullptr;
+    is_proposed = is_proposed || attempt.find(TraceStage::Proposed, position) != nullptr;
     bool is_rejected = false;
     for (const Milestone& one : attempt.milestones) {
-      if (one.stage != Stage::Checked || one.step > position) continue;
+      if (one.stage != TraceStage::Checked || one.step > position) continue;
       if (rejection_on(attempt, one, position) != nullptr) {
         is_rejected = true;
-      } else if (attempt.find(Stage::Applied, position, one.member) != nullptr) {
-        return Effect::Taken;
+      } else if (attempt.find(TraceStage::Applied, position, one.member) != nullptr) {
+        return WriteEffect::Taken;
       }
     }
     is_possible =
         is_possible || (!is_rejected && may_still_apply(request, attempt, world, position));
   }
   // Some requests, and all requests to an external node, take effect without an entry that a trace can follow.
-  if (!is_proposed && (outcome == Outcome::Ok || outcome == Outcome::CompareFailed))
-    return Effect::Taken;
+  if (!is_proposed && (outcome == RequestOutcome::Ok || outcome == RequestOutcome::CompareFailed))
+    return WriteEffect::Taken;
   const bool is_unseen =
       !world.config().program.empty() ||
       (!is_proposed && holds_alternative<rpc::MaintenanceRequest>(request.request));
-  if (is_unseen && outcome == Outcome::TimedOut) return Effect::Possible;
-  return is_possible || outcome == Outcome::Waiting ? Effect::Possible : Effect::Never;
+  if (is_unseen && outcome == RequestOutcome::TimedOut) return WriteEffect::Possible;
+  return is_possible || outcome == RequestOutcome::Waiting ? WriteEffect::Possible
+                                                           : WriteEffect::Never;
 }
 
-std::vector<MemberVerdict> verdicts_of(const Attempt& attempt, const sim::World& world,
+std::vector<MemberVerdict> verdicts_of(const RpcAttempt& attempt, const sim::World& world,
                                        std::size_t position) {
   std::vector<MemberVerdict> out;
   for (std::uint32_t no = 1; no <= world.member_count(); ++no) {
-    if (const Milestone* checked = attempt.find(Stage::Checked, position, no)) {
+    if (const Milestone* checked = attempt.find(TraceStage::Checked, position, no)) {
       out.push_back({.member = no,
                      .auth_revision = static_cast<std::uint64_t>(checked->number),
                      .step = checked->step});
@@ -87,13 +89,14 @@ std::vector<MemberVerdict> verdicts_of(const Attempt& attempt, const sim::World&
 
 // -- watches
 
-std::string fell_behind_words(const Request& request, const Attempt& attempt, std::size_t until) {
+std::string fell_behind_words(const TracedRequest& request, const RpcAttempt& attempt,
+                              std::size_t until) {
   const Milestone* pause = nullptr;
   bool was_victim = false;
   for (const Milestone& one : attempt.milestones) {
     if (one.step > until) break;
-    if (one.stage == Stage::Paused && one.number == 1) pause = &one;
-    was_victim = was_victim || (one.stage == Stage::Placed &&
+    if (one.stage == TraceStage::Paused && one.number == 1) pause = &one;
+    was_victim = was_victim || (one.stage == TraceStage::Placed &&
                                 static_cast<watch::Place>(one.number) == watch::Place::Victim);
   }
   if (was_victim) {
@@ -102,7 +105,7 @@ std::string fell_behind_words(const Request& request, const Attempt& attempt, st
                : text("c{} stopped reading at step {}, so its watcher became a victim",
                       request.client, pause->step);
   }
-  const Milestone* first = attempt.find(Stage::Placed, until);
+  const Milestone* first = attempt.find(TraceStage::Placed, until);
   if (first != nullptr && static_cast<watch::Place>(first->number) == watch::Place::Synced) {
     return text("n{} installed a snapshot, so the watcher had to catch up", attempt.member);
   }
@@ -110,9 +113,9 @@ std::string fell_behind_words(const Request& request, const Attempt& attempt, st
                                              : "it resumed there after it lost its connection";
 }
 
-DecidingFact compacted_watch_fact(const Request& request, const Attempt& attempt,
+DecidingFact compacted_watch_fact(const TracedRequest& request, const RpcAttempt& attempt,
                                   std::size_t position) {
-  const Milestone* placed = attempt.find_last(Stage::Placed, position);
+  const Milestone* placed = attempt.find_last(TraceStage::Placed, position);
   if (placed == nullptr) {
     return {text("The watch's start revision {} is negative.",
                  get<rpc::RangeRequest>(request.request).revision)};
@@ -123,15 +126,15 @@ DecidingFact compacted_watch_fact(const Request& request, const Attempt& attempt
           placed->step};
 }
 
-std::string open_watch_words(const Request& request, const Attempt& attempt,
+std::string open_watch_words(const TracedRequest& request, const RpcAttempt& attempt,
                              const sim::World& world, std::size_t position) {
-  const Milestone* placed = attempt.find_last(Stage::Placed, position);
-  if (attempt.find(Stage::Crashed, position) != nullptr) {
+  const Milestone* placed = attempt.find_last(TraceStage::Placed, position);
+  if (attempt.find(TraceStage::Crashed, position) != nullptr) {
     return text("n{} has stopped, so c{} must resume the watch on a new connection.",
                 attempt.member, request.client);
   }
   if (placed == nullptr) {
-    return attempt.find(Stage::Received, position) == nullptr
+    return attempt.find(TraceStage::Received, position) == nullptr
                ? waits_for(request, attempt, world, position)
                : text("n{} has refused the watch, and its response is on the way.", attempt.member);
   }
@@ -158,7 +161,7 @@ std::string open_watch_words(const Request& request, const Attempt& attempt,
 
 class TraceBuilder {
  public:
-  TraceBuilder(const Request& request, sim::Timeline timeline, std::size_t position)
+  TraceBuilder(const TracedRequest& request, sim::Timeline timeline, std::size_t position)
       : request_(request),
         attempt_(request.attempt_at(position)),
         run_(std::move(timeline)),
@@ -176,7 +179,7 @@ class TraceBuilder {
                                                  : "The watch waits for its client to log in.";
       return std::move(out_);
     }
-    const Milestone* written = on_endpoint_or_first(*attempt_, Stage::Written, position_);
+    const Milestone* written = on_endpoint_or_first(*attempt_, TraceStage::Written, position_);
     out_.revision = written == nullptr ? 0 : written->number;
     explain_check();
     DecidingFact fact = request_.is_watch ? watch_fact() : call_fact();
@@ -189,18 +192,18 @@ class TraceBuilder {
  private:
   // A handler can deny a request before any Checked milestone.
   std::optional<Decision> check_decision() {
-    const Milestone* checked = on_endpoint_or_first(*attempt_, Stage::Checked, position_);
-    if (checked == nullptr) checked = attempt_->find(Stage::Refused, position_);
+    const Milestone* checked = on_endpoint_or_first(*attempt_, TraceStage::Checked, position_);
+    if (checked == nullptr) checked = attempt_->find(TraceStage::Refused, position_);
     if (checked == nullptr || !attempt_->aside.empty()) return std::nullopt;
     std::optional<Decision> out = decision_at(run_, checked->step);
     if (out && request_.is_watch && is_refused_watch()) out->error = request_.error;
     const bool is_check =
-        checked->stage == Stage::Checked || (out && out->error && is_denial(out->error->code));
+        checked->stage == TraceStage::Checked || (out && out->error && is_denial(out->error->code));
     return is_check ? out : std::nullopt;
   }
 
   bool is_refused_watch() const {
-    const Milestone* received = attempt_->find(Stage::Received, position_);
+    const Milestone* received = attempt_->find(TraceStage::Received, position_);
     return received != nullptr && received->number == watch::kInvalidWatchId && request_.error;
   }
 
@@ -216,7 +219,7 @@ class TraceBuilder {
     if (txn == nullptr) return;
     const bool is_evaluated = check_ && holds_alternative<rpc::TxnRequest>(check_->request);
     out_.txn = is_evaluated ? explain_txn(*check_) : pending_txn(*txn, LeaseNames(world_));
-    if (!is_evaluated && out_.outcome == Outcome::Error)
+    if (!is_evaluated && out_.outcome == RequestOutcome::Error)
       out_.txn->branch = TxnExplanation::Branch::Rejected;
     out_.txn->entry = out_.entry;
     out_.txn->revision = out_.revision;
@@ -249,18 +252,19 @@ class TraceBuilder {
   }
 
   DecidingFact call_fact() {
-    if (out_.outcome == Outcome::CompareFailed && out_.txn && !out_.txn->sentence.empty()) {
+    if (out_.outcome == RequestOutcome::CompareFailed && out_.txn && !out_.txn->sentence.empty()) {
       return {out_.txn->sentence, out_.txn->step};
     }
-    if (out_.outcome == Outcome::Ok || out_.outcome == Outcome::CompareFailed)
+    if (out_.outcome == RequestOutcome::Ok || out_.outcome == RequestOutcome::CompareFailed)
       return {success_words()};
     const bool has_ended = request_.has_ended(position_);
     const std::size_t until = has_ended ? request_.last_step : position_;
-    const bool is_told = attempt_->find(Stage::Delivered, until) != nullptr || request_.client == 0;
+    const bool is_told =
+        attempt_->find(TraceStage::Delivered, until) != nullptr || request_.client == 0;
     if (const auto refusal = is_told ? refusal_of(request_, *attempt_, run_, until) : std::nullopt)
       return *refusal;
     if (!has_ended) return {waits_for(request_, *attempt_, world_, position_)};
-    if (out_.outcome == Outcome::Error) {
+    if (out_.outcome == RequestOutcome::Error) {
       return {text("n{} returned this error itself: {}.", attempt_->member, request_.result)};
     }
     return {waits_for(request_, *attempt_, run_.world_at(until - 1), until - 1)};
@@ -268,11 +272,11 @@ class TraceBuilder {
 
   std::string success_words() const {
     const std::uint32_t no = attempt_->member;
-    if (out_.entry != Index(0) && attempt_->find(Stage::Applied, position_, no) != nullptr) {
+    if (out_.entry != Index(0) && attempt_->find(TraceStage::Applied, position_, no) != nullptr) {
       return text("n{} applied entry {}{}.", no, out_.entry.value(),
                   out_.revision == 0 ? "" : text(", which made revision {}", out_.revision));
     }
-    if (const Milestone* index = attempt_->find(Stage::ReadIndexKnown, position_)) {
+    if (const Milestone* index = attempt_->find(TraceStage::ReadIndexKnown, position_)) {
       return text("n{} served the read once it had applied the log up to the read index {}.", no,
                   index->number);
     }
@@ -290,9 +294,9 @@ class TraceBuilder {
     const Milestone* accepted = nullptr;
     const Milestone* rejected = nullptr;
     for (const Milestone& one : attempt_->milestones) {
-      if (one.stage != Stage::Checked || one.step > position_) continue;
+      if (one.stage != TraceStage::Checked || one.step > position_) continue;
       if (rejection_on(*attempt_, one, position_) != nullptr) rejected = &one;
-      if (attempt_->find(Stage::Written, position_, one.member) != nullptr) accepted = &one;
+      if (attempt_->find(TraceStage::Written, position_, one.member) != nullptr) accepted = &one;
     }
     if (accepted == nullptr || rejected == nullptr) return {};
     const std::string revisions =
@@ -309,23 +313,23 @@ class TraceBuilder {
     if (is_denied && out_.entry != Index(0)) {
       return "A denied write is still replicated: etcd checks it when it applies the entry.";
     }
-    if (out_.outcome == Outcome::CompareFailed)
+    if (out_.outcome == RequestOutcome::CompareFailed)
       return "A failed compare is no error: the else branch runs.";
-    if (out_.outcome == Outcome::Ok) return {};
-    if (out_.effect == Effect::Taken) {
-      return out_.outcome == Outcome::Waiting ? "It has taken effect."
-                                              : "It has taken effect despite the error.";
+    if (out_.outcome == RequestOutcome::Ok) return {};
+    if (out_.effect == WriteEffect::Taken) {
+      return out_.outcome == RequestOutcome::Waiting ? "It has taken effect."
+                                                     : "It has taken effect despite the error.";
     }
     if (!attempt_->aside.empty()) {
       return text("That is a preparatory RPC ({}), not the request itself.", attempt_->aside);
     }
-    if (out_.outcome == Outcome::Error || out_.effect == Effect::None) return {};
-    return out_.effect == Effect::Possible ? "It may still take effect."
-                                           : "It can no longer take effect.";
+    if (out_.outcome == RequestOutcome::Error || out_.effect == WriteEffect::None) return {};
+    return out_.effect == WriteEffect::Possible ? "It may still take effect."
+                                                : "It can no longer take effect.";
   }
 
-  const Request& request_;
-  const Attempt* attempt_;
+  const TracedRequest& request_;
+  const RpcAttempt* attempt_;
   sim::Timeline run_;  // a copy, because looking at the past adds checkpoints
   std::size_t position_;
   sim::World world_;
@@ -335,20 +339,20 @@ class TraceBuilder {
 
 }  // namespace
 
-RequestTrace trace_request(const Request& request, const sim::Timeline& timeline,
+RequestTrace trace_request(const TracedRequest& request, const sim::Timeline& timeline,
                            std::size_t position) {
   return TraceBuilder(request, timeline, position).build();
 }
 
-std::optional<DecidingFact> refusal_of(const Request& request, const Attempt& attempt,
+std::optional<DecidingFact> refusal_of(const TracedRequest& request, const RpcAttempt& attempt,
                                        sim::Timeline& timeline, std::size_t position) {
-  const Milestone* responded = attempt.find(Stage::Responded, position, attempt.member);
-  const Milestone* delivered = attempt.find(Stage::Delivered, position);
+  const Milestone* responded = attempt.find(TraceStage::Responded, position, attempt.member);
+  const Milestone* delivered = attempt.find(TraceStage::Delivered, position);
   const Milestone* told = delivered != nullptr ? delivered : responded;
   const std::size_t until = responded != nullptr ? responded->step : position;
   const Milestone* refused = nullptr;
   for (const Milestone& one : attempt.milestones) {
-    if (one.stage != Stage::Refused || one.step > until) continue;
+    if (one.stage != TraceStage::Refused || one.step > until) continue;
     const bool is_passed_on = told == nullptr || told->number == one.number;
     const bool is_nearer = refused == nullptr || one.member == attempt.member;
     if (is_passed_on && is_nearer) refused = &one;

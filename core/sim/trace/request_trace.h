@@ -52,7 +52,7 @@ struct Span {
 };
 
 // Whether the request has changed the cluster's state, whatever its client was told.
-enum class Effect : std::uint8_t {
+enum class WriteEffect : std::uint8_t {
   None,      // it only reads
   Taken,     // a member has applied it
   Possible,  // it may still take effect
@@ -61,8 +61,8 @@ enum class Effect : std::uint8_t {
 
 struct RequestTrace {
   RequestNo request = 0;
-  Outcome outcome = Outcome::Waiting;
-  Effect effect = Effect::None;
+  RequestOutcome outcome = RequestOutcome::Waiting;
+  WriteEffect effect = WriteEffect::None;
   Index entry;                // 0 = none
   std::int64_t revision = 0;  // the one that it made; 0 = none
   std::vector<Span> spans;
@@ -78,7 +78,7 @@ struct RequestTrace {
 
 // Replays the steps since the last checkpoint for up to four worlds, so keep the result until the position changes.
 // requires: request.first_step <= position <= the length of the timeline's branch
-RequestTrace trace_request(const Request& request, const sim::Timeline& timeline,
+RequestTrace trace_request(const TracedRequest& request, const sim::Timeline& timeline,
                            std::size_t position);
 
 // The fact behind an outcome, and the step in which it was decided (0 if no single step did).
@@ -87,10 +87,10 @@ struct DecidingFact {
   std::size_t step = 0;
 };
 // Why a member refused this attempt of a call. Returns nothing if none had by `position`.
-std::optional<DecidingFact> refusal_of(const Request& request, const Attempt& attempt,
+std::optional<DecidingFact> refusal_of(const TracedRequest& request, const RpcAttempt& attempt,
                                        sim::Timeline& timeline, std::size_t position);
 
 // Only the spans, which need no replay. `now` is the time at `position`.
-std::vector<Span> spans_of(const Request& request, std::size_t position, Nanos now);
+std::vector<Span> spans_of(const TracedRequest& request, std::size_t position, Nanos now);
 
 }  // namespace orrery::trace

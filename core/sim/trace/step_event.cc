@@ -60,10 +60,10 @@ std::string_view to_text(EventKind kind) {
   return {};
 }
 
-Event replay_step(const sim::Timeline& timeline, std::size_t step, sim::World& world) {
+TraceEvent replay_step(const sim::Timeline& timeline, std::size_t step, sim::World& world) {
   const sim::Action action = timeline.action_before(step);
   const sim::World before = world;
-  Event out{.step = step, .at = place_of_action(action), .text = describe(world, action)};
+  TraceEvent out{.step = step, .at = place_of_action(action), .text = describe(world, action)};
   if (const auto* deliver = get_if<sim::Deliver>(&action)) out.from = deliver->message.from;
   if (sim::reads_large_store(world, action)) {
     sim::walk_on(timeline, step - 1, world);

@@ -22,7 +22,7 @@ enum class EventKind : std::uint8_t {
 };
 std::string_view to_text(EventKind kind);
 
-struct Event {
+struct TraceEvent {
   std::size_t step = 0;
   Nanos when = {};
   EventKind kind = EventKind::Step;
@@ -34,7 +34,7 @@ struct Event {
 };
 
 // Advances `world` by the step that leads to position `step` of the timeline's branch, and describes that step.
-Event replay_step(const sim::Timeline& timeline, std::size_t step, sim::World& world);
+TraceEvent replay_step(const sim::Timeline& timeline, std::size_t step, sim::World& world);
 
 // "deliver n1->n2 append#3 (MsgApp term 2 ...)", "run n1 raft (wal-sync)". The world is the one before.
 std::string describe(const sim::World& world, const sim::Action& action);

@@ -148,9 +148,9 @@ void add_role_history(const RequestFacts& facts, const Scene& scene, std::size_t
   std::map<std::string, PermissionRow*> rows;
   for (PermissionRow& row : out.roles) rows.emplace(row.label, &row);
   for (std::size_t no = facts.requests().count(position); no > 0; --no) {
-    const trace::Request& one = facts.requests().all()[no - 1];
+    const trace::TracedRequest& one = facts.requests().all()[no - 1];
     const auto* request = get_if<rpc::AuthRequest>(&one.request);
-    if (request == nullptr || one.outcome_at(position) != trace::Outcome::Ok) continue;
+    if (request == nullptr || one.outcome_at(position) != trace::RequestOutcome::Ok) continue;
     const auto* grant = get_if<rpc::AuthRoleGrantPermissionRequest>(request);
     const auto* revoke = get_if<rpc::AuthRoleRevokePermissionRequest>(request);
     const bool is_touched = is_touched_step(scene, one.last_step);

@@ -72,7 +72,9 @@ class EventsPainter {
 
  private:
   double px(double pixels) const { return canvas_.px(pixels); }
-  const trace::Event& event_at(std::size_t place) const { return facts_.index().events()[place]; }
+  const trace::TraceEvent& event_at(std::size_t place) const {
+    return facts_.index().events()[place];
+  }
   static std::string fold_of(std::size_t place) { return text("event-{}", place); }
 
   void lay_out_columns() {
@@ -190,7 +192,7 @@ class EventsPainter {
   }
 
   void draw_last_step(const Rect& band) {
-    const trace::Event& event = event_at(total_ - 1);
+    const trace::TraceEvent& event = event_at(total_ - 1);
     const std::string what = event.kind == trace::EventKind::Request
                                  ? facts_.requests().at(event.request).text
                                  : event.text;
@@ -207,7 +209,7 @@ class EventsPainter {
   }
 
   // Returns the row's text alternative.
-  std::string write_request(const trace::Request& request, const Rect& band, Face face) {
+  std::string write_request(const trace::TracedRequest& request, const Rect& band, Face face) {
     const std::size_t position = facts_.position();
     const std::string who = !request.user.empty() ? key_text(request.user)
                             : request.client != 0 ? text("c{}", request.client)
@@ -226,7 +228,7 @@ class EventsPainter {
                 single_line(request.text), result, took.empty() ? "" : " after " + took);
   }
 
-  std::string write_step(const trace::Event& event, const Rect& band, Face face) {
+  std::string write_step(const trace::TraceEvent& event, const Rect& band, Face face) {
     const Color color = event.kind == trace::EventKind::Fault ? Color::Bad : Color::Text;
     const std::string who =
         event.at.no != 0 ? server::to_text(event.at) : std::string(to_text(event.kind));
@@ -236,7 +238,7 @@ class EventsPainter {
   }
 
   void draw_event(std::size_t place, const Rect& band, bool is_open) {
-    const trace::Event& event = event_at(place);
+    const trace::TraceEvent& event = event_at(place);
     const bool is_request = event.kind == trace::EventKind::Request;
     const Highlight highlight{
         .touched = is_request ? event.request == latest_ : event.step == facts_.position(),
@@ -274,7 +276,7 @@ class EventsPainter {
                         columns_.who + canvas_.text_width(label, Face::DenseStrong) + 1);
       return canvas_.link(at, label, {.name = label, .command = text("jump {}", step)});
     }
-    const trace::Field& field = facts_.fields_of(place)[row - 1];
+    const trace::EventField& field = facts_.fields_of(place)[row - 1];
     const Rect line =
         cell_of(band, std::min(columns_.who + px(12) * field.depth, columns_.result), columns_.end);
     const double x = canvas_.write(line, field.name, Color::Muted, Face::MonoDense);

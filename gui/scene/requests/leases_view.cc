@@ -82,7 +82,7 @@ class LeasesPainter {
 
   std::string holder_of(const LeaseRow& row) const {
     if (row.history == nullptr || row.history->grant == 0) return {};
-    const trace::Request& grant = facts_.requests().at(row.history->grant);
+    const trace::TracedRequest& grant = facts_.requests().at(row.history->grant);
     return grant.user.empty() ? text("c{}", grant.client) : key_text(grant.user);
   }
 

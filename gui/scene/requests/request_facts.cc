@@ -26,7 +26,7 @@ const Result<std::vector<std::size_t>>& RequestFacts::matches(const std::string&
   return matches_;
 }
 
-const std::vector<trace::Field>& RequestFacts::fields_of(std::size_t event) {
+const std::vector<trace::EventField>& RequestFacts::fields_of(std::size_t event) {
   if (decoded_event_ != event) {
     decoded_event_ = event;
     fields_ = trace::fields_of(index_, index_.events().at(event), *timeline_);

@@ -33,7 +33,7 @@ class RequestFacts {
   // These require is_ready(). A result is valid until the next follow(), or the next call with another argument.
   // Returns the places in index().events() that match. Errors: as EventFilter::parse.
   const Result<std::vector<std::size_t>>& matches(const std::string& filter);
-  const std::vector<trace::Field>& fields_of(std::size_t event);
+  const std::vector<trace::EventField>& fields_of(std::size_t event);
   // The result is valid until the next follow(). requires: the request has begun
   const trace::RequestTrace& trace_of(trace::RequestNo request);
 
@@ -45,7 +45,7 @@ class RequestFacts {
   std::optional<std::string> filter_;
   Result<std::vector<std::size_t>> matches_;
   std::optional<std::size_t> decoded_event_;
-  std::vector<trace::Field> fields_;
+  std::vector<trace::EventField> fields_;
   std::map<trace::RequestNo, trace::RequestTrace> traces_;
 };
 

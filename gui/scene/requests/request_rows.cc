@@ -28,7 +28,7 @@ trace::RequestNo request_of_watcher(const RequestFacts& facts, const Scene& scen
   const script::FoundWatch found = find_watch(scene.now, scene.selected);
   if (found.watch == nullptr) return 0;
   const client::Client& client = *sim::find_client(scene.now, found.client);
-  for (const trace::Request& one : facts.requests().all()) {
+  for (const trace::TracedRequest& one : facts.requests().all()) {
     if (!one.is_watch || one.is_external || one.client != found.client) continue;
     if (client.watches().find(one.call) == found.watch) return one.no;
   }
@@ -68,7 +68,7 @@ trace::RequestNo latest_request(const RequestFacts& facts, const Scene& scene) {
   for (trace::RequestNo no = count; no > 0 && is_touched_step(scene, log.at(no).first_step); --no) {
     if (!log.at(no).is_program) return no;
   }
-  const std::vector<trace::Event>& events = facts.index().events();
+  const std::vector<trace::TraceEvent>& events = facts.index().events();
   for (std::size_t at = facts.index().count(facts.position()); at > 0; --at) {
     if (events[at - 1].request != 0) return events[at - 1].request;
   }
@@ -82,7 +82,7 @@ trace::RequestNo shown_request(const RequestFacts& facts, const Scene& scene) {
 
 Ref request_ref(const RequestFacts& facts, const Scene& scene, trace::RequestNo request) {
   if (request == 0) return {};
-  const trace::Request& one = facts.requests().at(request);
+  const trace::TracedRequest& one = facts.requests().at(request);
   const client::Client* client = sim::find_client(scene.now, one.client);
   if (one.is_watch && !one.is_external && client != nullptr) {
     const client::Watch* watch = client->watches().find(one.call);
@@ -106,13 +106,13 @@ std::string elapsed_text(Nanos duration) {
   return ms >= 9.95 ? text("{:.0f} ms", ms) : text("{:.1f} ms", ms);
 }
 
-Color outcome_color(trace::Outcome outcome) {
+Color outcome_color(trace::RequestOutcome outcome) {
   switch (outcome) {
-    case trace::Outcome::Ok: return Color::Text;
-    case trace::Outcome::Waiting: return Color::Accent;
-    case trace::Outcome::CompareFailed: return Color::Warn;
-    case trace::Outcome::Error:
-    case trace::Outcome::TimedOut: break;
+    case trace::RequestOutcome::Ok: return Color::Text;
+    case trace::RequestOutcome::Waiting: return Color::Accent;
+    case trace::RequestOutcome::CompareFailed: return Color::Warn;
+    case trace::RequestOutcome::Error:
+    case trace::RequestOutcome::TimedOut: break;
   }
   return Color::Bad;
 }

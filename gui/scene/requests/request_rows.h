@@ -30,7 +30,7 @@ bool is_touched_step(const Scene& scene, std::size_t step);
 
 // "0.2 ms", "12 ms", "5.0 s".
 std::string elapsed_text(Nanos duration);
-Color outcome_color(trace::Outcome outcome);
+Color outcome_color(trace::RequestOutcome outcome);
 // Keeps control characters in users' keys and values from reaching the painter.
 std::string single_line(const std::string& text);
 

@@ -195,7 +195,7 @@ class TracePainter {
   RequestFacts& facts_;
   const Scene& scene_;
   Canvas canvas_;
-  const trace::Request& request_;
+  const trace::TracedRequest& request_;
   const trace::RequestTrace& trace_;
   Ref ref_;
   // The x positions of the columns.

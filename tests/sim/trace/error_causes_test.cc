@@ -159,12 +159,12 @@ constexpr auto kErrorCases = std::to_array<ErrorCase>({
 // The step at which a client last received this error, or 0.
 std::size_t step_of_error(const EventIndex& index, Errc code) {
   std::size_t out = 0;
-  for (const Request& request : index.requests().all()) {
+  for (const TracedRequest& request : index.requests().all()) {
     if (request.error && request.error->code == code) out = std::max(out, request.last_step);
-    for (const Attempt& attempt : request.attempts) {
+    for (const RpcAttempt& attempt : request.attempts) {
       // The response to a client that has given up reaches nobody, so the step that sent it is asked about.
-      const Milestone* sent = attempt.find(Stage::Responded, SIZE_MAX, attempt.member);
-      const Milestone* received = attempt.find(Stage::Delivered, SIZE_MAX);
+      const Milestone* sent = attempt.find(TraceStage::Responded, SIZE_MAX, attempt.member);
+      const Milestone* received = attempt.find(TraceStage::Delivered, SIZE_MAX);
       if (received == nullptr || received->number != static_cast<std::int64_t>(code)) continue;
       out = std::max(out, request.has_ended(received->step - 1) ? sent->step : received->step);
     }
@@ -272,9 +272,10 @@ TEST(ErrorCauses, WhyNamesTheCompareThatFailedAndItsValue) {
 TEST(ErrorCauses, AFollowerThatSkipsADeniedEntryGivesTheSameFact) {
   TracedRun run;
   run.play(text("{}put /locks/17 v --user=alice:pw\nsettle", kUsers));
-  const Attempt& attempt = run.index().requests().all().back().attempts.back();
-  EXPECT_THAT(narration::why(run.timeline(), attempt.find(Stage::Applied, SIZE_MAX, 3)->step).text,
-              StartsWith("No role of user alice may write /locks/17"));
+  const RpcAttempt& attempt = run.index().requests().all().back().attempts.back();
+  EXPECT_THAT(
+      narration::why(run.timeline(), attempt.find(TraceStage::Applied, SIZE_MAX, 3)->step).text,
+      StartsWith("No role of user alice may write /locks/17"));
 }
 
 }  // namespace

@@ -13,7 +13,7 @@ std::vector<std::string> filtered(const EventIndex& index, std::string_view line
   EXPECT_TRUE(filter) << line;
   std::vector<std::string> out;
   for (const std::size_t at : filter.value_or(EventFilter()).matches(index, position)) {
-    const Event& event = index.events()[at];
+    const TraceEvent& event = index.events()[at];
     out.push_back(event.kind == EventKind::Request ? index.requests().at(event.request).text
                                                    : event.text);
   }
@@ -23,9 +23,9 @@ std::vector<std::string> filtered(const EventIndex& index, std::string_view line
 // Everything that an index knows, for comparing two of them.
 std::vector<std::string> contents_of(const EventIndex& index) {
   std::vector<std::string> out;
-  for (const Event& one : index.events())
+  for (const TraceEvent& one : index.events())
     out.push_back(text("{} {} {}", one.step, one.request, one.text));
-  for (const Request& one : index.requests().all()) {
+  for (const TracedRequest& one : index.requests().all()) {
     out.push_back(text("{} {} {}", one.text, one.last_step, one.result));
     for (const Span& span : spans_of(one, index.steps(), {})) {
       out.push_back(text("{} {} {}", span.label, span.first_step, span.last_step));
@@ -112,9 +112,10 @@ TEST(EventIndex, ALeaseHasItsRenewalsAndItsExpiry) {
 TEST(EventFields, AMessageOpensToItsEntriesAndNoPasswordIsShown) {
   TracedRun run("3 --as v3.4");
   run.play("user add bob:hunter2");
-  const Request request = run.index().requests().all().back();
-  const std::size_t appended = request.attempts.back().find(Stage::Appended, SIZE_MAX, 2)->step;
-  const std::size_t synced = request.attempts.back().find(Stage::Synced, SIZE_MAX, 1)->step;
+  const TracedRequest request = run.index().requests().all().back();
+  const std::size_t appended =
+      request.attempts.back().find(TraceStage::Appended, SIZE_MAX, 2)->step;
+  const std::size_t synced = request.attempts.back().find(TraceStage::Synced, SIZE_MAX, 1)->step;
   const std::string message = run.play(text("decode {}", appended));
   EXPECT_THAT(message, HasSubstr("type: MsgApp\nto: n2\nfrom: n1\n"));
   EXPECT_THAT(message, HasSubstr("name: bob\n    password: (hidden)\n"));

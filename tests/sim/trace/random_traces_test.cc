@@ -46,7 +46,7 @@ class RandomTraces {
       for (const auto& [number, watch] : client->watches()) {
         const RequestNo request = index_.requests().of_watch(no, number);
         ASSERT_NE(request, 0U) << watch.line;
-        const Request& traced = index_.requests().at(request);
+        const TracedRequest& traced = index_.requests().at(request);
         EXPECT_EQ(traced.last_step != 0, watch.state == client::Watch::State::Canceled)
             << watch.line;
         check_spans(trace_request(traced, run_, run_.position()), run_.position());
@@ -64,13 +64,13 @@ class RandomTraces {
     seen_.push_back({run_.world().now(), action, std::move(phase)});
   }
 
-  void check_call(const Request& request, const client::Call& call,
+  void check_call(const TracedRequest& request, const client::Call& call,
                   std::map<std::string, int>& counts) {
     SCOPED_TRACE(text("{} {}", request_name(request.no), call.line.substr(0, 80)));
     const RequestTrace trace = trace_request(request, run_, run_.position());
     check_spans(trace, run_.position());
     EXPECT_EQ(seen_.at(request.first_step).when, call.invoked);
-    ASSERT_EQ(trace.outcome == Outcome::Waiting, !call.answer);
+    ASSERT_EQ(trace.outcome == RequestOutcome::Waiting, !call.answer);
     const std::size_t last = call.answer ? request.last_step : run_.position();
     const std::size_t midway = (request.first_step + last) / 2;
     const RequestTrace earlier = trace_request(request, run_, midway);
@@ -79,27 +79,27 @@ class RandomTraces {
     ++counts[call.answer ? "answered" : "waiting"];
     if (!call.answer) return;
     check_end(request, call, trace);
-    if (trace.outcome == Outcome::Ok) return;
-    ++counts[trace.outcome == Outcome::TimedOut ? "timed out" : "failed"];
+    if (trace.outcome == RequestOutcome::Ok) return;
+    ++counts[trace.outcome == RequestOutcome::TimedOut ? "timed out" : "failed"];
     const RequestTrace at_end = trace_request(request, run_, last);
     check_effect(at_end, trace);
     counts["took effect after a timeout"] +=
-        trace.outcome == Outcome::TimedOut && trace.effect == Effect::Taken ? 1 : 0;
+        trace.outcome == RequestOutcome::TimedOut && trace.effect == WriteEffect::Taken ? 1 : 0;
     // One connection reset can end several calls, and Why? explains the first.
     if (call.answer->error && call.answer->error->code == Errc::Unavailable) return;
     EXPECT_THAT(narration::why(run_, last).text, StartsWith(at_end.cause));
   }
 
   static void check_effect(const RequestTrace& earlier, const RequestTrace& later) {
-    if (earlier.effect == Effect::Never) {
-      EXPECT_NE(later.effect, Effect::Taken) << earlier.cause;
+    if (earlier.effect == WriteEffect::Never) {
+      EXPECT_NE(later.effect, WriteEffect::Taken) << earlier.cause;
     }
-    if (earlier.effect == Effect::Taken) {
-      EXPECT_EQ(later.effect, Effect::Taken);
+    if (earlier.effect == WriteEffect::Taken) {
+      EXPECT_EQ(later.effect, WriteEffect::Taken);
     }
   }
 
-  void check_end(const Request& request, const client::Call& call,
+  void check_end(const TracedRequest& request, const client::Call& call,
                  const RequestTrace& trace) const {
     EXPECT_EQ(seen_.at(request.last_step).when, *call.returned);
     EXPECT_EQ(sim::client_reached_by(seen_.at(request.last_step).action), request.client);
@@ -113,7 +113,7 @@ class RandomTraces {
     if (call.answer->error) return;
     if (const auto* put = get_if<rpc::PutResponse>(&call.answer->response)) {
       EXPECT_EQ(trace.revision, put->header.revision);
-      EXPECT_EQ(trace.effect, Effect::Taken);
+      EXPECT_EQ(trace.effect, WriteEffect::Taken);
       const auto write = std::ranges::find(trace.spans, Span::Kind::Write, &Span::kind);
       ASSERT_NE(write, trace.spans.end());
       EXPECT_LT(write->last_step, end->first_step);

@@ -20,7 +20,7 @@ TEST(RequestTrace, AWriteThroughAFollowerPassesEveryLayer) {
           "n2: write revision 2", "n2: notify 1 watcher", "n1: apply", "n3: apply",
           "n2 -> c1: revision 2"));
   EXPECT_EQ(trace.entry, run.world().member(1).running().applied);
-  EXPECT_EQ(trace.effect, Effect::Taken);
+  EXPECT_EQ(trace.effect, WriteEffect::Taken);
 }
 
 TEST(RequestTrace, ALinearizableReadWaitsForItsReadIndexAndASerializableOneIsStale) {
@@ -43,9 +43,9 @@ TEST(RequestTrace, ALinearizableReadWaitsForItsReadIndexAndASerializableOneIsSta
 TEST(RequestTrace, AWriteThatTimedOutMayTakeEffectUntilItIsAppliedOrOverwritten) {
   TracedRun run;
   run.play("mark start\npartition n1\nput a 1 --endpoints=n1");
-  EXPECT_EQ(run.trace("put a").outcome, Outcome::TimedOut);
+  EXPECT_EQ(run.trace("put a").outcome, RequestOutcome::TimedOut);
   EXPECT_THAT(run.trace("put a").cause, HasSubstr("lost its place in the log"));
-  EXPECT_EQ(run.trace("put a").effect, Effect::Never);
+  EXPECT_EQ(run.trace("put a").effect, WriteEffect::Never);
 
   run.play("heal\nsettle election\nhold n2 apply\nput b 1 --endpoints=n2");
   EXPECT_EQ(run.trace("put b").note, "It has taken effect despite the error.");
@@ -57,7 +57,7 @@ TEST(RequestTrace, AWriteThatTimedOutMayTakeEffectUntilItIsAppliedOrOverwritten)
               HasSubstr("on 1 of 3 disks and needs a quorum of 2: n2 is down and n3 is down"));
   EXPECT_EQ(run.trace("put c").note, "It may still take effect.");
   run.play("restart n2\nrun 5s");
-  EXPECT_EQ(run.trace("put c").effect, Effect::Taken);
+  EXPECT_EQ(run.trace("put c").effect, WriteEffect::Taken);
 }
 
 TEST(RequestTrace, ASlowWatcherGoesThroughVictimsAndUnsyncedBackToSynced) {
@@ -83,7 +83,7 @@ TEST(RequestTrace, ADeniedTransactionShowsEachLookupAndRunsNothing) {
       R"(txn --user=alice:pw if mod("/jobs/17") = "2" then put /jobs/17 run; put /locks/17 me else get /jobs/17)");
   run.play("settle");
   const RequestTrace trace = run.trace("txn");
-  EXPECT_EQ(trace.effect, Effect::Never);
+  EXPECT_EQ(trace.effect, WriteEffect::Never);
   EXPECT_THAT(span_texts(trace),
               IsSupersetOf({"c1 -> n1: log in as alice",
                             "n1: check permissions: permission denied (failed)",
@@ -131,7 +131,7 @@ TEST(RequestTrace, ALookupThatTheReleaseOmitsIsNotShownAsDenied) {
   run.send_externally(client::ExternalClientRequest{1, 1, nested_put("/secret"), token});
   const RequestTrace trace = run.trace("txn");
   EXPECT_EQ(run.index().requests().all().back().user, "alice");
-  EXPECT_EQ(trace.outcome, Outcome::Ok);
+  EXPECT_EQ(trace.outcome, RequestOutcome::Ok);
   EXPECT_EQ(trace.txn->lines.back().detail, "not checked by this member");
 }
 
@@ -156,7 +156,7 @@ TEST(RequestTrace, AMemberWhoseAuthRevisionRanAheadRejectsWhatTheOthersApply) {
            "crash n3\nrestart n3\nrun 1s\nput /jobs/1 v --user=alice:pw\nsettle",
            kUsers));
   const RequestTrace trace = run.trace("put /jobs/1");
-  EXPECT_EQ(trace.outcome, Outcome::Ok);
+  EXPECT_EQ(trace.outcome, RequestOutcome::Ok);
   ASSERT_TRUE(trace.permissions);
   const MemberVerdict& third = trace.permissions->members.at(2);
   EXPECT_EQ(third.refusal, Errc::AuthOldRevision);

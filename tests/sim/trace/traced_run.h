@@ -72,7 +72,7 @@ class TracedRun {
 
   // The trace, at the cursor, of the last request whose text begins so.
   RequestTrace trace(std::string_view start) {
-    const std::vector<Request>& all = index().requests().all();
+    const std::vector<TracedRequest>& all = index().requests().all();
     for (auto one = all.rbegin(); one != all.rend(); ++one) {
       if (one->text.starts_with(start))
         return trace_request(*one, timeline(), timeline().position());

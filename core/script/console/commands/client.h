@@ -12,6 +12,7 @@
 #include "proto/rpc/rpc.h"
 #include "script/console/commands/command_groups.h"
 #include "script/language/command_table.h"
+#include "sim/trace/request.h"
 
 namespace orrery::script {
 
@@ -23,10 +24,7 @@ inline client::ClientCommand asks(rpc::Request request) {
 // resolved before a request is submitted (member_references.h).
 LeaseId lease_in(const Arguments& arguments, std::string_view name);
 
-struct KeyRange {
-  Blob key;
-  Blob range_end;
-};
+using trace::KeyRange;
 
 // The range given by KEY with RANGE_END, --prefix or --from-key. With one of those, an empty key means all keys.
 KeyRange range_of(const Arguments& arguments);

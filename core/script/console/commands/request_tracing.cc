@@ -28,12 +28,12 @@ bool index_up_to(Interpreter& on, trace::EventIndex& index, std::size_t position
 
 // Without a name, this is the latest request that a user made, as opposed to a program or the cluster itself.
 Result<trace::RequestNo> request_named(const trace::EventIndex& index, const std::string& name) {
-  const std::vector<trace::Request>& all = index.requests().all();
+  const std::vector<trace::TracedRequest>& all = index.requests().all();
   if (all.empty()) {
     return fail(Errc::WrongUse,
                 "no request has been sent up to this step; send one, as in `put hello world`");
   }
-  for (const trace::Request& one : all | std::views::reverse) {
+  for (const trace::TracedRequest& one : all | std::views::reverse) {
     const bool is_users = one.client != 0 && !one.is_program;
     if (name.empty() ? is_users : one.watch_name == name) return one.no;
   }
@@ -52,7 +52,7 @@ Result<void> trace_command(Interpreter& on, const Arguments& arguments) {
   if (!index_up_to(on, index, position)) return on.stopped();
   const auto no = request_named(index, arguments.text("REQUEST"));
   if (!no) return fail(no.error());
-  const trace::Request& request = index.requests().at(*no);
+  const trace::TracedRequest& request = index.requests().at(*no);
   on.say(Piece::Kind::Output,
          show_trace(request, trace::trace_request(request, on.timeline(), position), position));
   return {};
@@ -94,7 +94,8 @@ Result<void> decode_event(Interpreter& on, const Arguments& arguments) {
   trace::EventIndex index;
   if (!index_up_to(on, index, step)) return on.stopped();
   for (std::size_t i = index.count(step - 1); i < index.count(step); ++i) {
-    for (const trace::Field& field : trace::fields_of(index, index.events()[i], on.timeline())) {
+    for (const trace::EventField& field :
+         trace::fields_of(index, index.events()[i], on.timeline())) {
       on.print(text("{}{}:{}", std::string(static_cast<std::size_t>(field.depth) * 2, ' '),
                     field.name, field.value.empty() ? "" : " " + field.value));
     }
@@ -109,8 +110,7 @@ Result<void> can_access(Interpreter& on, const Arguments& arguments) {
                                                 : Result<std::uint32_t>(0);
   if (!member) return fail(member.error());
   const auto type = arguments.has("write") ? rpc::PermissionType::Write : rpc::PermissionType::Read;
-  const auto check = trace::try_access(on.world(), *member, arguments.text("USER"), type,
-                                       {keys->key, keys->range_end});
+  const auto check = trace::try_access(on.world(), *member, arguments.text("USER"), type, *keys);
   if (!check) return fail(check.error());
   on.say(Piece::Kind::Output, text("{}. {}\n", check->refusal ? "No" : "Yes", check->sentence) +
                                   show_permissions(*check));

@@ -54,7 +54,7 @@ class StepSearch {
     const std::uint32_t no = party.kind == server::Address::Kind::Client ? party.no : 0;
     const auto* shared = world.clients().find(no);
     const auto before = shared == nullptr ? std::nullopt : std::optional(*shared);
-    trace::Event event = trace::replay_step(timeline, position, world);
+    trace::TraceEvent event = trace::replay_step(timeline, position, world);
     offer({position, event.when, match_kind(event.kind), std::move(event.text)});
     const client::Client* after = sim::find_client(world, no);
     if (!before || after == nullptr) return;

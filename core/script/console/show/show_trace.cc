@@ -72,7 +72,7 @@ std::string lookup_lines(const std::vector<trace::Access>& accesses) {
 // Lays spans out by time. `orrery serve` simulates no latency, so a shorter trace is laid out by steps.
 class SpanAxis {
  public:
-  SpanAxis(const trace::Request& request, const std::vector<Span>& spans) {
+  SpanAxis(const trace::TracedRequest& request, const std::vector<Span>& spans) {
     Nanos ended = request.began;
     std::size_t last_step = request.first_step;
     for (const Span& span : spans) {
@@ -113,7 +113,7 @@ class SpanAxis {
   std::int64_t length_ = 1;
 };
 
-std::string span_lines(const trace::Request& request, const std::vector<Span>& spans) {
+std::string span_lines(const trace::TracedRequest& request, const std::vector<Span>& spans) {
   const SpanAxis axis(request, spans);
   std::string out;
   for (const Span& span : spans) {
@@ -154,7 +154,7 @@ std::string txn_lines(const trace::TxnExplanation& txn) {
   return out;
 }
 
-std::string request_line(const trace::Request& request, std::size_t position) {
+std::string request_line(const trace::TracedRequest& request, std::size_t position) {
   std::string who = request.client == 0 ? "" : text(" c{}", request.client);
   if (!request.user.empty()) who += " as " + narration::shown(request.user);
   const std::string took =
@@ -167,7 +167,7 @@ std::string request_line(const trace::Request& request, std::size_t position) {
 
 }  // namespace
 
-std::string show_trace(const trace::Request& request, const trace::RequestTrace& trace,
+std::string show_trace(const trace::TracedRequest& request, const trace::RequestTrace& trace,
                        std::size_t position) {
   std::string out = text("{}\n{}{}\n", request_line(request, position), trace.cause,
                          trace.note.empty() ? "" : " " + trace.note);
@@ -197,7 +197,7 @@ std::string show_permissions(const trace::PermissionCheck& check) {
   return out + text("  auth revision: {}\n", joined(revisions, ", "));
 }
 
-std::string show_event(const trace::EventIndex& index, const trace::Event& event,
+std::string show_event(const trace::EventIndex& index, const trace::TraceEvent& event,
                        std::size_t position) {
   const bool is_request = event.kind == trace::EventKind::Request;
   return text("{:>6} {}  {:<7}  {}", event.step, clock_text(event.when), to_text(event.kind),

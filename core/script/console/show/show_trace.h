@@ -10,12 +10,12 @@
 namespace orrery::script {
 
 // The cause, the waterfall, and the permission check and transaction if the request has them.
-std::string show_trace(const trace::Request& request, const trace::RequestTrace& trace,
+std::string show_trace(const trace::TracedRequest& request, const trace::RequestTrace& trace,
                        std::size_t position);
 // The user's roles and merged ranges, each lookup, and each member's auth revision.
 std::string show_permissions(const trace::PermissionCheck& check);
 // One line, without its line break.
-std::string show_event(const trace::EventIndex& index, const trace::Event& event,
+std::string show_event(const trace::EventIndex& index, const trace::TraceEvent& event,
                        std::size_t position);
 
 }  // namespace orrery::script

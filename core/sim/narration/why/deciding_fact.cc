@@ -102,14 +102,15 @@ std::optional<trace::DecidingFact> CausalChain::fact_of_request(std::size_t begu
     sim::walk_on(run_, step - 1, world);
     log.observe(StepScene(before, action(step), world), step);
   }
-  for (const trace::Request& request : log.all()) {
-    if (request.last_step == position && request.outcome != trace::Outcome::Ok) {
+  for (const trace::TracedRequest& request : log.all()) {
+    if (request.last_step == position && request.outcome != trace::RequestOutcome::Ok) {
       const trace::RequestTrace whole = trace::trace_request(request, run_, position);
-      const bool is_in_doubt = whole.outcome == trace::Outcome::TimedOut && !whole.note.empty();
+      const bool is_in_doubt =
+          whole.outcome == trace::RequestOutcome::TimedOut && !whole.note.empty();
       return trace::DecidingFact{is_in_doubt ? whole.cause + " " + whole.note : whole.cause,
                                  whole.deciding_step};
     }
-    for (const trace::Attempt& attempt : request.attempts) {
+    for (const trace::RpcAttempt& attempt : request.attempts) {
       const bool is_concerned =
           !attempt.milestones.empty() && attempt.milestones.back().step == position;
       if (!is_concerned || request.is_watch) continue;
